@@ -239,6 +239,7 @@ static void dispatch_command(struct tracker *t, const Orrery__Operator *o, node_
         t->automatic_breakpoint = o->automatic || t->actor_unknown;
         break;
     case VERB(ASK):
+        t->latest_ask = t->now.ordinal;
         t->asked_by_user = o->automatic ? t->asked_by_user & ~nodes : t->asked_by_user | nodes;
         break;
     default:

@@ -1,5 +1,28 @@
 #include "incidents/harms.h"
 
+#include "base/wire.h"
+#include "cluster/cluster.h"
+
+enum { REQUEST_CLIENT = 1, REQUEST_NUMBER = 2 }; /* Field numbers in event.proto. */
+
+enum { COMMANDS_SEARCHED = 200 };
+
+uint64_t request_sent_ns(const struct tracker *t)
+{
+    struct entry e;
+    if (!timeline_get(t->timeline, tracker_input(t), &e))
+        return t->now.ns;
+    if (e.head.body != BODY(REQUEST) || wire_number(e.head.payload, REQUEST_CLIENT) < CLIENT_YOURS)
+        return timeline_get(t->timeline, e.cause, &e) ? e.head.mono_ns : t->now.ns;
+    /* The user's request has the number of its `ask` command. */
+    uint64_t number = wire_number(e.head.payload, REQUEST_NUMBER), at = t->latest_ask;
+    for (int i = 0; i < COMMANDS_SEARCHED && timeline_get(t->timeline, at, &e);
+         i++, at = e.previous)
+        if (e.head.seq == number)
+            return e.head.mono_ns;
+    return t->now.ns;
+}
+
 void report_stale_read(struct tracker *t, struct incident *read, struct incident *cause,
                        const char *key, const char *value, uint32_t writer)
 {

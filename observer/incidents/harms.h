@@ -4,6 +4,10 @@
 
 #include "incidents/narrator.h"
 
+/* Returns when the client sent the request that the current node has just received. A read that
+ * waited for a paused node is not stale for missing the writes that were made in the meantime. */
+uint64_t request_sent_ns(const struct tracker *t);
+
 /* Reports that the current node returned `value`, although `writer` had acknowledged a newer write
  * before the read began. `read` and `cause` are the incidents that show this, and may be NULL. */
 void report_stale_read(struct tracker *t, struct incident *read, struct incident *cause,

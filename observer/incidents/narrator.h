@@ -192,6 +192,7 @@ struct tracker {
     uint64_t listing_debt_ns;
     struct request_counts unlisted;
     node_set asked_by_user;
+    uint64_t latest_ask; /* The event of the latest `ask` command. */
     struct violations *violations;
     const char *unchecked_notice;
     struct arena arena;

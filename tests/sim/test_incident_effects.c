@@ -81,6 +81,13 @@ static void a_safe_run_reports_no_harm(void **state)
           {{"ask n3 SET x a", 500}, {"isolate n3", 100}, {"ask n1 SET x b", 500}, {"heal", 3000}},
           "healed", .harmless = true);
     STORY("cap", {0}, {{"cut n1,n2/n3,n4,n5", 4000}, {"heal", 3000}}, "healed", .harmless = true);
+    STORY("eventual", {0},
+          {{"isolate n3", 10},
+           {"pause n3", 10},
+           {"ask n3 GET y", 100},
+           {"ask n1 SET y 1", 100},
+           {"resume n3", 100}},
+          "GET y", .harmless = true);
     STORY("hashing", {"copies=2"}, {{"remove n3", 3000}}, "removed", .harmless = true);
     STORY("heartbeat", {0}, {{"kill n2", 6000}}, "killed", .harmless = true);
 }

@@ -28,6 +28,7 @@ struct write {
 
 struct key {
     uint32_t hash;
+    uint64_t acknowledged_ns;
     struct version newest, held[NODE_SET_SIZE];
     struct write writes[WRITES_MAX], acknowledged;
 };
@@ -119,8 +120,9 @@ static void on_request_started(struct tracker *t, const void *trace)
         return;
     c->version = k->held[t->now.node];
     const struct write *held = find_write(k, c->version), *latest = &k->acknowledged;
-    if (!held ||
-        (held->made_ns < latest->made_ns && strcmp(held->value.text, latest->value.text) != 0))
+    bool behind = !held || (held->made_ns < latest->made_ns &&
+                            strcmp(held->value.text, latest->value.text) != 0);
+    if (behind && k->acknowledged_ns < request_sent_ns(t))
         c->missed = (struct event_ref){.ns = latest->made_ns, .node = latest->acknowledged_by};
 }
 
@@ -224,8 +226,10 @@ static void on_request_answered(struct tracker *t, const void *trace)
     struct write *w = find_write(k, c->version);
     if (m->saves && w) {
         w->acknowledged_by = t->now.node;
-        if (w->made_ns >= k->acknowledged.made_ns)
+        if (w->made_ns >= k->acknowledged.made_ns) {
             k->acknowledged = *w;
+            k->acknowledged_ns = t->now.ns;
+        }
     }
     /* A read that had to wait in a queue may have returned a newer value than it first found. */
     if (!c->missed.node || !(m->absent || (w && strcmp(w->value.text, DATA(m->value)) == 0)))
@@ -278,6 +282,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
 {
     node_set running = tracker_running(t) & t->members, consistent = 0, backups = 0, blocked = 0,
              apart = 0;
+    bool faulty_disk = false;
     const unsigned both = OP(READ) | OP(WRITE);
     FOR_NODES (node, running) {
         node_set present = tracker_reachable(t, node) & t->members;
@@ -289,12 +294,16 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
             blocked |= set_has(present, primary_of(t, node)) ? 0 : node_bit(node);
         }
         apart |= running & ~present;
+        faulty_disk |= t->nodes[node].disk.active;
     }
     uint32_t primary = primary_of(t, set_next(backups, 0));
     CLAIM(t, x, o, both, VERDICT(BLOCKED), consistent & blocked,
           "a replica that cannot reach a majority must reject requests to stay consistent");
     CLAIM(t, x, o, both, VERDICT(WORKS), consistent & ~blocked,
-          "a majority of the replicas is reachable");
+          "a majority of the replicas is reachable",
+          .caveat = faulty_disk && t->requests.failed > x->requests_before.failed
+                        ? "a read can get stuck behind a write to a faulty disk"
+                        : NULL);
     CLAIM(t, x, o, OP(WRITE), VERDICT(BLOCKED), backups & blocked,
           PHRASE("the primary, n%u, is unreachable", primary));
     CLAIM(t, x, o, OP(WRITE), VERDICT(WORKS), backups & ~blocked,

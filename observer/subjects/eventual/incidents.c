@@ -24,7 +24,7 @@ struct write {
     uint64_t made_ns;
     uint64_t timestamp; /* Nonzero if conflicts are resolved by last-write-wins. */
     node_set informed;
-    bool acknowledged;
+    uint64_t acknowledged_ns;
     bool superseded; /* A later write knew of this one, or its loss has been reported. */
 };
 
@@ -159,7 +159,7 @@ static void on_write_acknowledged(struct tracker *t, const void *trace)
     const Eventual__Dot *dot = ((const Eventual__Confirmed *)trace)->dot;
     struct write *w = dot ? find_write(t, dot->node, dot->life, dot->count) : NULL;
     if (w)
-        w->acknowledged = true;
+        w->acknowledged_ns = t->now.ns;
 }
 
 static void describe_arrival(struct tracker *t, struct write *w)
@@ -195,8 +195,8 @@ static void find_overwritten_write(struct tracker *t, const Eventual__Merged *m,
     for (size_t i = 0; i < m->n_taken; i++) {
         const Eventual__Place *old = m->taken[i];
         struct write *w = find_write(t, old->node, old->life, old->count);
-        if (!w || !w->timestamp || w->superseded || !w->acknowledged || old->kind != winner->kind ||
-            strcmp(DATA(old->field), DATA(winner->field)) != 0)
+        if (!w || !w->timestamp || w->superseded || !w->acknowledged_ns ||
+            old->kind != winner->kind || strcmp(DATA(old->field), DATA(winner->field)) != 0)
             continue;
         w->superseded = true;
         if (strcmp(DATA(old->value), DATA(winner->value)) != 0)
@@ -225,8 +225,9 @@ static void track_read(struct tracker *t, const struct incident *x)
     *r = (struct read){
         .incident = x->id, .node = t->now.node, .key = crc32c(0, name + 1, strlen(name + 1))};
     for (const struct write *w = story->writes; w < story->writes + story->n_writes; w++)
-        if (w->key == r->key && w->acknowledged && !set_has(w->informed, r->node) &&
-            w->made_ns > r->missed.made_ns && replicas_differ(story, r->key, r->node, w->node))
+        if (w->key == r->key && w->acknowledged_ns && !set_has(w->informed, r->node) &&
+            w->made_ns > r->missed.made_ns && replicas_differ(story, r->key, r->node, w->node) &&
+            w->acknowledged_ns < request_sent_ns(t))
             r->missed = *w;
 }
 

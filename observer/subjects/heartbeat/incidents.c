@@ -391,8 +391,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
                         : "one or more of ",
                     NAMES(t, c.dead & ~running));
     else if (!all_peers_correctly_trusted(&all))
-        outlook_say(o, settled,
-                    "No suspicion is due to this fault, but another fault is still in effect.");
+        outlook_say(o, settled, "Some heartbeats are missing because of another fault.");
     else
         outlook_say(o, settled, "No node is suspected now.");
     node_set unnoticed = t->members & ~running & ~(all.silent | all.suspects | all.dead);

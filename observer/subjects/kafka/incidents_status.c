@@ -114,7 +114,11 @@ static void claim_writes(const struct tracker *t, const struct incident *x, stru
                   !everywhere && claim.scope ? " " : "", claim.scope ? claim.scope : "");
     claim.scope = scope.text;
     claim.operations = OP(WRITE);
+    size_t first = o->n_claims;
     outlook_claim(t, x, o, claim);
+    /* The evidence may have split the claim by leader. */
+    for (size_t i = first; claim.verdict == VERDICT(WORKS) && i < o->n_claims; i++)
+        o->claims[i].partitions &= kafka_partitions_led_by(k, o->claims[i].nodes);
 }
 
 /* Returns whether every partition has what it needs to accept writes. */

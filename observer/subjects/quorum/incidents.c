@@ -222,6 +222,9 @@ static void on_request_started(struct tracker *t, const void *trace)
                        .key = *find_or_reset_key_slot(t, m->key),
                        .reads = m->verb == QUORUM__VERB__READ,
                        .deletes = m->verb == QUORUM__VERB__DELETE};
+    if (t->nodes[t->now.node].paused.to_ns > c->key.acknowledged.ns &&
+        c->key.acknowledged.ns > request_sent_ns(t))
+        c->key.version = 0;
     if (!x)
         return;
     story->drawn_until_ns = t->now.ns + MILLISECONDS(DRAWN_FOR_MS);
@@ -394,7 +397,9 @@ static void on_read_answered(struct tracker *t, const void *trace)
         describe_empty_deletion(t, c, m);
     if (m->for_write)
         return;
-    request_record(t, x, OP(READ), t->now.node, tracker_ago(t, m->took_ns), OUTCOME(SUCCEEDED));
+    /* A substitute has only some of the keys, so its help is no evidence for other reads. */
+    request_record(t, x, m->n_substitutes ? 0 : OP(READ), t->now.node, tracker_ago(t, m->took_ns),
+                   OUTCOME(SUCCEEDED));
     if (!c)
         return;
     bool stale = m->writes < c->key.version;
