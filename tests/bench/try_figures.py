@@ -108,13 +108,75 @@ def seeds(broadcast: str, folder: str) -> None:
         ("Node", 100, ["node", str(PROGRAMS / "broadcast.js")]),
         *go_programs(folder),
     ):
-        count = aim // (16 if QUICK else 4)
+        count = max(50, aim // 4)  # Fewer seeds would mostly measure the start of the processes.
         progress(f"{count} simulated seeds in {language}")
         orrery_try("broadcast --nodes 1 --for 1s --faults none --seeds 1", *program)  # Fills the compiler's cache.
-        began = time.monotonic()
-        orrery_try(f"broadcast --nodes 5 --for 12s --seeds {count}", *program)  # About 2,000 steps each.
-        rate = count * 60 / (time.monotonic() - began)
+        seconds = []
+        for n in (3, count):  # Three seeds start every worker on two cores.
+            began = time.monotonic()
+            orrery_try(f"broadcast --nodes 5 --for 12s --seeds {n}", *program)  # About 2,000 steps each.
+            seconds.append(time.monotonic() - began)
+        rate = count * 60 / seconds[1]
         figure(f"simulated seeds, {language}", rate, "per minute", f">= {aim}", rate >= aim)
+        figure(f"start-up and the first three seeds, {language}", seconds[0], "s")
+
+
+def timed(command: list[str], typed: str = "") -> tuple[float, str]:
+    began = time.monotonic()
+    run = subprocess.run(command, input=typed, capture_output=True, text=True, check=False)
+    return time.monotonic() - began, run.stdout
+
+
+def failing_tests(folder: str) -> Iterator[list[str]]:
+    """Yields the arguments that run the first failing seed of each assignment's first known mistakes."""
+    for cases in sorted(PROGRAMS.parent.glob("assignments/*/cases.txt")):
+        text, program = cases.read_text(), f"{folder}/solution"
+        source = (re.findall(r"^source +(\S+)", text, re.M) or ["solution.c"])[0]
+        subprocess.run(["cc", "-O1", "-o", program, cases.parent / source], check=True)
+        for mistake, scenario in re.findall(r"^fails (.*?)\| *(\S+)", text, re.M)[:1 if QUICK else 2]:
+            progress(f"shrinking {cases.parent.name} with {mistake.strip()}")
+            test, command = ["try", cases.parent.name, "--scenario", scenario], ["--", program, *mistake.split()]
+            found = json.loads(timed([ORRERY, *test, "--json", "--no-shrink", "--no-record", *command])[1])
+            yield [*test, "--seeds", "1", "--seed", str(found["scenarios"][-1]["seed"]), *command]
+
+
+def shrinking(folder: str) -> None:
+    """ORRERY_BENCH_BASELINE may name another build of orrery, which then takes turns with this one."""
+    builds = [ORRERY, *filter(None, [os.environ.get("ORRERY_BENCH_BASELINE")])]
+    times = [[timed([build, *test])[0] for build in builds] for test in failing_tests(folder)]
+    for label, column in zip(("", " (baseline)"), zip(*times)):
+        figure(f"from a failing seed to the shrunk report, median{label}", statistics.median(column), "s")
+        figure(f"from a failing seed to the shrunk report, maximum{label}", max(column), "s")
+
+
+def share_of_steps(recording: str) -> float:
+    """Returns the size of the blobs in percent of everything else. observer/timeline/recording/orr.h has the format."""
+    data, at, blobs = Path(recording).read_bytes(), 16, 0
+    while data[at:at + 4] == b"ORRC":
+        size = 48 + int.from_bytes(data[at + 8:at + 12], "little")
+        blobs += size if data[at + 4] == 6 else 0
+        at += size
+    return 100 * blobs / (len(data) - blobs)
+
+
+def debugging(folder: str) -> None:
+    raft, recording = f"{folder}/raft", f"{folder}/debug.orr"
+    subprocess.run(["cc", "-g", "-o", raft, PROGRAMS.parent / "assignments/raft-election/solution.c"], check=True)
+    for debugger, test, program in (
+        ("pdb", "broadcast --nodes 5 --for 12s", [sys.executable, str(PROGRAMS / "broadcast.py")]),
+        ("gdb", "raft-replication --scenario failover", [raft]),
+    ):
+        progress(f"stopping at the last message of {test} in {debugger}")
+        orrery_try(f"{test} --sim --seed 1 --record {recording}", *program)
+        share = share_of_steps(recording)
+        figure(f"saved steps in a recording of {test.split()[0]}", share, "%", "<= 15", share <= 15)
+        events = map(json.loads, timed([ORRERY, "replay", recording, "--all", "--json"])[1].splitlines())
+        last = max(event["ordinal"] for event in events if event["kind"] == "output")
+        seconds, output = timed([ORRERY, "debug", recording, f"e{last}", "--", *program], "q\n")
+        if f"({debugger})" in output.lower():
+            figure(f"until the prompt of {debugger}", seconds, "s", "< 2", seconds < 2)
+        else:
+            progress(f"{debugger} did not start: {output}")
 
 
 def main() -> None:
@@ -128,6 +190,8 @@ def main() -> None:
             "latency": latency,
             "flooding": lambda: flooding(broadcast),
             "seeds": lambda: seeds(broadcast, folder),
+            "shrinking": lambda: shrinking(folder),
+            "debugging": lambda: debugging(folder),
         }
         wanted = os.environ.get("ORRERY_BENCH_TRY", "").split() or list(parts)
         if unknown := [name for name in wanted if name not in parts]:
