@@ -64,6 +64,10 @@ static const char *default_verb_phrase(const Orrery__Command *c)
         return "delivered a held message";
     case ORRERY__COMMAND__VERB_ADD:
         return "added a node";
+    case ORRERY__COMMAND__VERB_DISK:
+        return c->disk->has_slow_ns ? "restored the disk speed of {disk.nodes as node}" : NULL;
+    case ORRERY__COMMAND__VERB_CLOCK:
+        return c->clock->has_skew_ns ? "removed the clock skew of {clock.nodes as node}" : NULL;
     default:
         return NULL;
     }
@@ -72,7 +76,7 @@ static const char *default_verb_phrase(const Orrery__Command *c)
 static void describe_link_fault(const struct template_input *in, const Orrery__LinkFault *link,
                                 struct buf *into)
 {
-    buf_printf(into, "%s ", link->cut ? "cut" : "changed");
+    buf_printf(into, "%s ", link->cut ? "cut" : link->has_cut ? "reconnected" : "changed");
     if (!link->from && !link->to)
         buf_printf(into, "every link");
     else if (link->from && link->to)
@@ -94,6 +98,11 @@ static void describe_link_fault(const struct template_input *in, const Orrery__L
         "[, {link.duplicate as percent} duplication][, {link.reorder as percent} reordering]"
         "[, {link.bandwidth} bytes per second]",
         into);
+    if (into->len == first_comma)
+        buf_printf(into, "%s%s%s%s%s", link->has_delay_ns ? ", no delay" : "",
+                   link->has_jitter_ns ? ", no jitter" : "", link->has_loss ? ", no packet loss" : "",
+                   link->has_duplicate ? ", no duplication" : "",
+                   link->has_reorder ? ", no reordering" : "");
     if (into->len > first_comma)
         into->base[first_comma] = ':';
 }
