@@ -27,7 +27,8 @@ struct replay {
     /* The target's incarnation has the steps from `incarnation` up to, but not including, `end`.
      * `begin` is earlier if previous incarnations have left files behind. */
     size_t begin, incarnation, end;
-    uint64_t output; /* The event of the line that the program wrote, or 0 for an input. */
+    /* The line that the program wrote. For an input, it is the step's first message, or 0. */
+    uint64_t output;
 };
 
 /* Finds the step in which a program caused or handled the event. Returns false and sets `why` if

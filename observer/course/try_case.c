@@ -145,7 +145,7 @@ static void run_until_done(struct player *p, const struct try_options *o, uint64
     }
 }
 
-const struct report_property *try_first_failure(const struct check *c)
+static const struct report_property *first_failure(const struct check *c)
 {
     const struct report *r = check_report(c);
     return r && r->n_properties && r->properties[0].verdict == VERDICT_REFUTED ? r->properties
@@ -178,7 +178,7 @@ static void decide_verdict(struct player *p, bool explain)
     check_end(c->check, 0);
     if (explain)
         check_explain(c->check, session_timeline(p->session));
-    const struct report_property *failure = try_first_failure(c->check);
+    const struct report_property *failure = first_failure(c->check);
     c->verdict = check_verdict(c->check);
     bool completed = p->done && !c->refusal[0];
     if (completed && (c->fatal.len > 0 || !p->faults.started))

@@ -49,9 +49,6 @@ void try_case_run(struct try_case *c, const struct try_options *o, struct sim_pr
                   const struct try_case_options *options);
 void try_case_free(struct try_case *c);
 
-/* Returns the failed property that is most likely the root cause, or NULL. */
-const struct report_property *try_first_failure(const struct check *c);
-
 struct runs;
 
 /* Runs a simulated test in real time, so that a page can display it. `o` must stay valid until

@@ -6,7 +6,6 @@
 #include "cli/programs/node_command.h"
 #include "cluster/program.h"
 #include "cluster/units.h"
-#include "course/try_case.h"
 #include "course/try_notice.h"
 #include "incident.pb-c.h"
 #include "sim/program/program_pipes.h"
@@ -128,10 +127,23 @@ static void put_debug_command(const struct replay *r, const char *recording,
     buf_printf(into, "\n");
 }
 
+/* An endless loop only makes the test inconclusive, but it is worth debugging too. */
+static const struct report_property *find_problem(const struct check *c)
+{
+    const struct report *r = check_report(c);
+    for (uint32_t i = 0; r && i < r->n_properties; i++) {
+        const struct report_property *p = &r->properties[i];
+        if (p->verdict == VERDICT_REFUTED ||
+            (p->verdict == VERDICT_UNKNOWN && p->n_events && strcmp(p->name, "protocol") == 0))
+            return p;
+    }
+    return NULL;
+}
+
 void try_leads_put(struct timeline *t, const struct check *c, const struct try_options *o,
                    const char *recording, struct buf *into)
 {
-    const struct report_property *p = try_first_failure(c);
+    const struct report_property *p = find_problem(c);
     struct replay r;
     if (!p)
         return;
