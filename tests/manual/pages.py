@@ -71,6 +71,10 @@ def collect_submissions(reader):
         shutil.copy(f"{reader.folder}/{name}", f"{reader.folder}/exported/{copy}")
 
 
+def note_failing_event(reader):
+    reader.notes["EVENT"] = re.search(r"debug lost.orr (e\d+)", reader.output)[1]
+
+
 def python_blocks(reader):
     with open(f"{reader.root}/docs/own-node.md", encoding="utf-8") as page:
         return re.findall(r"^```python\n(.*?)^```", page.read(), re.M | re.S)
@@ -215,7 +219,9 @@ PAGES = {
         Step("./orrery try broadcast --nodes 1 --headless -- python3 broadcast/node.py", NOT_WRITTEN, 1),
         Step("./orrery try broadcast --nodes 3 --faults none --for 2s --recovery 1s --headless -- python3 broadcast/node.py",
              "(?i)passed", before=write_broadcast),
-        Step(TRY_PARTITIONS, r"(?s)partition.*dropped.*again", 1),
+        Step(TRY_PARTITIONS.replace(" -- ", " --record lost.orr -- "), r"(?s)partition.*dropped.*again.*in deliver", 1),
+        Step("./orrery log lost.orr", r"(?s)partitioned.*sharing 18", before=note_failing_event),
+        Step("./orrery debug lost.orr EVENT -- python3 broadcast/node.py", r"(?s)handle_broadcast\(\).*\(Pdb\)"),
         Step(TRY_PARTITIONS, "5 seeds, 0 failed", before=add_retries),
         Step("./orrery try 3c --seeds 2 -- python3 broadcast/node.py", "2 seeds, 0 failed"),
     ],

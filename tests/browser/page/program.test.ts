@@ -65,5 +65,11 @@ it("shows a program's state and log, and opens its failure", async () => {
         .first()
         .waitFor();
     await page.getByRole('region', { name: 'Sequence diagram' }).getByText('generate_ok').first().waitFor();
+    await page.getByRole('button', { name: 'Log', exact: true }).click();
+    await page.getByRole('combobox', { name: 'Node' }).selectOption('n0');
+    await page.getByRole('searchbox', { name: 'Search the log' }).fill('init');
+    const lines = page.locator('.logview').getByRole('listitem');
+    await lines.first().waitFor();
+    expect(await lines.allInnerTexts()).toEqual([expect.stringMatching(/^[\d.]+\s+n0\s+<b>handled<\/b> init$/)]);
     expect(complaints).toEqual([]);
 });

@@ -129,6 +129,7 @@
         overflow-anchor: none;
         font-size: 14px;
         line-height: 24px;
+        text-rendering: geometricPrecision;
     }
     ol {
         margin: 0;

@@ -5,8 +5,16 @@
 </script>
 
 <script lang="ts">
-    let { view = $bindable(), hasLog, hasSettings }: { view: RunView; hasLog: boolean; hasSettings: boolean } = $props();
-    const views = $derived((['story', 'details', 'log', 'settings'] as const).filter(one => (one !== 'log' || hasLog) && (one !== 'settings' || hasSettings)));
+    let {
+        view = $bindable(),
+        hasLog,
+        hasSettings,
+    }: { view: RunView; hasLog: boolean; hasSettings: boolean } = $props();
+    const views = $derived(
+        (['story', 'details', 'log', 'settings'] as const).filter(
+            (one) => (one !== 'log' || hasLog) && (one !== 'settings' || hasSettings),
+        ),
+    );
 </script>
 
 <nav class="viewtabs" aria-label="Views of this run">
