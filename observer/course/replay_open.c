@@ -167,7 +167,8 @@ static void find_range_and_output(struct replay *r, size_t n, struct entry *e)
             break;
     }
     const struct replay_step *s = &r->steps[r->target];
-    for (uint64_t i = s->first_event; !r->output && i <= s->last_event && timeline_get(r->timeline, i, e); i++)
+    for (uint64_t i = s->first_event;
+         !r->output && i <= s->last_event && timeline_get(r->timeline, i, e); i++)
         if (e->node == r->node && e->head.body == ORRERY__EVENT__BODY_OUTPUT)
             r->output = i;
 }

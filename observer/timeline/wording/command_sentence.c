@@ -100,7 +100,8 @@ static void describe_link_fault(const struct template_input *in, const Orrery__L
         into);
     if (into->len == first_comma)
         buf_printf(into, "%s%s%s%s%s", link->has_delay_ns ? ", no delay" : "",
-                   link->has_jitter_ns ? ", no jitter" : "", link->has_loss ? ", no packet loss" : "",
+                   link->has_jitter_ns ? ", no jitter" : "",
+                   link->has_loss ? ", no packet loss" : "",
                    link->has_duplicate ? ", no duplication" : "",
                    link->has_reorder ? ", no reordering" : "");
     if (into->len > first_comma)
