@@ -134,9 +134,10 @@ static void list_fault(void *ctx, const char *description)
                (double)cluster_now(session_cluster(p->session)) / 1e9, description);
 }
 
-static void run_until_done(struct player *p, const struct try_options *o, uint64_t give_up_ns)
+static void run_until_done(struct player *p, const struct try_options *o, nsec until,
+                           uint64_t give_up_ns)
 {
-    nsec now = 0, last = o->duration + o->recovery + overdue;
+    nsec now = 0, last = until ? until : o->duration + o->recovery + overdue;
     while (!p->done && now < last && (!give_up_ns || now_awake() < give_up_ns)) {
         session_advance(p->session, NSEC_NEVER);
         now = cluster_now(session_cluster(p->session));
@@ -162,6 +163,7 @@ static void describe_failure(struct player *p, const struct report_property *fai
     for (uint32_t i = 0; i < failure->n_events; i++) {
         if (!timeline_get(t, failure->events[i], &e))
             continue;
+        c->failed_at = e.head.mono_ns;
         if (e.head.mono_ns > p->faults.started_ns &&
             (!p->stopped_ns || e.head.mono_ns < p->stopped_ns))
             c->extent.violation = e.head.mono_ns - p->faults.started_ns;
@@ -237,7 +239,7 @@ void try_case_run(struct try_case *c, const struct try_options *o, struct sim_pr
     struct session *session = session_detached(&p.session_options, why, sizeof why);
     if (session) {
         subscribe_to_session(&p, session);
-        run_until_done(&p, o, options->give_up_ns);
+        run_until_done(&p, o, options->until, options->give_up_ns);
         decide_verdict(&p, options->explain);
         if (options->finished)
             options->finished(options->ctx, c, session_timeline(session));

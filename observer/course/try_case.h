@@ -22,6 +22,7 @@ struct try_case {
      * property, the kind of violation, and the stack trace of a crash. */
     struct buf signature;
     bool has_stack_trace;
+    nsec failed_at; /* The time of the last event that the checker cites, or 0. */
     struct try_extent extent;
     struct check *check;
     /* Every line that the programs wrote to stdout, with its time and node. It is filled in only if
@@ -39,6 +40,7 @@ struct try_case_options {
     /* The now_awake() time at which to stop the test, or 0 for no deadline. A test that is stopped
      * early is inconclusive. */
     uint64_t give_up_ns;
+    nsec until;  /* The simulated time at which to stop the test, or 0. */
     bool output; /* Keep what the programs write to stdout. */
     /* Called with the verdict while the timeline is still open. It may be NULL. */
     void (*finished)(void *ctx, const struct try_case *c, struct timeline *t);

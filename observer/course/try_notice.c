@@ -135,7 +135,7 @@ void notice_put_output(const struct entry *e, struct buf *into)
     buf_printf(into, "%s", !type ? "wrote a line" : logged ? "reported " : "sent ");
     if (type)
         notice_put_text(type->raw, into);
-    if (type && json_is(dest, JSON_STRING)) {
+    if (type && dest) {
         buf_printf(into, " to ");
         notice_put_text(dest->text, into);
     }

@@ -107,7 +107,7 @@ static void exec_gdb(char *const *argv, const char *output)
 static void exec_with_launcher(enum debugger debugger, char *const *argv)
 {
     static char inspect[] = "inspect", free_port[] = "--port=0"; /* It listens on 127.0.0.1. */
-    size_t n = 0, at = 0;
+    size_t n = 1, at = 0;
     while (argv[n])
         n++;
     char **command = must_alloc(n + 3, sizeof *command);

@@ -117,7 +117,14 @@ static int check_seed_is_deterministic(struct campaign *c, uint64_t seed, struct
      * again would take seconds. */
     if (first->worst == STEP_STOPPED)
         return EXIT_DONE;
-    try_case_run(&second, &o, c->workers->programs, &(struct try_case_options){.output = true});
+    /* A failure needs to be repeatable only up to its violation. */
+    nsec until =
+        first->failed_at && first->failed_at < o.duration ? first->failed_at + NSEC_PER_S : 0;
+    try_case_run(&second, &o, c->workers->programs,
+                 &(struct try_case_options){.output = true, .until = until});
+    if (until && second.fatal.len == 0 && second.output.len < first->output.len &&
+        bytes_equal(buf_bytes(&second.output), bytes_of(first->output.base, second.output.len)))
+        first->output.len = second.output.len;
     progress_clear();
     bool recovered = seed == c->tally.failed && first->verdict != VERDICT_REFUTED;
     if (second.refusal[0]) {
