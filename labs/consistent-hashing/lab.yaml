@@ -318,7 +318,7 @@ sandbox:
         - {as: entries, measure: ring-entries}
       found:
         - {if: "{algorithm} = 1", say: "Removing one server moved {moved} keys"}
-        - {if: "{fullest} > 115", say: "Only C's {moved} keys moved, but the load is uneven"}
+        - {if: "{fullest} > 115", say: "Only C's {moved} keys moved, but one server holds {fullest}"}
         - "Only C's {moved} keys moved, and no server is overloaded"
       tell:
         - {of: removed, at: departed, if: "{algorithm} = 1", say: "You removed server C, so [hash mod N] now divides by a smaller N."}

@@ -324,7 +324,6 @@ sandbox:
   intro: >-
     Three replicas accept likes independently and exchange their state at regular intervals. Choose how often they
     synchronize and how they merge.
-  strip: show
   groups:
     - protocol: eventual
       count: 3

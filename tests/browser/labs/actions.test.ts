@@ -89,7 +89,7 @@ describe('the picture', () => {
 
     it('reaches nodes and links from the keyboard, also in the compact view', async () => {
         const { page, complaints } = await open(browser, desk, 'light');
-        const run = await sandbox(page, 'heartbeat/sim/10');
+        const run = await sandbox(page, 'lamport/sim/7');
         await page.locator('.compact-view').waitFor();
         await nodeButton(page, 'n1').focus();
         const cancel = ['Enter', 'Escape'];

@@ -44,7 +44,7 @@
         },
         describe: (s, node) => s.clientNames[node] ?? `replica with ${replicaValue(s, node) || 'no value'}`,
         aboveDetails: true,
-        minHeight: (_, width) => (isNarrow(width) ? 240 : 300),
+        minHeight: (_, width, parts) => (isNarrow(width) ? (parts?.includes('guarantees') ? 360 : 240) : 300),
     };
 </script>
 

@@ -260,7 +260,7 @@
             {@const replica = replicas[i] ?? 0}
             {@const labelAt = {
                 x: to.x + Math.sign(from.x - to.x) * (font + 28),
-                y: to.y + (to.y > from.y + 1 ? 1 : -1) * (font < 14 ? 20 : 12),
+                y: to.y + (to.y > from.y + 1 ? 1 : -1) * 20,
             }}
             {#if cluster && coordinators[side]}<Link
                     a={coordinators[side]}

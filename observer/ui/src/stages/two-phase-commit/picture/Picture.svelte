@@ -184,7 +184,8 @@
         if (bead.at === 'total') return { x: rightAreaCenter(layout) + 44 * k, y: layout.coordinator.y + 38 * k };
         if (bead.at === 'tradeoff') return { x: layout.area.x + 20 * k, y: layout.coordinator.y + 16 * k };
         // On a narrow screen, put the caption's number above the card, because there is no room beside the text.
-        if (narrow && box !== layout.coordinator && bead.at !== 'messages') return { x: right - 20, y: box.y - 14 };
+        if (narrow && !sandbox && box !== layout.coordinator && bead.at !== 'messages')
+            return { x: right - 20, y: box.y - 14 };
         if (bead.at.endsWith('record')) return { x: right + 15, y: bottom(box) - logHeight(layout) * 0.3 };
         if (bead.at.endsWith('status')) return { x: right - 16 * k, y: box.y + 79 * k };
         if (bead.at === 'messages') {
