@@ -95,7 +95,7 @@ static void strip(const char *name, const char *folder)
             (line[indent] == '#' || strncmp(line + indent, "- ", 2) == 0))
             continue;
         below = 0;
-        walk = walk || strncmp(line, "beats:", 6) == 0;
+        walk = (walk || strncmp(line, "beats:", 6) == 0) && strncmp(line, "sandbox:", 8) != 0;
         if (walk &&
             (strncmp(line + indent, "do:", 3) == 0 || strncmp(line + indent, "then:", 5) == 0))
             below = indent;

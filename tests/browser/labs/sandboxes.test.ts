@@ -54,6 +54,7 @@ it('keeps its cluster, faults and results until Reset, which keeps only the resu
 
     // A link replays the attempts. The browser version relies on this after a reload.
     await go(page, `#/link/${link}`);
+    await press(page, 'What happened');
     await page.getByText('Attempt 3 has no result').waitFor();
     expect(await rows(page)).toHaveLength(3);
     expect(complaints).toEqual([]);
@@ -67,9 +68,10 @@ it('shows the picture, the controls and the first result together in every lab',
     for (const href of await links.evaluateAll((all) => all.map((link) => link.getAttribute('href') ?? ''))) {
         await go(page, `${href}/sim`);
         await press(page, 'Show me');
-        own.orrery('pace', '20');
-        await page.locator('.experiments .met').first().waitFor({ state: 'attached' });
-        own.orrery('pace', '0');
+        const run = await runOf(page);
+        own.orrery('pace', '4', '--run', run);
+        await page.locator('.attempt-results .label').waitFor();
+        own.orrery('pace', '0', '--run', run);
         await page.locator('.account li').first().waitFor();
         await expectDrawn(page, `sandbox-${href}`);
         for (const part of ['.picture-frame > svg', '.sandbox-dials', '.account ol', '.attempt-results']) {
@@ -77,6 +79,6 @@ it('shows the picture, the controls and the first result together in every lab',
             expect(box && box.y + box.height, `${href} ${part}`).toBeLessThan(laptop.height + 1);
         }
         expect(complaints, href).toEqual([]);
-        own.orrery('end');
+        own.orrery('end', '--run', run);
     }
 });

@@ -337,7 +337,7 @@ static void what_is_told(void **state)
          "30:14: {killed.signl}: orrery.Exit has no field of that name; its fields "
          "are node, boot, pid"},
         {"after {silence}", "after {killed.signal}", NULL},
-        {"after {silence}", "after {killed.words.0}", "30:14: {killed.words.0}: orrery.Exit has"},
+        {"after {silence}", "after {killed.words.x}", "30:14: {killed.words.x}: orrery.Exit has"},
         {"[time-out]", "[timeout]",
          "30:14: [timeout] is not listed in terms: expected the name of a term or one of its "
          "words"},

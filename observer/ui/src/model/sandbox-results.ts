@@ -3,7 +3,9 @@ import type { ResultCell, SandboxAttempt, SandboxState } from '../wire/gen/lab_p
 import { readStoredList, sessionStore } from './web-storage';
 
 type Cell = Pick<ResultCell, 'text' | 'value' | 'comparable'>;
-export type Row = Pick<SandboxAttempt, 'number' | 'fromNs' | 'label' | 'failed' | 'disturbed'> & { cells: Cell[] };
+export type Row = Pick<SandboxAttempt, 'number' | 'action' | 'fromNs' | 'label' | 'failed' | 'disturbed'> & {
+    cells: Cell[];
+};
 
 export interface Results {
     rows: Row[];
@@ -25,8 +27,9 @@ export const isSameAttempt = (a: Row, b: Row | undefined): boolean => a.number =
 /** Appends the attempts of the current cluster to the results of earlier clusters. */
 export function mergeResults(earlier: Results, state: SandboxState | undefined): Results {
     if (!state) return earlier;
-    const own = state.attempts.map(({ number, fromNs, label, failed, disturbed, cells }) => ({
+    const own = state.attempts.map(({ number, action, fromNs, label, failed, disturbed, cells }) => ({
         number,
+        action,
         fromNs,
         label,
         failed,
@@ -46,10 +49,14 @@ export interface Change {
     verdict: 'better' | 'worse';
 }
 
-/** Compares a cell with the nearest undisturbed result above it. `better` is "lower", "higher" or empty. */
+/** Compares a cell with the previous undisturbed result of the same action. `better` is "lower", "higher" or empty. */
 export function changeOf(rows: readonly Row[], row: number, column: number, better: string): Change | undefined {
     const cell = rows[row]?.cells[column];
-    const before = rows.slice(0, row).findLast(({ failed, disturbed }) => !failed && !disturbed)?.cells[column];
+    const before = rows
+        .slice(0, row)
+        .findLast(({ action, failed, disturbed }) => action === rows[row]?.action && !failed && !disturbed)?.cells[
+        column
+    ];
     if (!better || !cell?.comparable || !before?.comparable) return undefined;
     if (cell.text === before.text || cell.value === before.value) return undefined;
     const rose = cell.value > before.value;

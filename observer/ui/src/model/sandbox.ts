@@ -69,3 +69,11 @@ export function sandboxControls(
 
 /** A lab's sandbox shows its plain commands above the picture, and its other controls under Settings. */
 export const isToolbarControl = ({ kind, line }: Control): boolean => kind === 'command' && !/VALUE|NODE/.test(line);
+
+/** Adds the fault and speed controls, and thus their keyboard shortcuts, to those of a lab's sandbox. */
+export function withUsualControls(own: readonly Control[], protocol: Protocol | undefined, nodes: number): Control[] {
+    return [
+        ...own,
+        ...usualControls(protocol, nodes, false).filter(({ kind }) => !own.some((control) => control.kind === kind)),
+    ];
+}

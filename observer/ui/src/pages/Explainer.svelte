@@ -14,7 +14,7 @@
     import { heldKey, holding, lineFor, type Holding } from '../model/held';
     import { cutLines, type Pair } from '../model/cutting';
     import { commandFor, commandsFor, paceControl } from '../model/commands';
-    import { isToolbarControl, sandboxControls } from '../model/sandbox';
+    import { isToolbarControl, sandboxControls, withUsualControls } from '../model/sandbox';
     import { noResults, saveResults } from '../model/sandbox-results';
     import { addressValue, isSandboxRoute, runInAddress, withAddressValue } from '../model/run-address';
     import { duration, eventName, instant } from '../model/format';
@@ -84,7 +84,7 @@
 
     /* A sandbox's address names its run and its view, so that Reload, Back and Forward return to them. */
     const addressed = untrack(() => !panel && isSandboxRoute(route));
-    const viewInAddress = (): RunView => (['story', 'details', 'settings'] as const).find(one => one === addressValue(location.hash, 'view')) ?? firstView;
+    const viewInAddress = (): RunView => (['story', 'details', 'log', 'settings'] as const).find(one => one === addressValue(location.hash, 'view')) ?? firstView;
     if (addressed) view = viewInAddress();
     function nameRunInAddress(name: string): void {
         if (addressed) rewriteAddress(withAddressValue(location.hash, 'run', name));
@@ -380,7 +380,7 @@
     const its = $derived(session.recorded ? stateAt(session.story, looking.at) : session.labState);
     const leads = $derived(session.selected && inspected === session ? ledTo(sceneHere(), session.selected.happening.ordinal) : []);
     const open = $derived(its?.exercises.findIndex(e => e.state === AnswerState.ANSWER_OPEN) ?? -1);
-    const controls = $derived(session.lab && (session.lab.task || session.sandbox) ? [...session.lab.controls.filter(c => c.kind !== 'pace'), paceControl] : session.lab?.controls ?? sandboxControls(session.run?.protocol ?? '', session.protocols, session.labs, nodes).filter(c => c.kind !== 'pace' || !session.testsProgram || session.run?.simulated));
+    const controls = $derived(session.lab?.task ? [...session.lab.controls, paceControl] : session.lab && session.sandbox ? withUsualControls(session.lab.controls, session.protocols.find(p => p.name === session.run?.protocol), nodes.length) : session.lab?.controls ?? sandboxControls(session.run?.protocol ?? '', session.protocols, session.labs, nodes).filter(c => c.kind !== 'pace' || !session.testsProgram || session.run?.simulated));
     const commands = $derived(session.recorded ? [] : commandsFor(controls, session.nameOf(target), nodes.find(n => n.node === target)?.state ?? ''));
     const probe = $derived(session.recorded || session.lab?.task?.kind === 'tune' ? undefined : (line: string): void => void session.act(line));
     const isolated = $derived(nodes.map(n => n.node).filter(node => isIsolated(staged.clusterAt(looking.at, looking.live && !looking.recorded), node)));

@@ -42,7 +42,12 @@
     {#if !anchor}
         <LifeMark {life} /><b>{name}</b>
         {#if faults}<span class="faults">{faults}</span>{/if}
-        <span class="description">{description}</span>
+        <span class="description"
+            >{description
+                .split(', ')
+                .filter((part) => !name.includes(part))
+                .join(', ')}</span
+        >
     {:else if badge}
         <span class="faults">{badge}</span>
     {/if}

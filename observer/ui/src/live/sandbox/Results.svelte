@@ -1,4 +1,4 @@
-<!-- The table of a sandbox's latest attempts. An arrow marks each result that is better or worse than the one above. -->
+<!-- The table of a sandbox's latest attempts. An arrow marks each result that is better or worse than before. -->
 <script lang="ts">
     import { unbroken } from '../../model/format';
     import { changeOf, isSameAttempt } from '../../model/sandbox-results';
