@@ -62,10 +62,29 @@ static bool read_entry(const struct zip_reader *reader, unzFile zip)
     return whole;
 }
 
+/* Returns whether the file ends with the record that closes an archive. Minizip-ng, which some
+ * systems provide as Minizip, would silently read what is left of an interrupted download. */
+static bool is_complete(const char *path)
+{
+    enum { END_RECORD = 22 }; /* Its last two bytes give the length of a comment that follows. */
+    uint8_t tail[END_RECORD + UINT16_MAX];
+    FILE *file = fopen(path, "re");
+    if (!file)
+        return false;
+    (void)fseek(file, -(long)sizeof tail, SEEK_END); /* A shorter file is read from its start. */
+    size_t n = fread(tail, 1, sizeof tail, file);
+    (void)fclose(file);
+    for (size_t end = n; end >= END_RECORD; end--)
+        if (memcmp(tail + end - END_RECORD, "PK\5\6", 4) == 0 &&
+            tail[end - 2] + 256U * tail[end - 1] == n - end)
+            return true;
+    return false;
+}
+
 const char *zip_read_file(const struct zip_reader *reader, const char *path)
 {
     unz_global_info64 info = {0};
-    unzFile zip = unzOpen64(path);
+    unzFile zip = is_complete(path) ? unzOpen64(path) : NULL;
     if (!zip)
         return damaged;
     const char *problem = unzGetGlobalInfo64(zip, &info) == UNZ_OK
