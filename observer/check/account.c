@@ -139,7 +139,7 @@ Orrery__IncidentMessage *account_add_message(struct account *a, uint64_t event)
 /* Returns whether the send `e` belongs to the exchange of `node` that began at the event `first`,
  * and is not just a retransmission. */
 static bool extends_exchange(struct account *a, const struct entry *e, uint32_t node,
-                             uint64_t first)
+                             uint64_t first, uint64_t start_ns)
 {
     struct display_style style;
     uint32_t to = recipient_of(e);
@@ -149,12 +149,16 @@ static bool extends_exchange(struct account *a, const struct entry *e, uint32_t 
         const Orrery__IncidentMessage *m = a->incident->messages[i];
         if ((uint64_t)m->send_event < first || (uint64_t)m->send_event > e->ordinal)
             continue;
-        if (m->from == e->node && m->to == to && strcmp(m->name, style.label) == 0)
+        /* A peer that sends the node's own type of request is serving another client. */
+        bool same_link = (m->from == e->node && m->to == to) || (m->from == node && to == node);
+        if (same_link && strcmp(m->name, style.label) == 0)
             return false;
         prompted |= m->from == node && m->to == e->node && m->fate == FATE(DELIVERED) &&
                     (uint64_t)m->receive_event < e->ordinal;
     }
-    return prompted && !(style.flags & SHOWN_ROUTINE);
+    bool answers_peer =
+        e->node == node && (style.flags & SHOWN_REPLY) && e->head.mono_ns > start_ns + SAME_STEP_NS;
+    return prompted && !answers_peer && !(style.flags & SHOWN_ROUTINE);
 }
 
 bool account_add_exchanges(struct account *a, uint32_t node, uint64_t first, uint64_t last)
@@ -162,6 +166,7 @@ bool account_add_exchanges(struct account *a, uint32_t node, uint64_t first, uin
     size_t limit = a->incident->n_messages + EXCHANGES_MAX;
     bool sent = timeline_holes(a->timeline) > 0;
     struct entry e;
+    const uint64_t start_ns = timeline_get(a->timeline, first, &e) ? e.head.mono_ns : 0;
     limit = limit < CONTEXT_MESSAGES_MAX ? limit : CONTEXT_MESSAGES_MAX;
     for (uint64_t at = first; at <= last; at++) {
         if (at >= first + SEARCH_MAX || !timeline_get(a->timeline, at, &e))
@@ -170,8 +175,8 @@ bool account_add_exchanges(struct account *a, uint32_t node, uint64_t first, uin
         if (e.head.body != BODY(SEND) || e.node == a->clients || to == a->clients ||
             (e.node != node && to != node))
             continue;
-        sent |= e.node == node;
-        if (a->incident->n_messages < limit && extends_exchange(a, &e, node, first))
+        sent |= e.node == node && to != node;
+        if (a->incident->n_messages < limit && extends_exchange(a, &e, node, first, start_ns))
             (void)account_add_message(a, at);
     }
     return sent;
@@ -311,7 +316,7 @@ void account_add_faults(struct account *a, uint64_t first, uint64_t last)
     for (int kind = 0; kind < NO_FAULT && !(explained && kind >= PACKET_LOSS); kind++) {
         size_t commands = (size_t)(found[kind][0] != 0) + (found[kind][1] != 0);
         /* A fault and its repair are shown together or not at all. */
-        if (a->incident->n_steps + commands > USUAL_STEPS)
+        if (a->incident->n_steps + commands > USUAL_STEPS + (explained ? 0U : 1U))
             continue;
         account_add_event(a, found[kind][0]);
         account_add_event(a, found[kind][1]);

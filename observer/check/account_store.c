@@ -127,19 +127,17 @@ static void add_operation(struct account *a, const struct store_operation *o, bo
 Orrery__Incident *account_of_store(struct timeline *t, const struct finding *f)
 {
     struct store_operation operations[OPERATIONS_MAX];
-    uint64_t first = UINT64_MAX, last = 0;
+    uint64_t last = 0;
     if (f->n_events == 0 || f->n_events > OPERATIONS_MAX)
         return NULL;
     for (uint32_t i = 0; i < f->n_events; i++) {
         if (!read_operation(t, f->events[i], &operations[i]))
             return NULL;
-        first = operations[i].invoke.ordinal < first ? operations[i].invoke.ordinal : first;
         last = operations[i].complete.ordinal > last ? operations[i].complete.ordinal : last;
     }
     struct account a = account_begin(t, f);
     for (uint32_t i = 0; i < f->n_events; i++)
         add_operation(&a, &operations[i], f->events[i] == last);
-    account_add_faults(&a, first, last);
     account_set(&a.incident->evidence->caption, "Each bar runs from a request to its reply.");
     return account_finish(&a);
 }

@@ -17,9 +17,9 @@ struct form {
 
 static const struct form events[] = {
     {"voted", "voted for {for} in term {term}", PROGRAM_VOTED},
-    {"elected", "became the leader of term {term}, with a log that ended at entry {last_index}",
+    {"elected", "was elected leader of term {term}, with a log that ended at entry {last_index}",
      PROGRAM_ELECTED},
-    {"elected", "became the leader of term {term}", PROGRAM_ELECTED},
+    {"elected", "was elected leader of term {term}", PROGRAM_ELECTED},
     {"role", "became a {role} in term {term}", PROGRAM_ROLE},
     {"committed", "committed entry {index} from term {entry_term} as the leader of term {term}",
      PROGRAM_COMMITTED},

@@ -4,6 +4,7 @@
 #include "base/must.h"
 #include "check/account.h"
 #include "check/report.h"
+#include "timeline/program_names.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -142,6 +143,12 @@ static void describe_violation(struct tracker *t, struct incident *x, const stru
                     starts_with_name ? text[0] : toupper((unsigned char)text[0]), text + 1);
 }
 
+/* The workload's checker reports the crash of a user's program too, and with its traceback. */
+static bool is_program_crash(const struct tracker *t, const struct finding *f)
+{
+    return finding_is_about(f, "lives/survival") && run_program_nodes(timeline_info(t->timeline));
+}
+
 void violations_report(struct tracker *t)
 {
     struct violations *v = t->violations;
@@ -149,7 +156,7 @@ void violations_report(struct tracker *t)
     uint32_t n = check_peek(v->check, &findings);
     for (uint32_t i = 0; i < n && i < FINDINGS_MAX; i++) {
         const struct finding *f = &findings[i];
-        bool failed = f->verdict == VERDICT_REFUTED;
+        bool failed = f->verdict == VERDICT_REFUTED && !is_program_crash(t, f);
         if (failed == (v->incidents[i] != 0) && !t->finished)
             continue;
         struct incident *x = incident_get(t, v->incidents[i]);

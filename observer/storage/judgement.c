@@ -32,6 +32,23 @@ static char *sentence_of(const struct finding *f, const char *explanation)
     return (char *)text.base;
 }
 
+/* Removes control characters, except for the line breaks that tracebacks and tables need. */
+static void clean_judgement(Orrery__Judgement *j)
+{
+    char **originals = must_alloc(j->n_checks, sizeof *originals);
+    for (size_t i = 0; i < j->n_checks; i++)
+        originals[i] = must_copy(j->checks[i]->sentence);
+    clean_message(&j->base);
+    for (size_t i = 0; i < j->n_checks; i++) {
+        char *sentence = j->checks[i]->sentence;
+        for (size_t at = 0; sentence[at] && originals[i][at]; at++)
+            if (originals[i][at] == '\n' && sentence[at] == '?')
+                sentence[at] = '\n';
+        free(originals[i]);
+    }
+    free(originals);
+}
+
 static Orrery__CheckState *state_of(const struct check *c, const struct finding *f)
 {
     char text[128];
@@ -58,7 +75,7 @@ Orrery__Judgement *judgement_of(const struct check *c, uint64_t entries)
     j->checks = must_alloc(n, sizeof(void *));
     for (uint32_t i = 0; i < n; i++)
         j->checks[j->n_checks++] = state_of(c, &all[i]);
-    clean_message(&j->base); /* Sentences have names from the events in them. */
+    clean_judgement(j); /* Sentences have names from the events in them. */
     return j;
 }
 
@@ -118,7 +135,8 @@ static Orrery__JudgementKept *kept_of(const char *path)
     Orrery__JudgementKept *kept = read_kept(file);
     if (kept && kept->bytes == now.bytes && kept->changed_wall_ns == now.changed_wall_ns &&
         strcmp(kept->program, now.program) == 0) {
-        clean_message(&kept->base);
+        if (kept->judgement)
+            clean_judgement(kept->judgement);
         return kept;
     }
     if (kept)

@@ -64,8 +64,17 @@ class Failures(Program):
         self.build("raft-election")
         _, account = self.fail_with("raft-replication --scenario failover", "no-election-restriction")
         culprit = int(account["evidence"]["culprit"])
-        self.assertRegex(self.orrery(0, f"why e{culprit} no-election-restriction.orr"), r"became the leader of term \d+")
+        self.assertRegex(self.orrery(0, f"why e{culprit} no-election-restriction.orr"), r"was elected leader of term \d+")
         self.assertNotIn("error 11", self.orrery(0, "incidents no-election-restriction.orr"))
+
+
+class BuiltInStore(Case):
+    def test_each_conflicting_operation_gets_a_bar(self):
+        self.orrery(1, "sim raft --bug local-reads --seeds 5 --jobs 1 --record run.orr")
+        incidents = json.loads(self.orrery(0, "incidents run.orr --json"))["incidents"]
+        account = next(incident for incident in incidents if incident.get("evidence"))
+        self.assertEqual(len(account["bands"]), len(account["evidence"]["events"]))
+        self.assertTrue(any("→" in band["label"] for band in account["bands"]))
 
 
 class Sandbox(Program):

@@ -4,6 +4,8 @@
 
 #include <inttypes.h>
 
+enum { FIRST_SANDBOX_VALUE = 100 }; /* Smaller values would look like counts in the picture. */
+
 static const struct rpc topology = {.type = "topology"};
 static const struct rpc broadcast = {.type = "broadcast", .arguments = "MESSAGE"};
 static const struct rpc read = {
@@ -61,7 +63,8 @@ static const struct rpc *generate_request(struct clients *c, const struct worker
     (void)w;
     if (random_below(r, 2))
         return &read;
-    buf_printf(fields, ",\"message\":%" PRIu64, (*next)++);
+    buf_printf(fields, ",\"message\":%" PRIu64,
+               (*next)++ + (c->settings.sandbox ? FIRST_SANDBOX_VALUE : 0));
     return &broadcast;
 }
 

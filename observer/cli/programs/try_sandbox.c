@@ -70,8 +70,9 @@ static double usual_pace(const struct try_options *o)
 {
     if (o->headless)
         return 1;
-    return strcmp(o->workload, "detector") == 0 || strcmp(o->workload, "broadcast") == 0 ? 0.25
-                                                                                         : 0.1;
+    return strcmp(o->workload, "detector") == 0    ? 0.25
+           : strcmp(o->workload, "broadcast") == 0 ? 0.1
+                                                   : 0.05;
 }
 
 static void set_pace(struct session *session, double pace)

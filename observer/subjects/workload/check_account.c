@@ -125,8 +125,11 @@ static void add_call(struct story *s, const struct call *c)
                                            c->invoke_ns, c->complete_ns,
                                            !call_ok(c) && !call_rejected(c), c == s->wrong});
     draw_call(s, c, lane);
-    uint64_t reply = call_reply_event(s->a.timeline, c),
-             end = c->complete_event ? c->complete_event : c->invoke_event;
+    uint64_t reply = call_reply_event(s->a.timeline, c), end = c->complete_event;
+    /* An unanswered request matters from its start, unless the missing reply is itself the failure.
+     */
+    if (!end || (c->failure == WORKLOAD__FAILURE__TIMEOUT && c != s->wrong))
+        end = c->invoke_event;
     bool alone = !account_add_exchanges(&s->a, c->node, c->invoke_event, reply ? reply : end);
     bool needs_peers = run_has_registers(s->r) || s->r->workload == WORKLOAD__WORKLOAD__REGISTER;
     account_add_step(&s->a, end, lane, "A client asked %s to %s, and %s %.*s%s.", node.text,
@@ -226,7 +229,7 @@ static void add_leaders(struct story *s, const struct property *p)
         if (won->kind != RAFT_ELECTED || won->event > s->last)
             continue;
         uint64_t end_ns = leadership_end_ns(s->r, won, &end);
-        (void)snprintf(label, sizeof label, "won term %" PRId64, won->term);
+        (void)snprintf(label, sizeof label, "winner of term %" PRId64, won->term);
         bands++;
         if (end >= s->first)
             account_add_band(&s->a, won->node, ACCOUNT_BAND(LEADING), won->ns, end_ns, label);

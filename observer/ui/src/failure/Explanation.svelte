@@ -2,32 +2,42 @@
 <script lang="ts">
     import { splitIntoBlocks } from '../model/program';
 
-    let { text }: { text: string } = $props();
+    let { text, open }: { text: string; open: boolean } = $props();
 </script>
 
-<section aria-label="Explanation">
+<details {open}>
+    <summary>Explanation and likely causes</summary>
     {#each splitIntoBlocks(text) as block, i (i)}
-        {#if block.startsWith(' ')}<pre>{block}</pre>{:else}<p>{block}</p>{/if}
+        {#if block.startsWith(' ')}
+            <!-- svelte-ignore a11y_no_noninteractive_tabindex (a wide table must be scrollable by keyboard) -->
+            <pre tabindex="0">{block}</pre>{:else}<p>{block}</p>{/if}
     {/each}
-</section>
+</details>
 
 <style>
-    section {
-        display: grid;
-        gap: 8px;
-        padding: 0 24px 16px;
+    summary {
+        padding-block: 4px;
+        font-size: 14px;
+        cursor: pointer;
+    }
+    p,
+    pre {
+        margin-block: 8px;
+    }
+    details {
+        padding: 0 24px;
         color: var(--ink-2);
         font-size: 15px;
         font-variant-ligatures: none;
         overflow-wrap: anywhere;
     }
     pre {
-        margin: 0;
         font: 400 12px/1.5 var(--mono);
-        white-space: pre-wrap;
+        overflow-x: auto;
+        scrollbar-width: thin;
     }
     @media (max-width: 899px) {
-        section {
+        details {
             order: 1;
             padding: 12px 16px;
         }

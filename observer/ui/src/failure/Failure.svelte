@@ -99,8 +99,8 @@
         gap: 24px;
         min-height: 0;
     }
-    .panels > div + div {
-        flex-grow: 1.2;
+    .failure .panels :global(.mergedlog) {
+        font-size: 13px;
     }
     .failure :global(header) {
         display: flex;

@@ -56,6 +56,7 @@
     let surrounding = $state.raw<Piece[]>([]); // The timeline data for the selected incident's time range.
     let showsAll = $state(false);
     let menu = $state.raw<{ node: number; anchor: HTMLElement }>();
+    let hasServices = false;
     let hasClients = false; // Stays true once a client has appeared, so that the lanes do not jump.
 
     const incident = $derived(viewer.incident);
@@ -112,8 +113,10 @@
     const wanted = $derived.by(() => {
         hasClients ||= arrows.some((arrow) => arrow.from === clientsLane);
         const own = session.lanes.slice(1);
-        // A program's clients come first, as external clients do.
-        const ordered = session.testsProgram ? [...own.slice(-2, -1), ...own.slice(0, -2), ...own.slice(-1)] : own;
+        // A program's clients come first, and its services appear once it has used them.
+        hasServices ||= arrows.some((arrow) => arrow.to === own.at(-1));
+        const services = hasServices ? own.slice(-1) : [];
+        const ordered = session.testsProgram ? [...own.slice(-2, -1), ...own.slice(0, -2), ...services] : own;
         const all = [clientsLane, ...operationLanes.map(({ node }) => node), ...ordered];
         if (opened?.lanes.length && !showsAll)
             return all.filter((node) => opened.lanes.some((lane) => lane.node === node));

@@ -261,7 +261,10 @@
                 </div>
             {/if}
             {#if failure}
-                <Explanation text={failure.evidence?.explanation ?? ''} />
+                {#if failure.evidence?.explanation}<Explanation
+                        text={failure.evidence.explanation}
+                        open={!failure.waiting}
+                    />{/if}
                 <details class="all-checks"><summary>All checks</summary>{@render checks()}</details>
             {:else}{@render checks()}{/if}
             {#if attempts?.state?.commandNs && session.incidents && !viewer.showsAttempt && !session.module}

@@ -3,6 +3,7 @@
     import { isDead } from '../../model/processes';
     import { inFlight, progress } from '../shared/flights';
     import { distance, lineBetweenDiscs, pointBetween, textWidth, type Point } from '../shared/geometry';
+    import { faultMarkShare } from '../shared/links';
     import Message from '../shared/Message.svelte';
     import type { Test } from './external';
     import { typeColor } from './traffic';
@@ -43,11 +44,11 @@
                 {to}
                 progress={share}
                 lost={flight.lost || (!flight.ended && share > 0.9 && isDead(test.nodes[flight.to]?.life))}
-                label={fits ? flight.type : ''}
+                label={fits && arrows.find(({ type }) => type === flight.type) === flight ? flight.type : ''}
                 {color}
                 {fontSize}
             />
-        {:else}
+        {:else if !flight.lost || share < faultMarkShare}
             {@const { x, y } = pointBetween(from, to, share)}
             <circle cx={x} cy={y} r="4" fill={color} />
         {/if}

@@ -64,12 +64,10 @@ function describeAccount(s: Test, p: Program, at: number): Caption[] {
     const { balances } = replyOf(s.lastRead);
     const balance = isRecord(balances) ? balances[p.name] : undefined;
     return [
-        ...inDoubt
-            .slice(0, 1)
-            .map(({ txn, sinceNs }): Caption => ({
-                text: `transaction ${txn} in doubt for ${roundDuration(Math.max(0, at - sinceNs))}`,
-                tone: 'brass',
-            })),
+        ...inDoubt.slice(0, 1).map(({ txn, sinceNs }): Caption => ({
+            text: `transaction ${txn} in doubt for ${roundDuration(Math.max(0, at - sinceNs))}`,
+            tone: 'brass',
+        })),
         ...(outcome && inDoubt.length === 0 ? [{ text: outcome }] : []),
         ...(balance === undefined ? [] : [{ text: `balance ${toText(balance)} when last read` }]),
     ];
@@ -77,7 +75,7 @@ function describeAccount(s: Test, p: Program, at: number): Caption[] {
 
 function requestLabel(operation: Operation): string {
     const request = parseObject(operation.request);
-    if (typeof request.txn === 'number') return `coordinator of ${operation.f} ${request.txn}`;
+    if (typeof request.txn === 'number') return `coordinator of transaction ${request.txn}`;
     const { key, ...rest } = request;
     return [operation.f, ...(key === undefined ? [] : [`k${toText(key)}`]), ...valuesOf(rest)].join(' ');
 }
