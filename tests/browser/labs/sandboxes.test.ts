@@ -1,8 +1,10 @@
 // The labs' sandboxes in the page. tests/labs/sandboxes.py covers their measurements and captions.
 import type { Page } from 'playwright-core';
 import { afterAll, expect, it } from 'vitest';
+import { defaultLabs, labsOf } from '../support/labs';
 import { ownObserver } from '../support/observer';
 import { browse, expectDrawn, go, hand, open, runOf, unsound, visitLive } from '../support/page';
+import { paused } from '../support/simulation';
 
 const [own, browser] = await Promise.all([ownObserver(), browse()]);
 afterAll(() => browser.close());
@@ -60,25 +62,20 @@ it('keeps its cluster, faults and results until Reset, which keeps only the resu
     expect(complaints).toEqual([]);
 });
 
-it('shows the picture, the controls and the first result together in every lab', async () => {
+// The suites open a few sandboxes. Running this file by name opens all of them.
+const labs = process.env.ORRERY_SUITE ? defaultLabs : labsOf(own).map(({ name }) => name);
+
+it.each(labs)('shows the picture, the controls and the first result together in %s', async (lab) => {
     const { page, complaints } = await open(browser, laptop, 'dark');
-    await visitLive(page, own.address, '#/sandbox');
-    const links = page.getByRole('navigation', { name: 'Sandboxes of the labs' }).getByRole('link');
-    await links.first().waitFor();
-    for (const href of await links.evaluateAll((all) => all.map((link) => link.getAttribute('href') ?? ''))) {
-        await go(page, `${href}/sim`);
-        await press(page, 'Show me');
-        const run = await runOf(page);
-        own.orrery('pace', '4', '--run', run);
-        await page.locator('.attempt-results .label').waitFor();
-        own.orrery('pace', '0', '--run', run);
-        await page.locator('.account li').first().waitFor();
-        await expectDrawn(page, `sandbox-${href}`);
-        for (const part of ['.picture-frame > svg', '.sandbox-dials', '.account ol', '.attempt-results']) {
-            const box = await page.locator(part).boundingBox();
-            expect(box && box.y + box.height, `${href} ${part}`).toBeLessThan(laptop.height + 1);
-        }
-        expect(complaints, href).toEqual([]);
-        own.orrery('end', '--run', run);
+    await visitLive(page, own.address, routeOf(lab));
+    await press(page, 'Show me');
+    await page.locator('.account li').first().waitFor();
+    const run = await paused(own, page);
+    await expectDrawn(page, `sandbox-${lab}`);
+    for (const part of ['.picture-frame > svg', '.sandbox-dials', '.account ol', '.attempt-results .label']) {
+        const box = await page.locator(part).boundingBox();
+        expect(box && box.y + box.height, part).toBeLessThan(laptop.height + 1);
     }
+    expect(complaints).toEqual([]);
+    run.orrery('end');
 });

@@ -198,7 +198,7 @@ export class Session {
         else if (answer.case === 'incidents' && id === this.incidentsRequest) this.mergeIncidents(answer.value);
         else if (answer.case === 'refused' && id > 0 && id === this.incidentsRequest) this.unexplained = answer.value.sentence;
         else if (answer.case === 'ended' && answer.value.run === this.run?.name) this.ended = answer.value.sentence || `The run ${answer.value.run} has ended.`;
-        else if (answer.case === 'refused' && !this.ended && !this.between && !this.opening) this.say(answer.value.sentence, true); // else it was on its way when the run ended
+        else if (answer.case === 'refused' && !this.ended && !this.between && this.run) this.say(answer.value.sentence, true); // else it was on its way when the run ended
     }
 
     private takeLabState(state: LabState): void {
