@@ -29,7 +29,7 @@ def solved_line(student, task, attempt):
     packed += b"".join(field(3, field(1, given["at_ns"]) + field(2, given["line"])) for given in attempt["commands"])
     packed += field(4, attempt["end_ns"]) + field(5, attempt["cause"]) + field(6, 1) + field(10, attempt.get("revision", 0))
     packed += field(11, attempt.get("edition", 0))
-    return line(field(1, task) + field(12, packed))  # NotebookEntry and TaskAttempt in proto/lab.proto
+    return line(field(1, task) + field(12, packed))  # NotebookEntry in lab.proto and TaskAttempt in attempt.proto
 
 
 def passed_line(student, assignment, program="", **stamp):

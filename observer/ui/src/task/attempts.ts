@@ -3,7 +3,7 @@
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import { base64Decode, base64Encode } from '@bufbuild/protobuf/wire';
 import { localStore, sessionStore, readStoredList } from '../model/web-storage';
-import { TaskAttemptSchema, type TaskAttempt } from '../wire/gen/lab_pb';
+import { TaskAttemptSchema, type TaskAttempt } from '../wire/gen/attempt_pb';
 import { OpenSchema, type Open } from '../wire/gen/session_pb';
 
 interface Saved {
