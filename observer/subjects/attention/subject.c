@@ -14,9 +14,11 @@ static const struct setting_alias aliases[] = {
 };
 
 static const struct model_result results[] = {
-    {"read", "attention.Guess"}, {"look", "attention.Look"},     {"guess", "attention.Guess"},
-    {"learn", "attention.Step"}, {"write", "attention.Written"}, {"test", "attention.Test"},
-    {"set", "attention.Step"},   {"set", "attention.Guess"},     {0},
+    {"read", "attention.Guess"}, {"predict", "attention.Guess"},
+    {"look", "attention.Look"},  {"guess", "attention.Guess"},
+    {"learn", "attention.Step"}, {"write", "attention.Written"},
+    {"test", "attention.Test"},  {"set", "attention.Step"},
+    {"set", "attention.Guess"},  {0},
 };
 
 static const struct narrator narrator = {.model = "the model", .results = results};
