@@ -349,7 +349,8 @@ sandbox:
   common:
     # All members must agree on the strategy, so the group dissolves before it changes.
     setup:
-      - {do: [link all all --delay 0ms, do n1 leave, do n2 leave, do n3 leave], until: [{event: kafka.Group state=EMPTY}], within_ms: 8000, optional: true}
+      - {do: link all all --delay 0ms, wait_ms: 100}
+      - {do: [do n1 leave, do n2 leave, do n3 leave], until: [{event: kafka.Group state=EMPTY}], within_ms: 8000, optional: true}
       - do: [set n1-n3 partition_assignment_strategy=$strategy session_timeout_ms=$timeout, do n1 join, do n2 join]
       - {if: "{action} = 1", until: [{event: consumer.Began, count: 3}], optional: true}
       - {if: "{action} = 2", do: do n3 join, until: [{event: consumer.Began node=n3, catch: "orphan = partition"}, {event: consumer.Began, count: 3, after: start}]}

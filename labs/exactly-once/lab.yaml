@@ -357,7 +357,7 @@ sandbox:
     - name: order
       label: Place an order
       setup:
-        - do: [link all all --delay 0ms, set n3 processing_guarantee=$guarantee, restart n3]
+        - do: [link all all --delay 0ms, set n3 processing_guarantee=$guarantee, restart n2, restart n3]
           until: [{event: start node=n3, then: do n3 work 100}, {event: worker.Began}]
           wait_ms: 600 # The worker bills any order that a disturbed attempt left behind.
         - do: link all all --delay 30ms
