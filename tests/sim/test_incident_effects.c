@@ -60,7 +60,8 @@ static void a_lost_write_sets_the_headline(void **state)
     STORY("kafka", {"producer.acks=1"}, {{"cut n1,n4/others", 5000}}, "n1 led", "The cluster lost");
     STORY("kafka", {"default_replication_factor=2", "unclean_leader_election_enable=true"},
           {{"kill n2", 5000}, {"kill n1", 3000}, {"restart n2", 6000}}, "restarted",
-          "The cluster lost", .forbidden = "of partitions 0", .nodes = 5);
+          "The cluster lost", "moved to n2, which was not in sync", .forbidden = "of partitions 0",
+          .nodes = 5);
     STORY("cap", {"mode=always"},
           {{"cut n1,n2/n3,n4,n5", 100},
            {"ask n1 SET x 1", 500},
@@ -157,6 +158,9 @@ static void a_changed_setting_is_linked_to_its_result(void **state)
     STORY("limiter", {0}, {{"cut n7/n8", 5000}, {"set all fail_open=true", 4000}}, "fail_open",
           .expected = "admitted three requests without", .nodes = 8);
     STORY("quorum", {0}, {{"kill n2", 500}, {"set all w=3", 4000}}, "w=3", "lack of a quorum");
+    STORY("heartbeat", {0},
+          {{"link all all --delay 100ms --jitter 100ms", 2000}, {"set all timeout_ms=260", 2000}},
+          "=260", "suspected");
     STORY("cap", {0}, {{"set n1-n5 timeout_ms=150", 5000}}, "150", .expected = "within 150 ms");
     STORY("kafka", {0}, {{"kill n3", 4000}, {"set n1,n2 min_insync_replicas=3", 4000}}, "=3",
           .expected = "NOT_ENOUGH_REPLICAS");

@@ -166,7 +166,8 @@ static void on_peer_suspected(struct tracker *t, uint32_t peer, struct belief *b
         x = incident_get(t, t->nodes[peer].down.fault);
     if (early && n->clock.fault && n->clock.from_ns >= since_ns)
         x = incident_get(t, n->clock.fault);
-    x = x ? x : find_detector_change(t, peer);
+    struct incident *change = !x || x->delays ? find_detector_change(t, peer) : NULL;
+    x = incident_id(change) > incident_id(x) ? change : x;
     bool woke = x && x->id == n->paused.fault && incident_get(t, n->paused.repair);
     x = woke ? incident_get(t, n->paused.repair) : x ? x : get_false_suspicion_incident(t);
     if (heard_ns < n->started_ns && step_find(x, "suspected")) {

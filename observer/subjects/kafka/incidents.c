@@ -227,6 +227,9 @@ static void update_leader(struct tracker *t, struct partition_story *p, const Ka
         kafka_infer_fencing(t, p->leader);
         struct incident *x = cause_of_lost_session(t, p->leader ? p->leader : m->leader);
         x = x ? x : cause_of_lost_contact(t, p->leader);
+        /* If no replica was left to report the vacancy, a broker's return has ended it. */
+        struct incident *returned = m->clean ? NULL : find_reconnecting_repair(t, m->leader, 0, 0);
+        x = incident_id(returned) > incident_id(x) ? returned : x;
         band_end(incident_get(t, p->failover), p->leader, BAND(LEADING), t->now.ns);
         p->failover = incident_id(x);
         if (x)

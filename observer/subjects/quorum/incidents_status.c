@@ -58,6 +58,8 @@ bool quorum_claim_availability(const struct tracker *t, const struct incident *x
 {
     node_set running = tracker_running(t) & t->members, left = running, failing = 0, isolated = 0;
     node_set improvising = 0;
+    bool absence =
+        false; /* Some coordinator can read a key, but cannot show that one is missing. */
     uint32_t stalling = 0; /* The replicas whose disks may hold up a reply beyond the timeout. */
     struct prospects all[NODE_SET_SIZE] = {0};
     FOR_NODES (node, running) {
@@ -66,6 +68,8 @@ bool quorum_claim_availability(const struct tracker *t, const struct incident *x
                     (!disk->delay_ns ||
                      2 * disk->delay_ns >= MILLISECONDS(tracker_setting(t, node, "timeout_ms")));
         all[node] = assess(t, node, replicas);
+        absence |= (all[node].working & OP(READ)) &&
+                   set_size(replicas & ~tracker_reachable(t, node)) >= all[node].w;
         failing |= all[node].blocked ? node_bit(node) : 0;
         if ((t->members & ~(t->nodes[node].cut_from & t->nodes[node].cut_to)) == node_bit(node))
             isolated |= node_bit(node);
@@ -90,6 +94,9 @@ bool quorum_claim_availability(const struct tracker *t, const struct incident *x
     }
     if (improvising)
         describe_sloppy_quorum(t, x, o, improvising);
+    if (absence)
+        outlook_append(o, "Reading a key that does not exist can still fail, because that takes N "
+                          "- W + 1 replies.");
     if (!failing)
         return true;
     append_node_state(t, o, t->down & replicas, "down");
