@@ -197,7 +197,10 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     else
         CLAIM(t, x, o, OP(LOCK), VERDICT(WORKS), running, "all processes can reach each other",
               .verb = "be granted",
-              .caveat = faulty_disk ? "a process writes to its disk only now and then" : NULL);
+              .caveat = faulty_disk ? "a process writes to its disk only now and then"
+                        : story->waiting
+                            ? "a new request must queue behind one that is still waiting"
+                            : NULL);
     if (!(story->waiting | story->holding))
         outlook_suggest(o, PHRASE("Let n%u request the lock", set_next(running, 0)),
                         PHRASE("do n%u request", set_next(running, 0)));
