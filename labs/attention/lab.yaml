@@ -273,5 +273,5 @@ sandbox:
     - {title: Scores per layer, better: lower, say: "{guess.matches}"}
   experiments:
     - {goal: Shorten the text until there is nothing to copy., reached: "{guess.after} = 0", show_me: "text='so we thank aunt'"}
-    - {goal: Get a word copied in a text of 14 words or more. How many scores does that take?, reached: "{guess.place} >= 14 and {guess.after_share} >= {guess.share}", show_me: "text='my aunt zora made a big warm pie for us so we thank aunt'"}
+    - {goal: Make the model copy a word in a text of 14 words or more. How many scores does that take?, reached: "{guess.place} >= 14 and {guess.after_share} >= {guess.share}", show_me: "text='my aunt zora made a big warm pie for us so we thank aunt'"}
     - {goal: "Disable layer 1, which tells each word what came before it. Can the model still copy?", reached: "{disabled} = 1 and {guess.after} > 0", show_me: disabled=1}

@@ -216,7 +216,7 @@ controls:
 
 sandbox:
   intro: This network learns to label points green or orange. Every attempt restarts training with the same random seed, so only your settings change the result.
-  hint: Gray curves are your earlier attempts on the same data.
+  hint: The gray curves show your earlier attempts on the same data.
   groups:
     - name: network
       protocol: backpropagation

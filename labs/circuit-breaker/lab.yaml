@@ -335,7 +335,7 @@ sandbox:
       found: "{views|page view|page views} failed during the outage"
       tell:
         - {of: hung, at: database, say: "The inventory service sent {calls|call|calls} to the hung database. The picture shows the end of the outage."}
-        - {of: outage, at: views, if: "{trips} = 0 and {views} > 0", say: "Waiting purchases kept filling the frontend's [thread pool], which caused a [cascading failure]."}
+        - {of: outage, at: views, if: "{trips} = 0 and {views} > 0", say: "Blocked purchases kept filling the frontend's [thread pool], which caused a [cascading failure]."}
         - {of: outage, at: states, if: "{trips} = 1", say: "Once the breaker was [open], purchases could [fail fast] instead of holding threads."}
         - {of: outage, at: states, if: "{trips} > 1", say: "The breaker opened {trips} times, because its trial calls failed while it was [half-open]."}
         - {of: recovered, at: frontend, if: "{rejected} = 0", say: "Purchases worked again {recovered - resumed} after the database recovered."}

@@ -373,7 +373,7 @@ sandbox:
       tell:
         - {of: liked, at: n3, say: "Just after a synchronization, A accepted three likes, B accepted two and C accepted one."}
         - {of: converged, at: n1, if: "{key} = 1", say: "Under [last write wins], C's total replaced the others, because it was written last."}
-        - {of: converged, at: n1, if: "{key} = 2", say: "The [G-counter] merged the three counts separately, so no like was overwritten."}
+        - {of: converged, at: n1, if: "{key} = 2", say: "The [G-counter] kept a separate count for each replica, so no like was overwritten."}
         - {of: converged, at: status, say: "The replicas took {converged - liked} to [converge]. They exchanged {messages} messages in 2.5 seconds."}
   results:
     - {title: Likes kept, better: higher, say: "{kept}"}

@@ -331,7 +331,7 @@ controls:
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
 
 sandbox:
-  intro: A worker reads an order, writes a bill and saves its offset. Choose its processing guarantee and when it crashes, and then count the bills.
+  intro: A worker reads an order, writes a bill and saves its offset. Choose a processing guarantee and a crash point, and then count the bills.
   hint: The consumer uses read_committed. We delay each message by 30 ms.
   groups:
     - {name: broker, protocol: kafka, count: 1, settings: [num_partitions=1, default_replication_factor=1], peers: [broker, shop, worker, consumer], roles: [{name: the broker, label: B}]}
@@ -388,8 +388,8 @@ sandbox:
         - {of: took, at: first-run, if: "{crash} = 1 and {guarantee} = 3", say: "The worker wrote the bill and the offset in one [transaction], which takes extra round trips."}
         - {of: took, at: first-run, if: "{crash} = 2", say: "The worker crashed just before it sent the bill."}
         - {of: took, at: first-run, if: "{crash} = 3", say: "The worker crashed just after the broker had stored the bill."}
-        - {of: end, at: second-run, if: "{crash} > 1 and {guarantee} = 1", say: "It had already saved its offset, so it skipped the order after the restart."}
-        - {of: end, at: second-run, if: "{crash} > 1 and {guarantee} > 1", say: "Its [committed offset] had not moved, so it processed the order again."}
+        - {of: end, at: second-run, if: "{crash} > 1 and {guarantee} = 1", say: "The worker had already saved its offset, so it skipped the order after the restart."}
+        - {of: end, at: second-run, if: "{crash} > 1 and {guarantee} > 1", say: "The [committed offset] had not moved, so the worker processed the order again."}
         - {of: end, at: log, if: "{crash} = 3 and {guarantee} = 3", say: "The first bill was [aborted], so the [read_committed] consumer skipped it."}
         - {of: end, at: committed, if: "{bills} = 0", say: "The consumer received no bill."}
         - {of: end, at: committed, if: "{bills} > 0", say: "The consumer received {bills|bill|bills} for this order."}

@@ -297,8 +297,8 @@ sandbox:
         - The update missed {missed|node|nodes}
       tell:
         - {of: published, at: source, say: "The source published an update, and each informed node could forward it for {limit|round|rounds}."}
-        - {of: ended, at: round, if: "{loss} = 0", say: "The nodes sent {sent|message|messages}, and {useful} of them informed a new node."}
-        - {of: ended, at: round, if: "{loss} > 0", say: "The nodes sent {sent|message|messages}, of which {arrived} arrived and {useful} informed a new node."}
+        - {of: ended, at: round, if: "{loss} = 0", say: "The nodes sent {sent|message|messages}, and {useful} of them reached a new node."}
+        - {of: ended, at: round, if: "{loss} > 0", say: "The nodes sent {sent|message|messages}, of which {arrived} arrived and {useful} reached a new node."}
         - {of: ended, at: legend, if: "{missed} > 0", say: "More [redundancy] or [anti-entropy] would help the update reach the rest of the cluster."}
         - {of: ended, at: legend, if: "{missed} = 0", say: "Peers are chosen at random, so repeat the attempt to see whether this setting is reliable."}
       row: "{limit} per node, {loss} loss"

@@ -345,6 +345,6 @@ sandbox:
     - {title: Time to finish, better: lower, say: "{time}"}
     - {title: Keys out of order, better: lower, say: "{reordered}"}
   experiments:
-    - {goal: Send the records so that every key is sure to stay in order., reached: "{partitioner} = 1 and {reordered} = 0", show_me: send}
+    - {goal: Guarantee that the records for each key stay in order., reached: "{partitioner} = 1 and {reordered} = 0", show_me: send}
     - {goal: "Create a hot key, so that one consumer gets at least 15 records.", reached: "{load} >= 15", show_me: hot=100}
     - {goal: "Redirect at least 70% of the traffic, but spread the load evenly. What do you give up?", reached: "{hot} >= 70 and {partitioner} = 2", show_me: hot=100 partitioner=round-robin}

@@ -263,10 +263,10 @@ sandbox:
         - {if: "{paid.clock_ns} < {ordered.clock_ns}", say: "By the wall clocks, the payment came before the order"}
         - Both logs put the causes first
       tell:
-        - {of: paid, if: "{skew} = 2", say: "Billing recorded the payment with an exact wall clock."}
+        - {of: paid, if: "{skew} = 2", say: "Billing recorded the payment with an accurate wall clock."}
         - {of: paid, if: "{skew} != 2", say: "Billing recorded the payment while its wall clock was {skew}."}
         - {of: done, at: wall-log, if: "{wall} > 0", say: "The [clock skew] exceeded the message delay, so {wall|message|messages} seemed to travel back in time."}
-        - {of: done, at: wall-log, if: "{wall} = 0", say: "Each message took longer than the [clock skew], so the wall clocks gave the right order."}
+        - {of: done, at: wall-log, if: "{wall} = 0", say: "The message delay exceeded any [clock skew], so the wall clocks gave the right order."}
         - {of: done, at: lamport-log, check: "{logical} = 0", say: "The [Lamport clock] ignores skew. Its timestamps rose from {ordered.number} to {paid.number} to {shipped.number}."}
   results:
     - {title: Misordered by wall clock, better: lower, say: "{wall}"}
@@ -274,4 +274,4 @@ sandbox:
   experiments:
     - {goal: Make the item seem to ship before it is paid for., reached: "{shipped.clock_ns} < {paid.clock_ns}", show_me: skew=1000ms}
     - {goal: Make the payment seem to come before the order., reached: "{paid.clock_ns} < {ordered.clock_ns}", show_me: skew=-1000ms}
-    - {goal: Get the right order from the wall clocks although Billing's is wrong., reached: "{skew} != 2 and {wall} = 0", show_me: skew=200ms delay=300ms}
+    - {goal: Skew Billing's clock without putting the wall-clock log out of order., reached: "{skew} != 2 and {wall} = 0", show_me: skew=200ms delay=300ms}

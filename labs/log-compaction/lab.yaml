@@ -315,5 +315,5 @@ sandbox:
     - {title: Tombstone after 4 s, better: higher, value: "{freed}", say: [{if: "{freed} = 0", say: kept}, removed]}
   experiments:
     - {goal: Make the consumer miss the deletion., reached: "{seen} = 0", show_me: delete}
-    - {goal: Let a consumer that is offline for 3 seconds see the deletion., reached: "{seen} = 1 and {offline} = 12", show_me: retention=6000}
+    - {goal: Make the consumer see the deletion after 3 seconds offline., reached: "{seen} = 1 and {offline} = 12", show_me: retention=6000}
     - {goal: "Let the consumer see the deletion, and still have the tombstone removed within 4 seconds.", reached: "{seen} = 1 and {freed} = 1", show_me: retention=1500 offline=4}

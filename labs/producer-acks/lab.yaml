@@ -284,7 +284,7 @@ controls:
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
 
 sandbox:
-  intro: A producer sends three records to a partition with three replicas. Choose how long it waits for them, and then crash the leader or the followers.
+  intro: A producer sends three records to a partition with three replicas. Choose how many replicas it waits for, and then crash the leader or the followers.
   hint: Click a broker to kill or pause it. Brokers 4 and 5 hold no replica.
   groups:
     - name: brokers
@@ -340,8 +340,8 @@ sandbox:
         - {of: stored, at: producer, if: "{acks} > 1", say: "The leader waited for the [in-sync replicas], so a write took {latency} on average."}
         - {of: crashed, at: controller, say: "The leader crashed, and the [controller] elected broker {elected.leader}."}
         - {of: elected, at: watermark, if: "{kept} = 3", say: "The new leader had already fetched every record."}
-        - {of: elected, at: watermark, if: "{kept} = 0", say: "The new leader had none of the records, and the producer has no copies to resend."}
-        - {of: elected, at: watermark, if: "{kept} > 0 and {kept} < 3", say: "The new leader had fetched {kept} of the records, and the producer has no copies to resend."}
+        - {of: elected, at: watermark, if: "{kept} = 0", say: "The new leader had none of the records, and the producer had no copies to resend."}
+        - {of: elected, at: watermark, if: "{kept} > 0 and {kept} < 3", say: "The new leader had fetched {kept} of the records, and the producer had no copies to resend."}
     - name: followers
       label: Crash the followers, then send
       steps:

@@ -326,7 +326,7 @@ sandbox:
         - {at: bucket, if: "{algorithm} = 2 and {rejected} = 0", say: "The queue had room for every later request, so none was rejected."}
         - {at: rejected, if: "{algorithm} = 3", say: "The limiter rejected {rejected|request|requests} while the log held 5 timestamps from the past second."}
         - {at: busiest, if: "{algorithm} = 1 and {rejected} = 0", say: "With this [capacity], the server had to absorb the client's whole peak."}
-        - {at: busiest, if: "{algorithm} = 1 and {rejected} > 0", say: "A larger [capacity] rejects fewer requests, but the server must absorb a higher peak."}
+        - {at: busiest, if: "{algorithm} = 1 and {rejected} > 0", say: "A larger [capacity] means fewer rejections, but the server must absorb a higher peak."}
         - {at: busiest, if: "{algorithm} = 3", check: "{peak} <= 5", say: "The server never got more than 5 requests in any second, and no request waited."}
         - {of: drained, at: busiest, if: "{algorithm} = 2", say: "The queue released one request every 200 ms, so a longer queue means a longer wait."}
   results:

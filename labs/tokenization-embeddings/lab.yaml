@@ -244,16 +244,16 @@ sandbox:
       found: "Your text became {encoded.count|token|tokens}"
       tell:
         - {of: opened, at: characters, say: "The tokenizer began with one [token] for each byte of your text."}
-        - {of: encoded, at: merged, if: "{merges} > 0", say: "It made {merges|merge|merges}, until its [vocabulary] had no token for any pair within a word."}
+        - {of: encoded, at: merged, if: "{merges} > 0", say: "It made {merges|merge|merges} and stopped when no adjacent pair within a word was in its [vocabulary]."}
         - {of: encoded, at: merged, if: "{merges} = 0", say: "It found no pair that it could merge."}
-        - {of: encoded, at: ids, say: "The model reads {encoded.count|token ID|token IDs}, and this vocabulary requires {loaded.pieces as count} [embeddings]."}
+        - {of: encoded, at: ids, say: "The model reads {encoded.count|token ID|token IDs}. Covering the whole vocabulary takes {loaded.pieces as count} [embeddings]."}
     - name: embed
       label: Embed
       found: "Your text became {encoded.count|vector|vectors} of 48 numbers"
       tell:
         - {of: encoded, at: ids, say: "Each [token ID] selects one [embedding] in our small [word2vec] model."}
-        - {of: embedded, at: table, if: "{embedded.rare} > 0", say: "Training skips tokens that are rare in our English book, including {embedded.rare} of yours. Even “the” is rare without a leading space."}
-        - {of: embedded, at: table, if: "{embedded.rare} = 0", say: "Every token occurs often enough in the book to be trained."}
+        - {of: embedded, at: table, if: "{embedded.rare} > 0", say: "Training skipped {embedded.rare} of your tokens as too rare in our English book. Even “the” is rare without a leading space."}
+        - {of: embedded, at: table, if: "{embedded.rare} = 0", say: "Each of your tokens is common enough in our English book to have a trained embedding."}
         - {of: embedded, at: similarity, if: "{embedded.rare} < {encoded.count}", say: "Tokens that occur in similar contexts tend to have a high [cosine similarity]."}
   results:
     - {title: Tokens, better: lower, say: "{encoded.count}"}

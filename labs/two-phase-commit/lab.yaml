@@ -379,8 +379,8 @@ sandbox:
     - {title: Outcome, better: higher, value: "{committed}", say: [{if: "{committed} = 1", say: committed}, {if: "{committed} = 0", say: aborted}]}
     - {title: Amy's lock held, better: lower, say: "{unlocked.locked_ns}"}
   experiments:
-    - {goal: Make a payment abort although no node fails., reached: "{action} = 1 and {late} > 0", show_me: pay timeout=250}
-    - goal: Pause Cleo's database under the shortest timeout that lets a normal payment commit.
+    - {goal: Make a payment abort even though no node fails., reached: "{action} = 1 and {late} > 0", show_me: pay timeout=250}
+    - goal: Choose the shortest timeout that lets a normal payment commit, and then pause Cleo's database.
       reached: "{action} = 2 and {timeout} = 1000"
       show_me: hang timeout=1000
-    - {goal: Keep Amy's database in doubt for longer than any timeout., reached: "{unlocked.doubt_ns} > 2700 ms and {action} = 3", show_me: crash timeout=1000}
+    - {goal: Keep Amy's database in doubt beyond the longest vote timeout., reached: "{unlocked.doubt_ns} > 2700 ms and {action} = 3", show_me: crash timeout=1000}
