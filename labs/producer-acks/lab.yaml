@@ -361,7 +361,7 @@ sandbox:
       tell:
         - {of: crashed, at: isr, say: "Both [followers] crashed, so the [ISR] shrank to the leader alone."}
         - {of: sent, at: broker-1, if: "{kept} = 0", say: "You required two in-sync replicas, so the leader answered NOT_ENOUGH_REPLICAS."}
-        - {of: sent, at: broker-1, if: "{kept} > 0 and {acks} > 1", say: "Even with acks=all, the leader had no other replica to wait for."}
+        - {of: sent, at: broker-1, if: "{kept} > 0 and {acks} > 1", say: "Even with acks=all, the leader acknowledged records that no follower had."}
         - {of: sent, at: broker-1, if: "{kept} > 0 and {acks} < 2", say: "The leader accepted the records. It checks min.insync.replicas only with acks=all."}
         - {of: sent, at: producer, if: "{kept} = 0", say: "The producer retried and then reported an error, so nothing was lost silently."}
         - {of: sent, at: producer, if: "{kept} > 0", say: "The producer discarded its copies, so one disk failure would now lose the records."}

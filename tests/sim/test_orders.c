@@ -123,7 +123,7 @@ static void numbers_are_not_replaced_silently(void **state)
         {"tokenization", "pull", "", "silver"},   {"tokenization", "like", "a b c", "a"},
         {"attention", "look", "1", "999"},        {"attention", "learn", "0", "-1"},
         {"backpropagation", "step", "2", "2001"}, {"backpropagation", "nudge", "1", "99"},
-        {"kv", "CHECKPOINT", "", "now"}, {"attention", "predict", "a b", "a"},
+        {"kv", "CHECKPOINT", "", "now"},          {"attention", "predict", "a b", "a"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {

@@ -245,7 +245,8 @@ static void training_works_on_a_custom_text(void **state)
     assert_int_equal(company->n_words, 3);
     tokenization__company__free_unpacked(company, NULL);
     expect_hint(s, "set n1 read=false watch=sea", "try another");
-    Tokenization__Embedded *embedded = run_and_get_trace(s, "do n1 embed", 20, &tokenization__embedded__descriptor);
+    Tokenization__Embedded *embedded =
+        run_and_get_trace(s, "do n1 embed", 20, &tokenization__embedded__descriptor);
     assert_int_equal(embedded->n_tokens, 3);
     assert_int_equal(embedded->rare, 1); /* The training text has no "x". */
     assert_int_equal(embedded->tokens[0]->n_values, 48);

@@ -86,14 +86,12 @@ export function sandboxPeriods({
     sandbox,
     at,
 }: Pick<PictureProps<Ownership>, 'attempt' | 'sandbox' | 'at'>): Period[] {
-    const previous = (sandbox?.earlier ?? [])
-        .slice(-1)
-        .map(({ number, label, fromNs, toNs }) => ({
-            title: `Attempt ${number} (${label})`,
-            from: fromNs,
-            until: toNs,
-            isAttempt: true,
-        }));
+    const previous = (sandbox?.earlier ?? []).slice(-1).map(({ number, label, fromNs, toNs }) => ({
+        title: `Attempt ${number} (${label})`,
+        from: fromNs,
+        until: toNs,
+        isAttempt: true,
+    }));
     return [
         ...previous,
         attempt?.value

@@ -25,15 +25,13 @@ export const bothWorkers = (s: Pipeline, fromNs: number): WorkPeriod[] =>
 export function latestAttempts(s: Pipeline, props: Pick<PictureProps<Pipeline>, 'attempt' | 'sandbox'>): WorkPeriod[] {
     const [node = 0] = findNodes(s, 'worker');
     const guarantee = props.sandbox?.dials.guarantee;
-    const previous = (props.sandbox?.earlier ?? [])
-        .slice(-1)
-        .map(({ number, dials, fromNs, toNs }) => ({
-            title: `Attempt ${number}: ${dials.guarantee ?? ''}`,
-            guarantee: dials.guarantee,
-            node,
-            fromNs,
-            toNs,
-        }));
+    const previous = (props.sandbox?.earlier ?? []).slice(-1).map(({ number, dials, fromNs, toNs }) => ({
+        title: `Attempt ${number}: ${dials.guarantee ?? ''}`,
+        guarantee: dials.guarantee,
+        node,
+        fromNs,
+        toNs,
+    }));
     const fromNs = props.attempt?.value ? props.attempt.fromNs : Infinity;
     return [{ title: `The ${guarantee ?? ''} worker`, guarantee, node, fromNs, toNs: Infinity }, ...previous];
 }
