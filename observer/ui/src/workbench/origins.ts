@@ -1,5 +1,4 @@
 // Remembers which lines of the learner's program wrote each message and report.
-import { isRecord } from '../model/program';
 
 const writesMax = 100_000;
 const textMax = 1000;
@@ -17,8 +16,8 @@ export class Origins {
     /** Adds the writes of one step, as the launcher lists them. An earlier time means that a new run has begun. */
     add(nowUs: number, json: string): void {
         if (nowUs < (this.writes.at(-1)?.nowUs ?? 0)) this.writes = [];
-        const added: unknown = JSON.parse(json);
-        for (const write of Array.isArray(added) ? added.filter(isRecord) : [])
+        const added = JSON.parse(json) as { text: unknown; stack: unknown }[];
+        for (const write of added)
             if (this.writes.length < writesMax)
                 this.writes.push({
                     nowUs,
