@@ -41,8 +41,10 @@ struct task_play *task_play_new(const struct task_play_options *options, struct 
     p->run->attempt->ruled_out = options->learner.ruled_out;
     p->run->attempt->wrong_diagnoses = (uint32_t)__builtin_popcount(options->learner.ruled_out);
     p->reported_turn = UINT64_MAX;
+    /* The attempt gives the tests the same edition as the run on screen. */
     if (task_is(options->lab, "tune"))
-        p->tests = task_trial_new(&(struct task_trial_options){.lab = options->lab});
+        p->tests = task_trial_new(
+            &(struct task_trial_options){.lab = options->lab, .replay = p->run->attempt});
     return p;
 }
 
