@@ -102,8 +102,12 @@ class Sandbox(Program):
         self.wait_for("n1 has not returned 42")
         self.assertIn("The value 42 stopped at n0", self.finish(1))
 
+    def test_two_dashes_without_a_program_only_end_the_flags(self):
+        for line in ["-- raft", "raft --"]:
+            self.orrery(0, f"sandbox --sim --headless --for 10ms {line}")
+
     def test_usage(self):
-        for line in ["raft --", "-- true", "no-such-thing -- true", "raft --bug x -- true", "echo --nodes 999 -- true"]:
+        for line in ["raft-election --", "-- true", "no-such-thing -- true", "raft --bug x -- true", "echo --nodes 999 -- true"]:
             self.orrery(2, f"sandbox {line}")
 
 

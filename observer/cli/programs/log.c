@@ -25,7 +25,8 @@ static struct {
 const struct opt log_opts[] = {
     {"--follow", OPT_FLAG, &given.follow, NULL, "Keep printing new lines as they appear"},
     {"--run", OPT_TEXT, &given.run, "NAME", "The run to use, if several are active"},
-    {"--json", OPT_FLAG, &given.json, NULL, "Print the result as JSON"},
+    {"--json", OPT_FLAG, &given.json, NULL,
+     "Print each line as a JSON object, or as a string if you name only a node"},
     {NULL, 0, NULL, NULL, NULL}};
 
 static void put_text(struct timeline *t, const struct entry *e, struct buf *into)
@@ -86,6 +87,18 @@ static void put_json(struct timeline *t, const struct entry *e, struct buf *into
     buf_free(&text);
 }
 
+/* Scripts rely on `orrery log NODE --json` to print one string per line of stderr. */
+static void put_json_string(struct timeline *t, const struct entry *e, struct buf *into)
+{
+    struct buf text = {0};
+    if (e->head.body != ORRERY__EVENT__BODY_LOG_LINE)
+        return;
+    put_text(t, e, &text);
+    text_json(buf_bytes(&text), into);
+    buf_printf(into, "\n");
+    buf_free(&text);
+}
+
 static void print_line(struct printer *p, const struct entry *e)
 {
     struct buf line = {0};
@@ -93,11 +106,14 @@ static void print_line(struct printer *p, const struct entry *e)
     if (!merged_log_kind(p->timeline, e) || (p->node && e->node && e->node != p->node))
         return;
     p->lines_of_nodes += e->node != 0;
-    if (given.json)
+    if (given.json && given.node && !given.file)
+        put_json_string(p->timeline, e, &line);
+    else if (given.json)
         put_json(p->timeline, e, &line);
     else
         log_put_line(p->timeline, e, SIZE_MAX, &line);
-    (void)fwrite(line.base, 1, line.len, stdout);
+    if (line.len > 0)
+        (void)fwrite(line.base, 1, line.len, stdout);
     buf_free(&line);
 }
 
