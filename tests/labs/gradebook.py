@@ -82,6 +82,15 @@ class Downloads(Course):
             self.assertEqual(self.totals(folder), ["7.5", "0", ""], folder)
             self.assertEqual(self.totals(folder, "--results", "results"), ["", "5", ""], folder)
 
+    def test_results_inside_an_archive_are_read(self):
+        write({"in/a.notebook": name_line("a"), "results/a.zip": zipped({"any.json": result()})})
+        self.assertEqual(self.totals("in", "--results", "results"), ["5"])
+
+    def test_a_second_file_that_could_change_the_grade_is_named(self):
+        write({"in/a_1_2_work": passed_line("a", IDS), "in/a_1_3_final.7z": "7z", "in/a_1_4_example": passed_line("", LOCK)})
+        self.assertEqual(self.totals("in"), ["7.5"])
+        self.assertRegex(self.rows[0]["notes"], "final.7z is an archive.*example has no student name")
+
     def test_numbers_in_ordinary_file_names_do_not_merge_students(self):
         write({f"in/week_1_2_{name}": passed_line(name, IDS) for name in "ab"})
         self.assertEqual(self.totals("in"), ["5", "5"])

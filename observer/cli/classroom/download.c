@@ -76,10 +76,14 @@ static void read_contents(const struct container *parent, const char *path, stru
     bool is_zip = strchr(path_base_name(path), '.')
                       ? path_has_extension(path, "zip")
                       : contents.len >= 4 && memcmp(contents.base, "PK\3\4", 4) == 0;
-    if (is_zip && parent->archive_depth < ARCHIVE_DEPTH_MAX)
+    if (is_zip && parent->archive_depth < ARCHIVE_DEPTH_MAX) {
         read_archive(parent, path, contents);
-    else
-        hand_in_read(add_file(parent->download, path, NULL), contents);
+        return;
+    }
+    struct hand_in *file = add_file(parent->download, path, NULL);
+    hand_in_read(file, contents);
+    if (file->problem && parent->download->keeps_json && path_has_extension(path, "json"))
+        buf_append(&file->text, contents);
 }
 
 static void read_archive_entry(void *ctx, const char *name, struct bytes contents)

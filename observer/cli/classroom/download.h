@@ -7,7 +7,8 @@
 struct download {
     struct hand_in *files; /* The files of a folder are adjacent. */
     size_t n, n_notebooks;
-    size_t skipped; /* Hidden files, system files and symbolic links, which are not in `files`. */
+    size_t skipped;  /* Hidden files, system files and symbolic links, which are not in `files`. */
+    bool keeps_json; /* If the caller sets this, each .json file's contents stay in its `text`. */
 };
 
 /* A single folder or archive holds a whole class. Several paths are read as the entries of such a

@@ -260,6 +260,7 @@ static int grade_paths(const char *const *paths, size_t n)
     int code = g.set ? grade_class(&g, paths, n) : EXIT_BAD_USAGE;
     submissions_free(&g.students);
     download_free(&g.download);
+    download_free(&g.results);
     strings_free(&g.ignored);
     strings_free(&g.absent);
     class_free(&g.everyone);

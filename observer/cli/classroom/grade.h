@@ -9,6 +9,7 @@ struct grades {
     const struct labs *labs;
     Orrery__ProblemSet *set;
     struct download download;
+    struct download results; /* The files of --results. */
     struct submissions students;
     struct strings ignored; /* The files that are part of no submission. */
     struct strings absent;  /* The gradebook's students who were matched to no submission. */

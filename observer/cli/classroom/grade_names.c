@@ -25,6 +25,9 @@ static void report_unreadable_work(struct submission *s)
                 "%s was written by Orrery %s, but this is %s; grade it with the newer version",
                 name, file->newer_version, version_number);
         s->incomplete |= s->row->n_notes > notes;
+        /* The archive may hold a resubmission, but it more likely holds a program. */
+        if (file->problem == hand_in_unopened_archive && s->row->n_notes == notes)
+            grade_add_note(s->row, "%s %s", name, file->problem);
     }
 }
 
@@ -37,6 +40,10 @@ static void compare_own_notebooks(struct grades *g, size_t self)
         struct hand_in *file = s->files[i];
         for (size_t k = i + 1; k < s->n_notebooks && !file->superseded; k++)
             file->superseded = hand_ins_related(file, s->files[k]);
+        if (!file->person && !file->superseded && *s->student)
+            grade_add_note(s->row,
+                           "%s has no student name, so check that it is this student's work",
+                           path_base_name(file->path));
         if (noted || !file->person || file->person == s->notebook->person)
             continue;
         size_t owner = class_find(&g->everyone, file->student, self);

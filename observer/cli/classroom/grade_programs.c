@@ -3,6 +3,7 @@
  * FOLDER/STUDENT/ANY.json. */
 #include "cli/classroom/grade.h"
 
+#include "base/must.h"
 #include "cli/common/cli.h"
 #include "cluster/installed.h"
 #include "course/results.h"
@@ -21,10 +22,16 @@ enum { FILE_MAX = 4 << 20 };
 
 /* --- the teacher's results --- */
 
+static void add_result(struct submission *s, const struct hand_in *file)
+{
+    s->results = grow_by_one(s->results, s->n_results, sizeof(void *));
+    s->results[s->n_results++] = file;
+}
+
 static void move_result_files(struct submission *s, struct submission *folder)
 {
     for (size_t i = 0; i < folder->n_files; i++)
-        strings_add(&s->results, folder->files[i]->path);
+        add_result(s, folder->files[i]);
     folder->n_files = folder->n_notebooks = 0;
     folder->notebook = NULL;
     folder->student = "";
@@ -69,13 +76,12 @@ static void match_results(struct grades *g, struct download *results)
 
 void grade_find_results(struct grades *g, const char *folder)
 {
-    struct download results = {0};
-    download_read(&results, &folder, 1);
-    for (size_t i = 0; g->for_student && i < results.n; i++)
-        strings_add(&g->students.all[0].results, results.files[i].path);
+    g->results.keeps_json = true;
+    download_read(&g->results, &folder, 1);
+    for (size_t i = 0; g->for_student && i < g->results.n; i++)
+        add_result(&g->students.all[0], &g->results.files[i]);
     if (!g->for_student)
-        match_results(g, &results);
-    download_free(&results);
+        match_results(g, &g->results);
 }
 
 /* Returns the best result for assignment `id` in the submission's result files. Any problems are
@@ -85,14 +91,13 @@ static enum result_kind best_result(const struct submission *s, const char *id,
 {
     enum result_kind best = RESULT_ABSENT;
     char *const ids[] = {(char *)(uintptr_t)id};
-    for (size_t i = 0; i < s->results.n; i++) {
-        const char *name = path_base_name(s->results.all[i]), *suffix = strrchr(name, '.');
-        struct buf file = {0}, text = {0};
+    for (size_t i = 0; i < s->n_results; i++) {
+        const char *name = path_base_name(s->results[i]->path), *suffix = strrchr(name, '.');
+        struct buf text = {0};
         char why[400];
         if (!suffix || strcasecmp(suffix, ".json") != 0)
             continue;
-        (void)file_read(s->results.all[i], FILE_MAX, &file, why, sizeof why);
-        saved_text_normalize(buf_bytes(&file), &text);
+        saved_text_normalize(buf_bytes(&s->results[i]->text), &text);
         bool read = results_read_json(buf_bytes(&text), ids, 1, &best);
         *unreadable |= !read;
         if (!read && notes)
@@ -101,7 +106,6 @@ static enum result_kind best_result(const struct submission *s, const char *id,
                                     : "is empty, so the test did not start or did not finish");
         else if (notes && results_read_inconclusive_reason(buf_bytes(&text), why, sizeof why))
             grade_add_note(notes, "%s says: %s", name, why);
-        buf_free(&file);
         buf_free(&text);
     }
     return best;

@@ -243,7 +243,7 @@ void grade_submission(struct grades *g, const struct submission *s)
     Orrery__GradeRow *row = s->row;
     if (s->late)
         grade_add_note(row, "the submission was late");
-    if (s->n_notebooks + s->results.n == 0) {
+    if (s->n_notebooks + s->n_results == 0) {
         if (s->origin != ORIGIN_FILE)
             grade_add_note(row, "the submission contains no notebook");
         return;

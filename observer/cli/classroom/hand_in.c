@@ -12,6 +12,8 @@
 #include <string.h>
 
 const char hand_in_not_a_notebook[] = "is not an Orrery notebook, or all of it is damaged";
+const char hand_in_unopened_archive[] =
+    "is an archive that Orrery does not open; unpack it yourself";
 
 const char *path_base_name(const char *path)
 {
@@ -69,7 +71,7 @@ void hand_in_read(struct hand_in *file, struct bytes contents)
     if (contents.len > HAND_IN_MAX) {
         file->problem = "is larger than the limit of 32 MB for a notebook";
     } else if (path_has_extension(file->path, "zip,7z,rar,tar,gz,tgz,xz")) {
-        file->problem = "is an archive that Orrery does not open; unpack it yourself";
+        file->problem = hand_in_unopened_archive;
     } else if (contents.len > 0 && single_page_is(contents)) {
         file->problem = "is an exported HTML page, which has no task solutions to replay; ask the "
                         "student for the .notebook file from 'Save a file to hand in'";

@@ -34,6 +34,8 @@ struct hand_in {
 extern const char
     hand_in_not_a_notebook[]; /* The problem of an ordinary file, such as a program. */
 
+extern const char hand_in_unopened_archive[];
+
 /* Fills in a hand-in that has only its path. */
 void hand_in_read(struct hand_in *file, struct bytes contents);
 void hand_in_add_to(const struct hand_in *file, Orrery__Notebook *book);

@@ -40,7 +40,7 @@ void submission_free(struct submission *s)
 {
     free(s->path);
     free(s->files);
-    strings_free(&s->results);
+    free(s->results);
     orrery__grade_row__free_unpacked(s->row, NULL);
 }
 

@@ -29,7 +29,8 @@ struct submission {
     const char *student;            /* The name in that notebook, or "". */
 
     /* The remaining fields are filled in during grading. */
-    struct strings results;
+    const struct hand_in **results;
+    size_t n_results;
     bool unlisted; /* The submitter was not found in the gradebook. */
     bool foreign;  /* The notebook has another student's name. */
     /* Some of the work may be unreadable, so anything less than full marks is doubtful. */
