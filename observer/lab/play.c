@@ -9,6 +9,7 @@
 #include "lab/tasks/task_play.h"
 #include "lab/tasks/task_trial.h"
 #include "sim/world/modules.h"
+#include "sim/world/run_setup.h"
 #include "viewers/lab_inputs.h"
 #include "viewers/story.h"
 #include "viewers/viewers.h"
@@ -197,13 +198,15 @@ struct lab_play *lab_play_new(const struct lab_play_options *options, struct ses
         p->options.simulated = true;
         p->options.seed = task_is(o->lab, "tune") ? o->seed : 0;
     }
-    if (!lab_groups_make(&p->groups, o->lab, &wish, why, why_size)) {
+    into->edition = task_edition(o->learner.resumed);
+    if (!run_setup_knows_edition(&(Orrery__SimulatedCluster){.edition = into->edition}, why,
+                                 why_size) ||
+        !lab_groups_make(&p->groups, o->lab, &wish, why, why_size)) {
         lab_play_free(p);
         return NULL;
     }
     into->groups = p->groups.all;
     into->n_groups = p->groups.n;
-    into->edition = task_edition(o->learner.resumed);
     into->seed = o->seed ? o->seed : o->lab->seed;
     into->level = ORRERY__LEVEL__LEVEL_FULL;
     into->pace = o->pace > 0 ? o->pace : 1;

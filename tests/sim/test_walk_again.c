@@ -169,6 +169,29 @@ static void test_older_links_replay_without_their_steps(void **state)
     assert_int_equal(fclose(links), 0);
 }
 
+static void test_an_attempt_from_a_newer_edition_is_refused(void **state)
+{
+    (void)state;
+    static const struct connection_ops ops = {on_message, none_waiting};
+    Orrery__TaskAttempt attempt = ORRERY__TASK_ATTEMPT__INIT, *attempts[] = {&attempt};
+    Orrery__Open open = ORRERY__OPEN__INIT;
+    Orrery__Ask a = ORRERY__ASK__INIT;
+    char task[] = "heartbeat/mutual-suspicion";
+    attempt.edition = 1000;
+    open.lab = task;
+    open.attempts = attempts;
+    open.n_attempts = 1;
+    a.kind_case = ORRERY__ASK__KIND_OPEN;
+    a.open = &open;
+    for (open.review = 0; open.review <= 1; open.review++) {
+        struct page p = {.connection = connection_new(runs, &ops, &p)};
+        ask(&p, &a);
+        assert_true(p.answer && p.answer->kind_case == ORRERY__TELL__KIND_REFUSED &&
+                    strstr(p.answer->refused->sentence, "edition 1000"));
+        leave(&p);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -176,6 +199,7 @@ int main(void)
         cmocka_unit_test(test_a_link_keeps_the_attempts_of_a_hands_on_step),
         cmocka_unit_test(test_a_link_to_an_unknown_lab_opens_with_a_note),
         cmocka_unit_test(test_older_links_replay_without_their_steps),
+        cmocka_unit_test(test_an_attempt_from_a_newer_edition_is_refused),
     };
     return cmocka_run_group_tests(tests, begin_runs, end_runs);
 }
