@@ -110,10 +110,12 @@ def shutdown() -> None:
 
 
 def replace_threads() -> None:
+    import functools
     import queue
 
     replace(threading, Lock=Lock, _allocate_lock=Lock, _CRLock=None, _time=time.monotonic, _shutdown=shutdown)
     replace(threading.Thread, start=start, join=join, is_alive=is_alive)
+    replace(functools, RLock=threading.RLock)  # Before Python 3.12, cached_property holds this lock.
     replace(_thread, start_new_thread=start_new_thread)
     replace(queue, time=time.monotonic, SimpleQueue=getattr(queue, "_PySimpleQueue"))
     # The default size of a thread pool must not depend on the machine.

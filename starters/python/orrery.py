@@ -22,7 +22,6 @@ import os
 import random
 import sys
 import time
-import traceback
 from typing import Any, Callable, Coroutine, NamedTuple, Optional
 
 Body = dict[str, Any]
@@ -234,7 +233,7 @@ class Node:
     def _finish(self, task: asyncio.Task[None]) -> None:
         self._tasks.discard(task)
         if not task.cancelled() and (error := task.exception()):
-            traceback.print_exception(type(error), error, error.__traceback__)
+            sys.excepthook(type(error), error, error.__traceback__)
             os._exit(1)
 
 
