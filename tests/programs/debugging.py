@@ -45,6 +45,12 @@ static void answer(const struct message *request) {
 }
 int main(void) { node_on("echo", answer); return node_run(); }
 """
+CACHED_PROPERTY_PY = """import functools, threading, time
+class Slow:
+    value = functools.cached_property(lambda self: time.sleep(0.01))
+for _ in range(2):
+    threading.Thread(target=lambda: Slow().value).start()
+"""
 
 
 class Case(unittest.TestCase):
@@ -116,6 +122,24 @@ class Reports(Case):
         Path("node.py").unlink()
         self.orrery(f"show {debug.split()[2]} run.orr --source", 0, '> +9 +node.reply.*"secret"')
         self.orrery("export run.orr --to jepsen -o -", 0, ":type :invoke.*:f :echo")
+
+    def test_one_nodes_json_log_consists_of_strings(self):
+        Path("node.py").write_text(ECHO_PY)
+        self.orrery(f"try echo --nodes 1 --sim --seed 1 --headless --for 2s -- {PYTHON}", 1)
+        self.orrery("log n1 --json", 0, r'"request 1"\n"request 2"\n')
+
+    def test_an_older_recordings_faults_belong_to_the_test(self):
+        shutil.copy(ROOT / "tests/recordings/try-broadcast.orr", "old.orr")
+        for command in ("log", "incidents"):
+            self.assertNotIn("You ", self.orrery(f"{command} old.orr", 0, "The test (partitioned|isolated) n1"))
+
+    def test_waiting_for_a_cached_property_is_not_reported_as_blocking(self):
+        Path("node.py").write_text(CACHED_PROPERTY_PY + ECHO_PY.replace("count += 1", "pass"))
+        self.orrery(f"try echo --nodes 1 --for 1s --seeds 1 -- {PYTHON}")
+
+    def test_a_crash_from_equal_clock_readings_gets_a_hint(self):
+        Path("node.py").write_text("from time import time\n" + ECHO_PY.replace("count += 1", "1 / (time() - time())"))
+        self.fail_echo(PYTHON, "clocks stand still.*ZeroDivisionError")
 
     def test_a_test_does_not_wait_for_a_debugger(self):
         Path("node.py").write_text(ECHO_PY.replace("count += 1", "breakpoint()"))

@@ -6,7 +6,7 @@
 #include "timeline/schema/text.h"
 #include "timeline/wording/template.h"
 
-enum { OPERATOR_COMMAND = 3 };
+enum { OPERATOR_COMMAND = 3, EDITION_WITH_ACTORS = 3 };
 
 static const struct {
     const char *of;
@@ -136,6 +136,13 @@ static bool put_verb_phrase(const struct template_input *in, const Orrery__Comma
     return true;
 }
 
+/* Older versions did not mark the faults that a test scheduled as automatic. */
+static bool is_automatic(struct timeline *t, const Orrery__Operator *o)
+{
+    const Orrery__Start *start = run_tests_program(timeline_info(t)) ? timeline_start(t, 1) : NULL;
+    return o->automatic || (start && start->edition < EDITION_WITH_ACTORS);
+}
+
 void command_sentence(struct timeline *t, const struct entry *e, struct buf *into)
 {
     Orrery__Operator *o = orrery__operator__unpack(NULL, e->head.payload.len, e->head.payload.base);
@@ -147,7 +154,7 @@ void command_sentence(struct timeline *t, const struct entry *e, struct buf *int
                                       .body = wire_bytes(e->head.payload, OPERATOR_COMMAND),
                                       .timeline = t};
     const char *automatic = run_tests_program(timeline_info(t)) ? "The test" : "Orrery";
-    buf_printf(into, "%s ", o->automatic ? automatic : "You");
+    buf_printf(into, "%s ", is_automatic(t, o) ? automatic : "You");
     if (!o->command || !put_verb_phrase(&in, o->command, into)) {
         buf_printf(into, "gave the command: ");
         text_put(bytes_str(o->line), into);
@@ -160,7 +167,7 @@ void command_put_line(struct timeline *t, const Orrery__Operator *o, bool displa
     const char *automatic = run_tests_program(timeline_info(t)) ? "test" : "Orrery";
     struct buf renamed = {0};
     timeline_rename_nodes(t, o->line, &renamed);
-    buf_printf(into, "%s: ", display && o->automatic ? automatic : "you");
+    buf_printf(into, "%s: ", display && is_automatic(t, o) ? automatic : "you");
     text_put(display ? buf_bytes(&renamed) : bytes_str(o->line), into);
     buf_free(&renamed);
 }
