@@ -45,11 +45,11 @@ static void answer(const struct message *request) {
 }
 int main(void) { node_on("echo", answer); return node_run(); }
 """
-CACHED_PROPERTY_PY = """import functools, threading, time
+CACHED_PROPERTY_PY = """import functools, threading
 class Slow:
-    value = functools.cached_property(lambda self: time.sleep(0.01))
+    value = functools.cached_property(lambda self: threading.Event().wait())
 for _ in range(2):
-    threading.Thread(target=lambda: Slow().value).start()
+    threading.Thread(target=lambda: Slow().value, daemon=True).start()
 """
 
 
