@@ -25,7 +25,7 @@ static const struct {
     {"hashing", "pause n2", "did not respond", "server", 3000},
     {"breaker", "pause databases", "circuit breaker opened after", "database", 4000},
     {"gossip", "kill 2", "suspected n2", "member", 6000},
-    {"eventual", "kill 2", "accepts reads and writes", "replica", 1500},
+    {"eventual", "kill 2", "Reads and writes can succeed", "replica", 1500},
 };
 
 static void record(struct run *r, const char *protocol)
