@@ -15,7 +15,8 @@ struct story {
     /* The opening step of the incident to check mentions `root`. The other texts are optional. */
     const char *root, *headline, *expected, *forbidden;
     uint32_t nodes;
-    bool harmless; /* No incident of the whole run may report harm. */
+    bool harmless;    /* No incident of the whole run may report harm. */
+    bool false_alarm; /* As an exception, a running node may be declared dead. */
 };
 
 static void check_story(const struct story *story)
@@ -36,7 +37,8 @@ static void check_story(const struct story *story)
     s.view.incidents->focus = 0;
     for (size_t i = 0; i < s.view.incidents->n_incidents; i++) {
         const Orrery__Incident *x = s.view.incidents->incidents[i];
-        assert_false(story->harmless && x->state == ORRERY__INCIDENT__STATE__HARMED);
+        assert_false(story->harmless && x->state == ORRERY__INCIDENT__STATE__HARMED &&
+                     !(story->false_alarm && strcmp(x->state_label, "false alarm") == 0));
         for (size_t k = 0; k < x->n_steps; k++)
             if ((k == 0 || !*x->steps[k]->offset) && strstr(x->steps[k]->sentence, story->root))
                 s.view.incidents->focus = x->id;
@@ -77,7 +79,8 @@ static void a_lost_write_sets_the_headline(void **state)
 static void a_safe_run_reports_no_harm(void **state)
 {
     (void)state;
-    STORY("kafka", {0}, {{"cut n1,n4/others", 5000}, {"heal", 5000}}, "healed", .harmless = true);
+    STORY("kafka", {0}, {{"cut n1,n4/others", 5000}, {"heal", 5000}}, "healed", .harmless = true,
+          .false_alarm = true);
     STORY("eventual", {0},
           {{"ask n3 SET x a", 500}, {"isolate n3", 100}, {"ask n1 SET x b", 500}, {"heal", 3000}},
           "healed", .harmless = true);
@@ -90,6 +93,7 @@ static void a_safe_run_reports_no_harm(void **state)
            {"resume n3", 100}},
           "GET y", .harmless = true);
     STORY("hashing", {"copies=2"}, {{"remove n3", 3000}}, "removed", .harmless = true);
+    STORY("kafka", {0}, {{"pause n1", 3000}, {"resume n1", 3000}}, "paused", .harmless = true);
     STORY("heartbeat", {0}, {{"kill n2", 6000}}, "killed", .harmless = true);
 }
 
@@ -111,6 +115,7 @@ static void a_false_death_sets_the_headline(void **state)
     STORY("gossip", {0}, {{"link all all --loss 30%", 30000}}, "30%", "declared dead, although",
           .nodes = 12);
     STORY("gossip", {0}, {{"isolate n2", 9000}}, "isolated", "n2 was declared dead, although");
+    STORY("kafka", {0}, {{"isolate n2", 6000}}, "isolated", "n2 was marked offline, although");
     STORY("heartbeat", {0}, {{"isolate n2", 6000}}, "isolated", "n2 was declared dead, although");
 }
 

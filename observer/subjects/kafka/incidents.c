@@ -203,7 +203,7 @@ static void describe_new_leader(struct tracker *t, struct incident *x, const Kaf
              NAMES(t, s->about), agree(s->about, "was", "were"),
              m->clean ? "in sync" : "not in sync and may lack acknowledged records");
     if (t->nodes[former].down.repair == x->id && !step_find(x, "fenced"))
-        step_append(s, "n%u gave it up by restarting.", former);
+        step_append(s, "A broker gives up its leadership when it restarts.");
     incident_result(x, STATE(RECOVERED), "%s took over %s after %s", NAMES(t, s->about),
                     partitions.text, DURATION(incident_age(t, x)));
     uint64_t led = kafka_partitions_led_by(t->state, node_bit(m->leader)) | UINT64_C(1)

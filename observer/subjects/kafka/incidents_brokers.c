@@ -277,6 +277,16 @@ static void on_fencing_proposed(struct tracker *t, const KafkaMetadata__Leaves *
         describe_expired_session(t, x, step_add_reaction(x, "suspected", t->now), m->node);
 }
 
+/* Returns whether the broker has been running since its session timeout began. */
+static bool ran_throughout_timeout(const struct tracker *t, uint32_t broker)
+{
+    const struct kafka_story *k = t->state;
+    const struct tracked_node *n = &t->nodes[broker];
+    uint64_t since_ns = n->paused.to_ns > n->started_ns ? n->paused.to_ns : n->started_ns;
+    return set_has(tracker_running(t), broker) &&
+           since_ns + kafka_session_timeout(t) <= k->brokers[broker].fencing.sent.ns;
+}
+
 static void describe_fenced_broker(struct tracker *t, uint32_t broker)
 {
     struct kafka_story *k = t->state;
@@ -296,10 +306,15 @@ static void describe_fenced_broker(struct tracker *t, uint32_t broker)
     if (!known && b->fencing.sent.ordinal > x->root.ordinal)
         (void)step_add_reaction(x, "fenced", b->fencing.sent);
     kafka_withdraw_step(again ? x : NULL, "fenced again");
-    describe_expired_session(t, x,
-                             again ? step_replace(x, "fenced again", t->now)
-                                   : step_add_reaction(x, "fenced", t->now),
-                             broker);
+    struct incident_step *s =
+        again ? step_replace(x, "fenced again", t->now) : step_add_reaction(x, "fenced", t->now);
+    if (ran_throughout_timeout(t, broker)) {
+        s = step_add_harm(t, x, s->key, FACT(DECLARED_DEAD), node_bit(broker));
+        incident_harm_headline(x, s, "%s %s marked offline, although %s running",
+                               NAMES(t, s->subjects), agree(s->subjects, "was", "were"),
+                               agree(s->subjects, "it was", "they were"));
+    }
+    describe_expired_session(t, x, s, broker);
     if (again || !step_find(x, "leader"))
         incident_result(x, STATE(RECOVERED), "n%u was marked offline after %s", broker,
                         DURATION(incident_age(t, x)));
