@@ -3,6 +3,7 @@
 
 #include "cluster/aliases.h"
 #include "cluster/command.h"
+#include "sim/world/modules.h"
 
 #include <math.h>
 #include <string.h>
@@ -60,7 +61,9 @@ static void handle_disk_command(struct tracker *t, const Orrery__DiskFault *disk
                          : disk->full ? "filled"
                          : fails      ? "damaged"
                                       : "slowed down");
+    bool changes = !repairs;
     FOR_NODES (node, nodes) {
+        changes |= t->nodes[node].disk.active;
         faults_disk(&t->faults, node, disk);
         const Orrery__DiskFault *now = &t->faults.disks[node - 1];
         if (!repairs)
@@ -68,7 +71,10 @@ static void handle_disk_command(struct tracker *t, const Orrery__DiskFault *disk
         else if (!disk_fails(now) && !now->slow_ns)
             outage_end(t, &t->nodes[node].disk, x);
     }
-    action_set_latest_and_notify(t, x);
+    if (changes)
+        action_set_latest_and_notify(t, x);
+    else
+        action_report_no_effect(x, "There was nothing to repair.");
 }
 
 static void handle_clock_command(struct tracker *t, const Orrery__ClockFault *clock, node_set nodes,
@@ -94,7 +100,9 @@ static void handle_clock_command(struct tracker *t, const Orrery__ClockFault *cl
                          repairs ? agree(nodes, "was corrected", "were corrected")
                          : skew  ? "jumped"
                                  : "began to drift");
+    bool changes = !repairs;
     FOR_NODES (node, nodes) {
+        changes |= t->nodes[node].clock.active;
         faults_clock(&t->faults, node, clock);
         const Orrery__ClockFault *now = &t->faults.clocks[node - 1];
         if (!repairs)
@@ -102,7 +110,10 @@ static void handle_clock_command(struct tracker *t, const Orrery__ClockFault *cl
         else if (!now->skew_ns && !(fabs(now->drift_ppm) > 0))
             outage_end(t, &t->nodes[node].clock, x);
     }
-    action_set_latest_and_notify(t, x);
+    if (changes)
+        action_set_latest_and_notify(t, x);
+    else
+        action_report_no_effect(x, "There was nothing to repair.");
 }
 
 static struct phrase join_words(const char *first, char *const *words, size_t n)
@@ -127,7 +138,7 @@ static struct phrase format_settings(const char *protocol, const Orrery__Set *se
                                                 : " and ",
                       standard ? standard : "", standard ? given + length : given);
     }
-    return phrase_untrusted(bytes_str(p.text), 88);
+    return phrase_quote_if_ambiguous(phrase_untrusted(bytes_str(p.text), 88).text);
 }
 
 static void handle_set_command(struct tracker *t, const Orrery__Set *set, node_set nodes,
@@ -197,6 +208,35 @@ static void handle_do_command(struct tracker *t, const Orrery__Operator *o, node
         t->narrator->opened(t, x);
 }
 
+/* An `ask` command is recorded even if it is rejected, or if a test's client carries it out. */
+static bool accepts_requests(const struct tracker *t, uint32_t node)
+{
+    const char *protocol = t->settings[node].protocol;
+    const struct core_ops *ops = protocol ? sim_find(protocol) : NULL;
+    return ops && ops->clients == CLIENTS_RESP && !t->narrator->injects_faults &&
+           !t->links[node][0].cut.active;
+}
+
+/* A paused node emits no events, so a request to it needs an incident while it waits. */
+static void handle_ask_command(struct tracker *t, const Orrery__Operator *o, node_set node,
+                               uint64_t number)
+{
+    const Orrery__AskNode *ask = o->command->ask;
+    t->latest_ask = t->now.ordinal;
+    t->asked_by_user = o->automatic ? t->asked_by_user & ~node : t->asked_by_user | node;
+    if (o->automatic || t->actor_unknown || !(node & t->paused) ||
+        !accepts_requests(t, set_next(node, 0)))
+        return;
+    struct incident *x = incident_open(t, KIND(REQUEST), "Request");
+    x->verb = VERB(ASK);
+    x->by_user = true;
+    x->request = phrase_quote_if_ambiguous(join_words("", ask->words, ask->n_words).text);
+    x->nodes = step_add_event(x, "root", t->now)->nodes = node;
+    x->steps->total = t->nodes[set_next(node, 0)].last_queued_ask = number;
+    step_say(x->steps, "You sent %s to %s, which was paused.", x->request.text, NAMES(t, node));
+    incident_result(x, STATE(UNFOLDING), "%s has not received %s", NAMES(t, node), x->request.text);
+}
+
 /* Opens an incident for a command without tracking the command's effects. This is used for clusters
  * that have too many nodes to track. */
 static void record_untracked_command(struct tracker *t, const Orrery__Operator *o,
@@ -210,7 +250,7 @@ static void record_untracked_command(struct tracker *t, const Orrery__Operator *
 }
 
 static void dispatch_command(struct tracker *t, const Orrery__Operator *o, node_set nodes,
-                             const char *actor)
+                             const char *actor, uint64_t number)
 {
     const Orrery__Command *c = o->command;
     switch (c->verb_case) {
@@ -239,8 +279,7 @@ static void dispatch_command(struct tracker *t, const Orrery__Operator *o, node_
         t->automatic_breakpoint = o->automatic || t->actor_unknown;
         break;
     case VERB(ASK):
-        t->latest_ask = t->now.ordinal;
-        t->asked_by_user = o->automatic ? t->asked_by_user & ~nodes : t->asked_by_user | nodes;
+        handle_ask_command(t, o, nodes, number);
         break;
     default:
         record_process_action(t, c->verb_case, nodes, actor);
@@ -271,7 +310,7 @@ void commands_handle_event(struct tracker *t, const struct entry *e)
     if (o->command->verb_case == VERB(SET) || o->command->verb_case == VERB(DO))
         nodes &= exposed_nodes(t);
     if (!t->oversized && nodes)
-        dispatch_command(t, o, nodes, actor);
+        dispatch_command(t, o, nodes, actor, e->head.seq);
     else if (t->oversized && !o->automatic)
         record_untracked_command(t, o, actor);
 }

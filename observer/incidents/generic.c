@@ -97,8 +97,9 @@ static void describe_undelivered_message(struct tracker *t, const struct entry *
             add_generic_event(t, incident_get(t, o->fault), "undelivered", node_bit(to));
         if (s && o == cut)
             step_say(s, "Messages from %s did not get %s.", NAMES(t, s->nodes),
-                     s->nodes & s->about ? "across the cut"
-                                         : PHRASE("through to %s", NAMES(t, s->about)));
+                     s->nodes & s->about
+                         ? (t->links[e->node][to].severed ? "across the cut" : "through")
+                         : PHRASE("through to %s", NAMES(t, s->about)));
         else if (s)
             step_say(s, "%s sent messages to %s, which could not %s them.", NAMES(t, s->nodes),
                      NAMES(t, s->about), o == &n->down ? "receive" : "read");

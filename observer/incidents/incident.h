@@ -147,6 +147,7 @@ struct incident {
     struct phrase request; /* The request as text, such as "SET x 7". */
     bool reads;            /* The request changes nothing. */
     bool outlives_node;    /* Other nodes will finish the request if its node goes down. */
+    uint64_t queued_ns; /* How long the request waited for a paused node before the root event. */
     struct request_counts requests_before;
     unsigned operations; /* The request's operation, such as OP(WRITE). */
     Orrery__IncidentRequest__Outcome outcome;

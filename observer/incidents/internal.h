@@ -83,6 +83,7 @@ void requests_on_complete(struct tracker *t, struct bytes body);
 void requests_on_reply(struct tracker *t, const struct entry *e);
 void requests_fail_pending(struct tracker *t, uint32_t node);
 void requests_add_caused_event(struct tracker *t, const struct entry *e);
+void requests_receive_request(struct tracker *t, const struct entry *e);
 void requests_receive_command(struct tracker *t);
 void requests_on_command_rejected(struct tracker *t, const struct entry *e);
 

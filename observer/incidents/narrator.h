@@ -111,9 +111,10 @@ struct tracked_node {
     /* The incident IDs of the commands that the node has not received yet. */
     uint32_t commands[TRACKED_COMMANDS_MAX];
     uint32_t n_commands;
-    uint32_t last_command; /* The incident of the latest command that the node has received. */
-    uint32_t pending;      /* The number of client requests that the node has not answered. */
-    uint64_t client;       /* The connection of the node's latest client request. */
+    uint32_t last_command;    /* The incident of the latest command that the node has received. */
+    uint32_t pending;         /* The number of client requests that the node has not answered. */
+    uint64_t client;          /* The connection of the node's latest client request. */
+    uint64_t last_queued_ask; /* The number of the user's latest request during a pause, or 0. */
     uint64_t started_ns, recovered_records;
     struct outage down, paused, disk, clock;
     node_set cut_from, cut_to; /* The peers whose links to or from this node are cut. */

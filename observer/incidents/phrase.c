@@ -73,8 +73,6 @@ struct phrase phrase_names(struct timeline *timeline, node_set set)
     struct phrase p = {"no node"};
     FOR_NODES (node, set) {
         const char *name = timeline_lane(timeline, node);
-        if (size > NAMES_MAX && size + 1 == timeline_lanes(timeline))
-            return phrase_of("%s and all %s", name, COUNT(size - 1, "", "other nodes"));
         if (size > NAMES_MAX && named == 2)
             return phrase_of("%s and %s", p.text, COUNT(size - named, "other", "other nodes"));
         named++;
@@ -82,6 +80,29 @@ struct phrase phrase_names(struct timeline *timeline, node_set set)
                        : phrase_of("%s%s%s", p.text, named == size ? " and " : ", ", name);
     }
     return p;
+}
+
+struct phrase phrase_names_among(struct timeline *timeline, node_set set, node_set all)
+{
+    if (set != all || set_size(set) <= NAMES_MAX)
+        return phrase_names(timeline, set);
+    return phrase_of("%s and all %s", timeline_lane(timeline, set_next(set, 0)),
+                     COUNT(set_size(set) - 1, "", "other nodes"));
+}
+
+bool begins_node_name(const char *text, const char *at)
+{
+    return *at == 'n' && isdigit((unsigned char)at[1]) &&
+           (at == text || at[-1] == ' ' || at[-1] == '(') &&
+           !isalpha((unsigned char)at[1 + strspn(at + 1, "0123456789")]);
+}
+
+struct phrase phrase_quote_if_ambiguous(const char *text)
+{
+    for (const char *at = text; *at; at++)
+        if (begins_node_name(text, at))
+            return phrase_of("\"%s\"", text);
+    return phrase_of("%s", text);
 }
 
 static struct phrase format_tenths(uint64_t tenths, const char *unit)

@@ -39,9 +39,15 @@ struct phrase {
 
 struct phrase phrase_of(const char *format, ...) __attribute__((format(printf, 1, 2)));
 struct phrase phrase_names(struct timeline *timeline, node_set set);
+/* Like phrase_names(), but a shortened list says so if it covers `all`. */
+struct phrase phrase_names_among(struct timeline *timeline, node_set set, node_set all);
 struct phrase phrase_duration(uint64_t ns);
 struct phrase phrase_count(uint64_t n, const char *singular, const char *plural);
 struct phrase phrase_untrusted(struct bytes text, size_t limit);
+/* Returns whether a word such as "n1" begins at `at`, which points into `text`. */
+bool begins_node_name(const char *text, const char *at);
+/* Quotes a user's text if part of it could be mistaken for a node's name. */
+struct phrase phrase_quote_if_ambiguous(const char *text);
 
 /* A longer phrase, with room for several lists of nodes. */
 struct clause {
@@ -55,13 +61,14 @@ struct clause clause_capitalized(const char *text);
 #define CLAUSE(...) (clause_of(__VA_ARGS__).text)
 #define PHRASE(...) (phrase_of(__VA_ARGS__).text)
 /* Formats a set of nodes, as in "n1, n3 and n4". */
-#define NAMES(t, set) (phrase_names((t)->timeline, (set)).text)
+#define NAMES(t, set) (phrase_names_among((t)->timeline, (set), (t)->all).text)
 #define NAME(t, node) NAMES((t), node_bit(node))
 #define DURATION(ns)  (phrase_duration(ns).text) /* For example, "347 ms" or "3.2 s". */
 /* Formats a count with its noun, as in "one entry". */
 #define COUNT(n, one, many) (phrase_count((n), (one), (many)).text)
 #define TIMES(n)            ((n) == 1 ? "once" : (n) == 2 ? "twice" : COUNT((n), "time", "times"))
 /* Formats a bytes field, such as a key, as short printable text. */
-#define DATA(field) (phrase_untrusted(bytes_of((field).data, (field).len), 24).text)
+#define DATA(field)                                                                                \
+    (phrase_quote_if_ambiguous(phrase_untrusted(bytes_of((field).data, (field).len), 24).text).text)
 
 #endif

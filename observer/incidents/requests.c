@@ -13,6 +13,7 @@
 /* Protobuf field numbers. */
 enum { HISTORY_CLIENT = 1, HISTORY_REQUEST = 2, HISTORY_OUTCOME = 3, INVOKE_OPS = 3, OP_NAME = 1 };
 enum { REFUSED_WHY = 1, REPLY_BODY = 4, SEND_ASK = 5, QUESTION_BODY = 5 };
+enum { REQUEST_CLIENT = 1, REQUEST_NUMBER = 2 };
 enum { PROBED_SLOTS = 4 };
 enum { LISTED_EVERY_MS = 200, LISTED_BURST = 10, COMMAND_STEPS_MAX = 4 };
 
@@ -39,7 +40,13 @@ static struct incident *reuse_or_open_request_incident(struct tracker *t, const 
     }
     if (!rate_limit_allows_incident(t) && !by_user)
         return NULL;
+    /* The new incident replaces the one that showed the request waiting for a paused node. */
+    bool queued = x && x->verb == VERB(ASK);
+    uint64_t queued_ns = queued ? incident_age(t, x) : 0;
+    if (queued)
+        x->hidden = x->background = true;
     x = incident_open(t, KIND(REQUEST), label);
+    x->queued_ns = queued_ns;
     x->background = !by_user;
     return x;
 }
@@ -70,6 +77,10 @@ void request_describe_start(struct tracker *t, struct incident *x, const char *t
              : x->background || (x->verb && !x->by_user) ? "A client"
                                                          : "You",
              text, node);
+    if (x->queued_ns)
+        step_append(x->steps,
+                    "The request waited %s for %s to resume, and the times here start then.",
+                    DURATION(x->queued_ns), node);
     if (client && !set_has(t->members, client))
         ARROW(t, x, tracker_input(t), .step = "root", .label = text);
     else
@@ -383,11 +394,15 @@ void requests_fail_pending(struct tracker *t, uint32_t node)
         x->outcome = !x->operations ? OUTCOME(PENDING)
                      : x->reads     ? OUTCOME(FAILED)
                                     : OUTCOME(UNKNOWN);
-        step_say(s, "%s before it had finished.", x->reason.text);
+        step_say(s, "%s before it had %s.", x->reason.text,
+                 x->verb == VERB(ASK) ? "received the request" : "finished");
         if (x->outcome == OUTCOME(UNKNOWN))
             step_append(s, "The client cannot tell whether the request took effect.");
         incident_result(x, STATE(FAILED), "%s got no answer, because %s",
-                        *x->request.text ? x->request.text : "A request", x->reason.text);
+                        !*x->request.text                       ? "A request"
+                        : x->verb == VERB(DO) && !x->operations ? "The command"
+                                                                : x->request.text,
+                        x->reason.text);
         x->outlook.waiting[0] = 0;
     }
 }
@@ -406,6 +421,26 @@ void requests_on_command_rejected(struct tracker *t, const struct entry *e)
     step_say(s, "%s rejected the command: %s.", NAMES(t, s->nodes),
              wording_display_term(instance ? instance->protocol : NULL, stored));
     incident_result(x, STATE(FAILED), "%s rejected \"%s\"", NAMES(t, s->nodes), x->request.text);
+}
+
+void requests_receive_request(struct tracker *t, const struct entry *e)
+{
+    struct tracked_node *n = &t->nodes[e->node];
+    uint64_t number = wire_number(e->head.payload, REQUEST_NUMBER);
+    n->client = wire_number(e->head.payload, REQUEST_CLIENT);
+    if (n->client != CLIENT_YOURS || number > n->last_queued_ask)
+        return;
+    for (size_t i = 0; i < t->n_incidents; i++) {
+        struct incident *x = t->incidents[i];
+        if (x->verb != VERB(ASK) || x->steps->total != number)
+            continue;
+        n->serving = x->id;
+        t->asked_by_user |= x->nodes;
+        step_say(step_add_event(x, "received", t->now), "%s received the request after resuming.",
+                 NAMES(t, x->nodes));
+        incident_result(x, STATE(ENDED), "%s waited %s for %s to resume", x->request.text,
+                        DURATION(incident_age(t, x)), NAMES(t, x->nodes));
+    }
 }
 
 void requests_receive_command(struct tracker *t)

@@ -8,7 +8,7 @@
 #include <string.h>
 
 /* Field numbers in event.proto. */
-enum { SEND_BODY = 4, RECEIVE_BODY = 6, SPAWN_NODE = 1, REQUEST_CLIENT = 1, MOVE_OF = 2 };
+enum { SEND_BODY = 4, RECEIVE_BODY = 6, SPAWN_NODE = 1, MOVE_OF = 2 };
 enum { ARENA_SIZE = 4 << 20 };
 enum {
     EDITION_WITH_ACTORS = 3
@@ -174,8 +174,8 @@ static void track_node_input(struct tracker *t, const struct entry *e)
     } else if (e->head.body == BODY(DURABLE)) {
         n->serving = n->syncing;
         n->syncing = 0;
-    } else if (e->head.body == BODY(REQUEST) && t->asked_by_user) {
-        n->client = wire_number(e->head.payload, REQUEST_CLIENT);
+    } else if (e->head.body == BODY(REQUEST) && (t->asked_by_user || n->last_queued_ask)) {
+        requests_receive_request(t, e);
     } else if (e->head.body == BODY(ORDER)) {
         requests_receive_command(t);
     } else if (e->head.body == BODY(SETTING)) {

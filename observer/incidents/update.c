@@ -3,7 +3,6 @@
 
 #include "base/check.h"
 
-#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -45,15 +44,8 @@ static char *copy_string(struct builder *b, const char *text)
 static const char *find_role_name(const struct builder *b, const char *text, const char *at,
                                   char **end)
 {
-    if (*at != 'n' || !isdigit((unsigned char)at[1]) ||
-        (at > text && at[-1] != ' ' && at[-1] != '('))
-        return NULL;
-    unsigned long node = strtoul(at + 1, end, 10);
-    if (!node_bit(node) || isalpha((unsigned char)**end) || !*b->t->role_names[node])
-        return NULL;
-    /* A request's key or value may look like a node's name. */
-    bool is_data = b->x->operations && strstr(b->x->request.text, PHRASE(" n%lu", node));
-    return is_data ? NULL : b->t->role_names[node];
+    unsigned long node = begins_node_name(text, at) ? strtoul(at + 1, end, 10) : 0;
+    return node_bit(node) && *b->t->role_names[node] ? b->t->role_names[node] : NULL;
 }
 
 /* Copies text for display. Outside quotations, nodes get the names of their roles in the lab. */

@@ -103,6 +103,32 @@ static void a_write_that_was_never_synced_is_reported_as_lost(void **state)
     assert_true(losses > 0);
 }
 
+static void a_value_is_never_replaced_by_a_role_name(void **state)
+{
+    static const struct timed_command commands[COMMANDS_MAX] = {{"ask n1 SET k n1", 100}};
+    struct scene s;
+    (void)state;
+    play(&s, "kv", 1, commands);
+    incidents_name_node(s.tracker, 1, "the store");
+    assert_true(act(&s, "ask n1 GET k"));
+    run(&s, 100);
+    assert_displayed(&s.view, "The store returned \"n1\".");
+    end_run(&s);
+    view_free(&s.view);
+}
+
+static void a_rejected_request_does_not_wait_for_a_paused_node(void **state)
+{
+    static const struct timed_command commands[COMMANDS_MAX] = {{"pause n1", 100}};
+    struct scene s;
+    (void)state;
+    play(&s, "heartbeat", 1, commands);
+    assert_false(act(&s, "ask n1 GET k"));
+    end_run(&s);
+    assert_false(mentions(focus_of(s.view.incidents), "GET k"));
+    view_free(&s.view);
+}
+
 static void changes_and_commands_show_their_results(void **state)
 {
     static const struct {
@@ -121,6 +147,17 @@ static void changes_and_commands_show_their_results(void **state)
         {"kv", "after a disk error", {{"disk n1 --full", 3000}, {"restart n1", 2000}}},
         {"kv", "must restart", {{"set n1 sync=never", 100}}},
         {"kv", "finished a checkpoint", {{"do n1 checkpoint", 500}}},
+        {"kv", "nothing to repair", {{"disk n1 --repair", 100}}},
+        {"gossip", "n1 and all seven other nodes", {{"set all fanout=1", 100}}},
+        {"raft", "n2 has not received GET k", {{"pause n2", 10}, {"ask n2 GET k", 100}}},
+        {"kv",
+         "You sent GET b to n1. The request waited 1 s",
+         {{"traffic off", 10},
+          {"pause n1", 10},
+          {"ask n1 GET a", 10},
+          {"ask n1 GET b", 1000},
+          {"resume n1", 100}}},
+        {"backpropagation", "Training ended after 3 updates", {{"do n1 train 3", 3000}}},
         {"tokenization", "encoded \"strawberry\" as", {{"do n1 encode strawberry", 3000}}},
         {"backpropagation",
          "The network switched to learning_rate=3",
@@ -141,6 +178,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_unacknowledged_write_agrees_with_a_later_read),
         cmocka_unit_test(a_write_that_was_never_synced_is_reported_as_lost),
+        cmocka_unit_test(a_value_is_never_replaced_by_a_role_name),
+        cmocka_unit_test(a_rejected_request_does_not_wait_for_a_paused_node),
         cmocka_unit_test(changes_and_commands_show_their_results),
     };
     struct lab lab = {0};

@@ -13,19 +13,13 @@ static const struct setting_alias aliases[] = {
 };
 
 static const struct model_result results[] = {
-    {"multiply", "backpropagation.Multiply"},
-    {"phase", "backpropagation.Layer"},
-    {"example", "backpropagation.Loss"},
-    {"step", "backpropagation.Step"},
-    {"train", "backpropagation.Trained"},
-    {"nudge", "backpropagation.Nudge"},
-    {"forward", "backpropagation.Loss"},
-    {"back", "backpropagation.Layer"},
-    {"update", "backpropagation.Step"},
-    {"set", "backpropagation.Step"},
-    {"set", "backpropagation.Network"},
-    {"*", "backpropagation.Broken"},
-    {0},
+    {"multiply", "backpropagation.Multiply"}, {"phase", "backpropagation.Layer"},
+    {"example", "backpropagation.Loss"},      {"step", "backpropagation.Step"},
+    {"train", "backpropagation.Step"},        {"train", "backpropagation.Trained"},
+    {"nudge", "backpropagation.Nudge"},       {"forward", "backpropagation.Loss"},
+    {"back", "backpropagation.Layer"},        {"update", "backpropagation.Step"},
+    {"set", "backpropagation.Step"},          {"set", "backpropagation.Network"},
+    {"*", "backpropagation.Broken"},          {0},
 };
 
 static const struct narrator narrator = {.model = "the network", .results = results};

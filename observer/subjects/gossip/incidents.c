@@ -463,11 +463,10 @@ static void describe_outdated_report(struct tracker *t, struct incident *repair,
 {
     if (!repair || !set_has(tracker_running(t), m->about) || step_find(repair, "outdated"))
         return;
-    step_say(
-        step_add_event(repair, "outdated", t->now),
-        "n%u had lost contact with n%u during the partition, so it wrongly told n%u that n%u %s.",
-        m->from, m->about, t->now.node, m->about,
-        m->rank == GOSSIP__RANK__DEAD ? "was dead" : "might have failed");
+    step_say(step_add_event(repair, "outdated", t->now),
+             "n%u had an outdated membership list, so it wrongly told n%u that n%u %s.", m->from,
+             t->now.node, m->about,
+             m->rank == GOSSIP__RANK__DEAD ? "was dead" : "might have failed");
     ARROW(t, repair, tracker_input(t), .step = "outdated");
 }
 

@@ -47,7 +47,10 @@ node_set gossip_lost_members(const struct tracker *t, const struct incident *x)
     if (x->kind != KIND(FAULT) || !x->outages)
         return 0;
     if (!x->splits)
-        return is_network_fault(x) ? 0 : x->nodes & ~tracker_running(t);
+        return is_network_fault(x) || x->verb == VERB(CLOCK) ||
+                       (x->verb == VERB(DISK) && !step_find(x, "exit"))
+                   ? 0
+                   : x->nodes & ~tracker_running(t);
     FOR_NODES (node, x->nodes)
         if (tracker_reachable(t, node) & ~x->nodes)
             return 0;

@@ -73,7 +73,8 @@ void gossip_on_rumor_published(struct tracker *t, const void *trace)
     if (!x)
         return;
     x->label = "Update";
-    x->request = phrase_of("\"%s\"", DATA(m->text));
+    x->request =
+        phrase_of("\"%s\"", phrase_untrusted(bytes_of(m->text.data, m->text.len), 24).text);
     step_say(x->steps, "%s published the update %s.", NAMES(t, x->nodes), x->request.text);
     incident_result(x, STATE(DONE), "%s published the update %s", NAMES(t, x->nodes),
                     x->request.text);

@@ -203,9 +203,13 @@ static void on_peer_dead(struct tracker *t, uint32_t peer, const struct belief *
     s->about |= node_bit(peer);
     struct phrase although =
         phrase_of(", although %s running", agree(s->about, "it was", "they were"));
-    step_say(s, "After another %s of silence, %s declared %s dead%s.",
-             DURATION(tracker_since(t, b->suspected_ns)), NAMES(t, s->nodes),
-             step_format_peers(t, s).text, wrong ? although.text : "");
+    /* The nodes may have different settings. `total` holds their common wait, or 0. */
+    uint64_t wait_ms = tracker_setting(t, t->now.node, "dead_after_ms");
+    s->total = s->count == 1 || s->total == wait_ms ? wait_ms : 0;
+    step_say(s, "After %s silence, %s declared %s dead%s.",
+             s->total ? PHRASE("another %s of", DURATION(tracker_since(t, b->suspected_ns)))
+                      : "further",
+             NAMES(t, s->nodes), step_format_peers(t, s).text, wrong ? although.text : "");
     if (!reverse || !step_find(x, "not dead"))
         incident_harm_headline(x, s, "%s %s declared dead%s", NAMES(t, s->about),
                                agree(s->about, "was", "were"), although.text);

@@ -59,7 +59,7 @@ static void describe_blocked_lock_request(struct tracker *t, const void *trace)
     struct incident_step *s = step_add_event(x, "blocked", t->now);
     s->about |= silent;
     step_say(s, "%s had requested the lock, but still needed a reply from %s.", NAMES(t, s->nodes),
-             step_format_peers(t, s).text);
+             s->nodes & s->about ? "another process" : step_format_peers(t, s).text);
     band_set(x, node, BAND(WAITING), p->asked.ns, 0, "waiting for the lock");
     incident_result(x, STATE(DETECTED), "%s could not acquire the lock", NAMES(t, s->nodes));
 }

@@ -24,7 +24,6 @@ struct call {
     uint32_t incarnation;
     uint64_t counter; /* With `incarnation` and the coordinator, this identifies a written value. */
     bool reads, deletes, wrote;
-    bool queued; /* The user sent the request while its coordinator was paused. */
     /* The fault or repair that shows this request as an example, and the step that describes it. */
     uint32_t example_in;
     const char *example_step;
@@ -35,7 +34,6 @@ struct story {
     struct key keys[KEYS_MAX];
     node_set replicas;
     uint32_t reader, writer; /* The coordinators of the latest background read and write. */
-    node_set queued;         /* The resumed nodes that have yet to read a request from the user. */
     /* The latest writes with an unknown outcome: the user's, and a background one. */
     struct call in_doubt[2];
     uint32_t defines_hint; /* The incident that explains what a hint is. */
@@ -242,15 +240,8 @@ static void on_request_started(struct tracker *t, const void *trace)
                        "To report that the key does not exist, it needs N - W + 1 = %" PRIu64
                        " replies.",
                        replies_for_missing_key(t, t->now.node));
-    if (x->background) {
+    if (x->background)
         track_background_coordinator(t, x, c->reads);
-    } else if (set_has(story->queued, t->now.node)) {
-        story->queued &= ~node_bit(t->now.node);
-        c->queued = true;
-        step_append(x->steps,
-                    "The request waited until n%u was resumed, and the times here start then.",
-                    t->now.node);
-    }
 }
 
 static void on_write_sent(struct tracker *t, const void *trace)
@@ -279,7 +270,7 @@ static bool describe_waiting_request(struct tracker *t, struct call *c, node_set
 {
     struct incident *x = incident_get(t, t->latest);
     const struct incident *request = incident_get(t, c->incident);
-    if (!x || !request || (c->asked.ordinal > x->root.ordinal && !c->queued) ||
+    if (!x || !request || (c->asked.ordinal > x->root.ordinal && !request->queued_ns) ||
         find_reconnecting_repair(t, t->now.node, peers, x->root.ns) != x ||
         (request->background && (!x->blocked_before || step_find(x, "waiting"))))
         return false;
@@ -610,9 +601,6 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
             : step_find(x, "affected")
                 ? "a coordinator reacts only when a reply is overdue"
                 : "it has held up no message, and these nodes send no heartbeats");
-    if (t->asked_by_user & t->paused)
-        outlook_append(o, "Your request is waiting for %s to resume.",
-                       NAMES(t, t->asked_by_user & t->paused));
     uint32_t next = set_next(replicas & tracker_running(t), 0);
     if (works && x->verb == VERB(KILL) && next)
         outlook_suggest(o, PHRASE("Kill n%u as well", next), PHRASE("kill n%u", next));
@@ -620,9 +608,6 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
 
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
-
-    if (x->verb == VERB(RESUME))
-        ((struct story *)t->state)->queued = t->asked_by_user & x->nodes;
     if (x->verb == VERB(SET))
         ((struct story *)t->state)->replicas = 0;
     if (x->kind == KIND(FAULT) && x->steps[0].mark && set_size(x->nodes) == 1 &&
