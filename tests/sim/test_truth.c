@@ -8,7 +8,15 @@
 #include <stdio.h>
 
 /* Ways to falsify a run or its narration, each of which this test must notice. */
-enum lie { NO_LIE, EVERY_WRITE_COMMITS, EVERYTHING_WORKS, NOTHING_IS_HARMED, LOSS_ONLY_DELAYS };
+enum lie {
+    NO_LIE,
+    EVERY_WRITE_COMMITS,
+    EVERYTHING_WORKS,
+    EVERYTHING_FAILS,
+    NOTHING_IS_HARMED,
+    NO_HEADLINE,
+    LOSS_ONLY_DELAYS
+};
 
 struct tally {
     unsigned contradictions, statuses, untested, final_states;
@@ -24,6 +32,10 @@ static void falsify(Orrery__Incident *x, enum lie lie)
     for (size_t i = 0; lie == EVERYTHING_WORKS && i < x->n_claims; i++)
         if (x->claims[i]->verdict == CLAIMED(UNTESTED))
             x->claims[i]->verdict = CLAIMED(WORKS);
+    for (size_t i = 0; lie == EVERYTHING_FAILS && i < x->n_claims; i++)
+        x->claims[i]->verdict = CLAIMED(FAILING);
+    if (lie == NO_HEADLINE && *x->headline)
+        x->headline[0] = 0;
     for (size_t i = 0; lie == NOTHING_IS_HARMED && i < x->n_steps; i++)
         x->steps[i]->severity = ORRERY__INCIDENT_STEP__SEVERITY__MINOR;
 }
@@ -172,7 +184,8 @@ static void each_lie_is_noticed(void **state)
                 {"twopc", EVERY_WRITE_COMMITS},  {"raft", EVERYTHING_WORKS},
                 {"twopc", EVERYTHING_WORKS},     {"kafka", NOTHING_IS_HARMED},
                 {"eventual", NOTHING_IS_HARMED}, {"heartbeat", NOTHING_IS_HARMED},
-                {"twopc", LOSS_ONLY_DELAYS}};
+                {"kv", EVERYTHING_FAILS},        {"twopc", EVERYTHING_FAILS},
+                {"heartbeat", NO_HEADLINE},      {"twopc", LOSS_ONLY_DELAYS}};
     (void)state;
     for (size_t i = 0; i < LENGTH(lies); i++) {
         const struct protocol *p = protocols;

@@ -102,8 +102,53 @@ static inline void check_request(struct truth_case *c, const Orrery__Incident *x
     }
 }
 
+static inline void check_headline(struct truth_case *c, const Orrery__Incident *x)
+{
+    const char *h = x->headline;
+    Orrery__IncidentStep__Fact told =
+        strstr(h, "lost") || strstr(h, "overwr") || strstr(h, "discarded") ? ASSERTS(LOST)
+        : strstr(h, "stale")                                               ? ASSERTS(STALE)
+        : strstr(h, ", although")                                          ? ASSERTS(DECLARED_DEAD)
+                                                                           : ASSERTS(NONE);
+    bool reassures = x->state == ORRERY__INCIDENT__STATE__TOLERATED ||
+                     x->state == ORRERY__INCIDENT__STATE__RECOVERED ||
+                     x->state == ORRERY__INCIDENT__STATE__DONE;
+    for (size_t i = 0; i < x->n_steps; i++)
+        if (x->steps[i]->severity == ORRERY__INCIDENT_STEP__SEVERITY__HARM &&
+            (x->steps[i]->fact > told || reassures))
+            CONTRADICT(c, "this hides the worst harm: %s: %s", x->state_label, h);
+}
+
+static inline bool saw_failure(const struct witness *w, uint32_t node, bool writes, double since_ns)
+{
+    for (const struct sent_request *r = w->requests; r < w->requests + w->n_requests; r++)
+        if (r->node == node && r->writes == writes && (double)r->answered_ns >= since_ns &&
+            (r->reply != ACCEPTED || r->answered_ns - r->sent_ns >= TOO_SLOW_MS * MS))
+            return true;
+    return false;
+}
+
+/* "Failing" describes the past, so it is checked wherever the witness sees every request. */
+static inline void check_failing(struct truth_case *c, const Orrery__IncidentClaim *claim,
+                                 double since_ns)
+{
+    const struct protocol *p = c->protocol;
+    bool writes = claim->operation != ORRERY__INCIDENT_CLAIM__OPERATION__READ;
+    for (size_t i = 0; p->service == STORE && c->quiet && i < claim->n_nodes; i++)
+        if (!saw_failure(&c->witness, claim->nodes[i], writes, since_ns))
+            CONTRADICT(c, "operation %d is said to be failing on n%u, but no request has failed",
+                       (int)claim->operation, claim->nodes[i]);
+    if ((p->service == BANK || p->service == BROKERS || strcmp(p->name, "breaker") == 0) &&
+        (double)c->witness.failure_ns < since_ns)
+        CONTRADICT(c, "requests are said to be failing, but none has failed");
+}
+
 static inline void check_incident(struct truth_case *c, const Orrery__Incident *x)
 {
+    check_headline(c, x);
+    for (size_t i = 0; i < x->n_claims; i++)
+        if (x->claims[i]->verdict == CLAIMED(FAILING))
+            check_failing(c, x->claims[i], x->at_ns);
     for (size_t i = 0; i < x->n_steps; i++)
         check_step(c, x->steps[i]);
     if (x->request)
@@ -180,6 +225,8 @@ static inline bool check_final_records(struct truth_case *c)
 {
     struct witness *w = &c->witness;
     bool lost = false;
+    /* With too few in-sync replicas, the high watermark hides records that are not lost. */
+    assert_true(give(c, "set n1-n3 min_insync_replicas=1"));
     if (!await_success(c, 0, NULL) || !await_success(c, 1, NULL))
         return false;
     assert_true(give(c, "kill producers") && give(c, "restart consumers"));

@@ -10,8 +10,11 @@
 #include "hashing.pb-c.h"
 #include "producer.pb-c.h"
 #include "teller.pb-c.h"
+#include "twopc.pb-c.h"
 
 enum { WITNESS_NODES = 32, REQUESTS_MAX = 256, RECORDS_MAX = 400, PARTITIONS = 2 };
+
+enum { TOO_SLOW_MS = 5000 };
 
 enum reply { UNANSWERED, ACCEPTED, REJECTED, ABANDONED };
 
@@ -37,6 +40,8 @@ struct witness {
     size_t n_requests;
     /* Commits, locks, answers or calls by node, and acknowledged batches by partition. */
     unsigned successes[WITNESS_NODES];
+    /* When a payment, batch or call last failed or was too slow. */
+    uint64_t now_ns, failure_ns;
     unsigned records_read;
     uint32_t owner; /* The answer to the latest `where` command. */
     Breaker__Kind counted_calls;
@@ -110,6 +115,16 @@ static inline void witness_trace(struct witness *w, uint32_t node, const char *t
     const Hashing__Where *lookup = trace_as(&hashing__where__descriptor, type, body);
     if (lookup && lookup->n_owners)
         w->owner = lookup->owners[0];
+    const Twopc__Decided *decision = trace_as(&twopc__decided__descriptor, type, body);
+    if ((payment && payment->outcome != TELLER__OUTCOME__COMMITTED) ||
+        (decision && decision->outcome != TWOPC__OUTCOME__COMMITTED) ||
+        (call && call->outcome != BREAKER__OUTCOME__ANSWERED) ||
+        strcmp(type, "producer.Failed") == 0 || strcmp(type, "producer.GaveUp") == 0 ||
+        (payment ? payment->took_ns
+         : call  ? call->took_ns
+         : ack   ? ack->took_ns
+                 : 0) >= TOO_SLOW_MS * MS)
+        w->failure_ns = w->now_ns;
     w->records_read += read != NULL;
     if (call && call->kind == w->counted_calls && call->outcome == BREAKER__OUTCOME__ANSWERED)
         w->successes[call->edge]++;
@@ -128,14 +143,17 @@ static inline void witness_exit(struct witness *w, uint32_t node)
 {
     w->interrupted |= node_bit(node);
     for (struct sent_request *r = w->requests; r < w->requests + w->n_requests; r++)
-        if (r->node == node && r->reply == UNANSWERED)
+        if (r->node == node && r->reply == UNANSWERED) {
             r->reply = ABANDONED;
+            r->answered_ns = w->now_ns;
+        }
 }
 
 static inline void witness_event(struct witness *w, struct timeline *t, const struct entry *e)
 {
     struct entry send;
     uint32_t body = e->head.body;
+    w->now_ns = e->head.mono_ns;
     if (body == ORRERY__EVENT__BODY_TRACE)
         witness_trace(w, e->node, schema_name(timeline_trace_type(t, e)),
                       trace_body(e->head.payload));
