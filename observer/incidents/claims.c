@@ -205,6 +205,17 @@ static bool state_evidence(const struct tracker *t, struct outlook *o, const str
     return *list.text;
 }
 
+static bool depends_on_chance(const struct tracker *t)
+{
+    FOR_NODES (from, tracker_running(t))
+        FOR_NODES (to, tracker_reachable(t, from)) {
+            const struct tracked_link *l = &t->links[from][to];
+            if ((l->loses || l->jitter_ns) && causes_delay(t, &l->degraded))
+                return true;
+        }
+    return false;
+}
+
 static void test_claim(const struct tracker *t, struct outlook *o, struct claim c)
 {
     struct phrase doubt = c.doubt && *c.doubt ? phrase_of("%s", c.doubt) : find_doubt(t);
@@ -222,6 +233,8 @@ static void test_claim(const struct tracker *t, struct outlook *o, struct claim 
     o->doubted = true;
     c.reason = doubtful ? doubt.text : c.reason;
     bool tested = state_evidence(t, o, &c, VERDICT(FAILING), doubtful);
+    if (tested && !c.caveat && depends_on_chance(t))
+        c.caveat = "the next ones may fail";
     tested |= state_evidence(t, o, &c, VERDICT(WORKS), doubtful);
     if (state_evidence(t, o, &c, VERDICT(UNTESTED), doubtful) && !tested)
         outlook_append(o, "%s are untested under these conditions.",
