@@ -59,7 +59,7 @@ expect_result "the protocol is simulated and passes its own checker" 0 ' 0 faile
 expect_result "the checker sees the client nodes' events" 0 'tide heard: passed' "$orrery" sim tide --seed 1 --verbose
 expect_result "the checker catches the injected bug" 1 'tide.rising' "$orrery" sim tide --seeds 5 --flaw ebb
 asked() { run_until_event 'swimmer.Heard height>0' true --record "$scratch/asked.orr" && "$orrery" replay "$scratch/asked.orr" --all; }
-expect_result "the client nodes also run as real processes" 0 'swimmer.Heard height=[1-9]' asked
+expect_result "the client nodes also run as real processes" 0 'read a height of [1-9]' asked
 narrated() {
     "$orrery" sandbox tide --sim --headless --for 300ms --record "$scratch/calm.orr" &&
         "$orrery" fork "$scratch/calm.orr" --headless --at 250ms --for 1s --command 'restart n2' --record "$scratch/restart.orr" &&
