@@ -17,9 +17,11 @@ static unsigned incident_flags_for_lab(const Orrery__Lab *lab)
 
 static struct tracker *new_lab_tracker(struct timeline *t, const Orrery__Lab *lab, unsigned flags)
 {
-    struct tracker *tracker = incidents_new(t, incident_flags_for_lab(lab) | flags);
-    /* A task's instructions and commands refer to nodes by number. */
-    for (uint32_t i = 0, first = 1; lab && !lab->task && i < lab->n_groups; i++) {
+    flags |= incident_flags_for_lab(lab);
+    struct tracker *tracker = incidents_new(t, flags);
+    /* Outside a lab's sandbox, the picture and the timeline label nodes by number. */
+    for (uint32_t i = 0, first = 1; lab && (flags & INCIDENTS_LAB_SANDBOX) && i < lab->n_groups;
+         i++) {
         const Orrery__LabGroup *group = lab->groups[i];
         for (uint32_t k = 0; k < group->n_roles; k++)
             incidents_name_node(tracker, first + k, group->roles[k]->name);
