@@ -320,11 +320,13 @@ class Catalog:
 
         def vitest(name: str, suite: Suite, in_browser: bool, *files: str) -> Test:
             config = ["--config", "vitest.browser.config.ts"] if in_browser else []
+            # Vitest fails if a worker is silent for a minute, which a WebAssembly lab can be at a low priority.
+            load = Load.COMPILES if suite == Suite.EXTENDED else Load.COMPUTES
             return Test(
                 f"browser/{name}",
                 [tools / "vitest", "run", *config, *files],
                 suite,
-                Load.HEAVY if in_browser else Load.COMPUTES,
+                Load.HEAVY if in_browser else load,
                 ("page", "site") if in_browser and suite != Suite.DEFAULT else ("page",),
                 Report.VITEST,
                 folder=page,
