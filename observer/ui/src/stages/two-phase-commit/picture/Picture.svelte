@@ -157,7 +157,7 @@
         const restarted = [cluster.coordinator, ...cluster.participants].find(
             (d) => d && attempt && !isDown(s, d.node) && (s.processes[d.node]?.since ?? 0) > attempt.fromNs,
         );
-        if (restarted && isCoordinator(restarted) && part?.outcome === 'aborted')
+        if (restarted && isCoordinator(restarted) && part?.outcome === 'undone')
             return 'The participants asked the restarted coordinator.';
         if (restarted) return `After ${roleOf(restarted.node)} crashed and restarted`;
         return cluster.coordinator ? 'Participants' : '';
