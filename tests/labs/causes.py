@@ -6,6 +6,7 @@ that waits for the original outcome, so its result is measured from its recordin
 
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -90,7 +91,11 @@ EXPERIMENTS = [
     Experiment(
         "raft", "the old leader cannot commit x=3 because the partition leaves it in a minority",
         {"partition n1,n5 n2,n3,n4": "partition n1,n3,n5 n2,n4", "raft.Elected node=2, as: won": "raft.Tally node=2, as: won",
-         "{event: raft.Committed node=2}": "{event: send AppendEntries node=1}", "within_ms: 20000": "within_ms: 4000"},
+         "{event: raft.Committed node=2}": "{event: send AppendEntries node=1}", "within_ms: 20000": "within_ms: 4000",
+         # The staged split vote would depose the old leader, so its scene only waits for heartbeats.
+         ", then: [hold n3, hold n4, do n3 campaign, do n4 campaign]": "", ", then: do n2 campaign": "",
+         **{f"event: raft.{event}": "event: send AppendEntries node=1" for event in (
+             "Committed node=3 term=2", "Committed node=4 term=2", "Candidacy, count: 2", "Tally, count: 4", "Elected node=2")}},
         lambda run: len(run.after("raft.Candidacy", node=2).find("history.Complete", node=1, outcome="OK")), 0, 1),
     Experiment(
         "two-phase-commit", "Cleo's payment survives the crash because her database logged its vote",
@@ -143,6 +148,7 @@ EXPERIMENTS = [
 
 def simulate(lab: str, edits: dict[str, str], attempt: str) -> Run:
     text = (LABS / lab / "lab.yaml").read_text()
+    text = re.sub(r"^sandbox:\n(?:(?: .*)?\n)*", "", text, flags=re.M)  # The edits are meant for the core alone.
     for old, new in edits.items():
         assert old in text, f"{lab}/lab.yaml does not contain {old!r}"
         text = text.replace(old, new)
