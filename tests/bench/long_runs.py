@@ -16,12 +16,13 @@ if os.environ.get("ORRERY_BENCH_QUICK"):
 
 
 def wait_for_events(count):
-    """Returns early if the run has paused itself at the limit of its disks."""
+    """Returns early if the run has paused itself at the limit of its disks, or if a quiet protocol takes too long."""
+    deadline = time.monotonic() + 800
     while True:
         status = json.loads(subprocess.check_output([ORRERY, "status", "--json"]))
-        if status["newest"] >= count or status["pace"] == 0:
+        if status["newest"] >= count or status["pace"] == 0 or time.monotonic() > deadline:
             return status["newest"]
-        time.sleep(0.2)  # polls
+        time.sleep(0.5)  # polls
 
 
 def measure(protocol):
