@@ -1,6 +1,8 @@
 # Generated code is a target of its own, built without our warnings.
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/proto)
 add_library(proto STATIC)
+# Most of the time for these small files goes into starting the compiler and reading headers.
+set_target_properties(proto PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
 file(GLOB files CONFIGURE_DEPENDS *.proto)
 foreach(file ${files})
     get_filename_component(name ${file} NAME_WE)
