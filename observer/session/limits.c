@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { STORED_MIB_MAX = 64, STORED_MIB_PER_NODE = 4 };
+enum { STORED_MIB_MAX = 32, STORED_MIB_PER_NODE = 4 };
 
 void limits_tick(struct session *s)
 {

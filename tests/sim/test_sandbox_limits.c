@@ -63,7 +63,7 @@ static void growing_disks_pause_the_run_until_it_is_resumed(void **state)
         limits_tick(s.session);
     }
     assert_false(pace_of(&s) > 0);
-    assert_non_null(strstr(limits_notice(s.session), "disks hold 64 MiB"));
+    assert_non_null(strstr(limits_notice(s.session), "disks hold 32 MiB"));
     assert_true(act(&s, "pace 1"));
     limits_tick(s.session);
     assert_true(pace_of(&s) > 0);

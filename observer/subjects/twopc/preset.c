@@ -10,6 +10,7 @@ const struct preset twopc_preset = {
     .formed_ms = 200,
     .settings = {"teller.every_ms=0", "teller.read_percent=0", "teller.patience_ms=3000",
                  "idle_ms=2500"},
+    .busy_settings = {"snapshot_bytes=1048576"},
     .setup = {{200, "set client every_ms=500"}},
     .actions = {{ACTION_FIRST_STEP, "Kill the coordinator after the votes", "",
                  "break coordinator --at 'twopc.Logging record=COMMIT'"},
