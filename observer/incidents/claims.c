@@ -237,7 +237,7 @@ static void test_claim(const struct tracker *t, struct outlook *o, struct claim 
         c.caveat = "the next ones may fail";
     tested |= state_evidence(t, o, &c, VERDICT(WORKS), doubtful);
     if (state_evidence(t, o, &c, VERDICT(UNTESTED), doubtful) && !tested)
-        outlook_append(o, "%s are untested under these conditions.",
+        outlook_append(o, "%s have not been tested since the last change.",
                        clause_capitalized(format_subject(t, &c).text).text);
 }
 

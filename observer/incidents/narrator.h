@@ -98,6 +98,7 @@ struct tracked_link {
     uint32_t watched_by;
     struct outage cut, degraded;
     uint64_t delay_ns, jitter_ns;
+    struct outage visible; /* `degraded`, as the last command outside a sandbox's setup left it. */
     bool severed, loses_all, loses, throttles, duplicates, reorders, holds;
 };
 

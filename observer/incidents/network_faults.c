@@ -23,7 +23,8 @@ static void update_outage(struct change *c, uint32_t from, uint32_t to, struct o
     } else {
         return;
     }
-    c->t->links[from][to].watched_by = c->x->id;
+    if (!c->x->hidden)
+        c->t->links[from][to].watched_by = c->x->id;
 }
 
 static void update_link_degradation(struct change *c, uint32_t from, uint32_t to, bool worsens)
@@ -32,10 +33,21 @@ static void update_link_degradation(struct change *c, uint32_t from, uint32_t to
     uint64_t delay =
         l->loses || l->throttles || l->holds ? UINT64_MAX : l->delay_ns + 3 * l->jitter_ns;
     bool degraded = delay || l->duplicates || l->reorders;
-    if (worsens || !degraded)
+    /* A sandbox sets the delay of all links, and then puts the learner's fault back. */
+    struct incident *restored =
+        c->x->hidden && degraded && l->visible.active && l->visible.delay_ns == delay
+            ? incident_get(c->t, l->visible.fault)
+            : NULL;
+    if (restored) {
+        outage_begin(c->t, &l->degraded, restored);
+        restored->repaired_by = 0;
+    } else if (worsens || !degraded) {
         update_outage(c, from, to, &l->degraded, degraded);
+    }
     if (degraded)
         l->degraded.delay_ns = delay;
+    if (!c->x->hidden)
+        l->visible = l->degraded;
     c->x->delays |= worsens && delay && !l->loses_all;
 }
 
@@ -257,10 +269,15 @@ void handle_network_command(struct tracker *t, const Orrery__Command *command, c
     x->steps[0].nodes = x->nodes & c.relieved ? x->nodes & c.relieved : x->nodes;
     FOR_NODES (node, c.reconnected)
         band_end_everywhere(t, node, BAND(CUT_OFF));
-    if (x->outages || c.repaired || x->verb == VERB(LINK))
+    /* The learner's repair stays the latest action while the sandbox puts its usual delays back. */
+    if (x->hidden && t->latest && x->verb == VERB(LINK) && !command->link->cut && !c.reconnected) {
+        t->latest_ns = t->now.ns;
+        t->ever_degraded = true;
+    } else if (x->outages || c.repaired || x->verb == VERB(LINK)) {
         action_set_latest_and_notify(t, x);
-    else
+    } else {
         action_report_no_effect(x, x->kind == KIND(REPAIR)
                                        ? "There was nothing to repair."
                                        : "Those messages were already blocked.");
+    }
 }

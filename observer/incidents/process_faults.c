@@ -27,7 +27,7 @@ struct phrase format_names_with_role(const struct tracker *t, node_set nodes)
     if (set_size(nodes) != 1 || !*role || alike == exposed_nodes(t))
         return phrase_names(t->timeline, nodes);
     const struct roles *roles = &t->nodes[set_next(nodes, 0)].roles;
-    if (*t->role_names[set_next(nodes, 0)] && !*roles->elected)
+    if (*t->role_names[set_next(nodes, 0)] && (!*roles->elected || t->members == nodes))
         return phrase_names(t->timeline, nodes);
     if (t->narrator->roles_are_names)
         return phrase_of("%s (%s)", NAMES(t, nodes), role);

@@ -72,7 +72,8 @@ static const char *find_unusual(const struct tracker *t, const struct node_setti
 {
     const ProtobufCMessageDescriptor *type = usual->descriptor;
     for (const ProtobufCFieldDescriptor *f = type->fields; f < type->fields + type->n_fields; f++)
-        if (field_bits(s->current, f) != field_bits(usual, f) && !is_modeled(t, f->name)) {
+        if (field_bits(s->current, f) != field_bits(usual, f) && !is_modeled(t, f->name) &&
+            (!t->in_lab_sandbox || setting_effect(s->protocol, f->name) == SETTING_APPLIES_NOW)) {
             const char *standard = setting_standard(s->protocol, f->name);
             return standard ? standard : f->name;
         }
@@ -109,6 +110,9 @@ void settings_on_start(struct tracker *t, const Orrery__Instance *instance)
     if (!s->initial) {
         s->initial = memcpy(listing_usual(ops), s->current, ops->settings->sizeof_message);
         t->custom_timing |= has_custom_timing(instance);
+    } else if (t->in_lab_sandbox && !s->command && !s->unusual) {
+        /* The node was restarted with the sandbox's own settings. */
+        memcpy(s->initial, s->current, ops->settings->sizeof_message);
     }
     s->unusual = find_unusual(t, s, s->initial);
 }
@@ -134,7 +138,8 @@ void settings_on_change(struct tracker *t, const struct entry *e)
         if (f->id >= TRACKED_SETTINGS_MAX || field_bits(before, f) == field_bits(s->current, f))
             continue;
         s->set_by[f->id] = s->command;
-        if (t->in_lab_sandbox && strstr(f->name, "_ms")) {
+        if (t->in_lab_sandbox && set_has(t->members, t->now.node) &&
+            (strstr(f->name, "timeout") || strstr(f->name, "election"))) {
             t->custom_timing = true;
             t->ever_succeeded = false;
         }
@@ -149,8 +154,9 @@ struct phrase settings_find_doubt(const struct tracker *t)
         if (s->unusual || s->helper_changed)
             return phrase_of("%s has been changed", s->unusual ? s->unusual : "a setting");
     }
-    return phrase_of(
-        "%s", t->custom_timing && !t->ever_succeeded ? "this run has its own timing settings" : "");
+    return phrase_of("%s", t->custom_timing && !t->ever_succeeded
+                               ? "the timeouts differ from the defaults"
+                               : "");
 }
 
 void settings_forget(struct tracker *t)

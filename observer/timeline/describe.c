@@ -304,7 +304,7 @@ static void tell_exit(const struct telling *w)
         buf_printf(w->into, "%s exited: signal %" PRId32, name, x->signal);
     else
         buf_printf(w->into, "%s exited with code %" PRId32, name, x->code);
-    buf_append(w->into, bytes_str(x->because ? ", as you requested" : ", unexpectedly"));
+    buf_append(w->into, bytes_str(x->because ? ", as requested" : ", unexpectedly"));
     if (x->lost_bytes > 0) {
         buf_append(w->into, bytes_str("; "));
         bytes_count(x->lost_bytes, w->into);

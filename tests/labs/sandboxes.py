@@ -23,6 +23,7 @@ FAULTS = [
     ("pause {}", "restart {}"),
     ("link {} all --cut", "link {} all --no-cut"),
     ("link {} all --loss 50%", "heal"),
+    ("link {} all --delay 500ms", "link {} all --delay 0"),
 ]
 
 
@@ -62,6 +63,10 @@ def play_at_random(lab: str) -> None:
         lines += [f"restart {node}", fault.format(node), attempt(), repair.format(node), attempt()]
         disturbed += [True, False]
     assert ["with your own changes" in row for row in rows_of(lab, *lines)] == disturbed
+    if listed["group"] != "ai":  # Overlapping faults strike during an attempt, and stay for the next one.
+        nodes = chance.sample(range(1, sandbox["nodes"] + 1), min(2, sandbox["nodes"]))
+        strikes = [f"+{chance.randint(0, 600)}ms {fault.format(f'n{node}')}" for (fault, _), node in zip(faults, nodes)]
+        assert len(rows_of(lab, attempt(), *strikes, attempt())) == 2
 
 
 class Rules(unittest.TestCase):
@@ -84,6 +89,14 @@ class Rules(unittest.TestCase):
         printed = play("rate-limiting", "set n2 limit=2", "burst").stdout
         self.assertIn("with your own changes. Rejected: 10.", printed)
         self.assertNotRegex(printed, "The server got|Experiment 2")
+
+    def test_a_repair_uncovers_the_sandboxs_own_delay(self) -> None:
+        lab, _ = self.variant("  dials:", "  prepare: {do: link all all --delay 30ms}\n  dials:")
+        recording = str(Path(lab).with_name("run.orr"))
+        tries = [f"--try={line}" for line in ("link n1 n2 --delay 500ms", "heal", "burst")]
+        orrery("run", lab, "--chapter", "sandbox", "--sim", "--headless", "--record", recording, *tries)
+        commands = re.findall(r": ((?:link|heal).*)", orrery("replay", recording, "--all").stdout)
+        self.assertEqual(commands[-2:], ["heal", "link all all --delay 30ms"])
 
     def test_a_refused_request_ends_the_attempt(self) -> None:
         lab, _ = self.variant("do n1 burst 10", "do n1 burst many")

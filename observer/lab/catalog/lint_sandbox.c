@@ -138,6 +138,7 @@ void lint_sandbox(struct lint *l)
     lint_define(l, "attempt", KNOWN_VALUE, NULL);
     lint_define(l, "action", KNOWN_VALUE, NULL);
     lint_define(l, "changed", KNOWN_VALUE, NULL);
+    lint_define(l, "disturbed", KNOWN_VALUE, NULL);
     for (size_t i = 0; i < s->n_dials; i++)
         define_dial(l, s->dials[i]);
     for (size_t i = 0; i < s->n_dials; i++)

@@ -119,9 +119,19 @@ bool sandbox_parse_attempt(const Orrery__Sandbox *sandbox, const char *line,
     return valid;
 }
 
+const char *sandbox_skip_delay(const char *line, double *ns)
+{
+    char word[32];
+    size_t length = strcspn(line, " ");
+    (void)snprintf(word, sizeof word, "%.*s", (int)length, line);
+    return *word == '+' && line[length] && duration_parse(word + 1, ns) ? line + length + 1 : line;
+}
+
 bool sandbox_is_command(const Orrery__Sandbox *sandbox, const char *line)
 {
     char verb[32];
+    double delay_ns;
+    line = sandbox_skip_delay(line, &delay_ns);
     size_t length = strcspn(line, " "), action;
     (void)snprintf(verb, sizeof verb, "%.*s", (int)length, line);
     /* An action can be named after a command, but only dials can follow it. */

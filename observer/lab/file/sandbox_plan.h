@@ -27,5 +27,7 @@ bool sandbox_parse_attempt(const Orrery__Sandbox *sandbox, const char *line,
                            struct sandbox_choice *choice, char *why, size_t why_size);
 /* Returns whether a value of --try is a command, such as "kill n2", and not an attempt. */
 bool sandbox_is_command(const Orrery__Sandbox *sandbox, const char *line);
+/* Splits a line such as "+200ms kill n2". A line without a delay is returned unchanged. */
+const char *sandbox_skip_delay(const char *line, double *ns);
 
 #endif

@@ -33,29 +33,57 @@ static Orrery__Command *parse_line(const char *line)
     return command;
 }
 
-static bool issue_around_faults(struct lab_engine *e, const char *line, char *why, size_t why_size)
+static void print_command(const Orrery__Command *command, struct buf *line)
 {
-    const struct sandbox_run *s = e->sandbox;
-    bool automatic = s->state->phase != PHASE(RUNNING), done = true;
-    Orrery__Command *command = s->state->faulty ? parse_line(line) : NULL;
-    struct buf spared = {0};
-    if (!command)
-        return issue(e, line, automatic, why, why_size);
-    if (own_faults_spare(&s->faults, e->lab, command)) {
-        command_print(command, &spared);
-        buf_append(&spared, bytes_of("", 1));
-        done = issue(e, (const char *)spared.base, automatic, why, why_size);
-    }
-    bool overwrites_links = command->verb_case == ORRERY__COMMAND__VERB_HEAL ||
-                            command->verb_case == ORRERY__COMMAND__VERB_LINK;
-    for (size_t i = 0; done && overwrites_links && i < s->faults.n_network_lines; i++)
-        (void)issue(e, s->faults.network_lines[i], true, why, why_size);
-    buf_free(&spared);
-    orrery__command__free_unpacked(command, NULL);
-    return done;
+    buf_clear(line);
+    command_print(command, line);
+    buf_append(line, bytes_of("", 1));
 }
 
-void sandbox_run_commands(struct lab_engine *e, char *const *lines, size_t n)
+void sandbox_print_link(Orrery__LinkFault *link, struct buf *line)
+{
+    Orrery__Command command = ORRERY__COMMAND__INIT;
+    command.verb_case = ORRERY__COMMAND__VERB_LINK;
+    command.link = link;
+    print_command(&command, line);
+}
+
+void sandbox_correct_links(struct lab_engine *e)
+{
+    Orrery__LinkFault link;
+    struct buf line = {0};
+    char why[200];
+    e->sandbox->links_moved = false;
+    while (link_layers_next_correction(&e->sandbox->faults.links, &link)) {
+        sandbox_print_link(&link, &line);
+        (void)issue(e, (const char *)line.base, true, why, sizeof why);
+    }
+    buf_free(&line);
+}
+
+enum outcome { ISSUED, LEFT_OUT, REFUSED };
+
+static enum outcome issue_around_faults(struct lab_engine *e, struct buf *line, char *why,
+                                        size_t why_size)
+{
+    struct sandbox_run *s = e->sandbox;
+    Orrery__Command *command = parse_line((const char *)line->base);
+    enum outcome outcome = ISSUED;
+    if (command && s->state->faulty && !own_faults_spare(&s->faults, e->lab, command)) {
+        outcome = LEFT_OUT;
+    } else if (command && !link_layers_record_usual(&s->faults.links, command)) {
+        sandbox_correct_links(e);
+    } else {
+        if (command && s->state->faulty)
+            print_command(command, line);
+        if (!issue(e, (const char *)line->base, s->state->phase != PHASE(RUNNING), why, why_size))
+            outcome = REFUSED;
+    }
+    orrery__command__free_unpacked(command, NULL);
+    return outcome;
+}
+
+bool sandbox_run_commands(struct lab_engine *e, char *const *lines, size_t n)
 {
     struct sandbox_run *s = e->sandbox;
     /* The learner may have done a command's work already, and a stalled attempt leaves less to
@@ -64,29 +92,34 @@ void sandbox_run_commands(struct lab_engine *e, char *const *lines, size_t n)
                     (s->state->phase != PHASE(RUNNING) && s->state->command_ns > 0);
     struct buf line = {0};
     char why[300], clean[300];
+    bool issued = n == 0;
     for (size_t i = 0; i < n && !*s->failure; i++) {
-        if ((bindings_fill(&e->bindings, lines[i], &line, why, sizeof why) &&
-             issue_around_faults(e, (const char *)line.base, why, sizeof why)) ||
-            tolerant)
+        enum outcome outcome = bindings_fill(&e->bindings, lines[i], &line, why, sizeof why)
+                                   ? issue_around_faults(e, &line, why, sizeof why)
+                                   : REFUSED;
+        issued |= outcome != LEFT_OUT;
+        if (outcome != REFUSED || tolerant)
             continue;
         text_clean(clean, sizeof clean, bytes_str(why));
         (void)snprintf(s->failure, sizeof s->failure, "A command was refused: %s.", clean);
     }
     buf_free(&line);
+    return issued;
 }
 
 static void note_own_command(struct lab_engine *e, const Orrery__Command *command, uint64_t ns)
 {
     Orrery__SandboxState *state = e->sandbox->state;
     own_faults_record(&e->sandbox->faults, e->lab, command);
-    state->faulty = own_faults_any(&e->sandbox->faults);
+    sandbox_publish_faults(e);
     state->command_ns = (double)ns;
     if (state->current)
         state->current->disturbed = true;
+    sandbox_note_conditions(e);
     if (state->holds)
         state->since_ns = (double)ns;
     state->holds = false;
-    e->sandbox->changed = e->dirty = true;
+    e->sandbox->changed = e->sandbox->links_moved = e->dirty = true;
 }
 
 static void note_refusal(struct lab_engine *e, const struct entry *entry)
@@ -104,12 +137,6 @@ static void note_refusal(struct lab_engine *e, const struct entry *entry)
     buf_free(&why);
 }
 
-static bool delays_every_link(const Orrery__Command *c)
-{
-    return c->verb_case == ORRERY__COMMAND__VERB_LINK && c->link->has_delay_ns && !c->link->from &&
-           !c->link->to;
-}
-
 void sandbox_entry(struct lab_engine *e, const struct entry *entry)
 {
     struct sandbox_run *s = e->sandbox;
@@ -125,8 +152,6 @@ void sandbox_entry(struct lab_engine *e, const struct entry *entry)
         if (s->issued[position % ISSUED_MAX] != position && !o->automatic &&
             o->command->verb_case != ORRERY__COMMAND__VERB_PACE)
             note_own_command(e, o->command, entry->head.mono_ns);
-        else if (delays_every_link(o->command) && !s->faults.n_network_lines)
-            s->faults.usual_delay_ns = o->command->link->delay_ns;
     }
     orrery__operator__free_unpacked(o, NULL);
 }

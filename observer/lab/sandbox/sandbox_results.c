@@ -2,6 +2,7 @@
 #include "lab/sandbox/sandbox_internal.h"
 
 #include "base/must.h"
+#include "incidents/phrase.h"
 #include "lab/engine/shot.h"
 #include "lab/file/message.h"
 #include "lab/text/comparison.h"
@@ -62,6 +63,31 @@ static const char *choose_phrase(const struct caption *c, Orrery__Phrase *const 
     return NULL;
 }
 
+static void add_condition(Orrery__SandboxAttempt *attempt, const char *text)
+{
+    size_t n = attempt->n_conditions;
+    for (size_t i = 0; i < n; i++)
+        if (strcmp(attempt->conditions[i], text) == 0)
+            return;
+    attempt->conditions = must_grow(attempt->conditions, n, n + 1, sizeof *attempt->conditions);
+    attempt->conditions[attempt->n_conditions++] = must_copy(text);
+}
+
+void sandbox_note_conditions(struct lab_engine *e)
+{
+    const struct sandbox_run *s = e->sandbox;
+    const struct entry no_event = {0};
+    Orrery__SandboxAttempt *attempt = s->state->current;
+    bindings_value(&e->bindings, "disturbed", attempt ? attempt->disturbed : s->state->faulty,
+                   NUMBER_PLAIN, &no_event);
+    for (size_t i = 0; attempt && i < s->state->n_faults; i++)
+        add_condition(attempt, s->state->faults[i]->text);
+    for (size_t i = 0; attempt && i < e->lab->n_controls; i++)
+        if (*s->faults.settings[i])
+            add_condition(attempt,
+                          PHRASE("%s: %s", e->lab->controls[i]->title, s->faults.settings[i]));
+}
+
 void sandbox_open_attempt(struct lab_engine *e)
 {
     struct sandbox_run *s = e->sandbox;
@@ -84,6 +110,7 @@ void sandbox_open_attempt(struct lab_engine *e)
     buf_append(&label, bytes_of("", 1));
     (void)fill(&c, (const char *)label.base, &attempt->label);
     buf_free(&label);
+    sandbox_note_conditions(e);
 }
 
 static Orrery__ResultCell *measure_cell(const struct caption *c, const Orrery__ResultColumn *column)
@@ -173,11 +200,11 @@ void sandbox_close_attempt(struct lab_engine *e)
     if (!*s->failure)
         measure(e, attempt);
     (void)fill(&c, choose_phrase(&c, s->plan.row, s->plan.n_row), &attempt->label);
-    if (!*s->failure && !attempt->disturbed) {
+    if (!*s->failure && (!attempt->disturbed || s->file->explains_faults))
         explain(e, attempt);
+    if (!*s->failure && !attempt->disturbed)
         check_experiments(e);
-    } else if (e->options.headless && !e->options.n_attempts) {
+    else if (e->options.headless && !e->options.n_attempts)
         engine_over(e, LAB_FAILED, "experiment %zu has no result. %s", s->scripted, s->failure);
-    }
     append_row(s->state);
 }

@@ -24,6 +24,7 @@ void sandbox_begin(struct lab_engine *e)
     s->file = file;
     s->chosen = sandbox_initial_choice(file);
     s->changed = true;
+    own_faults_init(&s->faults, e->lab);
     orrery__sandbox_state__init(state);
     state->n_dials = state->n_enabled = file->n_dials;
     state->dials = must_alloc(file->n_dials, sizeof *state->dials);
@@ -89,6 +90,12 @@ bool sandbox_request(struct lab_engine *e, const Orrery__LabDo *what, char *why,
         return request_attempt(e, what->attempt, why, why_size);
     case ORRERY__LAB_DO__VERB_EXPERIMENT:
         return request_experiment(e, what->experiment, why, why_size);
+    case ORRERY__LAB_DO__VERB_PAUSE:
+        if (what->pause && s->state->phase > PHASE(READY)) {
+            (void)snprintf(s->failure, sizeof s->failure, "You stopped it.");
+            s->state->queued = false;
+        }
+        return true;
     case ORRERY__LAB_DO__VERB_SHOW_ME:
         while (unmet < s->state->n_met && s->state->met[unmet])
             unmet++;
@@ -106,6 +113,7 @@ static void request_scripted(struct lab_engine *e)
     const struct lab_engine_options *o = &e->options;
     char why[300];
     bool done = true;
+    double delay_ns;
     if (s->commands_seen < o->commands(o->ctx))
         return; /* A fault counts only once its event has arrived. */
     size_t i = s->scripted++;
@@ -116,11 +124,22 @@ static void request_scripted(struct lab_engine *e)
     else if (!o->n_attempts)
         done = request_experiment(e, i, why, sizeof why);
     else if (sandbox_is_command(s->file, o->attempts[i]))
-        done = o->act(o->ctx, o->attempts[i], why, sizeof why) == 0;
+        done =
+            o->act(o->ctx, sandbox_skip_delay(o->attempts[i], &delay_ns), why, sizeof why) == 0 ||
+            *o->attempts[i] == '+'; /* The attempt may already have stopped the node. */
     else
         done = request_attempt(e, o->attempts[i], why, sizeof why);
     if (!done)
         engine_over(e, LAB_FAILED, "%s", why);
+}
+
+static bool interruption_is_due(const struct lab_engine *e)
+{
+    const struct sandbox_run *s = e->sandbox;
+    const char *line = s->scripted < e->options.n_attempts ? e->options.attempts[s->scripted] : "";
+    double delay_ns = 0;
+    return sandbox_skip_delay(line, &delay_ns) != line &&
+           (double)engine_now(e) >= s->state->since_ns + delay_ns;
 }
 
 /* --- routines --- */
@@ -136,6 +155,9 @@ static void report_timeout(struct lab_engine *e, uint32_t within_ms)
                        pending ? pending->event : "", e->clues.why);
     else if (running && *s->plan.stalled && !s->state->current->disturbed)
         text_clean(s->failure, sizeof s->failure, bytes_str(s->plan.stalled));
+    else if (*s->state->waits_for)
+        (void)snprintf(s->failure, sizeof s->failure, "After %g s, it was still waiting for %s.",
+                       within_ms / 1000.0, s->state->waits_for);
     else
         (void)snprintf(s->failure, sizeof s->failure, "%s after a wait of %g s.",
                        running ? "The attempt had not finished" : "The cluster was not ready",
@@ -152,7 +174,10 @@ static bool run_routine(struct lab_engine *e, const Orrery__SandboxRoutine *rout
             return true;
         e->began_ns = engine_now(e);
         expected_events_init(clues, routine->until, routine->n_until, e->began_ns);
-        sandbox_run_commands(e, routine->do_, routine->n_do_);
+        e->dirty |= strcmp(e->sandbox->state->waits_for, routine->waits_for) != 0;
+        message_set_text(&e->sandbox->state->waits_for, routine->waits_for);
+        if (!sandbox_run_commands(e, routine->do_, routine->n_do_))
+            return true;
     }
     for (size_t i = 0; i < clues->n; i++)
         if (clues->came[i] && !clues->acted[i]) {
@@ -191,6 +216,7 @@ static void enter(struct lab_engine *e, Orrery__SandboxState__Phase phase)
     s->state->phase = phase;
     s->state->since_ns = (double)engine_now(e);
     s->state->holds = false;
+    message_set_text(&s->state->waits_for, "");
     s->routine = 0;
     *s->failure = 0;
     expected_events_free(&e->clues);
@@ -217,6 +243,7 @@ static void apply_dials(struct lab_engine *e)
     bindings_value(&e->bindings, "changed", s->changed, NUMBER_PLAIN, &no_event);
     bindings_value(&e->bindings, "action", (double)s->applied.action + 1, NUMBER_PLAIN, &no_event);
     bindings_label(&e->bindings, "action", s->plan.label);
+    sandbox_note_conditions(e);
     for (size_t i = 0; i < s->file->n_dials; i++) {
         const Orrery__HandsOnChoice *choice = s->applied.dials[i].choice;
         if (choice)
@@ -295,6 +322,8 @@ static bool set_up(struct lab_engine *e)
 bool sandbox_step(struct lab_engine *e)
 {
     struct sandbox_run *s = e->sandbox;
+    if (s->links_moved)
+        sandbox_correct_links(e);
     switch (s->state->phase) {
     case PHASE(PREPARING):
         return prepare(e);
@@ -303,6 +332,8 @@ bool sandbox_step(struct lab_engine *e)
     case PHASE(SETTING_UP):
         return set_up(e);
     case PHASE(RUNNING):
+        if (e->options.headless && interruption_is_due(e))
+            request_scripted(e);
         if (run_routines(e, s->plan.steps, s->plan.n_steps))
             finish_attempt(e);
         return false; /* The result is published before another attempt starts. */

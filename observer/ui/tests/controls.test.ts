@@ -46,7 +46,7 @@ describe('controls', () => {
     it('stand where the last command put them', () => {
         const loss = of({ kind: 'link', title: 'Loss', setting: 'loss', max: 90, step: 5, unit: '%' });
         const [slider] = slidersFor([loss], 'n2', 1, { 'link n2 loss': '20%' });
-        expect(slider).toMatchObject({ label: 'Loss n2', initial: 20 });
+        expect(slider).toMatchObject({ label: 'Loss for n2', initial: 20 });
         expect(slider?.line('35')).toBe('link all n2 --loss 35%');
         expect(slidersFor([loss], 'n1', 1, { 'link n2 loss': '20%' })[0]?.initial).toBe(0);
     });

@@ -55,6 +55,7 @@ describe('the results of a sandbox', () => {
             attempts: values.map((value, i) => ({
                 number: i + 1,
                 fromNs,
+                label: `Setting ${i}`,
                 disturbed: value < 0,
                 cells: [{ text: value.toFixed(0), value, comparable: true }],
             })),
@@ -67,10 +68,10 @@ describe('the results of a sandbox', () => {
         expect(results.met).toEqual([true, true]);
         expect(mergeResults(results, second)).toEqual(results);
     });
-    it('are compared with the last undisturbed row, and only if they read differently', () => {
-        const { rows } = mergeResults(noResults, stateWith([7, -1, 3, 3.2, 9], 1));
+    it('are compared with the row above, unless a fault or noise may explain the difference', () => {
+        const { rows } = mergeResults(noResults, stateWith([7, -1, 300, 310, 900], 1));
         const verdicts = rows.map((_, i) => changeOf(rows, i, 0, 'lower')?.verdict);
-        expect(verdicts).toEqual([undefined, 'better', 'better', undefined, 'worse']);
+        expect(verdicts).toEqual([undefined, undefined, undefined, undefined, 'worse']);
         expect(changeOf(rows, 4, 0, 'higher')).toEqual({ rose: true, verdict: 'better' });
     });
 });

@@ -277,7 +277,7 @@ static void the_outside(void **state)
     ended.lost_bytes = 512;
     timeline_operator(t, 3 * ms, 0, &event);
     timeline_flush(t);
-    says("n3 exited: SIGKILL, as you requested; 512 bytes of unsynced data were lost");
+    says("n3 exited: SIGKILL, as requested; 512 bytes of unsynced data were lost");
     struct entry e;
     assert_true(timeline_get(t, timeline_newest(t), &e));
     assert_int_equal(e.cause, command);

@@ -25,6 +25,7 @@
     import { Attempts } from './sandbox/attempts.svelte';
     import Dials from './sandbox/Dials.svelte';
     import Experiments from './sandbox/Experiments.svelte';
+    import Faults from './sandbox/Faults.svelte';
     import Progress from './sandbox/Progress.svelte';
     import Results from './sandbox/Results.svelte';
     import { replayEndNs, Viewer } from './viewer.svelte';
@@ -70,7 +71,9 @@
     const incident = $derived(viewer.incident);
     const failure = $derived(viewer.diagram && session.testsProgram && incident?.evidence ? incident : undefined);
     const attempts = untrack(() => session.sandbox && new Attempts(session.sandbox, session, looking, viewer));
-    const hasChart = $derived(!session.module && !(attempts && session.lab?.strip === 'hide'));
+    const optionalChart = $derived(attempts !== undefined && !session.module && session.lab?.strip === 'hide');
+    let wantsChart = $state(false);
+    const hasChart = $derived(optionalChart ? wantsChart : !session.module);
     // The outcome of an attempt stays in the picture, but the learner has not asked to see the past.
     const holdsOutcome = $derived(
         attempts?.shown !== undefined && incident !== undefined && looking.at >= replayEndNs(incident),
@@ -111,7 +114,7 @@
     );
 
     // While an account does not fit, a sandbox first folds its introduction, and then hides its oldest results.
-    const rowsByCrowding = [5, 5, 4, 3, 2, 1];
+    const rowsByCrowding = $derived(attempts?.shown ? [5, 5, 4, 3, 2] : [5, 5, 3, 1, 0]);
     let reading = $state<HTMLElement>();
     let crowding = $state(0);
     let viewHeight = $state(0);
@@ -214,7 +217,7 @@
 {#snippet recap()}
     <div class="recap">
         <div class="reading" bind:this={reading}>
-            {#if attempts && !session.recorded}<Progress {attempts} nowNs={looking.now} />{/if}
+            {#if attempts && !session.recorded}<Progress {attempts} nowNs={looking.now} idle={!incident} />{/if}
             {#if incident}
                 {#key incident.id}
                     <Account
@@ -340,6 +343,11 @@
                             >{title}</button
                         >
                     {/each}
+                    {#if optionalChart}
+                        <button class="b" type="button" onclick={() => (wantsChart = !wantsChart)}
+                            >{wantsChart ? 'Hide' : 'Show'} messages</button
+                        >
+                    {/if}
                     {#if attempts && !session.recorded && !session.looksOnly}
                         <button class="b" type="button" title="Start again, and keep your results" onclick={onreset}
                             >Reset</button
@@ -363,6 +371,7 @@
             <div class="overlay">{@render overlay()}</div>
         </section>
         {#if task && session.canAct}{@render settings()}{/if}
+        {#if attempts?.state?.faulty && session.canAct}<Faults faults={attempts.state.faults} onact={runQuietly} />{/if}
         {#if attempts}<Dials {attempts} canAct={session.canAct} nameOf={(node) => session.labelOf(node)} />{/if}
         {#if hasChart}
             <Chart

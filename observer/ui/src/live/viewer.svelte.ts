@@ -2,7 +2,12 @@
 // has advanced.
 import type { Session } from '../model/session.svelte';
 import type { Looking } from '../timeline/view.svelte';
-import { Incident_Kind as Kind, IncidentBand_Style as Style, type Incident } from '../wire/gen/incident_pb';
+import {
+    Incident_Kind as Kind,
+    Incident_State as State,
+    IncidentBand_Style as Style,
+    type Incident,
+} from '../wire/gen/incident_pb';
 
 const viewerNs = 9e9; // The length of the visible timeline in wall-clock time.
 const phoneViewerNs = 6e9;
@@ -97,9 +102,13 @@ export class Viewer {
         if (focus !== this.focus && looking.live) {
             this.close();
             this.focus = this.watched = focus;
-        } else if (incident?.id === this.watched && looking.live && looking.at - incident.atNs > this.spanNs * 0.95) {
-            if (incident.kind !== Kind.FAULT || incident.messages.length === 0) return;
-            this.diagram = true;
+        } else if (incident?.id === this.watched && looking.live && incident.messages.length > 0) {
+            const leaves =
+                (incident.kind === Kind.FAULT || (session.sandbox && incident.kind === Kind.REPAIR)) &&
+                looking.at - incident.atNs > this.spanNs * 0.95;
+            // A lab's sandbox runs at full speed, so a request is too short to read on its timeline.
+            const brief = session.sandbox && incident.kind === Kind.REQUEST && incident.state !== State.UNFOLDING;
+            if (leaves || brief) this.diagram = true;
         }
     }
 

@@ -65,7 +65,7 @@ export function usualControls(protocol: Pick<Protocol, 'module' | 'logs'> | unde
         ...(linked ? [{ kind: 'cut' }, ...['loss', 'delay', 'jitter'].map(setting => ({ kind: 'link', setting }))] : []),
         ...(serves ? [{ kind: 'link', setting: 'delay', group: 'clients', title: 'Reply delay' }] : []),
         ...(protocol?.logs ? [{ kind: 'disk', title: 'Slow disk', setting: 'slow' }] : []),
-        paceControl,
+        protocol?.module ? { ...paceControl, title: 'Speed' } : paceControl,
     ];
     return all.map(c => create(ControlSchema, c));
 }
@@ -166,7 +166,7 @@ export function slidersFor(
         const told = settings[`${by} ${members(c.group)[0] ?? node} ${what}`] ?? (c.kind === 'setting' ? settings[what] : undefined);
         return {
             id: `${c.kind}${c.setting}${i}${ofNode || c.line.includes('NODE') ? node : ''}`,
-            label: (c.title.replaceAll('NODE', node) || what.charAt(0).toUpperCase() + what.slice(1).replaceAll('_', ' ')) + (ofNode && !everywhere ? ` ${node}` : ''),
+            label: (c.title.replaceAll('NODE', node) || what.charAt(0).toUpperCase() + what.slice(1).replaceAll('_', ' ')) + (ofNode && !everywhere ? ` for ${node}` : ''),
             min, max,
             step: c.step || (bare ? d.step : (max - min) / 100),
             unit: c.unit,

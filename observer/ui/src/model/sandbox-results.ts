@@ -3,7 +3,10 @@ import type { ResultCell, SandboxAttempt, SandboxState } from '../wire/gen/lab_p
 import { readStoredList, sessionStore } from './web-storage';
 
 type Cell = Pick<ResultCell, 'text' | 'value' | 'comparable'>;
-export type Row = Pick<SandboxAttempt, 'number' | 'action' | 'fromNs' | 'label' | 'failed' | 'disturbed'> & {
+export type Row = Pick<
+    SandboxAttempt,
+    'number' | 'action' | 'fromNs' | 'label' | 'failed' | 'disturbed' | 'conditions'
+> & {
     cells: Cell[];
 };
 
@@ -27,13 +30,14 @@ export const isSameAttempt = (a: Row, b: Row | undefined): boolean => a.number =
 /** Appends the attempts of the current cluster to the results of earlier clusters. */
 export function mergeResults(earlier: Results, state: SandboxState | undefined): Results {
     if (!state) return earlier;
-    const own = state.attempts.map(({ number, action, fromNs, label, failed, disturbed, cells }) => ({
+    const own = state.attempts.map(({ number, action, fromNs, label, failed, disturbed, conditions, cells }) => ({
         number,
         action,
         fromNs,
         label,
         failed,
         disturbed,
+        conditions,
         cells,
     }));
     return {
@@ -49,16 +53,18 @@ export interface Change {
     verdict: 'better' | 'worse';
 }
 
-/** Compares a cell with the previous undisturbed result of the same action. `better` is "lower", "higher" or empty. */
+const noise = 0.05; // A smaller relative difference is within the variation between runs.
+
+/** Compares a cell with the one above it, if a different setting can explain the difference. `better` is "lower",
+ * "higher" or empty. */
 export function changeOf(rows: readonly Row[], row: number, column: number, better: string): Change | undefined {
-    const cell = rows[row]?.cells[column];
-    const before = rows
-        .slice(0, row)
-        .findLast(({ action, failed, disturbed }) => action === rows[row]?.action && !failed && !disturbed)?.cells[
-        column
-    ];
+    const [own, above] = [rows[row], rows[row - 1]];
+    if (!own || own.action !== above?.action || own.disturbed || above.disturbed) return undefined;
+    if (own.label === above.label && own.conditions.join() === above.conditions.join()) return undefined;
+    const [cell, before] = [own.cells[column], above.cells[column]];
     if (!better || !cell?.comparable || !before?.comparable) return undefined;
-    if (cell.text === before.text || cell.value === before.value) return undefined;
+    if (cell.text === before.text || Math.abs(cell.value - before.value) <= noise * Math.abs(before.value))
+        return undefined;
     const rose = cell.value > before.value;
     return { rose, verdict: rose === (better === 'higher') ? 'better' : 'worse' };
 }

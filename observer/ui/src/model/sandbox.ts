@@ -67,8 +67,11 @@ export function sandboxControls(
     return [...switches, ...borrowed, ...usual];
 }
 
-/** A lab's sandbox shows its plain commands above the picture, and its other controls under Settings. */
+/** A lab's sandbox shows its plain commands above the picture or in the nodes' menus, and the rest under Settings. */
 export const isToolbarControl = ({ kind, line }: Control): boolean => kind === 'command' && !/VALUE|NODE/.test(line);
+
+export const isMenuControl = ({ kind, line }: Control): boolean =>
+    kind === 'command' && line.includes('NODE') && !line.includes('VALUE');
 
 /** Adds the fault and speed controls, and thus their keyboard shortcuts, to those of a lab's sandbox. */
 export function withUsualControls(own: readonly Control[], protocol: Protocol | undefined, nodes: number): Control[] {

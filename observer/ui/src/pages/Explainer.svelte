@@ -14,7 +14,8 @@
     import { heldKey, holding, lineFor, type Holding } from '../model/held';
     import { cutLines, type Pair } from '../model/cutting';
     import { commandFor, commandsFor, paceControl } from '../model/commands';
-    import { isToolbarControl, sandboxControls, withUsualControls } from '../model/sandbox';
+    import { withRoles } from '../model/roles';
+    import { isMenuControl, isToolbarControl, sandboxControls, withUsualControls } from '../model/sandbox';
     import { noResults, saveResults } from '../model/sandbox-results';
     import { addressValue, isSandboxRoute, runInAddress, withAddressValue } from '../model/run-address';
     import { duration, eventName, instant } from '../model/format';
@@ -563,8 +564,8 @@
 {/snippet}
 
 {#snippet sliders()}
-    {@const own = controls.filter(c => (session.sandbox ? !isToolbarControl(c) : c.kind !== 'pace' || session.module))}
-    <Controls {nodes} controls={own} {target} labels={session.labels} pace={session.status?.pace ?? 1} {settings} wraps onact={line => void session.act(line)} ontarget={node => (target = node)} />
+    {@const own = controls.filter(c => (session.sandbox ? !isToolbarControl(c) && !isMenuControl(c) : c.kind !== 'pace' || session.module))}
+    <Controls {nodes} controls={own} {target} labels={session.labels} retitle={text => (session.sandbox ? withRoles(session.lab, text) : text)} pace={session.status?.pace ?? 1} {settings} wraps onact={line => void session.act(line)} ontarget={node => (target = node)} />
 {/snippet}
 
 {#snippet nodeActions()}

@@ -10,10 +10,11 @@
     import Key from './Key.svelte';
     import Slider from './Slider.svelte';
 
-    let { nodes, controls, target, pace, settings, drawer = false, narrow = false, wraps = false, labels, onact, ontarget, ondrawer, stepping }: {
+    let { nodes, controls, target, pace, settings, drawer = false, narrow = false, wraps = false, labels, retitle = text => text, onact, ontarget, ondrawer, stepping }: {
         nodes: NodeStatus[]; controls: Control[]; target: number; pace: number; settings: Record<string, string>; drawer?: boolean; narrow?: boolean;
         wraps?: boolean; // no control is left behind "More"
         labels?: ReadonlyMap<number, string>; // other names of the nodes
+        retitle?: (text: string) => string; // Replaces the node names in a title.
         onact: (line: string) => void; ontarget?: (node: number) => void; ondrawer?: () => void;
         stepping?: Snippet<[(line: string) => void]>; // told what line is under the pointer
     } = $props();
@@ -40,18 +41,18 @@
     <span class="deeds">
         {#if ontarget && perNode}<label class="who"><span>Target node</span>
             <select value={target} onchange={e => ontarget(Number(e.currentTarget.value))} title="Press 1 to 9 to select a node">
-                {#each nodes as n (n.node)}<option value={n.node}>{nameOf(n)}{labels?.has(n.node) ? ` (${labels.get(n.node) ?? ''})` : ''}</option>{/each}
+                {#each nodes as n (n.node)}<option value={n.node}>{retitle(nameOf(n))}{labels?.has(n.node) ? ` (${labels.get(n.node) ?? ''})` : ''}</option>{/each}
             </select>
         </label>{/if}
         {#each buttons as c (c.verb)}
             <button class="b" type="button" disabled={!c.can} title={typed.line(c.line)}
                 onpointerenter={() => (hovered = c.line)} onfocus={() => (hovered = c.line)} onpointerleave={() => (hovered = '')} onblur={() => (hovered = '')}
-                onclick={() => onact(c.line)}><Icon name={c.icon} /> {c.title} {#if c.deed}<Key of={c.deed} />{/if}</button>
+                onclick={() => onact(c.line)}><Icon name={c.icon} /> {retitle(c.title)} {#if c.deed}<Key of={c.deed} />{/if}</button>
         {/each}
         {@render stepping?.(line => (hovered = line))}
     </span>
     {#each shown as s (s.id)}
-        <Slider {...s} onset={value => onact(s.line(value))} onhover={line => (hovered = line)} />
+        <Slider {...s} label={retitle(s.label)} onset={value => onact(s.line(value))} onhover={line => (hovered = line)} />
     {/each}
     {#if extra > 0}
         <button class="b morebtn" type="button" aria-expanded={more} onclick={() => (more = !more)}><Icon name="set" /> {#if more}Fewer settings{:else}{extra} more settings{/if}</button>

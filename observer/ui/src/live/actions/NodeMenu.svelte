@@ -1,6 +1,7 @@
 <!-- The menu of actions for a node. It has a submenu for each of the node's links, so that keyboard users can reach
      them. -->
 <script lang="ts">
+    import { isMenuControl } from '../../model/sandbox';
     import type { Session } from '../../model/session.svelte';
     import type { Control } from '../../wire/gen/lab_pb';
     import { SandboxAction_Place as Place } from '../../wire/gen/session_pb';
@@ -31,10 +32,16 @@
         };
     }
 
-    /** The protocol's own menu items, such as "Kill after the votes". They are hidden in labs, because they assume the
-     * sandbox's cluster setup. */
+    /** The protocol's own menu items, such as "Kill after the votes". A lab has a different cluster, so its
+     * sandbox supplies its own items. */
     const protocolItems = $derived.by((): MenuItem[] => {
         const status = session.status?.nodes.find((one) => one.node === node);
+        if (session.sandbox && scope.access === 'all')
+            return controls
+                .filter((control) => isMenuControl(control) && (!control.group || control.group === status?.group))
+                .map(({ title, line }) =>
+                    toMenuItem({ label: title, line: line.replaceAll('NODE', session.nameOf(node)), danger: false }),
+                );
         if (session.lab || scope.access !== 'all' || status?.state !== 'running') return [];
         return session.actions
             .filter(({ place, role }) => place === Place.NODE_MENU && (!role || status.roles.includes(role)))

@@ -29,6 +29,8 @@ export interface Scope {
     cluster: ClusterState; // The current state, even while the user is looking at the past.
     nodes: readonly number[]; // The nodes into which the user can inject faults.
     nameOf: (node: number) => string;
+    // True in a lab's sandbox, whose links have short delays that it restores after a repair.
+    sandboxed?: boolean;
 }
 
 const slowDownMs = 500;
@@ -44,6 +46,7 @@ export function buildActionScope(session: Session, controls: readonly Control[])
         cluster,
         nodes,
         nameOf: (node) => session.nameOf(node),
+        sandboxed: session.sandbox !== undefined,
     };
 }
 
@@ -103,12 +106,17 @@ export function nodeActions(scope: Scope, node: number): Action[] {
             : actionIfAllowed(scope, ['pause', 'resume'], 'Pause', `pause ${name}`)),
         ...(canIsolate ? actionIfAllowed(scope, ['cut'], 'Isolate', `link ${name} all --cut`) : []),
         ...reconnect,
+        ...(scope.sandboxed && canIsolate
+            ? actionIfAllowed(scope, [], 'Slow down its links', `link ${name} all --delay ${slowDownMs}ms`)
+            : []),
     ];
 }
 
 export function linkActions(scope: Scope, a: number, b: number): Action[] {
     if (a === b || !scope.nodes.includes(a) || !scope.nodes.includes(b)) return [];
-    const { cut, delayNs, loss } = linkState(scope.cluster, a, b);
+    const { cut, loss, ...state } = linkState(scope.cluster, a, b);
+    const usual = scope.sandboxed && linkFault(scope.cluster, 'delayNs', a, b) < slowDownMs * 1e6;
+    const delayNs = usual ? 0 : state.delayNs;
     // Try both `link a b` and `link b a`, because a task may allow only one of the two spellings.
     const actionInEitherOrder = (kinds: string[], label: string, flags: string, danger = false): Action[] =>
         [
@@ -120,7 +128,7 @@ export function linkActions(scope: Scope, a: number, b: number): Action[] {
             )
             .slice(0, 1);
     // Find the lab's baseline delay for all links, because repairing a link restores that delay.
-    const usualMs = linkFault(scope.cluster, 'delayNs', 0, 0) / 1e6;
+    const usualMs = scope.sandboxed ? 0 : linkFault(scope.cluster, 'delayNs', 0, 0) / 1e6;
     const repairs = [cut && '--no-cut', delayNs && `--delay ${usualMs}ms`, loss && '--loss 0%'].filter(Boolean);
     return [
         ...(cut ? [] : actionInEitherOrder(['cut'], 'Cut', '--cut', true)),

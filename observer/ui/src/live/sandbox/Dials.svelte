@@ -78,7 +78,7 @@
                     spellcheck="false"
                     {value}
                     {disabled}
-                    oninput={(event) => (edits[i] = event.currentTarget.value)}
+                    oninput={(event) => ([edits[i], attempts.refusal] = [event.currentTarget.value, ''])}
                 />
                 <datalist id="{id}-{i}-examples">
                     {#each text.examples as example, k (k)}<option value={example}></option>{/each}
@@ -197,6 +197,7 @@
     }
     p {
         flex-basis: 100%;
+        order: -1;
     }
     @media (max-width: 899px) {
         form {

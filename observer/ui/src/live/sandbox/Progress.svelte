@@ -3,7 +3,7 @@
     import { SandboxState_Phase as Phase } from '../../wire/gen/lab_pb';
     import type { Attempts } from './attempts.svelte';
 
-    let { attempts, nowNs }: { attempts: Attempts; nowNs: number } = $props();
+    let { attempts, nowNs, idle }: { attempts: Attempts; nowNs: number; idle: boolean } = $props();
 
     const { state: sandbox, held, running, busy } = $derived(attempts);
     const seconds = $derived((Math.max(0, nowNs - (sandbox?.sinceNs ?? nowNs)) / 1e9).toFixed(1));
@@ -15,14 +15,21 @@
             {running ? `Attempt ${running.number} is running…` : 'Getting ready…'}
             {#if sandbox?.phase !== Phase.READY}<span aria-hidden="true">{seconds} s</span>{/if}
         </p>
+        {#if sandbox && sandbox.phase > Phase.READY && Number(seconds) >= 1}
+            <p>
+                {#if sandbox.waitsFor}Waiting for {sandbox.waitsFor}.{/if}
+                <button class="b" type="button" onclick={() => void attempts.stop()}>Stop this attempt</button>
+            </p>
+        {/if}
     {:else if held?.failed}
         <p><b>Attempt {held.number} has no result.</b> {held.failed}</p>
-    {:else if held?.disturbed}
-        <p><b>Attempt {held.number} ran with your own changes,</b> so it does not count toward an experiment.</p>
+    {:else if held?.disturbed && attempts.results.met.includes(false)}
+        <p>An attempt counts toward an experiment only without your own changes.</p>
     {:else if sandbox?.trouble}
         <p>{sandbox.trouble}</p>
+    {:else if idle && sandbox?.attempts.length && !held}
+        <p>Press {attempts.file.actions.map(({ label }) => `“${label}”`).join(' or ')} to try these settings.</p>
     {/if}
-    {#if held && sandbox?.faulty && !busy}<p>Repair your faults, or press Reset to start again.</p>{/if}
 </div>
 
 <style>
@@ -33,8 +40,9 @@
         line-height: 1.35;
         overflow-wrap: anywhere;
     }
-    p + p {
-        padding-top: 0;
+    button {
+        display: flex;
+        margin-top: 6px;
     }
     b {
         color: var(--ink);
@@ -48,9 +56,6 @@
         font: 400 14px var(--sans);
     }
     @media (max-width: 899px) {
-        .attempt-progress {
-            order: 1;
-        }
         p {
             padding-inline: 16px;
         }

@@ -11,7 +11,7 @@
     const largest = $derived(columns.map((_, k) => Math.max(...rows.map(({ cells }) => cells[k]?.value ?? 0))));
 </script>
 
-<section class="attempt-results" aria-label="Your results">
+<section class="attempt-results" aria-label="Your results" hidden={maxRows === 0}>
     <table>
         <thead>
             <tr>
@@ -22,18 +22,23 @@
         <tbody>
             {#each rows as row, i (i)}
                 {@const attempt = attempts.state?.attempts.find((other) => isSameAttempt(row, other))}
+                {@const conditions = row.conditions.join(', ') || (row.disturbed ? 'with your changes' : '')}
                 <tr class:selected={isSameAttempt(row, attempts.shown)} hidden={i < rows.length - maxRows}>
-                    <th scope="row" title={row.label}>
+                    <th scope="row" title={`${row.label}\n${conditions}`}>
                         {#if attempts.accountOf(attempt) && !attempts.busy}
                             <button type="button" onclick={() => attempts.open(attempt)}
                                 ><span class="label">{unbroken(row.label)}</span></button
                             >
                         {:else}<span class="label">{unbroken(row.label)}</span>{/if}
-                        {#if row.disturbed}<small>with your changes</small>{/if}
+                        {#if conditions}<small class="conditions" class:worse={row.disturbed}>{conditions}</small>{/if}
                     </th>
                     {#each row.cells as { text, value, comparable }, k (k)}
-                        {@const change = changeOf(rows, i, k, columns[k]?.better ?? '')}
-                        <td class={change?.verdict} title={change && `This is ${change.verdict} than before.`}>
+                        {@const change =
+                            i > rows.length - maxRows ? changeOf(rows, i, k, columns[k]?.better ?? '') : undefined}
+                        <td
+                            class={change?.verdict}
+                            title={change && `This is ${change.verdict} than in the row above.`}
+                        >
                             {unbroken(text) || '–'}{#if change}<span class="change" aria-hidden="true"
                                     >{change.rose ? '▲' : '▼'}</span
                                 >
@@ -87,12 +92,14 @@
         border-top: 1px solid var(--line);
     }
     tbody th {
+        padding-right: 4px;
         padding-bottom: 4px;
     }
     .selected {
         background: color-mix(in srgb, var(--ink) 6%, transparent);
     }
-    .label {
+    .label,
+    .conditions {
         display: -webkit-box;
         overflow: hidden;
         overflow-wrap: anywhere;

@@ -124,10 +124,11 @@ export class Attempts {
         return all?.find(({ kind }) => kind === Kind.FAULT) ?? all?.[0];
     }
 
-    /** Returns the explanation of an attempt that ran undisturbed to its end. */
+    /** Returns the explanation of an attempt that ran to its end. */
     accountOf(attempt: SandboxAttempt | undefined): Incident | undefined {
-        if (!attempt || attempt.failed || attempt.disturbed) return undefined;
+        if (!attempt || attempt.failed) return undefined;
         const caused = attempt.shown ? undefined : this.causedBetween(attempt.fromNs, attempt.toNs);
+        if (!caused && attempt.disturbed && !attempt.headline) return undefined;
         return caused ?? asIncident({ ...attempt, headline: attempt.headline || attempt.label });
     }
 
@@ -164,6 +165,10 @@ export class Attempts {
     setDial(name: string, value: string): Promise<boolean> {
         this.viewer.close();
         return this.send({ case: 'dial', value: `${name}=${value}` });
+    }
+
+    stop(): Promise<boolean> {
+        return this.send({ case: 'pause', value: true });
     }
 
     async start(verb: Extract<LabDo['verb'], { case: 'attempt' | 'experiment' }>): Promise<void> {

@@ -1,0 +1,56 @@
+<!-- Lists the faults that the learner has injected into a sandbox, each with a button that repairs it. -->
+<script lang="ts">
+    import { typed } from '../../model/typed.svelte';
+    import type { OwnFault } from '../../wire/gen/lab_pb';
+
+    let { faults, onact }: { faults: readonly OwnFault[]; onact: (line: string) => void } = $props();
+</script>
+
+<section class="own-faults" aria-label="Your faults">
+    Your faults:
+    {#each faults as { text, repair }, i (i)}
+        <span>
+            {text}
+            {#if repair}
+                <button type="button" title={typed.line(repair)} onclick={() => onact(repair)}>Repair</button>
+            {:else}(Reset undoes this){/if}
+        </span>
+    {/each}
+</section>
+
+<style>
+    section {
+        display: flex;
+        flex: none;
+        flex-wrap: wrap;
+        gap: 0 20px;
+        align-items: baseline;
+        max-height: 84px;
+        padding: 0 24px;
+        overflow-y: auto;
+        background: var(--fault-bg);
+        color: var(--ink-2);
+        font-size: 14px;
+    }
+    span {
+        color: var(--fault);
+    }
+    button {
+        min-height: 26px;
+        padding: 0 4px;
+        border: 0;
+        background: none;
+        color: var(--ink);
+        text-decoration: underline;
+        text-underline-offset: 3px;
+        cursor: pointer;
+    }
+    @media (max-width: 899px) {
+        section {
+            padding-inline: 16px;
+        }
+        button {
+            min-height: var(--touch);
+        }
+    }
+</style>
