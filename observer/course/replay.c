@@ -98,6 +98,8 @@ static void read_other_lines(const struct replay *r, struct replay_pass *p, stru
 {
     size_t step = r->begin + p->taken;
     struct bytes line;
+    if (step == r->target && r->steps[step].exited)
+        buf_append(&p->crash_log, log);
     while (p->printed && lines_next(&log, &line))
         if (!is_event(line) && !line_starts_with(line, "@state "))
             p->printed(p->ctx, step, line);
@@ -105,7 +107,7 @@ static void read_other_lines(const struct replay *r, struct replay_pass *p, stru
         bool stack = line_starts_with(line, "@stack ");
         if (line_starts_with(line, "@launcher "))
             p->launcher = line_contains(line, "python") ? REPLAY_PYTHON : REPLAY_NODE;
-        else if (stack && step == r->target)
+        else if (stack && step == r->target && !r->steps[step].exited)
             keep_stack_of_output(r, p, line);
         else if (!stack && p->printed && !is_message(line))
             p->printed(p->ctx, step, line);
@@ -168,5 +170,6 @@ void replay_pass_free(struct replay_pass *p)
         p->programs->stop(p->programs, p->program);
     buf_free(&p->difference);
     buf_free(&p->stack);
+    buf_free(&p->crash_log);
     buf_free(&p->log);
 }

@@ -53,6 +53,7 @@ struct replay_pass {
     struct buf difference; /* Why the next step did not match, as printable lines. */
     bool unsupported;      /* The difference is that the program cannot be simulated. */
     struct buf stack;      /* The JSON array [[PATH, LINE, FUNCTION], ...] for `output`. */
+    struct buf crash_log;  /* The stderr of the target step, if the program exited in it. */
     struct buf log;        /* The unfinished line on stderr. */
     bool ended;            /* The process has ended. */
 };
@@ -61,8 +62,9 @@ struct replay_pass {
 bool replay_advance(const struct replay *r, struct replay_pass *pass, size_t until);
 void replay_pass_free(struct replay_pass *pass);
 
-/* Reads the code around the frames of pass->stack from the files that the running program named.
- * Returns NULL if there is no stack. Free the result with orrery__source_site__free_unpacked(). */
+/* Reads the code around the frames of the crash, or else of pass->stack, from the files that the
+ * running program named. Returns NULL if there is no stack. Free the result with
+ * orrery__source_site__free_unpacked(). */
 struct Orrery__SourceSite *replay_read_source(const struct replay_pass *pass);
 
 #endif

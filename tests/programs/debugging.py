@@ -99,6 +99,12 @@ class Reports(Case):
         out = self.orrery(f"try echo --faults pause --for 30s --set time_limit_ms=1000 --sim --headless --seed 1 -- {PYTHON}")
         self.assertNotIn(" s  pause", out)
 
+    def test_a_crash_keeps_its_source(self):
+        for file, text, command, line in (("node.py", ECHO_PY, PYTHON, 7), ("node.js", ECHO_JS, "node node.js", 4)):
+            Path(file).write_text(text.replace("count += 1", "typo()"))
+            debug = self.fail_echo(command, rf"exception in this code:\n  {file}:{line} in answer\n +typo")
+            self.orrery(f"show {debug.split()[2]} run.orr --source", 0, rf"> +{line} +typo")
+
     def test_a_surviving_exception_is_quoted(self):
         Path("node.js").write_text("process.on('uncaughtException', console.error);\n" + ECHO_JS.replace(
             "count += 1;", "return setTimeout(function late() { request.typo.field; }, 1);"))

@@ -48,11 +48,14 @@ void try_leads_put_source(const struct replay *r, const struct replay_pass *pass
 {
     Orrery__SourceSite *site = replay_read_source(pass);
     struct entry e;
-    if (site && timeline_get(r->timeline, r->output, &e)) {
+    if (site && r->steps[r->target].exited) {
+        buf_printf(into, "%s exited at %.3f s after an exception in this code:\n",
+                   timeline_lane(r->timeline, r->node),
+                   (double)r->steps[r->target].input.now / 1e9);
+    } else if (site && timeline_get(r->timeline, r->output, &e)) {
         buf_printf(into, "%s ", timeline_lane(r->timeline, r->node));
         notice_put_output(&e, into);
         buf_printf(into, " at %.3f s from this code:\n", (double)e.head.mono_ns / 1e9);
-        source_save_program_site(r->timeline, r->event, site);
     }
     for (size_t i = 0; site && i < site->n_frames; i++) {
         const Orrery__SourceFunction *f = site->frames[i]->function;
@@ -67,19 +70,41 @@ void try_leads_put_source(const struct replay *r, const struct replay_pass *pass
     orrery__source_site__free_unpacked(site, NULL);
 }
 
+/* A site in a user's program needs no event pattern, so that field holds the command for the page.
+ * A command with further arguments is left out, because they may be private. */
+static void save_source(const struct replay *r, const struct replay_pass *pass,
+                        const char *const *program)
+{
+    Orrery__SourceSite *site = replay_read_source(pass);
+    if (!site)
+        return;
+    struct buf command = {0};
+    bool is_script = !program[1] || (!program[2] && strchr(program[1], '.'));
+    for (size_t i = 0; is_script && program[i]; i++) {
+        buf_printf(&command, "%s", i ? " " : "");
+        word_quote(program[i], &command);
+    }
+    buf_append(&command, bytes_of("", 1));
+    site->pattern = (char *)command.base;
+    source_save_program_site(r->timeline, r->event, site);
+    orrery__source_site__free_unpacked(site, NULL);
+}
+
 static void find_source(const struct replay *r, const char *const *program, struct buf *into)
 {
     char why[600];
     const struct replay_step *target = &r->steps[r->target];
-    bool has_source = r->output && !target->exited && !target->interrupted;
+    bool has_source = (r->output || target->exited) && !target->interrupted;
     char **argv = has_source ? node_command_prepare(program, true, why, sizeof why) : NULL;
     if (!argv)
         return;
     struct replay_pass pass = {.programs = program_pipes_for_replay((const char *const *)argv)};
     /* Only a launcher reports stacks, and the first step shows whether there is one. */
     if (replay_advance(r, &pass, r->begin + 1) && pass.launcher &&
-        replay_advance(r, &pass, r->target + 1))
+        replay_advance(r, &pass, r->target + 1)) {
         try_leads_put_source(r, &pass, into);
+        save_source(r, &pass, program);
+    }
     replay_pass_free(&pass);
     program_pipes_free(pass.programs);
     program_argv_free(argv);

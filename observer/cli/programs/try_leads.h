@@ -11,8 +11,7 @@
  * line, and adds that to the recording. `recording` is the path of `t`, or "". */
 void try_leads_put(struct timeline *t, const struct check *c, const struct try_options *o,
                    const char *recording, struct buf *into);
-/* Appends the place in the source that wrote the replay's output, if the pass has found it. If the
- * timeline is being recorded, the place is saved for the page. */
+/* Appends the place in the source that crashed or wrote the replay's output, if it is known. */
 void try_leads_put_source(const struct replay *r, const struct replay_pass *pass, struct buf *into);
 
 #endif

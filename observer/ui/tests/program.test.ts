@@ -1,7 +1,7 @@
 // The pictures of a user's program must show only what it reported, even if the reports are wrong.
 import { expect, it } from 'vitest';
 import { columnsByDistance, toEdges } from '../src/failure/layout';
-import { debugCommand } from '../src/failure/source';
+import { debugCommand, safeProgram } from '../src/failure/source';
 import { nothingObserved, observeTransaction } from '../src/stages/external/observed';
 import { fresh, type Member } from '../src/stages/raft/model';
 import { applyReport, commandLabel, reportedEntry, reportedLabels } from '../src/stages/raft/reported';
@@ -44,6 +44,12 @@ it('keeps a transaction in doubt from its first yes vote until its outcome', () 
 
 it('places every node on the path of a lost value, including unreachable ones', () => {
     expect(columnsByDistance(2, [1, 2, 3, 4, 5], toEdges([1, 2, 1, 3, 1, 4]), 3)).toEqual([[2], [1], [3, 4], [5]]);
+});
+
+it("offers a recording's command only if it runs a local script", () => {
+    const plain = ['python3 raft/node.py', 'node ./node.js', './node.py'];
+    const others = ['rm a.py', 'node -e.js', 'node ../a.js', 'python3 /a.py', 'node a.js; b.js', 'node a.js\n'];
+    expect([...plain, ...others].filter(safeProgram)).toEqual(plain);
 });
 
 it('quotes the path of a recording in the debug command', () => {

@@ -5,7 +5,14 @@
     import type { Session } from '../model/session.svelte';
     import Listing from '../source/Listing.svelte';
     import type { SourceFrame } from '../wire/gen/source_pb';
-    import { debugCommand, decidingFrame, recordedFrames, sourceProviderKey, type SourceProvider } from './source';
+    import {
+        debugCommand,
+        decidingFrame,
+        recordedSite,
+        safeProgram,
+        sourceProviderKey,
+        type SourceProvider,
+    } from './source';
 
     let { session, event }: { session: Session; event: number } = $props();
 
@@ -13,13 +20,18 @@
     let frames = $state.raw<SourceFrame[]>();
     let chosen = $state.raw<SourceFrame>();
     let sentence = $state('');
+    let program = $state('');
     let box = $state<HTMLElement>();
     const frame = $derived(chosen ?? decidingFrame(frames ?? []));
-    const command = $derived(debugCommand(session.status?.recording ?? '', event));
+    const command = $derived(debugCommand(session.status?.recording ?? '', event) + program);
 
     async function load(): Promise<void> {
-        frames = await (workbench ? workbench.locate(event) : recordedFrames(session, event)).catch(() => []);
-        sentence = (await session.peek(event))?.sentence ?? '';
+        const site = workbench ? undefined : await recordedSite(session, event).catch(() => undefined);
+        program = safeProgram(site?.pattern ?? '');
+        frames = workbench ? await workbench.locate(event).catch(() => []) : (site?.frames ?? []);
+        const happening = await session.peek(event);
+        sentence = happening?.sentence ?? '';
+        if (happening?.type === 'external.Mistake') chosen = frames.at(-1); // Even a helper can be at fault in a crash.
     }
     void load();
 
@@ -29,7 +41,8 @@
     });
 
     async function copy(): Promise<void> {
-        session.say((await copyLine(command)) ? 'Copied. Add the command that starts your program.' : command);
+        const copied = program ? 'Copied.' : 'Copied. Add the command that starts your program.';
+        session.say((await copyLine(command)) ? copied : command);
     }
 </script>
 
@@ -45,8 +58,8 @@
 <div class="code-box" bind:this={box}>
     {#if frame?.function}<Listing code={frame.function} markedLine={frame.line} />
     {:else if frames}<p class="qq">
-            No source line is known for this event. Orrery finds the lines that wrote a message or a report in simulated
-            Python and JavaScript programs.
+            No source line is known for this event. Orrery finds the lines behind messages, reports and crashes in
+            simulated Python and JavaScript programs.
         </p>{/if}
 </div>
 {#if workbench}
@@ -56,7 +69,9 @@
 {:else if session.run?.simulated && !session.carried}
     <p class="qq">To stop your program in a debugger at this step, run:</p>
     <p class="command">
-        <code>{command}<i>COMMAND</i></code><button class="b" type="button" onclick={copy}>Copy</button>
+        <code
+            >{command}{#if !program}<i>COMMAND</i>{/if}</code
+        ><button class="b" type="button" onclick={copy}>Copy</button>
     </p>
 {/if}
 

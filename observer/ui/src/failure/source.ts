@@ -1,6 +1,6 @@
 // Finds the line of a user's program that produced an event.
 import type { Session } from '../model/session.svelte';
-import type { SourceFrame } from '../wire/gen/source_pb';
+import type { SourceFrame, SourceSite } from '../wire/gen/source_pb';
 
 /** The workbench runs the program inside the page, so it supplies the source lines itself, as a Svelte context. */
 export interface SourceProvider {
@@ -9,18 +9,23 @@ export interface SourceProvider {
 }
 export const sourceProviderKey = Symbol('source provider');
 
-/** Returns the program's stack frames, outermost first, or none if the recording does not have them. */
-export async function recordedFrames(session: Session, event: number): Promise<SourceFrame[]> {
+/** Returns the program's stack frames, outermost first, and its command in `pattern`, if the recording has them. */
+export async function recordedSite(session: Session, event: number): Promise<SourceSite | undefined> {
     const answer = await session.ask({
         case: 'source',
         value: { $typeName: 'orrery.SourceAsk', event: BigInt(event) },
     });
-    return (answer.case === 'source' && answer.value.sites[0]?.frames) || [];
+    return answer.case === 'source' ? answer.value.sites[0] : undefined;
 }
 
 const quote = (word: string): string => (/^[\w./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
 
-/** Returns the command that stops a debugger at the event. A recording never names the program, so the user adds it. */
+/** Returns a recording's command if it only runs a script under the current folder, and '' otherwise. Anyone could
+ * have made the recording, and the user will paste the result into a shell. */
+export const safeProgram = (command: string): string =>
+    /^((python[\d.]*|node) (\.\/)?|\.\/)(\w[\w.-]*\/)*\w[\w.-]*\.(py|[cm]?js|ts)$/.test(command) ? command : '';
+
+/** Returns the command that stops a debugger at the event, up to the place where the program is named. */
 export const debugCommand = (recording: string, event: number): string =>
     `orrery debug ${quote(recording)} e${event} -- `;
 
