@@ -1,5 +1,6 @@
 // Defines the interface of a picture, which is the component that draws a lab's state. The walkthrough and the live
 // view use the same picture.
+import type { Component } from 'svelte';
 import type { ClusterState } from '../stages/shared/cluster';
 
 /** A numbered marker that links a caption to a place in the picture. It appears when the playhead reaches the caption's
@@ -86,6 +87,8 @@ export interface LiveView<S> {
     parts: (state: S, width: number) => readonly string[] | undefined;
     /** Returns a few words about a node, for the compact view and for screen readers. */
     describe?: (state: S, node: number) => string;
+    /** Details that a click on a node shows below its actions, if the node has any. */
+    card?: { view: Component<CardProps<S>>; has: (state: S, node: number) => boolean };
     /** Returns false while the cluster is still forming. The sandbox suggests its first fault only afterward. */
     isReady?: (state: S) => boolean;
     /** The picture is scaled down if its box is shorter than this. `parts` is set only in a lab's sandbox. */
@@ -96,4 +99,10 @@ export interface LiveView<S> {
     aboveDetails?: boolean;
     sandboxOnly?: boolean; // True if tasks and custom clusters should show the stage's view instead of the picture.
     labelsProcesses?: boolean; // True if the picture draws its own "killed" and "paused" labels.
+}
+
+export interface CardProps<S> {
+    state: S;
+    node: number;
+    onjump: (event: number) => void;
 }

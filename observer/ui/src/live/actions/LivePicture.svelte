@@ -88,6 +88,8 @@
     const hasMenu = (node: number): boolean =>
         nodeActions(scope, node).length > 0 || scope.nodes.some((peer) => linkActions(scope, node, peer).length > 0);
 
+    const hasCard = (node: number): boolean => stageState !== undefined && !!liveView?.card?.has(stageState, node);
+
     const hint = $derived.by(() => {
         if (session.sandbox?.hint) return session.sandbox.hint;
         if (session.module || scope.access === 'none') return '';
@@ -107,7 +109,7 @@
     function clickNode(node: number, button: HTMLElement): void {
         if (side) side = side.includes(node) ? side.filter((other) => other !== node) : [...side, node];
         else {
-            menu = hasMenu(node) ? { node, anchor: button } : undefined;
+            menu = hasMenu(node) || hasCard(node) ? { node, anchor: button } : undefined;
             onpick(node);
         }
     }
@@ -130,6 +132,11 @@
         pressed={side?.includes(node)}
         onclick={(button) => clickNode(node, button)}
     />
+{/snippet}
+
+{#snippet card()}
+    {@const Card = liveView?.card?.view}
+    {#if Card && menu}<Card state={stageState} node={menu.node} {onjump} />{/if}
 {/snippet}
 
 {#snippet allButtons()}
@@ -231,7 +238,14 @@
         </div>
     {/if}
     {#key menu}
-        {#if menu}<NodeMenu {session} {controls} {...menu} onclose={() => (menu = undefined)} />{/if}
+        {#if menu}<NodeMenu
+                {session}
+                {controls}
+                {...menu}
+                {readOnly}
+                card={!menu.peer && hasCard(menu.node) ? card : undefined}
+                onclose={() => (menu = undefined)}
+            />{/if}
     {/key}
 </div>
 

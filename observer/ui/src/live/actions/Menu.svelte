@@ -10,7 +10,7 @@
 </script>
 
 <script lang="ts">
-    import { onMount } from 'svelte';
+    import { onMount, type Snippet } from 'svelte';
     import { typed } from '../../model/typed.svelte';
     import Icon from '../../shell/Icon.svelte';
     import { clamp } from '../../stages/shared/geometry';
@@ -19,10 +19,11 @@
         title: string;
         items: readonly MenuItem[];
         anchor: Element | DOMRect;
+        card?: Snippet | undefined;
         onclose: () => void;
     }
 
-    let { title, items, anchor, onclose }: Props = $props();
+    let { title, items, anchor, card, onclose }: Props = $props();
     const margin = 8;
     const gap = 13;
     let menu: HTMLElement;
@@ -99,6 +100,7 @@
         {/each}
     </div>
     <code>{line ? typed.prompted(line) : title}</code>
+    {#if card}<div class="menu-card">{@render card()}</div>{/if}
 </div>
 
 <style>
@@ -157,6 +159,11 @@
     }
     button:hover {
         background: var(--bg-3);
+    }
+    .menu-card {
+        contain: inline-size;
+        padding-top: 6px;
+        border-top: 1px solid var(--line-2);
     }
     .danger {
         color: var(--fault);

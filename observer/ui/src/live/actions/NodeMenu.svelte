@@ -1,6 +1,7 @@
 <!-- The menu of actions for a node. It has a submenu for each of the node's links, so that keyboard users can reach
      them. -->
 <script lang="ts">
+    import type { Snippet } from 'svelte';
     import { isMenuControl } from '../../model/sandbox';
     import type { Session } from '../../model/session.svelte';
     import type { Control } from '../../wire/gen/lab_pb';
@@ -15,10 +16,12 @@
         node: number;
         peer?: number | undefined; // If set, show the menu for the link between the node and this peer.
         anchor: Element | DOMRect;
+        readOnly?: boolean;
+        card?: Snippet | undefined;
         onclose: () => void;
     }
 
-    let { session, controls, node, peer, anchor, onclose }: Props = $props();
+    let { session, controls, node, peer, anchor, readOnly = false, card, onclose }: Props = $props();
     let chosen = $state<number | 'links'>();
     const scope = $derived(buildActionScope(session, controls));
 
@@ -78,6 +81,8 @@
     });
 </script>
 
-{#if items.length > 0}
-    {#key title}<Menu {title} {items} {anchor} {onclose} />{/key}
+{#if items.length > 0 && !readOnly}
+    {#key title}<Menu {title} {items} {anchor} {card} {onclose} />{/key}
+{:else if card}
+    <Menu title={session.labelOf(node)} items={[{ label: 'Close', choose: onclose }]} {anchor} {card} {onclose} />
 {/if}

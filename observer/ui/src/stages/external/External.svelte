@@ -5,8 +5,8 @@
     import EventLink from '../../shell/EventLink.svelte';
     import LifeMark from '../shared/LifeMark.svelte';
     import type { StageProps } from '../stage';
+    import Card from './Card.svelte';
     import { programList, type Test } from './external';
-    import Tree from './Tree.svelte';
 
     let { state: s, at, target, nameOf, onjump, onpick, act }: StageProps<Test> = $props();
     // The label of each test phase, indexed by the workload.Phase enum.
@@ -44,8 +44,8 @@
                 <button
                     class="b"
                     type="button"
-                    title={`orrery do ${nameOf(p.node)} finish`}
-                    onclick={() => act(`do ${nameOf(p.node)} finish`)}>Finish and check</button
+                    title="orrery do clients finish"
+                    onclick={() => act('do clients finish')}>Finish and check</button
                 >
             {/if}
         {:else}
@@ -78,24 +78,7 @@
                     <span class="qq">{p.life === 'running' && !p.ready ? 'waiting for init_ok' : stateLabel(p)}</span>
                     {#if p.state}<EventLink id={p.state.event} {onjump} />{/if}
                 </h3>
-                {#if p.mistake}<p class="mistake">{p.mistake.text} <EventLink id={p.mistake.event} {onjump} /></p>{/if}
-                {#if p.state}
-                    <!-- svelte-ignore a11y_no_noninteractive_tabindex -- it scrolls, so the keyboard must reach it -->
-                    <div class="state" role="group" aria-label={`State of ${p.name}`} tabindex="0">
-                        <Tree text={p.state.text} before={p.before} />
-                    </div>
-                {/if}
-                {#if p.log.length > 0}
-                    <ol class="log" aria-label={`Latest log lines of ${p.name}`}>
-                        {#each p.log as line (line.event)}
-                            <li>
-                                <button type="button" title={line.text} onclick={() => onjump(line.event)}
-                                    >{line.text || '(empty line)'}</button
-                                >
-                            </li>
-                        {/each}
-                    </ol>
-                {/if}
+                <Card state={s} node={p.node} {onjump} />
             </li>
         {/each}
     </ul>

@@ -3,6 +3,7 @@
     import { isRaftWorkload } from '../../model/program';
     import type { LiveView, PictureProps } from '../../walk/picture';
     import { rowCount } from '../shared/oval';
+    import Card from './Card.svelte';
     import { programList, type Test } from './external';
 
     const nodesMax = 32;
@@ -13,6 +14,7 @@
         parts: (s) =>
             programList(s).length > nodesMax ? undefined : s.workload === 'leader-election' ? ['no-logs'] : [],
         minHeight: (s) => 62 * Math.min(5, rowCount(programList(s).length + 1)) + 10,
+        card: { view: Card, has: ({ nodes }, node) => Boolean(nodes[node]?.state ?? nodes[node]?.log[0]) },
         labelsProcesses: true,
     };
 </script>
