@@ -79,12 +79,15 @@ static void suggest_node_command(const struct tracker *t, struct outlook *o, nod
 {
     uint32_t list[NODE_SET_SIZE];
     size_t n = 0;
-    struct buf line = {0};
+    struct buf internal = {0}, line = {0};
     if (!nodes)
         return;
     FOR_NODES (node, nodes)
         list[n++] = node;
-    node_list_print(list, n, &line);
+    node_list_print(list, n, &internal);
+    buf_append(&internal, bytes_of("", 1));
+    timeline_rename_nodes(t->timeline, (const char *)internal.base, &line);
+    buf_free(&internal);
     if (line.len < PHRASE_SIZE / 2)
         outlook_suggest(o, PHRASE("%s %s", label, NAMES(t, nodes)),
                         PHRASE("%s %.*s%s", verb, (int)line.len, (const char *)line.base, flags));

@@ -10,6 +10,7 @@
 #include "sim/world/settings.h"
 #include "timeline/pattern/message_kinds.h"
 #include "timeline/pattern/pattern.h"
+#include "timeline/program_names.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -74,6 +75,29 @@ static Orrery__Command *parse_line(struct session *s, const char *line, const st
         command = command_parse_roles(words, (size_t)n, &(struct role_finder){find_role, s},
                                       why->text, why->size);
     buf_free(&memory);
+    return command;
+}
+
+/* Parses a line in which the user calls the nodes by their program's names. */
+static Orrery__Command *parse_program_line(struct session *s, const char *line,
+                                           const struct why *why)
+{
+    struct buf memory = {0}, word = {0}, internal = {0};
+    const char *words[WORDS_A_LINE_MAX];
+    int n = words_split(line, &memory, words, WORDS_A_LINE_MAX);
+    /* The arguments of a request reach the program unchanged. */
+    bool is_request = n > 0 && strcmp(command_original(words[0]), "ask") == 0;
+    for (int i = 0; i < n; i++) {
+        buf_clear(&word);
+        timeline_use_internal_names(s->timeline, words[i], &word);
+        buf_append(&word, bytes_of("", 1));
+        word_quote(is_request && i > 1 ? words[i] : (const char *)word.base, &internal);
+        buf_append(&internal, bytes_of(i + 1 < n ? " " : "", 1));
+    }
+    Orrery__Command *command = parse_line(s, n > 0 ? (const char *)internal.base : line, why);
+    buf_free(&memory);
+    buf_free(&word);
+    buf_free(&internal);
     return command;
 }
 
@@ -345,7 +369,10 @@ static int act(struct session *s, const char *line, const Orrery__Command *given
         snprintf(why, why_size, "%s", recorded_refusal);
         return ERROR_REFUSED;
     }
-    Orrery__Command *command = parse(s, line, given, &sentence);
+    /* `do` addresses the clients and the services, so it has no use for the program's names. */
+    bool own_names = s->program_nodes && !note && line && *line && strncmp(line, "do ", 3) != 0;
+    Orrery__Command *command =
+        own_names ? parse_program_line(s, line, &sentence) : parse(s, line, given, &sentence);
     if (!command)
         return ERROR_MALFORMED;
     if (command->verb_case == ORRERY__COMMAND__VERB_SET)

@@ -8,6 +8,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 void program_expand_all_nodes(const struct session *s, Orrery__Command *command)
 {
@@ -77,6 +78,10 @@ int program_send_request(struct session *s, const Orrery__AskNode *ask, uint64_t
 void program_rename_nodes(const struct session *s, char *text, size_t size)
 {
     struct buf renamed = {0};
+    /* This range would include the clients and the services, and names need not be in order. */
+    char *range = s->program_nodes ? strstr(text, "; the cluster has n1 to n") : NULL;
+    if (range)
+        (void)snprintf(range, size - (size_t)(range - text), "; 'orrery status' lists the nodes");
     if (s->program_nodes)
         timeline_rename_nodes(s->timeline, text, &renamed);
     if (renamed.len > 0)

@@ -87,3 +87,39 @@ void timeline_rename_nodes(struct timeline *t, const char *text, struct buf *int
         at = last > first ? range_end : at;
     }
 }
+
+uint32_t timeline_find_program_node(struct timeline *t, const char *name)
+{
+    uint32_t nodes = run_program_nodes(timeline_info(t));
+    for (uint32_t node = 1; node <= nodes && node < timeline_lanes(t); node++)
+        if (strcmp(timeline_lane(t, node), name) == 0)
+            return node;
+    return 0;
+}
+
+static uint32_t internal_number(struct timeline *t, uint32_t number)
+{
+    char name[ROSTER_NAME_SIZE];
+    (void)snprintf(name, sizeof name, "n%u", number);
+    uint32_t node = timeline_find_program_node(t, name);
+    return node ? node : number;
+}
+
+void timeline_use_internal_names(struct timeline *t, const char *text, struct buf *into)
+{
+    while (*text) {
+        const char *at = text, *end = text + strcspn(text, " ,/=");
+        uint32_t first = read_node(&at, INT32_MAX), last = first;
+        if (first && *at == '-') {
+            at++;
+            last = read_node(&at, first + timeline_lanes(t));
+        }
+        if (!first || last < first || at != end)
+            buf_append(into, bytes_of(text, (size_t)(end - text)));
+        else
+            for (uint32_t number = first; number <= last; number++)
+                buf_printf(into, "%sn%u", number > first ? "," : "", internal_number(t, number));
+        text = *end ? end + 1 : end;
+        buf_append(into, bytes_of(end, (size_t)(text - end)));
+    }
+}

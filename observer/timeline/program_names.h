@@ -20,5 +20,10 @@ const char *timeline_internal_name(struct timeline *t, uint32_t node);
 /* Appends `text`, with internal names and ranges such as "n3-n5" replaced by the program's names.
  */
 void timeline_rename_nodes(struct timeline *t, const char *text, struct buf *into);
+/* Does the reverse for the program's names that look like internal ones, as with `--nodes n3,n4`.
+ */
+void timeline_use_internal_names(struct timeline *t, const char *text, struct buf *into);
+/* Returns the node that the program calls `name`, or 0. */
+uint32_t timeline_find_program_node(struct timeline *t, const char *name);
 
 #endif

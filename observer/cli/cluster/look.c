@@ -74,6 +74,12 @@ static const char *receiver(uint32_t to, char name[16])
     return to == ORRERY__LINK_END__CLIENTS ? "clients" : name;
 }
 
+static const char *link_end_label(const Orrery__Status *s, uint32_t node, char name[16])
+{
+    bool has_label = node >= 1 && node <= s->n_nodes && run_program_nodes(s->run);
+    return has_label ? cli_clean(s->nodes[node - 1]->label) : receiver(node, name);
+}
+
 static void status_json(const Orrery__Status *s)
 {
     char name[16];
@@ -202,9 +208,11 @@ static void status_text(const Orrery__Status *s)
     if (s->held)
         printf("\n%u message%s being held%s; 'orrery deliver' releases the oldest one\n", s->held,
                s->held == 1 ? " is" : "s are", s->still ? ", and time is stopped" : "");
-    for (size_t i = 0; i < s->n_oldest; i++)
-        printf("  n%u -> %s  %s\n", s->oldest[i]->from, receiver(s->oldest[i]->to, name),
+    for (size_t i = 0; i < s->n_oldest; i++) {
+        printf("  %s -> ", link_end_label(s, s->oldest[i]->from, name));
+        printf("%s  %s\n", link_end_label(s, s->oldest[i]->to, name),
                cli_clean(s->oldest[i]->kind));
+    }
     if (s->held > s->n_oldest && s->n_oldest)
         printf("  and %zu more\n", s->held - s->n_oldest);
     if (s->holes)

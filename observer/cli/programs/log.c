@@ -9,6 +9,7 @@
 #include "cli/common/viewing.h"
 #include "course/try_notice.h"
 #include "timeline/merged_log.h"
+#include "timeline/program_names.h"
 #include "timeline/schema/text.h"
 #include "timeline/sentence.h"
 
@@ -153,8 +154,7 @@ static int print_recording(const char *path)
     if (!t)
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
     cli_tell_trouble(t);
-    for (uint32_t i = 1; given.node && i + 2 < timeline_lanes(t); i++)
-        p.node = strcmp(timeline_lane(t, i), given.node) == 0 ? i : p.node;
+    p.node = given.node ? timeline_find_program_node(t, given.node) : 0;
     int code = EXIT_BAD_USAGE;
     if (!tests_program(timeline_info(t))) {
         cli_fail(0, "a recording has a log only if its nodes ran your own program. To list its "

@@ -156,8 +156,8 @@ static void print_heading(const struct run *r)
     if (!o->headless)
         printf("Watch the run at %s\n", r->page.url);
     if (!o->duration)
-        printf("To end the test with the final checks, run '%s do n%u finish'.\n", cli_invocation(),
-               roster_clients(&r->roster));
+        printf("To end the test with the final checks, run '%s do clients finish'.\n",
+               cli_invocation());
     (void)fflush(stdout);
     buf_free(&line);
 }

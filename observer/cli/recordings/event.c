@@ -6,6 +6,7 @@
 
 #include "cli/recordings/source_listing.h"
 #include "cluster/units.h"
+#include "timeline/program_names.h"
 #include "timeline/schema/text.h"
 #include "timeline/why/why.h"
 #include "viewers/reasons.h"
@@ -246,6 +247,20 @@ static bool parse_event_or_node(struct event_query *a, const char *word, bool is
     return a->event != 0;
 }
 
+/* Looks the word up among the names that a user's program has for its nodes. */
+static bool find_program_node(struct event_query *a, const char *word)
+{
+    char why[600];
+    struct node_list found;
+    uint32_t node = a->recording ? timeline_find_program_node(a->recording, word) : 0;
+    if (!a->recording && a->node && client_find_role(&given.run, word, &found, why, sizeof why)) {
+        node = found.nodes[0];
+        node_list_free(&found);
+    }
+    a->node = node ? node : a->node;
+    return node != 0;
+}
+
 static int run_event_command(const struct cli_command *c, int argc, char **argv,
                              int (*print)(struct event_query *a))
 {
@@ -256,7 +271,10 @@ static int run_event_command(const struct cli_command *c, int argc, char **argv,
     const char *file = words.n == 2 ? words.words[1] : NULL;
     if (print == explain_event && words.n == 1 && strpbrk(words.words[0], "./"))
         file = words.words[--words.n];
-    if (!parse_event_or_node(&a, words.n ? words.words[0] : NULL, print == explain_event, file))
+    const char *word = words.n ? words.words[0] : NULL;
+    bool parsed = parse_event_or_node(&a, word, print == explain_event, file);
+    bool names_node = word && print == explain_event && !a.event;
+    if (!parsed && !(names_node && file))
         return cli_bad_usage(c, a.why);
     if (file && given.run)
         return cli_bad_usage(c, "give either a recording or --run, not both");
@@ -266,7 +284,8 @@ static int run_event_command(const struct cli_command *c, int argc, char **argv,
         return cli_fail(EXIT_BAD_USAGE, "%s", a.why);
     if (a.recording)
         cli_tell_trouble(a.recording);
-    int code = print(&a);
+    parsed = (names_node && find_program_node(&a, word)) || parsed;
+    int code = parsed ? print(&a) : cli_bad_usage(c, a.why);
     if (a.recording)
         timeline_free(a.recording);
     client_close(&a.client);

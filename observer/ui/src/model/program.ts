@@ -21,6 +21,10 @@ export function laneLabel(start: Start): string {
     return name === start.name ? '' : name;
 }
 
+/** Returns a program's own name for a node, unless a command would read it as something else. */
+export const commandName = (label = ''): string | undefined =>
+    /^(n0$|n[1-9]\d{0,2}$|(?!n\d|all$|clients$)[a-zA-Z])/.test(label) ? label : undefined;
+
 const fieldsWithJson = new Map([
     ['external.Message', ['body']],
     ['external.Event', ['body']],

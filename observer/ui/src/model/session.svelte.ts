@@ -18,7 +18,7 @@ import { Clock } from './clock';
 import { learnLine } from './faults';
 import { Lives, type Happening } from './happening';
 import { judge, protocols } from './library';
-import { laneLabel, programActions } from './program';
+import { commandName, laneLabel, programActions } from './program';
 import { roleOf, withRoles } from './roles';
 import type { ViewPosition } from './share';
 import type { Glance } from './travel';
@@ -653,9 +653,8 @@ export class Session {
     nameOf(node: number): string {
         if (node === 0) return 'you';
         if (node === Number(LinkEnd.CLIENTS)) return 'clients';
-        // Commands accept a program's own names, except for those that could also mean another node.
-        const label = this.labels.get(node) ?? '';
-        if (this.testsProgram && /^(?!n[1-9]|n0.|all$|clients$)[a-z]/i.test(label)) return label;
+        const label = commandName(this.labels.get(node));
+        if (this.testsProgram && label) return label;
         return this.status?.nodes.find(n => n.node === node)?.name || `n${node}`;
     }
 }

@@ -1,6 +1,7 @@
 <!-- The settings and commands of a protocol or a lab. Each shows the equivalent command line. Faults of a single
      node are in that node's menu instead. -->
 <script lang="ts">
+    import { commandName } from '../model/program';
     import type { Control } from '../wire/gen/lab_pb';
     import type { Snippet } from 'svelte';
     import type { NodeStatus } from '../wire/gen/session_pb';
@@ -19,8 +20,8 @@
         stepping?: Snippet<[(line: string) => void]>; // told what line is under the pointer
     } = $props();
     const node = $derived(nodes.find(n => n.node === target));
-    const name = $derived(node?.name || `n${target}`);
-    const nameOf = (n: NodeStatus): string => n.name || `n${n.node}`;
+    const nameOf = (n: NodeStatus): string => commandName(labels?.get(n.node)) ?? (n.name || `n${n.node}`);
+    const name = $derived(node ? nameOf(node) : `n${target}`);
     const members = (group: string): string[] => (group === '' ? [] : nodes.filter(n => n.group === group).map(nameOf));
     const buttons = $derived(commandsFor(controls, name, node?.state ?? '', members).filter(c => !c.deed || (c.deed === 'heal' && ondrawer)));
     /* What nodes say of themselves, and what commands have changed since they were asked. */
@@ -41,7 +42,7 @@
     <span class="deeds">
         {#if ontarget && perNode}<label class="who"><span>Target node</span>
             <select value={target} onchange={e => ontarget(Number(e.currentTarget.value))} title="Press 1 to 9 to select a node">
-                {#each nodes as n (n.node)}<option value={n.node}>{retitle(nameOf(n))}{labels?.has(n.node) ? ` (${labels.get(n.node) ?? ''})` : ''}</option>{/each}
+                {#each nodes as n (n.node)}<option value={n.node}>{retitle(nameOf(n))}{labels?.has(n.node) && labels.get(n.node) !== nameOf(n) ? ` (${labels.get(n.node) ?? ''})` : ''}</option>{/each}
             </select>
         </label>{/if}
         {#each buttons as c (c.verb)}

@@ -42,7 +42,7 @@
     const line = $derived(
         shown === 'event' && chosen ? `show ${eventName(chosen.happening.ordinal)} --causes`
         : shown === 'link' && ends ? `link ${nameOf(ends[0])} ${nameOf(ends[1])} --delay 100ms --one-way`
-        : shown === 'node' && node ? `log ${node.name}` : '',
+        : shown === 'node' && node ? `log ${nameOf(node.node)}` : '',
     );
     const names = $derived({ event: 'Event', node: `Node ${node ? labelOf(node.node) : ''}`, link: `Link ${link}` });
     const tabs = $derived<Tab[]>(ends ? ['event', 'node', 'link'] : ['event', 'node']);

@@ -10,7 +10,7 @@
     ]);
 </script>
 
-<h2><span class="long">{node.name}</span> <span class="mono">incarnation {node.boot}</span></h2>
+<h2><span class="long">{node.label || node.name}</span> <span class="mono">incarnation {node.boot}</span></h2>
 <p class="lead">{node.state}{node.faultLabels.length > 0 ? `; ${node.faultLabels.join(', ')}` : ''}</p>
 {#if flaws.length > 0}<p class="flawed"><Icon name="warn" /> {flaws.length === 1 ? 'Injected bug' : 'Injected bugs'}: {flaws.join(', ')}</p>{/if}
 <dl class="kv">{#each rows.filter(([, value]) => value !== '' && value !== 0 && value !== 0n) as [name, value] (name)}<dt>{name}</dt><dd>{value}</dd>{/each}</dl>
