@@ -13,6 +13,8 @@
 enum { LIVE_EVENTS_MAX = 500000, LIVE_EVENTS_PER_SECOND_MAX = 30000, FINDINGS_MAX = 256 };
 #define CHECK_ADVICE ", but a recording can be checked in full"
 enum { INPUT_SEARCH_MAX = 8 };
+/* A program's sandbox is checked less often as it grows, to bound the share of the time. */
+enum { RECHECK_MS = 10, EVENTS_PER_INTERVAL = 1000, REPORT_DELAY_MS = 100 };
 
 struct violations {
     struct check *check;
@@ -20,6 +22,13 @@ struct violations {
     uint64_t second, events_in_second;
     /* For each checked invariant, the ID of the incident that reports its violation, or 0. */
     uint32_t incidents[FINDINGS_MAX];
+    /* The incidents that check_sandbox() has opened before `check` could report the violation. */
+    struct {
+        const char *invariant;
+        uint32_t incident;
+    } early[REPORT_PROPERTIES_MAX];
+    uint32_t n_early;
+    uint64_t recheck_ns;
 };
 
 struct violations *violations_new(bool bounded)
@@ -149,17 +158,66 @@ static bool is_program_crash(const struct tracker *t, const struct finding *f)
     return finding_is_about(f, "lives/survival") && run_program_nodes(timeline_info(t->timeline));
 }
 
+static uint32_t early_incident(const struct violations *v, const struct finding *f)
+{
+    for (uint32_t i = 0; i < v->n_early; i++)
+        if (strcmp(f->checker, "workload") == 0 && strcmp(f->invariant, v->early[i].invariant) == 0)
+            return v->early[i].incident;
+    return 0;
+}
+
+/* A program may report an event a little late, so a very recent violation could still disappear,
+ * unless a client has seen it. */
+static bool is_settled(const struct tracker *t, const struct finding *f)
+{
+    struct entry e;
+    return f->n_events > 0 && timeline_get(t->timeline, f->events[f->n_events - 1], &e) &&
+           (e.node > run_program_nodes(timeline_info(t->timeline)) ||
+            e.head.mono_ns + MILLISECONDS(REPORT_DELAY_MS) < t->now.ns);
+}
+
+/* The checker of a user's program decides only at the end of a run. A sandbox has no planned end,
+ * so this checks the run so far as if it ended now. */
+static void check_sandbox(struct tracker *t)
+{
+    struct violations *v = t->violations;
+    const Orrery__RunInfo *run = timeline_info(t->timeline);
+    uint64_t entries;
+    v->recheck_ns = UINT64_MAX;
+    if (!run_program_nodes(run) || run_tests_program(run))
+        return;
+    v->recheck_ns = t->now.ns + MILLISECONDS(RECHECK_MS) * (t->now.ordinal / EVENTS_PER_INTERVAL);
+    struct check *c = check_timeline(t->timeline, 0, 0, NULL, &entries);
+    const struct finding *findings;
+    uint32_t n = check_findings(c, &findings);
+    for (uint32_t i = 0; i < n && v->n_early < REPORT_PROPERTIES_MAX; i++) {
+        const struct report_property *p = check_property(c, &findings[i]);
+        if (early_incident(v, &findings[i]) || !p || !p->n_accounts || !is_settled(t, &findings[i]))
+            continue;
+        struct incident *x = incident_open(t, KIND(VIOLATION), "Violation");
+        v->early[v->n_early].invariant = p->name;
+        v->early[v->n_early++].incident = x->id;
+        attach_account(x, p->accounts[0]);
+        incident_result(x, STATE(FAILED), "%s", p->accounts[0]->headline);
+    }
+    check_free(c);
+}
+
 void violations_report(struct tracker *t)
 {
     struct violations *v = t->violations;
     const struct finding *findings;
+    if (v->bounded && !v->ended && t->now.ns >= v->recheck_ns &&
+        t->now.ordinal == timeline_newest(t->timeline))
+        check_sandbox(t);
     uint32_t n = check_peek(v->check, &findings);
     for (uint32_t i = 0; i < n && i < FINDINGS_MAX; i++) {
         const struct finding *f = &findings[i];
         bool failed = f->verdict == VERDICT_REFUTED && !is_program_crash(t, f);
         if (failed == (v->incidents[i] != 0) && !t->finished)
             continue;
-        struct incident *x = incident_get(t, v->incidents[i]);
+        struct incident *x =
+            incident_get(t, v->incidents[i] ? v->incidents[i] : early_incident(v, f));
         v->incidents[i] = 0;
         if (failed) {
             x = x ? x : incident_open(t, KIND(VIOLATION), "Violation");

@@ -26,10 +26,10 @@ class Program(Case):
         self.assertTrue(account["messages"])
         return report, account
 
-    def start(self, line):
+    def start(self, line, verb="sandbox"):
         (self.folder / "home").mkdir(mode=0o700, exist_ok=True)
         state = dict.fromkeys(("XDG_STATE_HOME", "XDG_RUNTIME_DIR"), str(self.folder / "home"))
-        command = [ORRERY, "sandbox", "--headless", "--seed=1", "--for=5m", *shlex.split(line)]
+        command = [ORRERY, verb, "--headless", "--seed=1", "--for=5m", *shlex.split(line)]
         self.sandbox = self.enterContext(subprocess.Popen(command, cwd=self.folder, env={**os.environ, **state},
                                                           stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True))
         self.addCleanup(self.sandbox.terminate)
@@ -90,6 +90,7 @@ class Sandbox(Program):
         self.wait_for(rf"became the leader after .*\n.*You killed {leader}")
         self.orrery(0, "ask leader read 4")
         self.wait_for("returned 7")
+        self.assertNotIn("Violation", self.orrery(0, "incidents"))
         report = self.finish(0)
         self.assertIn("not graded", report)
         self.assertNotIn(f"restart {leader}", report)
@@ -101,6 +102,23 @@ class Sandbox(Program):
         self.orrery(0, "ask n0 broadcast 42")
         self.wait_for("n1 has not returned 42")
         self.assertIn("The value 42 stopped at n0", self.finish(1))
+
+    def test_commands_take_names_that_look_like_other_nodes(self):
+        self.build("gossip-broadcast")
+        self.start("broadcast --nodes n2,n3,n4 --rate 1 --faults none -- ./node", "try")
+        for line, echo in [("pause n2", "pause n2"), ("cut n3-n4", "cut n3,n4/n2"), ("kill n4", "kill n4")]:
+            self.assertIn(echo, self.orrery(0, line))
+        self.assertRegex(self.orrery(0, "status"), r"(?m)^n3 .*running")
+
+    def test_a_violation_appears_during_the_run(self):
+        self.build("write-ahead-log")
+        self.start("write-ahead-log -- ./node no-replay")
+        self.orrery(0, "ask n1 write 4")
+        self.wait_for("answered the write request")
+        for line in ["kill n1", "restart n1", "ask n1 read 4"]:
+            self.orrery(0, line)
+        self.wait_for("Violation")
+        self.finish(1)
 
     def test_two_dashes_without_a_program_only_end_the_flags(self):
         for line in ["-- raft", "raft --"]:
