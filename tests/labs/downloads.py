@@ -64,7 +64,7 @@ def hand_in(rng, student, classmate):
     if habit == "copies":
         classmate["habit"] = "was copied"
     if habit == "essay":
-        return {"essay.pdf": "%PDF"}
+        return {rng.choice(["essay.pdf", ".essay.pdf"]): "%PDF"}
     texts = {
         "once": [whole],
         "absent": [],

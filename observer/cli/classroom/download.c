@@ -35,15 +35,19 @@ static struct hand_in *add_file(struct download *d, const char *path, const char
     return &d->files[d->n++];
 }
 
-/* Returns whether any part of a relative path is hidden or was created by a tool. */
-static bool is_skipped(const char *path)
+/* Returns the first part of a relative path that is hidden or was created by a tool, or NULL. */
+static const char *find_skipped(const char *path)
 {
     static const char names[] =
         "__MACOSX,node_modules,Thumbs.db,desktop.ini,grades.html,submission_metadata.yml";
     char *copy = must_copy(path), *rest = copy;
-    bool skipped = false;
-    for (const char *part; !skipped && (part = strsep(&rest, "/"));)
-        skipped = part[strspn(part, ".")] && (*part == '.' || comma_list_matches(names, part));
+    const char *skipped = NULL;
+    for (const char *part; !skipped && (part = strsep(&rest, "/"));) {
+        bool is_notebook = path_has_extension(part, "notebook") && strncmp(part, "._", 2) != 0;
+        if (part[strspn(part, ".")] && !is_notebook &&
+            (*part == '.' || comma_list_matches(names, part)))
+            skipped = path + (part - copy);
+    }
     free(copy);
     return skipped;
 }
@@ -89,13 +93,18 @@ static void read_contents(const struct container *parent, const char *path, stru
 static void read_archive_entry(void *ctx, const char *name, struct bytes contents)
 {
     const struct container *archive = ctx;
+    struct download *d = archive->download;
+    const char *skipped = find_skipped(name);
+    int visible = (int)(skipped ? (size_t)(skipped - name) : strlen(name));
     char path[PATH_MAX];
-    if (is_skipped(name))
-        archive->download->skipped += *path_base_name(name) != 0;
-    else if (snprintf(path, sizeof path, "%s/%s", archive->path, name) >= PATH_MAX)
-        add_file(archive->download, path, unreadable);
-    else
+    d->skipped += skipped && *path_base_name(name);
+    if (snprintf(path, sizeof path, "%s/%.*s", archive->path, visible, name) >= PATH_MAX)
+        add_file(d, path, unreadable);
+    else if (!skipped)
         read_contents(archive, path, contents);
+    /* A folder with only hidden files may still be a student's submission. */
+    else if (visible && (!d->n || strncmp(d->files[d->n - 1].path, path, strlen(path)) != 0))
+        add_file(d, path, NULL)->problem = hand_in_not_a_notebook;
 }
 
 static void read_folder_entry(void *ctx, const char *name);
@@ -129,7 +138,7 @@ static void read_folder_entry(void *ctx, const char *name)
     if (snprintf(path, sizeof path, "%s/%s", folder->path, name) >= PATH_MAX ||
         lstat(path, &info) != 0)
         add_file(folder->download, path, unreadable);
-    else if (is_skipped(name) || (S_ISLNK(info.st_mode) && !folder->follows_links))
+    else if (find_skipped(name) || (S_ISLNK(info.st_mode) && !folder->follows_links))
         folder->download->skipped++;
     else
         read_path(&(struct container){.download = folder->download, .path = path});
