@@ -8,6 +8,7 @@
 #include "base/must.h"
 #include "base/utf8.h"
 #include "base/wire.h"
+#include "core/core.h"
 #include "timeline/inside.h"
 #include "timeline/schema/text.h"
 #include "timeline/wording/internal.h"
@@ -426,9 +427,22 @@ static void tell_record(const struct telling *w, const char *did, uint32_t log, 
     buf_append(w->into, bytes_str(then));
 }
 
+/* Kafka's partitions, and any log under sync=never, report a record once it has been written. */
+static bool skips_sync(const struct telling *w)
+{
+    const Orrery__Instance *instance = w->instance;
+    bool never = false;
+    for (size_t i = 0; instance && i < instance->n_settings; i++)
+        if (strcmp(instance->settings[i]->key, "sync") == 0)
+            never = strcasecmp(instance->settings[i]->value, "never") == 0;
+    return never || (instance && strcmp(instance->protocol, "kafka") == 0 &&
+                     w->event->durable->log >= LOGS_MAX);
+}
+
 static void tell_durable(const struct telling *w)
 {
-    tell_record(w, "synced up to record", w->event->durable->log, w->event->durable->lsn, "");
+    tell_record(w, skips_sync(w) ? "wrote up to record" : "synced up to record",
+                w->event->durable->log, w->event->durable->lsn, "");
     if (w->event->durable->sync_ns) {
         buf_append(w->into, bytes_str(" in "));
         duration(w->event->durable->sync_ns, w->into);

@@ -75,9 +75,12 @@ static bool print_line(void *ctx, const char *text)
     return puts(text) >= 0;
 }
 
+enum { PAGE_ENTRIES = 100000 }; /* The observer answers a query with at most this many. */
+
 struct lines {
     struct timeline *timeline;
     struct terminal_printer *printer; /* NULL: one line an entry. */
+    uint64_t taken, newest; /* How many entries the current answer has had, and the last one. */
 };
 
 static void take(struct lines *l, const Orrery__Entries *entries)
@@ -90,6 +93,8 @@ static void take(struct lines *l, const Orrery__Entries *entries)
     for (size_t i = 0; i < entries->n_entries; i++) {
         if (!viewing_entry(entries, i, &e))
             continue;
+        l->taken++;
+        l->newest = e.ordinal;
         if (!l->printer)
             print_entry(l->timeline, &e, given.json);
         else if (timeline_get(l->timeline, e.ordinal, &e))
@@ -108,7 +113,11 @@ static int print_all(struct client *client, struct lines *l)
             last = true;
         } else if (tell->kind_case == ORRERY__TELL__KIND_ENTRIES) {
             take(l, tell->entries);
-            last = tell->entries->last;
+            last = tell->entries->last && (given.follow || l->taken < PAGE_ENTRIES);
+            if (tell->entries->last && !last) {
+                l->taken = 0;
+                ask_entries(client, l->newest + 1, false);
+            }
         }
         orrery__tell__free_unpacked(tell, NULL);
         if (!cli_flush())
@@ -122,7 +131,7 @@ static int print_all(struct client *client, struct lines *l)
 static int print_lines(struct client *client, const Orrery__Status *status, uint64_t from)
 {
     bool plain = given.json || given.all || given.pattern || given.nodes.n;
-    struct lines l = {viewing_new(status->run), NULL};
+    struct lines l = {.timeline = viewing_new(status->run)};
     struct terminal_print_options options = {.ascii = given.ascii || !terminal_utf8(),
                                              .level = TERMINAL_ROUNDS};
     if (!plain)
