@@ -34,6 +34,14 @@ void action_set_latest_and_notify(struct tracker *t, struct incident *x)
     t->sends_to_examine = x->outages && !x->own_losses ? SENDS_EXAMINED : 0;
 }
 
+void action_note_degradation(struct tracker *t, struct incident *x)
+{
+    if (!x->hidden || !t->latest)
+        action_set_latest_and_notify(t, x);
+    t->latest_ns = t->now.ns;
+    t->ever_degraded = true;
+}
+
 void action_report_no_effect(struct incident *x, const char *reason)
 {
     step_append(&x->steps[0], "%s", reason);
@@ -72,7 +80,7 @@ static void handle_disk_command(struct tracker *t, const Orrery__DiskFault *disk
             outage_end(t, &t->nodes[node].disk, x);
     }
     if (changes)
-        action_set_latest_and_notify(t, x);
+        action_note_degradation(t, x);
     else
         action_report_no_effect(x, "There was nothing to repair.");
 }

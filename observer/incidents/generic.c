@@ -135,7 +135,7 @@ static void describe_first_message_on_link(struct tracker *t, const struct entry
     uint64_t took_ns = tracker_since(t, send.head.mono_ns);
     if (e->cause < x->root.ordinal && send.head.mono_ns > link->cut.from_ns &&
         step_add_event(x, "queued", t->now)->count == 1)
-        step_append(x->steps, "Messages that had been queued during the cut then arrived late.");
+        step_append(x->steps, "At least one message sent during the fault arrived afterward.");
     node_set sender = node_bit(e->head.peer);
     bool timed = link->degraded.fault == x->id ||
                  (link->degraded.repair == x->id && link->cut.repair != x->id);

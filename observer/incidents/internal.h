@@ -48,6 +48,9 @@ void commands_handle_event(struct tracker *t, const struct entry *e);
 struct incident *action_open_incident(struct tracker *t, Orrery__Incident__Kind kind,
                                       const char *label, node_set nodes);
 void action_set_latest_and_notify(struct tracker *t, struct incident *x);
+/* Does the same, except that a sandbox which puts its usual delays back leaves the learner's repair
+ * as the latest action. */
+void action_note_degradation(struct tracker *t, struct incident *x);
 void action_report_no_effect(struct incident *x, const char *reason);
 
 /* The function below is defined in models.c. */

@@ -16,6 +16,10 @@ static void update_outage(struct change *c, uint32_t from, uint32_t to, struct o
         outage_begin(c->t, o, c->x);
     } else if (o->active) {
         const struct incident *fault = incident_get(c->t, o->fault);
+        if (fault && fault->hidden && o == &c->t->links[from][to].degraded) {
+            outage_end(c->t, o, NULL); /* A sandbox's usual delay was never a fault. */
+            return;
+        }
         c->relieved |= fault ? fault->nodes & (node_bit(from) | node_bit(to)) : 0;
         c->reconnected |= o == &c->t->links[from][to].cut && to ? node_bit(from) | node_bit(to) : 0;
         outage_end(c->t, o, c->x);
@@ -269,15 +273,12 @@ void handle_network_command(struct tracker *t, const Orrery__Command *command, c
     x->steps[0].nodes = x->nodes & c.relieved ? x->nodes & c.relieved : x->nodes;
     FOR_NODES (node, c.reconnected)
         band_end_everywhere(t, node, BAND(CUT_OFF));
-    /* The learner's repair stays the latest action while the sandbox puts its usual delays back. */
-    if (x->hidden && t->latest && x->verb == VERB(LINK) && !command->link->cut && !c.reconnected) {
-        t->latest_ns = t->now.ns;
-        t->ever_degraded = true;
-    } else if (x->outages || c.repaired || x->verb == VERB(LINK)) {
+    if (x->verb == VERB(LINK) && !command->link->cut && !c.reconnected)
+        action_note_degradation(t, x);
+    else if (x->outages || c.repaired || x->verb == VERB(LINK))
         action_set_latest_and_notify(t, x);
-    } else {
+    else
         action_report_no_effect(x, x->kind == KIND(REPAIR)
                                        ? "There was nothing to repair."
                                        : "Those messages were already blocked.");
-    }
 }

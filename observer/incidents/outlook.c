@@ -162,7 +162,9 @@ static void compute_earlier_fault_outlook(const struct tracker *t, const struct 
 {
     const struct outlook *own = x->has_last_outlook ? &x->last_outlook : &x->outlook;
     o->state = own->state;
-    if (is_unresolved(o)) {
+    /* Detecting a fault does not end the blockage that it caused. */
+    if (is_unresolved(o) ||
+        (o->state == STATE(DETECTED) && x->last_outlook.state == STATE(BLOCKED))) {
         o->state = x->outlook.state;
         compute_outlook(t, x, o);
     }

@@ -75,14 +75,32 @@ static void record_setting(struct own_faults *f, const Orrery__Lab *lab, const c
     f->reconfigured = true;
 }
 
+static bool includes(const uint32_t *nodes, size_t n, uint32_t node)
+{
+    for (size_t i = 0; i < n; i++)
+        if (nodes[i] == node || nodes[i] == 0)
+            return true;
+    return false;
+}
+
+void own_faults_record_usual_disk(struct own_faults *f, const Orrery__DiskFault *disk)
+{
+    for (uint32_t node = 1; node <= f->links.nodes; node++)
+        if ((disk->well || disk->has_slow_ns) && includes(disk->nodes, disk->n_nodes, node))
+            f->disks[node].usual_slow_ns = disk->slow_ns;
+}
+
 void own_faults_record(struct own_faults *f, const Orrery__Lab *lab, const Orrery__Command *c)
 {
     size_t n;
     const uint32_t *nodes = command_nodes(c, &n);
     for (uint32_t node = 1; node <= lab_nodes(lab); node++)
-        for (size_t i = 0; i < n; i++)
-            if (nodes[i] == node || nodes[i] == 0)
-                apply(&f->nodes[node], node_change(c));
+        if (includes(nodes, n, node)) {
+            struct change change = node_change(c);
+            apply(&f->nodes[node], change);
+            if (change.cleared & OWN_SLOW_DISK)
+                f->disks[node].repaired = !(change.added & OWN_SLOW_DISK);
+        }
     link_layers_record_own(&f->links, c);
     if (c->verb_case == VERB(HOLD))
         f->holding = !c->hold->off;

@@ -19,6 +19,10 @@ enum own_node_fault {
 struct own_faults {
     uint8_t nodes[LAB_NODES_MAX + 1]; /* Each element is a set of own_node_fault values. */
     struct link_layers links;
+    struct {
+        uint64_t usual_slow_ns; /* The delay that the sandbox has set up. */
+        bool repaired;          /* The learner's repair has just removed that delay too. */
+    } disks[LAB_NODES_MAX + 1];
     bool holding;         /* Messages are being held. */
     bool reconfigured;    /* Only a reset undoes this. */
     char (*settings)[32]; /* For each of the lab's controls, the value that the learner has set. */
@@ -26,6 +30,7 @@ struct own_faults {
 
 void own_faults_init(struct own_faults *f, const Orrery__Lab *lab);
 void own_faults_record(struct own_faults *f, const Orrery__Lab *lab, const Orrery__Command *c);
+void own_faults_record_usual_disk(struct own_faults *f, const Orrery__DiskFault *disk);
 /* Removes the nodes whose faults the sandbox's command would undo. Returns false if none is left.
  */
 bool own_faults_spare(const struct own_faults *f, const Orrery__Lab *lab, Orrery__Command *c);

@@ -2,7 +2,9 @@
 #include "lab/sandbox/sandbox_internal.h"
 
 #include "cluster/command.h"
+#include "incidents/phrase.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -48,15 +50,23 @@ void sandbox_print_link(Orrery__LinkFault *link, struct buf *line)
     print_command(&command, line);
 }
 
-void sandbox_correct_links(struct lab_engine *e)
+void sandbox_restore_layers(struct lab_engine *e)
 {
+    struct own_faults *f = &e->sandbox->faults;
     Orrery__LinkFault link;
     struct buf line = {0};
     char why[200];
-    e->sandbox->links_moved = false;
-    while (link_layers_next_correction(&e->sandbox->faults.links, &link)) {
+    e->sandbox->layers_moved = false;
+    while (link_layers_next_correction(&f->links, &link)) {
         sandbox_print_link(&link, &line);
         (void)issue(e, (const char *)line.base, true, why, sizeof why);
+    }
+    for (uint32_t node = 1; node <= f->links.nodes; node++) {
+        if (f->disks[node].repaired && f->disks[node].usual_slow_ns)
+            (void)issue(e,
+                        PHRASE("disk n%u --slow %" PRIu64 "ns", node, f->disks[node].usual_slow_ns),
+                        true, why, sizeof why);
+        f->disks[node].repaired = false;
     }
     buf_free(&line);
 }
@@ -69,15 +79,20 @@ static enum outcome issue_around_faults(struct lab_engine *e, struct buf *line, 
     struct sandbox_run *s = e->sandbox;
     Orrery__Command *command = parse_line((const char *)line->base);
     enum outcome outcome = ISSUED;
+    bool automatic = s->state->phase != PHASE(RUNNING) ||
+                     (command && command->verb_case == ORRERY__COMMAND__VERB_SET);
+    if (command && command->verb_case == ORRERY__COMMAND__VERB_DISK)
+        own_faults_record_usual_disk(&s->faults, command->disk);
     if (command && s->state->faulty && !own_faults_spare(&s->faults, e->lab, command)) {
         outcome = LEFT_OUT;
     } else if (command && !link_layers_record_usual(&s->faults.links, command)) {
-        sandbox_correct_links(e);
+        sandbox_restore_layers(e);
     } else {
         if (command && s->state->faulty)
             print_command(command, line);
-        if (!issue(e, (const char *)line->base, s->state->phase != PHASE(RUNNING), why, why_size))
-            outcome = REFUSED;
+        if (!issue(e, (const char *)line->base, automatic, why, why_size))
+            /* The learner may have stopped the node that the command is for. */
+            outcome = command && s->state->faulty ? LEFT_OUT : REFUSED;
     }
     orrery__command__free_unpacked(command, NULL);
     return outcome;
@@ -119,7 +134,7 @@ static void note_own_command(struct lab_engine *e, const Orrery__Command *comman
     if (state->holds)
         state->since_ns = (double)ns;
     state->holds = false;
-    e->sandbox->changed = e->sandbox->links_moved = e->dirty = true;
+    e->sandbox->changed = e->sandbox->layers_moved = e->dirty = true;
 }
 
 static void note_refusal(struct lab_engine *e, const struct entry *entry)

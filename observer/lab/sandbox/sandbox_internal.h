@@ -17,7 +17,7 @@ struct sandbox_run {
     struct sandbox_choice applied; /* What the cluster and the bindings have. */
     Orrery__AttemptPlan plan;      /* The action of the latest attempt. */
     size_t routine;                /* The index of the running routine within its phase. */
-    bool started, dials_moved, needs_restore, links_moved;
+    bool started, dials_moved, needs_restore, layers_moved;
     bool changed;      /* The choice differs from that of the previous attempt. */
     size_t n_bindings; /* How many names outlive an attempt. */
     uint32_t attempts; /* How many have started. */
@@ -34,9 +34,9 @@ struct sandbox_run {
 
 /* The functions below are defined in sandbox_commands.c. */
 /* Sets `failure` if a command is refused. Returns false if every command was left out because it
- * would have repaired one of the learner's faults. */
+ * conflicts with one of the learner's faults. */
 bool sandbox_run_commands(struct lab_engine *e, char *const *lines, size_t n);
-void sandbox_correct_links(struct lab_engine *e);
+void sandbox_restore_layers(struct lab_engine *e);
 void sandbox_print_link(Orrery__LinkFault *link, struct buf *line);
 
 /* The function below is defined in fault_list.c. */

@@ -322,8 +322,8 @@ static bool set_up(struct lab_engine *e)
 bool sandbox_step(struct lab_engine *e)
 {
     struct sandbox_run *s = e->sandbox;
-    if (s->links_moved)
-        sandbox_correct_links(e);
+    if (s->layers_moved)
+        sandbox_restore_layers(e);
     switch (s->state->phase) {
     case PHASE(PREPARING):
         return prepare(e);

@@ -1,7 +1,7 @@
 <!-- The live view of a run: an explanation on the left, the cluster's picture at the top, and the timeline below
      it. -->
 <script lang="ts">
-    import { onMount, untrack, type Snippet } from 'svelte';
+    import { onMount, tick as rendered, untrack, type Snippet } from 'svelte';
     import { MediaQuery } from 'svelte/reactivity';
     import Explanation from '../failure/Explanation.svelte';
     import Failure from '../failure/Failure.svelte';
@@ -125,14 +125,12 @@
         if (incidentId !== undefined || !hasContent) crowding = 0;
     });
     $effect(() => {
-        void [incident, viewHeight, attempts?.state];
-        if (
-            attempts &&
-            crowding < rowsByCrowding.length - 1 &&
-            reading &&
-            reading.scrollHeight > reading.clientHeight + 1
-        )
-            crowding++;
+        void [incident, viewHeight, attempts?.state, reading];
+        const tried = crowding;
+        if (!attempts || tried >= rowsByCrowding.length - 1) return;
+        void rendered().then(() => {
+            if (crowding === tried && reading && reading.scrollHeight > reading.clientHeight + 1) crowding++;
+        });
     });
 
     /** Handles a keyboard shortcut. Returns false if the shortcut does not apply to this view. */
@@ -165,6 +163,9 @@
     export function show(chosen: Incident): void {
         viewer.open(chosen);
     }
+
+    const killsStoppedNode = (line: string): boolean =>
+        session.status?.nodes.some(({ node, state }) => line === `kill n${node}` && state === 'killed') ?? false;
 
     /** The account explains the command, so no notification repeats it. */
     function runQuietly(line: string): void {
@@ -339,8 +340,12 @@
                         <button class="b" type="button" onclick={() => request(action)}>{action.label}</button>
                     {/each}
                     {#each toolbarControls as { title, line }, i (i)}
-                        <button class="b" type="button" title={typed.line(line)} onclick={() => runQuietly(line)}
-                            >{title}</button
+                        <button
+                            class="b"
+                            type="button"
+                            title={typed.line(line)}
+                            disabled={killsStoppedNode(line)}
+                            onclick={() => runQuietly(line)}>{title}</button
                         >
                     {/each}
                     {#if optionalChart}

@@ -537,7 +537,7 @@ export class Session {
             const { sentence, notice } = await this.give(line, quiet);
             if (!quiet) this.say(withRoles(this.sandbox && this.lab, notice || sentence));
         } catch (error) {
-            this.say(error instanceof Error ? error.message : String(error), true);
+            this.say(withRoles(this.sandbox && this.lab, error instanceof Error ? error.message : String(error)), true);
         }
     }
 

@@ -52,7 +52,8 @@
             >{#if side}Cancel{:else}<span>Split <span class="optional">network</span></span>{/if}</button
         >
     {/if}
-    {#if !side}{@render buttons?.()}{/if}
+    <!-- The buttons keep their places, so that a second click on Split cannot land on one of them. -->
+    <div class="others" class:splitting={side}>{@render buttons?.()}</div>
 </div>
 
 <style>
@@ -72,10 +73,15 @@
         font-size: 14px;
         line-height: 1.2;
     }
-    .optional {
+    .instruction.optional {
+        max-height: 2.4em;
         overflow: hidden;
-        text-overflow: ellipsis;
-        white-space: nowrap;
+    }
+    .others {
+        display: contents;
+    }
+    .splitting {
+        visibility: hidden;
     }
     [role='status'] {
         color: var(--brass);
@@ -95,7 +101,8 @@
             height: var(--touch);
             padding: 0 10px;
         }
-        .optional {
+        .optional,
+        .splitting {
             display: none;
         }
     }

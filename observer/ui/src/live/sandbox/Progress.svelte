@@ -24,7 +24,7 @@
     {:else if held?.failed}
         <p><b>Attempt {held.number} has no result.</b> {held.failed}</p>
     {:else if held?.disturbed && attempts.results.met.includes(false)}
-        <p>An attempt counts toward an experiment only without your own changes.</p>
+        <p>Experiments count only attempts that you have not disturbed.</p>
     {:else if sandbox?.trouble}
         <p>{sandbox.trouble}</p>
     {:else if idle && sandbox?.attempts.length && !held}

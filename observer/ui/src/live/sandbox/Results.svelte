@@ -35,15 +35,16 @@
                     {#each row.cells as { text, value, comparable }, k (k)}
                         {@const change =
                             i > rows.length - maxRows ? changeOf(rows, i, k, columns[k]?.better ?? '') : undefined}
+                        {@const numeric = comparable && /\d/.test(text)}
                         <td
                             class={change?.verdict}
                             title={change && `This is ${change.verdict} than in the row above.`}
                         >
                             {unbroken(text) || '–'}{#if change}<span class="change" aria-hidden="true"
-                                    >{change.rose ? '▲' : '▼'}</span
+                                    >{!numeric ? '●' : change.rose ? '▲' : '▼'}</span
                                 >
                                 <small class:sr={i < rows.length - 1}>{change.verdict}</small>{/if}
-                            <i style:width="{comparable && value > 0 ? (80 * value) / (largest[k] ?? value) : 0}%"></i>
+                            <i style:width="{numeric && value > 0 ? (80 * value) / (largest[k] ?? value) : 0}%"></i>
                         </td>
                     {:else}
                         <td class="qq" colspan={columns.length} title={row.failed}>No result</td>

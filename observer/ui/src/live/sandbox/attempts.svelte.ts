@@ -78,7 +78,7 @@ export class Attempts {
     // An incident can still grow after the attempt that caused it has ended.
     private readonly outcomeKey = $derived.by(() => {
         const account = this.accountOf(this.held);
-        return `${this.held?.number} ${account?.id} ${account?.steps.length}`;
+        return `${this.held?.number} ${account?.id} ${account && replayEndNs(account)}`;
     });
 
     /** The attempt in the picture. */
