@@ -419,10 +419,10 @@ static void tell_wake(const struct telling *w)
     }
 }
 
-static void tell_record(const struct telling *w, const char *did, uint32_t log, uint64_t lsn,
+static void tell_record(const struct telling *w, const char *did, uint32_t log, lsn record,
                         const char *then)
 {
-    buf_printf(w->into, "%s %s %" PRIu64 " of ", w->lane, did, lsn);
+    buf_printf(w->into, "%s %s %" PRIu64 " of ", w->lane, did, record);
     log_name(w, log);
     buf_append(w->into, bytes_str(then));
 }
