@@ -40,11 +40,11 @@
     };
 </script>
 
-<article class="account" class:expanded aria-label="Incident">
+<article class="account" class:expanded style:--tone="var(--{tones[incident.state] ?? 'ok'})" aria-label="Incident">
     <p class="kicker">
         {#if kicker}{@render kicker()}{:else}
             {incident.label} at {(incident.atNs / 1e9).toFixed(1)} s ·
-            <b style:color="var(--{tones[incident.state] ?? 'ok'})">{incident.stateLabel}</b>
+            <b style:color="var(--tone)">{incident.stateLabel}</b>
         {/if}
     </p>
     <h2>{unbroken(incident.headline)}</h2>

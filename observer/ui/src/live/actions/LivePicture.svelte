@@ -53,13 +53,14 @@
         buttons,
     }: Props = $props();
     const numberedNodesMax = 16; // In a larger picture, the step numbers would cover the nodes' names.
-    const rowHeight = 52; // The height in pixels of one row of buttons, such as the toolbar.
     const nameOf = (node: number): string => session.labelOf(node);
     const act = (line: string): void => void session.act(line);
 
     let frame = $state<HTMLElement>();
     let width = $state(0);
     let height = $state(0);
+    let toolbarHeight = $state(0);
+    let othersHeight = $state(0);
     let anchors = $state.raw(noAnchors);
     let menu = $state.raw<{ node: number; peer?: number; anchor: Element | DOMRect }>();
     let side = $state.raw<number[]>();
@@ -104,7 +105,7 @@
         if (JSON.stringify(measured) !== JSON.stringify(untrack(() => anchors))) anchors = measured;
     });
 
-    $effect(() => onheight?.(show ? minHeight + rowHeight * (undrawn.length > 0 ? 2 : 1) : 0));
+    $effect(() => onheight?.(show ? minHeight + toolbarHeight + (undrawn.length > 0 ? othersHeight : 0) : 0));
 
     function clickNode(node: number, button: HTMLElement): void {
         if (side) side = side.includes(node) ? side.filter((other) => other !== node) : [...side, node];
@@ -161,6 +162,7 @@
         buttons={allButtons}
         onact={act}
         bind:side
+        bind:height={toolbarHeight}
     />
     <div class="picture-frame" bind:this={frame} bind:clientWidth={width} bind:clientHeight={height}>
         {#if compact}
@@ -233,7 +235,7 @@
         {/if}
     </div>
     {#if !compact && !session.module && undrawn.length > 0}
-        <div class="other-nodes">
+        <div class="other-nodes" bind:offsetHeight={othersHeight}>
             {#each undrawn as node (node)}{@render nodeButton(node)}{/each}
         </div>
     {/if}

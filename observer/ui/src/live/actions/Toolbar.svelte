@@ -11,12 +11,23 @@
         heals: boolean; // False if the only network faults are those that a sandbox has set up.
         splits: boolean; // Whether to offer a partition.
         side: number[] | undefined; // the nodes chosen so far for one side of a partition
+        height: number;
         notice: Snippet | undefined;
         buttons: Snippet | undefined;
         onact: (line: string) => void;
     }
 
-    let { scope, hint, heals, splits, side = $bindable(), notice, buttons, onact }: Props = $props();
+    let {
+        scope,
+        hint,
+        heals,
+        splits,
+        side = $bindable(),
+        height = $bindable(),
+        notice,
+        buttons,
+        onact,
+    }: Props = $props();
     const split = $derived(side && partitionAction(scope, side));
     const heal = $derived(healAction(scope));
 
@@ -28,7 +39,7 @@
 
 <svelte:window onkeydown={(event) => event.key === 'Escape' && (side = undefined)} />
 
-<div class="picture-toolbar">
+<div class="picture-toolbar" bind:offsetHeight={height}>
     <div class="instruction" class:optional={!side && !notice}>
         {#if side}
             <span role="status"
