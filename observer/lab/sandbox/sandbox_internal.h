@@ -18,6 +18,7 @@ struct sandbox_run {
     Orrery__AttemptPlan plan;      /* The action of the latest attempt. */
     size_t routine;                /* The index of the running routine within its phase. */
     bool started, dials_moved, needs_restore, layers_moved;
+    bool needs_restart[SANDBOX_DIALS_MAX];
     bool changed;      /* The choice differs from that of the previous attempt. */
     size_t n_bindings; /* How many names outlive an attempt. */
     uint32_t attempts; /* How many have started. */

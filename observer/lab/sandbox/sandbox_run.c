@@ -225,6 +225,23 @@ static void enter(struct lab_engine *e, Orrery__SandboxState__Phase phase)
     e->options.fast_forward(e->options.ctx, phase != PHASE(READY) && phase != PHASE(RUNNING));
 }
 
+/* A dial restarts nodes only to apply a new value, which a paused node has to get later. */
+static void run_dial_commands(struct lab_engine *e, size_t i)
+{
+    struct sandbox_run *s = e->sandbox;
+    const Orrery__Dial *dial = s->file->dials[i];
+    const Orrery__HandsOnChoice *choice = s->applied.dials[i].choice;
+    if (choice)
+        sandbox_run_commands(e, choice->do_, choice->n_do_);
+    for (size_t k = 0; k < dial->n_do_; k++)
+        if (s->needs_restart[i] || strncmp(dial->do_[k], "restart ", strlen("restart ")) != 0)
+            sandbox_run_commands(e, dial->do_ + k, 1);
+    bool spared = false;
+    for (uint32_t node = 1; node <= s->faults.links.nodes; node++)
+        spared |= (s->faults.nodes[node] & (OWN_PAUSED | OWN_BREAKPOINT)) != 0;
+    s->needs_restart[i] &= spared;
+}
+
 /* Forgets the names of the previous attempt, so that a caption cannot quote a stale value. */
 static void apply_dials(struct lab_engine *e)
 {
@@ -232,7 +249,8 @@ static void apply_dials(struct lab_engine *e)
     const struct entry no_event = {0};
     s->changed |= s->applied.action != s->chosen.action;
     for (size_t i = 0; i < s->file->n_dials; i++)
-        s->changed |= strcmp(s->applied.dials[i].text, s->chosen.dials[i].text) != 0;
+        if (strcmp(s->applied.dials[i].text, s->chosen.dials[i].text) != 0)
+            s->changed = s->needs_restart[i] = true;
     s->applied = s->chosen;
     s->plan = sandbox_action(s->file, s->applied.action);
     s->dials_moved = false;
@@ -244,12 +262,8 @@ static void apply_dials(struct lab_engine *e)
     bindings_value(&e->bindings, "action", (double)s->applied.action + 1, NUMBER_PLAIN, &no_event);
     bindings_label(&e->bindings, "action", s->plan.label);
     sandbox_note_conditions(e);
-    for (size_t i = 0; i < s->file->n_dials; i++) {
-        const Orrery__HandsOnChoice *choice = s->applied.dials[i].choice;
-        if (choice)
-            sandbox_run_commands(e, choice->do_, choice->n_do_);
-        sandbox_run_commands(e, s->file->dials[i]->do_, s->file->dials[i]->n_do_);
-    }
+    for (size_t i = 0; i < s->file->n_dials; i++)
+        run_dial_commands(e, i);
 }
 
 static void become_ready(struct lab_engine *e)
