@@ -165,6 +165,7 @@ static void handle_set_command(struct tracker *t, const Orrery__Set *set, node_s
     for (size_t i = 0; i < set->n_settings && effect == SETTING_APPLIES_NOW; i++)
         effect = setting_effect(protocol, set->settings[i]);
     x->verb = VERB(SET);
+    x->hidden = x->background = t->automatic && t->in_task; /* The task stages its scenario. */
     step_say(x->steps, "%s set %s on %s.", actor, settings.text, NAMES(t, nodes));
     if (effect != SETTING_APPLIES_NOW)
         step_append(x->steps, "%s takes effect only when a node %s.",

@@ -106,8 +106,11 @@ export class Viewer {
             const leaves =
                 (incident.kind === Kind.FAULT || (session.sandbox && incident.kind === Kind.REPAIR)) &&
                 looking.at - incident.atNs > this.spanNs * 0.95;
-            // A lab's sandbox runs at full speed, so a request is too short to read on its timeline.
-            const brief = session.sandbox && incident.kind === Kind.REQUEST && incident.state !== State.UNFOLDING;
+            // Tasks and the labs' sandboxes run at full speed, so a request is too short to read on their timelines.
+            const brief =
+                (session.sandbox ?? session.lab?.task) &&
+                incident.kind === Kind.REQUEST &&
+                incident.state !== State.UNFOLDING;
             if (leaves || brief) this.diagram = true;
         }
     }

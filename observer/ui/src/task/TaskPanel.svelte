@@ -274,7 +274,7 @@
     }
     .hints li,
     [role='status'] {
-        scroll-margin-bottom: 64px;
+        scroll-margin-bottom: 104px;
     }
     @media (min-width: 900px) {
         .task .exits {

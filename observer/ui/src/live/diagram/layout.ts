@@ -74,6 +74,11 @@ function placeStepNumbers(
     const isNearStep = (ns: number): boolean => Math.abs(scale.place(ns) - px) < 10;
     const arrowInto = (node: number) =>
         sequence.arrows.find((a) => a.tone !== 'faint' && a.to === node && isNearStep(a.endNs));
+    // Near the end of the lane, leave room for its later steps, which would otherwise appear in reverse order.
+    const later = sequence.steps
+        .slice(number)
+        .filter(({ nodes, atNs }) => nodes[0] === step.nodes[0] && atNs <= sequence.toNs);
+    const start = Math.min(px, frame.length - 30 * later.length);
     const nodes = step.nodes.filter((node) => sequence.lanes.some((lane) => lane.node === node));
     const timedOut = nodes.filter(
         (node) =>
@@ -111,7 +116,7 @@ function placeStepNumbers(
                     color: 'brass',
                     form: current ? 'solid' : 'outline',
                 },
-                shifts.flatMap((shift) => sides.map((side) => frame.point(px + shift, lane + side))),
+                shifts.flatMap((shift) => sides.map((side) => frame.point(start + shift, lane + side))),
             );
         },
     );

@@ -109,6 +109,7 @@ export class Attempts {
             onbead: (n) => viewer.open(viewer.incident, n),
             attempt: { value: shown?.action ?? '', fromNs: shown?.fromNs ?? state?.sinceNs ?? 0 },
             sandbox: {
+                start: this.session.canAct ? (value) => void this.start({ case: 'attempt', value }) : undefined,
                 dials: named((shown ?? state)?.dials),
                 running: shown !== undefined && shown === this.running,
                 earlier: (state?.attempts ?? [])
