@@ -329,18 +329,22 @@ controls:
 
 sandbox:
   intro: A consumer group shares three partitions. Change its members, and watch which partitions stop while the group rebalances.
-  hint: Click a consumer to kill or pause it. Each attempt forms a new group with your settings.
+  hint: Each attempt forms a new group with your settings.
+  explains_faults: true
+  # The request timeouts are longer than a round trip over a slow link.
   groups:
     - name: consumers
       protocol: consumer
       count: 3
-      settings: [topic=clicks, group_id=analytics, session_timeout_ms=3000, record_ms_min=40, record_ms_max=40, by_itself=false]
+      settings: [topic=clicks, request_timeout_ms=2500, group_id=analytics, session_timeout_ms=3000, record_ms_min=40, record_ms_max=40, by_itself=false]
       peers: [consumers, broker]
       roles: [{name: consumer 1, label: C1}, {name: consumer 2, label: C2}, {name: consumer 3, label: C3}]
     - {name: broker, protocol: kafka, count: 1, settings: [num_partitions=3, default_replication_factor=1], peers: [broker, consumers, producer], roles: [{name: the broker, label: B}]}
-    - {name: producer, protocol: producer, count: 1, settings: [topic=clicks, partitioner=round-robin, rate=6, "keys=", values=click], peers: [broker, producer], roles: [{name: the producer, label: P}]}
+    - {name: producer, protocol: producer, count: 1, settings: [topic=clicks, request_timeout_ms=2500, partitioner=round-robin, rate=6, "keys=", values=click], peers: [broker, producer], roles: [{name: the producer, label: P}]}
   show: [partitions, coordinator, heartbeats, commits, timeline]
   controls:
+    - {kind: command, title: Join the group, line: do NODE join, group: consumers}
+    - {kind: command, title: Leave the group, line: do NODE leave, group: consumers}
     - {kind: setting, title: Records per second, setting: rate, min: 1, max: 60, step: 1, group: producer}
   prepare: {do: ["set n1,n2 by_itself=true", "do n1,n2 join"], until: [{event: consumer.Began, count: 3}], within_ms: 20000}
   dials:
@@ -350,57 +354,100 @@ sandbox:
     # All members must agree on the strategy, so the group dissolves before it changes.
     setup:
       - {do: link all all --delay 0ms, wait_ms: 100}
-      - {do: [do n1 leave, do n2 leave, do n3 leave], until: [{event: kafka.Group state=EMPTY}], within_ms: 8000, optional: true}
+      - do: [do n1 leave, do n2 leave, do n3 leave]
+        until: [{event: kafka.Member, as: left, catch: "dissolving = node"}]
+        within_ms: 1000
+        optional: true
+        waits_for: the old group to dissolve
+      - {if: "{dissolving} > 0", until: [{event: kafka.Group state=EMPTY, after: left}], within_ms: 7000, optional: true, waits_for: the old group to dissolve}
+      - {if: "{disturbed} = 0", do: set n4 group_initial_rebalance_delay_ms=300}
+      - {if: "{disturbed} = 1", do: set n4 group_initial_rebalance_delay_ms=1800} # A slow consumer also joins the first round.
       - do: [set n1-n3 partition_assignment_strategy=$strategy session_timeout_ms=$timeout, do n1 join, do n2 join]
-      - {if: "{action} = 1", until: [{event: consumer.Began, count: 3}], optional: true}
-      - {if: "{action} = 2", do: do n3 join, until: [{event: consumer.Began node=n3, catch: "orphan = partition"}, {event: consumer.Began, count: 3, after: start}]}
+      - {if: "{action} = 2", do: do n3 join}
+      - {until: [{event: kafka.Member what=JOINED, as: formed, catch: "forming = node"}], within_ms: 2000, optional: true, waits_for: a new group to form}
+      - {if: "{forming} > 0", until: [{event: consumer.Began, count: 3, after: formed}], within_ms: 7000, optional: true, waits_for: a new group to form}
+      - {if: "{forming} > 0 and {action} = 2", until: [{event: consumer.Began node=n3, after: formed, catch: "orphan = partition"}], within_ms: 2500, optional: true, waits_for: consumer 3 to get a partition}
       - do: link all all --delay 70ms
     readings:
       - {as: paused, measure: "count event='consumer.Began'", from: cause}
       - {as: takeover, measure: between a=cause b=resumed}
+      - {as: joins, measure: "count event='kafka.Member client=n3 what=JOINED'"}
+      - {as: starts, measure: "count event='consumer.Began node=n3'"}
+      - {as: evictions, measure: "count event='kafka.Member what=EXPIRED'"}
+      - {as: reads, measure: "count event='consumer.Read'", from: cause}
   actions:
     - name: add
       label: Add C3
       steps:
         - wait_ms: 400
         - do: do n3 join
-          until:
-            - {event: order node=n3, as: cause}
-            - {event: consumer.GaveBack, as: revoked, catch: "giver = node"}
-            - {event: consumer.Began node=n3, as: resumed}
-          within_ms: 10000
-        - wait_ms: 500
+          until: [{event: operator, as: cause}, {event: kafka.Member client=n3 what=JOINED, as: joined, catch: "coordinator = node"}]
+          within_ms: 3000
+          optional: true
+          waits_for: consumer 3 to reach the coordinator
+        - if: "{coordinator} > 0"
+          until: [{event: consumer.Began node=n3, after: joined, as: resumed}]
+          within_ms: 8000
+          optional: true
+          waits_for: every member to rejoin the group
+        - {until: [{event: consumer.GaveBack, after: joined, as: revoked, catch: "giver = node"}], wait_ms: 500, within_ms: 500, optional: true}
       row: "Add C3: {strategy}"
-      found: "The rebalance paused {paused|partition|partitions}, and C3 took over after {takeover}"
+      found:
+        - {if: "{takeover} > 0 ms and {disturbed} = 0", say: "The rebalance paused {paused|partition|partitions}, and C3 took over after {takeover}"}
+        - {if: "{takeover} > 0 ms", say: "Consumer 3 got a partition after {takeover}"}
+        - {if: "{joins} = 0", say: Consumer 3 could not join the group}
+        - Consumer 3 did not get a partition in time
       tell:
-        - {of: cause, at: cause, if: "{strategy} = 1", say: "You added consumer 3, which started an [eager] rebalance."}
-        - {of: cause, at: cause, if: "{strategy} = 2", say: "You added consumer 3, which started a [cooperative] rebalance."}
-        - {of: revoked, at: revoked, if: "{strategy} = 1", say: "The other consumers gave up all their partitions before they rejoined."}
-        - {of: revoked, at: revoked, if: "{strategy} = 2", say: "In round 1, {giver} gave up only partition {revoked.partition}."}
-        - {of: resumed, at: resumed, if: "{strategy} = 1", say: "The group reassigned every partition, and consumer 3 got partition {resumed.partition}."}
-        - {of: resumed, at: resumed, if: "{strategy} = 2", say: "Consumer 3 had to wait for a second round to get that partition."}
+        - {of: cause, at: cause, if: "{joins} = 0", say: "You added consumer 3, but the [coordinator] did not admit it within 3 seconds. Both must be running and able to reach each other."}
+        - {of: cause, at: cause, if: "{joins} > 0 and {strategy} = 1", say: "Consumer 3 sent a JoinGroup request, which led to an [eager] rebalance."}
+        - {of: cause, at: cause, if: "{joins} > 0 and {strategy} = 2", say: "Consumer 3 sent a JoinGroup request, which led to a [cooperative] rebalance."}
+        - {of: revoked, at: revoked, if: "{giver} > 0 and {disturbed} = 0 and {strategy} = 1", say: "The others learned of it from their [heartbeat] responses, gave up all their partitions and rejoined."}
+        - {of: revoked, at: revoked, if: "{giver} > 0 and {disturbed} = 0 and {strategy} = 2", say: "The others learned of it from their [heartbeat] responses and rejoined. Then {giver} gave up only partition {revoked.partition}."}
+        - {of: revoked, at: revoked, if: "{giver} > 0 and {disturbed} = 1", say: "After {revoked - cause}, {giver} gave up partition {revoked.partition}. The [coordinator] waits for every member to rejoin, so the slowest one sets the pace."}
+        - {of: evictions, at: removal, if: "{evictions} > 0", say: "The coordinator removed a member that had not responded in time."}
+        - {of: resumed, at: resumed, if: "{takeover} > 0 ms and {strategy} = 1", say: "The group reassigned every partition, and a SyncGroup response gave partition {resumed.partition} to consumer 3."}
+        - {of: resumed, at: resumed, if: "{takeover} > 0 ms and {strategy} = 2 and {disturbed} = 0", say: "Consumer 3 got that partition only after a second round of JoinGroup and SyncGroup requests."}
+        - {of: resumed, at: resumed, if: "{takeover} > 0 ms and {strategy} = 2 and {disturbed} = 1", say: "A SyncGroup response gave partition {resumed.partition} to consumer 3."}
+        - {of: cause, at: lag, if: "{starts} = 0", say: "When the attempt ended, consumer 3 was still not reading. The group had processed {reads|record|records} in that time."}
     - name: crash
       label: Crash C3
       steps:
         - wait_ms: 400
-        - do: kill n3
-          until:
-            - {event: exit node=n3, as: cause}
-            - {event: kafka.Member client=n3 what=EXPIRED, as: removed}
-            - {event: consumer.Began partition=$orphan, as: resumed, catch: "heir = node"}
-          within_ms: 12000
+        - {do: kill n3, until: [{event: exit node=n3, as: cause}]}
+        - if: "{orphan} >= 0"
+          until: [{event: kafka.Member client=n3 what=EXPIRED, after: cause, as: removed, catch: "coordinator = node"}]
+          within_ms: 7500
+          optional: true
+          waits_for: the session timeout to expire
+        - if: "{coordinator} > 0"
+          until: [{event: consumer.Began partition=$orphan, after: removed, as: resumed, catch: "heir = node"}]
+          optional: true
+          waits_for: the other consumers to rejoin the group
         - wait_ms: 500
+      readings:
+        - {as: paused, measure: "count event='consumer.Began'", from: cause}
+        - {as: takeover, measure: between a=cause b=resumed}
+        - {as: heirs, measure: "count event='consumer.Began partition=$orphan'", from: cause}
+        - {as: removals, measure: "count event='kafka.Member client=n3 what=EXPIRED'"}
+        - {as: evictions, measure: "count event='kafka.Member client!=n3 what=EXPIRED'"}
       restore: {do: restart n3, until: [{event: start node=n3}]}
       row: "Crash C3: {strategy}, {timeout}"
-      found: "Partition {resumed.partition} had no consumer for {takeover}"
+      found:
+        - {if: "{heir} > 0", say: "Partition {orphan} had no consumer for {takeover}"}
+        - {if: "{heirs} = 0", say: "No consumer has taken over partition {orphan} yet"}
+        - {if: "{heirs} > 0", say: "Partition {orphan} has a consumer again"}
+        - Consumer 3 crashed before it got a partition in the new group
       tell:
-        - {of: cause, at: cause, show: [repeats], say: "Consumer 3 crashed, so its [heartbeats] stopped."}
-        - {of: removed, at: revoked, say: "The coordinator waited for the [session timeout] of {timeout}. A shorter timeout risks removing a consumer that is only slow."}
-        - {of: resumed, at: resumed, if: "{paused} > 1", say: "The [rebalance] gave the partition to {heir}, but it also paused the healthy consumers."}
-        - {of: resumed, at: resumed, if: "{paused} = 1", say: "The [rebalance] gave the partition to {heir} without pausing the other partitions."}
+        - {of: cause, at: cause, show: [repeats], say: "Consumer 3 crashed, so it can no longer send [heartbeats]."}
+        - {of: cause, at: lag, if: "{removals} = 0", say: "The [coordinator] did not remove it during this attempt. Only a member's session can expire, and only while the broker is running."}
+        - {of: removed, at: revoked, if: "{coordinator} > 0", say: "The coordinator removed it after {removed.silent_ns} of silence. A shorter [session timeout] risks removing a consumer that is only slow."}
+        - {of: evictions, at: removal, if: "{evictions} > 0", say: "The coordinator also removed another member that had not responded in time."}
+        - {of: removed, at: lag, if: "{coordinator} > 0 and {heirs} = 0", say: "No other consumer completed the [rebalance] in the next 5 seconds."}
+        - {of: resumed, at: resumed, if: "{heir} > 0 and {paused} > 1", say: "The [rebalance] also paused other partitions. Then {heir} resumed at offset {resumed.offset}, repeating any uncommitted work."}
+        - {of: resumed, at: resumed, if: "{heir} > 0 and {paused} = 1", say: "After the [rebalance], {heir} resumed at offset {resumed.offset}, repeating any uncommitted work."}
   results:
-    - {title: Partitions paused, better: lower, say: "{paused}"}
-    - {title: Time to take over, better: lower, say: "{takeover}"}
+    - {title: Partitions paused, better: lower, say: [{if: "{takeover} > 0 ms and {disturbed} = 0", say: "{paused}"}, {if: "{takeover} > 0 ms and {strategy} = 1", say: all}, {if: "{takeover} > 0 ms and {paused} <= 3", say: "{paused}"}]}
+    - {title: Time to take over, better: lower, say: [{if: "{takeover} > 0 ms", say: "{takeover}"}, no takeover]}
   experiments:
     - {goal: Add a consumer to an eager group., reached: "{action} = 1 and {strategy} = 1", show_me: add}
     - {goal: "Add a consumer, but pause only one partition.", reached: "{action} = 1 and {paused} = 1", show_me: add strategy=cooperative-sticky}

@@ -332,19 +332,23 @@ controls:
 
 sandbox:
   intro: A worker reads an order, writes a bill and saves its offset. Choose a processing guarantee and a crash point, and then count the bills.
-  hint: The consumer uses read_committed. We delay each message by 30 ms.
+  hint: The consumer uses read_committed. A healthy link takes 30 ms.
+  explains_faults: true
+  # The request timeouts are longer than a round trip over a slow link.
   groups:
     - {name: broker, protocol: kafka, count: 1, settings: [num_partitions=1, default_replication_factor=1], peers: [broker, shop, worker, consumer], roles: [{name: the broker, label: B}]}
-    - {name: shop, protocol: producer, count: 1, settings: [topic=orders, by_itself=false, rate=50], peers: [broker, shop], roles: [{name: the producer, label: P}]}
+    - {name: shop, protocol: producer, count: 1, settings: [topic=orders, request_timeout_ms=2500, by_itself=false, rate=50], peers: [broker, shop], roles: [{name: the producer, label: P}]}
     - name: worker
       protocol: worker
       count: 1
-      settings: [topic=orders, results=bills, group_id=billing, first_partition=true, transactional_id=billing, by_itself=false, record_ms=150, retry_backoff_ms=20]
+      settings: [topic=orders, request_timeout_ms=2500, results=bills, group_id=billing, first_partition=true, transactional_id=billing, max_poll_records=1, record_ms=150, retry_backoff_ms=20]
       peers: [broker, worker]
       roles: [{name: the worker, label: W}]
-    - {name: consumer, protocol: consumer, count: 1, settings: [topic=bills, isolation_level=read-committed, record_ms_min=0, record_ms_max=0], peers: [broker, consumer], roles: [{name: the consumer, label: C}]}
+    - {name: consumer, protocol: consumer, count: 1, settings: [topic=bills, request_timeout_ms=2500, isolation_level=read-committed, record_ms_min=0, record_ms_max=0], peers: [broker, consumer], roles: [{name: the consumer, label: C}]}
   show: [crashes]
-  prepare: {until: [{event: consumer.Began, after: run}, {event: producer.Learned partitions=1, after: run}], within_ms: 20000}
+  prepare:
+    - {until: [{event: producer.Learned partitions=1, after: run, then: do n2 send - tea}, {event: kafka.Bookmark}, {event: consumer.Read, after: run}], within_ms: 20000}
+    - do: link all all --delay 30ms
   dials:
     - as: guarantee
       label: Guarantee
@@ -357,46 +361,77 @@ sandbox:
     - name: order
       label: Place an order
       setup:
-        - do: [link all all --delay 0ms, set n3 processing_guarantee=$guarantee, restart n2, restart n3]
-          until: [{event: start node=n3, then: do n3 work 100}, {event: worker.Began}]
+        - do: [link all all --delay 0ms, set n3 processing_guarantee=$guarantee]
+        - {do: restart n2, until: [{event: start node=n2}, {event: producer.Learned}], within_ms: 1200, optional: true, waits_for: the producer to reach the broker}
+        - {do: restart n3, until: [{event: start node=n3, as: started}, {event: receive node=n3, catch: "connected = node"}], within_ms: 2000, optional: true, waits_for: the worker to reach the broker}
+        - if: "{connected} > 0"
+          until: [{event: worker.Began, after: started}]
           wait_ms: 600 # The worker bills any order that a disturbed attempt left behind.
+          within_ms: 6000
+          optional: true
+          waits_for: the worker to look up its offset
         - do: link all all --delay 30ms
-        - {if: "{crash} = 2", do: break n3 --at worker.Sent}
-        - {if: "{crash} = 3", do: break n3 --at worker.Wrote}
+        - {if: "{connected} > 0 and {crash} = 2", do: break n3 --at worker.Sent}
+        - {if: "{connected} > 0 and {crash} = 3", do: break n3 --at worker.Wrote}
+      # Each wait is skipped unless the order has come that far.
       steps:
-        - {do: do n2 send - pie, until: [{event: worker.Took, as: took}]}
-        - if: "{crash} > 1"
-          until:
-            - {event: exit node=n3, after: took, then: restart n3}
-            - {event: start node=n3, then: do n3 work 1}
-            - {event: worker.Began}
-        - until: [{event: kafka.Bookmark, after: took}]
-        - {until: [{event: consumer.Read, after: took, as: billed}], within_ms: 1000, optional: true}
-        - {wait_ms: 300, until: [{event: wake, as: end}]}
+        - do: do n2 send - pie
+          until: [{event: operator, as: placed}, {event: kafka.Record topic=orders, catch: "position = offset"}]
+          within_ms: 3000
+          optional: true
+          waits_for: the broker to store the order
+        - {if: "{position} >= 0", until: [{event: worker.Took, after: placed, as: took, catch: "reader = node"}], within_ms: 2500, optional: true, waits_for: the worker to read the order}
+        - {if: "{reader} > 0 and {crash} > 1", until: [{event: exit node=n3, after: took, as: crashed}], within_ms: 4000, optional: true, waits_for: the worker to reach the crash point}
+        - {if: "{crashed - took} >= 0 ms", do: restart n3, until: [{event: worker.Began, as: resumed, catch: "restart_offset = offset"}], within_ms: 7000, optional: true, waits_for: the restarted worker to look up its offset}
+        - {if: "{reader} > 0", until: [{event: kafka.Bookmark offset>$position, after: took}], within_ms: 7000, optional: true, waits_for: the worker to commit its offset}
+        - {if: "{reader} > 0", until: [{event: consumer.Read key=0/$position, after: took, as: billed}], within_ms: 1500, optional: true, waits_for: a bill to reach the consumer}
+        - {if: "{reader} > 0 and {disturbed} = 1", wait_ms: 800}
+        - {if: "{connected} > 0 and {crash} > 1 and {disturbed} = 1", do: break n3 --clear}
+        - wait_ms: 300
       readings:
-        - {as: bills, measure: "count event='consumer.Read'"}
+        - {as: orders, measure: "count event='kafka.Record topic=orders'"}
+        - {as: reads, measure: "count event='worker.Took offsets=$position'"}
+        - {as: crashes, measure: "count event='exit node=n3'"}
+        - {as: failures, measure: "count event='worker.Failed'"}
+        - {as: written, measure: "count event='kafka.Record topic=bills key=0/$position'"}
+        - {as: written_first, measure: "count event='kafka.Record topic=bills key=0/$position'", to: crashes}
+        - {as: commits, measure: "count event='kafka.Bookmark offset>$position'"}
+        - {as: aborts, measure: "count event='kafka.Marker topic=bills committed=false'"}
+        - {as: bills, measure: "count event='consumer.Read key=0/$position'"}
       row:
-        - {if: "{crash} = 1", say: "{guarantee}, no crash"}
-        - {if: "{crash} = 2", say: "{guarantee}, crash before"}
-        - "{guarantee}, crash after"
+        - {if: "{crash} = 1", say: "{guarantee}"}
+        - {if: "{crash} = 2", say: "{guarantee}, crash before billing"}
+        - "{guarantee}, crash after billing"
       found:
-        - {if: "{bills} = 0", say: The order was never billed}
+        - {if: "{orders} = 0", say: The broker has not stored the order}
+        - {if: "{reads} = 0", say: The order is waiting for the worker}
+        - {if: "{written} = 0 and {restart_offset} > {position}", say: The order was never billed}
+        - {if: "{written} = 2 and {guarantee} < 3", say: The order was billed twice}
+        - {if: "{bills} = 1 and {commits} = 0", say: "The order was billed, but its offset is not committed"}
         - {if: "{bills} = 1", say: The order was billed once}
-        - The order was billed twice
+        - {if: "{bills} > 1", say: "The order was billed {bills} times"}
+        - {if: "{written} > 0", say: "A bill is in the log, but the consumer has not received it"}
+        - The order has not been billed
       tell:
-        - {of: took, at: first-run, if: "{crash} = 1 and {guarantee} < 3", say: "The bill and the offset were separate writes, but no crash came between them."}
-        - {of: took, at: first-run, if: "{crash} = 1 and {guarantee} = 3", say: "The worker wrote the bill and the offset in one [transaction], which takes extra round trips."}
-        - {of: took, at: first-run, if: "{crash} = 2", say: "The worker crashed just before it sent the bill."}
-        - {of: took, at: first-run, if: "{crash} = 3", say: "The worker crashed just after the broker had stored the bill."}
-        - {of: end, at: second-run, if: "{crash} > 1 and {guarantee} = 1", say: "The worker had already saved its offset, so it skipped the order after the restart."}
-        - {of: end, at: second-run, if: "{crash} > 1 and {guarantee} > 1", say: "The [committed offset] had not moved, so the worker processed the order again."}
-        - {of: end, at: log, if: "{crash} = 3 and {guarantee} = 3", say: "The first bill was [aborted], so the [read_committed] consumer skipped it."}
-        - {of: end, at: committed, if: "{bills} = 0", say: "The consumer received no bill."}
-        - {of: end, at: committed, if: "{bills} > 0", say: "The consumer received {bills|bill|bills} for this order."}
+        - {of: placed, at: producer, if: "{orders} = 0", say: "No Produce request succeeded within 3 seconds, so the worker had nothing to bill."}
+        - {of: orders, at: orders, if: "{position} >= 0 and {disturbed} = 1", say: "The broker stored the order at offset {position}."}
+        - {of: orders, at: first-run, if: "{reads} = 0", say: "The worker has not fetched the order. It stays in the log, so the worker can still bill it later."}
+        - {of: took, at: first-run, if: "{reader} > 0 and {crashes} = 0 and {written} > 0 and {commits} > 0 and {guarantee} < 3", say: "The bill and the offset were separate writes, but no crash came between them."}
+        - {of: took, at: first-run, if: "{reader} > 0 and {crashes} = 0 and {commits} > 0 and {guarantee} = 3", say: "The worker wrote the bill and the offset in one [transaction], which takes extra round trips."}
+        - {of: crashes, at: first-run, if: "{crashes} > 0 and {written_first} = 0", say: "The worker crashed before the broker had its bill."}
+        - {of: crashes, at: first-run, if: "{crashes} > 0 and {written_first} > 0", say: "The worker crashed after the broker had stored its bill."}
+        - {of: aborts, at: log, if: "{aborts} > 0 and {crashes} > 0", say: "When the worker restarted, the broker recognized its [transactional ID] and [aborted] the open [transaction]."}
+        - {of: resumed, at: second-run, if: "{restart_offset} > {position}", say: "The worker had already saved its offset, so it skipped the order after the restart."}
+        - {of: resumed, at: second-run, if: "{restart_offset} <= {position} and {reads} > 1", say: "The [committed offset] had not moved, so the worker read the order again."}
+        - {of: placed, at: first-run, if: "{failures} > 0 and {disturbed} = 1", say: "The worker saw {failures|request|requests} fail or time out."}
+        - {of: placed, at: orders, if: "{reads} > 0 and {commits} = 0", say: "The offset is not committed, so a restarted worker would read the order again."}
+        - {of: placed, at: committed, if: "{reads} > 0 and {bills} = 0", say: "The consumer has received no bill for this order."}
+        - {of: bills, at: committed, if: "{bills} > 0 and {bills} = {written}", say: "The consumer received {bills|bill|bills} for this order."}
+        - {of: bills, at: committed, if: "{bills} > 0 and {bills} < {written}", say: "The [read_committed] consumer received only {bills} of the {written} bills in the log."}
   results:
-    - {title: Bills, say: "{bills}"}
-    - {title: Time to the first bill, better: lower, say: [{if: "{bills} > 0", say: "{billed - took}"}]}
+    - {title: Bills received, say: [{if: "{bills} > 0", say: "{bills}"}, {if: "{written} = 0 and {restart_offset} > {position}", say: "{bills}"}, none yet]}
+    - {title: From order to bill, say: [{if: "{bills} > 0", say: "{billed - placed}"}]}
   experiments:
     - {goal: Crash the worker so that the order is billed twice., reached: "{bills} = 2", show_me: crash=after}
-    - {goal: Crash the worker so that the order is never billed., reached: "{bills} = 0", show_me: guarantee=at-most-once crash=before}
+    - {goal: Crash the worker so that the order is never billed., reached: "{bills} = 0 and {restart_offset} > {position}", show_me: guarantee=at-most-once crash=before}
     - {goal: "Make the worker write the bill twice, but let the consumer receive it only once.", reached: "{guarantee} = 3 and {crash} = 3 and {bills} = 1", show_me: guarantee=exactly-once crash=after}

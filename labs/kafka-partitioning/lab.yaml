@@ -296,24 +296,33 @@ controls:
   - {kind: resume, title: Resume}
 
 sandbox:
-  intro: A producer sends records for three lamps to three partitions. Choose how it picks a partition, and see what that does to speed and order.
-  hint: Each record takes 50 to 250 ms to process. Click a consumer to kill or pause it.
+  intro: A producer sends records with three keys (hall, porch and attic) to three partitions. Choose how it picks a partition, and see what that does to speed and order.
+  hint: Each record takes 50 to 250 ms to process.
+  explains_faults: true
+  # The request timeouts are longer than a round trip over a slow link.
   groups:
     - {name: broker, protocol: kafka, count: 1, settings: [num_partitions=3, default_replication_factor=1], peers: [broker, producer, consumers], roles: [{name: the broker, label: B}]}
-    - {name: producer, protocol: producer, count: 1, settings: [by_itself=false, rate=40, "keys=hall porch attic", "values="], peers: [broker, producer], roles: [{name: the producer, label: P}]}
+    - {name: producer, protocol: producer, count: 1, settings: [by_itself=false, rate=40, draw=in-turn, request_timeout_ms=2500, "keys=hall porch attic", "values="], peers: [broker, producer], roles: [{name: the producer, label: P}]}
     - name: consumers
       protocol: consumer
       count: 3
-      settings: [assignment=place, record_ms_min=50, record_ms_max=250, metadata_max_age_ms=200]
+      settings: [assignment=place, request_timeout_ms=2500, record_ms_min=50, record_ms_max=250, metadata_max_age_ms=200]
       peers: [broker, consumers]
       roles: [{name: consumer 1, label: C1}, {name: consumer 2, label: C2}, {name: consumer 3, label: C3}]
   show: [topic, group, partitioner, lag, history, order]
   controls:
     - {kind: command, title: Send one record, line: do n2 send 1}
-  prepare: {until: [{event: consumer.Began, count: 3, after: run}, {event: producer.Learned partitions=3, after: run}], within_ms: 20000}
+  prepare: {until: [{event: consumer.Began, count: 3, after: run}, {event: producer.Learned partitions=3, after: run, then: do n2 send 6}, {event: producer.Confirmed}], within_ms: 20000}
   dials:
-    - {as: partitioner, label: Partitioner, do: set n2 partitioner=$partitioner, choices: [{label: Hash the key, value: murmur2}, {label: Round-robin, value: round-robin}]}
-    - {as: hot, label: Traffic redirected to “hall”, do: set n2 hot_key_percent=$hot, start: 0, slider: {min: 0, max: 100, step: 10, unit: "%"}}
+    - {as: partitioner, label: Partitioner, start: round-robin, do: set n2 partitioner=$partitioner, choices: [{label: Hash the key, value: murmur2}, {label: Round-robin, value: round-robin}]}
+    # The keys repeat in a fixed pattern, so that attempts are comparable.
+    - as: hot
+      label: Records with the key “hall”
+      choices:
+        - {label: 33%, value: 33, do: "set n2 'keys=hall hall porch porch attic attic'"}
+        - {label: 50%, value: 50, do: "set n2 'keys=hall hall hall porch porch attic'"}
+        - {label: 67%, value: 67, do: "set n2 'keys=hall hall hall hall porch attic'"}
+        - {label: 100%, value: 100, do: set n2 keys=hall}
   actions:
     - name: send
       label: Send 18 records
@@ -323,28 +332,44 @@ sandbox:
       steps:
         do: do n2 send 18
         until:
-          - {event: producer.Chose, as: first}
+          - {event: operator, as: first}
           - {event: consumer.Read, count: 18, as: last, catch: ["slowest = node", "partition = partition"]}
-        within_ms: 7000
+        optional: true
+        waits_for: the consumers to process the records
       readings:
         - {as: time, measure: between a=first b=last}
         - {as: reordered, measure: swapped}
         - {as: load, measure: "count event='producer.Chose partition=$partition'"}
+        - {as: created, measure: "count event='producer.Chose'"}
+        - {as: stored, measure: "count event='kafka.Record'"}
+        - {as: latency, measure: confirm-time}
+        - {as: unread, measure: unread}
+        - {as: unread0, measure: unread partition=0}
+        - {as: unread1, measure: unread partition=1}
+        - {as: unread2, measure: unread partition=2}
       found:
+        - {if: "{stored} < 18", say: "The broker stored {stored} of the 18 records"}
+        - {if: "{unread} > 0", say: "{unread|record is|records are} still waiting to be processed"}
         - {if: "{reordered} > 0", say: "The load was even, but {reordered|key was|keys were} processed out of order"}
-        - {if: "{load} >= 12", say: "One consumer had to process {load} of the 18 records"}
+        - {if: "{load} >= 12", say: "One consumer had to process {load} of the {created} records"}
         - Every key was processed in order
       tell:
-        - {of: first, at: producer, if: "{partitioner} = 1", say: "The [partitioner] hashed each [key], so records with the same key shared a partition."}
-        - {of: first, at: producer, if: "{partitioner} = 2", say: "The [round-robin] partitioner ignored the keys and used the partitions in turn."}
-        - {of: last, at: consumer, say: "The last to finish was {slowest}, which processed {load|record|records} in {time}."}
-        - {of: last, at: order, if: "{partitioner} = 1 and {reordered} = 0", say: "Each key had only one consumer, so its records stayed in order."}
-        - {of: last, at: order, if: "{partitioner} = 2 and {reordered} = 0", say: "No record overtook another with the same key, but that was luck."}
-        - {of: last, at: order, if: "{reordered} > 0", say: "Several consumers worked on the same key, so newer records overtook older ones."}
+        - {of: first, at: producer, if: "{created} > 0 and {partitioner} = 1", say: "The [partitioner] hashed each [key], so records with the same key got the same partition."}
+        - {of: first, at: producer, if: "{created} > 0 and {partitioner} = 2", say: "The [round-robin] partitioner ignored the keys and used the partitions in turn."}
+        - {of: first, at: producer, if: "{created} < 18", say: "The producer created only {created} of the 18 records during this attempt."}
+        - {of: first, at: broker, if: "{stored} < {created}", say: "Produce requests did not get through to the log. A running producer retries them for 10 seconds and then gives up."}
+        - {of: first, at: broker, if: "{disturbed} = 1 and {latency} > 200 ms", say: "The producer waited {latency} on average for an acknowledgment."}
+        - {of: first, at: consumer-1, if: "{stored} >= 18 and {unread0} > 0", say: "Consumer 1 still has {unread0|new record|new records} to process. No other consumer reads partition 0."}
+        - {of: first, at: consumer-2, if: "{stored} >= 18 and {unread1} > 0", say: "Consumer 2 still has {unread1|new record|new records} to process. No other consumer reads partition 1."}
+        - {of: first, at: consumer-3, if: "{stored} >= 18 and {unread2} > 0", say: "Consumer 3 still has {unread2|new record|new records} to process. No other consumer reads partition 2."}
+        - {of: last, at: consumer, if: "{unread} = 0 and {load} > 0", say: "The last to finish was {slowest}, which fetched and processed {load|record|records} in {time}."}
+        - {of: first, at: order, if: "{stored} > 0 and {partitioner} = 1 and {reordered} = 0", say: "Each key had only one consumer, so its records stayed in order."}
+        - {of: first, at: order, if: "{stored} > 0 and {unread} = 0 and {partitioner} = 2 and {reordered} = 0", say: "No record overtook another with the same key, but that was luck."}
+        - {of: first, at: order, if: "{reordered} > 0 and {partitioner} = 2", say: "Several consumers worked on the same key, so newer records overtook older ones."}
   results:
-    - {title: Time to finish, better: lower, say: "{time}"}
+    - {title: Time to finish, better: lower, say: [{if: "{unread} = 0 and {time} > 0 ms", say: "{time}"}, unfinished]}
     - {title: Keys out of order, better: lower, say: "{reordered}"}
   experiments:
-    - {goal: Guarantee that the records for each key stay in order., reached: "{partitioner} = 1 and {reordered} = 0", show_me: send}
-    - {goal: "Create a hot key, so that one consumer gets at least 15 records.", reached: "{load} >= 15", show_me: hot=100}
-    - {goal: "Redirect at least 70% of the traffic, but spread the load evenly. What do you give up?", reached: "{hot} >= 70 and {partitioner} = 2", show_me: hot=100 partitioner=round-robin}
+    - {goal: Guarantee that the records for each key stay in order., reached: "{partitioner} = 1 and {reordered} = 0", show_me: partitioner=murmur2}
+    - {goal: "Create a hot key, so that one consumer gets at least 15 records.", reached: "{load} >= 15", show_me: hot=100 partitioner=murmur2}
+    - {goal: "Give “hall” most of the records, but spread the load evenly. What do you give up?", reached: "{hot} > 50 and {partitioner} = 2", show_me: hot=100 partitioner=round-robin}

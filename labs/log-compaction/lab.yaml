@@ -256,8 +256,10 @@ controls:
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
 
 sandbox:
-  intro: The producer deletes soup from a price list while the consumer is offline, and then updates other prices for four seconds. Choose how long the broker keeps the tombstone.
-  hint: Here, each record starts a new segment. By default, Kafka keeps tombstones for a day.
+  intro: In each attempt, the producer adds soup to a price list, deletes it while the consumer is offline, and updates other prices for four seconds. Choose how long the broker keeps the tombstone.
+  hint: By default, Kafka keeps tombstones for a day.
+  explains_faults: true
+  # The request timeouts are longer than a round trip over a slow link.
   groups:
     - name: broker
       protocol: kafka
@@ -265,8 +267,8 @@ sandbox:
       settings: [default_replication_factor=1, num_partitions=1, cleanup_policy=compact, segment_bytes=100, min_cleanable_dirty_ratio=0.1]
       peers: [broker, producer, consumer]
       roles: [{name: the broker, label: B}]
-    - {name: producer, protocol: producer, count: 1, settings: [topic=prices, by_itself=false, rate=4, batch_size=1, keys=tea cake, values=2 3 4 6 7], peers: [broker, producer], roles: [{name: the producer, label: P}]}
-    - {name: consumer, protocol: consumer, count: 1, settings: [client_id=consumer, topic=prices, assignment=all, record_ms_min=20, record_ms_max=20, fetch_max_wait_ms=100], peers: [broker, consumer], roles: [{name: the consumer, label: C}]}
+    - {name: producer, protocol: producer, count: 1, settings: [topic=prices, request_timeout_ms=2500, by_itself=false, rate=4, batch_size=1, keys=tea cake, values=2 3 4 6 7], peers: [broker, producer], roles: [{name: the producer, label: P}]}
+    - {name: consumer, protocol: consumer, count: 1, settings: [client_id=consumer, topic=prices, request_timeout_ms=2500, assignment=all, record_ms_min=20, record_ms_max=20, fetch_max_wait_ms=100], peers: [broker, consumer], roles: [{name: the consumer, label: C}]}
   show: [segments, tombstone, table, mistakes, offline]
   controls:
     - {kind: command, title: Update a price, line: do n2 send 1}
@@ -277,43 +279,50 @@ sandbox:
     within_ms: 20000
   dials:
     - {as: retention, label: Keep tombstones for, start: 500, do: set n1 delete_retention_ms=$retention, slider: {min: 500, max: 6000, step: 500, unit: ms}}
-    # Each value is the number of updates that the consumer misses, at four per second.
-    - {as: offline, label: Consumer offline for, start: 12, choices: [{label: 1 s, value: 4}, {label: 2 s, value: 8}, {label: 3 s, value: 12}]}
+    - {as: offline, label: Consumer offline for, start: 3, choices: [{label: 1 s, value: 1}, {label: 2 s, value: 2}, {label: 3 s, value: 3}]}
   actions:
     - name: delete
       label: Delete soup
       setup:
         - {do: set n3 paused=false, wait_ms: 100}
-        - {do: do n2 send soup 5, until: [{event: consumer.Read key=soup value=5}]}
+        - {do: do n2 send soup 5, until: [{event: consumer.Read key=soup value=5}], within_ms: 1800, optional: true, waits_for: the consumer to list soup again}
         - {do: set n3 paused=true, wait_ms: 400} # A pending fetch would still deliver the tombstone.
       steps:
-        do: [do n2 delete soup, do n2 send 16]
-        until:
-          - {event: kafka.Record key=soup, as: deleted, catch: "tombstone = offset"}
-          - {event: kafka.Record, count_from: offline, as: returned, then: set n3 paused=false}
-          - {event: kafka.Record key!=soup, count: 16, after: start, catch: "newest = offset"}
-          - {event: consumer.Read offset=$newest, as: end}
-        within_ms: 8000
+        - {do: [do n2 delete soup, do n2 send 16], until: [{event: operator, as: requested}], wait_ms: 1000}
+        - {if: "{offline} > 1", wait_ms: 1000}
+        - {if: "{offline} > 2", wait_ms: 1000}
+        - {do: set n3 paused=false, wait_ms: 1200}
+        - {if: "{offline} < 3", wait_ms: 1000}
+        - {if: "{offline} < 2", wait_ms: 1000}
+        - {until: [{event: kafka.Record tombstone=true, after: requested, as: deleted, catch: "tombstone = offset"}], within_ms: 100, optional: true}
+        - {if: "{tombstone} >= 0", until: [{event: consumer.Read offset>=$tombstone, after: deleted, as: returned}], within_ms: 500, optional: true}
       restore: {do: set n3 paused=false}
       readings:
-        - {as: seen, measure: "count event='consumer.Read tombstone=true'"}
+        - {as: written, measure: "count event='kafka.Record tombstone=true'"}
+        - {as: reads, measure: "count event='consumer.Read offset>=$tombstone'"}
+        - {as: seen, measure: "count event='consumer.Read offset=$tombstone'"}
         - {as: freed, measure: "count event='kafka.Cleaned why=DELETED offset=$tombstone'"}
       row: "Keep {retention}, offline {offline}"
       found:
-        - {if: "{seen} = 0", say: The consumer missed the deletion and still lists soup}
+        - {if: "{reads} = 0 and {freed} > 0", say: The tombstone expired before the consumer could read it}
+        - {if: "{reads} = 0", say: The tombstone is still waiting for the consumer}
+        - {if: "{seen} = 0 and {disturbed} = 0", say: The consumer missed the deletion and still lists soup}
+        - {if: "{seen} = 0", say: The consumer missed the deletion}
         - {if: "{freed} = 0", say: "The consumer saw the deletion, but the tombstone still takes up space"}
-        - "The consumer saw the deletion, and the tombstone is gone"
+        - {if: "{freed} > 0", say: "The consumer saw the deletion, and the tombstone is gone"}
+        - The deletion has not reached the log
       tell:
-        - {of: deleted, at: tombstone, say: "The producer wrote a [tombstone] for soup at offset {deleted.offset}. It can expire {retention} after the cleaner first reaches it."}
-        - {of: returned, at: race, if: "{seen} = 0", say: "When the consumer returned after {offline}, the [log cleaner] had already removed the tombstone."}
-        - {of: returned, at: table, if: "{seen} > 0", say: "The consumer returned after {offline}, read the tombstone and removed soup from its table."}
-        - {of: end, at: mistakes, if: "{seen} = 0", say: "Nothing in the log mentions soup now, so the consumer keeps the stale price."}
-        - {of: end, at: race, if: "{seen} > 0 and {freed} = 0", say: "After four seconds, the [log cleaner] had not yet removed the tombstone."}
-        - {of: end, at: race, if: "{seen} > 0 and {freed} > 0", say: "The [log cleaner] removed the tombstone after the consumer had fetched it."}
+        - {of: requested, at: producer, if: "{written} = 0", say: "You asked the producer to delete soup, but the broker stored no [tombstone] within four seconds. A key is deleted only when that write succeeds."}
+        - {of: deleted, at: tombstone, if: "{tombstone} >= 0", say: "The producer wrote a [tombstone] for soup at offset {tombstone}. It can expire {retention} after the [log cleaner] first reaches it."}
+        - {of: returned, at: table, if: "{seen} > 0", say: "The consumer read the tombstone after {returned - deleted}, so its table has no soup."}
+        - {of: freed, at: race, if: "{freed} > 0", say: "A later pass of the cleaner removed the tombstone. Removed records leave gaps in the [offsets]."}
+        - {of: deleted, at: race, if: "{freed} = 0", say: "When the attempt ended, the cleaner had not yet removed the tombstone."}
+        - {of: returned, at: mistakes, if: "{reads} > 0 and {seen} = 0", say: "The consumer continued at offset {returned.offset} after {returned - deleted}, so nothing told it about the deletion."}
+        - {of: deleted, at: table, if: "{reads} = 0", say: "The consumer was due back after {offline}, but it has not read the tombstone or any later record."}
   results:
-    - {title: Deletion, better: higher, value: "{seen}", say: [{if: "{seen} = 0", say: missed}, seen]}
-    - {title: Tombstone after 4 s, better: higher, value: "{freed}", say: [{if: "{freed} = 0", say: kept}, removed]}
+    - {title: Deletion, better: higher, value: "{seen}", say: [{if: "{seen} > 0", say: seen}, {if: "{freed} > 0", say: missed}, not seen yet]}
+    - {title: Tombstone after 4 s, better: higher, value: "{freed}", say: [{if: "{freed} = 0", say: kept}, {if: "{freed} > 0", say: removed}, not written]}
   experiments:
     - {goal: Make the consumer miss the deletion., reached: "{seen} = 0", show_me: delete}
-    - {goal: Make the consumer see the deletion after 3 seconds offline., reached: "{seen} = 1 and {offline} = 12", show_me: retention=6000}
-    - {goal: "Let the consumer see the deletion, and still have the tombstone removed within 4 seconds.", reached: "{seen} = 1 and {freed} = 1", show_me: retention=1500 offline=4}
+    - {goal: Make the consumer see the deletion after 3 seconds offline., reached: "{seen} = 1 and {offline} = 3", show_me: retention=6000}
+    - {goal: "Let the consumer see the deletion, and still have the tombstone removed within 4 seconds.", reached: "{seen} = 1 and {freed} = 1", show_me: retention=1500 offline=1}

@@ -285,90 +285,144 @@ controls:
 
 sandbox:
   intro: A producer sends three records to a partition with three replicas. Choose how many replicas it waits for, and then crash the leader or the followers.
-  hint: Click a broker to kill or pause it. Brokers 4 and 5 hold no replica.
+  hint: Brokers 4 and 5 hold no replica.
+  explains_faults: true
+  # The request timeouts are longer than a round trip over a slow link.
   groups:
     - name: brokers
       protocol: kafka
       count: 5
-      settings: [session_ms=1000, alive_ms=100, replica_fetch_wait_max_ms=2000, auto_create_topics_enable=false, auto_leader_rebalance_enable=true]
+      settings: [session_ms=1000, alive_ms=100, replica_fetch_wait_max_ms=2000, auto_create_topics_enable=false, auto_leader_rebalance_enable=false]
       peers: [brokers, producer]
       roles: [{name: broker 1, label: B1}, {name: broker 2, label: B2}, {name: broker 3, label: B3}, {name: broker 4, label: B4}, {name: broker 5, label: B5}]
     - name: producer
       protocol: producer
       count: 1
-      settings: [topic=notes, by_itself=false, rate=50, batch_size=1, "keys=", "values=", enable_idempotence=false, metadata_max_age_ms=200, request_timeout_ms=2500, delivery_timeout_ms=2500]
+      settings: [topic=notes, by_itself=false, rate=200, batch_size=1, "keys=", "values=", enable_idempotence=false, metadata_max_age_ms=200, request_timeout_ms=3500, delivery_timeout_ms=3500]
       peers: [brokers, producer]
       roles: [{name: the producer, label: P}]
   show: [replicas, isr, acks, buffer, controller, minimum]
   controls:
     - {kind: command, title: Send one record, line: do n6 send 1}
   prepare:
-    until:
-      - {event: kafka.Broker node=n1, count: 5, after: run, then: do n1 topic notes 1 3}
-      - {event: producer.Learned partitions=1}
-    within_ms: 20000
+    # Broker 5 leads the metadata log, so that a crash does not also cause a Raft election.
+    - until:
+        - {event: kafka.Broker node=n1, count: 5, after: run, then: do n1 topic notes 1 3}
+        - {event: producer.Learned partitions=1, then: [do n1-n4 transfer n5 --instance 2, do n6 send 1]}
+        - {event: kafka.Appended topic=notes, count: 3}
+      within_ms: 20000
+    - {do: [link all all --delay 10ms, link n1 n2 --delay 100ms, link n1 n3 --delay 100ms, link n2 n3 --delay 100ms], wait_ms: 200}
   dials:
     - {as: acks, label: acks, start: 1, do: set n6 acks=$acks, choices: [{label: "0", value: 0}, {label: "1", value: 1}, {label: all, value: all}]}
-    - {as: minimum, label: min.insync.replicas, if: "{acks} > 1", do: set n1-n5 min_insync_replicas=$minimum, choices: [{label: "1", value: 1}, {label: "2", value: 2}]}
+    - {as: minimum, label: min.insync.replicas, do: set n1-n5 min_insync_replicas=$minimum, choices: [{label: "1", value: 1}, {label: "2", value: 2}]}
   common:
-    # Broker 5 leads the metadata log, so that a crash does not also cause a Raft election.
-    setup:
-      - {do: [link all all --delay 10ms, do n1-n4 transfer n5 --instance 2], wait_ms: 400}
-      - do: [link n1 n2 --delay 250ms, link n1 n3 --delay 250ms, link n2 n3 --delay 250ms]
     readings:
       - {as: latency, measure: confirm-time}
-      - {as: kept, measure: "count event='kafka.Appended topic=notes node=n$survivor'"}
+      - {as: acknowledged, measure: "count event='producer.Confirmed'"}
+      - {as: accepted, measure: "count event='kafka.Record key=k$attempt'"}
+      - {as: copies, measure: "count event='kafka.Appended topic=notes follower=true'"}
+      - {as: rejections, measure: "count event='kafka.Refused name=NOT_ENOUGH_REPLICAS'"}
+      - {as: kept, measure: "count event='kafka.Appended topic=notes node=n$survivor offset>=$base'"}
   actions:
     - name: leader
       label: Send, then crash the leader
       steps:
         - do: do n6 send k$attempt A k$attempt B k$attempt C
-          until: [{event: producer.Sent, as: sent}, {event: kafka.Record topic=notes, count: 3, as: stored, catch: "victim = node"}]
-        - {if: "{acks} > 0", until: [{event: producer.Confirmed, count: 3, after: sent}]}
-        - do: kill n$victim
-          until: [{event: exit, as: crashed}, {event: kafka.Led topic=notes leader!=$victim leader>0, as: elected, catch: "survivor = leader"}]
+          until:
+            - {event: operator, as: sent}
+            - {event: kafka.Appended topic=notes follower=false, catch: ["epoch = leader_epoch", "base = offset"]}
+            - {event: kafka.Record key=k$attempt, count: 3, after: start, as: stored, catch: "victim = node"}
+          within_ms: 3600
+          optional: true
+          waits_for: a leader to store the records
+        - {if: "{victim} > 0 and {acks} = 0", do: kill n$victim, until: [{event: exit node=n$victim}]}
+        - if: "{victim} > 0 and {acks} > 0"
+          until: [{event: producer.Confirmed, count: 3, after: sent, then: kill n$victim}, {event: exit node=n$victim}]
+          within_ms: 3600
+          optional: true
+          waits_for: the acknowledgments
+        - {if: "{victim} > 0", until: [{event: exit node=n$victim, after: sent, as: crashed}], within_ms: 200, optional: true}
+        # A leader that was cut off may have been replaced before this attempt began.
+        - if: "{crashed - sent} >= 0 ms"
+          until: [{event: kafka.Led topic=notes epoch>$epoch leader!=$victim leader>0, after: run, as: elected, catch: "survivor = leader"}]
+          within_ms: 4000
+          optional: true
+          waits_for: the controller to elect an in-sync replica
         - wait_ms: 200
-      restore: {do: [link all all --delay 10ms, restart n$victim], until: [{event: kafka.Led node=n1 leader=1}, {event: producer.Learned leaders=1}], within_ms: 10000}
+      restore:
+        - do: link all all --delay 10ms
+        - {if: "{crashed - sent} >= 0 ms", do: restart n$victim, until: [{event: kafka.InSync in_sync=$victim}], within_ms: 3000, waits_for: the crashed broker to catch up}
+        - {do: [link n1 n2 --delay 100ms, link n1 n3 --delay 100ms, link n2 n3 --delay 100ms], wait_ms: 200}
       row: "acks={acks}, leader crash"
       found:
-        - {if: "{kept} = 3", say: All three records survived the crash}
+        - {if: "{kept} >= 3", say: All three records survived the crash}
         - {if: "{kept} = 0", say: All three records were lost}
-        - "Only {kept} of the 3 records survived"
+        - {if: "{kept} > 0", say: "Only {kept} of the 3 records survived"}
+        - {if: "{crashed - sent} >= 0 ms", say: "The leader crashed, and no replica has taken over"}
+        - {if: "{accepted} = 0 and {rejections} > 0", say: The leader rejected the writes}
+        - {if: "{accepted} = 0", say: No leader stored the records}
+        - "The producer got {acknowledged} of the 3 acknowledgments"
       tell:
-        - {of: stored, at: producer, if: "{acks} = 0", say: "The producer discarded its copies without waiting for an [acknowledgment]."}
-        - {of: stored, at: producer, if: "{acks} = 1", say: "The leader replied without waiting for the [followers], so a write took {latency} on average."}
-        - {of: stored, at: producer, if: "{acks} > 1", say: "The leader waited for the [in-sync replicas], so a write took {latency} on average."}
-        - {of: crashed, at: controller, say: "The leader crashed, and the [controller] elected broker {elected.leader}."}
-        - {of: elected, at: watermark, if: "{kept} = 3", say: "The new leader had already fetched every record."}
+        - {of: sent, at: isr, if: "{rejections} > 0", say: "The [ISR] was smaller than min.insync.replicas, so the leader answered NOT_ENOUGH_REPLICAS."}
+        - {of: sent, at: producer, if: "{accepted} < 3 and {rejections} = 0", say: "A working [leader] received {accepted} of the 3 records within the 3.5 s delivery timeout."}
+        - {of: sent, at: producer, if: "{accepted} < 3", say: "The writes did not complete, so we did not crash the leader."}
+        - {of: sent, at: producer, if: "{accepted} >= 3 and {acks} > 0 and {acknowledged} < 3", say: "The leader stored the records, but not every [acknowledgment] arrived in time, so we did not crash it."}
+        - {of: sent, at: isr, if: "{accepted} >= 3 and {acks} > 1 and {acknowledged} < 3", say: "With acks=all, a write waits for every [in-sync replica], even a slow or unreachable one."}
+        - {of: sent, at: producer, if: "{accepted} >= 3 and {acks} = 0", say: "The producer discarded its copies without waiting for an [acknowledgment]."}
+        - {of: sent, at: producer, if: "{acknowledged} >= 3 and {acks} = 1", say: "The leader replied without waiting for the [followers]. A write took {latency} on average."}
+        - {of: sent, at: producer, if: "{acknowledged} >= 3 and {acks} > 1", say: "The leader replied once every [in-sync replica] had the record. A write took {latency} on average."}
+        - {of: crashed, if: "{crashed - sent} >= 0 ms", say: "Then {victim} crashed. Only an in-sync replica can replace it, and a majority of the brokers must agree."}
+        - {of: elected, at: controller, if: "{elected - crashed} >= 0 ms", say: "The [controller] missed its heartbeats and elected broker {survivor} after {elected - crashed}."}
+        - {of: crashed, at: controller, if: "{elected - crashed} < 0 ms", say: "The [controller] had already elected broker {survivor}, but {victim} did not know that when it accepted the records."}
+        - {of: elected, at: watermark, if: "{kept} >= 3", say: "The new leader had every record."}
         - {of: elected, at: watermark, if: "{kept} = 0", say: "The new leader had none of the records, and the producer had no copies to resend."}
         - {of: elected, at: watermark, if: "{kept} > 0 and {kept} < 3", say: "The new leader had fetched {kept} of the records, and the producer had no copies to resend."}
     - name: followers
       label: Crash the followers, then send
+      # The restarted producer reports which broker leads the partition now.
+      setup: {do: restart n6, until: [{event: producer.Learned leaders>0, catch: "survivor = leaders.0"}], within_ms: 4500, waits_for: the producer to find a leader}
       steps:
-        - do: "kill n2,n3"
-          until: [{event: exit, count: 2, as: crashed}, {event: kafka.InSync node=n1}]
+        - {if: "{survivor} != 1", do: kill n1}
+        - {if: "{survivor} != 2", do: kill n2}
+        - {if: "{survivor} != 3", do: kill n3}
+        - {until: [{event: kafka.InSync node=n$survivor, as: shrunk, catch: "reporter = node"}], within_ms: 3000, optional: true, waits_for: the ISR to shrink}
         - wait_ms: 400 # The two sessions expire up to one heartbeat apart.
-        - {do: do n6 send k$attempt A k$attempt B k$attempt C, until: [{event: producer.Sent, as: sent, catch: "survivor = broker"}], wait_ms: 400}
-        - {if: "{acks} > 1 and {minimum} = 1", until: [{event: producer.Confirmed, count: 3, after: sent}]}
-        - {if: "{acks} > 1 and {minimum} = 2", until: [{event: kafka.Refused name=NOT_ENOUGH_REPLICAS, after: sent}, {event: producer.GaveUp, count: 3}]}
-      restore: {do: [link all all --delay 10ms, "restart n2,n3"], until: [{event: kafka.InSync in_sync=1 in_sync=2 in_sync=3}], within_ms: 10000}
+        - do: do n6 send k$attempt A k$attempt B k$attempt C
+          until: [{event: operator, as: sent}]
+          wait_ms: 400
+        - {if: "{disturbed} = 1", wait_ms: 1200}
+        - {until: [{event: kafka.Record key=k$attempt, after: sent, catch: "base = offset"}], within_ms: 100, optional: true}
+      restore:
+        - {if: "{acknowledged} < 3 and {acks} > 0", do: restart n6} # Its retries would count toward the next attempt.
+        - do: link all all --delay 10ms
+        - {if: "{survivor} != 1", do: restart n1}
+        - {if: "{survivor} != 2", do: restart n2}
+        - {if: "{survivor} != 3", do: restart n3}
+        - {if: "{survivor} > 0", until: [{event: kafka.InSync in_sync=1 in_sync=2 in_sync=3}], within_ms: 3000, waits_for: the followers to catch up}
+        - {do: [link n1 n2 --delay 100ms, link n1 n3 --delay 100ms, link n2 n3 --delay 100ms], wait_ms: 200}
       row:
         - {if: "{acks} > 1", say: "acks=all, minimum {minimum}, no followers"}
         - "acks={acks}, no followers"
       found:
-        - {if: "{kept} = 0", say: The leader rejected the writes}
-        - The records are stored on only one broker
+        - {if: "{accepted} = 0 and {rejections} > 0", say: The leader rejected the writes}
+        - {if: "{accepted} = 0", say: No leader stored the records}
+        - {if: "{acks} > 0 and {acknowledged} = 0", say: "The leader stored records, but no acknowledgment arrived"}
+        - {if: "{copies} = 0", say: The records are stored on only one broker}
+        - A follower returned and fetched records
       tell:
-        - {of: crashed, at: isr, say: "Both [followers] crashed, so the [ISR] shrank to the leader alone."}
-        - {of: sent, at: broker-1, if: "{kept} = 0", say: "You required two in-sync replicas, so the leader answered NOT_ENOUGH_REPLICAS."}
-        - {of: sent, at: broker-1, if: "{kept} > 0 and {acks} > 1", say: "Even with acks=all, the leader acknowledged records that no follower had."}
-        - {of: sent, at: broker-1, if: "{kept} > 0 and {acks} < 2", say: "The leader accepted the records. It checks min.insync.replicas only with acks=all."}
-        - {of: sent, at: producer, if: "{kept} = 0", say: "The producer retried and then reported an error, so nothing was lost silently."}
-        - {of: sent, at: producer, if: "{kept} > 0", say: "The producer discarded its copies, so one disk failure would now lose the records."}
+        - {of: shrunk, at: isr, if: "{reporter} > 0", say: "The crashed [followers] sent no heartbeats for a second, so the [ISR] shrank."}
+        - {of: sent, at: watermark, if: "{rejections} > 0", say: "You required two in-sync replicas, so the leader answered NOT_ENOUGH_REPLICAS."}
+        - {of: sent, at: producer, if: "{rejections} > 0 and {accepted} = 0", say: "The producer retries and then reports an error, so nothing is lost silently."}
+        - {of: sent, at: producer, if: "{rejections} = 0 and {accepted} = 0", say: "None of the records had reached a working [leader] when the attempt ended."}
+        - {of: sent, at: watermark, if: "{acknowledged} > 0 and {acks} > 1 and {copies} = 0", say: "Even with acks=all, the leader acknowledged records that no follower had."}
+        - {of: sent, at: watermark, if: "{accepted} > 0 and {acks} > 1 and {acknowledged} = 0", say: "With acks=all, the leader waits for the whole [ISR]. Removing a crashed follower from the ISR takes a majority of the five brokers."}
+        - {of: sent, at: watermark, if: "{accepted} > 0 and {acks} < 2", say: "The leader accepted {accepted|record|records}. It checks min.insync.replicas only with acks=all."}
+        - {of: sent, at: producer, if: "{acknowledged} >= 3 and {copies} = 0", say: "The producer discarded its copies, so one disk failure would now lose the records."}
+        - {of: sent, at: isr, if: "{copies} > 0", say: "A follower fetched from the leader during this attempt."}
   results:
-    - {title: Wait for an ack, better: lower, value: "{latency}", say: [{if: "{acks} = 0", say: no wait}, {if: "{latency} > 0 ms", say: "{latency}"}, rejected]}
-    - {title: Records on the leader, better: higher, say: "{kept} of 3"}
+    - {title: Wait for an ack, better: lower, value: "{latency}", say: [{if: "{acks} = 0", say: no wait}, {if: "{latency} > 0 ms", say: "{latency}"}, {if: "{rejections} > 0", say: rejected}, no ack]}
+    - {title: Records on the leader, better: higher, say: [{if: "{kept} <= 3", say: "{kept} of 3"}, {if: "{kept} > 3", say: "{kept}"}, {if: "{crashed - sent} >= 0 ms", say: no leader}, {if: "{accepted} > 0", say: unknown}, "{accepted} of 3"]}
   experiments:
     - {goal: Lose a record that the leader has acknowledged., reached: "{action} = 1 and {acks} > 0 and {kept} < 3", show_me: leader}
     - {goal: Make every record survive the leader's crash. What does that cost?, reached: "{action} = 1 and {kept} = 3", show_me: leader acks=all}
-    - {goal: Make the leader reject writes that it cannot replicate., reached: "{action} = 2 and {kept} = 0", show_me: followers acks=all minimum=2}
+    - {goal: Make the leader reject writes that it cannot replicate., reached: "{action} = 2 and {rejections} > 0", show_me: followers acks=all minimum=2}

@@ -294,7 +294,7 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
         FOR_NODES (peer, peers)
             reconnected |= t->links[node][peer].cut.repair == x->id ? node_bit(peer) : 0;
     }
-    if (leaders && x->kind == KIND(FAULT) &&
+    if (leaders && set_size(t->members) > 1 && x->kind == KIND(FAULT) &&
         (linked ? x->splits : (leaders & ~tracker_running(t)) != 0))
         step_append(x->steps, "%s led %s.", NAMES(t, leaders),
                     PARTITIONS(kafka_partitions_led_by(k, leaders)));
@@ -361,7 +361,7 @@ const struct narrator kafka_narrator = {
                               "num_partitions", "default_replication_factor", "rate", "partitioner",
                               "draw", "loudest", "record_ms_min", "record_ms_max",
                               "max_poll_interval_ms", "partition_assignment_strategy", "paused",
-                              "auto_commit_interval_ms", "cleanup_policy", NULL},
+                              "auto_commit_interval_ms", "cleanup_policy", "by_itself", "processing_guarantee", "session_timeout_ms", "delete_retention_ms", "group_initial_rebalance_delay_ms", NULL},
     .event = on_event,
     .opened = on_incident_opened,
     .spawned = on_node_spawned,

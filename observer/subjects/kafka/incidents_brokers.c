@@ -96,7 +96,7 @@ void kafka_narrate_elected(struct tracker *t, const void *trace)
     k->controller = node;
     k->controller_resigned = false;
     k->election = 0;
-    if (!x || !former)
+    if (!x || !former || set_size(t->members) == 1)
         return;
     /* The first election shares a step with its cause. The step's `about` holds the winner. */
     const struct incident_step *cause = step_find(x, "election");
@@ -112,6 +112,7 @@ void kafka_narrate_elected(struct tracker *t, const void *trace)
         kafka_withdraw_step(x, "controller");
         s = step_replace(x, "controller", t->now);
         s->reaction = true;
+        s->minor = t->in_lab_sandbox;
         step_say(s, "%s brokers elected n%u as the controller.",
                  waited ? "With a majority restored, the" : "The", node);
     }
@@ -132,7 +133,8 @@ void kafka_narrate_election_timeout(struct tracker *t, const void *trace)
     uint32_t node = t->now.node;
     uint64_t since_ns = tracker_ago(t, m->waited_ns);
     struct incident *x = cause_of_silence(t, m->leader, node, since_ns);
-    if (!x || !x->outages || step_find(x, "election"))
+    /* The labs are about partitions, so their sandboxes report only an election's result. */
+    if (!x || !x->outages || t->in_lab_sandbox || step_find(x, "election"))
         return;
     struct incident_step *s = step_add_reaction(x, "election", t->now);
     s->minor = kafka_reaches_majority(t, m->leader) && !k->controller_resigned;
@@ -154,7 +156,7 @@ static void describe_deposed_controller(struct tracker *t, uint32_t rival)
     if (!x)
         return;
     k->election = x->id;
-    if (step_find(x, "election"))
+    if (t->in_lab_sandbox || step_find(x, "election"))
         return;
     step_say(step_add_reaction(x, "election", t->now),
              "n%u learned of a higher Raft term from n%u, so it stepped down as the controller.",
@@ -179,7 +181,7 @@ void kafka_narrate_stepped_down(struct tracker *t, const void *trace)
     if (!x)
         return;
     k->election = x->id;
-    if (step_find(x, "stepped down"))
+    if ((t->in_lab_sandbox && !k->without_majority) || step_find(x, "stepped down"))
         return;
     struct incident_step *s = step_add_reaction(x, "stepped down", t->now);
     s->minor = !k->without_majority;
@@ -342,7 +344,7 @@ static void describe_registered_broker(struct tracker *t, uint32_t broker)
         return;
     struct incident_step *s = step_add_reaction(x, "registered", t->now);
     s->about |= node_bit(broker);
-    step_say(s, "%s registered with the cluster again.", NAMES(t, s->about));
+    step_say(s, "%s %s again.", NAMES(t, s->about), set_size(t->members) > 1 ? "registered with the cluster" : "was ready to serve requests");
 }
 
 /* Every broker reports each change, and some do so much later. Only the first report after a

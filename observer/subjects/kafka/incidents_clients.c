@@ -205,8 +205,8 @@ void kafka_narrate_appended(struct tracker *t, const void *trace)
             step_say(s, "%s fetched the batch from the leader.", NAMES(t, s->nodes));
             ARROW(t, x, tracker_input(t), .step = "replicated");
         } else if (s->count == 1) {
-            step_say(s, "n%u, the %sleader, appended the batch at offset %" PRId64 ".", t->now.node,
-                     set_has(k->fenced, t->now.node) ? "former " : "", m->offset);
+            step_say(s, "n%u%s appended the batch at offset %" PRId64 ".", t->now.node,
+                     set_size(t->members) == 1 ? "" : m->leader_epoch < p->epoch ? ", which did not know that it was no longer the leader," : ", the leader,", m->offset);
         }
     }
 }
@@ -301,7 +301,7 @@ void kafka_narrate_failed(struct tracker *t, const void *trace)
     if (s && ++s->total == 1)
         describe_failed_write(t, s, b, rejected ? m->why : NULL);
     else if (s)
-        step_say(s, "The request failed %s.", TIMES(s->total));
+        step_say(s, "The request failed %s, most recently %s.", TIMES(s->total), rejected ? PHRASE("with the error %s", m->why) : "because no response arrived");
     x = rejected ? NULL : cause_of_no_reply(t, t->now.node, node_bit(b->broker), b->sent.ns);
     bool indirect = !x;
     /* If no fault separates the producer from the leader, look for one between the leader and its
@@ -462,11 +462,11 @@ void kafka_narrate_membership_change(struct tracker *t, const void *trace)
     struct phrase who =
         member ? phrase_names(t->timeline, s->about) : phrase_untrusted(bytes_str(m->client), 32);
     if (expired && m->silent_ns < MILLISECONDS(tracker_setting(t, member, "session_timeout_ms")))
-        step_say(s, "The group coordinator, n%u, removed %s for not rejoining in time.",
+        step_say(s, "The group coordinator on n%u removed %s for not rejoining in time.",
                  t->now.node, who.text);
     else if (expired)
         step_say(
-            s, "The group coordinator, n%u, removed %s from the group %s after the last heartbeat.",
+            s, "The group coordinator on n%u removed %s from the group %s after the last heartbeat.",
             t->now.node, who.text, DURATION(m->silent_ns));
     else
         step_say(s, "%s %s the consumer group.", who.text, key);
@@ -526,7 +526,7 @@ void kafka_narrate_consumer_read(struct tracker *t, const void *trace)
         return;
     struct incident_step *s = step_add_reaction(x, "read", t->now);
     s->minor = true;
-    step_say(s, "n%u continued reading partition %u at offset %" PRId64 ".", node, m->partition,
+    step_say(s, "n%u continued reading partition %u and finished processing offset %" PRId64 ".", node, m->partition,
              m->offset);
     struct entry response;
     struct display_style style = {0};
@@ -535,7 +535,7 @@ void kafka_narrate_consumer_read(struct tracker *t, const void *trace)
     if (style.category == CATEGORY_DATA)
         ARROW(t, x, link->heard.ordinal, .step = "read");
     if (!x->has_result)
-        incident_result(x, STATE(RECOVERED), "n%u read its next record %s after the repair", node,
+        incident_result(x, STATE(RECOVERED), "n%u finished its next record %s after the repair", node,
                         DURATION(incident_age(t, x)));
 }
 
@@ -575,6 +575,8 @@ static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_
                  ? PHRASE(", although processing had stopped at offset %" PRId64, reached)
              : reached ? ", exactly where processing had stopped"
                        : "");
+    if (!committed && offset < reached)
+        step_append(s, "It had no committed offset to resume from.");
     ARROW(t, x, tracker_input(t), .step = "resumed");
     if (!x->has_result)
         incident_result(x, STATE(RECOVERED), "n%u resumed reading after %s", t->now.node,

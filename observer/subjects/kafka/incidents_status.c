@@ -149,7 +149,7 @@ static bool claim_partitions(const struct tracker *t, const struct incident *x,
            CLAUSE("%s can send heartbeats but cannot work with a majority of the brokers",
                   NAMES(t, h->stuck.brokers)),
            .scope = acks);
-    WRITES(WAITING, h->leaderless.partitions, "a new leader takes over");
+    WRITES(WAITING, h->leaderless.partitions, set_size(t->members) > 1 ? "a new leader takes over" : "the broker is ready");
     WRITES(WAITING, h->stalled.partitions,
            CLAUSE("%s leaves the in-sync replicas",
                   agree(h->stalled.brokers, NAMES(t, h->stalled.brokers),
@@ -162,7 +162,7 @@ static bool claim_partitions(const struct tracker *t, const struct incident *x,
     bool healthy = !o->n_claims;
     WRITES(BLOCKED, h->unreached, "no producer can reach the leader");
     WRITES(WORKS, UINT64_MAX,
-           healthy ? "every partition has a leader"
+           healthy && t->in_lab_sandbox && set_size(t->members) == 1 ? "the broker is running" : healthy ? "every partition has a leader"
                    : CLAUSE("%s %s a leader", PARTITIONS(left),
                             left & (left - 1) ? "each have" : "has"));
 #undef WRITES
@@ -262,7 +262,7 @@ static void describe_working_brokers(const struct tracker *t, const struct incid
                        NAMES(t, offline), agree(offline, "it", "they"), k->monitor);
     else if (offline)
         outlook_append(o, "%s %s still offline.", NAMES(t, offline), agree(offline, "is", "are"));
-    if (k->election || k->controller_resigned)
+    if ((k->election || k->controller_resigned) && set_size(t->members) > 1)
         outlook_append(o, "The brokers still have to elect a controller.");
 }
 
@@ -313,16 +313,18 @@ static void describe_lost_clients(const struct tracker *t, const struct incident
         readers |= c->consumes && !c->uses_group ? lost : 0;
         writers |= c->produces ? lost : 0;
     }
-    if (members)
+    if (members && !t->in_lab_sandbox)
         outlook_append(
             o,
             "The partitions of %s go unread until the session times out and the group rebalances.",
             NAMES(t, members));
-    if (writers)
+    if (writers && (!t->in_lab_sandbox || (writers & ~tracker_running(t))))
         outlook_append(o, "%s cannot write.", NAMES(t, writers));
     if (readers)
         outlook_append(o, "%s %s not reading.", NAMES(t, readers), agree(readers, "is", "are"));
-    if (own & readers)
+    if ((own & readers) && !(own & t->members) && t->in_lab_sandbox)
+        outlook_append(o, "Unread records wait in the log, because no other node takes over.");
+    else if (own & readers)
         outlook_append(o, "Without a consumer group, no broker expects heartbeats, and no other "
                           "consumer takes over.");
     else if (own & writers)
@@ -330,6 +332,47 @@ static void describe_lost_clients(const struct tracker *t, const struct incident
     if (o->state != STATE(UNFOLDING) && o->state != STATE(BLOCKED) &&
         (own & (members | readers | (writers & tracker_running(t)))))
         o->state = members ? STATE(UNFOLDING) : STATE(BLOCKED);
+}
+
+/* In a lab's sandbox, the cluster works only if records are both produced and consumed. */
+static void describe_consumption(const struct tracker *t, struct outlook *o)
+{
+    const struct kafka_story *k = t->state;
+    node_set group = 0, active = 0, silent = 0, readers = 0, idle = 0, lost = 0;
+    uint64_t all = kafka_partitions_led_by(k, t->members), unread = all;
+    FOR_NODES (node, t->all & ~t->members) {
+        const struct kafka_client_story *c = &k->clients[node];
+        node_set self = node_bit(node);
+        bool connected = tracker_reachable(t, node) & t->members;
+        group |= c->uses_group ? self : 0;
+        if (c->in_group && connected) {
+            active |= self;
+            unread &= ~(uint64_t)c->uses;
+        } else if (c->in_group) {
+            silent |= self;
+        } else if (!c->uses_group && !connected) {
+            lost |= self;
+        } else if (!c->uses_group && c->consumes) {
+            *(tracker_setting(t, node, "paused") ? &idle : &readers) |= self;
+        }
+    }
+    if (group && unread) {
+        outlook_append(o, "No member of the group can read %s%s.",
+                       unread == all ? "any partition" : PARTITIONS(unread),
+                       silent ? "" : active ? " until the rebalance is complete" : ", because the group is empty");
+        if (silent)
+            outlook_append(o, "The coordinator waits for %s until the session timeout expires.", NAMES(t, silent));
+        if (o->state != STATE(BLOCKED))
+            o->state = active ? STATE(UNFOLDING) : STATE(BLOCKED);
+    } else if (group) {
+        outlook_append(o, "Every partition has a consumer.");
+    } else if (idle) {
+        outlook_append(o, "%s %s set to stay offline.", NAMES(t, idle), agree(idle, "is", "are"));
+    } else if (readers) {
+        outlook_append(o, "%s can reach the broker to fetch records.", NAMES(t, readers));
+    }
+    if ((lost || idle) && outlook_works(o))
+        o->state = STATE(DEGRADED);
 }
 
 static bool fetches_or_writes(const struct tracker *t, uint32_t node, uint32_t broker)
@@ -356,7 +399,7 @@ static void describe_missing_reaction(const struct tracker *t, const struct inci
         outlook_append(
             o, "%s exchange no records, because neither uses a partition that the other leads.",
             NAMES(t, ends));
-    if (x->outages || !step_find(x, "latency"))
+    if ((x->outages && !t->in_lab_sandbox) || !step_find(x, "latency"))
         outlook_explain_silence(t, x, o,
                                 ends && !(ends & t->members) ? "clients talk only to brokers"
                                 : stopped && !ends ? CLAUSE("%s %s not running", NAMES(t, stopped),
@@ -369,15 +412,20 @@ void kafka_describe_status(const struct tracker *t, const struct incident *x, st
     const struct kafka_story *k = t->state;
     struct health h = assess_partitions(t);
     bool healthy = claim_partitions(t, x, &h, o);
-    if (k->without_majority) {
+    if (set_size(t->members) == 1 && !healthy) {
+        outlook_append(o, "The only broker cannot serve requests yet.");
+    } else if (k->without_majority) {
         describe_lost_majority(t, x, o);
     } else if (h.leaderless.partitions || h.stalled.partitions) {
         describe_pending_failover(t, &h, o);
     } else if (healthy) {
         describe_working_brokers(t, x, &h, o);
-        describe_hindered_clients(t, o);
+        if (!h.deposed.brokers || !t->in_lab_sandbox)
+            describe_hindered_clients(t, o);
     }
     describe_lost_clients(t, x, o);
+    if (t->in_lab_sandbox)
+        describe_consumption(t, o);
     if (x->id == k->overruns && outlook_works(o)) {
         o->state = STATE(DEGRADED);
         outlook_append(o, "Each slow record makes the consumer group rebalance again.");

@@ -53,6 +53,7 @@ static void measure_peak_lag(struct taking *t)
 /* --- Order within a key --- */
 
 struct sent {
+    uint64_t value;
     uint32_t partition;
     bool read;
 };
@@ -88,16 +89,16 @@ static void on_record_sent(struct key_history *w, const Producer__Chose *m)
         w->sent = must_grow(w->sent, w->cap, cap, sizeof *w->sent);
         w->cap = cap;
     }
-    w->sent[w->n++] = (struct sent){m->partition, false};
+    w->sent[w->n++] = (struct sent){nonzero_hash(m->value), m->partition, false};
     w->sent_value = nonzero_hash(m->value);
 }
 
 /* Marks a record as read, and notes whether it was read out of order. A partition preserves order,
- * so the record is taken to be the key's first unread one in that partition. */
+ * so the record is taken to be the key's first unread one with that value and partition. */
 static void on_record_read(struct key_history *w, const Consumer__Read *m, uint64_t ordinal)
 {
     uint32_t i = 0;
-    while (i < w->n && (w->sent[i].read || w->sent[i].partition != m->partition))
+    while (i < w->n && (w->sent[i].read || w->sent[i].partition != m->partition || w->sent[i].value != nonzero_hash(m->value)))
         i++;
     if (i == w->n)
         return; /* Ignore a record that was sent before the measured interval. */
@@ -160,6 +161,18 @@ static void measure_reordered_keys(struct taking *t)
             taking_shows(t, w->read_at);
     }
     taking_is(t, n, "the records of %u of %u keys were read out of order", n, all);
+    free_key_histories(keys);
+}
+
+static void measure_unread_records(struct taking *t)
+{
+    struct key_history *keys = collect_key_histories(t);
+    const char *partition = t->args[0];
+    uint32_t n = 0;
+    for (const struct key_history *w = keys; w < keys + SLOTS; w++)
+        for (uint32_t i = 0; i < w->n; i++)
+            n += !w->sent[i].read && (!partition || w->sent[i].partition == strtoul(partition, NULL, 10));
+    taking_is(t, n, "%u records were produced but not read", n);
     free_key_histories(keys);
 }
 
@@ -295,6 +308,12 @@ const struct measure kafka_measures[] = {
      measure_reordered_keys,
      OF_THE_SPAN,
      "the number of keys whose records were read out of order"},
+    {"unread",
+     "",
+     {{"partition", 't', false, NULL}},
+     measure_unread_records,
+     OF_THE_SPAN,
+     "the number of keyed records that were produced but not read"},
     {"confirm-time",
      "ms",
      {{"acks", 't', false, NULL}},

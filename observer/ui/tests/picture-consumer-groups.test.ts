@@ -158,3 +158,15 @@ it('states the delay of the links that it draws, not of the latest link command'
     delay(9, 40_000_000n);
     expect(t.draw(Picture, ['timeline'], sizes[0])).toContain('each message by 100 ms');
 });
+
+it('shows a partition as paused from a cut until its consumer reads again', () => {
+    const t = takeover();
+    const setCut = (cut: boolean) => t.event(0, { case: 'operator', value: { command: { verb: { case: 'link', value: { from: 1, to: 3, cut } } } } });
+    const isRead = () => ownershipHistory(t.state, group, 0).some(({ to }) => to === 0);
+    setCut(true);
+    expect(isRead()).toBe(false);
+    setCut(false);
+    expect(isRead()).toBe(false);
+    t.emit(3, ReadSchema, { offset: 7n });
+    expect(isRead()).toBe(true);
+});

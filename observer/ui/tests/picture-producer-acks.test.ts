@@ -103,7 +103,7 @@ it('discloses the delays of both kinds of link', () => {
     expect(describeDelays(t.state)).toBe('');
     for (const value of [{ delayNs: 30_000_000n }, { from: 1, to: 2, delayNs: 1_500_000_000n }])
         t.event(0, { case: 'operator', value: { command: { verb: { case: 'link', value } } } });
-    expect(describeDelays(t.state)).toMatch(/broker links by 1.5\ss and producer links by 30\sms/);
+    expect(describeDelays(t.state)).toMatch(/up to 1.5\ss between replicas, 30\sms to the producer/);
 });
 
 describe('the ISR', () => {

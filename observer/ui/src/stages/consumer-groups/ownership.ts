@@ -1,9 +1,11 @@
 // Extends the Kafka state with the owners of each partition and their progress. Times are in nanoseconds.
 import type { Reducer } from '../../model/fold';
 import type { Happening } from '../../model/happening';
+import { isDead } from '../../model/processes';
 import type { Began, GaveBack, Read } from '../../wire/gen/consumer_pb';
-import { Group_State as State, type Group as Transition } from '../../wire/gen/kafka_pb';
+import { Group_State as State, Member_What as What, type Group as Transition, type Member } from '../../wire/gen/kafka_pb';
 import { isActiveMember, findProgress, type Group } from '../kafka/groups';
+import { connection } from '../kafka/sandbox';
 import { topics, type Topics } from '../kafka/topics';
 import { clusterReducer, linkFault, type ClusterState } from '../shared/cluster';
 
@@ -18,6 +20,7 @@ export interface Tenure {
     start: number; // The offset at which the consumer started.
     position: number; // The next offset to process.
     crashed: boolean;
+    stalled?: boolean; // The period ended although the consumer had neither crashed nor given up the partition.
 }
 
 export interface Ownership extends Topics {
@@ -56,16 +59,39 @@ function onSettings(s: Ownership, { node, event: { body } }: Happening): Ownersh
         : s;
 }
 
+const canFetch = (s: Ownership, { node, partition }: Tenure): boolean =>
+    !connection(s.network, node, s.partitions.find((p) => p.index === partition)?.leader ?? 0).broken;
+
+/** Ends the periods of the consumers that a fault or a removal has stopped. */
+function stallOwners(s: Ownership, ns: number, stopped: (tenure: Tenure) => boolean): Ownership {
+    return { ...s, tenures: s.tenures.map((t) => (t.to === 0 && stopped(t) ? { ...t, to: ns, stalled: true } : t)) };
+}
+
+/** A stalled consumer starts a new period when it reads again, even if the group has reassigned the partition. */
+function onRead(s: Ownership, h: Happening, { partition, offset }: Read): Ownership {
+    const position = Number(offset) + 1;
+    const last = s.tenures.findLast((t) => t.node === h.node && t.partition === partition);
+    if (!last?.stalled) return updateCurrentOwners(s, h.node, partition, { position });
+    if (!canFetch(s, last)) return { ...s, tenures: s.tenures.map((t) => (t === last ? { ...t, position } : t)) };
+    const resumed = { ...last, from: h.ns, to: 0, start: position - 1, position, stalled: false };
+    return { ...s, tenures: [...s.tenures, resumed].slice(-HISTORY_LIMIT) };
+}
+
+function onClusterChange(before: Ownership, h: Happening): Ownership {
+    const { body } = h.event;
+    let s = { ...before, network: clusterReducer.apply(before.network, h) };
+    if (body.case === 'exit') s = updateCurrentOwners(s, body.value.node, undefined, { to: h.ns, crashed: true });
+    return stallOwners(s, h.ns, (t) => !canFetch(s, t) && !isDead(s.members[t.node]?.life));
+}
+
 function apply(before: Ownership, h: Happening): Ownership {
     const after = topics.apply(before, h);
     const s = after === before ? before : { ...before, ...after };
-    if (h.body === 'exit') {
-        const body = h.event.body;
-        return body.case === 'exit'
-            ? updateCurrentOwners(s, body.value.node, undefined, { to: h.ns, crashed: true })
-            : s;
+    if (clusterReducer.kinds.includes(h.body)) return onClusterChange(s, h);
+    if (h.type === 'kafka.Member') {
+        const { client, what } = h.message as Member;
+        return what === What.EXPIRED ? stallOwners(s, h.ns, (t) => t.client === client) : s;
     }
-    if (h.body === 'operator') return { ...s, network: clusterReducer.apply(s.network, h) };
     if (h.body === 'setting') return onSettings(s, h);
     if (h.type === 'kafka.Group') {
         const { group, state } = h.message as Transition;
@@ -76,9 +102,7 @@ function apply(before: Ownership, h: Happening): Ownership {
     if (h.type === 'consumer.Began') return onPartitionAssigned(s, h, h.message as Began);
     if (h.type === 'consumer.GaveBack')
         return updateCurrentOwners(s, h.node, (h.message as GaveBack).partition, { to: h.ns });
-    if (h.type !== 'consumer.Read') return s;
-    const { partition, offset } = h.message as Read;
-    return updateCurrentOwners(s, h.node, partition, { position: Number(offset) + 1 });
+    return h.type === 'consumer.Read' ? onRead(s, h, h.message as Read) : s;
 }
 
 const unused = /^producer\.|\.(Watermark|Confirmed|InSync|Refused)$/;

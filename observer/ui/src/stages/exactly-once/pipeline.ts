@@ -2,7 +2,7 @@
 // transaction coordinator.
 import type { Reducer } from '../../model/fold';
 import type { Happening } from '../../model/happening';
-import { Transaction_State, type Bookmark, type Marker, type Transaction } from '../../wire/gen/kafka_pb';
+import { Transaction_State, type Bookmark, type Marker, type Record as StoredRecord, type Transaction } from '../../wire/gen/kafka_pb';
 import type { Marked, Took } from '../../wire/gen/worker_pb';
 import { delayLabel } from '../kafka/delay';
 import { findProgress } from '../kafka/groups';
@@ -18,6 +18,7 @@ export interface Pipeline extends Topics {
     // The offset of the record that each worker read last, and when it was read. A restart clears the worker's entry.
     working: Readonly<Record<number, { offset: number; ns: number } | undefined>>;
     steps: readonly { node: number; ns: number; step: WorkerStep }[]; // The workers' latest steps, oldest first.
+    setups: readonly number[]; // When a sandbox restarted a node to prepare an attempt.
     offsetLog: readonly RowRecord[]; // The consumer offsets written in transactions, with the COMMIT and ABORT markers.
     transaction: Transaction_State; // The state of the latest transaction, as the coordinator reported it.
     pendingOffset?: number | undefined; // The offset that the open transaction will commit.
@@ -72,12 +73,16 @@ const STEPS_MAX = 128;
 const stepOfEvent: Record<string, WorkerStep> = {
     'worker.Began': 'resume',
     'worker.Took': 'read',
-    'worker.Sent': 'write',
     'worker.Marked': 'save',
 };
 
 function findStep(s: Pipeline, h: Happening): [node: number | undefined, step: WorkerStep | undefined] {
     if (h.event.body.case === 'exit') return [h.event.body.value.node, 'crash'];
+    // A bill counts as written once the broker has stored it, because the request can be lost.
+    if (h.type === 'kafka.Record' && h.message) {
+        const { client } = h.message as StoredRecord;
+        return [findNodes(s, 'worker').find((node) => s.members[node]?.name === client), 'write'];
+    }
     if (h.type !== 'kafka.Bookmark' || !h.message) return [h.node, stepOfEvent[h.type]];
     // The broker's report counts too, because a worker can crash before it learns that its offset is committed.
     const [node] = findNodes(s, 'worker', 'group_id', (h.message as Bookmark).group);
@@ -94,7 +99,8 @@ function apply(before: Pipeline, h: Happening): Pipeline {
     const s = recordStep(after === before ? before : { ...before, ...after }, h);
     const body = h.event.body;
     if (body.case === 'operator') {
-        const { command } = body.value;
+        const { command, automatic } = body.value;
+        if (automatic && command?.verb.case === 'restart') return { ...s, setups: [...s.setups, h.ns].slice(-STEPS_MAX) };
         if (command?.verb.case === 'link' && (command.verb.value.from || command.verb.value.to)) return s;
         return { ...s, delay: delayLabel(command) ?? s.delay };
     }
@@ -116,6 +122,7 @@ export const pipeline: Reducer<Pipeline> = {
         started: {},
         working: {},
         steps: [],
+        setups: [],
         offsetLog: [],
         transaction: Transaction_State.EMPTY,
         delay: '',

@@ -100,6 +100,12 @@ export function partitionLanes(s: History, burst: Burst, at?: number): Lane[] {
     });
 }
 
+/** Gives a lane the position and lag of its consumer's current run. A restarted consumer starts again at offset 0. */
+export function withConsumerProgress(s: History, lane: Lane, node: number): Lane {
+    const next = Math.max(-1, ...(s.tables[node] ?? []).map(({ offset }) => offset)) + 1;
+    return { ...lane, position: Math.max(lane.start, next), lag: Math.max(0, lane.position + lane.lag - next) };
+}
+
 /** Returns the keys listed in the producer's `keys` setting, followed by any other lamps that were switched. */
 export function topicKeys(s: History, topic: string): string[] {
     const named = topicClients(s, 'producer', topic).flatMap((node) => (s.settings[node]?.keys ?? '').split(' '));

@@ -2,7 +2,7 @@
 // nanoseconds.
 import type { Reducer } from '../../model/fold';
 import type { Happening } from '../../model/happening';
-import type { Appended } from '../../wire/gen/kafka_pb';
+import type { Appended, Led } from '../../wire/gen/kafka_pb';
 import { DropReason } from '../../wire/gen/event_pb';
 import type { Command } from '../../wire/gen/command_pb';
 import { topics, type Topics } from '../kafka/topics';
@@ -13,6 +13,7 @@ export interface Acks extends Topics {
     settings: Readonly<Record<string, string>>; // The settings of the producer and the brokers, merged into one map.
     drops: readonly number[]; // When the network dropped a message from the producer.
     epochs: Readonly<Record<string, number>>; // The leader epoch of each batch, keyed by "broker/offset".
+    knownLeaders: Readonly<Record<number, number>>; // The leader that each broker last learned of.
     network: ClusterState;
     holder: number; // The node whose outgoing messages the lab is holding back, or 0.
     outages: Readonly<Record<number, number>>; // When each broker last lost power.
@@ -42,10 +43,14 @@ function apply(before: Acks, h: Happening): Acks {
         if (topic.startsWith('__') || offset >= HISTORY_LIMIT) return s;
         return { ...s, epochs: { ...s.epochs, [`${h.node}/${offset}`]: leaderEpoch } };
     }
+    if (h.type === 'kafka.Led' && h.message) {
+        const { topic, leader } = h.message as Led;
+        return topic.startsWith('__') ? s : { ...s, knownLeaders: { ...s.knownLeaders, [h.node]: leader } };
+    }
     const body = h.event.body;
     if (body.case === 'start')
         return withSettings(
-            s,
+            { ...s, knownLeaders: { ...s.knownLeaders, [h.node]: 0 } },
             body.value.instances.flatMap((one) => one.settings),
         );
     if (body.case === 'exit' && s.members[body.value.node]?.life === 'powerless')
@@ -60,14 +65,14 @@ function apply(before: Acks, h: Happening): Acks {
         : s;
 }
 
-/** Returns a sentence about the injected network delays. It checks only two links, from broker 2 to broker 1 and from
- * the producer to broker 1, and assumes that the other links match them. */
+/** Returns a sentence about the injected delays among the producer and brokers 1 to 3, which hold the replicas. */
 export function describeDelays(s: Acks): string {
     const producer = Number(Object.entries(s.members).find(([, node]) => node.role === 'producer')?.[0] ?? 0);
-    const [replication = 0, produce = 0] = [2, producer].map((from) => linkFault(s.network, 'delayNs', from, 1));
-    if (replication + produce === 0) return '';
-    if (replication === produce) return `We delay every link by ${roundDuration(produce)}.`;
-    return `We delay broker links by ${roundDuration(replication)} and producer links by ${roundDuration(produce)}.`;
+    const replication = [1, 2, 3].map((node) => linkFault(s.network, 'delayNs', node, (node % 3) + 1));
+    const produce = [1, 2, 3].map((node) => linkFault(s.network, 'delayNs', producer, node));
+    const range = (delays: number[]): string => `${new Set(delays).size > 1 ? 'up to ' : ''}${roundDuration(Math.max(...delays))}`;
+    if (Math.max(...replication, ...produce) === 0) return '';
+    return `Delays: ${range(replication)} between replicas, ${range(produce)} to the producer`;
 }
 
 export const acks: Reducer<Acks> = {
@@ -77,6 +82,7 @@ export const acks: Reducer<Acks> = {
         settings: {},
         drops: [],
         epochs: {},
+        knownLeaders: {},
         network: clusterReducer.initial,
         holder: 0,
         outages: {},

@@ -13,6 +13,8 @@
     import { offsetX, layoutRow } from '../../kafka/partition/layout';
     import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
     import RecordBox from '../../kafka/partition/RecordBox.svelte';
+    import { connection } from '../../kafka/sandbox';
+    import { isIsolated, processLabel, type ClusterState } from '../../shared/cluster';
     import { clamp } from '../../shared/geometry';
     import { findConsumerNode, type Ownership, ownershipHistory } from '../ownership';
     import { buildProgressRow } from './rows';
@@ -22,6 +24,7 @@
         last: Ownership;
         at: number;
         names: readonly string[]; // The consumer groups to draw. For a second group, only its offsets are drawn.
+        cluster?: ClusterState | undefined; // If given, the faults of the broker and the links are drawn.
         frame: Frame;
         show: ReadonlySet<string>;
         rewound?: boolean; // Shows the state before the rebalance that followed a crash.
@@ -30,7 +33,7 @@
         onbead: (n: number) => void;
     }
 
-    let { state: s, last, at, names, frame, show, rewound = false, nameOf, beads, onbead }: Props = $props();
+    let { state: s, last, at, names, cluster, frame, show, rewound = false, nameOf, beads, onbead }: Props = $props();
     const PULSE_NS = 110e6;
     // A consumer is shown as silent after this fraction of the session timeout without a heartbeat.
     const LONG_SILENCE = 0.3;
@@ -41,6 +44,8 @@
     const { small, width, height } = $derived(frame);
     const findGroup = (state: Ownership, name: string | undefined) => state.groups.all.find((g) => g.name === name);
     const group = $derived(findGroup(s, names[0]));
+    const broker = $derived(group?.coordinator ?? 0);
+    const brokerFault = $derived(processLabel(cluster?.processes[broker]));
     const consumerLabel = (one: { client: string }): string =>
         findConsumerNode(s, one.client) ? nameOf(findConsumerNode(s, one.client)) : one.client.slice(0, 4);
 
@@ -93,7 +98,7 @@
             const row = memberSlots.length <= rows.length ? rows[i] : undefined;
             const y = row ? row.y + row.height / 2 : top + 14 + (i + 0.45) * memberPitch;
             const owns = s.partitions.flatMap((p, k) =>
-                ownershipHistory(s, names[0] ?? '', p.index).some((t) => t.client === slot.client && t.to === 0)
+                ownershipHistory(s, names[0] ?? '', p.index).some((t, n, all) => t.client === slot.client && (t.to === 0 || (t.stalled && n === all.length - 1 && reader.assignment.some((one) => one.partition === p.index))))
                     ? [k]
                     : [],
             );
@@ -102,7 +107,7 @@
                     ...slot,
                     reader,
                     y,
-                    owns: isActiveMember(reader) && !rewound ? owns : [],
+                    owns: (isActiveMember(reader) || cluster) && !rewound ? owns : [],
                     life: s.members[slot.node]?.life ?? 'running',
                 },
             ];
@@ -145,7 +150,8 @@
               ? 1
               : 0;
     const heading = $derived.by(() => {
-        if (show.has('heartbeats')) return `session timeout: ${timeoutMs / 1000} s (default: 45 s)`;
+        if (brokerFault) return `broker ${brokerFault}`;
+        if (show.has('heartbeats')) return `session timeout: ${timeoutMs / 1000} s (${width < 860 ? '' : 'Kafka’s '}default: 45 s)`;
         return rebalancing ? 'rebalancing' : 'partition assignment';
     });
 
@@ -172,11 +178,11 @@
 
 <Canvas {frame} {spots} {beads} {onbead}>
     {#if show.has('coordinator')}
-        <rect class="box" class:rebalancing {...coordinator} rx="6" />
+        <rect class="box" class:rebalancing={rebalancing && !brokerFault} class:down={brokerFault} data-anchor={cluster && broker} {...coordinator} rx="6" />
         <text class="title" x="13" y={small ? 22 : 29}>Group coordinator</text>
         <text class:accent-text={rebalancing} x={width - 14} y={small ? 22 : 28} text-anchor="end">{heading}</text>
-        {#if show.has('heartbeats') && width >= 780}
-            <text class="beat" x="210" y="28">Bars show the time since the last heartbeat.</text>
+        {#if show.has('heartbeats') && width >= (cluster ? 900 : 780)}
+            <text class="beat" x="210" y="28">{cluster ? 'It runs on the broker. ' : ''}Bars show the time since the last heartbeat.</text>
         {/if}
         {#each consumers as consumer, i (consumer.client)}
             {@const [x, y] = [13 + i * entryWidth, small ? 44 : 57]}
@@ -217,15 +223,16 @@
     {#each consumers as consumer (consumer.client)}
         {@const { y, life, reader } = consumer}
         {@const note = consumerStatus(consumer)}
+        {@const link = connection(cluster, consumer.node, broker)}
         {#each consumer.owns.flatMap((i) => rows[i] ?? []) as row, i (i)}
-            <Wire
+            <Wire color={link.color} lost={link.broken} progress={link.broken ? 0.5 : 1}
                 points={[
                     { x: row.right + 2, y: row.y + row.height / 2 },
                     { x: column - radius - 2, y: y + clamp(-9, (row.y + row.height / 2 - y) / 10, 9) },
                 ]}
             />
         {/each}
-        {#if show.has('heartbeats') && isActiveMember(reader) && !isDead(life)}
+        {#if show.has('heartbeats') && isActiveMember(reader) && !isDead(life) && !link.broken}
             {@const x = column + radius + (small ? 18 : 62)}
             {@const points = [
                 { x: column + radius, y },
@@ -235,15 +242,16 @@
             <path class="heartbeat" d={polylinePath(points)} />
             <g opacity={at - reader.heartbeatAt < PULSE_NS ? 1 : 0.25}><Wire {points} color="var(--k-control)" /></g>
         {/if}
+        {#if link.label}<text class="halo" x={column - radius - 12} y={y - 16} text-anchor="end" font-size="13" style:fill={link.color}>{link.label}</text>{/if}
         <Disc node={consumer.node} x={column} {y} r={radius} name={consumerLabel(consumer)} {life} />
         <text
             class:fault-text={isDead(life) || !isActiveMember(reader)}
             x={column}
-            y={y + radius + (small ? 14 : 17)}
+            y={y + radius + (small ? 14 : 17) + (cluster && isIsolated(cluster, consumer.node) ? 12 : 0)}
             text-anchor="middle">{note}</text
         >
     {/each}
-    {#if show.has('heartbeats') && consumers[0]}
+    {#if show.has('heartbeats') && consumers[0] && consumers.some((c) => isActiveMember(c.reader) && !connection(cluster, c.node, broker).broken)}
         {@const [x, y] = [column + radius + (small ? 33 : 50), consumers[0].y + pitch / 2]}
         <text class="beat halo" {x} {y} text-anchor="middle" transform="rotate(-90 {x} {y})">heartbeats</text>
     {/if}

@@ -4,6 +4,8 @@
     import type { LiveView } from '../../../walk/picture';
     import { describeRole } from '../../kafka/roles';
 
+    const MOMENTS = ['cause', 'revoked', 'resumed'];
+
     export const parts = [
         ...['partitions', 'group', 'coordinator', 'heartbeats', 'commits', 'repeats', 'both-groups', 'timeline'],
         // While the user is making a prediction, this part hides the consumers that took over the partitions after a
@@ -50,6 +52,7 @@
         selected = 0,
         attempt,
         sandbox,
+        cluster,
         nameOf,
         onbead,
     }: PictureProps<Ownership> = $props();
@@ -70,7 +73,7 @@
                 {...common}
                 {at}
                 frame={canvasFrame(width, split + (frame.small ? 0 : 32))}
-                beads={[]}
+                beads={beads.filter((bead) => !MOMENTS.includes(bead.at))} {cluster}
                 last={state}
                 {show}
                 {names}
@@ -79,7 +82,7 @@
                 {...common}
                 {at}
                 frame={canvasFrame(width, height - split + (frame.small ? 0 : 18))}
-                from={0}
+beads={beads.filter((bead) => MOMENTS.includes(bead.at))} from={0}
                 to={span}
                 {periods}
                 names={periods.map(() => names[0] ?? '')}

@@ -76,7 +76,7 @@
                 tenures: s.tenures.filter((t) => t.from <= until),
                 rounds: s.rounds.filter((round) => round.ns <= until),
             };
-            const rounds = showRounds || (period?.isAttempt && !crash) ? rebalanceRounds(past, name, start, until) : [];
+            const rounds = showRounds || (period?.isAttempt && !crash && !s.tenures.some((t) => t.stalled && t.to > start && t.to <= until)) ? rebalanceRounds(past, name, start, until) : [];
             const title = period?.title ?? `${groupTitle(name)} group`;
             const toX = (ns: number): number => timeToX(ns - start + from);
             return { title, toX, top, hidden, crash, rebalance: hidden ? undefined : rebalance, lanes, rounds };
@@ -91,7 +91,7 @@
         const orphan = lane && { x: timeToX(lane.pauses[0]?.from ?? from), y: lane.y };
         const newest = groups.at(-1);
         const moments = beads.map(
-            ({ at: part, ns }) => [part, { x: newest?.toX(ns) ?? 0, y: (newest?.top ?? 0) + head - 6 }] as const,
+            ({ at: part, ns }) => [part, { x: newest?.toX(ns) ?? 0, y: (newest?.top ?? 0) + head - 9 }] as const,
         );
         if (periods) return Object.fromEntries(moments);
         return { first: besideTitle(0), second: besideTitle(1), orphan };
@@ -102,12 +102,12 @@
     {#each groups as { title, toX, top, hidden, lanes, crash, rebalance, rounds } (title)}
         {@const bottom = (lanes.at(-1)?.y ?? top) + bar}
         {@const paused = lanes.filter((lane) => lane.pauses.length > 0).length}
-        <text class="title" x="4" y={top + head - (small ? 12 : 16)}>{title}</text>
-        {#if paused > 0 && !(periods && small)}
+        <text class="title" x="4" y={top + head - (periods ? 23 : small ? 12 : 16)}>{title}</text>
+        {#if paused > 0 && !periods}
             {@const elapsed = (rounds.at(-1)?.to ?? 0) - (rounds[0]?.from ?? 0)}
             <text class="accent-text" x={right} y={top + head - (small ? 12 : 16)} text-anchor="end"
                 >{paused} of {lanes.length}
-                {elapsed > 0 && !periods
+                {elapsed > 0
                     ? `paused; rebalance: ${(elapsed / 1e9).toFixed(1)} s`
                     : 'partitions paused'}</text
             >
@@ -119,8 +119,9 @@
             {#each tenures as tenure, i (i)}
                 {@const [x, room] = [toX(tenure.from), toX(tenure.to) - toX(tenure.from)]}
                 {@const owner = tenure.node ? nameOf(tenure.node) : tenure.client}
+{@const rival = tenures.slice(0, i).find((other) => other.to > tenure.from)}
                 <rect class="owned" {x} {y} width={Math.max(0, room - 1)} height={bar} rx="3" />
-                <text class="inside" x={x + 6} y={baseline}>{firstThatFits([`${owner} reads`, owner], room - 8)}</text>
+                <text class="inside" x={x + 6} y={baseline}>{firstThatFits([rival ? `${owner} overlaps with ${nameOf(rival.node)}` : `${owner} reads`, owner], room - 8)}</text>
             {/each}
             {#if hidden && crash}<text x={(toX(crash) + right) / 2} y={baseline}>?</text>{/if}
             {#each pauses as pause, i (i)}

@@ -27,8 +27,10 @@ function departureTime(s: Ownership, node: number): number | undefined {
 export function findPauses(s: Ownership, tenures: readonly Tenure[], at: number): Pause[] {
     return tenures.flatMap((tenure, i) => {
         const to = tenures[i + 1]?.from ?? at;
-        const orphaned = tenure.crashed || (departureTime(s, tenure.node) ?? Infinity) <= to;
-        return tenure.to > 0 && to > tenure.to ? [{ from: tenure.to, to, orphaned }] : [];
+        const orphaned = tenure.crashed || !!tenure.stalled || (departureTime(s, tenure.node) ?? Infinity) <= to;
+        // Periods overlap if a consumer keeps reading after the coordinator has removed it.
+        const from = Math.max(...tenures.slice(0, i + 1).map((t) => t.to || Infinity));
+        return to > from ? [{ from, to, orphaned }] : [];
     });
 }
 

@@ -25,6 +25,7 @@ interface View {
 function positionPointer(tenure: Tenure, lag: number, owner: string): Pointer {
     const pointer = { offset: tenure.position, side: 'above' } as const;
     if (tenure.crashed) return { ...pointer, label: `${owner} stopped here`, tone: 'fault' };
+    if (tenure.stalled) return { ...pointer, label: `${owner} stalled · lag ${lag}`, tone: 'fault' };
     if (tenure.to > 0) return { ...pointer, label: 'no consumer', tone: 'plain' };
     return { ...pointer, label: `${owner} · lag ${lag}` };
 }
@@ -47,7 +48,7 @@ export function buildProgressRow(
     const successor = all[tenures.length];
     const later = successor && p.replicas[p.leader]?.entries.find((entry) => entry.at > successor.from);
     const end = later?.offset ?? logEndOffset(p);
-    const tenure = tenures.at(-1);
+    const tenure = tenures.findLast((t) => t.to === 0) ?? tenures.at(-1);
     const position = tenure?.position ?? 0;
     const groupState = s.groups.all.find((g) => g.name === group);
     const committed =

@@ -48,7 +48,8 @@
             const crash = steps.indexOf('crash');
             const runs = crash < 0 ? [steps, []] : [steps.slice(0, crash + 1), steps.slice(crash + 1)];
             const bills = newBills(worker);
-            const billed = bills.filter(({ kind, state }) => !kind && (!state || state === 'duplicate')).length;
+            // An earlier order's bill can arrive late, so only a duplicate counts as a second bill.
+            const billed = bills.some(({ state }) => state === 'duplicate') ? 2 : Number(bills.some(({ kind, state }) => !kind && !state));
             const top = (i * height) / 2;
             const end = (bills[0]?.offset ?? 0) + 4;
             const row = layoutRow(bills, {
@@ -74,7 +75,7 @@
     const spots = $derived({
         'first-run': { x: left - 16, y: line + cell / 2 },
         'second-run': { x: left - 16, y: 2 * line + cell / 2 },
-        log: { x: width - 16, y: 3 * line + cell / 2 },
+        log: { x: left - 16, y: 3 * line + (small ? cell + 6 : cell / 2) },
         worker: { x: small ? 164 : 204, y: line / 2 },
         transaction: { x: small ? 144 : 180, y: (height + line) / 2 },
     });
@@ -94,7 +95,7 @@
         {#each runs as run, i (i)}
             {@const y = top + (i + 1) * line}
             {@const done = plan.filter((step) => run.includes(step))}
-            <text x="4" y={y + cell / 2 + 4}>run {i + 1}</text>
+            <text x="4" y={y + cell / 2 + 4} opacity={i > 0 && run.length === 0 ? 0.4 : 1}>run {i + 1}</text>
             {#each i === 0 ? plan : done as step, k (step)}
                 {@const undone = aborted && i === 0 && step !== 'read' && done.includes(step)}
                 <g class="step" class:undone class:done={done.includes(step)} data-done={done.includes(step)}>

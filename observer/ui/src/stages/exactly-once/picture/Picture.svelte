@@ -25,7 +25,7 @@
     import Canvas from '../../kafka/diagram/Canvas.svelte';
     import { canvasFrame, type MarkerPositions } from '../../kafka/diagram/shapes';
     import { findNodes, findWorkers, type Pipeline } from '../pipeline';
-    import { attemptStart } from '../../shared/attempt-start';
+    import { latestAttemptStart } from '../../kafka/sandbox';
     import Stack from '../../shared/Stack.svelte';
     import Consumers from './Consumers.svelte';
     import Crashes from './Crashes.svelte';
@@ -38,8 +38,9 @@
     import Transaction from './Transaction.svelte';
     import Worker from './Worker.svelte';
 
-    let { state, end, at, width, height, show, beads, asking, attempt, sandbox, onbead }: PictureProps<Pipeline> =
+    let { state, end, at, width, height, show, beads, asking, attempt, sandbox, cluster, onbead }: PictureProps<Pipeline> =
         $props();
+    const ROUTE_PARTS = ['producer', 'orders', 'committed'];
     const frame = $derived(canvasFrame(width, height));
     const { small } = $derived(frame);
     const last = $derived(end?.()?.state ?? state);
@@ -81,15 +82,15 @@
         {#snippet upper()}<Route
                 {state}
                 frame={canvasFrame(width, split)}
-                fromNs={attemptStart({ attempt, sandbox })}
-                beads={beads.filter((bead) => bead.at === 'committed')}
+                {cluster} fromNs={latestAttemptStart({ attempt, sandbox })}
+                beads={beads.filter((bead) => ROUTE_PARTS.includes(bead.at))}
                 {onbead}
             />{/snippet}
         {#snippet lower()}<Crashes
                 {state}
                 frame={canvasFrame(width, height - split)}
                 periods={latestAttempts(state, { attempt, sandbox })}
-                beads={beads.filter((bead) => bead.at !== 'committed')}
+                beads={beads.filter((bead) => !ROUTE_PARTS.includes(bead.at))}
                 {onbead}
             />{/snippet}
     </Stack>

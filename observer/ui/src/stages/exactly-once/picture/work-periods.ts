@@ -24,14 +24,17 @@ export const bothWorkers = (s: Pipeline, fromNs: number): WorkPeriod[] =>
 /** Returns the sandbox's current attempt, followed by the previous one. */
 export function latestAttempts(s: Pipeline, props: Pick<PictureProps<Pipeline>, 'attempt' | 'sandbox'>): WorkPeriod[] {
     const [node = 0] = findNodes(s, 'worker');
-    const guarantee = props.sandbox?.dials.guarantee;
-    const previous = (props.sandbox?.earlier ?? []).slice(-1).map(({ number, dials, fromNs, toNs }) => ({
-        title: `Attempt ${number}: ${dials.guarantee ?? ''}`,
-        guarantee: dials.guarantee,
-        node,
+    const periods = (props.sandbox?.earlier ?? []).map(({ number, dials: { guarantee }, fromNs }) => ({
+        title: `Attempt ${number}: ${guarantee ?? ''}`,
+        guarantee,
         fromNs,
-        toNs,
     }));
-    const fromNs = props.attempt?.value ? props.attempt.fromNs : Infinity;
-    return [{ title: `The ${guarantee ?? ''} worker`, guarantee, node, fromNs, toNs: Infinity }, ...previous];
+    if (props.attempt?.value || periods.length === 0) {
+        const guarantee = props.sandbox?.dials.guarantee;
+        const fromNs = props.attempt?.value ? props.attempt.fromNs : Infinity;
+        periods.push({ title: `The ${guarantee ?? ''} worker`, guarantee, fromNs });
+    }
+    // A period lasts until the next setup, because a repair can let the worker finish after the attempt has ended.
+    const endOf = (fromNs: number): number => s.setups.find((ns) => ns > fromNs) ?? Infinity;
+    return periods.slice(-2).reverse().map((period) => ({ ...period, node, toNs: endOf(period.fromNs) - 1 }));
 }

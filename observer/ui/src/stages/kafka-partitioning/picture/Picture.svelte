@@ -8,7 +8,7 @@
         'producer',
         'partitioner', // Shows how the producer chooses a partition.
         'hash-names', // Names the producer's hash function.
-        'consumer',
+        ...['consumer', 'consumer-1', 'consumer-2', 'consumer-3'],
         'topic', // Draws a frame around the partitions.
         'broker',
         'group', // Draws a frame around the consumers.
@@ -54,11 +54,12 @@
         wholeTopicAsBurst,
         numberWithinKey,
         processingOrder,
+        withConsumerProgress,
         type Burst,
         type Lane,
     } from '../scene';
     import Lamps from './Lamps.svelte';
-    import { attemptStart } from '../../shared/attempt-start';
+    import { connection, latestAttemptStart } from '../../kafka/sandbox';
     import Order from './Order.svelte';
     import Producer from './Producer.svelte';
     import Topic from './Topic.svelte';
@@ -74,6 +75,7 @@
         asking,
         attempt,
         sandbox,
+        cluster,
         onbead,
     }: PictureProps<History> = $props();
     const SANDBOX_SLOTS = 18;
@@ -85,9 +87,12 @@
     const bursts = $derived(show.has('history') ? [] : findBursts(last));
     const burst = $derived(
         sandbox
-            ? { ...wholeTopicAsBurst(s), from: attemptStart({ attempt, sandbox }) }
+            ? { ...wholeTopicAsBurst(s), from: latestAttemptStart({ attempt, sandbox }) }
             : (bursts.at(-1) ?? wholeTopicAsBurst(last)),
     );
+    const consumers = $derived(sandbox ? topicClients(s, 'consumer', burst.topic) : []);
+    const broker = $derived(sandbox ? (s.partitions[0]?.leader ?? 0) : 0);
+    const linkToBroker = (node: number) => connection(sandbox && cluster, node, broker);
     const tradeOff = $derived(show.has('trade-off'));
     const previous = $derived(bursts.slice(0, -1).findLast((one) => !tradeOff || one.topic === burst.topic));
     const compared = $derived(
@@ -122,7 +127,7 @@
             });
         const counts = [...compared, burst].flatMap((b) => partitionLanes(last, b));
         return {
-            lanes,
+            lanes: sandbox ? lanes.map((lane) => withConsumerProgress(s, lane, consumers[lane.partition] ?? 0)) : lanes,
             notes: showsKeys,
             minPitch: sandbox && 13,
             slots: Math.max(sandbox ? SANDBOX_SLOTS : 4, ...counts.map((lane) => lane.entries.length)),
@@ -195,6 +200,8 @@
             return { x: bulbPosition(layout.lamps, Math.max(0, wrong), lamps.length).x, y: layout.lamps.y - 7 };
         }
         if (!main || !own) return { x: 0, y: 0 };
+        const marked = bead.at.startsWith('consumer-') ? main.rows[Number(bead.at.slice(-1)) - 1] : own;
+        if (sandbox && marked && bead.at.startsWith('consumer')) return { x: marked.consumer.x - 6, y: marked.consumer.y };
         if (bead.at === 'topic' || bead.at === 'broker')
             return { x: main.box.x + (frame.small ? 196 : 222), y: main.box.y + 13 };
         if (bead.at === 'unread')
@@ -244,7 +251,7 @@
     {#each layout.topics as topic, i (i)}
         <Topic
             layout={topic}
-            consumers={sandbox ? topicClients(s, 'consumer', burst.topic) : []}
+            {consumers} {broker} links={consumers.map(linkToBroker)}
             title={topicTitle(i)}
             small={frame.small}
             showLag={show.has('lag')}
@@ -260,6 +267,7 @@
                 {node}
                 {box}
                 {topic}
+ link={linkToBroker(node)}
                 name={producers.length > 1 ? (s.members[node]?.name ?? '') : 'producer'}
                 partitioner={show.has('partitioner') ? partitionerName(node) : ''}
                 choice={isIdle(node) ? undefined : latestProduced(s, burst, node, focus)}

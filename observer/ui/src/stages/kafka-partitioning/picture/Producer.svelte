@@ -3,12 +3,14 @@
     import { Chose_How as How } from '../../../wire/gen/producer_pb';
     import { offsetX } from '../../kafka/partition/layout';
     import type { ProducedRecord } from '../../kafka/topics';
+    import type { Connection } from '../../kafka/sandbox';
     import type { Box, TopicLayout } from '../layout';
 
     interface Props {
         node: number;
         box: Box;
         topic: TopicLayout;
+        link: Connection;
         name: string;
         partitioner: string; // The partitioner is hidden if this is empty.
         choice: ProducedRecord | undefined;
@@ -17,7 +19,7 @@
         shared: boolean; // True if there are other producers. Only the chosen route is then drawn, to avoid clutter.
     }
 
-    let { node, box, topic, name, partitioner, choice, namesHash, small, shared }: Props = $props();
+    let { node, box, topic, link, name, partitioner, choice, namesHash, small, shared }: Props = $props();
     const hashes = $derived(partitioner === 'murmur2' || partitioner === 'crc32');
     const hash = $derived(
         !namesHash
@@ -46,7 +48,7 @@
             .map(({ lane, row }) => ({
                 partition: lane.partition,
                 y: row.y + row.height / 2,
-                chosen: lane.partition === choice?.partition,
+                chosen: !link.broken && lane.partition === choice?.partition,
             }))
             .filter((one) => one.chosen || !shared)
             .sort((a, b) => Number(a.chosen) - Number(b.chosen)),
@@ -65,7 +67,7 @@
     {/if}
     {#each topic.alone ? [] : routes as { partition, y, chosen } (partition)}
         <g class="route" class:chosen>
-            <path d={routePath(y)} />
+            <path d={routePath(y)} style:stroke={link.color} stroke-dasharray={link.broken ? '3 5' : undefined} />
             {#if chosen}<path class="head" d="M{topic.box.x + 4} {y}l-9 -5v10z" />{/if}
         </g>
     {/each}
@@ -73,6 +75,7 @@
     <text x={middle.x} y={middle.y + (!rule ? 5 : small ? -4 : -8)} font-size={!small ? 18 : rule ? 13 : 15}
         >{name}</text
     >
+    {#if link.label}<text x={small ? box.x + 44 : middle.x} y={box.y + (small ? 14 : -8)} font-size="13" style:fill={link.color}>{link.label}</text>{/if}
     {#if rule}<text
             class="rule"
             x={middle.x}

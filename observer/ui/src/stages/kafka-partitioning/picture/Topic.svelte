@@ -2,6 +2,7 @@
 <script lang="ts">
     import { offsetX } from '../../kafka/partition/layout';
     import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
+    import type { Connection } from '../../kafka/sandbox';
     import type { TopicLayout } from '../layout';
 
     interface Props {
@@ -13,9 +14,11 @@
         showFast: boolean; // Adds the label "fast" to consumers that are neither slow nor paused.
         showGroup: boolean;
         consumers: readonly number[]; // The node that reads each partition.
+        links: readonly Connection[]; // Each consumer's connection to the broker.
+        broker: number;
     }
 
-    let { layout, title, small, showLag, showPace, showFast, showGroup, consumers }: Props = $props();
+    let { layout, title, small, showLag, showPace, showFast, showGroup, consumers, links, broker }: Props = $props();
     const OVERLOADED = 4; // A consumer with this much lag is highlighted.
     const box = $derived(layout.box);
 </script>
@@ -28,7 +31,7 @@
     >
 {/if}
 {#if title}
-    <rect class="topic" {...box} rx="6" />
+    <rect class="topic" data-anchor={broker} {...box} rx="6" />
     <text class="title" x={box.x + 6} y={box.y + 17} font-size={small ? 13 : 15}>{title}</text>
 {/if}
 {#each layout.rows as { lane, row, consumer, wire } (lane.partition)}
@@ -56,8 +59,10 @@
                   ? [notes.join(', ')]
                   : [name, notes.join(', ')]}
         {@const size = layout.alone ? (small ? 15 : 20) : small || consumer.height < 38 ? 12 : 16}
-        <g class="consumer" class:hindered class:trouble={showLag && lane.lag >= OVERLOADED} data-lag={lane.lag}>
-            {#if !crowded}<path
+        {@const link = links[lane.partition]}
+        <g class="consumer" style:color={link?.color} class:hindered class:trouble={showLag && lane.lag >= OVERLOADED} data-lag={lane.lag}>
+            {#if link?.label}<text class="note halo" x={consumer.x - 48} y={row.y - 5} font-size="13">{link.label}</text>{/if}
+            {#if !crowded}<path stroke-dasharray={link?.broken ? '3 5' : undefined}
                     d="M{x} {row.y + row.height}V{wire}H{layout.alone ? middle : consumer.x + 12}V{consumer.y +
                         consumer.height}"
                 />{/if}

@@ -22,6 +22,7 @@
         'history', // Highlights the records that retention has kept but compaction has removed.
         'offline', // Labels the consumers that have stopped reading.
         'race', // Lets a caption point at the sandbox's timeline.
+        'producer', // Lets a caption point at the sandbox's producer.
         'offset-map',
         'new-segment', // Shows what the cleaner has copied so far.
         'fetch', // Shows where a new consumer starts, and the gap that it skips.
@@ -31,7 +32,7 @@
         parts: () => ['lanes', 'segments', 'table', 'mistakes'],
         describe: describeRole,
         aboveDetails: true,
-        minHeight: (_state, _width, shown) => (shown?.includes('tombstone') ? 380 : 320),
+        minHeight: (_state, _width, shown) => (shown?.includes('tombstone') ? 450 : 320),
     };
 </script>
 
@@ -39,6 +40,8 @@
     import { placeCaptionMarkers, nearbySpots } from '../../../walk/beads';
     import Numeral from '../../../walk/Numeral.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
+    import NodeChain from '../../kafka/diagram/NodeChain.svelte';
+    import { connection, latestAttemptStart } from '../../kafka/sandbox';
     import type { History } from '../../kafka/history';
     import { scaledFrame } from '../../kafka/partition/frame';
     import { recordCenter, type Pointer, type RowRecord, type Span } from '../../kafka/partition/layout';
@@ -75,6 +78,7 @@
         beads,
         attempt: anyAttempt,
         sandbox,
+        cluster,
         onbead,
     }: PictureProps<History> = $props();
     // The walkthrough's hands-on step, in which the reader chooses a start offset.
@@ -82,7 +86,7 @@
     const s = $derived(attempt?.value ? withReadsSince(state, attempt.fromNs) : state);
     const startOffset = $derived(Number(attempt?.value ?? 0));
     const ONE_RECORD_BYTES = 100; // A segment size so small that each segment holds only one batch.
-    const frame = $derived(scaledFrame(width, height));
+    const frame = $derived({ ...scaledFrame(width, height), ...(sandbox && { scale: 1, width, height }) });
     const last = $derived(end?.()?.state ?? s);
     const [main, other] = $derived(topicLogs(s));
     const keys = $derived(logKeys(topicLogs(last)[0]));
@@ -90,7 +94,7 @@
     const brokerDown = $derived(!!main && s.members[main.leader]?.life !== 'running');
 
     const consumerName = (node: number) => s.members[node]?.name ?? 'your consumer';
-    const isOffline = (node: number) => !!s.paused[node] || s.members[node]?.life !== 'running';
+    const isOffline = (node: number) => !!s.paused[node] || s.members[node]?.life !== 'running' || connection(cluster, node, main?.leader ?? 0).broken;
     // Returns the consumers to draw. When two topics are compared, only the newest consumer of each is drawn.
     const visibleConsumers = (p: Partition) => topicConsumers(last, p.topic).slice(compares ? -1 : 0);
 
@@ -233,8 +237,8 @@
             const title = crashed ? 'The log after the crash' : 'The log';
             return [buildLog(main, title), { ...plain, title: "The cleaner's new file", records }];
         }
+        if (sandbox) return [buildLog(main, 'The broker’s log, with each record’s offset below it')];
         const shrunk =
-            !sandbox &&
             show.has('tombstone') &&
             [s, last].some(({ settings }) => Number(settings[main.leader]?.segment_bytes) <= ONE_RECORD_BYTES);
         return [buildLog(main, shrunk ? 'In this scene, each new record starts a new segment.' : '')];
@@ -243,7 +247,7 @@
     function buildTableRows(p: Partition, policy: string): TableRow[] {
         return visibleConsumers(p).flatMap((node): TableRow[] => {
             const name = attempt ? 'prices found' : consumerName(node);
-            const markErrors = show.has('mistakes') && consumerPosition(s, node) === logEndOffset(p);
+            const markErrors = show.has('mistakes') && (consumerPosition(s, node) === logEndOffset(p) || (!!sandbox && isOffline(node)));
             const count = new Set(s.consumed.filter((read) => read.node === node).map((read) => read.offset)).size;
             const old = s.discarded[node];
             const note = old
@@ -273,12 +277,18 @@
     // Reserve a row for each table that a consumer will rebuild, so that the layout does not shift.
     const reserved = $derived(rows.length + Object.keys(last.discarded).length - Object.keys(s.discarded).length);
     const raceBox = $derived({ x: 16, y: frame.height - 96, width: frame.width - 32, height: 96 });
+    const chainBox = $derived({ ...raceBox, y: raceBox.y - 58, height: 36 });
+    const stops = $derived(['producer', 'broker', 'consumer'].map((role) => ({
+        node: Number(Object.entries(s.members).find(([, member]) => member.role === role)?.[0] ?? 0),
+        lines: [role],
+    })));
     const layout = $derived(
-        layoutLogsAndTable(sandbox ? { ...frame, height: raceBox.y } : frame, logs, keys.length, reserved),
+        layoutLogsAndTable(sandbox ? { ...frame, height: chainBox.y - 10 } : frame, logs, keys.length, reserved),
     );
 
     function markerPosition(bead: Bead): Point {
-        if (bead.at === 'race') return { x: raceBox.x + raceBox.width - 14, y: raceBox.y + 39 };
+        if (bead.at === 'race') return { x: raceBox.x + (frame.small ? 250 : 310), y: raceBox.y + 39 };
+        if (bead.at === 'producer') return chainBox;
         const { table } = layout;
         const log = layout.logs[bead.at === 'other-topic' || bead.at === 'new-segment' ? 1 : 0];
         if (bead.at === 'table' || bead.at === 'offset-map' || bead.at === 'mistakes') {
@@ -358,9 +368,9 @@
         <Log layout={log} {keys} {cleaner} namesDirty={show.has('dirty')} small={frame.small} />
     {/each}
     {#if rows.length > 0}<Table layout={layout.table} {keys} {rows} small={frame.small} />{/if}
-    {#if sandbox}<Race
+    {#if sandbox}<NodeChain {stops} {cluster} box={chainBox} gap={frame.width / 6} small={frame.small} /><Race
             {state}
-            tombstone={anyAttempt?.value ? deletion : undefined}
+            tombstone={deletion && deletion.at >= latestAttemptStart({ attempt: anyAttempt, sandbox }) ? deletion : undefined}
             {at}
             box={raceBox}
             small={frame.small}

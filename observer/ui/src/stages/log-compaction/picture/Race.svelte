@@ -19,7 +19,7 @@
     const removedAt = $derived(
         topicLogs(s)[0]?.cleaner.removed.find((one) => one.offset === tombstone?.offset)?.removedAt,
     );
-    const returnedAt = $derived(s.consumed.find((read) => read.from > from)?.from);
+    const returnedAt = $derived(s.consumed.find((read) => read.offset >= (tombstone?.offset ?? 0))?.to);
     const bars = $derived([
         {
             name: 'tombstone',
@@ -30,7 +30,7 @@
         {
             name: 'consumer',
             ns: (returnedAt ?? at) - from,
-            note: returnedAt ? 'back after' : 'still offline after',
+            note: returnedAt ? 'continued after' : 'nothing new read for',
             color: 'var(--brass-g)',
         },
     ]);
@@ -41,6 +41,9 @@
 
 <g font-size={small ? 12 : 15}>
     <text class="strong" x={box.x} y={box.y + 14}>Time since the deletion</text>
+    {#if tombstone && !removedAt && !small}
+        <text x={box.x + box.width} y={box.y + 14} text-anchor="end" font-size="13">Here, the cleaner runs only after new records are written.</text>
+    {/if}
     {#each bars as { name, ns, note, color }, i (name)}
         {@const y = box.y + 26 + 32 * i}
         <text x={box.x} y={y + 18}>{name}</text>

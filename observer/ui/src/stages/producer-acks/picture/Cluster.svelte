@@ -9,7 +9,8 @@
     import { recordCenter, layoutRow, type Pointer } from '../../kafka/partition/layout';
     import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
     import RecordBox from '../../kafka/partition/RecordBox.svelte';
-    import { processLabel } from '../../shared/cluster';
+    import { connection } from '../../kafka/sandbox';
+    import { processLabel, type ClusterState } from '../../shared/cluster';
     import { clamp } from '../../shared/geometry';
     import { describeDelays, type Acks } from '../acks';
     import { latestBurst, replicaRecords, replicaNodes, producerStatus, reconstructWriteTiming } from '../writes';
@@ -20,6 +21,7 @@
         last: Acks;
         at: number;
         start?: number; // The first offset to draw.
+        cluster?: ClusterState | undefined; // If given, the faults of nodes and links are drawn.
         frame: Frame;
         show: ReadonlySet<string>;
         // If given, brokers are labeled with their node names, which the user types in commands.
@@ -28,7 +30,7 @@
         onbead: (n: number) => void;
     }
 
-    let { state: s, last, at, start = 0, frame, show, nameOf, beads, onbead }: Props = $props();
+    let { state: s, last, at, start = 0, cluster, frame, show, nameOf, beads, onbead }: Props = $props();
     const { small } = $derived(frame);
     const fontSize = $derived(small ? 12 : 15);
     const p = $derived(s.partitions[0]);
@@ -43,7 +45,8 @@
         if (fault) return fault;
         const life = s.members[node]?.life;
         if (isDead(life)) return life === 'powerless' ? 'no power' : 'crashed';
-        if (life === 'paused') return 'stalled';
+        if (life === 'paused') return cluster ? 'paused' : 'stalled';
+        if (cluster && p?.leader !== node && s.knownLeaders[node] === node) return 'stale leader';
         return p?.leader === node ? 'leader' : 'follower';
     }
 
@@ -92,11 +95,14 @@
     );
     const acks = $derived(!record ? s.settings.acks : record.acks < 0 ? 'all' : record.acks);
     const status = $derived(record && producerStatus(s, newest.findLast((c) => c.sentAt > 0) ?? record));
-    const leader = $derived(brokerBox(p?.leader));
+    const producerNode = $derived(Number(Object.entries(s.members).find(([, one]) => one.role === 'producer')?.[0] ?? 0));
+    const recipient = $derived(record?.broker && brokerStatus(record.broker) === 'stale leader' ? record.broker : p?.leader);
+    const leader = $derived(brokerBox(recipient));
+    const producerLink = $derived(connection(cluster, producerNode, recipient ?? 0));
     // A write's arrows are hidden once the leader that handled it has crashed or been replaced.
-    const wired = $derived(!isDown(p?.leader) && (write?.leader ?? (record?.ackedAt ? 0 : p?.leader)) === p?.leader);
+    const wired = $derived(!isDown(recipient) && !producerLink.broken && (write?.leader ?? (record?.ackedAt ? 0 : recipient)) === recipient);
     const fetches = $derived(
-        write?.fetches.filter((copy) => copy.sent <= at && s.members[copy.node]?.life === 'running') ?? [],
+        write?.fetches.filter((copy) => copy.sent <= at && s.members[copy.node]?.life === 'running' && !connection(cluster, copy.node, recipient ?? 0).broken) ?? [],
     );
     const port = $derived(producer.y + Math.min(78, (layout.brokers[0]?.height ?? 0) / 2));
     const rejected = $derived(
@@ -119,6 +125,8 @@
     );
 
     const controllerText = $derived.by(() => {
+        const host = s.controller.node;
+        if (cluster) return [`on broker ${host}`, processLabel(s.members[host]) ? '(not running)' : ''];
         if (isDown(p?.leader) || !p?.leader)
             return [`timeout: ${Number(s.settings.session_ms ?? 0) / 1000} s`, '(default: 9 s)'];
         return [`elected broker ${p.leader}`];
@@ -159,7 +167,7 @@
     <rect
         class="box"
         {...producer}
-        data-anchor={Object.entries(s.members).find(([, one]) => one.role === 'producer')?.[0]}
+        class:down={processLabel(s.members[producerNode])} data-anchor={producerNode}
         rx="6"
     />
     <text class="title" x={producer.x + 10} y={producer.y + (small ? 19 : 26)}>Producer</text>
@@ -195,11 +203,15 @@
         <text x={producer.x + 10} y={producer.y + (small ? 47 : 96)}>copies kept: ?</text>
     {/if}
 
+    {#if leader && producerLink.label}
+        {#if !write || !wired}<Wire points={produceRequestPath(layout, leader)} color={producerLink.color} lost={producerLink.broken} progress={producerLink.broken ? 0.6 : 1} />{/if}
+        <text class="halo" x={small ? frame.width - 110 : producer.x} y={small ? 85 : producer.y - 12} style:fill={producerLink.color}>{small ? '' : `to broker ${recipient}: `}{producerLink.label}</text>
+    {/if}
     {#if show.has('controller')}
-        <rect class="box" {...controller} rx="6" />
-        <text class="title" x={controller.x + 8} y={controller.y + 19}>Controller</text>
+        <rect class="box" data-anchor={nodes.includes(s.controller.node) ? undefined : s.controller.node} {...controller} rx="6" />
+        <text class="title" x={controller.x + (small ? 8 : 18)} y={controller.y + 19}>Controller</text>
         {#each small ? controllerText : [controllerText.join(' ')] as line, i (i)}
-            <text x={controller.x + 8} y={controller.y + 38 + i * 16} font-size="12">{line}</text>
+            <text x={controller.x + (small ? 8 : 18)} y={controller.y + 38 + i * 16} font-size="12">{line}</text>
         {/each}
     {/if}
 
@@ -208,7 +220,7 @@
         <text
             class="accent-text halo"
             x={outline.x + outline.width - 26}
-            y={outline.y + (small ? 1 : 3)}
+            y={outline.y + (small ? 1 : cluster ? -4 : 3)}
             text-anchor="end"
             >{show.has('minimum')
                 ? `ISR (min.insync.replicas=${s.settings.min_insync_replicas})`
@@ -220,6 +232,7 @@
     {#each brokers as { node, box, row, role } (node)}
         {@const middle = box.y + box.height / 2}
         {@const failed = role !== 'leader' && role !== 'follower'}
+        {@const link = connection(cluster, node, p?.leader || node)}
         <g data-broker={node}>
             <rect
                 class="box"
@@ -237,6 +250,7 @@
                 y={middle + fontSize + 2}>{role}</text
             >
             <PartitionRow {row} />
+            {#if link.label}<text class="halo" x={box.x + box.width - 16} y={box.y + box.height - 7} text-anchor="end" style:fill={link.color}>to the leader: {link.label}</text>{/if}
             {#if !row.slots.some((slot) => slot.record) && !show.has('acks')}
                 <text x={(row.left + row.right) / 2} y={middle + 4} text-anchor="middle">replica of the partition</text>
             {/if}

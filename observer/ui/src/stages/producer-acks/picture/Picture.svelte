@@ -15,7 +15,7 @@
         parts: () => ['replicas', 'isr', 'acks', 'buffer'],
         describe: describeRole,
         aboveDetails: true,
-        minHeight: () => 300,
+        minHeight: (_state, _width, shown) => (shown ? 400 : 300),
         labelsProcesses: true,
     };
 </script>
@@ -23,7 +23,7 @@
 <script lang="ts">
     import type { PictureProps } from '../../../walk/picture';
     import { canvasFrame } from '../../kafka/diagram/shapes';
-    import { attemptStart } from '../../shared/attempt-start';
+    import { latestAttemptStart } from '../../kafka/sandbox';
     import type { Acks } from '../acks';
     import { withWritesSince } from '../writes';
     import Cluster from './Cluster.svelte';
@@ -54,8 +54,8 @@
 {#if show.has('compare')}
     <Comparison {state} {frame} latency={show.has('latency')} {beads} {onbead} />
 {:else if sandbox}
-    {@const { recent, start } = withWritesSince(state, attemptStart({ attempt, sandbox }))}
-    <Cluster state={recent} last={recent} {start} {at} {frame} {show} {beads} {onbead} />
+    {@const { recent, start } = withWritesSince(state, latestAttemptStart({ attempt, sandbox }))}
+    <Cluster state={recent} last={recent} {cluster} {start} {at} {frame} {show} {beads} {onbead} />
 {:else if crash}
     <Cluster state={crash.state} last={crash.state} at={crash.at} {frame} {show} {beads} {onbead} />
 {:else}
