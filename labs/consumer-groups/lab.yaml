@@ -423,6 +423,7 @@ sandbox:
           until: [{event: consumer.Began partition=$orphan, after: removed, as: resumed, catch: "heir = node"}]
           optional: true
           waits_for: the other consumers to rejoin the group
+        - {if: "{heir} > 0 and {strategy} = 1", until: [{event: consumer.Began, count: 3, after: removed}], within_ms: 2000, optional: true}
         - wait_ms: 500
       readings:
         - {as: paused, measure: "count event='consumer.Began'", from: cause}

@@ -344,7 +344,9 @@ static void describe_registered_broker(struct tracker *t, uint32_t broker)
         return;
     struct incident_step *s = step_add_reaction(x, "registered", t->now);
     s->about |= node_bit(broker);
-    step_say(s, "%s %s again.", NAMES(t, s->about), set_size(t->members) > 1 ? "registered with the cluster" : "was ready to serve requests");
+    step_say(s, "%s %s again.", NAMES(t, s->about),
+             set_size(t->members) > 1 ? "registered with the cluster"
+                                      : "was ready to serve requests");
 }
 
 /* Every broker reports each change, and some do so much later. Only the first report after a

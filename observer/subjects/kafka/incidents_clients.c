@@ -206,7 +206,11 @@ void kafka_narrate_appended(struct tracker *t, const void *trace)
             ARROW(t, x, tracker_input(t), .step = "replicated");
         } else if (s->count == 1) {
             step_say(s, "n%u%s appended the batch at offset %" PRId64 ".", t->now.node,
-                     set_size(t->members) == 1 ? "" : m->leader_epoch < p->epoch ? ", which did not know that it was no longer the leader," : ", the leader,", m->offset);
+                     set_size(t->members) == 1 ? ""
+                     : m->leader_epoch < p->epoch
+                         ? ", which did not know that it was no longer the leader,"
+                         : ", the leader,",
+                     m->offset);
         }
     }
 }
@@ -301,7 +305,8 @@ void kafka_narrate_failed(struct tracker *t, const void *trace)
     if (s && ++s->total == 1)
         describe_failed_write(t, s, b, rejected ? m->why : NULL);
     else if (s)
-        step_say(s, "The request failed %s, most recently %s.", TIMES(s->total), rejected ? PHRASE("with the error %s", m->why) : "because no response arrived");
+        step_say(s, "The request failed %s, most recently %s.", TIMES(s->total),
+                 rejected ? PHRASE("with the error %s", m->why) : "because no response arrived");
     x = rejected ? NULL : cause_of_no_reply(t, t->now.node, node_bit(b->broker), b->sent.ns);
     bool indirect = !x;
     /* If no fault separates the producer from the leader, look for one between the leader and its
@@ -466,7 +471,8 @@ void kafka_narrate_membership_change(struct tracker *t, const void *trace)
                  t->now.node, who.text);
     else if (expired)
         step_say(
-            s, "The group coordinator on n%u removed %s from the group %s after the last heartbeat.",
+            s,
+            "The group coordinator on n%u removed %s from the group %s after the last heartbeat.",
             t->now.node, who.text, DURATION(m->silent_ns));
     else
         step_say(s, "%s %s the consumer group.", who.text, key);
@@ -526,8 +532,8 @@ void kafka_narrate_consumer_read(struct tracker *t, const void *trace)
         return;
     struct incident_step *s = step_add_reaction(x, "read", t->now);
     s->minor = true;
-    step_say(s, "n%u continued reading partition %u and finished processing offset %" PRId64 ".", node, m->partition,
-             m->offset);
+    step_say(s, "n%u continued reading partition %u and finished processing offset %" PRId64 ".",
+             node, m->partition, m->offset);
     struct entry response;
     struct display_style style = {0};
     if (timeline_get(t->timeline, link->heard.ordinal, &response))
@@ -535,8 +541,8 @@ void kafka_narrate_consumer_read(struct tracker *t, const void *trace)
     if (style.category == CATEGORY_DATA)
         ARROW(t, x, link->heard.ordinal, .step = "read");
     if (!x->has_result)
-        incident_result(x, STATE(RECOVERED), "n%u finished its next record %s after the repair", node,
-                        DURATION(incident_age(t, x)));
+        incident_result(x, STATE(RECOVERED), "n%u finished its next record %s after the repair",
+                        node, DURATION(incident_age(t, x)));
 }
 
 void kafka_narrate_worker_wrote(struct tracker *t, const void *trace)

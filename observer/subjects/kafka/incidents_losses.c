@@ -41,7 +41,8 @@ static void report_loss(struct tracker *t, struct partition_story *p,
             b->offset < range.from || b->offset >= range.to)
             continue;
         s = step_add_harm(t, x, "lost records", FACT(LOST), node_bit(range.broker));
-        step_say(s, "n%u had already taken over the partition without this batch.", p->acting_leader);
+        step_say(s, "n%u had already taken over the partition without this batch.",
+                 p->acting_leader);
         incident_harm_headline(x, s, "n%u acknowledged the write, but it was lost", range.broker);
     }
 }

@@ -149,7 +149,8 @@ static bool claim_partitions(const struct tracker *t, const struct incident *x,
            CLAUSE("%s can send heartbeats but cannot work with a majority of the brokers",
                   NAMES(t, h->stuck.brokers)),
            .scope = acks);
-    WRITES(WAITING, h->leaderless.partitions, set_size(t->members) > 1 ? "a new leader takes over" : "the broker is ready");
+    WRITES(WAITING, h->leaderless.partitions,
+           set_size(t->members) > 1 ? "a new leader takes over" : "the broker is ready");
     WRITES(WAITING, h->stalled.partitions,
            CLAUSE("%s leaves the in-sync replicas",
                   agree(h->stalled.brokers, NAMES(t, h->stalled.brokers),
@@ -162,9 +163,10 @@ static bool claim_partitions(const struct tracker *t, const struct incident *x,
     bool healthy = !o->n_claims;
     WRITES(BLOCKED, h->unreached, "no producer can reach the leader");
     WRITES(WORKS, UINT64_MAX,
-           healthy && t->in_lab_sandbox && set_size(t->members) == 1 ? "the broker is running" : healthy ? "every partition has a leader"
-                   : CLAUSE("%s %s a leader", PARTITIONS(left),
-                            left & (left - 1) ? "each have" : "has"));
+           healthy && t->in_lab_sandbox && set_size(t->members) == 1 ? "the broker is running"
+           : healthy ? "every partition has a leader"
+                     : CLAUSE("%s %s a leader", PARTITIONS(left),
+                              left & (left - 1) ? "each have" : "has"));
 #undef WRITES
     if (h->exposed.brokers)
         outlook_append(o,
@@ -359,9 +361,12 @@ static void describe_consumption(const struct tracker *t, struct outlook *o)
     if (group && unread) {
         outlook_append(o, "No member of the group can read %s%s.",
                        unread == all ? "any partition" : PARTITIONS(unread),
-                       silent ? "" : active ? " until the rebalance is complete" : ", because the group is empty");
+                       silent   ? ""
+                       : active ? " until the rebalance is complete"
+                                : ", because the group is empty");
         if (silent)
-            outlook_append(o, "The coordinator waits for %s until the session timeout expires.", NAMES(t, silent));
+            outlook_append(o, "The coordinator waits for %s until the session timeout expires.",
+                           NAMES(t, silent));
         if (o->state != STATE(BLOCKED))
             o->state = active ? STATE(UNFOLDING) : STATE(BLOCKED);
     } else if (group) {

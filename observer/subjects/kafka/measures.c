@@ -98,7 +98,8 @@ static void on_record_sent(struct key_history *w, const Producer__Chose *m)
 static void on_record_read(struct key_history *w, const Consumer__Read *m, uint64_t ordinal)
 {
     uint32_t i = 0;
-    while (i < w->n && (w->sent[i].read || w->sent[i].partition != m->partition || w->sent[i].value != nonzero_hash(m->value)))
+    while (i < w->n && (w->sent[i].read || w->sent[i].partition != m->partition ||
+                        w->sent[i].value != nonzero_hash(m->value)))
         i++;
     if (i == w->n)
         return; /* Ignore a record that was sent before the measured interval. */
@@ -171,7 +172,8 @@ static void measure_unread_records(struct taking *t)
     uint32_t n = 0;
     for (const struct key_history *w = keys; w < keys + SLOTS; w++)
         for (uint32_t i = 0; i < w->n; i++)
-            n += !w->sent[i].read && (!partition || w->sent[i].partition == strtoul(partition, NULL, 10));
+            n += !w->sent[i].read &&
+                 (!partition || w->sent[i].partition == strtoul(partition, NULL, 10));
     taking_is(t, n, "%u records were produced but not read", n);
     free_key_histories(keys);
 }

@@ -161,7 +161,11 @@ it('states the delay of the links that it draws, not of the latest link command'
 
 it('shows a partition as paused from a cut until its consumer reads again', () => {
     const t = takeover();
-    const setCut = (cut: boolean) => t.event(0, { case: 'operator', value: { command: { verb: { case: 'link', value: { from: 1, to: 3, cut } } } } });
+    const setCut = (cut: boolean) =>
+        t.event(0, {
+            case: 'operator',
+            value: { command: { verb: { case: 'link', value: { from: 1, to: 3, cut } } } },
+        });
     const isRead = () => ownershipHistory(t.state, group, 0).some(({ to }) => to === 0);
     setCut(true);
     expect(isRead()).toBe(false);

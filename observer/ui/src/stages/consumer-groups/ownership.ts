@@ -3,7 +3,12 @@ import type { Reducer } from '../../model/fold';
 import type { Happening } from '../../model/happening';
 import { isDead } from '../../model/processes';
 import type { Began, GaveBack, Read } from '../../wire/gen/consumer_pb';
-import { Group_State as State, Member_What as What, type Group as Transition, type Member } from '../../wire/gen/kafka_pb';
+import {
+    Group_State as State,
+    Member_What as What,
+    type Group as Transition,
+    type Member,
+} from '../../wire/gen/kafka_pb';
 import { isActiveMember, findProgress, type Group } from '../kafka/groups';
 import { connection } from '../kafka/sandbox';
 import { topics, type Topics } from '../kafka/topics';

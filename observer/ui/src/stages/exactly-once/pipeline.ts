@@ -2,7 +2,13 @@
 // transaction coordinator.
 import type { Reducer } from '../../model/fold';
 import type { Happening } from '../../model/happening';
-import { Transaction_State, type Bookmark, type Marker, type Record as StoredRecord, type Transaction } from '../../wire/gen/kafka_pb';
+import {
+    Transaction_State,
+    type Bookmark,
+    type Marker,
+    type Record as StoredRecord,
+    type Transaction,
+} from '../../wire/gen/kafka_pb';
 import type { Marked, Took } from '../../wire/gen/worker_pb';
 import { delayLabel } from '../kafka/delay';
 import { findProgress } from '../kafka/groups';
@@ -100,7 +106,8 @@ function apply(before: Pipeline, h: Happening): Pipeline {
     const body = h.event.body;
     if (body.case === 'operator') {
         const { command, automatic } = body.value;
-        if (automatic && command?.verb.case === 'restart') return { ...s, setups: [...s.setups, h.ns].slice(-STEPS_MAX) };
+        if (automatic && command?.verb.case === 'restart')
+            return { ...s, setups: [...s.setups, h.ns].slice(-STEPS_MAX) };
         if (command?.verb.case === 'link' && (command.verb.value.from || command.verb.value.to)) return s;
         return { ...s, delay: delayLabel(command) ?? s.delay };
     }

@@ -276,7 +276,8 @@ function onAppended(s: Topics, h: Happening, m: Appended): Topics {
         const entries = [...recordsBelow(p.replicas[h.node], offset), ...replicated].slice(-entriesMax);
         return {
             replicas: { ...p.replicas, [h.node]: { end, entries, event: h.ordinal } },
-            ...(m.follower ? {} : { leader: h.node }),
+            // A stale leader keeps appending in its old epoch.
+            ...(m.follower || m.leaderEpoch < p.epoch ? {} : { leader: h.node }),
         };
     });
 }
@@ -296,7 +297,7 @@ function onRecord(s: Topics, h: Happening, m: RecordEvent): Topics {
     };
     const next = updatePartition(s, m.topic, m.partition, h, (p) => {
         const replica = p.replicas[h.node];
-        return replica && p.leader === h.node && (replica.entries.at(-1)?.offset ?? -1) < offset
+        return replica && (replica.entries.at(-1)?.offset ?? -1) < offset
             ? {
                   replicas: {
                       ...p.replicas,

@@ -70,7 +70,8 @@ export function describeDelays(s: Acks): string {
     const producer = Number(Object.entries(s.members).find(([, node]) => node.role === 'producer')?.[0] ?? 0);
     const replication = [1, 2, 3].map((node) => linkFault(s.network, 'delayNs', node, (node % 3) + 1));
     const produce = [1, 2, 3].map((node) => linkFault(s.network, 'delayNs', producer, node));
-    const range = (delays: number[]): string => `${new Set(delays).size > 1 ? 'up to ' : ''}${roundDuration(Math.max(...delays))}`;
+    const range = (delays: number[]): string =>
+        `${new Set(delays).size > 1 ? 'up to ' : ''}${roundDuration(Math.max(...delays))}`;
     if (Math.max(...replication, ...produce) === 0) return '';
     return `Delays: ${range(replication)} between replicas, ${range(produce)} to the producer`;
 }

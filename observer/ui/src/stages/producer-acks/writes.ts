@@ -71,7 +71,8 @@ export function replicaRecords(s: Acks, node: number, show: ReadonlySet<string>)
     const replica = p?.replicas[node];
     if (!p || !replica) return [];
     const life = s.members[node]?.life;
-    const leaderLacks = (c: ProducedRecord) => p.leader > 0 && !p.replicas[p.leader]?.entries.some((e) => isSameRecord(c, e));
+    const leaderLacks = (c: ProducedRecord) =>
+        p.leader > 0 && !p.replicas[p.leader]?.entries.some((e) => isSameRecord(c, e));
     const lost = [...lostRecords(s), ...s.produced.filter((c) => c.acks === 0 && leaderLacks(c))];
     // Infer which records a power failure erased, because no event reports them.
     const wasErased = (at: number) => life !== 'powerless' && at < Math.min(s.outages[node] ?? 0, s.flushedSince);

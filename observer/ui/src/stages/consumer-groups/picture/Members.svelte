@@ -98,7 +98,14 @@
             const row = memberSlots.length <= rows.length ? rows[i] : undefined;
             const y = row ? row.y + row.height / 2 : top + 14 + (i + 0.45) * memberPitch;
             const owns = s.partitions.flatMap((p, k) =>
-                ownershipHistory(s, names[0] ?? '', p.index).some((t, n, all) => t.client === slot.client && (t.to === 0 || (t.stalled && n === all.length - 1 && reader.assignment.some((one) => one.partition === p.index))))
+                ownershipHistory(s, names[0] ?? '', p.index).some(
+                    (t, n, all) =>
+                        t.client === slot.client &&
+                        (t.to === 0 ||
+                            (t.stalled &&
+                                n === all.length - 1 &&
+                                reader.assignment.some((one) => one.partition === p.index))),
+                )
                     ? [k]
                     : [],
             );
@@ -151,7 +158,8 @@
               : 0;
     const heading = $derived.by(() => {
         if (brokerFault) return `broker ${brokerFault}`;
-        if (show.has('heartbeats')) return `session timeout: ${timeoutMs / 1000} s (${width < 860 ? '' : 'Kafka’s '}default: 45 s)`;
+        if (show.has('heartbeats'))
+            return `session timeout: ${timeoutMs / 1000} s (${width < 860 ? '' : 'Kafka’s '}default: 45 s)`;
         return rebalancing ? 'rebalancing' : 'partition assignment';
     });
 
@@ -178,11 +186,20 @@
 
 <Canvas {frame} {spots} {beads} {onbead}>
     {#if show.has('coordinator')}
-        <rect class="box" class:rebalancing={rebalancing && !brokerFault} class:down={brokerFault} data-anchor={cluster && broker} {...coordinator} rx="6" />
+        <rect
+            class="box"
+            class:rebalancing={rebalancing && !brokerFault}
+            class:down={brokerFault}
+            data-anchor={cluster && broker}
+            {...coordinator}
+            rx="6"
+        />
         <text class="title" x="13" y={small ? 22 : 29}>Group coordinator</text>
         <text class:accent-text={rebalancing} x={width - 14} y={small ? 22 : 28} text-anchor="end">{heading}</text>
         {#if show.has('heartbeats') && width >= (cluster ? 900 : 780)}
-            <text class="beat" x="210" y="28">{cluster ? 'It runs on the broker. ' : ''}Bars show the time since the last heartbeat.</text>
+            <text class="beat" x="210" y="28"
+                >{cluster ? 'It runs on the broker. ' : ''}Bars show the time since the last heartbeat.</text
+            >
         {/if}
         {#each consumers as consumer, i (consumer.client)}
             {@const [x, y] = [13 + i * entryWidth, small ? 44 : 57]}
@@ -225,7 +242,10 @@
         {@const note = consumerStatus(consumer)}
         {@const link = connection(cluster, consumer.node, broker)}
         {#each consumer.owns.flatMap((i) => rows[i] ?? []) as row, i (i)}
-            <Wire color={link.color} lost={link.broken} progress={link.broken ? 0.5 : 1}
+            <Wire
+                color={link.color}
+                lost={link.broken}
+                progress={link.broken ? 0.5 : 1}
                 points={[
                     { x: row.right + 2, y: row.y + row.height / 2 },
                     { x: column - radius - 2, y: y + clamp(-9, (row.y + row.height / 2 - y) / 10, 9) },
@@ -242,7 +262,14 @@
             <path class="heartbeat" d={polylinePath(points)} />
             <g opacity={at - reader.heartbeatAt < PULSE_NS ? 1 : 0.25}><Wire {points} color="var(--k-control)" /></g>
         {/if}
-        {#if link.label}<text class="halo" x={column - radius - 12} y={y - 16} text-anchor="end" font-size="13" style:fill={link.color}>{link.label}</text>{/if}
+        {#if link.label}<text
+                class="halo"
+                x={column - radius - 12}
+                y={y - 16}
+                text-anchor="end"
+                font-size="13"
+                style:fill={link.color}>{link.label}</text
+            >{/if}
         <Disc node={consumer.node} x={column} {y} r={radius} name={consumerLabel(consumer)} {life} />
         <text
             class:fault-text={isDead(life) || !isActiveMember(reader)}

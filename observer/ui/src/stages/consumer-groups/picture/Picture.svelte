@@ -73,7 +73,8 @@
                 {...common}
                 {at}
                 frame={canvasFrame(width, split + (frame.small ? 0 : 32))}
-                beads={beads.filter((bead) => !MOMENTS.includes(bead.at))} {cluster}
+                beads={beads.filter((bead) => !MOMENTS.includes(bead.at))}
+                {cluster}
                 last={state}
                 {show}
                 {names}
@@ -82,7 +83,8 @@
                 {...common}
                 {at}
                 frame={canvasFrame(width, height - split + (frame.small ? 0 : 18))}
-beads={beads.filter((bead) => MOMENTS.includes(bead.at))} from={0}
+                beads={beads.filter((bead) => MOMENTS.includes(bead.at))}
+                from={0}
                 to={span}
                 {periods}
                 names={periods.map(() => names[0] ?? '')}

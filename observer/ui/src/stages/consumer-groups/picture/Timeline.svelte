@@ -76,7 +76,11 @@
                 tenures: s.tenures.filter((t) => t.from <= until),
                 rounds: s.rounds.filter((round) => round.ns <= until),
             };
-            const rounds = showRounds || (period?.isAttempt && !crash && !s.tenures.some((t) => t.stalled && t.to > start && t.to <= until)) ? rebalanceRounds(past, name, start, until) : [];
+            const rounds =
+                showRounds ||
+                (period?.isAttempt && !crash && !s.tenures.some((t) => t.stalled && t.to > start && t.to <= until))
+                    ? rebalanceRounds(past, name, start, until)
+                    : [];
             const title = period?.title ?? `${groupTitle(name)} group`;
             const toX = (ns: number): number => timeToX(ns - start + from);
             return { title, toX, top, hidden, crash, rebalance: hidden ? undefined : rebalance, lanes, rounds };
@@ -107,9 +111,7 @@
             {@const elapsed = (rounds.at(-1)?.to ?? 0) - (rounds[0]?.from ?? 0)}
             <text class="accent-text" x={right} y={top + head - (small ? 12 : 16)} text-anchor="end"
                 >{paused} of {lanes.length}
-                {elapsed > 0
-                    ? `paused; rebalance: ${(elapsed / 1e9).toFixed(1)} s`
-                    : 'partitions paused'}</text
+                {elapsed > 0 ? `paused; rebalance: ${(elapsed / 1e9).toFixed(1)} s` : 'partitions paused'}</text
             >
         {/if}
         {#each lanes as { index, y, tenures, pauses } (index)}
@@ -119,9 +121,14 @@
             {#each tenures as tenure, i (i)}
                 {@const [x, room] = [toX(tenure.from), toX(tenure.to) - toX(tenure.from)]}
                 {@const owner = tenure.node ? nameOf(tenure.node) : tenure.client}
-{@const rival = tenures.slice(0, i).find((other) => other.to > tenure.from)}
+                {@const rival = tenures.slice(0, i).find((other) => other.to > tenure.from)}
                 <rect class="owned" {x} {y} width={Math.max(0, room - 1)} height={bar} rx="3" />
-                <text class="inside" x={x + 6} y={baseline}>{firstThatFits([rival ? `${owner} overlaps with ${nameOf(rival.node)}` : `${owner} reads`, owner], room - 8)}</text>
+                <text class="inside" x={x + 6} y={baseline}
+                    >{firstThatFits(
+                        [rival ? `${owner} overlaps with ${nameOf(rival.node)}` : `${owner} reads`, owner],
+                        room - 8,
+                    )}</text
+                >
             {/each}
             {#if hidden && crash}<text x={(toX(crash) + right) / 2} y={baseline}>?</text>{/if}
             {#each pauses as pause, i (i)}

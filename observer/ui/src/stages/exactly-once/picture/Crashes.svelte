@@ -49,7 +49,9 @@
             const runs = crash < 0 ? [steps, []] : [steps.slice(0, crash + 1), steps.slice(crash + 1)];
             const bills = newBills(worker);
             // An earlier order's bill can arrive late, so only a duplicate counts as a second bill.
-            const billed = bills.some(({ state }) => state === 'duplicate') ? 2 : Number(bills.some(({ kind, state }) => !kind && !state));
+            const billed = bills.some(({ state }) => state === 'duplicate')
+                ? 2
+                : Number(bills.some(({ kind, state }) => !kind && !state));
             const top = (i * height) / 2;
             const end = (bills[0]?.offset ?? 0) + 4;
             const row = layoutRow(bills, {

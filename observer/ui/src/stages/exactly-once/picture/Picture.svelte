@@ -38,8 +38,20 @@
     import Transaction from './Transaction.svelte';
     import Worker from './Worker.svelte';
 
-    let { state, end, at, width, height, show, beads, asking, attempt, sandbox, cluster, onbead }: PictureProps<Pipeline> =
-        $props();
+    let {
+        state,
+        end,
+        at,
+        width,
+        height,
+        show,
+        beads,
+        asking,
+        attempt,
+        sandbox,
+        cluster,
+        onbead,
+    }: PictureProps<Pipeline> = $props();
     const ROUTE_PARTS = ['producer', 'orders', 'committed'];
     const frame = $derived(canvasFrame(width, height));
     const { small } = $derived(frame);
@@ -82,7 +94,8 @@
         {#snippet upper()}<Route
                 {state}
                 frame={canvasFrame(width, split)}
-                {cluster} fromNs={latestAttemptStart({ attempt, sandbox })}
+                {cluster}
+                fromNs={latestAttemptStart({ attempt, sandbox })}
                 beads={beads.filter((bead) => ROUTE_PARTS.includes(bead.at))}
                 {onbead}
             />{/snippet}

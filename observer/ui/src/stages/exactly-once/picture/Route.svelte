@@ -25,7 +25,9 @@
             .flatMap(logRecords)
             .filter((record) => record.at >= fromNs).length;
     const stops = $derived.by(() => {
-        const [producer = 0, broker = 0, worker = 0, consumer = 0] = (['producer', 'broker', 'worker', 'consumer'] as const).map((role) => findNodes(s, role)[0]);
+        const [producer = 0, broker = 0, worker = 0, consumer = 0] = (
+            ['producer', 'broker', 'worker', 'consumer'] as const
+        ).map((role) => findNodes(s, role)[0]);
         const sent = s.produced.filter((one) => one.ns >= fromNs && one.sentAt > 0).length;
         const reads = s.steps.filter((one) => one.step === 'read' && one.ns >= fromNs).length;
         const offset = `${small ? '' : 'committed '}offset ${committedOffset(s, worker)}`;
@@ -37,7 +39,11 @@
             { node: consumer, lines: ['Consumer', `${s.consumed.filter((one) => one.to >= fromNs).length} received`] },
         ];
     });
-    const spots = $derived({ producer: { x: 14, y: 8 }, orders: { x: width / 5 + 14, y: 8 }, committed: { x: width - 14, y: 8 } });
+    const spots = $derived({
+        producer: { x: 14, y: 8 },
+        orders: { x: width / 5 + 14, y: 8 },
+        committed: { x: width - 14, y: 8 },
+    });
 </script>
 
 <Canvas {frame} {spots} {beads} {onbead}>

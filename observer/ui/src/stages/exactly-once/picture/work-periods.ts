@@ -36,5 +36,8 @@ export function latestAttempts(s: Pipeline, props: Pick<PictureProps<Pipeline>, 
     }
     // A period lasts until the next setup, because a repair can let the worker finish after the attempt has ended.
     const endOf = (fromNs: number): number => s.setups.find((ns) => ns > fromNs) ?? Infinity;
-    return periods.slice(-2).reverse().map((period) => ({ ...period, node, toNs: endOf(period.fromNs) - 1 }));
+    return periods
+        .slice(-2)
+        .reverse()
+        .map((period) => ({ ...period, node, toNs: endOf(period.fromNs) - 1 }));
 }

@@ -37,7 +37,11 @@
         {/each}
         {#if !small && records.length > 0}
             <text class:late={reordered} x={box.x + box.width} y={y + line / 2 + 2} text-anchor="end"
-                >{new Set(records.map(({ number }) => number)).size < records.length ? 'repeated' : reordered ? 'out of order' : 'in order'}</text
+                >{new Set(records.map(({ number }) => number)).size < records.length
+                    ? 'repeated'
+                    : reordered
+                      ? 'out of order'
+                      : 'in order'}</text
             >
         {/if}
     {/each}

@@ -201,7 +201,8 @@
         }
         if (!main || !own) return { x: 0, y: 0 };
         const marked = bead.at.startsWith('consumer-') ? main.rows[Number(bead.at.slice(-1)) - 1] : own;
-        if (sandbox && marked && bead.at.startsWith('consumer')) return { x: marked.consumer.x - 6, y: marked.consumer.y };
+        if (sandbox && marked && bead.at.startsWith('consumer'))
+            return { x: marked.consumer.x - 6, y: marked.consumer.y };
         if (bead.at === 'topic' || bead.at === 'broker')
             return { x: main.box.x + (frame.small ? 196 : 222), y: main.box.y + 13 };
         if (bead.at === 'unread')
@@ -251,7 +252,9 @@
     {#each layout.topics as topic, i (i)}
         <Topic
             layout={topic}
-            {consumers} {broker} links={consumers.map(linkToBroker)}
+            {consumers}
+            {broker}
+            links={consumers.map(linkToBroker)}
             title={topicTitle(i)}
             small={frame.small}
             showLag={show.has('lag')}
@@ -267,7 +270,7 @@
                 {node}
                 {box}
                 {topic}
- link={linkToBroker(node)}
+                link={linkToBroker(node)}
                 name={producers.length > 1 ? (s.members[node]?.name ?? '') : 'producer'}
                 partitioner={show.has('partitioner') ? partitionerName(node) : ''}
                 choice={isIdle(node) ? undefined : latestProduced(s, burst, node, focus)}

@@ -75,7 +75,12 @@
     <text x={middle.x} y={middle.y + (!rule ? 5 : small ? -4 : -8)} font-size={!small ? 18 : rule ? 13 : 15}
         >{name}</text
     >
-    {#if link.label}<text x={small ? box.x + 44 : middle.x} y={box.y + (small ? 14 : -8)} font-size="13" style:fill={link.color}>{link.label}</text>{/if}
+    {#if link.label}<text
+            x={small ? box.x + 44 : middle.x}
+            y={box.y + (small ? 14 : -8)}
+            font-size="13"
+            style:fill={link.color}>{link.label}</text
+        >{/if}
     {#if rule}<text
             class="rule"
             x={middle.x}

@@ -60,9 +60,17 @@
                   : [name, notes.join(', ')]}
         {@const size = layout.alone ? (small ? 15 : 20) : small || consumer.height < 38 ? 12 : 16}
         {@const link = links[lane.partition]}
-        <g class="consumer" style:color={link?.color} class:hindered class:trouble={showLag && lane.lag >= OVERLOADED} data-lag={lane.lag}>
-            {#if link?.label}<text class="note halo" x={consumer.x - 48} y={row.y - 5} font-size="13">{link.label}</text>{/if}
-            {#if !crowded}<path stroke-dasharray={link?.broken ? '3 5' : undefined}
+        <g
+            class="consumer"
+            style:color={link?.color}
+            class:hindered
+            class:trouble={showLag && lane.lag >= OVERLOADED}
+            data-lag={lane.lag}
+        >
+            {#if link?.label}<text class="note halo" x={consumer.x - 48} y={row.y - 5} font-size="13">{link.label}</text
+                >{/if}
+            {#if !crowded}<path
+                    stroke-dasharray={link?.broken ? '3 5' : undefined}
                     d="M{x} {row.y + row.height}V{wire}H{layout.alone ? middle : consumer.x + 12}V{consumer.y +
                         consumer.height}"
                 />{/if}

@@ -21,14 +21,35 @@
 <g font-size={small ? 12 : 15} text-anchor="middle">
     {#each stops as { node, lines }, i (i)}
         {@const x = box.x + i * pitch}
-        <rect class:down={processLabel(cluster?.processes[node])} data-anchor={node} {...box} {x} width={pitch - gap} rx="8" />
+        <rect
+            class:down={processLabel(cluster?.processes[node])}
+            data-anchor={node}
+            {...box}
+            {x}
+            width={pitch - gap}
+            rx="8"
+        />
         {#each lines as line, k (k)}
-            <text class:name={k === 0} x={x + (pitch - gap) / 2} y={y + 4 + (k - (lines.length - 1) / 2) * (small ? 15 : 19)}>{line}</text>
+            <text
+                class:name={k === 0}
+                x={x + (pitch - gap) / 2}
+                y={y + 4 + (k - (lines.length - 1) / 2) * (small ? 15 : 19)}>{line}</text
+            >
         {/each}
         {#if i > 0}
             {@const { broken, label, color } = connection(cluster, stops[i - 1]?.node ?? 0, node)}
-            <Wire points={[{ x: x - gap, y }, { x: x - 2, y }]} lost={broken} progress={broken ? 0.5 : 1} {color} {label}
-                labelAt={{ x: x - gap / 2, y: gap < 80 ? box.y + box.height + 9 : y - 16 }} fontSize={12} />
+            <Wire
+                points={[
+                    { x: x - gap, y },
+                    { x: x - 2, y },
+                ]}
+                lost={broken}
+                progress={broken ? 0.5 : 1}
+                {color}
+                {label}
+                labelAt={{ x: x - gap / 2, y: gap < 80 ? box.y + box.height + 9 : y - 16 }}
+                fontSize={12}
+            />
         {/if}
     {/each}
 </g>

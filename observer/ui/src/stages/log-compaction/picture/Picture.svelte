@@ -94,7 +94,8 @@
     const brokerDown = $derived(!!main && s.members[main.leader]?.life !== 'running');
 
     const consumerName = (node: number) => s.members[node]?.name ?? 'your consumer';
-    const isOffline = (node: number) => !!s.paused[node] || s.members[node]?.life !== 'running' || connection(cluster, node, main?.leader ?? 0).broken;
+    const isOffline = (node: number) =>
+        !!s.paused[node] || s.members[node]?.life !== 'running' || connection(cluster, node, main?.leader ?? 0).broken;
     // Returns the consumers to draw. When two topics are compared, only the newest consumer of each is drawn.
     const visibleConsumers = (p: Partition) => topicConsumers(last, p.topic).slice(compares ? -1 : 0);
 
@@ -247,7 +248,9 @@
     function buildTableRows(p: Partition, policy: string): TableRow[] {
         return visibleConsumers(p).flatMap((node): TableRow[] => {
             const name = attempt ? 'prices found' : consumerName(node);
-            const markErrors = show.has('mistakes') && (consumerPosition(s, node) === logEndOffset(p) || (!!sandbox && isOffline(node)));
+            const markErrors =
+                show.has('mistakes') &&
+                (consumerPosition(s, node) === logEndOffset(p) || (!!sandbox && isOffline(node)));
             const count = new Set(s.consumed.filter((read) => read.node === node).map((read) => read.offset)).size;
             const old = s.discarded[node];
             const note = old
@@ -278,10 +281,12 @@
     const reserved = $derived(rows.length + Object.keys(last.discarded).length - Object.keys(s.discarded).length);
     const raceBox = $derived({ x: 16, y: frame.height - 96, width: frame.width - 32, height: 96 });
     const chainBox = $derived({ ...raceBox, y: raceBox.y - 58, height: 36 });
-    const stops = $derived(['producer', 'broker', 'consumer'].map((role) => ({
-        node: Number(Object.entries(s.members).find(([, member]) => member.role === role)?.[0] ?? 0),
-        lines: [role],
-    })));
+    const stops = $derived(
+        ['producer', 'broker', 'consumer'].map((role) => ({
+            node: Number(Object.entries(s.members).find(([, member]) => member.role === role)?.[0] ?? 0),
+            lines: [role],
+        })),
+    );
     const layout = $derived(
         layoutLogsAndTable(sandbox ? { ...frame, height: chainBox.y - 10 } : frame, logs, keys.length, reserved),
     );
@@ -370,7 +375,9 @@
     {#if rows.length > 0}<Table layout={layout.table} {keys} {rows} small={frame.small} />{/if}
     {#if sandbox}<NodeChain {stops} {cluster} box={chainBox} gap={frame.width / 6} small={frame.small} /><Race
             {state}
-            tombstone={deletion && deletion.at >= latestAttemptStart({ attempt: anyAttempt, sandbox }) ? deletion : undefined}
+            tombstone={deletion && deletion.at >= latestAttemptStart({ attempt: anyAttempt, sandbox })
+                ? deletion
+                : undefined}
             {at}
             box={raceBox}
             small={frame.small}

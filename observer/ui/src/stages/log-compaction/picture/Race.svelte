@@ -42,7 +42,9 @@
 <g font-size={small ? 12 : 15}>
     <text class="strong" x={box.x} y={box.y + 14}>Time since the deletion</text>
     {#if tombstone && !removedAt && !small}
-        <text x={box.x + box.width} y={box.y + 14} text-anchor="end" font-size="13">Here, the cleaner runs only after new records are written.</text>
+        <text x={box.x + box.width} y={box.y + 14} text-anchor="end" font-size="13"
+            >Here, the cleaner runs only after new records are written.</text
+        >
     {/if}
     {#each bars as { name, ns, note, color }, i (name)}
         {@const y = box.y + 26 + 32 * i}

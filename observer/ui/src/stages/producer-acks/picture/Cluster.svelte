@@ -95,14 +95,27 @@
     );
     const acks = $derived(!record ? s.settings.acks : record.acks < 0 ? 'all' : record.acks);
     const status = $derived(record && producerStatus(s, newest.findLast((c) => c.sentAt > 0) ?? record));
-    const producerNode = $derived(Number(Object.entries(s.members).find(([, one]) => one.role === 'producer')?.[0] ?? 0));
-    const recipient = $derived(record?.broker && brokerStatus(record.broker) === 'stale leader' ? record.broker : p?.leader);
+    const producerNode = $derived(
+        Number(Object.entries(s.members).find(([, one]) => one.role === 'producer')?.[0] ?? 0),
+    );
+    const recipient = $derived(
+        record?.broker && brokerStatus(record.broker) === 'stale leader' ? record.broker : p?.leader,
+    );
     const leader = $derived(brokerBox(recipient));
     const producerLink = $derived(connection(cluster, producerNode, recipient ?? 0));
     // A write's arrows are hidden once the leader that handled it has crashed or been replaced.
-    const wired = $derived(!isDown(recipient) && !producerLink.broken && (write?.leader ?? (record?.ackedAt ? 0 : recipient)) === recipient);
+    const wired = $derived(
+        !isDown(recipient) &&
+            !producerLink.broken &&
+            (write?.leader ?? (record?.ackedAt ? 0 : recipient)) === recipient,
+    );
     const fetches = $derived(
-        write?.fetches.filter((copy) => copy.sent <= at && s.members[copy.node]?.life === 'running' && !connection(cluster, copy.node, recipient ?? 0).broken) ?? [],
+        write?.fetches.filter(
+            (copy) =>
+                copy.sent <= at &&
+                s.members[copy.node]?.life === 'running' &&
+                !connection(cluster, copy.node, recipient ?? 0).broken,
+        ) ?? [],
     );
     const port = $derived(producer.y + Math.min(78, (layout.brokers[0]?.height ?? 0) / 2));
     const rejected = $derived(
@@ -126,7 +139,10 @@
 
     const controllerText = $derived.by(() => {
         const host = s.controller.node;
-        if (cluster) return [`on broker ${host}`, processLabel(s.members[host]) ? '(not running)' : ''];
+        if (cluster)
+            return host
+                ? [`on broker ${host}`, processLabel(s.members[host]) ? '(not running)' : '']
+                : ['none is elected'];
         if (isDown(p?.leader) || !p?.leader)
             return [`timeout: ${Number(s.settings.session_ms ?? 0) / 1000} s`, '(default: 9 s)'];
         return [`elected broker ${p.leader}`];
@@ -167,7 +183,8 @@
     <rect
         class="box"
         {...producer}
-        class:down={processLabel(s.members[producerNode])} data-anchor={producerNode}
+        class:down={processLabel(s.members[producerNode])}
+        data-anchor={producerNode}
         rx="6"
     />
     <text class="title" x={producer.x + 10} y={producer.y + (small ? 19 : 26)}>Producer</text>
@@ -204,11 +221,26 @@
     {/if}
 
     {#if leader && producerLink.label}
-        {#if !write || !wired}<Wire points={produceRequestPath(layout, leader)} color={producerLink.color} lost={producerLink.broken} progress={producerLink.broken ? 0.6 : 1} />{/if}
-        <text class="halo" x={small ? frame.width - 110 : producer.x} y={small ? 85 : producer.y - 12} style:fill={producerLink.color}>{small ? '' : `to broker ${recipient}: `}{producerLink.label}</text>
+        {#if !write || !wired}<Wire
+                points={produceRequestPath(layout, leader)}
+                color={producerLink.color}
+                lost={producerLink.broken}
+                progress={producerLink.broken ? 0.6 : 1}
+            />{/if}
+        <text
+            class="halo"
+            x={small ? frame.width - 110 : producer.x}
+            y={small ? 85 : producer.y - 12}
+            style:fill={producerLink.color}>{small ? '' : `to broker ${recipient}: `}{producerLink.label}</text
+        >
     {/if}
     {#if show.has('controller')}
-        <rect class="box" data-anchor={nodes.includes(s.controller.node) ? undefined : s.controller.node} {...controller} rx="6" />
+        <rect
+            class="box"
+            data-anchor={nodes.includes(s.controller.node) ? undefined : s.controller.node}
+            {...controller}
+            rx="6"
+        />
         <text class="title" x={controller.x + (small ? 8 : 18)} y={controller.y + 19}>Controller</text>
         {#each small ? controllerText : [controllerText.join(' ')] as line, i (i)}
             <text x={controller.x + (small ? 8 : 18)} y={controller.y + 38 + i * 16} font-size="12">{line}</text>
@@ -250,7 +282,13 @@
                 y={middle + fontSize + 2}>{role}</text
             >
             <PartitionRow {row} />
-            {#if link.label}<text class="halo" x={box.x + box.width - 16} y={box.y + box.height - 7} text-anchor="end" style:fill={link.color}>to the leader: {link.label}</text>{/if}
+            {#if link.label}<text
+                    class="halo"
+                    x={box.x + box.width - 16}
+                    y={box.y + box.height - 7}
+                    text-anchor="end"
+                    style:fill={link.color}>to the leader: {link.label}</text
+                >{/if}
             {#if !row.slots.some((slot) => slot.record) && !show.has('acks')}
                 <text x={(row.left + row.right) / 2} y={middle + 4} text-anchor="middle">replica of the partition</text>
             {/if}
