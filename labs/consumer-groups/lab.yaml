@@ -380,6 +380,7 @@ sandbox:
       label: Add C3
       steps:
         - wait_ms: 400
+        - {if: "{disturbed} = 1", until: [{event: wake, as: cause}], within_ms: 3600, waits_for: any node to run} # The next command may be left out.
         - do: do n3 join
           until: [{event: operator, as: cause}, {event: kafka.Member client=n3 what=JOINED, as: joined, catch: "coordinator = node"}]
           within_ms: 3000
@@ -413,6 +414,7 @@ sandbox:
       label: Crash C3
       steps:
         - wait_ms: 400
+        - {if: "{disturbed} = 1", until: [{event: wake, as: cause}], within_ms: 3600, waits_for: any node to run} # The next command may be left out.
         - {do: kill n3, until: [{event: exit node=n3, as: cause}]}
         - if: "{orphan} >= 0"
           until: [{event: kafka.Member client=n3 what=EXPIRED, after: cause, as: removed, catch: "coordinator = node"}]

@@ -375,6 +375,7 @@ sandbox:
         - {if: "{connected} > 0 and {crash} = 3", do: break n3 --at worker.Wrote}
       # Each wait is skipped unless the order has come that far.
       steps:
+        - {if: "{disturbed} = 1", until: [{event: wake, as: placed}], within_ms: 3600, waits_for: any node to run} # The next command may be left out.
         - do: do n2 send - pie
           until: [{event: operator, as: placed}, {event: kafka.Record topic=orders, catch: "position = offset"}]
           within_ms: 3000
@@ -389,6 +390,7 @@ sandbox:
         - {if: "{connected} > 0 and {crash} > 1 and {disturbed} = 1", do: break n3 --clear}
         - wait_ms: 300
       readings:
+        - {as: commands, measure: "count event='order node=n2'"}
         - {as: orders, measure: "count event='kafka.Record topic=orders'"}
         - {as: reads, measure: "count event='worker.Took offsets=$position'"}
         - {as: crashes, measure: "count event='exit node=n3'"}
@@ -413,7 +415,8 @@ sandbox:
         - {if: "{written} > 0", say: "A bill is in the log, but the consumer has not received it"}
         - The order has not been billed
       tell:
-        - {of: placed, at: producer, if: "{orders} = 0", say: "No Produce request succeeded within 3 seconds, so the worker had nothing to bill."}
+        - {of: placed, at: producer, if: "{commands} = 0", say: "The producer was not running, so it sent nothing."}
+        - {of: placed, at: producer, if: "{commands} > 0 and {orders} = 0", say: "No Produce request succeeded within 3 seconds, so the worker had nothing to bill."}
         - {of: orders, at: orders, if: "{position} >= 0 and {disturbed} = 1", say: "The broker stored the order at offset {position}."}
         - {of: orders, at: first-run, if: "{reads} = 0", say: "The worker has not fetched the order. It stays in the log, so the worker can still bill it later."}
         - {of: took, at: first-run, if: "{reader} > 0 and {crashes} = 0 and {written} > 0 and {commits} > 0 and {guarantee} < 3", say: "The bill and the offset were separate writes, but no crash came between them."}

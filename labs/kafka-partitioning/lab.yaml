@@ -330,12 +330,15 @@ sandbox:
         - {do: set n3-n5 record_ms_min=0 record_ms_max=0, wait_ms: 300}
         - do: set n3-n5 record_ms_min=50 record_ms_max=250
       steps:
-        do: do n2 send 18
-        until:
-          - {event: operator, as: first}
-          - {event: consumer.Read, count: 18, as: last, catch: ["slowest = node", "partition = partition"]}
-        optional: true
-        waits_for: the consumers to process the records
+        - {if: "{disturbed} = 1", until: [{event: operator, after: run, as: first}]} # The next command may be left out.
+        - do: do n2 send 18
+          until:
+            - {event: operator, as: first}
+            - {event: consumer.Read, count: 18, as: last, catch: ["slowest = node", "partition = partition"]}
+          optional: true
+          waits_for: the consumers to process the records
+      # The producer's retries would count toward the next attempt.
+      restore: {if: "{stored} < {created}", do: restart n2, until: [{event: start node=n2}, {event: producer.Learned}], within_ms: 1500}
       readings:
         - {as: time, measure: between a=first b=last}
         - {as: reordered, measure: swapped}
@@ -356,7 +359,8 @@ sandbox:
       tell:
         - {of: first, at: producer, if: "{created} > 0 and {partitioner} = 1", say: "The [partitioner] hashed each [key], so records with the same key got the same partition."}
         - {of: first, at: producer, if: "{created} > 0 and {partitioner} = 2", say: "The [round-robin] partitioner ignored the keys and used the partitions in turn."}
-        - {of: first, at: producer, if: "{created} < 18", say: "The producer created only {created} of the 18 records during this attempt."}
+        - {of: first, at: producer, if: "{created} = 0", say: "The producer was not running or could not look up the partitions, so it sent nothing."}
+        - {of: first, at: producer, if: "{created} > 0 and {created} < 18", say: "The producer created only {created} of the 18 records during this attempt."}
         - {of: first, at: broker, if: "{stored} < {created}", say: "Produce requests did not get through to the log. A running producer retries them for 10 seconds and then gives up."}
         - {of: first, at: broker, if: "{disturbed} = 1 and {latency} > 200 ms", say: "The producer waited {latency} on average for an acknowledgment."}
         - {of: first, at: consumer-1, if: "{stored} >= 18 and {unread0} > 0", say: "Consumer 1 still has {unread0|new record|new records} to process. No other consumer reads partition 0."}

@@ -288,7 +288,9 @@ sandbox:
         - {do: do n2 send soup 5, until: [{event: consumer.Read key=soup value=5}], within_ms: 1800, optional: true, waits_for: the consumer to list soup again}
         - {do: set n3 paused=true, wait_ms: 400} # A pending fetch would still deliver the tombstone.
       steps:
-        - {do: [do n2 delete soup, do n2 send 16], until: [{event: operator, as: requested}], wait_ms: 1000}
+        - {if: "{disturbed} = 1", until: [{event: wake, as: requested}], within_ms: 3600, waits_for: any node to run} # The next command may be left out.
+        - {do: [do n2 delete soup, do n2 send 16], until: [{event: operator, as: requested}]}
+        - wait_ms: 1000
         - {if: "{offline} > 1", wait_ms: 1000}
         - {if: "{offline} > 2", wait_ms: 1000}
         - {do: set n3 paused=false, wait_ms: 1200}
@@ -298,6 +300,7 @@ sandbox:
         - {if: "{tombstone} >= 0", until: [{event: consumer.Read offset>=$tombstone, after: deleted, as: returned}], within_ms: 500, optional: true}
       restore: {do: set n3 paused=false}
       readings:
+        - {as: commands, measure: "count event='order node=n2'"}
         - {as: written, measure: "count event='kafka.Record tombstone=true'"}
         - {as: reads, measure: "count event='consumer.Read offset>=$tombstone'"}
         - {as: seen, measure: "count event='consumer.Read offset=$tombstone'"}
@@ -312,7 +315,8 @@ sandbox:
         - {if: "{freed} > 0", say: "The consumer saw the deletion, and the tombstone is gone"}
         - The deletion has not reached the log
       tell:
-        - {of: requested, at: producer, if: "{written} = 0", say: "You asked the producer to delete soup, but the broker stored no [tombstone] within four seconds. A key is deleted only when that write succeeds."}
+        - {of: requested, at: producer, if: "{commands} = 0", say: "The producer was not running, so it sent nothing."}
+        - {of: requested, at: producer, if: "{commands} > 0 and {written} = 0", say: "You asked the producer to delete soup, but the broker stored no [tombstone] within four seconds. A key is deleted only when that write succeeds."}
         - {of: deleted, at: tombstone, if: "{tombstone} >= 0", say: "The producer wrote a [tombstone] for soup at offset {tombstone}. It can expire {retention} after the [log cleaner] first reaches it."}
         - {of: returned, at: table, if: "{seen} > 0", say: "The consumer read the tombstone after {returned - deleted}, so its table has no soup."}
         - {of: freed, at: race, if: "{freed} > 0", say: "A later pass of the cleaner removed the tombstone. Removed records leave gaps in the [offsets]."}

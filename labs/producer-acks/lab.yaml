@@ -292,7 +292,7 @@ sandbox:
     - name: brokers
       protocol: kafka
       count: 5
-      settings: [session_ms=1000, alive_ms=100, replica_fetch_wait_max_ms=2000, auto_create_topics_enable=false, auto_leader_rebalance_enable=false]
+      settings: [session_ms=1000, alive_ms=100, replica_fetch_wait_max_ms=500, auto_create_topics_enable=false, auto_leader_rebalance_enable=false]
       peers: [brokers, producer]
       roles: [{name: broker 1, label: B1}, {name: broker 2, label: B2}, {name: broker 3, label: B3}, {name: broker 4, label: B4}, {name: broker 5, label: B5}]
     - name: producer
@@ -317,6 +317,7 @@ sandbox:
     - {as: minimum, label: min.insync.replicas, do: set n1-n5 min_insync_replicas=$minimum, choices: [{label: "1", value: 1}, {label: "2", value: 2}]}
   common:
     readings:
+      - {as: commands, measure: "count event='order node=n6'"}
       - {as: latency, measure: confirm-time}
       - {as: acknowledged, measure: "count event='producer.Confirmed'"}
       - {as: accepted, measure: "count event='kafka.Record key=k$attempt'"}
@@ -327,6 +328,7 @@ sandbox:
     - name: leader
       label: Send, then crash the leader
       steps:
+        - {if: "{disturbed} = 1", until: [{event: wake, as: sent}], within_ms: 3600, waits_for: any node to run} # The next command may be left out.
         - do: do n6 send k$attempt A k$attempt B k$attempt C
           until:
             - {event: operator, as: sent}
@@ -363,8 +365,9 @@ sandbox:
         - {if: "{accepted} = 0", say: No leader stored the records}
         - "The producer got {acknowledged} of the 3 acknowledgments"
       tell:
+        - {of: sent, at: producer, if: "{commands} = 0", say: "The producer was not running, so it sent nothing."}
         - {of: sent, at: isr, if: "{rejections} > 0", say: "The [ISR] was smaller than min.insync.replicas, so the leader answered NOT_ENOUGH_REPLICAS."}
-        - {of: sent, at: producer, if: "{accepted} < 3 and {rejections} = 0", say: "A working [leader] received {accepted} of the 3 records within the 3.5 s delivery timeout."}
+        - {of: sent, at: producer, if: "{commands} > 0 and {accepted} < 3 and {rejections} = 0", say: "A working [leader] received {accepted} of the 3 records within the 3.5 s delivery timeout."}
         - {of: sent, at: producer, if: "{accepted} < 3", say: "The writes did not complete, so we did not crash the leader."}
         - {of: sent, at: producer, if: "{accepted} >= 3 and {acks} > 0 and {acknowledged} < 3", say: "The leader stored the records, but not every [acknowledgment] arrived in time, so we did not crash it."}
         - {of: sent, at: isr, if: "{accepted} >= 3 and {acks} > 1 and {acknowledged} < 3", say: "With acks=all, a write waits for every [in-sync replica], even a slow or unreachable one."}
@@ -385,12 +388,14 @@ sandbox:
         - {if: "{survivor} != 1", do: kill n1}
         - {if: "{survivor} != 2", do: kill n2}
         - {if: "{survivor} != 3", do: kill n3}
-        - {until: [{event: kafka.InSync node=n$survivor, as: shrunk, catch: "reporter = node"}], within_ms: 3000, optional: true, waits_for: the ISR to shrink}
-        - wait_ms: 400 # The two sessions expire up to one heartbeat apart.
+        - {until: [{event: kafka.InSync node=n$survivor, as: shrunk, catch: "reporter = node"}, {event: kafka.Broker node=n$survivor alive=false, count: 2, after: start}], within_ms: 3000, optional: true, waits_for: the ISR to shrink}
+        - wait_ms: 100
+        - {if: "{disturbed} = 1", until: [{event: wake, as: sent}], within_ms: 3600, waits_for: any node to run} # The next command may be left out.
         - do: do n6 send k$attempt A k$attempt B k$attempt C
           until: [{event: operator, as: sent}]
           wait_ms: 400
         - {if: "{disturbed} = 1", wait_ms: 1200}
+        - {if: "{reporter} > 0 and {acks} > 1 and {minimum} = 1", until: [{event: producer.Confirmed, count: 3, after: sent}], within_ms: 3000, optional: true, waits_for: the acknowledgments}
         - {until: [{event: kafka.Record key=k$attempt, after: sent, catch: "base = offset"}], within_ms: 100, optional: true}
       restore:
         - {if: "{acknowledged} < 3 and {acks} > 0", do: restart n6} # Its retries would count toward the next attempt.
@@ -410,6 +415,7 @@ sandbox:
         - {if: "{copies} = 0", say: The records are stored on only one broker}
         - A follower returned and fetched records
       tell:
+        - {of: sent, at: producer, if: "{commands} = 0", say: "The producer was not running, so it sent nothing."}
         - {of: shrunk, at: isr, if: "{reporter} > 0", say: "The crashed [followers] sent no heartbeats for a second, so the [ISR] shrank."}
         - {of: sent, at: watermark, if: "{rejections} > 0", say: "You required two in-sync replicas, so the leader answered NOT_ENOUGH_REPLICAS."}
         - {of: sent, at: producer, if: "{rejections} > 0 and {accepted} = 0", say: "The producer retries and then reports an error, so nothing is lost silently."}

@@ -276,8 +276,7 @@ function onAppended(s: Topics, h: Happening, m: Appended): Topics {
         const entries = [...recordsBelow(p.replicas[h.node], offset), ...replicated].slice(-entriesMax);
         return {
             replicas: { ...p.replicas, [h.node]: { end, entries, event: h.ordinal } },
-            // A stale leader keeps appending in its old epoch.
-            ...(m.follower || m.leaderEpoch < p.epoch ? {} : { leader: h.node }),
+            ...(m.follower || m.leaderEpoch < p.epoch ? {} : { leader: h.node }), // Ignore a stale leader.
         };
     });
 }
