@@ -114,7 +114,7 @@ static void render_sentences(struct shot_builder *m)
             !comparison_holds(m->caption, sentence->check))
             continue;
         const struct binding *b = bindings_find(m->caption->bindings, of);
-        if ((*of && !b) || !caption_write(m->caption, sentence->say, &parts, &n)) {
+        if ((*sentence->of && !b) || !caption_write(m->caption, sentence->say, &parts, &n)) {
             m->missing = m->missing ? m->missing : sentence->say;
             continue;
         }

@@ -20,10 +20,11 @@ export type Scene = Pick<PictureProps<unknown>, 'attempt' | 'sandbox' | 'beads' 
 /** Presents an attempt as an incident, so that it gets the same account, replay and sequence diagram. */
 function asIncident({ number, headline, shown, fromNs, toNs }: SandboxAttempt): Incident {
     let reached = fromNs;
-    const steps = (shown?.told ?? []).map(({ parts, event, atNs, node }) => ({
+    const steps = (shown?.told ?? []).map(({ parts, event, atNs, node }, i, all) => ({
         sentence: parts.map(({ text }) => text).join(''),
         event: Number(event),
-        atNs: (reached = Math.min(toNs, Math.max(reached, atNs))),
+        // Closing sentences without an event describe the end of the attempt.
+        atNs: (reached = all.slice(i).some((told) => told.event) ? Math.min(toNs, Math.max(reached, atNs)) : toNs),
         nodes: node ? [node] : [],
     }));
     return create(IncidentSchema, {
