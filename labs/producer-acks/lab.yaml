@@ -385,8 +385,9 @@ sandbox:
       # The restarted producer reports which broker leads the partition now.
       setup: {do: restart n6, until: [{event: producer.Learned leaders>0, catch: "survivor = leaders.0"}], within_ms: 4500, waits_for: the producer to find a leader}
       steps:
-        - {if: "{survivor} != 1", do: kill n1}
-        - {if: "{survivor} != 2", do: kill n2}
+        # The pauses let the leader finish one change of the ISR before the next one begins.
+        - {if: "{survivor} != 1", do: kill n1, wait_ms: 250}
+        - {if: "{survivor} != 2", do: kill n2, wait_ms: 250}
         - {if: "{survivor} != 3", do: kill n3}
         - {until: [{event: kafka.InSync node=n$survivor, as: shrunk, catch: "reporter = node"}, {event: kafka.Broker node=n$survivor alive=false, count: 2, after: start}], within_ms: 3000, optional: true, waits_for: the ISR to shrink}
         - wait_ms: 100

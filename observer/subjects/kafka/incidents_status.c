@@ -329,7 +329,7 @@ static void describe_lost_clients(const struct tracker *t, const struct incident
     else if (own & readers)
         outlook_append(o, "Without a consumer group, no broker expects heartbeats, and no other "
                           "consumer takes over.");
-    else if (own & writers)
+    else if ((own & writers) && !t->in_lab_sandbox)
         outlook_append(o, "Brokers do not expect heartbeats from producers.");
     if (o->state != STATE(UNFOLDING) && o->state != STATE(BLOCKED) &&
         (own & (members | readers | (writers & tracker_running(t)))))
@@ -359,11 +359,11 @@ static void describe_consumption(const struct tracker *t, struct outlook *o)
         }
     }
     if (group && unread) {
-        outlook_append(o, "No member of the group can read %s%s.",
+        outlook_append(o, "The group cannot read %s%s.",
                        unread == all ? "any partition" : PARTITIONS(unread),
                        silent   ? ""
                        : active ? " until the rebalance is complete"
-                                : ", because the group is empty");
+                                : ", because it has no members");
         if (silent)
             outlook_append(o, "The coordinator waits for %s until the session timeout expires.",
                            NAMES(t, silent));

@@ -208,11 +208,11 @@
                 height={size}
             />
         {/each}
-        {#each small ? [status.text] : status.text.split(/(?<=,) /) as line, i (i)}
+        {#each small && newest.length < 3 ? [status.text] : status.text.split(/(?<=,) /) as line, i (i)}
             <text
                 class={status.tone}
                 x={producer.x + 10 + (small ? newest.length * (size + 5) + 2 : 0)}
-                y={y + (small ? 4 : 42 + i * 19)}
+                y={y + (small ? (newest.length < 3 ? 4 : i * 13 - 3) : 42 + i * 19)}
                 font-size={small ? 12 : 14}>{line}</text
             >
         {/each}
@@ -229,7 +229,7 @@
             />{/if}
         <text
             class="halo"
-            x={small ? frame.width - 110 : producer.x}
+            x={small ? (write && wired ? 190 : 24) : producer.x}
             y={small ? 85 : producer.y - 12}
             style:fill={producerLink.color}>{small ? '' : `to broker ${recipient}: `}{producerLink.label}</text
         >
