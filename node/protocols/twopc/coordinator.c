@@ -165,6 +165,9 @@ void coordinator_distribute_work(struct twopc *node, struct coordinator_txn *txn
         if (txn->participants[i].working && node->link_down[i])
             txn->unreachable = txn->participants[i].node;
     }
+    enum { RECONNECT_MS = 300 };
+    txn->reconnect_by =
+        txn->unreachable && node->edition >= 3 ? node->now + RECONNECT_MS * NSEC_PER_MS : 0;
     txn->deadline =
         node->settings.idle_ns == NSEC_NEVER ? NSEC_NEVER : node->now + node->settings.idle_ns;
 }
@@ -571,7 +574,9 @@ static void handle_txn_timeout(struct twopc *node, struct coordinator_txn *txn, 
 
 static nsec txn_deadline(const struct twopc *node, const struct coordinator_txn *txn)
 {
-    return txn->state == TRANSACTION_OPEN && txn->unreachable ? node->now : txn->deadline;
+    if (txn->state != TRANSACTION_OPEN || !txn->unreachable)
+        return txn->deadline;
+    return txn->reconnect_by ? txn->reconnect_by : node->now;
 }
 
 void coordinator_run_timers(struct twopc *node, struct out *out)
@@ -597,10 +602,17 @@ void coordinator_handle_link(struct twopc *node, node_id peer, bool up)
     for (uint32_t i = 0; i < node->n_members; i++)
         if (node->members[i] == peer)
             node->link_down[i] = !up;
-    for (struct coordinator_txn *txn = node->transactions; txn && !up; txn = txn->next) {
+    for (struct coordinator_txn *txn = node->transactions; txn; txn = txn->next) {
         const struct participant_status *participant = find_participant(txn, peer);
-        if (participant && participant->work_requests > 0)
+        if (!up && participant && participant->work_requests > 0) {
             txn->unreachable = peer;
+            txn->reconnect_by = 0;
+        } else if (up && txn->reconnect_by) {
+            txn->unreachable = NODE_NONE;
+            for (uint32_t i = 0; i < txn->n_participants; i++)
+                if (txn->participants[i].working && node->link_down[i])
+                    txn->unreachable = txn->participants[i].node;
+        }
     }
 }
 

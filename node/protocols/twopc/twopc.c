@@ -54,6 +54,7 @@ static void twopc_init(void *core, const struct core_config *config)
     struct twopc *node = core;
     node->memory = config->memory;
     node->self = config->self;
+    node->edition = config->edition;
     node->n_instances = config->n_instances;
     node->members = config->members;
     node->n_members = config->n_members < MEMBERS_MAX ? config->n_members : MEMBERS_MAX;
