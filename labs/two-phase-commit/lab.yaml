@@ -274,6 +274,7 @@ sandbox:
     Amy pays Bob and Cleo, but Cleo's database has a slow disk and needs half a second to vote. Choose how long the
     coordinator waits for votes.
   strip: show
+  explains_faults: true
   groups:
     - name: bank
       protocol: twopc
@@ -283,19 +284,19 @@ sandbox:
         - {name: "Amy's DB", label: A}
         - {name: "Bob's DB", label: B}
         - {name: "Cleo's DB", label: C}
-      settings: ["accounts=Amy:100 Bob:100 Cleo:100", inquiry_ms=700]
+      settings: ["accounts=Amy:3000 Bob:100 Cleo:100", inquiry_ms=700, idle_ms=3000]
       peers: [bank, clients]
     - name: clients
       protocol: teller
       count: 1
-      roles: [{name: the client, label: Cl}]
+      roles: [{name: the client, label: App}]
       settings: [every_ms=0, think_ms=0, timeout_ms=5000]
       peers: [bank, clients]
   invariants:
     - {text: All participants of a transaction reach the same outcome, checker: twopc, invariant: alike}
   controls:
     - {kind: command, title: Kill the coordinator, line: kill n1}
-    - {kind: command, title: Send a payment, line: do n5 pay Amy Bob=2 Cleo=1}
+    - {kind: command, title: Slow down its disk, line: disk NODE --slow 1500ms, group: bank}
     - {kind: do, title: Vote no next time, setting: veto}
     - kind: command
       title: Kill the coordinator at
@@ -308,76 +309,131 @@ sandbox:
       choices: [{label: 250 ms, value: 250}, {label: 1 s, value: 1000}, {label: 2.5 s, value: 2500}]
       do: [set n1-n4 vote_timeout_ms=$timeout, link all all --delay 30ms, disk n4 --slow 500ms]
   common:
-    # Resetting the balances keeps Amy from running out of money.
-    setup:
-      - do: [disk n4 --repair, link all all --delay 0, set n1 vote_timeout_ms=2500, do n1 ask MSET Amy 100 Bob 100 Cleo 100]
-        until:
-          - {event: twopc.Collecting node=1, catch: "reset = transaction"}
-          - {event: twopc.Ended node=1 transaction=$reset}
-        within_ms: 2500
-        optional: true
-      - do: [set n1 vote_timeout_ms=$timeout, link all all --delay 30ms, disk n4 --slow 500ms]
     readings:
-      - {as: committed, measure: "count event='twopc.Finished node=2 outcome=COMMITTED'"}
-      - {as: late, measure: "count event='twopc.Decided why=NO_VOTE'"}
+      - {as: requests, measure: "count event='teller.Begins'"}
+      - {as: transactions, measure: "count event='twopc.Began node=1'"}
+      - {as: committed, measure: "count event='twopc.Decided transaction=$txn outcome=COMMITTED'"}
+      - {as: aborted, measure: "count event='twopc.Decided transaction=$txn outcome=ABORTED'"}
+      - {as: late, measure: "count event='twopc.Decided transaction=$txn why=NO_VOTE'"}
+      - {as: vetoes, measure: "count event='twopc.Decided transaction=$txn why=VOTED_NO'"}
+      - {as: unreachable, measure: "count event='twopc.Decided transaction=$txn why=WORK_FAILED'"}
+      - {as: presumed, measure: "count event='twopc.Decided transaction=$txn why=NO_RECORD'"}
+      - {as: locks, measure: "count event='twopc.Locked node=2 transaction=$txn'"}
+      - {as: prepares, measure: "count event='receive Prepare node=4'"}
+      - {as: crashes, measure: "count event='exit node=1'"}
+    found:
+      - {if: "{transactions} = 0", say: The payment did not start}
+      - {if: "{unreachable} > 0", say: The payment aborted before the vote}
+      - {if: "{unlocked.locked_ns} > 0 ms", say: "Amy's account was locked for {unlocked.locked_ns}"}
+      - {if: "{locks} > 0", say: "Amy's database has not learned the outcome"}
+      - The payment did not finish
   actions:
+    # This action has no captions, so the page explains the transaction step by step.
     - name: pay
       label: Pay
       steps:
-        do: do n5 pay Amy Bob=20 Cleo=10
-        until:
-          - {event: twopc.Voted node=2, as: voted}
-          - {event: twopc.Decided node=1, after: start, as: decided}
-          - {event: twopc.Finished node=2, as: unlocked}
-          - {event: twopc.Finished, count: 3, after: start}
-          - {event: teller.Ends, after: start}
-      found:
-        - {if: "{committed} = 1", say: The payment committed everywhere}
-        - The payment aborted although nothing crashed
-      tell:
-        - {of: voted, say: "Amy's database voted, and then waited for the decision."}
-        - {of: decided, if: "{committed} = 1", say: "All three votes arrived within {timeout}, so the [coordinator] logged COMMIT."}
-        - {of: decided, if: "{late} > 0", say: "A vote was still missing after {timeout}, so the [coordinator] decided to [abort]."}
-        - {of: unlocked, say: "Amy's account was locked for {unlocked.locked_ns}."}
-      row: "No fault, {timeout}"
+        - do: do n5 pay Amy Bob=20 Cleo=10
+          until: [{event: teller.Begins, as: begun}, {event: twopc.Began node=1, catch: "txn = transaction"}]
+          waits_for: the coordinator
+          within_ms: 1500
+          optional: true
+        - {if: "{begun.number} > 0", until: [{event: teller.Ends, after: begun, as: ended}], waits_for: the client to get an answer, within_ms: 8000, optional: true}
+        - if: "{txn} > 0"
+          until:
+            - {event: twopc.Decided node=1 transaction=$txn, after: begun, as: decided}
+            - {event: twopc.Finished node=2 transaction=$txn, after: begun, as: unlocked}
+            - {event: twopc.Finished transaction=$txn, count: 3, after: begun}
+          waits_for: the databases to release their locks
+          within_ms: 2000
+          optional: true
+      row: "Pay, {timeout} timeout"
     - name: hang
       label: Pay and pause Cleo's DB
       steps:
-        do: do n5 pay Amy Bob=20 Cleo=10
-        until:
-          - {event: receive Prepare node=4, as: asked, then: pause n4}
-          - {event: twopc.Decided node=1, as: decided}
-          - {event: twopc.Finished node=2, as: unlocked}
-          - {event: twopc.Finished node=3, after: start}
-          - {event: teller.Ends, after: start}
-      found: Amy's account was locked for {unlocked.locked_ns}
+        - do: do n5 pay Amy Bob=20 Cleo=10
+          until: [{event: teller.Begins, as: begun}, {event: twopc.Began node=1, catch: "txn = transaction"}]
+          waits_for: the coordinator
+          within_ms: 1500
+          optional: true
+        - if: "{txn} > 0"
+          until: [{event: receive Prepare node=4 transaction=$txn, after: begun, as: asked, then: pause n4}]
+          waits_for: the vote to begin
+          within_ms: 3000
+          optional: true
+        - {if: "{begun.number} > 0", until: [{event: teller.Ends, after: begun, as: ended}], waits_for: the client to get an answer, within_ms: 8000, optional: true}
+        - if: "{txn} > 0"
+          until:
+            - {event: twopc.Decided node=1 transaction=$txn, after: begun, as: decided, catch: "blamed = nodes.0"}
+            - {event: twopc.Finished node=2 transaction=$txn, after: begun, as: unlocked}
+            - {event: twopc.Finished node=3 transaction=$txn, after: begun}
+          waits_for: the databases to release their locks
+          within_ms: 2000
+          optional: true
+        # Catching one of the node's own events turns its number into its name.
+        - {if: "{blamed} > 0", until: [{event: twopc.Recovered node=$blamed, after: run, catch: "culprit = node"}], within_ms: 500, optional: true}
       tell:
-        - {of: asked, say: "Cleo's database froze just after it was asked to vote."}
+        - {if: "{requests} = 0", say: "The client is not running, so it sent no payment."}
+        - {of: ended, at: coordinator, if: "{transactions} = 0 and {ended.number} > 0", say: "The client got no answer from the [coordinator], and gave up after {ended.took_ns}."}
+        - {of: begun, at: coordinator, if: "{begun.number} > 0 and {transactions} > 0 and {prepares} = 0", say: "Cleo's database never got a request to vote, so this attempt did not pause it."}
+        - {of: decided, if: "{unreachable} > 0 and {culprit} > 0", say: "The [coordinator] could not update the account in {culprit}, so it decided to [abort]."}
+        - {of: asked, if: "{asked - begun} > 0 ms", say: "Cleo's database froze just after it was asked to vote."}
+        - {of: decided, if: "{vetoes} > 0 and {culprit} > 0", say: "The [coordinator] got a no vote from {culprit}, so it decided to [abort]."}
         - {of: decided, if: "{late} > 0", say: "The [coordinator] cannot tell a frozen [participant] from a slow one, so it waited {timeout} before aborting."}
-        - {of: unlocked, say: "Amy's database could release its lock only when the decision arrived."}
-      row: "Pause, {timeout}"
+        - {of: unlocked, if: "{unlocked.doubt_ns} > 0 ms", say: "Amy's database had voted yes, so it could release its lock only when the decision arrived."}
+        - {of: ended, at: coordinator, if: "{committed} = 0 and {aborted} = 0 and {ended.number} > 0", say: "The [coordinator] reached no decision, and the client gave up after {ended.took_ns}."}
+      row: [{if: "{asked - begun} > 0 ms", say: "Pause, {timeout} timeout"}, "Pay, {timeout} timeout"]
       restore: {do: resume n4}
     - name: crash
       label: Pay and crash the coordinator
       steps:
         - do: do n5 pay Amy Bob=20 Cleo=10
+          until: [{event: teller.Begins, as: begun}, {event: twopc.Began node=1, catch: "txn = transaction"}]
+          waits_for: the coordinator
+          within_ms: 1500
+          optional: true
+        - if: "{txn} > 0"
           until:
-            - {event: receive Prepare, count: 3, then: kill n1}
+            - {event: receive Prepare transaction=$txn, count: 3, after: begun, then: kill n1}
             - {event: exit node=1, as: crashed}
-        - {until: [{event: send Question node=2, as: inquired}], wait_ms: 3000, within_ms: 3000, optional: true}
-        - do: restart n1
+          waits_for: the vote to begin
+          within_ms: 3000
+          optional: true
+        - if: "{crashed.node} = 1"
+          until: [{event: send Question node=2, as: inquired}]
+          waits_for: the coordinator to restart
+          wait_ms: 3000
+          within_ms: 3000
+          optional: true
+        - {if: "{crashed.node} = 1", do: restart n1}
+        - {if: "{begun.number} > 0", until: [{event: teller.Ends, after: begun, as: ended}], waits_for: the client to get an answer, within_ms: 8000, optional: true}
+        - if: "{txn} > 0"
           until:
-            - {event: twopc.Finished node=2, after: crashed, as: unlocked}
-            - {event: twopc.Finished, count: 3, after: crashed}
-      found: Amy's account was locked for {unlocked.locked_ns}
+            - {event: twopc.Decided node=1 transaction=$txn, after: begun, as: decided, catch: "blamed = nodes.0"}
+            - {event: twopc.Finished node=2 transaction=$txn, after: begun, as: unlocked}
+            - {event: twopc.Finished transaction=$txn, count: 3, after: begun}
+          waits_for: the databases to release their locks
+          within_ms: 3000
+          optional: true
+        # Catching one of the node's own events turns its number into its name.
+        - {if: "{blamed} > 0", until: [{event: twopc.Recovered node=$blamed, after: run, catch: "culprit = node"}], within_ms: 500, optional: true}
       tell:
-        - {of: crashed, at: coordinator, say: "The [coordinator] crashed during the vote and stayed down for three seconds."}
-        - {of: inquired, if: "{late} = 0", say: "Amy's database was [in doubt] for {unlocked.doubt_ns}. The timeout could not help, because only the coordinator may decide."}
-        - {of: unlocked, at: record, if: "{late} = 0 and {committed} = 0", say: "The restarted coordinator had no record of the payment, so it answered ABORT."}
-      row: "Crash, {timeout}"
+        - {if: "{requests} = 0", say: "The client is not running, so it sent no payment."}
+        - {of: ended, at: coordinator, if: "{transactions} = 0 and {ended.number} > 0", say: "The client got no answer from the [coordinator], and gave up after {ended.took_ns}."}
+        - {of: begun, at: coordinator, if: "{begun.number} > 0 and {transactions} > 0 and {crashes} = 0", say: "Not every database got a request to vote in time, so this attempt did not crash the coordinator."}
+        - {of: decided, if: "{unreachable} > 0 and {culprit} > 0", say: "The [coordinator] could not update the account in {culprit}, so it decided to [abort]."}
+        - {of: decided, if: "{vetoes} > 0 and {culprit} > 0", say: "The [coordinator] got a no vote from {culprit}, so it decided to [abort]."}
+        - {of: decided, if: "{late} > 0 and {culprit} > 0", say: "The [coordinator] had no vote from {culprit} after {timeout}, so it decided to [abort]."}
+        - {of: crashed, at: coordinator, if: "{crashed.node} = 1", say: "The [coordinator] crashed after it had asked for the votes."}
+        - {of: inquired, if: "{inquired - crashed} > 0 ms", say: "Amy's database had voted yes, so it was [in doubt]. It asked for the decision {inquired - crashed} after the crash."}
+        - {of: decided, at: record, if: "{presumed} > 0 and {decided - crashed} > 0 ms", say: "The restarted coordinator had no record of the payment, so it answered the next inquiry with ABORT."}
+        - {of: unlocked, if: "{unlocked - inquired} > 0 ms", say: "Amy's database was in doubt for {unlocked.doubt_ns}. No timeout could help, because only the coordinator may decide."}
+        - {of: ended, at: coordinator, if: "{committed} = 0 and {aborted} = 0 and {ended.number} > 0", say: "The [coordinator] reached no decision, and the client gave up after {ended.took_ns}."}
+      row: [{if: "{crashed.node} = 1", say: "Crash, {timeout} timeout"}, "Pay, {timeout} timeout"]
   results:
-    - {title: Outcome, better: higher, value: "{committed}", say: [{if: "{committed} = 1", say: committed}, {if: "{committed} = 0", say: aborted}]}
-    - {title: Amy's lock held, better: lower, say: "{unlocked.locked_ns}"}
+    - title: Outcome
+      say: [{if: "{committed} > 0", say: committed}, {if: "{aborted} > 0", say: aborted}, {if: "{transactions} = 0", say: not started}, undecided]
+    - title: Amy's lock held
+      say: [{if: "{unlocked.locked_ns} > 0 ms", say: "{unlocked.locked_ns}"}, {if: "{locks} > 0", say: not released}, not taken]
   experiments:
     - {goal: Make a payment abort even though no node fails., reached: "{action} = 1 and {late} > 0", show_me: pay timeout=250}
     - goal: Choose the shortest timeout that lets a normal payment commit, and then pause Cleo's database.

@@ -98,6 +98,11 @@ class Rules(unittest.TestCase):
         commands = re.findall(r": ((?:link|heal).*)", orrery("replay", recording, "--all").stdout)
         self.assertEqual(commands[-2:], ["heal", "link all all --delay 30ms"])
 
+    def test_the_first_payment_after_a_repair_commits(self) -> None:
+        for fault, repair in FAULTS[:3]:
+            rows = rows_of("two-phase-commit", "pay", fault.format("n3"), "pay", repair.format("n3"), "pay")
+            self.assertEqual(["Outcome: committed" in row for row in rows], [True, False, True])
+
     def test_a_refused_request_ends_the_attempt(self) -> None:
         lab, _ = self.variant("do n1 burst 10", "do n1 burst many")
         self.assertIn("No result. The request was refused", rows_of(lab, "burst")[0])

@@ -36,7 +36,9 @@ static struct phrase format_transfer(const struct transaction *txn)
 static void draw_in_doubt_band(struct incident *x, const struct transaction *txn, uint32_t node,
                                uint64_t since_ns)
 {
-    const struct change *c = &txn->changes[txn->changes[1].node == node];
+    const struct change *c = txn->changes;
+    while (c->node != node && c + 1 < txn->changes + CHANGES_MAX)
+        c++;
     band_set(x, node, BAND(WAITING), since_ns, 0,
              c->node == node ? PHRASE("in doubt, %s is locked", c->account) : "in doubt");
 }
@@ -198,7 +200,7 @@ static void on_prepare_started(struct tracker *t, const void *trace)
     else if (x)
         describe_prepare(t, x, txn);
     if (txn->client && t->nodes[t->now.node].input_from == txn->client)
-        ARROW(t, x, tracker_input(t), .step = "prepare", .label = "COMMIT");
+        ARROW(t, x, tracker_input(t), .step = "prepare", .label = "commit request");
 }
 
 static void describe_no_vote(struct tracker *t, struct incident *x)
@@ -235,6 +237,10 @@ static void on_voted(struct tracker *t, const void *trace)
     struct transaction *txn = find_transaction(t, m->transaction);
     if (txn && m->vote == TWOPC__CHOICE__NO)
         on_voted_no(t, txn);
+    struct incident *request = txn ? incident_get(t, txn->request) : NULL;
+    struct incident_step *undone = request ? step_find_for_update(request, "rolled back") : NULL;
+    if (undone && m->vote == TWOPC__CHOICE__YES && set_has(undone->nodes, t->now.node))
+        step_append(undone, "The vote of n%u was still waiting for its disk.", t->now.node);
     if (!txn || m->vote != TWOPC__CHOICE__YES || set_has(txn->finished, t->now.node))
         return;
     if (!txn->voted_yes)
@@ -384,6 +390,8 @@ static void on_decided(struct tracker *t, const void *trace)
     if (!txn)
         return;
     twopc_describe_decision(t, incident_get(t, txn->request), "decided", txn, m);
+    if (m->why == TWOPC__REASON__WORK_FAILED)
+        ARROW(t, incident_get(t, txn->request), txn->operation, .step = "decided");
     struct incident *veto = incident_get(t, txn->veto);
     if (veto)
         describe_abort(t, veto, txn, m);
@@ -533,8 +541,11 @@ static void on_decision_request(struct tracker *t, struct transaction *txn)
     ARROW(t, x, t->now.ordinal, .step = "in doubt", .count_repeats = true);
     band_set(x, 0, BAND(MEASURE), txn->first_vote.ns, 0, "in doubt");
     if (!x->delays || !step_find(x, "aborted"))
-        incident_result(x, STATE(DETECTED), "%s %s left in doubt about T%u", NAMES(t, s->nodes),
-                        agree(s->nodes, "was", "were"), txn->id);
+        incident_result(
+            x, STATE(DETECTED), "%s %s T%u", NAMES(t, s->nodes),
+            x->delays ? "had to ask for the decision on"
+                      : agree(s->nodes, "was left in doubt about", "were left in doubt about"),
+            txn->id);
 }
 
 static void on_veto_command(struct tracker *t)

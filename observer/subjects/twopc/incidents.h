@@ -5,7 +5,7 @@
 #include "incidents/narrator.h"
 #include "twopc.pb-c.h"
 
-enum { TRANSACTIONS_MAX = 128, CHANGES_MAX = 2 };
+enum { TRANSACTIONS_MAX = 128, CHANGES_MAX = 3 };
 
 struct change {
     uint32_t node;

@@ -80,6 +80,28 @@ static struct phrase format_decision_reason(const struct tracker *t, const struc
     }
 }
 
+/* Names the slow disks and links that delayed the votes of these participants. */
+static void append_delays(const struct tracker *t, struct incident_step *s,
+                          const struct transaction *txn, node_set voters)
+{
+    node_set disks = 0, links = 0;
+    FOR_NODES (node, voters & tracker_reachable(t, t->now.node)) {
+        const struct outage *disk = &t->nodes[node].disk;
+        const struct tracked_link *link = &t->links[node][t->now.node];
+        if (disk->active && disk->delay_ns && disk->from_ns < txn->prepared.ns)
+            disks |= node_bit(node);
+        if (link->visible.active && link->visible.from_ns < txn->prepared.ns && !link->loses &&
+            link->delay_ns)
+            links |= node_bit(node);
+    }
+    if (disks && links)
+        step_append(s, "A slow link had delayed %s, and a slow disk had delayed %s.",
+                    NAMES(t, links), NAMES(t, disks));
+    else if (disks || links)
+        step_append(s, "A slow %s had delayed %s.", disks ? "disk" : "link",
+                    NAMES(t, disks | links));
+}
+
 void twopc_describe_decision(struct tracker *t, struct incident *x, const char *key,
                              const struct transaction *txn, const Twopc__Decided *m)
 {
@@ -102,6 +124,11 @@ void twopc_describe_decision(struct tracker *t, struct incident *x, const char *
     if (late && m->why == TWOPC__REASON__NO_VOTE)
         step_append(s, "%s had voted, but %s had not been delivered.", NAMES(t, late),
                     agree(late, "its vote", "their votes"));
+    if (x->id == txn->request && !t->in_task &&
+        (m->why == TWOPC__REASON__NO_VOTE || m->why == TWOPC__REASON__ALL_YES))
+        append_delays(t, s, txn,
+                      m->why == TWOPC__REASON__NO_VOTE ? set_of(m->nodes, m->n_nodes)
+                                                       : txn->voted_yes);
     if (txn->lock_holder && x->id != txn->request)
         step_append(s, "T%u had been waiting for a lock that T%u held.", txn->id, txn->lock_holder);
 }

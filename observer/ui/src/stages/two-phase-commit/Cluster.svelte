@@ -14,6 +14,7 @@
         currentTxnNumber,
         currentTransaction,
         isDown,
+        isLateVote,
         hadNoEffect,
         lastMessage,
         liveMessage,
@@ -79,7 +80,10 @@
 
     function cardTitle(d: Database, box: Box): string {
         const owner = Object.keys(d.accounts)[0] ?? '';
-        return nameOf?.(d.node) ?? (owner && labelThatFits(box, 13, `${owner}’s database`, `${owner}’s DB`));
+        const short = `${owner}’s DB`; // A wide card has its status beside the title.
+        return (
+            nameOf?.(d.node) ?? (owner && (layout.wide ? short : labelThatFits(box, 13, `${owner}’s database`, short)))
+        );
     }
 
     function logRecordLabel(d: Database, part: ParticipantTxn | undefined, box: Box): string {
@@ -208,6 +212,7 @@
                 from={top}
                 to={foot}
                 cluster={network}
+                labelAt={{ x: foot.x + (foot.x < top.x - 1 ? -36 : 36), y: foot.y - 10 }}
             />
         {:else if !quiet && (cluster.coordinator || !nameOf)}
             <path
@@ -295,8 +300,11 @@
                 network && flight.kind === 'decision' && flight.transaction !== number
                     ? ` ${transactionName(flight.transaction)}`
                     : ''}
+            {@const late = network && isLateVote(s, flight) ? ' (late)' : ''}
             {@const label =
-                flight.amount === undefined ? flight.label + otherTxn + repeats : formatSigned(flight.amount, currency)}
+                flight.amount === undefined
+                    ? flight.label + otherTxn + repeats + late
+                    : formatSigned(flight.amount, currency)}
             <!-- Keep the label away from the coordinator, where the links are too close together. -->
             <Message
                 from={down ? top : foot}

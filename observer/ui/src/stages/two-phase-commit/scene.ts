@@ -177,6 +177,7 @@ export function liveMessage(s: TwoPhaseState, d: Database, at: number): Flight<M
     const recent = s.flights.filter((f) => {
         if ((f.from !== d.node && f.to !== d.node) || f.kind === 'ack' || f.sent > at) return false;
         if (isDown(s, f.from)) return false;
+        if (f.kind === 'inquiry' && findParticipantTxn(d, f.transaction)?.endedAt) return false;
         if (hasArrived(f)) return at < f.ended + lingerNs && !isBlocked(s, f) && !isDown(s, f.to);
         return at < f.sent + overdueNs;
     });
@@ -188,6 +189,14 @@ export function liveMessage(s: TwoPhaseState, d: Database, at: number): Flight<M
         s.flights.some((f) => f.from === newest.from && f.to === newest.to && f.send > newest.send && hasArrived(f));
     return overtaken ? undefined : newest;
 }
+
+/** Whether a vote had not arrived when the coordinator announced its decision. */
+export const isLateVote = (s: TwoPhaseState, vote: Flight<MessageDetails>): boolean =>
+    vote.kind === 'vote' &&
+    s.flights.some(
+        (f) =>
+            f.kind === 'decision' && f.transaction === vote.transaction && (!hasArrived(vote) || f.sent < vote.ended),
+    );
 
 /** Returns the fault that keeps a message from arriving, if there is one. */
 export function obstacle(s: TwoPhaseState, flight: Trip): 'cut' | 'down' | 'paused' | undefined {
