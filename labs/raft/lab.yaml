@@ -409,7 +409,8 @@ controls:
 sandbox:
   intro: >-
     Five servers keep one log, and a follower starts an election when it stops hearing from the leader. Choose how long
-    the followers wait.
+    the followers wait. Each attempt restarts the previous victim, and tests the new leader with a write.
+  hint: Click a server to write to it, kill it or isolate it.
   strip: show
   groups:
     - name: nodes
@@ -422,6 +423,9 @@ sandbox:
   controls:
     - {kind: command, title: Write, line: do leader ask SET x 9}
     - {kind: command, title: Read, line: do leader ask GET x}
+    - {kind: command, title: Write x=0 here, line: do NODE ask SET x 0}
+    - {kind: command, title: Read x here, line: do NODE ask GET x}
+    - {kind: command, title: Slow down its disk, line: disk NODE --slow 500ms}
     - {kind: do, title: Start an election, setting: campaign}
   prepare:
     do: do n1 campaign
@@ -443,11 +447,14 @@ sandbox:
     # The action has no captions, so the page explains the election step by step.
     - name: failover
       label: Kill the leader
-      setup: {until: [{event: receive Appended refused=false, count: 16}]}
+      setup: {until: [{event: receive Appended refused=false, count: 16}], waits_for: a leader that has followers}
       steps:
-        - {do: kill leader, until: [{event: exit, as: killed, catch: "victim = node"}]}
-        - {until: [{event: raft.Candidacy, after: killed, catch: "first_term = term"}]}
-        - {until: [{event: raft.Elected, after: killed, as: elected, catch: "winner = node"}], within_ms: 4000, optional: true}
+        - {do: kill leader, until: [{event: operator, as: killed}, {event: exit, catch: "victim = node"}]}
+        - until:
+            - {event: raft.Candidacy, after: killed, catch: "first_term = term"}
+            - {event: raft.Elected, after: killed, as: elected, catch: "winner = node"}
+          waits_for: a new leader
+          optional: true
         - {if: "{elected.term} > 0", do: do n$winner ask SET x $attempt, until: [{event: history.Complete}], within_ms: 1000, optional: true}
       readings:
         - {as: leaders, measure: "count event='raft.Elected'"}
@@ -457,9 +464,11 @@ sandbox:
       restore:
         do: [set all election_ms_min=600 election_ms_max=1200, restart n$victim]
         until: [{event: raft.Committed node=$victim}]
+        within_ms: 2500
+        waits_for: the restarted server to catch up
   results:
-    - {title: Failover time, better: lower, say: [{if: "{leaders} = 0", say: over 4 s}, "{elected - killed}"]}
-    - {title: Candidacies, better: lower, say: "{candidacies}"}
+    - {title: Failover time, better: lower, say: [{if: "{leaders} = 0", say: no leader yet}, "{elected - killed}"]}
+    - {title: Elections started, better: lower, say: "{candidacies}"}
   experiments:
     - {goal: "Kill the leader, and watch the election.", reached: "{leaders} > 0", show_me: failover}
     - goal: Replace the leader within 900 ms.

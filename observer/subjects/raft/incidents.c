@@ -169,6 +169,25 @@ static void describe_outsider(struct tracker *t, struct incident *x)
                  NAMES(t, s->nodes));
 }
 
+/* A vote for a rival is worth a sentence only once the election has failed. The step's `total`
+ * counts the voters that were candidates themselves. */
+static void describe_split_vote(struct tracker *t, struct incident *x)
+{
+    struct incident_step *s = step_find_for_update(x, "split");
+    if (!s)
+        return;
+    FOR_NODES (rival, !*s->sentence && s->total == s->count ? s->nodes : 0)
+        if (x->n_arrows < INCIDENT_ARROWS_MAX / 2)
+            draw_campaign(t, x, rival, "split", true);
+    if (s->total == s->count)
+        step_say(s,
+                 "%s timed out before the request from %s arrived, and had already voted for %s.",
+                 NAMES(t, s->nodes), NAMES(t, s->about), agree(s->nodes, "itself", "themselves"));
+    else
+        step_say(s, "%s refused to vote for %s, because %s had already voted in that term.",
+                 NAMES(t, s->nodes), NAMES(t, s->about), agree(s->nodes, "it", "they"));
+}
+
 static void on_timeout(struct tracker *t, const void *trace)
 {
     const Raft__ElectionTimeout *m = trace;
@@ -200,11 +219,7 @@ static void on_timeout(struct tracker *t, const void *trace)
         struct incident_step *s = step_add_event(x, "retry", t->now);
         step_say(s, "No candidate collected a majority in time, so %s %s.", NAMES(t, s->nodes),
                  s->count > set_size(s->nodes) ? "kept trying" : "tried again");
-        /* A vote for a rival is worth a sentence only if the election failed. */
-        s = step_find_for_update(x, "split");
-        if (s)
-            step_say(s, "%s refused to vote for %s, because %s had already voted in that term.",
-                     NAMES(t, s->nodes), NAMES(t, s->about), agree(s->nodes, "it", "they"));
+        describe_split_vote(t, x);
     } else if (!step_find(x, "elected") && (x->id != r->election || !r->had_majority)) {
         struct incident_step *s = step_add_event(x, "others", t->now);
         s->minor = true;
@@ -264,6 +279,7 @@ static void describe_denied_vote(struct tracker *t, const void *trace)
                                              t->now);
     s->minor = true;
     s->about = node_bit(m->candidate);
+    s->total += r->servers[t->now.node].term == m->term;
     if (behind || loyal)
         step_say(s, "%s refused to vote for n%u, because %s.", NAMES(t, s->nodes), m->candidate,
                  behind ? PHRASE("n%u's log was out of date", m->candidate)

@@ -230,6 +230,15 @@ static void describe_fate(struct tracker *t, const struct raft_request_story *q,
                  "n%u, the leader of a later term, committed a different entry instead, so entry "
                  "%" PRIu64 " of term %" PRIu64 " can never commit.",
                  t->now.node, entry.index, entry.term);
+    node_set syncing = 0;
+    FOR_NODES (node, committed && !t->in_task ? entry.holders : 0) {
+        const struct outage *disk = &t->nodes[node].disk;
+        if (disk->active && disk->from_ns < x->root.ns && incident_age(t, x) < disk->delay_ns)
+            syncing |= node_bit(node);
+    }
+    if (syncing)
+        step_append(s, "The commit did not wait for the slow %s of %s.",
+                    agree(syncing, "disk", "disks"), NAMES(t, syncing));
 }
 
 /* Terms never decrease along a log, so a commit in a later term also rules out any entry of an

@@ -75,15 +75,18 @@ static void describe_status_with_leader(const struct tracker *t, const struct in
                                         struct outlook *o)
 {
     const struct raft_story *r = t->state;
-    node_set present = tracker_reachable(t, r->leader), behind = 0, ahead = 0;
+    node_set present = tracker_reachable(t, r->leader), behind = 0, ahead = 0, slow = 0;
     node_set apart = configured_nodes(t) & tracker_running(t) & ~present;
     uint32_t reached = count_reachable_voters(t, r->leader), all = set_size(voting_members(t));
     bool same_leader = r->victory < x->root.ordinal;
     FOR_NODES (node, present & voting_members(t)) {
         behind |= r->servers[node].rejoins == x->id ? node_bit(node) : 0;
         ahead |= r->servers[node].term > r->term ? node_bit(node) : 0;
+        if (t->links[node][r->leader].visible.active || t->links[r->leader][node].visible.active)
+            slow |= node_bit(node);
     }
-    if (ahead) {
+    /* Over a degraded link, the leader may not learn of a higher term for a long time. */
+    if (ahead & ~slow) {
         WRITES(WAITING, t->members & tracker_running(t), "the next election is over");
         outlook_append(o,
                        "%s %s a higher term, so the leader, n%u, will step down when a reply "
@@ -96,7 +99,9 @@ static void describe_status_with_leader(const struct tracker *t, const struct in
            PHRASE("the leader, n%u, reaches %s", r->leader,
                   reached == all ? PHRASE("every %s", noun)
                                  : PHRASE("a majority (%u of the %u %ss)", reached, all, noun)),
-           .since_ns = r->victory_ns);
+           .since_ns = r->victory_ns, .caveat = ahead ? "the next ones may fail" : NULL,
+           .doubt = ahead ? CLAUSE("%s may force an election with a higher term", NAMES(t, ahead))
+                          : NULL);
     describe_cut_off_nodes(t, x, o, apart);
     raft_describe_outsiders(t, x, o);
     if (behind) {

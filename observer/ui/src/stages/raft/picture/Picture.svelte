@@ -152,6 +152,18 @@
         );
     }
 
+    const entryLegend = $derived(
+        Object.entries({
+            config: 'A config lists the servers.',
+            'no-op': 'A no-op starts a term.',
+            session: 'A session makes retries safe.',
+        })
+            .filter(([name]) => members.some((m) => entriesToDraw(m).some((entry) => entry?.short === name)))
+            .map(([, meaning]) => meaning)
+            .slice(-2)
+            .join(' '),
+    );
+
     function serverStatus(m: Member): { text: string; kind?: string } {
         const overwritten = m.log.cut?.cells.find((c) => isWrite(c.short));
         if (show.has('overwritten') && overwritten) return { text: `${overwritten.short} overwritten`, kind: 'fault' };
@@ -277,9 +289,7 @@
             </text>{:else if !s.reported && width > 900 && nodes.length % 2 === 1}
             <text class="legend" x="24" y="20">A ring is an election timer.</text>
             <text class="legend" x="24" y="38">Dashed entries are not known to be committed.</text>
-            <text class="legend" x="24" y="56"
-                >A no-op starts a term. A session entry lets a node retry writes safely.</text
-            >
+            <text class="legend" x="24" y="56">{entryLegend}</text>
         {/if}
         {#each placeCaptionMarkers(layout, beads, markerCandidates) as { x, y, bead } (bead.n)}<Numeral
                 {x}
