@@ -256,6 +256,7 @@ sandbox:
   intro: >-
     Sixteen nodes spread an update by forwarding it to one random peer per round. Choose how many messages each node sends
     before it stops.
+  explains_faults: true
   groups:
     - name: nodes
       protocol: gossip
@@ -263,6 +264,7 @@ sandbox:
       settings: [mode=push, interval_ms=100, exchange_ms=0, seeds=0, ping_ms=1000, ping_timeout_ms=300, suspicion=2, suspicion_max=2]
   controls:
     - {kind: command, title: Kill n5, line: kill n5}
+    - {kind: command, title: Publish from this node, line: do NODE tell hello}
   show: [newest, reach, chart, stale]
   # Every node compares its state with a peer once when it starts, which must not help an update along.
   prepare: {until: [{event: gossip.Compared, count: 16, after: run}], optional: true}
@@ -270,43 +272,69 @@ sandbox:
     - as: limit
       label: Messages per node
       choices: [{label: "1", value: 1}, {label: "2", value: 2}, {label: "4", value: 4}, {label: "8", value: 8}, {label: "12", value: 12}, {label: "20", value: 20}]
-    - {as: loss, label: Message loss, choices: [{label: 0%, value: 0}, {label: 30%, value: 30}, {label: 60%, value: 60}]}
+      do: [set all retransmits=$limit, link all all --delay 40ms]
+    - {as: loss, label: Loss, choices: [{label: 0%, value: 0}, {label: 30%, value: 30}, {label: 60%, value: 60}]}
+    - {as: sync, label: Anti-entropy, choices: [{label: "Off", value: 0}, {label: "On", value: 500}], do: set all exchange_ms=$sync}
   actions:
     - name: publish
-      label: Publish an update
-      # The dials apply only to the update. Membership stops meanwhile, so that lost probes do not cause suspicions.
+      label: Publish
+      # The loss applies only to the update. Membership stops meanwhile, so that lost probes do not cause suspicions.
       setup:
-        - {do: set all membership=false in_step=true retransmits=$limit, wait_ms: 100}
-        - do: link all all --delay 40ms --loss $loss%
+        - {do: set all in_step=true}
+        - {if: "{loss} > 0", do: set all membership=false, wait_ms: 100}
+        - {if: "{loss} > 0", do: link all all --loss $loss%}
       steps:
-        # No event says that an update has stopped spreading, so an attempt lasts for a fixed number of rounds.
-        - do: do n1 tell update $attempt
-          until: [{event: gossip.Told node=1, as: published, catch: "update = number"}]
-          wait_ms: 2000
-        - {if: "{limit} > 2", wait_ms: 1000}
-        - {if: "{limit} > 2 and {loss} > 0", wait_ms: 1500}
+        - do: do n1 tell v$attempt
+          until: [{event: gossip.Told node=1, as: published, catch: ["update = number", "generation = generation"]}]
+          within_ms: 1500
+          optional: true
+        # No event says that an update has stopped spreading, so check about once a second whether any node still sends it.
+        - {if: "{update} > 0", until: [{event: send Call news.number=$update, catch: "sender1 = node"}], within_ms: 650, optional: true, wait_ms: 1100}
+        - {if: "{sender1} > 0", until: [{event: send Call news.number=$update, catch: "sender2 = node"}], within_ms: 650, optional: true, wait_ms: 1100}
+        - {if: "{sender2} > 0", until: [{event: send Call news.number=$update, catch: "sender3 = node"}], within_ms: 650, optional: true, wait_ms: 1100}
+        - {if: "{sender3} > 0", until: [{event: send Call news.number=$update, catch: "sender4 = node"}], within_ms: 650, optional: true, wait_ms: 1100}
+        - {if: "{sender4} > 0", until: [{event: send Call news.number=$update, catch: "sender5 = node"}], within_ms: 650, optional: true}
+        - if: "{sync} > 0 and {update} > 0"
+          until: [{event: gossip.Heard origin=1 generation=$generation number=$update, count: 15, after: published}]
+          waits_for: anti-entropy
+          within_ms: 1500
+          optional: true
         - do: [link all all --loss 0%, set all membership=true in_step=false]
-          until: [{event: setting node=1, as: ended}]
+          until: [{event: operator, as: ended}]
       readings:
-        - {as: missed, measure: unheard}
-        - {as: sent, measure: "count event='send Call news.number=$update'"}
-        - {as: arrived, measure: "count event='receive Call news.number=$update'"}
-        - {as: useful, measure: "count event='gossip.Heard number=$update'"}
+        - {as: told, measure: "count event='gossip.Told node=1'"}
+        - {as: missed, measure: unheard from=n1}
+        - {as: sent, measure: "count event='send Call news.origin=1 news.generation=$generation news.number=$update'"}
+        - {as: arrived, measure: "count event='receive Call news.origin=1 news.generation=$generation news.number=$update'"}
+        - {as: useful, measure: "count event='gossip.Heard origin=1 generation=$generation number=$update'"}
+        - {as: blocked, measure: "count event='drop reason=DROP_CUT'"}
+        - {as: syncs, measure: "count event='send Exchange'"}
       found:
-        - {if: "{missed} = 0", say: The update reached all 16 nodes}
+        - {if: "{told} = 0", say: The source could not publish the update}
+        - {if: "{missed} = 0 and {useful} >= 15", say: The update reached all 16 nodes}
+        - {if: "{missed} = 0", say: The update reached every running node}
+        - {if: "{sender5} > 0", say: "The update was still spreading, with {missed|node|nodes} to go"}
         - The update missed {missed|node|nodes}
       tell:
-        - {of: published, at: source, say: "The source published an update, and each informed node could forward it for {limit|round|rounds}."}
-        - {of: ended, at: round, if: "{loss} = 0", say: "The nodes sent {sent|message|messages}, and {useful} of them reached a new node."}
-        - {of: ended, at: round, if: "{loss} > 0", say: "The nodes sent {sent|message|messages}, of which {arrived} arrived and {useful} reached a new node."}
-        - {of: ended, at: legend, if: "{missed} > 0", say: "More [redundancy] or [anti-entropy] would help the update reach the rest of the cluster."}
-        - {of: ended, at: legend, if: "{missed} = 0", say: "Peers are chosen at random, so repeat the attempt to see whether this setting is reliable."}
-      row: "{limit} per node, {loss} loss"
+        - {at: source, if: "{told} = 0", say: "The source, n1, is not running. Repair it, or click another node to publish from there."}
+        - {of: published, at: source, if: "{update} > 0", say: "The source published an update, and each informed node could forward it in {limit|message|messages}."}
+        - {of: ended, at: round, if: "{sent} = 0", say: "The source sent nothing. A node gossips only while it runs and believes that a peer is alive."}
+        - {of: ended, at: round, if: "{sent} > 0 and {sync} = 0 and {arrived} = {sent}", say: "The nodes sent {sent|message|messages}, of which {useful} reached a new node. A duplicate does not spread the update."}
+        - {of: ended, at: round, if: "{sync} = 0 and {arrived} < {sent}", say: "The nodes sent {sent|message|messages}, of which {arrived} arrived and {useful} reached a new node."}
+        - {of: ended, at: round, if: "{sent} > 0 and {sync} > 0", say: "The nodes sent {sent|gossip message|gossip messages}. [Anti-entropy] added {syncs} sync messages, in which peers compared their state."}
+        - {of: ended, at: round, if: "{missed} > 0 and {blocked} > 0", say: "No message could cross the links that you had cut."}
+        - {of: ended, at: stale, if: "{missed} > 0 and {sent} > 0 and {sync} = 0", say: "Once the informed nodes have used up their messages, only [anti-entropy] can update a stale node."}
+        - {of: ended, at: stale, if: "{missed} > 0 and {sync} > 0", say: "A stale node will catch up once it can compare its state with an informed peer."}
+        - {of: ended, at: legend, if: "{missed} = 0 and {sync} = 0 and {arrived} < {sent}", say: "Each node needs only one copy, so [redundancy] made up for the missing messages."}
+        - {of: ended, at: legend, if: "{missed} = 0 and {sync} = 0 and {arrived} = {sent}", say: "Peers are chosen at random, so repeat the attempt to see whether this setting is reliable."}
+        - {of: ended, at: round, if: "{update} > 0 and {loss} > 0 and {disturbed} = 1", say: "The sandbox turns failure detection off while it adds loss, so the nodes could also pick unreachable peers."}
+      row: [{if: "{sync} > 0", say: "{limit} per node, {loss} loss, sync"}, "{limit} per node, {loss} loss"]
       restore: {do: [link all all --loss 0%, set all membership=true in_step=false]}
   results:
-    - {title: Nodes missed, better: lower, say: "{missed}"}
-    - {title: Messages, better: lower, say: "{sent}"}
+    - {title: Stale nodes, better: lower, say: "{missed}"}
+    - {title: Gossip messages, better: lower, say: "{sent}"}
+    - {title: Sync messages, better: lower, say: "{syncs}"}
   experiments:
     - {goal: Let an update die out before it reaches every node., reached: "{missed} > 0", show_me: publish}
-    - {goal: Reach every node with fewer than 200 messages., reached: "{missed} = 0 and {sent} < 200", show_me: limit=12}
+    - {goal: Reach every node with fewer than 200 gossip messages., reached: "{missed} = 0 and {sent} < 200", show_me: limit=12}
     - {goal: Reach every node while the network loses messages., reached: "{missed} = 0 and {loss} > 0", show_me: limit=20 loss=30}

@@ -388,7 +388,9 @@ static void on_member_alive(struct tracker *t, uint32_t member, const struct bel
     bool followed = follow_member(t, x, member, before->incarnation);
     struct incident_step *s = step_add_event(x, followed ? "alive" : "others alive", t->now);
     s->about |= node_bit(member);
-    if (!followed)
+    if (followed)
+        s->subjects = s->about; /* The picture follows the same member. */
+    else
         s->first = t->now; /* A summary belongs after the refutations that led to it. */
     if (set_size(s->about) == 1 || set_size(s->nodes) == 1)
         step_say(s,
@@ -407,7 +409,10 @@ static void on_member_alive(struct tracker *t, uint32_t member, const struct bel
         return;
     incident_result(
         x, STATE(RECOVERED), "%s %s considered alive again%s after %s",
-        revived == t->members ? "All nodes" : NAMES(t, revived), agree(revived, "was", "were"),
+        revived == t->members           ? "All nodes"
+        : revived == tracker_running(t) ? "All running nodes"
+                                        : NAMES(t, revived),
+        agree(revived, "was", "were"),
         gossip_believers(t, t->members, revived, GOSSIP__RANK__SUSPECTED, GOSSIP__RANK__DEAD)
             ? " by the connected nodes"
             : "",
@@ -561,7 +566,8 @@ static void on_self_announcement(struct tracker *t, const void *trace)
     else
         step_say(s, "n%u learned that n%u had %s, and refuted this%s.", node, m->told_by,
                  dead ? "marked it as dead" : "suspected it",
-                 followed ? PHRASE(" with incarnation number %u", m->incarnation) : "");
+                 followed ? PHRASE(" by raising its incarnation number to %u", m->incarnation)
+                          : "");
 }
 
 static void on_incident_opened(struct tracker *t, struct incident *x)

@@ -187,6 +187,8 @@ void gossip_describe_status(const struct tracker *t, const struct incident *x, s
         append_reaction(t, x, o);
     if (x->kind == KIND(REPAIR))
         gossip_append_pending_update(t, x, o);
+    if (x->delays && x->outages)
+        return; /* Suspicions come and go faster than a list of them could be read. */
     /* Leave out the lost nodes if the steps or the headline already cover them. */
     node_set members = set_size(lost) == 1 || step_find(x, "known") ? running & ~lost : running;
     append_beliefs(t, o, members, GOSSIP__RANK__DEAD, &listed);

@@ -13,11 +13,22 @@ static node_set reachable_by_gossip(const struct tracker *t, node_set sources)
     return reached;
 }
 
+/* Without anti-entropy, nothing guarantees that an update will spread any further. */
+static bool has_anti_entropy(const struct tracker *t)
+{
+    return tracker_setting(t, set_next(t->members & tracker_running(t), 0), "exchange_ms") != 0;
+}
+
+static const char *not_reached(const struct tracker *t)
+{
+    return has_anti_entropy(t) ? "has yet to reach" : "has not reached";
+}
+
 static void append_missing(const struct tracker *t, struct outlook *o, node_set nodes,
                            const char *reason)
 {
     if (nodes)
-        outlook_append(o, "It has yet to reach %s, which %s %s.", NAMES(t, nodes),
+        outlook_append(o, "It %s %s, which %s %s.", not_reached(t), NAMES(t, nodes),
                        agree(nodes, "is", "are"), reason);
 }
 
@@ -25,17 +36,23 @@ static void describe_missing_nodes(const struct tracker *t, struct outlook *o, n
 {
     node_set missing = t->members & ~informed,
              connected = missing & reachable_by_gossip(t, informed);
-    outlook_say(o, missing & ~t->down ? STATE(UNFOLDING) : STATE(DONE), "%s", "");
+    outlook_say(o,
+                !(missing & ~t->down) ? STATE(DONE)
+                : has_anti_entropy(t) ? STATE(UNFOLDING)
+                                      : STATE(DEGRADED),
+                "%s", "");
     append_missing(t, o, missing & t->down, "down");
     append_missing(t, o, missing & t->paused, "paused");
     append_missing(t, o, missing & tracker_running(t) & ~connected,
                    "cut off from the nodes that have it");
     if (!connected)
         return;
-    outlook_append(o, "It has yet to reach %s.", NAMES(t, connected));
-    if (tracker_setting(t, set_next(connected, 0), "exchange_ms"))
+    outlook_append(o, "It %s %s.", not_reached(t), NAMES(t, connected));
+    if (has_anti_entropy(t))
         outlook_append(o,
                        "If gossip misses a node, a periodic state sync delivers the update later.");
+    else
+        outlook_append(o, "Anti-entropy is off, so a node that gossip misses stays stale.");
 }
 
 /* Sets the status of the update that `origin` published. */
@@ -55,7 +72,8 @@ static void describe_update(const struct tracker *t, struct incident *x, uint32_
             "It has reached no other node, because n%u cannot exchange messages with any of them.",
             origin);
     else
-        outlook_say(&x->outlook, STATE(UNFOLDING), "It has not reached any other node yet.");
+        outlook_say(&x->outlook, has_anti_entropy(t) ? STATE(UNFOLDING) : STATE(DEGRADED),
+                    "It %s any other node.", not_reached(t));
 }
 
 void gossip_refresh_updates(const struct tracker *t)
@@ -121,15 +139,19 @@ void gossip_append_pending_update(const struct tracker *t, const struct incident
                                   struct outlook *o)
 {
     const struct story *story = t->state;
-    for (const struct update *u = story->updates; u < story->updates + UPDATES_MAX; u++) {
+    bool repairs = has_anti_entropy(t);
+    for (size_t age = 1; age <= (repairs ? UPDATES_MAX : 1); age++) {
+        const struct update *u = &story->updates[(story->n_updates - age) % UPDATES_MAX];
         const struct incident *update = u->incident < x->id ? incident_get(t, u->incident) : NULL;
         if (!update || update->outlook.state == STATE(FAILED))
             continue;
         node_set missing = tracker_reachable(t, u->origin) & t->members &
                            ~(update->nodes | update->steps[0].about);
         if (missing) {
-            outlook_append(o, "The update %s has yet to spread to %s.", update->request.text,
-                           NAMES(t, missing));
+            outlook_append(o,
+                           repairs ? "The update %s has yet to spread to %s."
+                                   : "The update %s has not reached %s, and anti-entropy is off.",
+                           update->request.text, NAMES(t, missing));
             return;
         }
     }

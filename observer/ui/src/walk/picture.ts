@@ -33,6 +33,7 @@ export interface End<S> {
 export interface ExplainedAction {
     nodes: readonly number[]; // The nodes that were broken or repaired.
     atNs: number;
+    steps?: readonly { subjects: readonly number[] }[]; // The nodes that each sentence is about.
 }
 
 /** A finished attempt in a sandbox. */

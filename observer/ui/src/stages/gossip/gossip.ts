@@ -56,6 +56,7 @@ export interface Rumor {
     event: number;
     deliveries: Record<number, Delivery>;
     messages: number; // The number of messages that carried the rumor.
+    pushes: number; // The number of those messages that were not replies.
     bytes: number; // The total size of the messages that carried the rumor, including their other contents.
     duplicates: number; // The number of times that the rumor reached a node that already had it.
     lost: { from: number; to: number; at: number }[];
@@ -166,7 +167,12 @@ function onSend(s: Gossip, h: Happening, send: BodyOf<'send'>): Gossip {
         traffic: { ...s.traffic, [which]: traffic },
         rumors: s.rumors.map((p) =>
             keys.includes(p.key)
-                ? { ...p, messages: p.messages + packets.length, bytes: p.bytes + send.size * packets.length }
+                ? {
+                      ...p,
+                      messages: p.messages + packets.length,
+                      pushes: p.pushes + (m.kind.case === 'call' ? packets.length : 0),
+                      bytes: p.bytes + send.size * packets.length,
+                  }
                 : p,
         ),
     };
@@ -239,6 +245,7 @@ function onRumorPublished(s: Gossip, h: Happening, t: Told): Gossip {
         at: h.ns,
         event: h.ordinal,
         messages: 0,
+        pushes: 0,
         bytes: 0,
         duplicates: 0,
         lost: [],

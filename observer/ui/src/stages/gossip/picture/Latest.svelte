@@ -22,7 +22,7 @@
     import { crowdRadius, layoutCrowd, layoutOval, rowCount } from '../../shared/oval';
     import SideLabel from '../../shared/SideLabel.svelte';
     import { memberList, type Gossip } from '../gossip';
-    import { latestNews, membershipLabels, type Knowledge } from './news';
+    import { latestNews, membershipLabels, slowLinksLabel, type Knowledge } from './news';
 
     let {
         state: s,
@@ -123,6 +123,7 @@
 {/each}
 {#each places as [node, place] (node)}
     {@const fault = processLabel(s.nodes[node])}
+    {@const slow = slowLinksLabel(cluster, node)}
     {@const { wordings = [], learned, agrees } = knowledge.get(node) ?? {}}
     {@const delay =
         learned && news && learned.at > news.origin ? `+${((learned.at - news.origin) / 1e9).toFixed(2)}${sp}s` : ''}
@@ -133,7 +134,7 @@
             gap={r + (narrow ? 6 : 13)}
             {width}
             {font}
-            lines={fault ? [[fault]] : [wordings, [delay]]}
-            tone={fault ? 'fault' : learned?.from === 0 ? 'strong' : ''}
+            lines={fault ? [[fault]] : slow ? [[slow], wordings] : [wordings, [delay]]}
+            tone={fault || slow ? 'fault' : learned?.from === 0 ? 'strong' : ''}
         />{/if}
 {/each}

@@ -2,6 +2,7 @@
      round, with one curve for each update. -->
 <script lang="ts">
     import { many } from '../../../model/format';
+    import { isDead } from '../../../model/processes';
     import { placeCaptionMarkers, nearbySpots } from '../../../walk/beads';
     import Numeral from '../../../walk/Numeral.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
@@ -12,6 +13,7 @@
     import { duplicatePackets, exchangesSince, isAntiEntropy, packetProgress } from '../packets';
     import { memberList, type Gossip } from '../gossip';
     import { layoutRing, partialArc } from '../layout';
+    import { slowLinksLabel } from './news';
     import { expectedRounds, informedByRound, roundAt } from './rounds';
 
     let {
@@ -25,26 +27,35 @@
         asking,
         attempt,
         sandbox,
+        cluster,
         nameOf,
         onbead,
     }: PictureProps<Gossip> = $props();
-    const source = 1;
     const colors = ['var(--k-vote)', 'var(--k-data)', 'var(--k-control)'];
     const small = $derived(isNarrow(width));
     const font = $derived(small ? 13 : 17);
     const nodes = $derived(memberList(s).map((member) => member.node));
-    const interval = $derived(s.nodes[source]?.interval ?? 1e8);
+    const interval = $derived(s.nodes[1]?.interval ?? 1e8);
     const final = $derived(end?.() ?? { state: s, at });
     const shown = $derived(
         show.has('newest') ? [final.state.rumors.length - 1] : [0, 1, 2].filter((i) => show.has(`update${i + 1}`)),
     );
     const focus = $derived(shown.at(-1) ?? 0);
     const updateColor = (i: number): string | undefined => colors[show.has('newest') ? 1 : i];
+    // Between attempts, an old update returns to the picture when it spreads again, as it does with anti-entropy.
+    const lastDeliveryAt = $derived(
+        Math.max(0, ...Object.values(s.rumors.at(-1)?.deliveries ?? {}).map((one) => one.at)),
+    );
+    const lastNewsAt = $derived(attempt?.value ? (s.rumors.at(-1)?.at ?? 0) : lastDeliveryAt);
     const update = $derived(
-        asking || (sandbox ? (s.rumors.at(-1)?.at ?? 0) < (attempt?.fromNs ?? 0) : attempt?.value === '')
+        asking || (sandbox ? lastNewsAt < (attempt?.fromNs ?? 0) : attempt?.value === '')
             ? undefined
             : s.rumors.find(({ key }) => key === final.state.rumors[focus]?.key),
     );
+    const source = $derived(update?.origin ?? 1);
+    const down = $derived(nodes.filter((node) => !update?.deliveries[node] && isDead(s.nodes[node]?.life)).length);
+    // In a sandbox, the curve of an update that has died out ends soon after its last delivery.
+    const plottedUntil = $derived(sandbox && update ? lastDeliveryAt + 10 * interval : Infinity);
     const informed = $derived(Object.keys(update?.deliveries ?? {}).length);
     const round = $derived(update ? roundAt(update, at, interval) : 0);
 
@@ -90,9 +101,12 @@
             ? duplicatePackets(s.packets, update.key).flatMap(({ from, to }) => arrowBetween(from, to, 1) ?? [])
             : [],
     );
+    const drops = $derived(
+        sandbox && update ? update.lost.flatMap(({ from, to }) => arrowBetween(from, to, 0.3) ?? []) : [],
+    );
     // The recent anti-entropy comparisons, including those that found nothing to repair.
     const comparisons = $derived(
-        stale
+        stale && !sandbox
             ? exchangesSince(s.packets, at - 2 * interval).flatMap(({ from, to }) => arrowBetween(from, to, 1) ?? [])
             : [],
     );
@@ -130,13 +144,16 @@
 
     // A sandbox compares the latest update with those of the previous attempts.
     const earlierCurves = $derived(
-        (sandbox?.earlier ?? []).slice(-2).flatMap(({ label, fromNs, toNs }, i) => {
+        (sandbox?.earlier ?? []).slice(-2).flatMap(({ number, label, fromNs, toNs }) => {
             const one = s.rumors.find((rumor) => rumor.at >= fromNs && rumor.at <= toNs);
             return one
                 ? [
                       {
-                          color: colors[2 * i],
-                          counts: informedByRound(one, nodes.length, toNs, interval),
+                          color: colors[2 * (number % 2)],
+                          counts: informedByRound(one, nodes.length, toNs, interval).slice(
+                              0,
+                              roundAt(one, toNs, interval) + 1,
+                          ),
                           repairedFrom: Infinity,
                           label,
                       },
@@ -148,16 +165,18 @@
         shown.flatMap((i) => {
             const one = i === focus ? update : s.rumors[i];
             if (!one) return [];
-            const counts = informedByRound(one, nodes.length, at, interval);
+            const counts = informedByRound(one, nodes.length, Math.min(at, plottedUntil), interval);
             const reached = counts.at(-1) ?? 0;
 
             const repairs = Object.values(one.deliveries).filter((delivery) => delivery.repaired);
             // Anti-entropy starts only after the update has stalled, so the rounds would not measure its speed.
             const result = reached === nodes.length && repairs.length === 0 ? `${counts.length - 1} rounds` : '';
-            const repairedFrom = Math.min(...repairs.map((delivery) => roundAt(one, delivery.at, interval))) - 1;
+            const repairedFrom = sandbox
+                ? Infinity
+                : Math.min(...repairs.map((delivery) => roundAt(one, delivery.at, interval))) - 1;
             const text =
-                one.text +
-                (repairs.length > 0
+                (sandbox ? 'this update' : one.text) +
+                (repairs.length > 0 && !sandbox
                     ? ', anti-entropy added later'
                     : i === focus || small || show.has('scale')
                       ? ''
@@ -179,7 +198,11 @@
     const chart = $derived.by(() => {
         const lengths = shown
             .map((i) => final.state.rumors[i])
-            .map((one) => (one && !asking ? informedByRound(one, nodes.length, final.at, interval).length : 0));
+            .map((one) =>
+                one && !asking
+                    ? informedByRound(one, nodes.length, Math.min(final.at, plottedUntil), interval).length
+                    : 0,
+            );
         const head = small ? area.height + font : area.top + font * 1.6;
         const lines = shown.length + earlierCurves.length + Number(show.has('alone'));
         return {
@@ -201,7 +224,9 @@
             .slice(from)
             .join('L')}`;
     const ticks = $derived(
-        Array.from({ length: 20 }, (_, k) => k * (chart.rounds > 24 ? 10 : 5)).filter((k) => k <= chart.rounds),
+        Array.from({ length: 20 }, (_, k) => k * (chart.rounds > 24 ? 10 * Math.ceil(chart.rounds / 60) : 5)).filter(
+            (k) => k <= chart.rounds,
+        ),
     );
 
     const trialsBox = $derived.by(() => {
@@ -228,7 +253,9 @@
             own: update && informed,
         };
     });
-    const progress = $derived(show.has('reach') ? many(update?.messages ?? 0, 'message') : `Round ${round}`);
+    const progress = $derived(
+        show.has('reach') ? many((sandbox ? update?.pushes : update?.messages) ?? 0, 'message') : `Round ${round}`,
+    );
 
     const sizes = [100, 200, 400, 800, 1_000_000];
     const table = $derived.by(() => {
@@ -260,11 +287,13 @@
         const offset = area.top - lift;
         if (bead.at === 'round') return { x: font * 1.6, y: area.top + font * 3 };
         // Place the caption's number just outside the ring, clear of the source node's label.
-        const isStale = (one: number): boolean => (update?.deliveries[one]?.at ?? Infinity) > bead.ns;
-        const named: Record<string, number | undefined> = { source, stale: nodes.slice(2).find(isStale) };
+        const isStale = (one: number): boolean =>
+            !isDead(s.nodes[one]?.life) && (update?.deliveries[one]?.at ?? Infinity) > bead.ns;
+        const named: Record<string, number | undefined> = { source, stale: [...nodes.slice(2), 2].find(isStale) };
         const node = named[bead.at] ?? bead.node;
         const place = ring.places.get(node) ?? ring.center;
-        if (node === source) return { x: place.x + font * 2.9, y: place.y - ring.r - font * 0.75 + offset };
+        if (node === source)
+            return { x: place.x + font * (down ? -2.9 : 2.9), y: place.y - ring.r - font * 0.75 + offset };
         const outward = Math.atan2(place.y - ring.center.y, place.x - ring.center.x);
         // Move the marker above or below the leftmost and rightmost nodes, because there is no room beside them.
         const angle = Math.abs(Math.sin(outward)) < 0.1 ? outward + 1.1 : outward;
@@ -318,7 +347,7 @@
             font-size={font * 1.15}
             text-anchor="end"
             >{stale
-                ? `${informed} informed, ${nodes.length - informed} stale`
+                ? `${informed} informed, ${nodes.length - informed - down} stale${down ? `, ${down} down` : ''}`
                 : update
                   ? `${informed} of ${nodes.length} informed`
                   : `${nodes.length} nodes`}</text
@@ -328,6 +357,7 @@
                 <g class="message direct"><path d={way.path} />{@render head(way, 1)}</g>
             {/each}
             {#each duplicates as way, i (i)}<path class="redundant" d={way.path} />{/each}
+            {#each drops as way, i (i)}<path class="drop" d="{way.path}M{way.x - 3} {way.y - 3}l6 6m0 -6l-6 6" />{/each}
             {#each comparisons as way, i (i)}<path class="comparison" d={way.path} />{/each}
             {#each deliveries as way, i (i)}
                 <g class="delivery" class:repaired={way.repaired}
@@ -351,6 +381,7 @@
             {/each}
             {#each ring.places as [node, place] (node)}
                 {@const fault = sandbox && processLabel(s.nodes[node])}
+                {@const label = sandbox && (processLabel(s.nodes[node]) || slowLinksLabel(cluster, node))}
                 <circle
                     class="node"
                     data-anchor={node}
@@ -370,29 +401,32 @@
                         font-size="12"
                         text-anchor="middle">{nameOf(node)}</text
                     >
-                    {#if fault}<text
+                    {#if label}<text
                             class="halo"
                             x={place.x}
                             y={place.y + ring.r + 14}
                             font-size="12"
-                            text-anchor="middle">{fault}</text
+                            text-anchor="middle">{label}</text
                         >{/if}
                 {:else if stale && !update?.deliveries[node] && ring.r >= 15}
                     <text class="old" x={place.x} y={place.y + 4} font-size="13" text-anchor="middle">stale</text>
                 {/if}
-                {#if node === source}<text x={place.x} y={place.y - ring.r - font * 0.45} text-anchor="middle"
-                        >source</text
+                {#if node === source}<text
+                        x={place.x}
+                        y={place.y - ring.r - font * (sandbox && !attempt?.value && update ? 1 : 0.45)}
+                        text-anchor="middle">source</text
                     >{/if}
             {/each}
         </g>
         {#if !asking && !(small && showsTrials)}
             {@const keys = [
-                messages.some((way) => way.lost) && '× lost',
+                (drops.length > 0 || messages.some((way) => way.lost)) && '× lost',
                 duplicates.length === 0 && messages.some((way) => way.duplicate) && 'gray arrow: duplicate',
                 duplicates.length > 0 &&
                     (sandbox ? 'gray: duplicate' : `gray: ${many(duplicates.length, 'duplicate')}`),
                 comparisons.length > 0 && 'dashed: comparison',
-                deliveries.some((way) => way.repaired) && (small ? 'blue: repaired' : 'blue: repaired by anti-entropy'),
+                deliveries.some((way) => way.repaired) &&
+                    (small || sandbox ? 'blue: repaired' : 'blue: repaired by anti-entropy'),
             ].filter(Boolean)}
             {#if small}
                 {@const row = show.has('newest') ? chart.bottom - 6 : chart.head}
@@ -532,6 +566,11 @@
         fill: none;
         stroke: var(--edge);
         opacity: 0.45;
+    }
+    .drop {
+        fill: none;
+        stroke: var(--fault);
+        opacity: 0.6;
     }
     .comparison {
         fill: none;

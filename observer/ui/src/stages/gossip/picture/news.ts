@@ -4,7 +4,7 @@ import { many } from '../../../model/format';
 import { isAlive } from '../../../model/processes';
 import type { ExplainedAction } from '../../../walk/picture';
 import { Rank } from '../../../wire/gen/gossip_pb';
-import { partitionStatusLabel, processLabel, type ClusterState } from '../../shared/cluster';
+import { clusterNodes, linkState, partitionStatusLabel, processLabel, type ClusterState } from '../../shared/cluster';
 import { statusLabels } from '../membership-table';
 import { memberList, type Gossip, type MemberRecord, type Member, type Rumor } from '../gossip';
 
@@ -38,6 +38,14 @@ export function membershipLabels(member: Member): string[] {
     return [member.membership ? `knows ${many(countWithStatus(Rank.ALIVE), 'peer')}` : ''];
 }
 
+/** Marks a node whose links are all slow, because a large cluster is drawn without its links. */
+export function slowLinksLabel(cluster: ClusterState | undefined, node: number): string {
+    const links = cluster
+        ? clusterNodes(cluster).flatMap((peer) => (peer === node ? [] : linkState(cluster, node, peer)))
+        : [];
+    return links.length > 0 && links.every(({ delayNs }) => delayNs > 0) ? 'slow links' : '';
+}
+
 /** Names the peers that a node considers dead, or else those that it suspects. */
 function suspectLabels(member: Member, nameOf: NameOf): string[] {
     const namesWithStatus = (rank: Rank): string =>
@@ -51,7 +59,7 @@ function suspectLabels(member: Member, nameOf: NameOf): string[] {
 function newsAboutUpdate(update: Rumor, nameOf: NameOf): News {
     function describeKnowledge(member: Member): Knowledge {
         const learned = update.deliveries[member.node];
-        if (!learned || learned.at < member.startedAt) return { wordings: ['does not have it yet', 'not yet'] };
+        if (!learned || learned.at < member.startedAt) return { wordings: ['does not have it', 'stale'] };
         return {
             learned,
             wordings: learned.from ? heardFromLabels(nameOf(learned.from)) : ['published the update', 'published it'],
@@ -115,7 +123,8 @@ function newsAboutMember(members: readonly Member[], subject: Member, nameOf: Na
     };
 }
 
-/** Ignores news from before `action`, and prefers news about the nodes that it affected, and then updates. */
+/** Ignores news from before `action`, and prefers the node that its account follows, the nodes that it affected, and
+ * then updates. */
 export function latestNews(
     s: Gossip,
     cluster: ClusterState,
@@ -138,7 +147,9 @@ export function latestNews(
             .at(-1);
     const affected = members.filter(({ node }) => action?.nodes.includes(node));
     const updates = s.rumors.slice(-1).map((update) => newsAboutUpdate(update, nameOf));
+    const followed = action?.steps?.find(({ subjects }) => subjects.length > 0)?.subjects[0];
     return (
+        newest(newsAbout(members.filter(({ node }) => node === followed))) ??
         newest(newsAbout(affected)) ??
         (action && newest(updates)) ??
         newest([...newsAbout(partitioned ? faulty : members), ...updates])
