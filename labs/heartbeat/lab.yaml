@@ -293,15 +293,21 @@ controls:
 
 sandbox:
   intro: >-
-    Three servers send the monitor a heartbeat every 100 ms. Choose a timeout that detects a crash quickly but tolerates
-    a short pause.
+    Three servers exchange heartbeats with a monitor every 100 ms. Choose a timeout that detects a crash quickly but
+    tolerates a short pause.
   strip: show
+  explains_faults: true
+  # Each server knows only the monitor, as in the picture.
   groups:
-    - name: nodes
+    - name: monitor
       protocol: heartbeat
-      count: 4
-      roles: [{name: the monitor, label: M}, {name: server A}, {name: server B}, {name: server C}]
+      count: 1
+      roles: [{name: the monitor, label: M}]
+      peers: [monitor, a, b, c]
       settings: [interval_ms=100, dead_after_ms=6000]
+    - {name: a, protocol: heartbeat, count: 1, roles: [{name: server A}], peers: [monitor, a], settings: [interval_ms=100, dead_after_ms=6000]}
+    - {name: b, protocol: heartbeat, count: 1, roles: [{name: server B}], peers: [monitor, b], settings: [interval_ms=100, dead_after_ms=6000]}
+    - {name: c, protocol: heartbeat, count: 1, roles: [{name: server C}], peers: [monitor, c], settings: [interval_ms=100, dead_after_ms=6000]}
   controls:
     - {kind: command, title: Kill server A, line: kill n2}
   show: [n2, n3, n4, silence, belief, detection]
@@ -315,32 +321,64 @@ sandbox:
   actions:
     - name: crash
       label: Crash C and pause B
-      setup: {until: [{event: heartbeat.Gap node=n1 peer=4, count: 4}], within_ms: 2000}
+      setup:
+        until: [{event: heartbeat.Gap node=n1 peer=4, count: 4}]
+        waits_for: heartbeats from server C
+        within_ms: 2000
+        optional: true
       steps:
-        - {do: [kill n4, pause n3], until: [{event: exit node=4, as: crash}], wait_ms: 400}
+        - do: [kill n4, pause n3]
+          until: [{event: operator, as: began}, {event: exit node=4, as: crash}]
+          wait_ms: 400
+          within_ms: 400
+          optional: true
         - {if: "{pause} = 1500", wait_ms: 1100}
         - do: resume n3
-          until:
-            - {event: heartbeat.Gap node=n1 peer=3, as: resumed}
+        - until:
+            - {event: heartbeat.Gap node=n1 peer=3 gap_ns>300ms, after: began, as: resumed}
             - {event: heartbeat.Opinion node=n1 peer=4 detector=fixed suspected=true, after: crash, as: detected}
-          within_ms: 3000
-        - wait_ms: 200
+          waits_for: the monitor to suspect C and to hear from B
+          within_ms: 2600
+          optional: true
+        - until: [{event: heartbeat.Opinion node=n1 peer=3 detector=fixed suspected=true, after: began, as: doubted}]
+          wait_ms: 200
+          within_ms: 200
+          optional: true
       readings:
         - {as: mistakes, measure: "count event='heartbeat.Opinion node=n1 peer=3 detector=fixed suspected=true'"}
+        - {as: cleared, measure: "count event='heartbeat.Opinion node=n1 peer=3 detector=fixed suspected=false'"}
+        - {as: alarms, measure: "count event='heartbeat.Opinion node=n1 peer=4 detector=fixed suspected=true'"}
+        - {as: others, measure: "count event='heartbeat.Opinion node=n1 peer=2 detector=fixed suspected=true'"}
+        - {as: crashes, measure: "count event='exit node=4'"}
+        - {as: heard, measure: "count event='heartbeat.Gap node=n1'"}
+        - {as: from_b, measure: "count event='heartbeat.Gap node=n1 peer=3'"}
+        - {as: returns, measure: "count event='heartbeat.Gap node=n1 peer=3 gap_ns>300ms'"}
       found:
-        - {if: "{mistakes} > 0", say: "The monitor detected the crash, but it also suspected B"}
-        - The monitor detected the crash after {detected - crash}
+        - {if: "{crashes} = 0", say: Server C was already down}
+        - {if: "{detected - crash} >= 0 ms and {mistakes} > 0", say: "The monitor detected the crash, but it also suspected B"}
+        - {if: "{detected - crash} >= 0 ms", say: "The monitor detected the crash after {detected - crash}"}
+        - The monitor did not notice the crash
       tell:
-        - {of: crash, at: n4, say: "Server C crashed and server B paused, so both fell silent."}
-        - {of: detected, at: crash, if: "{detected - crash} < {resumed - crash}", say: "The [detection time] for C's crash was {detected - crash}."}
-        - {of: resumed, at: n3, if: "{mistakes} = 0", say: "B was silent for {resumed.gap_ns}, and its next [heartbeat] arrived in time."}
-        - {of: resumed, at: n3, if: "{mistakes} > 0", say: "B was silent for {resumed.gap_ns}, so its [timeout] expired. This was a [false positive]."}
-        - {of: detected, at: crash, if: "{detected - crash} >= {resumed - crash}", say: "The [detection time] for C's crash was {detected - crash}."}
+        - {at: n4, if: "{crashes} = 0", say: "There was no new crash to detect. Repair server C to measure the [detection time]."}
+        - {of: crash, at: n4, if: "{crash.node} = 4 and {returns} > 0", say: "Server C crashed and server B paused, so both stopped sending heartbeats."}
+        - {of: crash, at: n4, if: "{crash.node} = 4 and {returns} = 0", say: "Server C crashed, so its heartbeats stopped."}
+        - {of: detected, at: crash, if: "{doubted - detected} > 0 ms", say: "The monitor suspected C after {detected.silent_ns} without a [heartbeat]. The [detection time] was {detected - crash}."}
+        - {of: doubted, at: n3, if: "{doubted.peer} = 3", say: "B's [timeout] expired after {doubted.silent_ns} of silence, so the monitor suspected B."}
+        - {of: resumed, at: n3, if: "{mistakes} = 0 and {resumed.gap_ns} <= {timeout}", say: "B was silent for {resumed.gap_ns}, so its next [heartbeat] arrived before the [timeout]."}
+        - {of: detected, at: crash, if: "{mistakes} = 0 and {detected.peer} = 4", say: "The monitor suspected C after {detected.silent_ns} without a [heartbeat]. The [detection time] was {detected - crash}."}
+        - {of: detected, at: crash, if: "{detected - doubted} >= 0 ms", say: "The monitor suspected C after {detected.silent_ns} without a [heartbeat]. The [detection time] was {detected - crash}."}
+        - {of: resumed, at: n3, if: "{resumed - doubted} >= 0 ms", say: "A heartbeat from B arrived after a gap of {resumed.gap_ns}, so suspecting B was a [false positive]."}
+        - {of: resumed, at: n3, if: "{mistakes} = 0 and {cleared} > 0 and {resumed.gap_ns} > {timeout}", say: "The monitor already suspected B before the pause, and trusted it again when a heartbeat arrived."}
+        - {of: detected, at: n4, if: "{disturbed} = 1 and {detected - crash} > {detected.silent_ns}", say: "A heartbeat from C was still in transit at the crash, which delayed the detection."}
+        - {of: crash, at: monitor, if: "{crash.node} = 4 and {alarms} = 0 and {heard} = 0", say: "The monitor received no heartbeat from any server, so the crash changed nothing that it could see."}
+        - {of: crash, at: monitor, if: "{crash.node} = 4 and {alarms} = 0 and {heard} > 0", say: "The monitor raised no new suspicion. It notices a crash only if heartbeats were arriving and then stop."}
+        - {of: began, at: n3, if: "{crashes} > 0 and {from_b} = 0 and {heard} > 0", say: "No heartbeat from B reached the monitor, which cannot tell a crash from a pause or a broken link."}
+        - {of: began, at: n2, if: "{crashes} > 0 and {others} > 0", say: "Heartbeats from A were missing too, which caused {others|more suspicion|more suspicions}."}
       row: "{timeout}, {pause} pause"
-      restore: {do: restart n4}
+      restore: {do: [resume n3, restart n4]}
   results:
-    - {title: Detection time, better: lower, say: "{detected - crash}"}
-    - {title: False positives, better: lower, say: "{mistakes}"}
+    - {title: Detection time, better: lower, say: [{if: "{detected - crash} >= 0 ms", say: "{detected - crash}"}, none]}
+    - {title: False positives (B), better: lower, say: [{if: "{returns} > 0", say: "{mistakes}"}, not measured]}
   experiments:
     - {goal: Detect the crash without suspecting server B., reached: "{mistakes} = 0", show_me: crash}
     - {goal: Make the monitor suspect a server that has not crashed., reached: "{mistakes} > 0", show_me: timeout=200}

@@ -41,6 +41,36 @@ static void on_detector_output(struct tracker *t, const void *trace)
     }
 }
 
+static bool input_crossed_degraded_link(const struct tracker *t)
+{
+    return !t->in_task && t->links[t->nodes[t->now.node].input_from][t->now.node].visible.active;
+}
+
+/* Compares the longest harmless gap on a degraded link with the timeout, as the node with the
+ * lowest number sees it. */
+static void describe_gap(struct tracker *t, const void *trace)
+{
+    const Heartbeat__Gap *m = trace;
+    uint32_t node = t->now.node, peer = t->nodes[node].input_from;
+    struct incident *x = incident_get(t, t->links[peer][node].visible.fault);
+    if (!x || x->id != t->latest || x->has_result ||
+        m->gap_ns < 2 * MILLISECONDS(tracker_setting(t, peer, "interval_ms")) ||
+        tracker_setting(t, node, "detector") != HEARTBEAT__DETECTOR__FIXED)
+        return;
+    uint64_t timeout_ns = MILLISECONDS(tracker_setting(t, node, "timeout_ms"));
+    const struct incident_step *known = step_find(x, "gap");
+    if (m->gap_ns >= timeout_ns ||
+        (known &&
+         (known->first.node == node ? m->gap_ns <= known->total : known->first.node < node)))
+        return;
+    struct incident_step *s = step_replace(x, "gap", t->now);
+    s->total = m->gap_ns;
+    s->provisional = true;
+    step_say(s, "n%u waited %s for a heartbeat from n%u, which was within its timeout of %s.", node,
+             DURATION(m->gap_ns), peer, DURATION(timeout_ns));
+    ARROW(t, x, tracker_input(t), .step = "gap", .label = "heartbeat");
+}
+
 static struct incident *get_false_suspicion_incident(struct tracker *t)
 {
     struct story *story = t->state;
@@ -73,7 +103,11 @@ static void show_last_heartbeat(struct tracker *t, struct incident *x, uint32_t 
     struct incident_step *s = step_add_event(x, "last heartbeat", heard);
     s->about |= node_bit(peer);
     s->minor = true;
-    if (set_size(s->about) == 1)
+    /* Over a slow or lossy link, the last heartbeat to arrive may not be the last one sent. */
+    s->total |= !x->delays && t->links[peer][t->now.node].visible.active;
+    if (set_size(s->about) == 1 && s->total)
+        step_say(s, "%s heard from n%u for the last time.", NAMES(t, s->nodes), peer);
+    else if (set_size(s->about) == 1)
         step_say(s, "n%u's last heartbeat%s reached %s.", peer, x->delays ? " before the gap" : "",
                  NAMES(t, s->nodes));
     else
@@ -438,8 +472,10 @@ static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node
 const struct narrator heartbeat_narrator = {
     .state_size = sizeof(struct story),
     .traces =
-        (const struct trace_handler[]){{&heartbeat__opinion__descriptor, on_detector_output, NULL},
-                                       {0}},
+        (const struct trace_handler[]){
+            {&heartbeat__opinion__descriptor, on_detector_output, NULL},
+            {&heartbeat__gap__descriptor, describe_gap, input_crossed_degraded_link},
+            {0}},
     .event = on_event,
     .opened = on_incident_opened,
     .spawned = on_node_spawned,

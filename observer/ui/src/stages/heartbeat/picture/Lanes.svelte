@@ -7,7 +7,9 @@
     import Numeral from '../../../walk/Numeral.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
     import { droppedOn, monitor, rulesOf, type Heartbeats } from '../heartbeat';
+    import { linkState, processLabel } from '../../shared/cluster';
     import { clamp } from '../../shared/geometry';
+    import Link from '../../shared/Link.svelte';
     import {
         earlierCrashPeriod,
         lostHeartbeatTimes,
@@ -20,6 +22,7 @@
         visiblePeriod,
         suspicionReportTime,
         sandboxPeriod,
+        pinnedPeriod,
         silentPeriods,
         suspicionPeriods,
         faultLabel,
@@ -41,6 +44,7 @@
         asking,
         attempt,
         sandbox,
+        cluster,
         nameOf,
         roleOf,
         onbead,
@@ -82,7 +86,7 @@
                 ? 'Short timeout: faster recovery'
                 : 'Long timeout: fewer false positives';
         if (sandbox || show.has('second-monitor') || show.has('failover') || show.has('timers'))
-            return `Monitor with a ${formatDuration(timeout)} timeout`;
+            return `Monitor, ${formatDuration(timeout)} timeout`;
         return roleOf(watcher) === 'the monitor' ? 'Monitor' : `Monitor (${roleOf(watcher)})`;
     }
 
@@ -100,7 +104,8 @@
         const { interval, timeout } = rulesOf(s, row.watcher);
         const dead = isDead(truth?.life);
         const earlier = asking ? undefined : earlierCrashPeriod(isRule ? s : last.state, show, row, sharedPeriod);
-        const period = earlier ?? sharedPeriod;
+        const pinned = sandbox && pinnedPeriod(belief, timeout, sharedPeriod);
+        const period = earlier ?? pinned ?? sharedPeriod;
         const x = (ns: number): number =>
             left + (right - left) * clamp(0, (ns - period.from) / (period.to - period.from), 1);
         const inView = (p: Period): boolean => p.to > period.from && p.from < period.to;
@@ -111,7 +116,9 @@
             (one) =>
                 inView(one) &&
                 // An earlier gap may have had another timeout, or may have been a real crash.
-                (!sandbox || !one.over || (!!attempt?.value && one.from > attempt.fromNs)) &&
+                (!sandbox ||
+                    !one.over ||
+                    one.from > Math.max(attempt?.fromNs ?? 0, attempt?.value ? 0 : (truth?.since ?? 0))) &&
                 (!earlier || upTo >= one.lastBeat + timeout) &&
                 (dead || !zooms || one.from > s.degradedAt),
         );
@@ -120,24 +127,31 @@
         const gap = show.has('losses') && !dead && !asking ? findLossGap(s, row, at) : undefined;
         const counts = (zooms || !!gap?.length) && !dead;
         const isAttempt = show.has('own-monitor') || !!attempt?.value;
-        const wasMistaken = isAttempt && suspicions.some((one) => one.over);
+        const wasMistaken = isAttempt && !(sandbox && open) && suspicions.some((one) => one.over);
         const overdue = !!belief?.heardAt && (dead || at - belief.heardAt > 1.8 * interval);
         const timed = show.has('silence') && (gap ? !isRule : !counts) && !asking && row.kind === 0;
         const silences = show.has('silence') ? silentPeriods(belief, upTo, interval).filter(inView) : [];
         // Keep a finished pause and its timeout on screen, so that the reader can compare their lengths.
-        const pause = isAttempt && !dead ? silences.slice(0, -1).findLast((one) => one.from >= period.from) : undefined;
+        const pausesFrom = Math.max(period.from, sandbox ? (attempt?.fromNs ?? 0) - 2 * interval : 0);
+        const pause =
+            (sandbox ? !open : isAttempt) && !dead
+                ? silences.slice(0, -1).findLast((one) => one.from >= pausesFrom)
+                : undefined;
         const timerFrom =
             gap?.from ??
             suspicions.at(-1)?.lastBeat ??
             pause?.from ??
             (show.has('timers') || overdue ? belief?.heardAt : undefined);
-        const showsCrash = show.has('detection') && dead && (!sandbox || (truth?.since ?? 0) >= period.from);
-        const killedAt = showsCrash && !isRule ? truth?.since : undefined;
+        const since = truth?.since ?? 0;
+        const showsCrash = show.has('detection') && dead && (!sandbox || inView({ from: since, to: since }));
+        // The account of the learner's own fault has its own measurement, which starts at the command.
+        const measuresCrash = !sandbox || (!!attempt?.value && since >= attempt.fromNs && detectedAt >= since);
+        const killedAt = showsCrash && measuresCrash && !isRule ? since : undefined;
         const mistakes = suspicions.length;
 
         let status = open ? 'suspected' : belief?.heardAt && !earlier ? 'presumed alive' : '';
         if (counts || wasMistaken) status = `${mistakes} false positive${mistakes === 1 ? '' : 's'}`;
-        else if (sandbox && isDeclaredDead(belief)) status = 'declared dead';
+        else if (sandbox && isDeclaredDead(belief)) status = 'now declared dead';
         else if (isRule) status = open && truth ? `detected after ${formatDuration(detectedAt - truth.since)}` : '';
         let measure: (Period & { text: string }) | undefined;
         if (killedAt !== undefined) {
@@ -163,7 +177,16 @@
             note: isRule ? '' : gap ? '× = lost heartbeat' : crashNote(killedAt, belief?.heardAt ?? 0),
             name:
                 capitalize(roleOf(row.peer)) +
-                (isRule ? (dead ? ' crashes' : ' is healthy') : earlier ? "'s crash, replayed" : ''),
+                (isRule
+                    ? dead
+                        ? ' crashes'
+                        : ' is healthy'
+                    : earlier
+                      ? "'s crash, replayed"
+                      : pinned && !small
+                        ? ', when it fell silent'
+                        : ''),
+            barLabel: sandbox && !pinned && isDeclaredDead(belief) ? 'no heartbeats' : 'suspected',
             alarmed: counts || wasMistaken ? mistakes > 0 : !!open && !isRule,
             beats: (belief?.heard ?? []).filter(
                 (beat) => beat.at > period.from && beat.at < period.to && (!earlier || beat.at <= upTo),
@@ -190,7 +213,10 @@
     function heartbeatInFlight(row: Row): { spot: Spot; lost: boolean } | undefined {
         const sent = s.sent[row.peer] ?? -Infinity;
         const share = (at - sent) / s.delay;
-        if (!(share >= 0 && share < 1) || isRule || faultLabel(s, row.peer) === 'delayed') return undefined;
+        const delayed = cluster
+            ? linkState(cluster, row.peer, row.watcher).delayNs > 0
+            : faultLabel(s, row.peer) === 'delayed';
+        if (!(share >= 0 && share < 1) || isRule || delayed) return undefined;
         const lost = (droppedOn(s, row.peer, row.watcher).at(-1) ?? 0) >= sent;
         return { spot: pointOnLink(row, lost ? Math.min(share, 0.5) : share), lost: lost && share >= 0.5 };
     }
@@ -274,7 +300,7 @@
     const markers = $derived(
         placeCaptionMarkers(frame, beads, (bead) =>
             nearbySpots(frame, markerPosition(bead), [
-                [-1, 0],
+                [sandbox ? 1 : -1, 0],
                 [1, 0],
                 [-2, 0],
             ]),
@@ -296,12 +322,26 @@
         <text class="title" x={left} y={panel.top + (small ? 19 : sandbox ? 24 : 35)} font-size={font * 1.15}
             >{panelTitle(panel)}</text
         >
+        {#if sandbox && right - left > 560}<text
+                class="note"
+                x={right - 30}
+                y={panel.top + 23}
+                font-size="13"
+                text-anchor="end">green: heartbeat · amber: silence · dashed: timeout · ▼ crash</text
+            >{/if}
     {/each}
 
     {#each lanes as lane, i (i)}
         {@const [start, stop, flight] = [pointOnLink(lane, 0), pointOnLink(lane, 1), heartbeatInFlight(lane)]}
         {@const top = lane.y - half}
-        <path class="wire" data-link="{lane.watcher} {lane.peer}" d={`M${start.x} ${start.y}L${stop.x} ${stop.y}`} />
+        <Link
+            a={lane.watcher}
+            b={lane.peer}
+            from={start}
+            to={stop}
+            {cluster}
+            labelAt={{ x: (start.x + stop.x) / 2, y: lane.y + 16 }}
+        />
         {#if flight?.lost}
             <path class="lost" d={`M${flight.spot.x - 6} ${flight.spot.y - 6}l12 12m0 -12l-12 12`} />
         {:else if flight}
@@ -342,7 +382,7 @@
                 {@const text =
                     suspicion.over && to - from > textWidth('false positive') + (small ? 0 : 8)
                         ? 'false positive'
-                        : 'suspected'}
+                        : lane.barLabel}
                 {@const more = zooms ? 6 : 0}
                 <rect
                     class="suspicion"
@@ -436,7 +476,7 @@
 
     {#each layout.servers as { peer, y } (peer)}
         {@const isRival = show.has('two-primaries') && peer === former && !isDead(s.truth[peer]?.life)}
-        {@const trouble = faultLabel(s, peer)}
+        {@const trouble = cluster ? processLabel(cluster.processes[peer]) : faultLabel(s, peer)}
         <Disc x={disc.x} {y} r={disc.r} node={peer} name={nameOf(peer)} life={s.truth[peer]?.life} />
         {#if roomy}
             <text class="trouble" x={disc.x} y={y + disc.r + font * 1.15} text-anchor="middle">{trouble}</text>
@@ -480,10 +520,6 @@
     }
     .former {
         text-decoration: line-through;
-    }
-    .wire {
-        stroke: var(--line-2);
-        stroke-width: 2;
     }
     .heart {
         fill: var(--k-data);

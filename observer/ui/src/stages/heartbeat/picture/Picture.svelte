@@ -54,11 +54,9 @@
     import Lanes from './Lanes.svelte';
 
     const props: PictureProps<Heartbeats> = $props();
-    // The lanes show only the monitor's view, which is not enough once the monitor or a link fails.
+    // The lanes show only the monitor's view, which is not enough once the monitor stops.
     const needsAllViews = $derived(
-        !!props.sandbox &&
-            !!props.cluster &&
-            (props.cluster.cuts.size > 0 || processLabel(props.cluster.processes[monitor]) !== ''),
+        !!props.sandbox && !!props.cluster && processLabel(props.cluster.processes[monitor]) !== '',
     );
     const show = $derived(needsAllViews ? new Set(['cluster', 'last-heard']) : props.show);
     const View = $derived(

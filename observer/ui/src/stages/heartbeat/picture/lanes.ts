@@ -139,6 +139,15 @@ export function sandboxPeriod(at: number, attemptStart: number | undefined): Per
     return { from: to - span, to };
 }
 
+/** Returns the period in which a suspected server fell silent, once `usual` has scrolled past it. */
+export function pinnedPeriod(belief: Belief | undefined, timeout: number, usual: Period): Period | undefined {
+    const verdict = belief?.verdicts.findLast(({ detector }) => detector === 0);
+    // A lane draws the current timeout, so it cannot show a suspicion that had another one.
+    if (!belief || !verdict?.suspected || Math.abs(verdict.at - belief.heardAt - timeout) > 50 * ms) return undefined;
+    const from = belief.heardAt - 250 * ms;
+    return from < usual.from ? { from, to: from + usual.to - usual.from } : undefined;
+}
+
 /** Returns the period around a server's earlier crash, shifted so that it lines up with the other lanes. */
 export function earlierCrashPeriod(
     s: Heartbeats,
