@@ -79,12 +79,12 @@ struct coordinator_txn {
     Twopc__Way variant;
     /* The transaction's client, or NULL if it has disconnected or has been given the outcome. */
     struct client *client;
-    nsec deadline;       /* The time of the next timeout or retransmission. */
-    node_id unreachable; /* A participant whose connection broke, or NODE_NONE. */
-    nsec reconnect_by;   /* How long to wait for the link to that participant, or 0. */
-    struct {             /* Scratch space for deadlock detection. */
-        uint32_t id;     /* The last search that visited this transaction. */
-        struct coordinator_txn *parent;            /* The transaction that waits for this one. */
+    nsec deadline;                      /* The time of the next timeout or retransmission. */
+    node_id unreachable;                /* A participant whose connection broke, or NODE_NONE. */
+    nsec reconnect_by;                  /* When to stop waiting for a reconnection, or 0. */
+    struct {                            /* Scratch space for deadlock detection. */
+        uint32_t id;                    /* The last search that visited this transaction. */
+        struct coordinator_txn *parent; /* The transaction that waits for this one. */
         const struct participant_status *waits_at; /* The participant at which `parent` waits. */
     } search;
     uint32_t n_participants;

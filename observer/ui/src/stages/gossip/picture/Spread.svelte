@@ -305,6 +305,7 @@
             nearbySpots(frame, markerPosition(bead), [
                 [1, 0],
                 [-1, 0],
+                [0, 1],
             ]),
         ),
     );
@@ -347,7 +348,7 @@
             font-size={font * 1.15}
             text-anchor="end"
             >{stale
-                ? `${informed} informed, ${nodes.length - informed - down} stale${down ? `, ${down} down` : ''}`
+                ? `${informed} informed, ${nodes.length - informed - down} stale${down && !small ? `, ${down} down` : ''}`
                 : update
                   ? `${informed} of ${nodes.length} informed`
                   : `${nodes.length} nodes`}</text

@@ -183,8 +183,10 @@
                         : ' is healthy'
                     : earlier
                       ? "'s crash, replayed"
-                      : pinned && !small
-                        ? ', when it fell silent'
+                      : pinned
+                        ? small
+                            ? ', earlier'
+                            : ', when it fell silent'
                         : ''),
             barLabel: sandbox && !pinned && isDeclaredDead(belief) ? 'no heartbeats' : 'suspected',
             alarmed: counts || wasMistaken ? mistakes > 0 : !!open && !isRule,
@@ -479,7 +481,12 @@
         {@const trouble = cluster ? processLabel(cluster.processes[peer]) : faultLabel(s, peer)}
         <Disc x={disc.x} {y} r={disc.r} node={peer} name={nameOf(peer)} life={s.truth[peer]?.life} />
         {#if roomy}
-            <text class="trouble" x={disc.x} y={y + disc.r + font * 1.15} text-anchor="middle">{trouble}</text>
+            <text
+                class="trouble"
+                x={disc.x}
+                y={cluster?.cuts.size ? y - disc.r - 6 : y + disc.r + font * 1.15}
+                text-anchor="middle">{trouble}</text
+            >
             {#if peer === primary || isRival}
                 {@const reach = textWidth('primary') / 2 + font * 0.45}
                 <rect

@@ -132,11 +132,11 @@ export function visiblePeriod(s: Heartbeats, show: ReadonlySet<string>, end: num
     return show.has('silence') ? periodNearEnd(2.8 * timeout, 0.05 * timeout) : periodNearEnd(12 * interval, interval);
 }
 
-/** Returns the time range to draw in a sandbox. Every attempt has the same scale, so that they can be compared. */
+/** Returns the time range to draw in a sandbox. Attempts have the same scale, unless a fault prolongs one. */
 export function sandboxPeriod(at: number, attemptStart: number | undefined): Period {
     const span = 3000 * ms;
     const to = Math.max(at + 100 * ms, attemptStart === undefined ? 0 : attemptStart + span - 400 * ms);
-    return { from: to - span, to };
+    return { from: attemptStart === undefined ? to - span : Math.max(attemptStart - 400 * ms, to - 2 * span), to };
 }
 
 /** Returns the period in which a suspected server fell silent, once `usual` has scrolled past it. */
