@@ -6,6 +6,15 @@
 #include <math.h>
 #include <string.h>
 
+/* Also compiles a function for AVX2, which is used if the processor has it. The results are
+ * identical, because the order of each sum stays the same. */
+#if defined(__x86_64__) && defined(__GLIBC__) && !defined(__clang__) &&                            \
+    !defined(__SANITIZE_THREAD__) && !defined(__SANITIZE_ADDRESS__)
+#define VECTORIZED __attribute__((target_clones("avx2", "default")))
+#else
+#define VECTORIZED
+#endif
+
 /* The base of the rotary embedding's frequencies. It is smaller than the usual 10,000, because the
  * texts are short. */
 static const double rotary_base = 100;
@@ -53,16 +62,29 @@ void transformer_randomize_weights(struct transformer *t, struct random *random)
         w[i] = (float)random_normal(random, 0, i < WORDS * WIDTH ? 0.5 : 1 / sqrt(WIDTH));
 }
 
+/* Adds the first `n` rows of `m` to `y`, each multiplied by its factor. Training spends most of its
+ * time here, and `restrict` lets the sums stay in registers. */
+VECTORIZED static void add_weighted_rows(const double *restrict factors,
+                                         const struct row *restrict m, size_t n,
+                                         struct row *restrict y)
+{
+    for (size_t i = 0; i < n; i++)
+        for (size_t j = 0; j < WIDTH; j++)
+            y->at[j] += factors[i] * m[i].at[j];
+}
+
+static inline void add_scaled(double factor, const double *restrict x, size_t n, double *restrict y)
+{
+    for (size_t i = 0; i < n; i++)
+        y[i] += factor * x[i];
+}
+
 /* Computes y = x m for each of the `n` rows. */
 static void matmul(const struct row *x, const struct row *m, uint32_t n, struct row *y)
 {
-    for (uint32_t t = 0; t < n; t++) {
-        double sum[WIDTH] = {0};
-        for (uint32_t i = 0; i < WIDTH; i++)
-            for (uint32_t j = 0; j < WIDTH; j++)
-                sum[j] += x[t].at[i] * m[i].at[j];
-        memcpy(y[t].at, sum, sizeof sum);
-    }
+    memset(y, 0, n * sizeof *y);
+    for (uint32_t t = 0; t < n; t++)
+        add_weighted_rows(x[t].at, m, WIDTH, &y[t]);
 }
 
 /* Given the gradient dy of the output, adds the gradient of x to `dx` and that of m to
@@ -74,13 +96,13 @@ static void matmul_backward(const struct row *x, const struct row *m, uint32_t n
     for (uint32_t i = 0; i < WIDTH; i++)
         for (uint32_t j = 0; j < WIDTH; j++)
             transposed[j].at[i] = m[i].at[j];
-    for (uint32_t t = 0; t < n; t++) {
-        for (uint32_t j = 0; j < WIDTH; j++)
-            for (uint32_t i = 0; i < WIDTH; i++)
-                dx[t].at[i] += dy[t].at[j] * transposed[j].at[i];
-        for (uint32_t i = 0; i < WIDTH; i++)
-            for (uint32_t j = 0; j < WIDTH; j++)
-                gradient[i].at[j] += x[t].at[i] * dy[t].at[j];
+    for (uint32_t t = 0; t < n; t++)
+        add_weighted_rows(dy[t].at, transposed, WIDTH, &dx[t]);
+    for (uint32_t i = 0; i < WIDTH; i++) {
+        double column[TEXT_MAX] = {0};
+        for (uint32_t t = 0; t < n; t++)
+            column[t] = x[t].at[i];
+        add_weighted_rows(column, dy, n, &gradient[i]);
     }
 }
 
@@ -128,14 +150,16 @@ static void apply_rotary_embedding(const struct transformer *t, struct row *x, u
         }
 }
 
+_Static_assert(TEXT_MAX <= WIDTH, "A row must have room for one number per position.");
+
 /* Transposes a head's columns so that the compiler can vectorize loops over the positions. */
 static void transpose_head(const struct row *x, uint32_t n, uint32_t first, uint32_t width,
-                           double (*transposed)[TEXT_MAX])
+                           struct row *transposed)
 {
     memset(transposed, 0, width * sizeof *transposed);
     for (uint32_t t = 0; t < n; t++)
         for (uint32_t i = 0; i < width; i++)
-            transposed[i][t] = x[t].at[first + i];
+            transposed[i].at[t] = x[t].at[first + i];
 }
 
 /* Converts scores to probabilities. It subtracts the largest score first, so that the exponentials
@@ -155,23 +179,20 @@ static void softmax(const double *z, double *out, uint32_t n)
 static void head_forward(const struct transformer *t, struct pass *p, uint32_t l, uint32_t h)
 {
     uint32_t width = WIDTH / t->heads, first = h * width;
-    double keys[WIDTH][TEXT_MAX];
+    struct row keys[WIDTH];
     transpose_head(p->key[l], p->n, first, width, keys);
     for (uint32_t from = 0; from < p->n; from++) {
         const double *query = p->query[l][from].at + first;
         double *score = p->score[l][h][from], *attention = p->attention[l][h][from];
         uint32_t visible = t->masked ? from + 1 : p->n;
-        double sum[TEXT_MAX] = {0}, mixed[WIDTH] = {0};
-        for (uint32_t i = 0; i < width; i++)
-            for (uint32_t to = 0; to < TEXT_MAX; to++)
-                sum[to] += query[i] * keys[i][to];
+        struct row sum = {{0}}, mixed = {{0}};
+        add_weighted_rows(query, keys, width, &sum);
         for (uint32_t to = 0; to < visible; to++)
-            score[to] = sum[to] * t->scale;
+            score[to] = sum.at[to] * t->scale;
         softmax(score, attention, visible);
-        for (uint32_t to = 0; to < visible && !t->ablated[l][h]; to++)
-            for (uint32_t i = 0; i < width; i++)
-                mixed[i] += attention[to] * p->value[l][to].at[first + i];
-        memcpy(p->mixed[l][from].at + first, mixed, width * sizeof *mixed);
+        if (!t->ablated[l][h])
+            add_weighted_rows(attention, p->value[l], visible, &mixed);
+        memcpy(p->mixed[l][from].at + first, mixed.at + first, width * sizeof *mixed.at);
     }
 }
 
@@ -218,29 +239,26 @@ double transformer_token_loss(const struct pass *p, uint32_t position)
 }
 
 /* Propagates the gradient of a head's output to its queries, keys and values. */
-static void head_backward(const struct transformer *t, const struct pass *p, uint32_t l, uint32_t h,
-                          const struct row *d_mixed, struct row *d_query, struct row *d_key,
-                          struct row *d_value)
+VECTORIZED static void head_backward(const struct transformer *t, const struct pass *p, uint32_t l,
+                                     uint32_t h, const struct row *d_mixed, struct row *d_query,
+                                     struct row *d_key, struct row *d_value)
 {
     uint32_t width = WIDTH / t->heads, first = h * width;
-    double values[WIDTH][TEXT_MAX];
+    struct row values[WIDTH];
     transpose_head(p->value[l], p->n, first, width, values);
     for (uint32_t from = 0; from < p->n; from++) {
         const double *attention = p->attention[l][h][from], *out = d_mixed[from].at + first;
         uint32_t visible = t->masked ? from + 1 : p->n;
-        double d_attention[TEXT_MAX] = {0}, mean = 0;
-        for (uint32_t i = 0; i < width; i++)
-            for (uint32_t to = 0; to < TEXT_MAX; to++)
-                d_attention[to] += out[i] * values[i][to];
+        struct row d_attention = {{0}};
+        double mean = 0;
+        add_weighted_rows(out, values, width, &d_attention);
         for (uint32_t to = 0; to < visible; to++)
-            mean += d_attention[to] * attention[to];
+            mean += d_attention.at[to] * attention[to];
         for (uint32_t to = 0; to < visible; to++) {
-            double d_score = attention[to] * (d_attention[to] - mean) * t->scale;
-            for (uint32_t i = first; i < first + width; i++) {
-                d_value[to].at[i] += attention[to] * d_mixed[from].at[i];
-                d_query[from].at[i] += d_score * p->key[l][to].at[i];
-                d_key[to].at[i] += d_score * p->query[l][from].at[i];
-            }
+            double d_score = attention[to] * (d_attention.at[to] - mean) * t->scale;
+            add_scaled(attention[to], out, width, d_value[to].at + first);
+            add_scaled(d_score, p->key[l][to].at + first, width, d_query[from].at + first);
+            add_scaled(d_score, p->query[l][from].at + first, width, d_key[to].at + first);
         }
     }
 }
