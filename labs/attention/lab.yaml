@@ -223,7 +223,7 @@ controls:
 
 sandbox:
   intro: This small transformer knows no English, but it has learned to copy from earlier in a text. End your text with a repeated word, and watch where the model looks.
-  hint: The model reads the last 24 words and ignores punctuation.
+  hint: Type up to 120 bytes. The model reads the last 24 words and ignores punctuation.
   groups:
     - name: model
       protocol: attention
@@ -232,7 +232,7 @@ sandbox:
       roles: [{name: the model, label: M}]
   show: [sandbox]
   controls:
-    - {kind: command, title: Generate a word, line: do n1 write 1}
+    - {kind: command, title: Append the top word, line: do n1 write 1}
     - {kind: setting, title: Temperature, setting: temperature, min: 0.1, max: 5, step: 0.1}
   prepare: {until: [{event: attention.Guess step=420, after: run}], within_ms: 60000}
   dials:
@@ -251,27 +251,47 @@ sandbox:
         do: do n1 predict $text
         until:
           - {event: attention.Word}
-          - {event: attention.Guess, as: guess, then: do n1 look}
+          - {event: attention.Guess, as: guess}
+          - {event: attention.Copy, as: copy, then: do n1 look}
           - {event: attention.Look, as: look}
       row:
-        - {if: "{disabled} = 0", say: "{guess.place} words"}
+        - {if: "{disabled} = 0", say: "{guess.place} words, “… {look.word}”"}
         - "{guess.place} words, {disabled} off"
       found:
-        - {if: "{guess.after} = 0", say: "The last word is new, so there is nothing to copy"}
-        - {if: "{guess.after_share} >= {guess.share} and {disabled} = 0 and {look.after} >= {look.most_share}", say: "The model looked back and copied “{guess.word}”"}
-        - {if: "{guess.after_share} >= {guess.share}", say: "The model gave “{guess.word}” a probability of {guess.share as percent}"}
-        - "The model predicted “{guess.word}” instead of “{guess.after}”"
+        - {if: "{copy.targets} = 0 and {copy.dropped} > 0", say: "The context window holds no earlier “{look.word}”"}
+        - {if: "{copy.targets} = 0", say: "The last word is new, so there is nothing to copy"}
+        - {if: "{disabled} > 0 and {copy.correct} = 1", say: "With one layer disabled, “{guess.word}” is a lucky guess"}
+        - {if: "{disabled} > 0", say: "With one layer disabled, the model failed to copy “{copy.target}”"}
+        - {if: "{copy.correct} = 1 and {copy.targets} > 1", say: "Of {copy.targets} correct words, the model chose “{guess.word}”"}
+        - {if: "{copy.correct} = 1 and {copy.found} = 1", say: "The model looked back and copied “{guess.word}”"}
+        - {if: "{copy.correct} = 1", say: "The model predicted “{guess.word}”, although another key scored higher"}
+        - "The model failed to copy “{copy.target}”"
       tell:
-        - {of: guess, at: query, if: "{disabled} = 0", say: "In layer 2, the [query] of “{look.word}” was compared with the [key] of every word."}
+        - {of: guess, at: query, if: "{copy.dropped} > 0", say: "The context window holds 24 words, so the model dropped {copy.dropped|word|words} from the start."}
+        - {of: guess, at: query, if: "{disabled} = 0 and {copy.targets} = 0 and {copy.dropped} = 0", say: "The [query] looks for a word that came after “{look.word}”, but this text has none."}
+        - {of: guess, at: query, if: "{disabled} = 0 and {copy.targets} = 1 and {copy.target_link} >= 0.3", say: "In layer 1, “{copy.target}” gave {copy.target_link as percent} of its attention to “{look.word}”, so its [key] says “after {look.word}”."}
+        - {of: guess, at: query, if: "{disabled} = 0 and {copy.targets} = 1 and {copy.target_link} < 0.3", say: "In layer 1, “{copy.target}” gave only {copy.target_link as percent} of its attention to “{look.word}”, so its [key] says little about that word."}
+        - {of: guess, at: query, if: "{disabled} = 0 and {copy.targets} > 1", say: "Earlier, {copy.targets} different words followed “{look.word}”, so their [keys] compete. Scores also depend on distance."}
         - {of: guess, at: query, if: "{disabled} = 1", say: "Without layer 1, a word's [key] says nothing about the word before it."}
-        - {of: guess, at: query, if: "{disabled} = 2", say: "Layer 2 normally finds the word to copy, but you disabled it."}
-        - {of: look, at: softmax, if: "{disabled} < 2", say: "The word “{look.most_word}” matched best, so [softmax] gave it {look.most_share as percent} of the weight."}
-        - {of: look, at: prediction, if: "{guess.after} > 0", say: "Last time, “{look.word}” was followed by “{guess.after}”, which now has a probability of {guess.after_share as percent}."}
-        - {of: look, at: prediction, if: "{guess.after} = 0", say: "The model found no earlier “{look.word}”, so “{guess.word}” is only a guess."}
+        - {of: guess, at: query, if: "{disabled} = 2", say: "Layer 2 normally fetches the word to copy, but its output is now discarded."}
+        - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} = 0", say: "[Softmax] must still assign 100% of the weight, so “{look.most_word}” got {look.most_share as percent}."}
+        - {of: look, at: softmax, if: "{disabled} = 1", say: "The [query] had no such information to match, and “{look.most_word}” happened to get {look.most_share as percent} of the weight."}
+        - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} > 0 and {copy.found} = 1", say: "The word “{look.most_word}” scored highest, so [softmax] gave it {look.most_share as percent} of the weight."}
+        - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} > 0 and {copy.found} = 0 and {look.most} = 1 and {copy.winner_link} >= 0.25", say: "The first word can attend only to itself, so its key also says “after {look.word}”. It took {look.most_share as percent} of the weight."}
+        - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} > 0 and {copy.found} = 0 and {look.most} > 1 and {copy.winner_link} >= 0.25", say: "But word {look.most}, “{look.most_word}”, also attended to “{look.word}” in layer 1, and it took {look.most_share as percent} of the weight."}
+        - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} > 0 and {copy.found} = 0 and {copy.winner_link} < 0.25 and {copy.distance} < 5", say: "But “{look.most_word}” scored higher. Your word repeats at a distance of {copy.distance}, and training used distances of 5 to 12."}
+        - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} > 0 and {copy.found} = 0 and {copy.winner_link} < 0.25 and {copy.distance} > 12", say: "But “{look.most_word}” scored higher. Your word repeats at a distance of {copy.distance}, and training used distances of 5 to 12."}
+        - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} > 0 and {copy.found} = 0 and {copy.winner_link} < 0.25 and {copy.distance} >= 5 and {copy.distance} <= 12", say: "But this small model confuses some keys, and “{look.most_word}” took {look.most_share as percent} of the weight."}
+        - {of: look, at: prediction, if: "{copy.temperature} > 1", say: "A temperature of {copy.temperature} flattens the probabilities but keeps their order, so “{guess.word}” leads with {guess.share as percent}."}
+        - {of: look, at: prediction, if: "{copy.temperature} < 1", say: "A temperature of {copy.temperature} sharpens the probabilities but keeps their order, so “{guess.word}” leads with {guess.share as percent}."}
+        - {of: look, at: prediction, if: "{copy.temperature} = 1 and {copy.targets} = 0", say: "The word “{guess.word}” is therefore only a guess among the model's 32 words."}
+        - {of: look, at: prediction, if: "{copy.temperature} = 1 and {copy.correct} = 1", say: "A final softmax over all 32 known words gave “{guess.word}” a probability of {guess.share as percent}."}
+        - {of: look, at: prediction, if: "{copy.temperature} = 1 and {copy.targets} > 0 and {copy.correct} = 0 and {disabled} < 2", say: "The correct [value] made up {copy.weight as percent} of the weighted average, which was too little to beat “{guess.word}”."}
+        - {of: look, at: prediction, if: "{copy.temperature} = 1 and {copy.targets} > 0 and {copy.correct} = 0 and {disabled} = 2", say: "Without that output, the model guessed the word “{guess.word}” from its vocabulary."}
   results:
-    - {title: Chance of a correct copy, better: higher, value: "{guess.after_share}", say: "{guess.after_share as percent}"}
-    - {title: Scores per layer, better: lower, say: "{guess.matches}"}
+    - {title: Probability of a correct word, value: "{copy.probability}", say: [{if: "{copy.targets} = 0", say: none exists}, "{copy.probability as percent}"]}
+    - {title: Query-key scores per layer, say: "{guess.matches}"}
   experiments:
-    - {goal: Shorten the text until there is nothing to copy., reached: "{guess.after} = 0", show_me: "text='so we thank aunt'"}
-    - {goal: Make the model copy a word in a text of 14 words or more. How many scores does that take?, reached: "{guess.place} >= 14 and {guess.after_share} >= {guess.share}", show_me: "text='my aunt zora made a big warm pie for us so we thank aunt'"}
-    - {goal: "Disable layer 1, which tells each word what came before it. Can the model still copy?", reached: "{disabled} = 1 and {guess.after} > 0", show_me: disabled=1}
+    - {goal: End the text with a word that the model cannot find earlier., reached: "{copy.targets} = 0", show_me: "text='so we thank aunt'"}
+    - {goal: Make the model copy a word in a text of 14 words or more. How many scores does that take?, reached: "{guess.place} >= 14 and {copy.correct} = 1", show_me: "text='my aunt zora made a big warm pie for us so we thank aunt'"}
+    - {goal: "Disable layer 1, which tells each word what came before it. Can the model still copy?", reached: "{disabled} = 1 and {copy.targets} > 0", show_me: "disabled=1 text='my aunt zora made a big warm pie for us so we thank aunt'"}

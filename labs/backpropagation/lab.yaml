@@ -216,7 +216,7 @@ controls:
 
 sandbox:
   intro: This network learns to label points green or orange. Every attempt restarts training with the same random seed, so only your settings change the result.
-  hint: The gray curves show your earlier attempts on the same data.
+  hint: Press Train to apply your choices. Settings has the layers, optimizer and batch size.
   groups:
     - name: network
       protocol: backpropagation
@@ -225,7 +225,7 @@ sandbox:
       roles: [{name: the model, label: M}]
   show: [sandbox]
   controls:
-    - {kind: setting, title: Hidden layers, setting: hidden, choices: ["2", "4,4", "8,8", "6,6,6"]}
+    - {kind: setting, title: Neurons per hidden layer, setting: hidden, choices: ["2", "4,4", "8,8", "6,6,6"]}
     - {kind: setting, title: Optimizer, setting: optimizer, choices: [sgd, momentum, adam]}
     - {kind: setting, title: Batch size, setting: batch, min: 1, max: 64, step: 1}
   dials:
@@ -246,28 +246,49 @@ sandbox:
       steps:
         do: do n1 train 300
         until:
-          - {event: backpropagation.Step, as: begun}
           - {event: backpropagation.Trained, as: end}
         within_ms: 30000
-      row: [{if: "{activation} = 4", say: "{data}, linear, rate {rate}"}, "{data}, {activation}, rate {rate}"]
+      readings:
+        - {as: adam, measure: "count event='backpropagation.Trained optimizer=adam'"}
+        - {as: momentum, measure: "count event='backpropagation.Trained optimizer=momentum'"}
+      row: [{if: "{activation} = 4", say: "{data}, no activation, rate {rate}"}, "{data}, {activation}, rate {rate}"]
       found:
-        - {if: "{end.steps} < 300", say: Training diverged until a number overflowed}
-        - {if: "{end.mistakes} = 0", say: The network labels every point correctly}
+        - {if: "{end.overflowed} = 1", say: "Training diverged until a number overflowed"}
+        - {if: "{end.mistakes} = 0", say: "The network labels every point correctly"}
+        - {if: "{end.mistakes} <= 5", say: "The network mislabels only {end.mistakes|point|points}"}
+        - {if: "{activation} = 2 and {end.flat} >= 0.99", say: "A layer of ReLUs died, so learning stopped"}
+        - {if: "{activation} != 2 and {end.flat} >= 0.8 and {end.rises} >= 10", say: "Large steps saturated the neurons"}
         - {if: "{end.highest_loss} > 3", say: "The steps were too large, so the loss jumped"}
         - {if: "{activation} = 4", say: "Without an activation function, the boundary stays straight"}
-        - "The network still mislabels {end.mistakes|point|points}"
+        - {if: "{activation} = 3 and {end.fade} < 0.2", say: "The gradients faded on their way backward"}
+        - {if: "{end.neurons} = 2 and {data} < 3", say: "Two neurons are too few for this shape"}
+        - {if: "{end.rises} >= 40 and {end.batch} <= 4", say: "Small batches made the updates noisy"}
+        - {if: "{end.rises} >= 40", say: "Many updates overshot, so the loss did not settle"}
+        - {if: "{end.late_gain} >= 0.03", say: "The network was still learning after 300 updates"}
+        - "Training slowed down on a plateau"
       tell:
-        - {of: begun, at: first-loss, say: "Training began with a [loss] of {end.first_loss}."}
-        - {of: end, at: curve, if: "{end.highest_loss} > 1000", say: "With a [learning rate] of {rate}, the updates overshot, and the loss rose above 1,000."}
-        - {of: end, at: curve, if: "{end.highest_loss} > 1.5 and {end.highest_loss} <= 1000", say: "With a [learning rate] of {rate}, some updates overshot, and the loss peaked at {end.highest_loss}."}
-        - {of: end, at: curve, if: "{end.highest_loss} <= 1.5", say: "With a [learning rate] of {rate}, [gradient descent] ended at a loss of {end.final_loss}."}
-        - {of: end, at: boundary, if: "{end.steps} < 300", say: "After {end.steps|update|updates}, the numbers became too large to represent."}
-        - {of: end, at: boundary, if: "{end.steps} = 300 and {activation} = 4", say: "Linear layers can only draw a straight line, so the network mislabels {end.mistakes|point|points}."}
-        - {of: end, at: boundary, if: "{end.steps} = 300 and {activation} < 4 and {end.mistakes} > 0", say: "After 300 updates, the network mislabels {end.mistakes} of the 200 points."}
-        - {of: end, at: boundary, if: "{end.steps} = 300 and {activation} < 4 and {end.mistakes} = 0", say: "The [activation function] lets the network bend its boundary between the two colors."}
+        - {of: end, at: peak, if: "{end.highest_loss} > 1000", say: "With a [learning rate] of {rate}, the updates overshot, and the [loss] rose above 1,000."}
+        - {of: end, at: peak, if: "{end.highest_loss} <= 1000 and {end.highest_loss} > 1.2 and {end.batch} > 4", say: "A [learning rate] of {rate} made {end.rises|update|updates} overshoot, and the [loss] peaked at {end.highest_loss}."}
+        - {of: end, at: peak, if: "{end.highest_loss} <= 1000 and {end.highest_loss} > 1.2 and {end.batch} <= 4", say: "Each update followed the noisy gradient of only {end.batch|point|points}. At this rate, the [loss] peaked at {end.highest_loss}."}
+        - {of: end, at: curve, if: "{end.highest_loss} <= 1.2 and {end.rises} >= 40", say: "A [learning rate] of {rate} with a batch size of {end.batch} made {end.rises} updates overshoot. The [loss] ended at {end.final_loss}."}
+        - {of: end, at: curve, if: "{end.highest_loss} <= 1.2 and {end.rises} < 40", say: "At a [learning rate] of {rate}, the steps rarely overshot, and the [loss] went from {end.first_loss} to {end.final_loss}."}
+        - {of: end, at: gradients, if: "{end.overflowed} = 0 and {activation} = 2 and {end.flat} >= 0.8", say: "In layer {end.flat_layer}, {end.flat as percent} of the outputs are now zero. A ReLU that outputs zero passes no [gradient] back."}
+        - {of: end, at: gradients, if: "{end.overflowed} = 0 and {activation} != 2 and {end.flat} >= 0.8", say: "In layer {end.flat_layer}, {end.flat as percent} of the outputs are now saturated. The activation is flat there, so little [gradient] passes."}
+        - {of: end, at: gradients, if: "{end.overflowed} = 0 and {end.flat} < 0.8 and {end.fade} < 0.4 and {activation} = 3", say: "A sigmoid's slope is at most 0.25, so layer 1's [gradients] averaged only {end.fade as percent} of the output layer's."}
+        - {of: end, at: gradients, if: "{end.overflowed} = 0 and {end.flat} < 0.8 and {end.fade} < 0.4 and {activation} != 3", say: "The [gradients] in layer 1 averaged only {end.fade as percent} of those in the output layer."}
+        - {of: end, at: gradients, if: "{end.overflowed} = 0 and {end.flat} < 0.8 and {end.fade} >= 0.4", say: "The [gradients] reached layer 1 without vanishing, so every layer could learn."}
+        - {of: end, at: boundary, if: "{end.overflowed} = 1", say: "Larger weights caused larger gradients, until a number overflowed after {end.steps|update|updates}."}
+        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} = 4", say: "Linear layers can only draw a straight line, so the network mislabels {end.mistakes|point|points}."}
+        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} = 0", say: "The [activation function] let {end.neurons} hidden neurons bend the boundary between the colors."}
+        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} > 0 and {end.neurons} = 2", say: "Each of the two hidden neurons contributes only one straight edge, and {end.mistakes|point is|points are} still wrong."}
+        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} > 0 and {end.neurons} > 2 and {end.flat} >= 0.95 and {adam} = 1", say: "Adam moves each weight by up to about the learning rate, so it needs a smaller rate."}
+        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} > 0 and {end.neurons} > 2 and {end.flat} >= 0.95 and {momentum} = 1", say: "Momentum adds up past gradients, which lengthens the steps, so it needs a smaller rate."}
+        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} > 0 and {end.neurons} > 2 and {end.flat} >= 0.95 and {adam} = 0 and {momentum} = 0", say: "That layer can barely learn now, and {end.mistakes|point is|points are} still wrong."}
+        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} > 0 and {end.neurons} > 2 and {end.flat} < 0.95 and {end.late_gain} >= 0.03", say: "Training stopped with {end.mistakes|mistake|mistakes}, but the best loss still fell by {end.late_gain as percent} in the last 100 updates."}
+        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} > 0 and {end.neurons} > 2 and {end.flat} < 0.95 and {end.late_gain} < 0.03", say: "The last 100 updates made almost no progress, and {end.mistakes|point is|points are} still wrong."}
   results:
-    - {title: Final loss, better: lower, value: "{end.final_loss}", say: [{if: "{end.steps} < 300", say: overflow}, {if: "{end.final_loss} > 1000", say: "over 1,000"}, "{end.final_loss}"]}
-    - {title: Highest loss, better: lower, value: "{end.highest_loss}", say: [{if: "{end.highest_loss} > 1000", say: "over 1,000"}, "{end.highest_loss}"]}
+    - {title: Final loss, say: [{if: "{end.overflowed} = 1", say: overflow}, {if: "{end.final_loss} > 1000", say: "over 1,000"}, "{end.final_loss}"]}
+    - {title: Mistakes, say: [{if: "{end.overflowed} = 1", say: overflow}, "{end.mistakes}"]}
   experiments:
     - {goal: Find a learning rate at which every point is labeled correctly., reached: "{end.mistakes} = 0", show_me: rate=0.5}
     - {goal: Raise the learning rate until the loss jumps above 3., reached: "{end.highest_loss} > 3", show_me: rate=10}

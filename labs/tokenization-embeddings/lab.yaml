@@ -211,12 +211,12 @@ controls:
   - {kind: pace, title: Speed, min: 0.05, max: 4, step: 0.05, log_scale: true}
 
 sandbox:
-  intro: A tokenizer merges bytes into the tokens of its vocabulary. Type any text, compare how three real vocabularies split it, and look up its embeddings.
-  hint: ␣ stands for a space. Parts of a character are shown in hexadecimal.
+  intro: A tokenizer merges bytes into the tokens of its vocabulary. Type up to 120 bytes, and compare how three real vocabularies split them.
+  hint: Click a token or press Embed to see embeddings. ␣ stands for a space.
   groups:
-    - {protocol: tokenization, count: 1, settings: [list=r50k, every_ms=25, watch=the], roles: [{name: the model, label: M}]}
+    - {protocol: tokenization, count: 1, settings: [list=r50k, every_ms=25, "watch= the"], roles: [{name: the model, label: M}]}
   show: [sandbox]
-  prepare: {do: do n1 encode eat three gooseberries, until: [{event: tokenization.Encoded}], within_ms: 60000}
+  prepare: {do: do n1 encode hola a todos ustedes, until: [{event: tokenization.Encoded}], within_ms: 60000}
   dials:
     - as: text
       label: Text
@@ -234,31 +234,46 @@ sandbox:
           - {event: tokenization.Encoded, as: encoded}
           - {event: tokenization.Ready list=$vocabulary, after: run, as: loaded}
         within_ms: 30000
-      - {if: "{action} = 2", do: do n1 embed 1000000, until: [{event: tokenization.Embedded, as: embedded}], within_ms: 60000}
+      - {do: do n1 explain, until: [{event: tokenization.Breakdown, as: split}]}
+      - {if: "{action} = 2", waits_for: the embeddings to train, do: do n1 embed 1000000, until: [{event: tokenization.Embedded, as: embedded}], within_ms: 60000}
     readings:
       - {as: merges, measure: "count event='tokenization.Merge'", from: opened}
     row: "{vocabulary}, “{text}”"
   actions:
     - name: tokenize
       label: Tokenize
-      found: "Your text became {encoded.count|token|tokens}"
+      found:
+        - "{vocabulary} turned {split.bytes|byte|bytes} into {encoded.count|token|tokens}"
       tell:
-        - {of: opened, at: characters, say: "The tokenizer began with one [token] for each byte of your text."}
-        - {of: encoded, at: merged, if: "{merges} > 0", say: "It made {merges|merge|merges} and stopped when no adjacent pair within a word was in its [vocabulary]."}
-        - {of: encoded, at: merged, if: "{merges} = 0", say: "It found no pair that it could merge."}
-        - {of: encoded, at: ids, say: "The model reads {encoded.count|token ID|token IDs}. Covering the whole vocabulary takes {loaded.pieces as count} [embeddings]."}
+        - {of: opened, at: characters, if: "{split.bytes} > {split.characters}", say: "UTF-8 needs {split.bytes} bytes for your {split.characters|character|characters}, and each byte starts as one [token]."}
+        - {of: opened, at: characters, if: "{split.bytes} = {split.characters} and {split.digit_cuts} > 0", say: "{vocabulary} first cuts numbers into chunks of up to three digits, and no [token] can span two chunks."}
+        - {of: opened, at: characters, if: "{split.bytes} = {split.characters} and {split.digit_cuts} = 0 and {split.chunks} > 1", say: "The text was first cut into {split.chunks} chunks, such as words. No [token] can span two chunks."}
+        - {of: opened, at: characters, if: "{split.bytes} = {split.characters} and {split.chunks} = 1", say: "Each byte of your text starts as one [token]."}
+        - {of: encoded, at: merged, if: "{split.split_characters} > 0", say: "After {merges|merge|merges}, {split.split_characters|character is|characters are} still split, because the [vocabulary] has no merge for the remaining parts."}
+        - {of: encoded, at: merged, if: "{split.split_characters} = 0 and {split.split_chunks} > 0", say: "“{split.costliest}” needs {split.costliest_tokens} tokens, because it was too rare in the tokenizer's training text to get its own."}
+        - {of: encoded, at: merged, if: "{split.split_chunks} = 0 and {merges} > 0 and {split.chunks} > 1", say: "Every chunk was common enough in the training text to get its own token in this [vocabulary]."}
+        - {of: encoded, at: merged, if: "{split.split_chunks} = 0 and {merges} > 0 and {split.chunks} = 1", say: "This string was common enough in the training text to get its own token in this [vocabulary]."}
+        - {of: encoded, at: merged, if: "{split.split_chunks} = 0 and {merges} = 0", say: "There was no pair of bytes to merge."}
+        - {of: encoded, at: ids, if: "{vocabulary} = 1", say: "Each token costs computation. GPT-2 learned mostly from English, so common English words need few tokens."}
+        - {of: encoded, at: ids, if: "{vocabulary} > 1", say: "A larger vocabulary usually saves tokens and computation, but each entry needs an [embedding]."}
     - name: embed
       label: Embed
-      found: "Your text became {encoded.count|vector|vectors} of 48 numbers"
+      row: "{vocabulary}, embed “{text}”"
+      found:
+        - {if: "{embedded.rare} = {encoded.count}", say: "Our small model has not learned any of these tokens"}
+        - "Your text became {encoded.count|vector|vectors} of 48 numbers"
       tell:
-        - {of: encoded, at: ids, say: "Each [token ID] selects one [embedding] in our small [word2vec] model."}
-        - {of: embedded, at: table, if: "{embedded.rare} > 0", say: "Training skipped {embedded.rare} of your tokens as too rare in our English book. Even “the” is rare without a leading space."}
-        - {of: embedded, at: table, if: "{embedded.rare} = 0", say: "Each of your tokens is common enough in our English book to have a trained embedding."}
-        - {of: embedded, at: similarity, if: "{embedded.rare} < {encoded.count}", say: "Tokens that occur in similar contexts tend to have a high [cosine similarity]."}
+        - {of: encoded, at: ids, say: "Each [token ID] selects an [embedding] in our [word2vec] model, which has read only the King James Bible."}
+        - {of: embedded, at: table, if: "{embedded.rare} > 0", say: "Training skipped {embedded.rare|token that occurs|tokens that occur} fewer than 20 times there. Case and leading spaces count."}
+        - {of: embedded, at: similarity, if: "{embedded.similarity} >= 0.6 and {embedded.context} > 0", say: "For example, “{embedded.example}” is closest to “{embedded.neighbor}”, because both occur near tokens such as “{embedded.context}”."}
+        - {of: embedded, at: similarity, if: "{embedded.similarity} >= 0.6 and {embedded.context} = 0", say: "Training gave “{embedded.example}” and “{embedded.neighbor}” a [cosine similarity] of {embedded.similarity}."}
+        - {of: embedded, at: similarity, if: "{embedded.similarity} < 0.6 and {embedded.rare} < {encoded.count}", say: "“{embedded.example}” is closest to “{embedded.neighbor}”, but a [cosine similarity] below 0.6 is a weak match. Try number words."}
   results:
-    - {title: Tokens, better: lower, say: "{encoded.count}"}
-    - {title: Vocabulary size, better: lower, say: "{loaded.pieces as count}"}
+    - {title: Tokens, say: "{encoded.count}"}
+    - {title: Bytes per token, say: "{split.bytes_per_token}"}
+    - {title: Vocabulary size, say: "{loaded.pieces as count}"}
   experiments:
     - {goal: "Tokenize the Spanish greeting, or your own text, with GPT-2.", reached: "{vocabulary} = 1", show_me: tokenize}
     - {goal: "The greeting has 20 bytes. Encode that much text in at most 4 tokens with a larger vocabulary.", reached: "{vocabulary} > 1 and {text} >= 20 and {encoded.count} <= 4", show_me: tokenize vocabulary=o200k}
     - {goal: Find a text of 20 bytes or more that even GPT-2 encodes in at most 4 tokens. Which language works?, reached: "{vocabulary} = 1 and {text} >= 20 and {encoded.count} <= 4", show_me: "tokenize text='thanks for your help'"}
+    - {goal: Embed a sentence with number words. Which tokens are their nearest neighbors?, reached: "{embedded.similarity} >= 0.6", show_me: "embed text='My father had three sons and five daughters'"}

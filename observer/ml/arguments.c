@@ -1,5 +1,9 @@
 #include "ml/arguments.h"
 
+#include "base/check.h"
+
+#include <string.h>
+
 static bool read_number(struct bytes word, uint32_t *number)
 {
     uint64_t value = 0;
@@ -20,4 +24,25 @@ bool arguments_parse_numbers(const struct input *in, uint32_t *numbers, uint32_t
     for (uint32_t i = 0; valid && i < in->order.n; i++)
         valid = read_number(in->order.words[i], &numbers[i]);
     return valid;
+}
+
+struct bytes arguments_join(const struct input *in, struct out *out)
+{
+    static const char drawn[] = "\xe2\x90\xa3";
+    size_t size = 0, len = 0;
+    for (uint32_t i = 0; i < in->order.n; i++)
+        size += in->order.words[i].len + 1;
+    uint8_t *text = out_alloc(out, size + 1);
+    CHECK(text);
+    for (uint32_t i = 0; i < in->order.n; i++) {
+        struct bytes w = in->order.words[i];
+        if (i)
+            text[len++] = ' ';
+        for (size_t k = 0; k < w.len; k++) {
+            bool space = w.len - k >= 3 && memcmp(w.base + k, drawn, 3) == 0;
+            text[len++] = space ? ' ' : w.base[k];
+            k += space ? 2 : 0;
+        }
+    }
+    return bytes_of(text, len);
 }

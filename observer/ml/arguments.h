@@ -7,5 +7,8 @@
 /* Parses up to `n` arguments into `numbers`. Omitted arguments keep their existing values. Returns
  * false if there are too many arguments or one is not an unsigned 32-bit integer. */
 bool arguments_parse_numbers(const struct input *in, uint32_t *numbers, uint32_t n);
+/* Joins the command's arguments with spaces. The symbol U+2423 also becomes a space, which lets the
+ * user enter a leading space. */
+struct bytes arguments_join(const struct input *in, struct out *out);
 
 #endif

@@ -117,6 +117,29 @@ class Rules(unittest.TestCase):
             run = play(self.variant(old, new)[0])
             self.assertEqual((run.returncode, message in run.stderr), (1, True), run.stderr)
 
+    def test_the_ai_labs_name_the_cause(self) -> None:
+        causes = {
+            "attention": {
+                "text='the cat sat and the dog ran and the'": "Of 2 correct words",
+                "text='Harry Potter met Ron and then Harry'": "can attend only to itself",
+                f"text='x {'a b ' * 12}x'": "dropped 2 words",
+            },
+            "backpropagation": {
+                "rate=10": "saturated the neurons",
+                "activation=relu": "ReLUs died",
+                "activation=linear": "overflowed after 9 updates",
+                "rate=0.05 activation=sigmoid": "gradients faded",
+            },
+            "tokenization-embeddings": {
+                "tokenize": "“␣ustedes” needs 3 tokens",
+                "text='你好🦩 café'": "3 characters are still split",
+                "text=1234567 vocabulary=cl100k": "up to three digits",
+            },
+        }
+        for lab, cases in causes.items():
+            for cause, printed in zip(cases.values(), play(lab, *cases).stdout.split("> Attempt")[1:], strict=True):
+                self.assertIn(cause, printed)
+
     def test_invalid_attempts_are_refused(self) -> None:
         for line in ("capacity=21", "capacity=", "size=3", "bust", "'burst"):
             self.assertEqual(play("rate-limiting", line).returncode, 2, line)

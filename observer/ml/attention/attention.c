@@ -16,7 +16,7 @@ enum { TEXT_BYTES = 1000, FLAWS_MAX = 8 };
 enum { SOURCE_AFTER = 600 };
 
 /* A command that runs gradually, one token or score at a time, so that the user can watch. */
-enum job { JOB_NONE, JOB_READ, JOB_LOOK, JOB_WRITE };
+enum job { JOB_NONE, JOB_READ, JOB_PREDICT, JOB_LOOK, JOB_WRITE };
 
 struct module {
     /* A copy of the settings, whose strings point to the `prompt` and `source` buffers below. */
@@ -251,11 +251,14 @@ static void advance_job(struct module *m, nsec now, struct out *out)
     bool over = false;
     switch (m->job) {
     case JOB_READ:
+    case JOB_PREDICT:
         over = m->at == m->text.n;
         if (over)
             (void)emit_prediction(&r, out);
         else
             emit_input_token(&r, m->at++, out);
+        if (over && m->job == JOB_PREDICT)
+            emit_copy_analysis(&r, out);
         break;
     case JOB_LOOK:
         over = !can_attend_to(m, m->at);
@@ -327,7 +330,7 @@ static const char *handle_read_command(struct module *m, const struct input *in,
     }
     if (!set_prompt(m, n ? bytes_of(prompt, n - 1) : bytes_str(m->prompt), out) && strict)
         return "the model needs at least two words, with a space between them";
-    start_job(m, JOB_READ, 0, in->now);
+    start_job(m, strict ? JOB_PREDICT : JOB_READ, 0, in->now);
     return NULL;
 }
 
@@ -472,17 +475,12 @@ static void module_check(const void *core)
 }
 
 static const ProtobufCMessageDescriptor *const traces[] = {
-    &attention__text__descriptor,
-    &attention__word__descriptor,
-    &attention__match__descriptor,
-    &attention__look__descriptor,
-    &attention__guess__descriptor,
-    &attention__written__descriptor,
-    &attention__step__descriptor,
-    &attention__test__descriptor,
-    &attention__gradient__descriptor,
-    &attention__order_refused__descriptor,
-    NULL,
+    &attention__text__descriptor,     &attention__word__descriptor,
+    &attention__match__descriptor,    &attention__look__descriptor,
+    &attention__guess__descriptor,    &attention__written__descriptor,
+    &attention__step__descriptor,     &attention__test__descriptor,
+    &attention__gradient__descriptor, &attention__order_refused__descriptor,
+    &attention__copy__descriptor,     NULL,
 };
 
 const struct core_ops attention_ops = {

@@ -193,6 +193,50 @@ uint32_t emit_prediction(const struct reading *r, struct out *out)
     return best;
 }
 
+/* Returns the first layer's attention weight from a position to occurrences of the last token. */
+static double link_to_last_token(const struct pass *p, uint32_t from)
+{
+    double sum = 0;
+    for (uint32_t to = 0; to < p->n; to++)
+        sum += p->words[to] == p->words[p->n - 1] ? p->attention[0][0][from][to] : 0;
+    return sum;
+}
+
+void emit_copy_analysis(const struct reading *r, struct out *out)
+{
+    const struct pass *p = r->pass;
+    uint32_t last = p->n - 1, winner = 0, target = 0, best = 0;
+    const double *weights = p->attention[r->net->layers - 1][0][last];
+    double shares[WORDS];
+    bool is_target[WORDS] = {false};
+    Attention__Copy m = ATTENTION__COPY__INIT;
+    for (uint32_t i = 1; i <= last; i++) {
+        winner = weights[i] > weights[winner] ? i : winner;
+        if (p->words[i - 1] != p->words[last])
+            continue;
+        is_target[p->words[i]] = true;
+        m.weight += weights[i];
+        target = !target || weights[i] > weights[target] ? i : target;
+    }
+    next_token_probabilities(r, shares);
+    for (uint32_t w = 0; w < WORDS; w++) {
+        best = shares[w] > shares[best] ? w : best;
+        m.targets += is_target[w];
+        m.probability += is_target[w] ? shares[w] : 0;
+    }
+    if (target) {
+        m.found = target == winner;
+        m.target = token_text(r->text, p->words[target]);
+        m.distance = p->n - target;
+        m.target_link = link_to_last_token(p, target);
+    }
+    m.correct = is_target[best];
+    m.winner_link = link_to_last_token(p, winner);
+    m.dropped = r->text->letters ? 0 : r->text->dropped;
+    m.temperature = r->settings->temperature;
+    out_trace(out, &m.base);
+}
+
 void emit_generated_token(const struct reading *r, uint32_t position, double share, struct out *out)
 {
     Attention__Written m = ATTENTION__WRITTEN__INIT;

@@ -55,6 +55,7 @@ uint32_t text_encode_words(struct text *t, struct bytes from)
     bool needed[WORDS] = {false};
     uint32_t first = total > TEXT_MAX ? total - TEXT_MAX : 0, free_id = 0;
     t->n = total - first;
+    t->dropped = first;
     memcpy(t->known, default_words, sizeof t->known);
     for (uint32_t i = first; i < total; i++) {
         uint32_t k = find_word(t->known, words[i % TEXT_MAX]);

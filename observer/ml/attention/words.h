@@ -12,6 +12,7 @@ struct text {
     bool letters; /* True if the tokens are characters. See alphabet.h. */
     char known[WORDS][WORD_BYTES];
     uint32_t n;
+    uint32_t dropped; /* The number of words that did not fit. */
     uint32_t words[TEXT_MAX];
 };
 

@@ -2,10 +2,10 @@
 
 #include "base/check.h"
 #include "ml/arguments.h"
+#include "ml/backpropagation/summary.h"
 #include "ml/backpropagation/tell.h"
 #include "schema_backpropagation.h"
 
-#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -33,7 +33,7 @@ struct module {
     enum goal goal;
     uint64_t goal_at; /* The layer, or the step that is under way then. */
     bool summarizing; /* True while a `train` command collects `summary`. */
-    Backpropagation__Trained summary;
+    struct training_summary summary;
     struct trainer trainer;
     struct net scratch;
 };
@@ -171,18 +171,6 @@ static bool goal_reached(const struct module *m)
     }
 }
 
-static void update_summary(struct module *m)
-{
-    double accuracy, loss = trainer_set_loss(&m->trainer, &m->scratch, &accuracy);
-    if (!isfinite(loss))
-        return;
-    m->summary.steps = m->trainer.step - 1;
-    m->summary.final_loss = loss;
-    m->summary.mistakes = (uint32_t)lround((1 - accuracy) * m->trainer.data.n);
-    if (loss > m->summary.highest_loss)
-        m->summary.highest_loss = loss;
-}
-
 /* `ordered`: somebody asked for just these, and wants to know what they did. */
 static void go(struct module *m, Backpropagation__Grain grain, uint32_t count, bool ordered,
                struct out *out)
@@ -201,7 +189,7 @@ static void go(struct module *m, Backpropagation__Grain grain, uint32_t count, b
         bool end = i + 1 == count || t->broken || there;
         bool told = end || grain != BACKPROPAGATION__GRAIN__STEP;
         if (told && m->summarizing)
-            update_summary(m);
+            training_summary_update(&m->summary, t, &m->scratch);
         if (told)
             tell_step(t, m->untold,
                       end && (ordered || there || m->summarizing) ? &m->scratch : NULL, out);
@@ -214,7 +202,8 @@ static void go(struct module *m, Backpropagation__Grain grain, uint32_t count, b
     if (m->summarizing && (there || t->broken)) {
         m->summarizing = false;
         m->goal = t->broken ? GOAL_NONE : m->goal;
-        out_trace(out, &m->summary.base);
+        training_summary_finish(&m->summary, t, &m->scratch);
+        out_trace(out, &m->summary.event.base);
     }
 }
 
@@ -281,9 +270,7 @@ static const char *train(struct module *m, const struct input *in, struct out *o
     if (!arguments_parse_numbers(in, &steps, 1))
         return "train takes a number of steps, for example: train 300";
     make_network(m, out);
-    backpropagation__trained__init(&m->summary);
-    update_summary(m);
-    m->summary.first_loss = m->summary.final_loss;
+    training_summary_start(&m->summary, &m->trainer, &m->scratch, steps);
     m->summarizing = true;
     m->goal = GOAL_UPDATE;
     m->goal_at = m->trainer.step + steps;

@@ -168,3 +168,49 @@ void emit_encoded_text(const struct encoded *e, const struct tokenizer *t, struc
         m.pieces[i] = to_protobuf_bytes(tokenizer_decode(t, e->numbers[i]));
     out_trace(out, &m.base);
 }
+
+char *with_visible_spaces(struct bytes text, struct out *out)
+{
+    char *copy = event_alloc(out, 3 * text.len), *end = copy;
+    for (size_t i = 0; i < text.len; i++) {
+        struct bytes part = text.base[i] == ' ' ? bytes_str("␣") : bytes_of(text.base + i, 1);
+        memcpy(end, part.base, part.len);
+        end += part.len;
+    }
+    *end = 0;
+    return copy;
+}
+
+static bool is_digit(uint8_t c)
+{
+    return c >= '0' && c <= '9';
+}
+
+void emit_breakdown(const struct row *r, struct out *out)
+{
+    Tokenization__Breakdown m = TOKENIZATION__BREAKDOWN__INIT;
+    uint32_t first = 0, last_split = 0;
+    for (uint32_t i = 1; i <= r->n; i++) {
+        uint32_t end = r->at[i];
+        for (uint32_t k = r->at[i - 1]; k < end; k++)
+            m.characters += (r->text[k] & 0xc0) != 0x80;
+        if (i < r->n && (r->text[end] & 0xc0) == 0x80 && last_split != m.characters) {
+            m.split_characters++;
+            last_split = m.characters;
+        }
+        if (i < r->n && !r->apart[end])
+            continue;
+        m.chunks++;
+        m.split_chunks += i - first > 1;
+        m.digit_cuts += i < r->n && is_digit(r->text[end - 1]) && is_digit(r->text[end]);
+        if (i - first > m.costliest_tokens) {
+            m.costliest_tokens = i - first;
+            m.costliest =
+                with_visible_spaces(bytes_of(r->text + r->at[first], end - r->at[first]), out);
+        }
+        first = i;
+    }
+    m.bytes = r->len;
+    m.bytes_per_token = (double)r->len / r->n;
+    out_trace(out, &m.base);
+}

@@ -39,5 +39,9 @@ struct encoded {
     size_t n;
 };
 void emit_encoded_text(const struct encoded *e, const struct tokenizer *t, struct out *out);
+/* Reports how a fully encoded, nonempty text was split. */
+void emit_breakdown(const struct row *r, struct out *out);
+/* Copies a text for a caption, replacing each space with the symbol U+2423. */
+char *with_visible_spaces(struct bytes text, struct out *out);
 
 #endif

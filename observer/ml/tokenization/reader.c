@@ -259,6 +259,7 @@ static Tokenization__TokenEmbedding *describe_token(const struct reader *r, uint
         m->values[k] -= mean[k];
     if (m->rare)
         return m;
+    m->occurrences = r->embeddings.counts[row];
     struct neighbor near[TOKEN_NEIGHBORS_SHOWN];
     m->n_neighbors = m->n_similarities = embeddings_nearest(&r->embeddings, row_vector(r, row),
                                                             &row, 1, near, TOKEN_NEIGHBORS_SHOWN);
@@ -267,6 +268,61 @@ static Tokenization__TokenEmbedding *describe_token(const struct reader *r, uint
         m->similarities[i] = near[i].similarity;
     }
     return m;
+}
+
+static char *caption_token(const struct reader *r, uint32_t row, struct out *out)
+{
+    return with_visible_spaces(bytes_str(printable_token(r, row, out)), out);
+}
+
+/* Short tokens such as "of" and "ke" make poor examples. */
+static bool is_long_token(const struct reader *r, uint32_t id)
+{
+    return tokenizer_decode(r->tokenizer, id).len > 4;
+}
+
+/* Returns the row of the long token that training sees most often near both rows, or the number of
+ * rows if there is none. */
+static uint32_t find_shared_context(const struct reader *r, uint32_t row, uint32_t other)
+{
+    const struct embeddings *w = &r->embeddings;
+    struct context_word a[NEIGHBORS_SHOWN], b[NEIGHBORS_SHOWN];
+    uint32_t n_a = embeddings_top_context_words(w, row, a, NEIGHBORS_SHOWN);
+    uint32_t n_b = embeddings_top_context_words(w, other, b, NEIGHBORS_SHOWN), shared = w->n;
+    float most = 0;
+    for (uint32_t i = 0; i < n_a; i++)
+        for (uint32_t k = 0; k < n_b; k++)
+            if (a[i].row == b[k].row && a[i].pulls * b[k].pulls > most &&
+                is_long_token(r, w->ids[a[i].row])) {
+                most = a[i].pulls * b[k].pulls;
+                shared = a[i].row;
+            }
+    return shared;
+}
+
+/* Picks the token with the most similar neighbor, preferring long tokens. */
+static void fill_example(const struct reader *r, Tokenization__Embedded *m, struct out *out)
+{
+    const struct embeddings *w = &r->embeddings;
+    uint32_t row = w->n;
+    float best = -2;
+    for (size_t i = 0; i < m->n_tokens; i++) {
+        const Tokenization__TokenEmbedding *token = m->tokens[i];
+        float bonus = is_long_token(r, token->id) ? 1 : 0;
+        if (token->n_similarities > 0 && token->similarities[0] + bonus > best) {
+            best = token->similarities[0] + bonus;
+            row = embeddings_find_row(w, token->id);
+        }
+    }
+    struct neighbor near;
+    if (row == w->n || !embeddings_nearest(w, row_vector(r, row), &row, 1, &near, 1))
+        return;
+    m->example = caption_token(r, row, out);
+    m->neighbor = caption_token(r, near.row, out);
+    m->similarity = (double)near.similarity;
+    uint32_t shared = find_shared_context(r, row, near.row);
+    if (shared < w->n)
+        m->context = caption_token(r, shared, out);
 }
 
 void reader_emit_text_embeddings(const struct reader *r, struct bytes text, uint64_t seed,
@@ -284,6 +340,7 @@ void reader_emit_text_embeddings(const struct reader *r, struct bytes text, uint
         m.rare += tokens[m.n_tokens]->rare != 0;
     }
     m.tokens = tokens;
+    fill_example(r, &m, out);
     m.read = r->embeddings.read;
     out_trace(out, &m.base);
 }

@@ -424,29 +424,6 @@ static void add_text_to_encode(struct module *m, const char *name, struct bytes 
     (void)snprintf(r->name, sizeof r->name, "%s", name);
 }
 
-/* Joins the command's arguments with spaces. The symbol U+2423 also becomes a space, which lets the
- * user enter a leading space. */
-static struct bytes join_arguments(const struct input *in, struct out *out)
-{
-    static const char drawn[] = "\xe2\x90\xa3";
-    size_t size = 0, len = 0;
-    for (uint32_t i = 0; i < in->order.n; i++)
-        size += in->order.words[i].len + 1;
-    uint8_t *text = out_alloc(out, size + 1);
-    CHECK(text);
-    for (uint32_t i = 0; i < in->order.n; i++) {
-        struct bytes w = in->order.words[i];
-        if (i)
-            text[len++] = ' ';
-        for (size_t k = 0; k < w.len; k++) {
-            bool space = w.len - k >= 3 && memcmp(w.base + k, drawn, 3) == 0;
-            text[len++] = space ? ' ' : w.base[k];
-            k += space ? 2 : 0;
-        }
-    }
-    return bytes_of(text, len);
-}
-
 static const char *handle_learn_command(struct module *m, const struct input *in)
 {
     uint32_t merges = 1;
@@ -504,6 +481,17 @@ static const char *handle_embed_command(struct module *m, const struct input *in
     return NULL;
 }
 
+static const char *handle_explain_command(const struct module *m, const struct input *in,
+                                          struct out *out)
+{
+    if (in->order.n > 0)
+        return "explain takes no arguments";
+    if (m->n_rows == 0 || !m->open || !m->rows[0].done || m->rows[0].len == 0)
+        return "explain needs an encoded text of 1 to 480 bytes; first run: encode TEXT";
+    emit_breakdown(&m->rows[0], out);
+    return NULL;
+}
+
 static void clear_texts_to_encode(struct module *m)
 {
     m->n_rows = 0;
@@ -513,7 +501,7 @@ static void clear_texts_to_encode(struct module *m)
 
 static const char *handle_encode_command(struct module *m, const struct input *in, struct out *out)
 {
-    struct bytes text = in->order.n ? join_arguments(in, out) : bytes_str(m->text);
+    struct bytes text = in->order.n ? arguments_join(in, out) : bytes_str(m->text);
     if (text.len > TEXT_MAX)
         return "encode accepts at most 65536 bytes of text";
     clear_texts_to_encode(m);
@@ -525,8 +513,8 @@ static const char *handle_encode_command(struct module *m, const struct input *i
     return NULL;
 }
 
-static const char *const orders[] = {"learn", "encode",  "languages", "pull", "near",
-                                     "like",  "company", "embed",     NULL};
+static const char *const orders[] = {"learn", "encode",  "languages", "pull",    "near",
+                                     "like",  "company", "embed",     "explain", NULL};
 
 static bool verb_is(const struct input *in, const char *verb)
 {
@@ -542,6 +530,8 @@ static const char *dispatch_command(struct module *m, const struct input *in, st
         return handle_encode_command(m, in, out);
     if (verb_is(in, "embed"))
         return handle_embed_command(m, in, out);
+    if (verb_is(in, "explain"))
+        return handle_explain_command(m, in, out);
     if (verb_is(in, "pull"))
         return handle_pull_command(m, in, out);
     if (verb_is(in, "like"))
@@ -659,23 +649,15 @@ static void module_check(const void *core)
 }
 
 static const ProtobufCMessageDescriptor *const traces[] = {
-    &tokenization__ready__descriptor,
-    &tokenization__missing__descriptor,
-    &tokenization__text__descriptor,
-    &tokenization__count__descriptor,
-    &tokenization__join__descriptor,
-    &tokenization__open__descriptor,
-    &tokenization__pair__descriptor,
-    &tokenization__merge__descriptor,
-    &tokenization__encoded__descriptor,
-    &tokenization__vector__descriptor,
-    &tokenization__pull__descriptor,
-    &tokenization__near__descriptor,
-    &tokenization__like__descriptor,
-    &tokenization__company__descriptor,
-    &tokenization__order_refused__descriptor,
-    &tokenization__embedded__descriptor,
-    NULL,
+    &tokenization__ready__descriptor,         &tokenization__missing__descriptor,
+    &tokenization__text__descriptor,          &tokenization__count__descriptor,
+    &tokenization__join__descriptor,          &tokenization__open__descriptor,
+    &tokenization__pair__descriptor,          &tokenization__merge__descriptor,
+    &tokenization__encoded__descriptor,       &tokenization__vector__descriptor,
+    &tokenization__pull__descriptor,          &tokenization__near__descriptor,
+    &tokenization__like__descriptor,          &tokenization__company__descriptor,
+    &tokenization__order_refused__descriptor, &tokenization__embedded__descriptor,
+    &tokenization__breakdown__descriptor,     NULL,
 };
 
 const struct core_ops tokenization_ops = {

@@ -21,6 +21,8 @@ static const struct event_wording events[] = {
      "backpropagation gave {gradient}"},
     {"Batch", "Gradient sample", 0,
      "The network reported the batch of step {step} for the gradient check"},
+    {"Trained overflowed", "Training ended", 0,
+     "Training ended after {steps update/updates} because a number overflowed"},
     {"Trained", "Training ended", 0,
      "Training ended after {steps update/updates} with a loss of {final_loss}"},
     {"Broken", "Divergence", 0,

@@ -12,19 +12,13 @@ static const struct setting_alias aliases[] = {
 };
 
 static const struct model_result results[] = {
-    {"encode", "tokenization.Encoded"},
-    {"languages", "tokenization.Encoded"},
-    {"learn", "tokenization.Join"},
-    {"pull", "tokenization.Pull"},
-    {"near", "tokenization.Near"},
-    {"embed", "tokenization.Embedded"},
-    {"like", "tokenization.Like"},
-    {"company", "tokenization.Company"},
-    {"set", "tokenization.Encoded"},
-    {"set", "tokenization.Near"},
-    {"set", "tokenization.Text"},
-    {"*", "tokenization.Missing"},
-    {0},
+    {"encode", "tokenization.Encoded"},    {"languages", "tokenization.Encoded"},
+    {"learn", "tokenization.Join"},        {"pull", "tokenization.Pull"},
+    {"near", "tokenization.Near"},         {"embed", "tokenization.Embedded"},
+    {"explain", "tokenization.Breakdown"}, {"like", "tokenization.Like"},
+    {"company", "tokenization.Company"},   {"set", "tokenization.Encoded"},
+    {"set", "tokenization.Near"},          {"set", "tokenization.Text"},
+    {"*", "tokenization.Missing"},         {0},
 };
 
 static const struct narrator narrator = {.model = "the tokenizer", .results = results};

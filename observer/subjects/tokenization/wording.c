@@ -17,6 +17,8 @@ static const struct event_wording events[] = {
      "The tokenizer looked up {numbers adjacent pair/adjacent pairs} in its vocabulary"},
     {"Merge", "Merge", 0, "The tokenizer merged a pair into \"{piece}\" (token {number})"},
     {"Encoded", "Text encoded", 0, "The tokenizer encoded \"{text}\" as {count token/tokens}"},
+    {"Breakdown", "Breakdown", 0,
+     "The text has {chunks chunk/chunks}, of which {split_chunks} needed several tokens"},
     {"Vector", "Embedding", 0, "The model looked up the embedding of \"{word}\""},
     {"Embedded", "Text embedded", 0, "The model looked up {tokens embedding/embeddings}"},
     {"Pull", "Embedding update", 0,

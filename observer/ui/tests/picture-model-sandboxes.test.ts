@@ -86,6 +86,13 @@ describe.each([
         expect(labels((s) => drawTokens(s, state))).toContain(`${count} with GPT-4`);
     });
 
+    it('show the embedding of a clicked token, even if it is far down the list', () => {
+        const text = 'abcdefghijklmnopqrstuvwxyz';
+        const tokens = Array.from(text, (letter) => ({ values: [1], neighbors: [letter], similarities: [1] }));
+        const state = replay(tokenization, ...encode(text), create(EmbeddedSchema, { tokens }));
+        expect(labels((s) => drawTokens(s, state, 'embed', { token: 'z', targets: [] }))).toContain('“z” 1.00');
+    });
+
     it('give every token an embedding in the summary', () => {
         const embedded = create(EmbeddedSchema, { tokens: [{ values: [1] }, { values: [-1], rare: true }] });
         const texts = labels((s) => drawTokens(s, replay(tokenization, ...encode('ab'), embedded)), 'pipeline');

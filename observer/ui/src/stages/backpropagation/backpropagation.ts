@@ -51,7 +51,7 @@ export interface Update {
     after: readonly number[];
 }
 
-export type TrainingRun = Pick<Net, 'curve' | 'rate' | 'activation' | 'data'>;
+export type TrainingRun = Pick<Net, 'curve' | 'rate' | 'activation' | 'data' | 'options'>;
 
 export interface Net {
     node: number;
@@ -79,6 +79,9 @@ export interface Net {
     newest: Update | undefined;
     rate: number;
     trainedRate: number; // The learning rate of the latest step.
+    batchSize: string;
+    optimizer: string;
+    options: string[]; // Labels for the layers, batch size and optimizer with which this run started.
     earlier: TrainingRun[]; // The runs before the weights were last reset, oldest first.
     health: Health[];
     setLoss: number;
@@ -102,7 +105,7 @@ function blank(node: number): Net {
     return {
         node, sizes: [], activation: 0, data: 0, points: [], labels: [], weights: [], gradient: [], values: [], sums: [], blame: [],
         batch: [], index: -1, label: 0, phase: 0, layer: 0, product: undefined, loss: NaN, lossEvent: 0, step: 0, curve: [],
-        first: undefined, newest: undefined, rate: 0, trainedRate: 0, earlier: [], health: [],
+        first: undefined, newest: undefined, rate: 0, trainedRate: 0, batchSize: '16', optimizer: 'sgd', options: [], earlier: [], health: [],
         setLoss: NaN, accuracy: NaN, cut: 0, push: undefined, broken: 0, untold: 0, flaws: [], event: 0,
     };
 }
@@ -120,10 +123,11 @@ function grow(curve: readonly LossPoint[], point: LossPoint): LossPoint[] {
 }
 
 function onNetwork(n: Net, m: Network): Net {
-    const run = { curve: n.curve, rate: n.trainedRate, activation: n.activation, data: n.data };
+    const run = { curve: n.curve, rate: n.trainedRate, activation: n.activation, data: n.data, options: n.options };
     return {
         ...blank(n.node), rate: n.rate, flaws: n.flaws, cut: n.cut, sizes: m.sizes, activation: m.activation, data: m.data,
-        points: m.points, labels: m.labels, weights: m.weights,
+        points: m.points, labels: m.labels, weights: m.weights, batchSize: n.batchSize, optimizer: n.optimizer,
+        options: [`${m.sizes.slice(1, -1).join('+')} neurons`, `batch ${n.batchSize}`, n.optimizer],
         earlier: n.curve.length > 0 ? [...n.earlier.slice(-2), run] : n.earlier,
     };
 }
@@ -237,7 +241,10 @@ function onMessage(n: Net, h: Happening): Net {
 
 function withSettings(n: Net, settings: readonly { key: string; value: string }[]): Net {
     const value = (key: string): string | undefined => settings.find(p => p.key === key)?.value;
-    return { ...n, cut: Number(value('cut') ?? n.cut) || 0, rate: Number(value('rate') ?? n.rate) };
+    return {
+        ...n, cut: Number(value('cut') ?? n.cut) || 0, rate: Number(value('rate') ?? n.rate),
+        batchSize: value('batch') ?? n.batchSize, optimizer: value('optimizer')?.toLowerCase() ?? n.optimizer,
+    };
 }
 
 export function apply(s: Backpropagation, h: Happening): Backpropagation {

@@ -11,15 +11,7 @@ import {
     titleStyle,
 } from '../../shared/sketch/sketch';
 import type { Box, Sketch } from '../../shared/sketch/sketch';
-import {
-    argmax,
-    currentPrediction,
-    isHeadDisabled,
-    mostAttendedInFirstLayer,
-    predictionWeights,
-    reportedWeights,
-    type Net,
-} from '../attention';
+import { argmax, currentPrediction, isHeadDisabled, predictionWeights, reportedWeights, type Net } from '../attention';
 
 const CANDIDATES = 4;
 
@@ -32,31 +24,40 @@ function drawText(s: Sketch, net: Net, box: Box): void {
         net.trainingProbabilities.length > 0
             ? `The model is training (step ${net.step})`
             : isHeadDisabled(net, layer, 0)
-              ? `Attention is disabled in layer ${net.layers}`
+              ? `The output of layer ${net.layers} is discarded`
               : `Attention weights of the last word in layer ${net.layers}`;
+    const question = fitText(box.width - 4 * f, 1.05 * f, `query: What came after “${net.words[last] ?? ''}”?`);
     const explained = !s.small && prediction?.whole && net.layers > 1;
     if (explained) {
         const query = { ...sliceColumns(box, 0.62, 1), height: 1.7 * f };
         s.text(box.x, center(query).y, title, { ...titleStyle, align: 'start' });
-        s.chip(query, fitText(query.width, f, `query: What came after “${net.words[last] ?? ''}”?`), 'blue');
+        s.chip(query, fitText(query.width, f, question), 'blue');
         s.marker('query', query.x - 1.2 * f, center(query).y);
-        s.text(right(s.area), bottom(s.area) - 0.4 * f, 'The wording of queries and keys is ours.', {
-            align: 'end',
-            size: 0.85,
-        });
-    } else s.note('query', center(box).x, box.y + 0.7 * f, title, titleStyle);
+    } else s.note('query', center(box).x, box.y + 0.7 * f, prediction?.whole ? question : title, titleStyle);
     const words = [...net.words, prediction?.word ?? '?'];
     const lines = Math.ceil(words.length / Math.floor(box.width / (3.6 * f)));
-    const keys = explained && lines === 1 ? mostAttendedInFirstLayer(net) : [];
+    // A key mostly describes the word that got the most attention in layer 1, which can be the word itself.
+    const keys = explained ? net.words.map((_, from) => argmax(predictionWeights(net, 0, 0, from))) : [];
+    if (explained)
+        s.text(box.x, box.y + 2.1 * f, 'The label under each word is our interpretation of its key.', {
+            align: 'start',
+            size: 0.85,
+            tone: 'green',
+        });
     const columns = Math.ceil(words.length / lines);
     words.forEach((word, i) => {
         const [line, column] = [Math.floor(i / columns), i % columns];
         const cell = sliceColumns(
-            sliceRows(inset(box, 2 * f, 0, keys.length > 0 ? 2.2 * f : 0), line / lines, (line + 1) / lines),
+            inset(
+                sliceRows(inset(box, (explained ? 2.8 : 2) * f, 0, 0), line / lines, (line + 1) / lines),
+                0,
+                0,
+                explained ? 2.4 * f : 0,
+            ),
             column / columns,
             (column + 1) / columns,
         );
-        const chip = inset(cell, cell.height - (s.small ? 1.5 : 2.2) * f, 2, 0);
+        const chip = inset(cell, cell.height - (s.small || lines > 1 ? 1.5 : 2.2) * f, 2, 0);
         const { x, y } = center(chip);
         const size = s.textWidth(word) < chip.width - 4 ? 1 : 12 / f;
         const label = fitText(chip.width - 2, size * f, word);
@@ -66,7 +67,7 @@ function drawText(s: Sketch, net: Net, box: Box): void {
         }
         const best = i === argmax(weights);
         s.chip(chip, i < net.read ? label : '', i === last ? 'blue' : best ? 'accent' : 'faint', { size });
-        const key = keys.length === 0 ? [] : i === 0 ? ['keys:'] : ['after', net.words[keys[i] ?? 0] ?? ''];
+        const key = keys.length === 0 ? [] : ['after', net.words[keys[i] ?? 0] ?? ''];
         key.forEach((text, k) =>
             s.text(x, bottom(chip) + (0.9 + k) * f, fitText(chip.width, 0.85 * f, text), {
                 tone: best ? 'accent' : 'green',
@@ -118,13 +119,21 @@ function drawMatrix(s: Sketch, net: Net, layer: number, box: Box): void {
 
 function drawCandidates(s: Sketch, net: Net, box: Box): void {
     const f = s.font;
-    s.note('prediction', center(box).x, box.y + 0.7 * f, 'Most likely next word', titleStyle);
+    s.note('prediction', center(box).x, box.y + 0.7 * f, 'Next-word probabilities', titleStyle);
     const ranked = (currentPrediction(net)?.probabilities ?? net.trainingProbabilities)
         .map((share, id) => ({ share, word: net.vocabulary[id] ?? '' }))
         .sort((a, b) => b.share - a.share);
     const rest = ranked.splice(CANDIDATES);
+    const targets = net.words.filter((_, i) => net.words[i - 1] === net.words.at(-1));
+    const missed = rest.findIndex(({ word }) => targets.includes(word));
+    if (missed >= 0) ranked.push(...rest.splice(missed, 1));
     if (rest.length > 0)
         ranked.push({ word: `${rest.length} others`, share: rest.reduce((sum, one) => sum + one.share, 0) });
+    if (!s.small)
+        s.text(right(box), bottom(s.area) - 0.4 * f, 'The vocabulary includes filler words.', {
+            align: 'end',
+            size: 0.85,
+        });
     const bars = inset(box, 2 * f, 2.8 * f, s.small ? 0 : 2 * f, 5.4 * f);
     ranked.forEach(({ word, share }, i) => {
         const bar = sliceColumns(sliceRows(bars, i / ranked.length, (i + 0.62) / ranked.length), 0, share);
@@ -146,7 +155,7 @@ export function drawSandbox(s: Sketch, net: Net): void {
     s.text(
         center(matrices).x,
         bottom(s.area) - 0.4 * s.font,
-        legend + (s.small ? '' : ' A stronger color means more weight.'),
+        legend + (s.small ? '' : ' Each cell needs one query-key score.'),
         { size: 0.85 },
     );
 }

@@ -11,10 +11,21 @@
     import { drawScene } from './choose-scene';
     import { motionProgress } from './flow';
 
-    let { state, width, height, show, beads, read = 0, term, onbead }: PictureProps<Backpropagation> = $props();
+    let {
+        state,
+        width,
+        height,
+        show,
+        beads,
+        read = 0,
+        term,
+        sandbox,
+        onbead,
+    }: PictureProps<Backpropagation> = $props();
     const at = $derived(beads.at(-1)?.at ?? '');
     const progress = $derived(motionProgress(read));
-    const sketch = $derived(drawScene(new Sketch(width, height, show), state, { at, progress }));
+    const training = $derived(sandbox?.running);
+    const sketch = $derived(drawScene(new Sketch(width, height, show), state, { at, progress }, training));
 </script>
 
 <Drawing {sketch} {beads} {term} {onbead} />

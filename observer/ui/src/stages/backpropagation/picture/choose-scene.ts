@@ -29,14 +29,14 @@ export const parts = [
     ['rates', 'slow', 'fast'],
     ['activations', 'steepest', 'flat', 'relu'],
     ['depth', 'bars', 'others', 'tanh'],
-    ['sandbox', 'first-loss', 'curve'],
+    ['sandbox', 'peak', 'curve', 'gradients'],
 ].flat();
 
-export function drawScene(s: Sketch, state: Backpropagation, cue: Cue): Sketch {
+export function drawScene(s: Sketch, state: Backpropagation, cue: Cue, training = false): Sketch {
     const nets = Object.values(state.nets).filter((net) => net.sizes.length > 1);
     const [net] = nets;
     if (!net) return s;
-    if (s.has('sandbox')) drawSandbox(s, net);
+    if (s.has('sandbox')) drawSandbox(s, net, training);
     else if (s.has('forward')) drawForward(s, net, cue);
     else if (s.has('ripple')) drawNudgePropagation(s, net, cue.progress);
     else if (s.has('nudge')) drawFiniteDifference(s, net);

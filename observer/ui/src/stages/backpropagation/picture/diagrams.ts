@@ -60,38 +60,36 @@ function findSignChange(f: (y: number) => number, from: number, length: number, 
     return low;
 }
 
-/** Returns an SVG path that covers the region where the network predicts `label`. The path consists of thin vertical
- * strips. */
-function decisionRegionPath(plot: Plot, net: Net, label: number, [across, down]: Resolution): string {
-    const sum = (x: number, y: number): number =>
-        (label ? 1 : -1) * lastSum(net.sizes, net.activation, net.weights, [x, y]);
-    let path = '';
+/** Returns an SVG path for each class, which covers the region where the network predicts it with vertical strips. */
+function decisionRegionPaths(plot: Plot, net: Net, [across, down]: Resolution): [string, string] {
+    const paths: [string, string] = ['', ''];
+    const step = (ys[1] - ys[0]) / down;
+    const edge = (column: number): number => Math.round(plot.box.x + (column * plot.box.width) / across);
     for (let column = 0; column < across; column++) {
         const x = xs[0] + ((column + 0.5) * (xs[1] - xs[0])) / across;
-        const step = (ys[1] - ys[0]) / down;
-        let before = sum(x, ys[0]);
-        const edges: number[] = before > 0 ? [ys[0]] : [];
-        for (let row = 1; row <= down; row++) {
-            const now = sum(x, ys[0] + row * step);
-            if (now > 0 !== before > 0)
-                edges.push(findSignChange((y) => sum(x, y), ys[0] + (row - 1) * step, step, before > 0));
-            before = now;
-        }
-        const width = plot.box.width / across;
-        for (let i = 0; i < edges.length; i += 2) {
-            const [low, high] = [plot.at(x, edges[i] ?? 0), plot.at(x, edges[i + 1] ?? ys[1])];
-            path += `M${low.x - width / 2} ${low.y}V${high.y}h${width}V${low.y}z`;
-        }
+        const sum = (y: number): number => lastSum(net.sizes, net.activation, net.weights, [x, y]);
+        let positive = sum(ys[0]) > 0;
+        let low = Math.round(plot.at(x, ys[0]).y);
+        const endStrip = (y: number): void => {
+            const high = Math.round(plot.at(x, y).y);
+            paths[positive ? 1 : 0] += `M${edge(column)} ${low}V${high}H${edge(column + 1)}V${low}z`;
+            [low, positive] = [high, !positive];
+        };
+        for (let row = 1; row <= down; row++)
+            if (sum(ys[0] + row * step) > 0 !== positive)
+                endStrip(findSignChange(sum, ys[0] + (row - 1) * step, step, positive));
+        endStrip(ys[1]);
     }
-    return path;
+    return paths;
 }
 
 /** Frames a box and shades it with the color that the network predicts at each point. */
 export function drawDecisionRegions(s: Sketch, net: Net, box: Box, fill: number, resolution: Resolution): void {
     s.rect(box, { tone: 'faint', stroke: 0.8 });
     if (fill === 0 || net.broken) return;
-    for (const [label, tone] of (['orange', 'green'] as const).entries())
-        s.path(decisionRegionPath(new Plot(s, box, xs, ys), net, label, resolution), { tone, fill, stroke: 0 });
+    const [orange, green] = decisionRegionPaths(new Plot(s, box, xs, ys), net, resolution);
+    s.path(orange, { tone: 'orange', fill, stroke: 0 });
+    s.path(green, { tone: 'green', fill, stroke: 0 });
 }
 
 export const examplePosition = (plot: Plot, net: Net, index: number): Point =>
@@ -99,10 +97,10 @@ export const examplePosition = (plot: Plot, net: Net, index: number): Point =>
 
 /** Plots the data points. Class 1 is drawn as discs and class 0 as squares, so that the classes differ in shape as well
  * as color. */
-export function drawPoints(s: Sketch, net: Net, box: Box, shaded: boolean): Plot {
+export function drawPoints(s: Sketch, net: Net, box: Box, shaded: boolean, coarse = false): Plot {
     const plot = new Plot(s, box, xs, ys);
     const r = Math.max(1.8, Math.min(4.5, box.width / 130));
-    drawDecisionRegions(s, net, box, shaded ? 0.2 : 0, [130, 14]);
+    drawDecisionRegions(s, net, box, shaded ? 0.2 : 0, coarse ? [65, 8] : [130, 14]);
     for (const [label, tone] of (['orange', 'green'] as const).entries()) {
         const dots = net.labels.map((exampleLabel, i) => {
             if (exampleLabel !== label) return '';

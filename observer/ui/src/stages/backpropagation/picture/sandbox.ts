@@ -1,5 +1,6 @@
 // Draws a training run: what each neuron has learned, the decision boundary, and the loss beside that of earlier runs.
 import { clamp, type Point } from '../../shared/geometry';
+import { fitText } from '../../shared/labels';
 import { Plot } from '../../shared/sketch/plot';
 import {
     bottom,
@@ -13,10 +14,10 @@ import {
 } from '../../shared/sketch/sketch';
 import type { Box, Sketch } from '../../shared/sketch/sketch';
 import type { Net, TrainingRun } from '../backpropagation';
-import { edgesOf, lastSum, offsetOf } from '../network';
+import { edgesOf, lastSum, offsetOf, short } from '../network';
 import { drawDecisionRegions, drawPoints, examplePosition, outputLayer } from './diagrams';
 
-const activationNames = ['tanh', 'sigmoid', 'ReLU', 'linear'];
+const activationNames = ['tanh', 'sigmoid', 'ReLU', 'no activation'];
 
 /** Returns the part of the network that computes one neuron's weighted sum. */
 export function networkUpTo(net: Net, layer: number, neuron: number): Net {
@@ -47,7 +48,17 @@ function drawNeurons(s: Sketch, net: Net, box: Box): void {
             dashed: weight < 0,
         });
     }
+    const row = bottom(box) + 0.6 * s.font;
+    const hasGradients = net.health.length > 0 && !net.broken;
+    s.marker('gradients', s.small ? center(box).x : at(0, 0).x, row - 1.5 * s.font);
+    if (hasGradients && !s.small) s.text(at(0, 0).x, row, 'last gradient', { tone: 'accent', size: 0.85 });
     net.sizes.forEach((size, layer) => {
+        const { x } = at(layer, 0);
+        const health = net.health[layer - 1];
+        if (hasGradients && health && !s.small)
+            s.text(x, row, `← ${short(health.gradient)}`, { tone: 'accent', size: 0.85 });
+        if (layer > 0 && !s.small)
+            s.text(x, box.y - 0.2 * s.font, layer < outputLayer(net) ? `layer ${layer}` : 'output', { size: 0.85 });
         for (let neuron = 0; neuron < size; neuron++) {
             const tile = centeredBox(at(layer, neuron), side, side);
             if (layer === 0) s.chip(tile, neuron ? 'y' : 'x', 'blue');
@@ -56,16 +67,17 @@ function drawNeurons(s: Sketch, net: Net, box: Box): void {
     });
 }
 
-function drawBoundary(s: Sketch, net: Net, box: Box): void {
-    const plot = drawPoints(s, net, box, true);
+function drawBoundary(s: Sketch, net: Net, box: Box, training: boolean): void {
+    const plot = drawPoints(s, net, box, true, training);
     const wrong = [...net.labels.keys()].filter(
         (i) =>
             Number(lastSum(net.sizes, net.activation, net.weights, net.points.slice(2 * i, 2 * i + 2)) > 0) !==
             net.labels[i],
     );
     const updates = net.curve.at(-1)?.made ?? 0;
-    if (updates > 0 && !net.broken)
-        for (const i of wrong) s.circle(examplePosition(plot, net, i), s.small ? 4 : 7.5, { tone: 'ink', stroke: 0.9 });
+    if (updates > 0 && !net.broken && !training)
+        for (const i of wrong)
+            s.circle(examplePosition(plot, net, i), s.small ? 4 : 7.5, { tone: 'ink', stroke: 0.7, opacity: 0.6 });
     const score = `${net.labels.length - wrong.length} of ${net.labels.length}`;
     const title = s.small
         ? `${score} correct`
@@ -79,9 +91,14 @@ function drawLosses(s: Sketch, net: Net, box: Box): void {
     const earlier = net.earlier.filter((run) => run.data === net.data);
     const runs = [...earlier, current].map((run) => ({ run, curve: run.curve.filter((p) => Number.isFinite(p.set)) }));
     const powers = runs.flatMap(({ curve }) => curve.map((p) => Math.log10(p.set)));
-    const [low, high] = [clamp(-4, Math.floor(Math.min(...powers)), -2), clamp(0, Math.ceil(Math.max(...powers)), 3)];
+    // An earlier run that diverged must not flatten the current curve.
+    const highest = Math.max(
+        ...net.curve.map((p) => p.set).filter(Number.isFinite),
+        powers.some((power) => power > 0) ? 10 : 1,
+    );
+    const [low, high] = [clamp(-4, Math.floor(Math.min(...powers)), -2), clamp(0, Math.ceil(Math.log10(highest)), 3)];
     const updates = Math.max(300, ...runs.map(({ curve }) => curve.at(-1)?.made ?? 0));
-    const plot = new Plot(s, inset(box, 2.2 * f, 8 * f, 1.5 * f, 3.2 * f), [0, updates], [low, high]);
+    const plot = new Plot(s, inset(box, 2.2 * f, 10.5 * f, 1.5 * f, 3.2 * f), [0, updates], [low, high]);
     const clipped = powers.some((power) => power > high || power < low);
     s.text(center(box).x, box.y + 0.7 * f, `Loss on all points (log scale${clipped ? ', clipped' : ''})`, titleStyle);
     for (let power = low; power <= high; power++) {
@@ -92,39 +109,47 @@ function drawLosses(s: Sketch, net: Net, box: Box): void {
         s.text(plot.at(update, 0).x, bottom(box) - 0.4 * f, `update ${update}`, { size: 0.85 });
     const labels = runs.flatMap(({ run, curve }) => {
         const points = curve.map((p) => plot.at(p.made, Math.log10(p.set)));
-        const [first, last] = [points[0], points.at(-1)];
-        if (!first || !last) return [];
+        const last = points.at(-1);
+        if (!last) return [];
         const tone = run === current ? ('accent' as const) : ('soft' as const);
         s.line(points, { tone, stroke: run === current ? 2 : 1.1, opacity: run === current ? 1 : 0.6 });
         const peak = points.reduce((a, b) => (b.y < a.y ? b : a));
-        const turn = peak.y < first.y - f ? peak : (points[points.length >> 1] ?? last);
-        s.marker('first-loss', first.x + f, first.y + 2 * f);
-        s.marker('curve', turn.x, turn.y - f);
-        return [{ y: last.y, tone, text: `rate ${run.rate}, ${activationNames[run.activation] ?? ''}` }];
+        s.marker('peak', peak.x + 0.9 * f, peak.y);
+        s.marker('curve', last.x - f, last.y - f);
+        const differences = run.options.filter((option) => runs.some((other) => !other.run.options.includes(option)));
+        const name = [...differences, `rate ${run.rate}`, activationNames[run.activation]].join(', ');
+        return [{ y: last.y, tone, text: fitText(10.5 * f, 0.85 * f, name) }];
     });
     let y = -Infinity;
     labels
         .sort((a, b) => a.y - b.y)
         .forEach((label, i) => {
             y = Math.min(Math.max(label.y, y + f), bottom(plot.box) - (labels.length - 1 - i) * f);
-            s.text(right(plot.box) + 6, y, label.text, { tone: label.tone, align: 'start', size: 0.9 });
+            s.text(right(plot.box) + 6, y, label.text, { tone: label.tone, align: 'start', size: 0.85 });
         });
 }
 
-export function drawSandbox(s: Sketch, net: Net): void {
+/** While `training` is true, the picture changes in every frame, so it is drawn with less detail. */
+export function drawSandbox(s: Sketch, net: Net, training = false): void {
     const f = s.font;
     const upper = inset(sliceRows(s.area, 0, 0.64), 1.8 * f, 0, 3.4 * f);
     const [network, plane] = [sliceColumns(upper, 0, 0.42), sliceColumns(upper, 0.46, 1)];
     drawLosses(s, net, sliceRows(s.area, 0.64, 1));
     if (net.points.length === 0) return s.text(s.width / 2, center(upper).y, 'Open Details to see this data set.');
     s.text(center(network).x, upper.y - 1.1 * f, 'Neurons and weights', titleStyle);
-    drawNeurons(s, net, network);
-    drawBoundary(s, net, plane);
+    drawNeurons(s, net, s.small ? network : inset(network, 0.7 * f, 0, f));
+    drawBoundary(s, net, { ...plane, height: Math.min(plane.height, plane.width) }, training);
     const legend = (box: Box, lines: string[]): void =>
         lines.forEach((line, i) => s.text(center(box).x, bottom(upper) + (1 + 1.2 * i) * f, line, { size: 0.85 }));
     const tiles = 'A tile is green where the neuron’s weighted sum is positive.';
-    const shading = 'The shading shows the prediction. Mistakes are circled.';
+    const shading = 'Shading is the prediction. After training, rings mark mistakes.';
     if (s.width < 860) return legend(upper, [tiles, shading]);
     legend(network, [tiles, 'Thick lines are large weights. Dashed ones are negative.']);
-    legend(plane, [shading]);
+    legend(
+        plane,
+        [shading, 'Gray curves below are earlier attempts on the same data.'].slice(
+            0,
+            net.earlier.some((run) => run.data === net.data) ? 2 : 1,
+        ),
+    );
 }

@@ -12,7 +12,7 @@ import {
     drawWordMerges,
 } from './tokens';
 import { drawSimilarityAfterUpdates, drawSkipGram, drawUpdates } from './word2vec';
-import { drawSandbox } from './sandbox';
+import { drawSandbox, type TokenSelection } from './sandbox';
 
 /** Each row names a scene, followed by the parts of that scene that a caption can reveal or point at. */
 export const parts = [
@@ -33,8 +33,8 @@ export const parts = [
     ['sandbox'],
 ].flat();
 
-export function drawScene(s: Sketch, state: Tokenization, action = ''): Sketch {
-    if (s.has('sandbox')) drawSandbox(s, state, action === 'embed');
+export function drawScene(s: Sketch, state: Tokenization, action = '', selection?: TokenSelection): Sketch {
+    if (s.has('sandbox')) drawSandbox(s, state, action === 'embed', selection);
     else if (s.has('splits')) drawCharacterAndWordTokens(s, state);
     else if (s.has('merges')) drawMerges(s, state);
     else if (s.has('encodings')) drawEncodings(s, state);

@@ -20,6 +20,13 @@ const modelNames: Record<string, string> = { r50k: 'GPT-2', cl100k: 'GPT-4', o20
 const idStyle = { mono: true, tone: 'accent', size: 0.85 } as const;
 const count = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? '' : 's'}`;
 const tokenLabel = (token: string): string => displayToken(token).replaceAll(' ', '');
+const isPartialCharacter = (token: string): boolean =>
+    /[\x80-\xff]/.test(token) && /^[\da-f]+$/.test(tokenLabel(token));
+
+export interface TokenSelection {
+    token: string; // The token that the learner clicked last.
+    targets: { box: Box; token: string }[]; // Drawing adds the tokens that can be clicked.
+}
 
 function drawHeading(s: Sketch, part: string, box: Box, text: string): Box {
     s.marker(part, box.x + 12, box.y + 0.7 * s.font);
@@ -30,11 +37,11 @@ function drawHeading(s: Sketch, part: string, box: Box, text: string): Box {
 function drawToken(s: Sketch, box: Box, token: string, tone: Tone): void {
     const label = tokenLabel(token);
     const size = Math.min(1.15, (box.width - 4) / s.textWidth(label, { mono: true }), (0.8 * box.height) / s.font);
-    s.chip(box, label, tone, { mono: true, size });
+    s.chip(box, label, tone, { mono: true, size, tone: isPartialCharacter(token) ? 'blue' : 'ink' });
 }
 
 /** Draws each merge below the two tokens that it joined. A long text is cut off on the right. */
-function drawMerges(s: Sketch, text: Encoding, area: Box): void {
+function drawMerges(s: Sketch, text: Encoding, area: Box, selection?: TokenSelection): void {
     const bytes = Math.min(text.text.length, Math.floor(area.width / BYTE_WIDTH_MIN));
     const box = drawHeading(
         s,
@@ -43,7 +50,7 @@ function drawMerges(s: Sketch, text: Encoding, area: Box): void {
         `${count(text.text.length, 'byte')}${bytes < text.text.length ? ` (the first ${bytes} are shown)` : ''}`,
     );
     const pitch = Math.min(4 * s.font, box.width / bytes);
-    const step = box.height / (1 + Math.max(4, ...text.roots.map((root) => root.level)));
+    const step = (box.height - 0.5 * s.font) / (1 + Math.max(4, ...text.roots.map((root) => root.level)));
     const place = ({ from, to, level }: MergeNode): Box => ({
         x: box.x + from * pitch,
         y: box.y + level * step,
@@ -64,9 +71,16 @@ function drawMerges(s: Sketch, text: Encoding, area: Box): void {
             );
         const tone = text.roots.includes(node) && text.ids.length > 0 ? 'accent' : node.level > 0 ? 'green' : 'faint';
         drawToken(s, chip, text.text.slice(node.from, node.to), tone);
+        if (tone === 'accent') selection?.targets.push({ box: chip, token: text.text.slice(node.from, node.to) });
+        if (node.level > 0 && step >= 40)
+            s.text(x, chip.y - 7, String(text.merges.indexOf(node) + 1), { size: 0.75, tone: 'green', halo: true });
         for (const child of node.children) draw(child, node);
     };
     for (const root of text.roots) draw(root);
+    const legend = 'Merges apply in the order in which they were learned. Final tokens are gold.';
+    const hexadecimal = /[\x80-\xff]/.test(text.text) ? ' Blue bytes are parts of a character.' : '';
+    if (s.width >= 800)
+        s.text(area.x, bottom(area) - 0.2 * s.font, legend + hexadecimal, { align: 'start', size: 0.85 });
     const merges = count(text.merges.length, 'merge');
     s.note('merged', right(area) - s.textWidth(merges) / 2 - s.font, area.y + 0.7 * s.font, merges, {
         tone: 'green',
@@ -75,7 +89,13 @@ function drawMerges(s: Sketch, text: Encoding, area: Box): void {
 }
 
 /** Wraps tokens into lines, and counts those that do not fit. Returns the y coordinate below the last line. */
-function drawTokenLines(s: Sketch, { tokens, ids }: Encoding, box: Box, withIds: boolean): number {
+function drawTokenLines(
+    s: Sketch,
+    { tokens, ids, embeddings }: Encoding,
+    box: Box,
+    withIds: boolean,
+    selection?: TokenSelection,
+): number {
     const f = s.font;
     const natural = tokens.map((token, i) =>
         Math.min(
@@ -103,23 +123,32 @@ function drawTokenLines(s: Sketch, { tokens, ids }: Encoding, box: Box, withIds:
             }
             [x, y] = [box.x, y + line];
         }
-        drawToken(s, { x, y, width: width - 2, height: 2 * f }, token, withIds ? 'accent' : 'faint');
+        const chip = { x, y, width: width - 2, height: 2 * f };
+        drawToken(s, chip, token, withIds ? 'accent' : 'faint');
+        if (embeddings && token === selection?.token) s.rect(chip, { tone: 'accent', stroke: 3 });
+        selection?.targets.push({ box: chip, token });
         if (withIds) s.text(x + width / 2, y + 2.7 * f, String(ids[i]), idStyle);
         x += width;
     }
     return y + line;
 }
 
-function drawEmbeddingRows(s: Sketch, text: Encoding, area: Box): void {
+function drawEmbeddingRows(s: Sketch, text: Encoding, area: Box, selected?: string): void {
     const f = s.font;
-    const all = text.embeddings ?? [];
-    const shown = all.slice(0, Math.floor((area.height - 3.6 * f) / ((s.small ? 2.8 : 1.7) * f)));
+    const all = (text.embeddings ?? [])
+        .map((embedding, i) => ({ ...embedding, token: text.tokens[i] ?? '' }))
+        .filter(({ token }, i) => text.tokens.indexOf(token) === i);
+    const room = Math.max(1, Math.floor((area.height - 3.6 * f) / ((s.small ? 2.8 : 1.7) * f)));
+    const first = Math.max(0, all.findIndex(({ token }) => token === selected) + 1 - room);
+    const shown = all.slice(first, first + room);
     const box = inset(
         drawHeading(
             s,
             'table',
             area,
-            shown.length < all.length ? `The first ${shown.length} embeddings` : 'Embeddings in our small model',
+            shown.length < all.length
+                ? `${shown.length} of ${all.length} embeddings (click a token)`
+                : 'Embeddings in our small model',
         ),
         0,
         0,
@@ -128,36 +157,58 @@ function drawEmbeddingRows(s: Sketch, text: Encoding, area: Box): void {
     const pitch = Math.min(4 * f, box.height / shown.length);
     if (s.small) s.marker('similarity', right(box) - 12, area.y + 0.7 * f);
     else drawHeading(s, 'similarity', sliceColumns(area, 0.6, 1), 'Nearest tokens, by cosine similarity');
-    shown.forEach(({ values, rare, neighbors, similarities }, i) => {
+    shown.forEach(({ token, occurrences, values, rare, neighbors, similarities }, i) => {
         const row = { ...box, y: box.y + i * pitch, height: (s.small ? 0.45 : 0.7) * pitch };
-        s.text(row.x, center(row).y, fitText(6.5 * f, f, tokenLabel(text.tokens[i] ?? '')), {
+        s.text(row.x, center(row).y, fitText(6.5 * f, f, tokenLabel(token)), {
             align: 'start',
             tone: 'ink',
         });
-        s.vector(inset(sliceColumns(row, 0, s.small ? 1 : 0.58), 0, 0, 0, 7 * f), values, rare ? 0.35 : 1);
-        const nearest = neighbors.map((word, k) => `${word.replaceAll(' ', '␣')} ${formatFixed(similarities[k] ?? 0)}`);
+        if (token === selected) s.rect(inset(row, -3, -6, s.small ? -row.height : -3), { tone: 'accent' });
+        if (!s.small && !rare)
+            s.text(row.x + 0.58 * row.width, center(row).y, `seen ${occurrences.toLocaleString('en-US')}×`, {
+                align: 'end',
+                size: 0.85,
+            });
+        s.vector(inset(sliceColumns(row, 0, s.small ? 1 : 0.47), 0, 0, 0, 7 * f), values, rare ? 0.35 : 1);
+        const nearest = neighbors.map(
+            (word, k) => `“${word.replaceAll(' ', '␣')}” ${formatFixed(similarities[k] ?? 0)}`,
+        );
         const note = s.small ? { ...row, y: bottom(row) } : sliceColumns(row, 0.6, 1);
         const label = rare
-            ? 'untrained, so still random'
+            ? 'too rare to train, so still random'
             : fitText(note.width, 0.95 * f, nearest.join(', '), nearest.slice(0, 2).join(', '));
-        s.text(note.x, center(note).y, label, { align: 'start', tone: rare ? 'soft' : 'green', size: 0.95 });
+        s.text(note.x, center(note).y, label, {
+            align: 'start',
+            tone: (similarities[0] ?? 0) < 0.6 ? 'soft' : 'green',
+            size: 0.95,
+        });
     });
-    s.text(s.width / 2, bottom(area) - 0.5 * f, colorLegend, { size: 0.85 });
+    s.text(
+        s.width / 2,
+        bottom(area) - 0.5 * f,
+        colorLegend + (s.width < 800 ? '' : ' Gray neighbors are weak matches.'),
+        { size: 0.85 },
+    );
 }
 
 const describe = ({ vocabulary = '', ids }: Encoding): string =>
     `${count(ids.length, 'token')} with ${modelNames[vocabulary] ?? vocabulary}`;
 
 /** `embedding` is true if the learner has asked for embeddings, which may still be in training. */
-export function drawSandbox(s: Sketch, { encodings: [text], earlier, near }: Tokenization, embedding: boolean): void {
+export function drawSandbox(
+    s: Sketch,
+    { encodings: [text], earlier, near }: Tokenization,
+    embedding: boolean,
+    selection?: TokenSelection,
+): void {
     const f = s.font;
     if (!text) return s.text(s.width / 2, s.height / 2, 'The vocabulary is loading.');
     const lookup = text.ids.length > 0 && (embedding || text.embeddings !== undefined);
-    if (!lookup) drawMerges(s, text, sliceRows(s.area, 0, 0.52));
+    if (!lookup) drawMerges(s, text, sliceRows(s.area, 0, 0.52), selection);
     if (text.ids.length === 0) return;
-    const box = lookup ? sliceRows(s.area, 0, 0.3) : sliceRows(s.area, 0.53, 1);
-    let y = drawTokenLines(s, text, drawHeading(s, 'ids', box, describe(text)), true) + f;
-    if (text.embeddings) return drawEmbeddingRows(s, text, inset(s.area, y - s.area.y, 0, 0));
+    const box = lookup ? sliceRows(s.area, 0, 0.3) : sliceRows(s.area, 0.54, 1);
+    let y = drawTokenLines(s, text, drawHeading(s, 'ids', box, describe(text)), true, selection) + f;
+    if (text.embeddings) return drawEmbeddingRows(s, text, inset(s.area, y - s.area.y, 0, 0), selection?.token);
     if (lookup)
         return s.text(
             s.width / 2,
