@@ -225,7 +225,7 @@ sandbox:
       roles: [{name: the model, label: M}]
   show: [sandbox]
   controls:
-    - {kind: setting, title: Neurons per hidden layer, setting: hidden, choices: ["2", "4,4", "8,8", "6,6,6"]}
+    - {kind: setting, title: Layer sizes, setting: hidden, choices: ["2", "4,4", "8,8", "6,6,6"]}
     - {kind: setting, title: Optimizer, setting: optimizer, choices: [sgd, momentum, adam]}
     - {kind: setting, title: Batch size, setting: batch, min: 1, max: 64, step: 1}
   dials:

@@ -98,7 +98,12 @@ function drawLosses(s: Sketch, net: Net, box: Box): void {
     );
     const [low, high] = [clamp(-4, Math.floor(Math.min(...powers)), -2), clamp(0, Math.ceil(Math.log10(highest)), 3)];
     const updates = Math.max(300, ...runs.map(({ curve }) => curve.at(-1)?.made ?? 0));
-    const plot = new Plot(s, inset(box, 2.2 * f, 10.5 * f, 1.5 * f, 3.2 * f), [0, updates], [low, high]);
+    const nameOf = (run: TrainingRun): string => {
+        const differences = run.options.filter((option) => runs.some((other) => !other.run.options.includes(option)));
+        return [...differences, `rate ${run.rate}`, activationNames[run.activation]].join(', ');
+    };
+    const margin = Math.min(0.38 * box.width, Math.max(8 * f, ...runs.map(({ run }) => s.textWidth(nameOf(run)))));
+    const plot = new Plot(s, inset(box, 2.2 * f, margin, 1.5 * f, 3.2 * f), [0, updates], [low, high]);
     const clipped = powers.some((power) => power > high || power < low);
     s.text(center(box).x, box.y + 0.7 * f, `Loss on all points (log scale${clipped ? ', clipped' : ''})`, titleStyle);
     for (let power = low; power <= high; power++) {
@@ -116,9 +121,7 @@ function drawLosses(s: Sketch, net: Net, box: Box): void {
         const peak = points.reduce((a, b) => (b.y < a.y ? b : a));
         s.marker('peak', peak.x + 0.9 * f, peak.y);
         s.marker('curve', last.x - f, last.y - f);
-        const differences = run.options.filter((option) => runs.some((other) => !other.run.options.includes(option)));
-        const name = [...differences, `rate ${run.rate}`, activationNames[run.activation]].join(', ');
-        return [{ y: last.y, tone, text: fitText(10.5 * f, 0.85 * f, name) }];
+        return [{ y: last.y, tone, text: fitText(margin, 0.85 * f, nameOf(run)) }];
     });
     let y = -Infinity;
     labels
