@@ -309,63 +309,95 @@ controls:
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
 
 sandbox:
-  intro: This database logs nine writes and fails soon after it has acknowledged them. Choose when it calls fsync, and see which writes it recovers.
-  hint: We slowed the disk. On a real SSD, an fsync takes about a millisecond.
+  intro: >-
+    Each attempt resets x, y and z, logs nine writes and then stops the database. Choose when it calls fsync, and see
+    which writes it recovers.
+  hint: We slowed the disk. On an SSD, an fsync takes about 1 ms. A new fsync policy restarts the database.
+  explains_faults: true
   show: [log, lost, waits]
   controls:
     - {kind: command, title: Increment x, line: do n1 ask INCR x}
     - {kind: command, title: Checkpoint, line: do n1 checkpoint}
+    - {kind: command, title: Read x, line: do NODE ask GET x}
+    - {kind: power, title: Cut power}
   prepare:
-    - until: [{event: kv.RecoveryDone, after: run}]
+    - {do: [disk n1 --repair, restart n1], until: [{event: kv.RecoveryDone}]}
     - {do: [do n1 ask MSET x 0 y 0 z 0, do n1 checkpoint], until: [{event: kv.Checkpoint done=true}, {event: durable log=wal}]}
+    - do: disk n1 --slow $fsync
   dials:
-    - {as: sync, label: Call fsync, choices: [{label: Per write, value: each}, {label: Per group, value: group}, {label: Never, value: never}]}
-    - {as: fsync, label: Fsync time, start: 150ms, choices: [{label: 50 ms, value: 50ms}, {label: 150 ms, value: 150ms}, {label: 300 ms, value: 300ms}]}
+    - as: sync
+      label: Call fsync
+      choices: [{label: Per write, value: each}, {label: Per group, value: group}, {label: Never, value: never}]
+      do: [set n1 sync=$sync, restart n1] # The policy takes effect at a restart.
+    - as: fsync
+      label: Fsync time
+      start: 150ms
+      choices: [{label: 50 ms, value: 50ms}, {label: 150 ms, value: 150ms}, {label: 300 ms, value: 300ms}]
+      do: disk n1 --slow $fsync
   common:
-    # The sync policy takes effect at a restart, and the initial values must be durable under every policy.
-    setup:
-      do: [disk n1 --repair, set n1 sync=group, restart n1]
-      until:
-        - {event: kv.RecoveryDone, then: [do n1 ask MSET x 0 y 0 z 0, do n1 checkpoint]}
-        - {event: kv.Checkpoint done=true}
-        - {event: durable log=wal, then: [set n1 sync=$sync, restart n1]}
-        - {event: kv.RecoveryDone, then: disk n1 --slow $fsync}
-      within_ms: 10000
+    setup: # The initial values must be durable under every policy.
+      - do: [disk n1 --repair, set n1 sync=group]
+      - do: restart n1
+        until:
+          - {event: kv.RecoveryDone, then: [do n1 ask MSET x 0 y 0 z 0, do n1 checkpoint]}
+          - {event: kv.Checkpoint done=true}
+          - {event: durable log=wal, then: [set n1 sync=$sync, restart n1]}
+          - {event: kv.RecoveryDone, as: ready}
+        within_ms: 6000
+        optional: true
+        waits_for: the database to reset x, y and z
+      - do: [set n1 sync=$sync, disk n1 --slow $fsync]
     steps:
-      - do: [do n1 ask SET x 1, do n1 ask SET y 1, do n1 ask SET z 1, do n1 ask SET x 2, do n1 ask SET y 2, do n1 ask SET z 2, do n1 ask SET x 3, do n1 ask SET y 3, do n1 ask SET z 3]
+      - if: "{ready.keys} > 0"
+        do: [do n1 ask SET x 1, do n1 ask SET y 1, do n1 ask SET z 1, do n1 ask SET x 2, do n1 ask SET y 2, do n1 ask SET z 2, do n1 ask SET x 3, do n1 ask SET y 3, do n1 ask SET z 3]
         until:
           - {event: append log=wal type=1, as: first}
+          - {event: durable log=wal, as: synced}
           - {event: history.Complete ops.f=set, count: 9, after: start, as: last}
         wait_ms: 600
-        within_ms: 10000
-      - {if: "{action} = 1", do: power n1, wait_ms: 600}
-      - {if: "{action} = 2", do: kill n1, wait_ms: 600}
-      - {until: [{event: exit, after: last, as: failed, then: restart n1}, {event: kv.RecoveryDone, as: recovered}], within_ms: 10000}
+        optional: true
+        waits_for: the database to acknowledge all nine writes
+      - {if: "{action} = 1 and {last.request} > 0", do: power n1, until: [{event: exit, as: failed}], wait_ms: 600, optional: true}
+      - {if: "{action} = 2 and {last.request} > 0", do: kill n1, until: [{event: exit, as: failed}], wait_ms: 600, optional: true}
+      - {if: "{failed.boot} > 0", do: restart n1, until: [{event: kv.RecoveryDone, as: recovered}], optional: true, waits_for: recovery to finish}
     readings:
       - {as: time, measure: between a=first b=last}
-      - {as: syncs, measure: "count event='durable log=wal'", from: first, to: failed}
+      - {as: logged, measure: "count event='append log=wal type=1'"}
+      - {as: acknowledged, measure: "count event='history.Complete ops.f=set'"}
+      - {as: syncs, measure: "count event='durable log=wal'", to: last}
+      - {as: exits, measure: "count event='exit'"}
+      - {as: recoveries, measure: "count event='kv.RecoveryDone'"}
       - {as: lost, measure: lost on=n1}
     row:
+      - {if: "{disturbed} = 1", say: "{sync}"}
       - {if: "{action} = 1", say: "{sync}, {fsync}, power cut"}
       - "{sync}, {fsync}, crash"
     found:
-      - {if: "{lost} > 0", say: "The database lost {lost|acknowledged write|acknowledged writes}"}
-      - "The nine writes took {time}, and all of them survived"
+      - {if: "{logged} = 0", say: The database could not accept any writes}
+      - {if: "{recoveries} > 0 and {lost} > 0", say: "The database lost {lost|acknowledged write|acknowledged writes}"}
+      - {if: "{recoveries} = 1 and {time} >= 0 and {lost} = 0", say: "The nine writes took {time}, and all of them survived"}
+      - "The database acknowledged {acknowledged} of the nine writes"
     tell:
-      - {of: last, at: waits, if: "{sync} = 1", say: "Each write waited for its own [fsync], so the last OK came after {time}."}
-      - {of: last, at: waits, if: "{sync} = 2", say: "The nine writes shared {syncs|call|calls} to [fsync]. This is called group commit."}
-      - {of: last, at: waits, if: "{sync} = 3", say: "The database replied without calling [fsync], so the nine writes took only {time}."}
-      - {of: failed, at: cache, if: "{action} = 1", say: "The power failure erased the [buffer pool] and the [page cache]."}
-      - {of: failed, at: cache, if: "{action} = 2", say: "The crash erased the [buffer pool], but the operating system kept its [page cache]."}
-      - {of: recovered, at: outcomes, if: "{lost} = 0", say: "Recovery found every record in the log, and [redo] restored the pages."}
-      - {of: recovered, at: outcomes, if: "{lost} > 0", say: "Recovery could not replay {lost|record|records} that had never reached the disk."}
+      - {at: pool, if: "{logged} = 0", say: "The database needs a running process and a working disk, and it has no replica that could take over."}
+      - {at: waits, if: "{logged} > 0 and {acknowledged} < 9", say: "The database appended {logged|record|records} and acknowledged {acknowledged}. The client cannot tell whether the other writes took effect."}
+      - {of: last, at: waits, if: "{sync} = 1 and {time} >= 0", say: "Each write waited for its own [fsync]. The first call took {synced.sync_ns}, and the last OK came after {time}."}
+      - {of: last, at: waits, if: "{sync} = 2 and {time} >= 0 and {syncs} = 1", say: "The nine writes shared one [fsync], which took {synced.sync_ns}. This is called group commit."}
+      - {of: last, at: waits, if: "{sync} = 2 and {time} >= 0 and {syncs} > 1", say: "Writes that arrived during an [fsync] shared the next one, so {syncs} calls were enough. This is called group commit."}
+      - {of: last, at: waits, if: "{sync} = 3 and {time} >= 0", say: "The database replied without calling [fsync], and the nine writes took {time}."}
+      - {of: failed, at: cache, if: "{action} = 1 and {failed.boot} > 0", say: "The power failure erased the [buffer pool] and the [page cache]."}
+      - {of: failed, at: cache, if: "{action} = 2 and {failed.boot} > 0 and {sync} < 3", say: "The crash erased the [buffer pool], but the nine records were already on the disk."}
+      - {of: failed, at: cache, if: "{action} = 2 and {failed.boot} > 0 and {sync} = 3", say: "The crash erased the [buffer pool], but the operating system kept its [page cache]."}
+      - {at: pool, if: "{exits} > {recoveries}", say: "The database is down. Restart it to see which records recovery finds."}
+      - {at: outcomes, if: "{acknowledged} < 9 and {recoveries} = 1 and {lost} = 0", say: "After the restart, no acknowledged write was missing from the log."}
+      - {of: recovered, at: outcomes, if: "{recovered.replayed} > 0 and {lost} = 0", say: "Recovery replayed {recovered.replayed|record|records} from the log to restore the pages. This step is called [redo]."}
+      - {of: recovered, at: outcomes, if: "{recovered.replayed} >= 0 and {lost} > 0", say: "Recovery could not replay {lost|record|records} that had never reached the disk."}
   actions:
     - {name: power, label: "Write, then cut power"}
     - {name: crash, label: "Write, then crash"}
   results:
-    - {title: Time for nine writes, better: lower, say: "{time}"}
-    - {title: Writes lost, better: lower, say: "{lost}"}
+    - {title: Time for nine writes, better: lower, say: [{if: "{time} >= 0", say: "{time}"}, unfinished]}
+    - {title: Writes lost, better: lower, say: [{if: "{recoveries} > 0", say: "{lost}"}]}
   experiments:
     - {goal: Cut the power without losing a write., reached: "{action} = 1 and {lost} = 0", show_me: power}
-    - {goal: Lose a write that the database has acknowledged., reached: "{lost} > 0", show_me: power sync=never}
     - {goal: Make all nine writes survive a power failure with fewer than nine calls to fsync., reached: "{action} = 1 and {lost} = 0 and {syncs} < 9", show_me: power sync=group}
+    - {goal: Lose a write that the database has acknowledged., reached: "{lost} > 0", show_me: power sync=never}

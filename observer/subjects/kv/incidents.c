@@ -18,6 +18,7 @@ struct log_story {
     uint64_t checkpointed;       /* The data pages may contain the records up to this LSN. */
     uint64_t checkpoints;        /* The number of records that are not writes. */
     uint64_t appended_in;        /* The input event that caused the latest record. */
+    uint64_t dirty;              /* The number of dirty pages when the latest checkpoint began. */
     uint32_t writes[WRITES_MAX]; /* The incidents of the latest records, by LSN. */
 };
 
@@ -158,11 +159,13 @@ static void on_checkpoint(struct tracker *t, const void *trace)
 {
     const Kv__Checkpoint *m = trace;
     struct incident *x = incident_get(t, t->nodes[t->now.node].last_command);
+    struct log_story *log = node_log_state(t, t->now.node);
+    log->dirty = m->done ? log->dirty : m->dirty;
     if (!x || strcmp(x->order.text, "checkpoint") != 0 || step_find(x, "finished") || !m->done)
         return;
     step_say(step_add_event(x, "finished", t->now),
              "n%u had %s to write. Recovery can now start at record %" PRIu64 ".", t->now.node,
-             COUNT(m->dirty, "dirty page", "dirty pages"), m->replay_from);
+             COUNT(log->dirty, "dirty page", "dirty pages"), m->replay_from);
     incident_result(x, STATE(DONE), "n%u finished a checkpoint in %s", t->now.node,
                     DURATION(incident_age(t, x)));
 }

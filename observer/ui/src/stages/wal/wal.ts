@@ -340,8 +340,10 @@ function onRecovered(st: Store, h: Happening): Store {
     const lsn = Number(r.lsn);
     const known = st.records.find(one => one.lsn === lsn);
     const writes = writesOf(r.type, r.body);
+    // With sync=never, recovery reads a record from the page cache and leaves it unsynced.
+    const cached = st.sync === 'never' && known?.floor !== 'disk' && st.death?.how !== 'powerless';
     const record: LogRecord = known
-        ? { ...asRead(known, r.body), fate: 'durable', replayed: true, survived: true, event: h.ordinal, floor: 'disk', steps: [...known.steps, h.ordinal] }
+        ? { ...asRead(known, r.body), fate: cached ? 'written' : 'durable', replayed: true, survived: true, event: h.ordinal, floor: cached ? 'kernel' : 'disk', steps: [...known.steps, h.ordinal] }
         : {
             lsn, type: r.type, offset: Number(r.offset), segment: Number(r.segment), size: r.size,
             bytes: undefined, words: wordsOf(r.type, r.body), fate: 'durable', replayed: true, acked: true, event: h.ordinal,

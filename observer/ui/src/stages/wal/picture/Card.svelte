@@ -18,7 +18,9 @@
 
     const text = $derived(entry ? `${entry.key} = ${entry.value}` : '');
     const size = $derived(Math.max(12, Math.min(font * 1.7, box.height * 0.6, (box.width * 1.85) / text.length)));
-    const fitted = $derived(text.length * size * 0.5 > box.width ? (entry?.key ?? '') : text);
+    const fitted = $derived(
+        text.length * size * 0.5 > box.width ? `${text.slice(0, Math.floor(box.width / size / 0.6) - 1)}…` : text,
+    );
 </script>
 
 <g class={`card ${tone}`} style:transform={`translate(${box.x}px, ${box.y}px)`}>

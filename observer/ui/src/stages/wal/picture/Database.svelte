@@ -14,16 +14,18 @@
         type Column,
         type Layout,
     } from './layout';
+    import Records from './Records.svelte';
 
     interface Props {
         store: Store;
         layout: Layout;
         show: ReadonlySet<string>;
         asking?: boolean;
+        wholeLog?: boolean; // Draws every record since the checkpoint instead of the newest three.
         recovered?: boolean; // Says in the heading that the database has restarted.
     }
 
-    let { store, layout, show, asking = false, recovered = false }: Props = $props();
+    let { store, layout, show, asking = false, wholeLog = false, recovered = false }: Props = $props();
 
     const { font, client, memory, disk } = $derived(layout);
     const hasPages = $derived(layout.pages.width > 0);
@@ -58,7 +60,7 @@
     const requestWidth = $derived(Math.min(font * 11.5, client.width - font * 3.6));
 
     function replyLabel(record: LogRecord): string {
-        if (record.heard) return 'OK';
+        if (record.heard) return wholeLog ? 'acknowledged' : 'OK';
         return down || isLost(record) || record.survived ? 'no reply' : 'waiting';
     }
 
@@ -108,8 +110,8 @@
         {@const y = client.y + client.height / 2}
         <rect class="request" {x} y={y - font * 1.1} width={requestWidth} height={font * 2.2} rx={font * 1.1} />
         <text class="strong" x={x + requestWidth / 2} y={y + font * 0.35} text-anchor="middle">
-            {#if record.change && record.change.value.length < 4}SET {record.change.key} = {record.change
-                    .value}{:else}write{/if} →
+            {#if record.change && record.change.value.length < 4}{wholeLog ? '' : 'SET '}{record.change.key} = {record
+                    .change.value}{:else}write{/if} →
             <tspan class={record.heard ? 'safe' : 'dirty'}>{replyLabel(record)}</tspan>
         </text>
     {/each}
@@ -203,7 +205,8 @@
         {:else if !show.has('load') && redone < 0}
             {@render arrow(layout.log, ordering ? 'log records first' : 'fsync', ordering || show.has('fsync'))}
         {/if}
-        {#each { length: slots }, i (i)}
+        {#if wholeLog}<Records {store} {layout} />{/if}
+        {#each { length: wholeLog ? 0 : slots }, i (i)}
             {#if i !== marker}<rect class="slot" {...slotBox(layout, layout.log, disk, i)} rx="5" />{/if}
         {/each}
         {#if marker >= 0}
@@ -220,7 +223,7 @@
                 text-anchor="middle">checkpoint</text
             >
         {/if}
-        {#each drawn.slice(0, slots - first) as record, i (record.lsn)}
+        {#each drawn.slice(0, wholeLog ? 0 : slots - first) as record, i (record.lsn)}
             {@const tone = recordTone(record)}
             <Card
                 box={slotBox(

@@ -81,7 +81,7 @@
     const process = $derived(
         inset
             ? { x: inset / 2 + 4, y: layout.memory.y + layout.memory.height / 2, r: 34 }
-            : { x: width - 34, y: layout.disk.y - font * 1.2, r: 20 },
+            : { x: width - 34, y: (layout.memory.y + layout.memory.height + layout.disk.y) / 2, r: 16 },
     );
 
     function halfPanelBox(index: number, top = 0): Box {
@@ -125,6 +125,7 @@
                 {layout}
                 {show}
                 {asking}
+                wholeLog={!!sandbox}
                 recovered={!!attempt && store.death?.how === 'powerless' && store.death.at > attempt.fromNs}
             />
             {#if cluster}<Disc {...process} node={store.node} name={nameOf(store.node)} life={store.life} />{/if}
@@ -136,7 +137,6 @@
             stores[0],
             attemptStart({ attempt, sandbox }),
             at,
-            1e6 * parseFloat(sandbox.dials.fsync ?? '100'),
         )}
         <g transform="translate({inset / 4} {height})"
             ><Drawing {sketch} beads={beads.filter(isOnTimeline)} term="" {onbead} /></g

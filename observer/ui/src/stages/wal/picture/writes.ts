@@ -14,15 +14,17 @@ import type { LogRecord, Store } from '../wal';
 import { formatLatency } from './layout';
 
 const ROWS = 9;
+const MIN_SPAN_NS = 1.4e9;
 
 function outcome(record: LogRecord): [string, Tone] {
     if (record.fate === 'lost') return record.heard ? ['lost after OK', 'fault'] : ['discarded', 'soft'];
+    if (record.fate === 'doubtful') return ['unsynced', 'orange'];
     if (record.survived) return ['recovered', 'green'];
     return record.fate === 'durable' ? ['durable', 'green'] : ['unsynced', 'orange'];
 }
 
-/** The time axis has room for one fsync per write, so that all sync policies are drawn to the same scale. */
-export function drawWrites(s: Sketch, store: Store, fromNs: number, at: number, fsyncNs: number): Sketch {
+/** The time axis grows only if the writes do not fit, so that most attempts are drawn to the same scale. */
+export function drawWrites(s: Sketch, store: Store, fromNs: number, at: number): Sketch {
     const f = s.font;
     const writes = store.records.filter((r) => r.change && r.born >= fromNs && r.lsn >= store.replayFrom).slice(-ROWS);
     const chart = inset(s.area, 2 * f, 6.6 * f, 0, 3.6 * f);
@@ -31,14 +33,14 @@ export function drawWrites(s: Sketch, store: Store, fromNs: number, at: number, 
     const end = (r: LogRecord): number =>
         r.heard ? r.born + r.latency : store.death && store.death.at > r.born ? store.death.at : at;
     const finish = Math.max(start, ...writes.map(end));
-    const span = Math.max(ROWS * fsyncNs, finish - start) * (s.width < 600 ? 1.3 : 1.1);
+    const span = Math.max(MIN_SPAN_NS, finish - start) * (s.width < 600 ? 1.3 : 1.1);
     const drawBar = (i: number, from: number, to: number, tone: Tone): Box => {
         const bar = sliceColumns(row(i), Math.max(0, from - start) / span, (to - start) / span);
         s.rect({ ...bar, width: Math.max(2, bar.width - 2) }, { tone, fill: 0.8, stroke: 0 });
         return bar;
     };
     const label = { align: 'start', size: 0.85 } as const;
-    s.note('waits', center(chart).x, s.area.y + 0.7 * f, 'How long each write waited for OK', titleStyle);
+    s.note('waits', center(chart).x, s.area.y + 0.7 * f, 'How long each write waited for its reply', titleStyle);
     s.marker('outcomes', right(chart) + 2 * f, s.area.y + 0.7 * f);
     s.text(s.area.x, center(row(ROWS)).y, 'fsync', { ...label, tone: 'green' });
     for (let i = 0; i <= ROWS; i++) s.rect(row(i), { tone: 'faint', fill: 0.1, stroke: 0 });
@@ -49,7 +51,7 @@ export function drawWrites(s: Sketch, store: Store, fromNs: number, at: number, 
         const [text, tone] = outcome(record);
         const { y } = center(bar);
         s.text(s.area.x, y, record.words.slice(0, 7), label);
-        if (record.heard) s.text(right(bar) + 6, y, formatLatency(record.latency), label);
+        s.text(right(bar) + 6, y, record.heard ? formatLatency(record.latency) : 'no reply', label);
         s.text(right(chart) + 0.6 * f, y, text, { ...label, tone, bold: true });
     });
     return s;

@@ -1,0 +1,42 @@
+<!-- Draws the numbered log records since the last checkpoint, each in the page cache or on the disk. -->
+<script lang="ts">
+    import { many } from '../../../model/format';
+    import type { Store } from '../wal';
+    import { isLost, type Layout } from './layout';
+
+    let { store, layout }: { store: Store; layout: Layout } = $props();
+
+    const columns = 5;
+    const { font, log, memory, disk } = $derived(layout);
+    const all = $derived(store.records.filter((r) => r.change && r.lsn >= store.replayFrom));
+    const drawn = $derived(all.slice(-2 * columns));
+    const durable = $derived(all.filter((r) => r.floor === 'disk' && !isLost(r)).length);
+    const lost = $derived(all.filter(isLost).length);
+    const pitch = $derived({
+        x: log.width / columns,
+        y: Math.min(font * 2.3, (disk.y + disk.height - disk.cards - 4) / 2),
+    });
+    const wide = $derived(pitch.x > 72);
+</script>
+
+<g text-anchor="end" transform="translate({log.x + log.width} 0)">
+    {#if all.length > durable && wide}
+        <text class={lost > 0 ? 'lost' : 'dirty'} y={memory.label}
+            >{lost > 0 ? many(lost, 'lost record') : many(all.length - durable, 'unsynced record')}</text
+        >
+    {/if}
+    <text class:safe={durable > 0} y={disk.y + font * 1.4}>{many(durable, 'durable record')} since the checkpoint</text>
+    {#if all.length > drawn.length && wide}<text y={disk.label}>{all.length - drawn.length} older not shown</text>{/if}
+</g>
+{#each drawn as record, i (record.lsn)}
+    {@const synced = record.floor === 'disk'}
+    {@const x = log.x + (i % columns) * pitch.x}
+    {@const y = (synced ? disk : memory).cards + Math.floor(i / columns) * pitch.y}
+    <g class="card {isLost(record) ? 'lost' : synced ? 'safe' : 'dirty'}" style:transform="translate({x}px, {y}px)">
+        <rect width={pitch.x - 5} height={pitch.y - 5} rx="4" />
+        <text x={pitch.x / 2 - 2.5} y={pitch.y / 2 + 2} font-size={wide ? 14 : 12} text-anchor="middle"
+            >{wide ? `#${record.lsn} ` : ''}<tspan class="strong">{record.words.replaceAll(' ', '').slice(0, 5)}</tspan
+            ></text
+        >
+    </g>
+{/each}
