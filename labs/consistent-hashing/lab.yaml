@@ -275,8 +275,9 @@ controls:
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
 
 sandbox:
-  intro: Five servers share 400 keys. Remove a server, and watch how many keys move and where they go.
+  intro: Five servers share 400 keys. Remove a server, and watch how many keys move and where they go. Server C rejoins before each attempt.
   hint: Click a server to remove it, add it back or kill it.
+  explains_faults: true
   groups:
     - name: servers
       protocol: hashing
@@ -287,8 +288,10 @@ sandbox:
     - {text: No key is lost, checker: hashing, invariant: lost}
   controls:
     - {kind: command, title: Read a key, line: "do n1 ask GET photo:14"}
-    - {kind: do, setting: join, title: Join}
-    - {kind: do, setting: leave, title: Leave}
+    - {kind: command, title: Remove from the cluster, line: do NODE leave}
+    - {kind: command, title: Add back to the cluster, line: do NODE join}
+    - {kind: command, title: "Read photo:14 through it", line: "do NODE ask GET photo:14"}
+    - {kind: command, title: "Read photo:7 through it", line: "do NODE ask GET photo:7"}
   prepare:
     until:
       - {event: hashing.Follows ring.number>0, count: 5, after: run, then: do n1 fill photo 400}
@@ -304,45 +307,70 @@ sandbox:
   actions:
     - name: remove
       label: Remove server C
-      setup: {wait_ms: 500}
+      setup: {do: do n3 join, wait_ms: 500}
       steps:
-        do: do n3 leave
-        until:
-          - {event: hashing.Follows left=3, as: removed, catch: "version = ring.number"}
-          - {event: hashing.Settled number=$version, count: 5, as: settled}
+        - do: do n3 leave
+          until: [{event: hashing.Follows left=3 node=n1, as: removed, catch: "version = ring.number"}]
+          within_ms: 2000
+          optional: true
+          waits_for: server A to announce the change
+        - if: "{version} > 0"
+          until: [{event: hashing.Settled number=$version, count: 5, after: removed, as: settled}]
+          within_ms: 4000
+          optional: true
+          waits_for: every server to finish the handoff
       readings:
+        - {as: announced, measure: "count event='hashing.Follows left=3 node=n1'"}
+        - {as: adopted, measure: "count event='hashing.Follows ring.number=$version'"}
+        - {as: finished, measure: "count event='hashing.Settled number=$version'"}
+        - {as: servers, measure: "count event='hashing.Settled number=$version keys>0'"}
         - {as: moved, measure: moved, from: removed}
         - {as: heirs, measure: heirs of=n3, from: removed}
         - {as: fullest, measure: fullest}
         - {as: emptiest, measure: emptiest}
         - {as: entries, measure: ring-entries}
       found:
+        - {if: "{announced} = 0", say: The request to remove server C has had no effect}
+        - {if: "{finished} = 0", say: "The handoff is unfinished after moving {moved|key|keys}"}
         - {if: "{algorithm} = 1", say: "Removing one server moved {moved} keys"}
         - {if: "{fullest} > 115", say: "Only C's {moved} keys moved, but one server holds {fullest}"}
         - "Only C's {moved} keys moved, and no server is overloaded"
       tell:
-        - {of: removed, at: departed, if: "{algorithm} = 1", say: "You removed server C, so [hash mod N] now divides by a smaller N."}
-        - {of: removed, at: departed, if: "{algorithm} = 2 and {points} = 1", say: "You removed server C, which had one position on the [hash ring]."}
-        - {of: removed, at: departed, if: "{algorithm} = 2 and {points} > 1", say: "You removed server C and its {points} [virtual nodes]."}
-        - {of: settled, at: moves, if: "{algorithm} = 1", say: "Every key whose remainder changed had to move, even if it was not on C."}
-        - {of: settled, at: moves, if: "{algorithm} = 2", say: "Each of C's keys went to the next server clockwise, so {heirs|server|servers} received keys."}
-        - {of: settled, at: bars, say: "The fullest server now holds {fullest} keys, and the emptiest holds {emptiest}."}
+        - {at: departed, if: "{announced} = 0", say: "You asked server C to leave, but server A, the coordinator, did not announce the change within 2 s."}
+        - {at: coordinator, if: "{announced} = 0", say: "A must hear from C, and every server must first finish any earlier handoff, such as the one that adds C back."}
+        - {of: removed, at: departed, if: "{adopted} > 0 and {algorithm} = 1", say: "You removed server C, so [hash mod N] now divides by a smaller N."}
+        - {of: removed, at: departed, if: "{adopted} > 0 and {algorithm} = 2 and {points} = 1", say: "You removed server C, which had one position on the [hash ring]."}
+        - {of: removed, at: departed, if: "{adopted} > 0 and {algorithm} = 2 and {points} > 1", say: "You removed server C and its {points} [virtual nodes]. How many keys they held is a matter of chance."}
+        - {at: coordinator, if: "{adopted} > 0 and {adopted} < 5", say: "Server A, the coordinator, announced the change, but only {adopted} of the 5 servers adopted it."}
+        - {at: moves, if: "{finished} = 0", say: "The handoff ends only when every server has fetched its new keys and told server A. That had not happened after 4 s."}
+        - {at: moves, if: "{finished} > 0 and {finished} < 5", say: "The handoff ended, but only {finished} of the 5 servers had learned that after 4 s."}
+        - {of: settled, at: moves, if: "{finished} >= 5 and {algorithm} = 1", say: "A key moved whenever its new remainder selected a different server, even if the key was not on C."}
+        - {of: settled, at: moves, if: "{finished} >= 5 and {algorithm} = 2 and {heirs} = 1", say: "All of C's keys went to one [successor], the next server clockwise."}
+        - {of: settled, at: moves, if: "{finished} >= 5 and {algorithm} = 2 and {heirs} > 1", say: "Each virtual node has its own [successor], so C's keys were spread over {heirs} servers."}
+        - {of: settled, at: bars, if: "{finished} >= 5", say: "The fullest server now holds {fullest} keys, and the emptiest holds {emptiest}."}
+        - {of: settled, at: coordinator, if: "{finished} >= 5 and {disturbed} = 1", say: "The handoff took {settled - removed}, because it waits for the slowest server."}
       row:
+        - {if: "{algorithm} = 1 and {finished} >= 5 and {servers} < 4", say: "Hash mod N, {servers|server|servers} left"}
+        - {if: "{finished} >= 5 and {servers} < 4", say: "Ring, {points|virtual node|virtual nodes}, {servers|server|servers} left"}
         - {if: "{algorithm} = 1", say: Hash mod N}
         - "Ring, {points|virtual node|virtual nodes}"
       restore:
-        do: do n3 join
-        until:
-          - {event: hashing.Follows joined=3, catch: "rejoined = ring.number"}
-          - {event: hashing.Settled number=$rejoined, count: 5}
-        within_ms: 3000
+        - if: "{finished} > 0"
+          do: do n3 join
+          until:
+            - {event: hashing.Follows joined=3, after: removed, catch: "rejoined = ring.number"}
+            - {event: hashing.Settled number=$rejoined, count: 5}
+          within_ms: 3000
+          waits_for: server C to rejoin
+        - {if: "{disturbed} = 0 and {finished} = 0", do: do n3 join, wait_ms: 2000, waits_for: the repaired servers to catch up}
+        - {if: "{disturbed} = 0 and {announced} = 0", do: do n3 join, wait_ms: 2000, waits_for: the repaired servers to catch up}
   results:
-    - {title: Keys moved, better: lower, say: "{moved}"}
-    - {title: Fullest server, better: lower, say: "{fullest}"}
+    - {title: Keys moved, better: lower, say: [{if: "{finished} > 0", say: "{moved}"}, unfinished]}
+    - {title: Fullest server, better: lower, say: [{if: "{finished} >= 5", say: "{fullest}"}]}
     - {title: Ring entries, better: lower, say: "{entries}"}
   experiments:
     - {goal: Remove server C under hash mod N., reached: "{algorithm} = 1 and {moved} > 0", show_me: remove}
-    - {goal: Move fewer than 100 keys., reached: "{moved} < 100", show_me: algorithm=ring}
+    - {goal: Move fewer than 100 keys., reached: "{finished} > 0 and {moved} < 100", show_me: algorithm=ring}
     - goal: Move fewer than 100 keys, and leave no server with more than 115.
       reached: "{moved} < 100 and {fullest} <= 115"
       show_me: algorithm=ring points=30

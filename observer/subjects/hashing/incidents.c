@@ -50,12 +50,12 @@ static void on_ring_adopted(struct tracker *t, const void *trace)
     story->copies = m->now->copies;
     story->ring = ring;
     if (!x && story->keys_before)
-        x = incident_open(t, KIND(PROTOCOL), "Ring change");
+        x = incident_open(t, KIND(PROTOCOL), "Rebalancing");
     story->migration = incident_id(x);
     if (!x)
         return;
-    step_say(step_replace(x, "ring", t->now), "n%u announced version %u of the ring%s.",
-             t->now.node, m->number,
+    step_say(step_replace(x, "ring", t->now), "n%u announced version %u of the %s%s.", t->now.node,
+             m->number, m->now->way == HASHING__WAY__REMAINDER ? "membership" : "ring",
              left     ? PHRASE(", without %s", NAMES(t, left))
              : joined ? PHRASE(", which includes %s", NAMES(t, joined))
                       : "");
@@ -104,7 +104,7 @@ static void on_migration_finished(struct tracker *t, const void *trace)
     const struct incident_step *moved = step_find(x, "moved");
     step_say(step_replace(x, "settled", t->now), "n%u learned that the migration was complete.",
              t->now.node);
-    incident_result(x, STATE(DONE), "The ring change moved %" PRIu64 " of %" PRIu64 " %s in %s",
+    incident_result(x, STATE(DONE), "The change moved %" PRIu64 " of %" PRIu64 " %s in %s",
                     moved ? moved->total : 0, story->keys_before,
                     story->copies > 1 ? "key replicas" : "keys", DURATION(incident_age(t, x)));
     story->migration = 0;
@@ -118,8 +118,11 @@ static void on_key_lookup(struct tracker *t, const void *trace)
         ((struct story *)t->state)->calls[t->now.node][m->call % CALLS_MAX] =
             (struct call){m->call, x->id};
     if (x && x->has_result && m->n_owners && !step_find(x, "owner"))
-        step_say(step_add_event(x, "owner", t->now), "The hash of key %s belongs to %s.",
-                 DATA(m->key), NAMES(t, set_of(m->owners, m->n_owners)));
+        step_say(step_add_event(x, "owner", t->now), "The hash of key %s belongs to %s%s.",
+                 DATA(m->key), NAMES(t, set_of(m->owners, m->n_owners)),
+                 set_has(set_of(m->owners, m->n_owners), t->now.node)
+                     ? ""
+                     : PHRASE(", so n%u had to forward the request", t->now.node));
 }
 
 static bool request_has_incident(const struct tracker *t)
@@ -174,20 +177,22 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
         alike |= missing && missing == beyond ? node_bit(node) : 0;
     }
     CLAIM(t, x, o, operations, VERDICT(BLOCKED), stopped ? running : 0,
-          "a stopped node keeps its place on the ring",
+          "a stopped node still owns its keys",
           .scope = CLAUSE("of the keys on %s", NAMES(t, stopped)), .partitions = (uint64_t)stopped);
     CLAIM(t, x, o, operations, VERDICT(BLOCKED), alike, "the network between them is cut",
           .scope = CLAUSE("that %s must forward to %s", NAMES(t, alike), NAMES(t, beyond)),
           .partitions = (uint64_t)beyond);
-    if (stopped)
+    if (stopped && !hindered)
         outlook_append(o, "%s %s %s.", NAMES(t, stopped), agree(stopped, "stores", "store"),
                        COUNT(count_keys(t, stopped), "key", "keys"));
     if (hindered & ~alike)
-        outlook_append(o, "%s cannot reach every owner either.", NAMES(t, hindered & ~alike));
+        outlook_append(o, "Other nodes cannot forward requests across a cut link either.");
+    if (stopped && story->migration)
+        outlook_append(o, "The handoff of keys is unfinished.");
     if (stopped || hindered)
         return;
-    CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(WORKS), running,
-          "every node on the ring is reachable", .caveat = "other keys have other owners",
+    CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(WORKS), running, "every owner is reachable",
+          .caveat = "other keys have other owners",
           .doubt = story->migration ? "some keys are still moving" : NULL);
     if (story->migration)
         o->state = STATE(UNFOLDING);

@@ -450,7 +450,8 @@ function onReceive(s: Hashing, h: Happening): Hashing {
 
 export function apply(before: Hashing, h: Happening): Hashing {
     const body = h.event.body;
-    const s = { ...before, nodes: updateProcesses(before.nodes, h, newServer) };
+    const nodes = updateProcesses(before.nodes, h, newServer);
+    const s = nodes === before.nodes ? before : { ...before, nodes };
     switch (body.case) {
         case 'start':
             return onStart(s, h, body.value);

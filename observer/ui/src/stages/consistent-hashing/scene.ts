@@ -60,7 +60,7 @@ export function describeAlgorithm(c: Cluster): AlgorithmLabel {
     return (
         algorithmLabels[way] ?? {
             title: way === Way.BOUNDED ? 'Bounded loads' : 'Hash ring',
-            short: points > 1 ? `${points} virtual nodes each` : 'next server clockwise',
+            short: points > 1 ? `${points} virtual nodes each` : 'one position per server',
         }
     );
 }

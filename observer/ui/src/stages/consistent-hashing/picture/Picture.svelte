@@ -6,7 +6,7 @@
     export const parts = [
         ...['modulo', 'hashring', 'replicated', 'formula', 'remainders', 'owners', 'successor'],
         ...['moves', 'bars', 'before', 'requests', 'available', 'shares'],
-        ...['totals', 'versus', 'average', 'lookup', 'division', 'servers', 'departed', 'trials'],
+        ...['totals', 'versus', 'average', 'lookup', 'division', 'servers', 'departed', 'coordinator', 'trials'],
     ];
 
     const largestClusterSize = (s: Hashing): number =>
@@ -52,6 +52,7 @@
         onbead,
         goal,
         attempt,
+        cluster: network,
     }: PictureProps<Hashing> = $props();
 
     // The most keys that a server may hold in the hands-on scene.
@@ -188,7 +189,17 @@
 </script>
 
 <svg class="picture placement" {width} {height} aria-hidden="true">
-    {#if current}<Servers state={s} cluster={current} {width} {height} {nameOf} {beads} {onbead} {attempt} />{/if}
+    {#if current}<Servers
+            state={s}
+            cluster={current}
+            {width}
+            {height}
+            {nameOf}
+            {beads}
+            {onbead}
+            {attempt}
+            {network}
+        />{/if}
     {#each panels as { cluster, later, keys, marksMoves, head, body } (cluster.members[0])}
         {@const middle = head.x + head.w / 2}
         {@const moved = keys.filter((key) => (usesModulo(cluster) ? key.moved > 0 : key.moved === 1)).length}
@@ -336,7 +347,7 @@
     {/each}
     {#if panels.some((panel) => panel.marksMoves)}
         <text x={width / 2} y={sheet.y + sheet.h} font-size={font} text-anchor="middle"
-            >Bright keys have moved. Dim keys have not.</text
+            >Solid keys have moved. Faded keys have not.</text
         >
     {/if}
     {#each markers as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={isNarrow(width) ? 10.5 : 13} {onbead} />{/each}
@@ -366,11 +377,6 @@
         .bin {
             fill: var(--bg-2);
             stroke-width: 1.5;
-        }
-        .key {
-            fill: currentColor;
-            stroke: currentColor;
-            stroke-width: 1.2;
         }
         .stayed {
             opacity: 0.4;

@@ -8,6 +8,7 @@
     import { ringMembers, type Cluster, type Hashing } from '../hashing';
     import { separateAngles, hashSpace } from '../angles';
     import { reassignedRanges, rangeContaining, ownedRanges } from '../ranges';
+    import Dots from './Dots.svelte';
     import { serverColor, serverLetter, type PlacedKey } from './placement';
 
     interface Props {
@@ -29,8 +30,10 @@
     const positions = $derived(cluster.positions.now);
     const servers = $derived(ringMembers(cluster));
     const slices = $derived(ownedRanges(positions, servers));
+    const positionsBefore = $derived(cluster.positions.before);
+    const layoutBefore = $derived(cluster.before);
     const changed = $derived(
-        marksMoves ? reassignedRanges(ownedRanges(cluster.positions.before, cluster.before?.nodes ?? []), slices) : [],
+        marksMoves ? reassignedRanges(ownedRanges(positionsBefore, layoutBefore?.nodes ?? []), slices) : [],
     );
     const center = $derived({ x: box.x + box.w / 2, y: box.y + box.h / 2 });
     const radius = $derived(Math.min(box.w, box.h) / 2 - font * 2.3);
@@ -91,6 +94,11 @@
             return { key, ...pointForHash(key.hash, radius - band - r * (1.2 + 2.3 * Math.min(lane, nameOf ? 8 : 4))) };
         });
     });
+    function keyColor(key: PlacedKey): string | undefined {
+        const holder = key.holders.find((node) => !isDown(node));
+        if (holder === undefined) return undefined;
+        return showsOwners ? serverColor(cluster, holder) : 'var(--edge)';
+    }
     const points = $derived(cluster.ring?.now?.points ?? 1);
     const isNumbered = $derived(!nameOf && points === 3 && slices.length <= 12);
     const positionLabel = (node: number, hash: number): string =>
@@ -158,23 +166,19 @@
         >{positionLabel(node, 0)}</text
     >
 {/each}
-{#each dots as { key, x, y } (key.name)}
-    {@const holder = key.holders.find((node) => node !== undefined && !isDown(node))}
-    {#if holder === undefined}<path class="cross" d={crossPath({ x, y }, r * 0.8)} />
-    {:else}
-        <circle
-            class="key"
-            class:stayed={marksMoves && key.moved < 1}
-            style:color={showsOwners ? serverColor(cluster, holder) : 'var(--edge)'}
-            cx={x}
-            cy={y}
-            {r}
-        />
-    {/if}
-    {#if key.name === fetched}<circle class="example" cx={x} cy={y} r={r * 2} />{/if}
+<Dots dots={dots.map(({ key, x, y }) => ({ x, y, color: keyColor(key), faded: marksMoves && key.moved < 1 }))} {r} />
+{#each dots.filter(({ key }) => key.name === fetched) as { key, x, y } (key.name)}
+    <circle class="example" cx={x} cy={y} r={r * 2} />
 {/each}
 
-{#if nameOf}{#if sample}<circle class="example" cx={sample.x} cy={sample.y} r={r * 2} />{/if}
+{#if nameOf}{#if sample}<circle class="example" cx={sample.x} cy={sample.y} r={r + 6} />
+        {@const to = rangeContaining(slices, sample.key.hash)?.to ?? 0}
+        {@const start = pointForHash(sample.key.hash, radius + band * 1.8)}
+        <path
+            class="pointer"
+            d="M{sample.x} {sample.y}L{start.x} {start.y}{arcPath(sample.key.hash, to, radius + band * 1.8)}"
+        />
+    {/if}
 {:else if !showsOwners}
     <path class="pointer" d="M{center.x} {center.y - radius - band}v{2 * band}" />
     <text x={center.x - 8} y={center.y - radius - font * 0.9} font-size={font} text-anchor="end">2³² − 1</text>

@@ -1,9 +1,10 @@
 <!-- Draws a cluster for the live view. It shows where the keys are, which of them moved, and how many each server has. -->
 <script lang="ts">
-    import { many } from '../../../model/format';
+    import { duration, grouped, many } from '../../../model/format';
+    import { isDead } from '../../../model/processes';
     import Disc from '../../../walk/Disc.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
-    import { processLabel } from '../../shared/cluster';
+    import { linkState, processLabel, type ClusterState } from '../../shared/cluster';
     import { isNarrow, type Point } from '../../shared/geometry';
     import Markers from '../../shared/Markers.svelte';
     import { hasRing, placementAlgorithm, ringMembers, usesModulo, type Cluster, type Hashing } from '../hashing';
@@ -16,19 +17,21 @@
     type Props = Pick<
         PictureProps<Hashing>,
         'state' | 'width' | 'height' | 'nameOf' | 'beads' | 'onbead' | 'attempt'
-    > & { cluster: Cluster };
+    > & { cluster: Cluster; network: ClusterState | undefined };
 
-    let { state: s, cluster, width, height, nameOf, beads, onbead, attempt }: Props = $props();
+    let { state: s, cluster, network, width, height, nameOf, beads, onbead, attempt }: Props = $props();
     const dotsMax = 400; // With more keys than this, the picture shows an evenly spaced sample.
+    const departingRow = 2; // The lab's sandbox removes server C.
 
     const narrow = $derived(isNarrow(width));
     const tall = $derived(!narrow && height > 440);
     const font = $derived(narrow ? 12 : tall ? 17 : 15);
     const members = $derived(ringMembers(cluster));
     const keys = $derived(placeKeys(cluster, cluster, Infinity, 1));
-    const dots = $derived(
-        keys.filter((key, i) => i % Math.ceil(keys.length / dotsMax) === 0 || key.name === cluster.lookup?.key),
-    );
+    const read = $derived(attempt && cluster.reads.findLast(({ ns }) => ns >= attempt.fromNs));
+    const example = $derived(keys.find(({ name }) => name === (read ?? cluster.lookup)?.key));
+    const migrating = $derived(!!cluster.ring?.before && cluster.settled.length === 0);
+    const dots = $derived(keys.filter((key, i) => i % Math.ceil(keys.length / dotsMax) === 0 || key === example));
     // A lab's sandbox hides the moves that only prepare the next attempt.
     const isSetup = $derived(
         !!attempt &&
@@ -77,11 +80,24 @@
             return showsBins
                 ? { x: summary.x - font * 8.5, y: font * 1.4 }
                 : { x: summary.x, y: summary.y + font * 3.8 };
-        const row = rows.findIndex(({ count, before }) =>
-            bead.at === 'departed' ? count === 0 && before > 0 : count === Math.max(...loads.values()),
-        );
-        return { x: left - 2 * r - 14, y: rowY(row) - r * 0.8 };
+        const fullest = rows.findIndex(({ count }) => count === Math.max(...loads.values()));
+        const row = { coordinator: 0, departed: departingRow }[bead.at] ?? fullest;
+        return { x: left - 2 * r - 14, y: rowY(row) - r * (narrow ? 1.3 : 0.8) };
     }
+
+    /** Returns the delay that all of a server's links have in common. */
+    function linkDelay(node: number): number {
+        const peers = cluster.members.filter((peer) => peer !== node);
+        return network && peers.length > 0
+            ? Math.min(...peers.map((peer) => linkState(network, node, peer).delayNs))
+            : 0;
+    }
+
+    const footnote = $derived.by(() => {
+        if (!example) return moved > 0 ? 'Solid keys have moved. Faded keys have not.' : '';
+        const remainder = usesModulo(cluster) ? ` (remainder ${example.hash % members.length})` : '';
+        return `${example.name} hashes to ${grouped(example.hash)}${remainder} and is stored on ${nameOf(example.owner)}.`;
+    });
 </script>
 
 {#if showsBins}
@@ -92,7 +108,9 @@
         {font}
         places={rows.length}
         marksMoves={moved > 0}
-        example={undefined}
+        example={example?.name ?? ''}
+        minCapacity={dots.length * 0.3}
+        isDown={(node) => isDead(s.nodes[node]?.life)}
     />
 {:else if hasRing(placementAlgorithm(cluster))}
     <Ring
@@ -103,7 +121,7 @@
         {font}
         showsOwners
         marksMoves={moved > 0}
-        example={cluster.lookup?.key}
+        example={example?.name}
         fetched={undefined}
         {nameOf}
     />
@@ -114,12 +132,16 @@
         >{moved > 0 ? `${moved} of ${keys.length} keys moved` : many(keys.length, 'key')}</text
     >
     <text class={lost > 0 ? 'bad' : 'soft'} y={font * 2}
-        >{lost > 0 ? `${lost} unavailable` : narrow ? '' : describeAlgorithm(cluster).short}</text
+        >{lost > 0
+            ? `${migrating ? 'at least ' : ''}${lost} unavailable`
+            : migrating
+              ? 'handoff in progress'
+              : narrow
+                ? ''
+                : describeAlgorithm(cluster).short}</text
     >
 </g>
-{#if tall && moved > 0}<text x={summary.x} y={height - 12} font-size="15" text-anchor="middle"
-        >Bright keys have moved. Dim keys have not.</text
-    >{/if}
+{#if tall}<text x={summary.x} y={height - 12} font-size="15" text-anchor="middle">{footnote}</text>{/if}
 {#each rows as { node, count, before, kept }, i (node)}
     {@const y = rowY(i)}
     {@const fault = processLabel(s.nodes[node])}
@@ -129,6 +151,9 @@
         {fault ? `${fault}, ` : ''}{members.includes(node) || count + before > 0 ? many(count, 'key') : 'not a member'}
         {#if before !== count && !fault}<tspan class="soft">(was {before})</tspan>{/if}
     </text>
+    {#if linkDelay(node) > 0 && pitch > 56}<text class="bad" x={left} y={y + pitch / 4 + 17} font-size="13"
+            >links +{duration(linkDelay(node))}</text
+        >{/if}
     <g style:fill={serverColor(cluster, node)}>
         <rect class="stayed" {...bar} width={barLength(kept)} />
         <rect {...bar} x={left + barLength(kept)} width={barLength(count - kept)} />
@@ -138,7 +163,7 @@
 {#if tall && total > 0 && members.length > 0}
     {@const x = left + barLength(total / members.length)}
     <path class="pointer" d={rows.map((_, i) => `M${x} ${rowY(i)}v${pitch / 4 + 5}`).join('')} />
-    <text class="note" {x} y={rowY(rows.length - 0.4)} font-size="15" text-anchor="middle"
+    <text class="note" {x} y={rowY(rows.length - 0.25)} font-size="15" text-anchor="middle"
         >even share: {Math.round(total / members.length)}</text
     >
 {/if}
