@@ -281,14 +281,15 @@ controls:
 
 sandbox:
   intro: >-
-    This store handles 25 purchases and 25 page views per second, with a timeout of 500 ms. Hang its database, and see
+    This store handles 12 purchases and 15 page views per second, with a timeout of 500 ms. Hang its database, and see
     what a circuit breaker saves and what it costs.
+  explains_faults: true
   groups:
     - name: load
       protocol: breaker
       count: 1
       roles: [{name: the client, label: C}]
-      settings: [purchase_rate=25, view_rate=25, timeout_ms=500]
+      settings: [purchase_rate=12, view_rate=15, timeout_ms=500]
     - name: services
       protocol: breaker
       count: 4
@@ -297,57 +298,96 @@ sandbox:
         - {name: the orders service, label: O}
         - {name: the inventory service, label: I}
         - {name: the database, label: D}
-      settings: [view_ms=30, database_ms=20, breaker=nowhere]
+      settings: [view_ms=30, database_ms=20, breaker=nowhere, pool_size=4, sliding_window_size=6, minimum_number_of_calls=6, permitted_number_of_calls_in_half_open_state=1]
   invariants:
     - {text: No call holds a thread beyond its timeout, checker: breaker, invariant: seats}
   controls:
-    - {kind: setting, group: services, title: Bulkhead, setting: max_concurrent_calls, min: 0, max: 8, step: 1}
+    - {kind: setting, group: services, title: Bulkhead, setting: max_concurrent_calls, min: 0, max: 4, step: 1}
     - {kind: setting, group: services, title: Failure threshold, setting: failure_rate_threshold, min: 5, max: 100, step: 5, unit: "%"}
-  show: [plain, views]
+  show: [plain]
   dials:
     - as: breaker
       label: Circuit breaker
       choices: [{label: "Off", value: nowhere}, {label: "On", value: in-stock}]
-      do: [set n2-n5 breaker=$breaker, link all all --delay 3ms]
+      do: set n2-n5 breaker=$breaker
     - as: cooldown
       label: Cooldown
       if: "{breaker} = 2"
-      start: 4000
-      choices: [{label: 100 ms, value: 100}, {label: 1 s, value: 1000}, {label: 4 s, value: 4000}]
+      start: 3000
+      choices: [{label: 100 ms, value: 100}, {label: 1 s, value: 1000}, {label: 3 s, value: 3000}]
       do: set n4 wait_duration_in_open_state_ms=$cooldown
   actions:
     - name: hang
-      label: Hang the database for 2.5 s
-      setup: {until: [{event: breaker.Ended kind=BUY outcome=ANSWERED, count: 12}], within_ms: 2000, optional: true}
+      label: Hang the database for 2 s
+      setup:
+        if: "{disturbed} = 0"
+        until: [{event: breaker.Ended kind=BUY outcome=ANSWERED, count: 5}]
+        within_ms: 4000
+        optional: true
+        waits_for: purchases to succeed
       steps:
-        - {do: pause n5, until: [{event: operator command.pause.nodes>0, as: hung}], wait_ms: 2500}
+        - {do: pause n5, until: [{event: operator command.pause.nodes>0, as: hung}]}
         - until:
-            - {event: breaker.Ended kind=LOOK, as: outage}
-            - {event: breaker.Asked, then: resume n5}
+            - {event: breaker.TurnedAway node=n2 kind=LOOK outcome=NO_SEAT, as: full}
+            - {event: breaker.Turned state=OPEN, after: start, as: opened}
+          wait_ms: 2000
+          within_ms: 2000
+          optional: true
+        - do: resume n5
+          until: # One success is not a recovery, because a half-open breaker may open again.
             - {event: operator command.resume.nodes>0, as: resumed}
-            - {event: breaker.Ended kind=BUY outcome=ANSWERED, as: recovered}
-      hold: outage
+            - {event: breaker.Ended kind=BUY outcome=ANSWERED, after: resumed, as: recovered}
+            - {event: breaker.Ended kind=BUY outcome=ANSWERED, count: 3, unless: breaker.Ended kind=BUY outcome=STOPPED, as: steady}
+          within_ms: 2900
+          optional: true
+          waits_for: purchases to succeed again
       readings:
-        - {as: views, measure: "count event='breaker.Ended kind=LOOK outcome!=ANSWERED'", to: outage}
-        - {as: calls, measure: "count event='send Call node=n4'", to: outage}
-        - {as: trips, measure: "count event='breaker.Turned state=OPEN'", to: outage}
+        - {as: requests, measure: "count event='breaker.Ended'"}
+        - {as: views, measure: "count event='breaker.Ended kind=LOOK outcome!=ANSWERED'"}
+        - {as: shed, measure: "count event='breaker.TurnedAway kind=LOOK outcome=NO_SEAT'"}
+        - {as: purchases, measure: "count event='breaker.Ended kind=BUY outcome!=ANSWERED'"}
+        - {as: timeouts, measure: "count event='breaker.Ended kind=BUY outcome=LATE'"}
+        - {as: at_frontend, measure: "count event='breaker.Seated node=n2 kind=BUY'"}
+        - {as: at_orders, measure: "count event='breaker.Seated node=n3'"}
+        - {as: at_inventory, measure: "count event='breaker.Seated node=n4'"}
+        - {as: resumes, measure: "count event='operator command.resume.nodes=5'"}
+        - {as: all_calls, measure: "count event='send Call node=n4'"}
+        - {as: calls, measure: "count event='send Call node=n4'", to: resumed}
+        - {as: trips, measure: "count event='breaker.Turned state=OPEN'"}
+        - {as: stopped, measure: "count event='breaker.Stopped'"}
         - {as: rejected, measure: "count event='breaker.Stopped'", from: resumed}
-      found: "{views|page view|page views} failed during the outage"
+        - {as: bought, measure: "count event='breaker.Ended kind=BUY outcome=ANSWERED'", from: resumed}
+      found:
+        - {if: "{requests} = 0", say: The client sent no requests}
+        - {if: "{views} = 0", say: "No page view failed, but {purchases|purchase|purchases} did"}
+        - "{views|page view|page views} and {purchases|purchase|purchases} failed"
       tell:
-        - {of: hung, at: database, say: "The inventory service sent {calls|call|calls} to the hung database. The picture shows the end of the outage."}
-        - {of: outage, at: views, if: "{trips} = 0 and {views} > 0", say: "Blocked purchases kept filling the frontend's [thread pool], which caused a [cascading failure]."}
-        - {of: outage, at: states, if: "{trips} = 1", say: "Once the breaker was [open], purchases could [fail fast] instead of holding threads."}
-        - {of: outage, at: states, if: "{trips} > 1", say: "The breaker opened {trips} times, because its trial calls failed while it was [half-open]."}
-        - {of: recovered, at: frontend, if: "{rejected} = 0", say: "Purchases worked again {recovered - resumed} after the database recovered."}
-        - {of: recovered, at: frontend, if: "{rejected} > 0", say: "After the database recovered, the breaker rejected {rejected|more purchase|more purchases}. Purchases worked again after {recovered - resumed}."}
+        - {at: frontend, if: "{requests} = 0", say: "Without traffic, no service can notice that the database has stopped responding."}
+        - {at: frontend, if: "{requests} > 0 and {at_frontend} = 0", say: "The frontend handled no purchases, because none reached it before the [timeout]."}
+        - {at: orders, if: "{at_frontend} > 0 and {at_orders} = 0", say: "Purchases got no further than the frontend, because the orders service received none in time."}
+        - {at: stock, if: "{at_orders} > 0 and {at_inventory} = 0", say: "Purchases got no further than the orders service, because the inventory service received none in time."}
+        - {at: window, if: "{breaker} = 2 and {requests} > 0 and {at_inventory} = 0", say: "The breaker could not help, because it guards only the calls from the inventory service to the database."}
+        - {of: hung, at: database-calls, if: "{disturbed} = 0", say: "The inventory service sent {calls|call|calls} to the hung database. Each waiting call held a thread in all three services."}
+        - {at: database-calls, if: "{disturbed} = 1 and {all_calls} > 0", say: "The inventory service tried {all_calls|call|calls} to the database, and {timeouts|purchase|purchases} timed out."}
+        - {of: full, at: page-views, if: "{disturbed} = 0 and {trips} = 0 and {full.number} > 0", say: "Page views need no database, but after {full - hung} they found the frontend's [thread pool] full. This is a [cascading failure]."}
+        - {at: page-views, if: "{disturbed} = 1 and {shed} > 0", say: "The frontend's [thread pool] filled up, so it rejected {shed|page view|page views}."}
+        - {at: page-views, if: "{requests} > 0 and {views} = 0 and {stopped} = 0 and {timeouts} > 0", say: "Every page view found a free thread in the frontend, so the failure did not spread."}
+        - {at: page-views, if: "{purchases} > 0 and {views} = 0 and {stopped} = 0 and {timeouts} = 0", say: "Purchases failed without waiting for the [timeout], so threads stayed free for page views."}
+        - {of: opened, at: purchases, if: "{disturbed} = 0 and {trips} = 1 and {opened - hung} > 0", say: "Timeouts opened the breaker after {opened - hung}. Purchases could then [fail fast], which freed threads for page views."}
+        - {of: opened, at: purchases, if: "{disturbed} = 0 and {trips} > 1 and {opened - hung} > 0", say: "The breaker opened after {opened - hung}. It opened again when a trial call failed in the [half-open] state."}
+        - {at: purchases, if: "{disturbed} = 1 and {stopped} > 0", say: "The breaker rejected {stopped|purchase|purchases} at once, without calling the database."}
+        - {of: recovered, at: recovery, if: "{steady.number} > 0 and {rejected} = 0", say: "Purchases worked again {recovered - resumed} after the database resumed."}
+        - {of: recovered, at: recovery, if: "{steady.number} > 0 and {rejected} > 0", say: "After the database resumed, the breaker rejected {rejected|more purchase|more purchases}, so recovery took {recovered - resumed}."}
+        - {at: recovery, if: "{requests} > 0 and {resumes} > 0 and {bought} < 4", say: "The database resumed, but purchases had not recovered when the attempt ended."}
+        - {at: database, if: "{resumes} = 0", say: "You stopped the database yourself, so purchases will fail until you repair it."}
       row: [{if: "{breaker} = 1", say: No breaker}, "{cooldown} cooldown"]
   results:
     - {title: Failed views, better: lower, say: "{views}"}
-    - {title: Calls to hung DB, better: lower, say: "{calls}"}
-    - {title: Recovery time, better: lower, say: "{recovered - resumed}"}
+    - {title: Calls in outage, better: lower, say: [{if: "{resumes} > 0", say: "{calls}"}, "{all_calls}"]}
+    - {title: Recovery time, better: lower, say: [{if: "{steady.number} > 0", say: "{recovered - resumed}"}, not yet]}
   experiments:
     - {goal: Cause a cascading failure without a breaker., reached: "{breaker} = 1 and {views} > 0", show_me: hang}
-    - {goal: Send fewer than 17 calls to the hung database., reached: "{calls} < 17", show_me: breaker=in-stock}
+    - {goal: "Stop calling the database while it is hung. What does that cost?", reached: "{trips} > 0", show_me: breaker=in-stock}
     - goal: Keep the breaker, but get purchases working within a second of the database's recovery.
       reached: "{trips} > 0 and {recovered - resumed} < 1 s"
       show_me: breaker=in-stock cooldown=100

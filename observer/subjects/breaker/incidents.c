@@ -55,15 +55,20 @@ static struct incident *find_downstream_change(const struct tracker *t, uint32_t
     return latest && latest->id == t->latest && latest->root.ns <= ns ? latest : NULL;
 }
 
-/* Returns the first fault along the chain of services that `node` calls, or NULL. */
+/* Returns the first fault along the chain of services that `node` calls, or NULL. An unreachable
+ * service takes precedence over a slow link on the way to it. */
 static struct incident *find_downstream_fault(const struct tracker *t, uint32_t node,
                                               uint64_t since_ns)
 {
     const struct story *story = t->state;
     struct incident *x = NULL;
-    for (int depth = 0; !x && node && depth < DEPTH_MAX;
-         depth++, node = story->services[node].callee)
-        x = cause_of_no_reply(t, node, node_bit(story->services[node].callee), since_ns);
+    for (int depth = 0; node && depth < DEPTH_MAX; depth++, node = story->services[node].callee) {
+        uint32_t callee = story->services[node].callee;
+        struct incident *fault = cause_of_no_reply(t, node, node_bit(callee), since_ns);
+        if (fault && !set_has(tracker_reachable(t, node), callee))
+            return fault;
+        x = x ? x : fault;
+    }
     return x;
 }
 
@@ -87,6 +92,7 @@ static void on_call_finished(struct tracker *t, const void *trace)
         return;
     struct incident *x =
         cause_of_no_reply(t, t->now.node, node_bit(callee), tracker_ago(t, m->held_ns));
+    x = x ? find_downstream_fault(t, t->now.node, tracker_ago(t, m->held_ns)) : NULL;
     if (!x && callee && !((struct story *)t->state)->services[callee].callee)
         x = find_downstream_change(t, t->now.node, tracker_ago(t, m->held_ns));
     if (!x || (step_find(x, "failed") && set_has(step_find(x, "failed")->nodes, t->now.node)))
@@ -260,8 +266,8 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
                 story->edges ? "" : "No request has been sent yet.");
     CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(BLOCKED), story->edges & ~edges,
           set_has(tracker_running(t), set_next(t->members, 0))
-              ? "the clients cannot reach the first service"
-              : "the clients are not running",
+              ? "the client cannot reach the frontend"
+              : "the client is not running",
           .noun = "request");
     CLAIM(t, x, o, OP(WRITE), VERDICT(BLOCKED), broken,
           CLAUSE("%s %s unreachable", NAMES(t, unreachable), agree(unreachable, "is", "are")),
@@ -271,7 +277,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
           .doubt = errors            ? "a database is set to return errors"
                    : open && !broken ? "a circuit breaker is open"
                                      : NULL);
-    CLAIM(t, x, o, OP(READ), VERDICT(WORKS), edges, "a page view needs only the first service",
+    CLAIM(t, x, o, OP(READ), VERDICT(WORKS), edges, "a page view needs only the frontend",
           .noun = "page view",
           .doubt = broken ? "waiting purchases can fill its thread pool" : NULL);
     if (open)

@@ -20,7 +20,7 @@ import type { Operator } from '../../wire/gen/event_pb';
 import type { Reducer } from '../../model/fold';
 import type { Happening } from '../../model/happening';
 import { doneBy } from '../../model/commands';
-import { updateProcesses, processKinds, newProcess, type Process } from '../../model/processes';
+import { isDead, updateProcesses, processKinds, newProcess, type Process } from '../../model/processes';
 
 export interface ActiveCall {
     slot: number; // The thread pool slot that the call occupies, counting from 1.
@@ -61,6 +61,7 @@ export interface Service extends Process {
     // The latest calls that were rejected because the thread pool was full.
     shed: readonly { buy: boolean; at: number; event: number }[];
     circuit: Circuit | undefined;
+    rule: Pick<Circuit, 'window' | 'failureThreshold' | 'permitted'>; // The settings for a breaker, even if the service has none.
     errorPercent: number; // The percentage of calls that a database is configured to fail.
     latencyMs: number; // A database's configured latency, or 0 if no command has set it.
     maxAttempts: number; // The limit on attempts per call, or 0 if no command has set it.
@@ -104,6 +105,15 @@ export interface Mark {
     at: number;
 }
 
+/** A finished request or a database call in the first chain, with the conditions at that time. */
+export interface Sample {
+    row: 'page-views' | 'purchases' | 'database-calls';
+    at: number;
+    failed: boolean;
+    outage: boolean; // True if the database was not running.
+    breaker: State | undefined;
+}
+
 /** Counts the requests of one kind since the latest fault began. */
 export interface Tally {
     ended: number;
@@ -113,6 +123,7 @@ export interface Tally {
 export interface Chains {
     nodes: Readonly<Record<number, Service>>;
     stats: readonly ClientStats[]; // One entry for each chain of services.
+    samples: readonly Sample[];
     flights: readonly Flight[];
     latency: number; // A moving average of the one-way message delay.
     rate: number; // purchases per second, as last set by a command
@@ -135,6 +146,7 @@ const shedMax = 12;
 const rejectionsMax = 4;
 const secondsMax = 40;
 const marksMax = 200;
+const samplesMax = 300;
 const flightsMax = 300;
 export const slowMs = 100; // A database with at least this latency is labeled as slow.
 const flightTimeoutNs = 2e9; // A message is forgotten if it has not arrived within this time.
@@ -147,7 +159,7 @@ const emptyStats: ClientStats = {
     viewsSinceOpen: 0,
     marks: [],
 };
-const initial: Chains = { nodes: {}, stats: [], flights: [], latency: 1e6, rate: 0, outageAt: 0 };
+const initial: Chains = { nodes: {}, stats: [], samples: [], flights: [], latency: 1e6, rate: 0, outageAt: 0 };
 
 const newService = (node: number): Service => ({
     ...newProcess,
@@ -156,6 +168,7 @@ const newService = (node: number): Service => ({
     activeCalls: {},
     shed: [],
     circuit: undefined,
+    rule: { window: 10, failureThreshold: 50, permitted: 3 },
     errorPercent: 0,
     latencyMs: 0,
     maxAttempts: 0,
@@ -175,6 +188,14 @@ function addTimelineMark(s: Chains, chain: number, mark: Mark): Chains {
             i === chain && e.marks.length < marksMax ? { ...e, marks: [...e.marks, mark] } : e,
         ),
     };
+}
+
+function addSample(s: Chains, node: number, sample: Pick<Sample, 'row' | 'at' | 'failed'>): Chains {
+    if (chainIndex(node) !== 0) return s;
+    const [, , inventory, database] = chainServices(s, 0);
+    const outage = database?.life === 'paused' || isDead(database?.life);
+    const breaker = inventory?.life === 'running' ? inventory.circuit?.state : undefined;
+    return { ...s, samples: [...s.samples.slice(1 - samplesMax), { ...sample, outage, breaker }] };
 }
 
 /* --- Thread pools --- */
@@ -217,21 +238,29 @@ function onLoadShed(s: Chains, h: Happening, n: Service, m: TurnedAway): Chains 
 
 /* --- The circuit breaker --- */
 
-/* A breaker that was added to a running service. It has the default settings until the node next reports its state. */
-const addedCircuit = (h: Happening): Circuit => ({
+/* A breaker that was added to a running service. */
+const addedCircuit = (h: Happening, n: Service): Circuit => ({
     state: State.CLOSED,
     since: h.ns,
     until: 0,
     event: h.ordinal,
     results: [],
     trials: false,
-    window: 10,
-    failureThreshold: 50,
-    permitted: 3,
+    ...n.rule,
     rejected: 0,
     rejectedAfterRecovery: 0,
     rejectionTimes: [],
 });
+
+function onSettings(s: Chains, n: Service, settings: readonly { key: string; value: string }[]): Chains {
+    const valueOf = (name: string): number => Number(settings.findLast(({ key }) => key === name)?.value);
+    const rule = {
+        window: valueOf('sliding_window_size') || (n.circuit ?? n.rule).window,
+        failureThreshold: valueOf('failure_rate_threshold') || (n.circuit ?? n.rule).failureThreshold,
+        permitted: valueOf('permitted_number_of_calls_in_half_open_state') || (n.circuit ?? n.rule).permitted,
+    };
+    return updateService(s, n.node, { rule, circuit: n.circuit && { ...n.circuit, ...rule } });
+}
 
 /* Adds a call's result to the sliding window. Results are ignored while the breaker is open, so that the picture keeps
  * showing the calls that tripped it. */
@@ -291,10 +320,15 @@ function markTransition(s: Chains, h: Happening, m: Turned): Chains {
 
 /* --- Client outcomes --- */
 
-function onRequestFinished(s: Chains, h: Happening, m: Ended): Chains {
+function onRequestFinished(before: Chains, h: Happening, m: Ended): Chains {
     const chain = chainIndex(m.edge);
     const second = Math.floor(h.ns / 1e9);
     const good = m.outcome === Outcome.ANSWERED;
+    const s = addSample(before, m.edge, {
+        row: m.kind === Kind.LOOK ? 'page-views' : 'purchases',
+        at: h.ns,
+        failed: !good,
+    });
     const stats = Array.from({ length: Math.max(s.stats.length, chain + 1) }, (_, i) => s.stats[i] ?? emptyStats);
     const old = stats[chain] ?? emptyStats;
     const newest = old.seconds[old.seconds.length - 1];
@@ -340,7 +374,11 @@ function onSend(s: Chains, h: Happening, send: BodyOf<'send'>): Chains {
         flights: [...s.flights.filter((f) => h.ns - f.sent < flightTimeoutNs), ...more].slice(-flightsMax),
     };
     return call && send.to.some(isDatabase)
-        ? addTimelineMark(next, chainIndex(h.node), { kind: 'call', at: h.ns })
+        ? addTimelineMark(
+              addSample(next, h.node, { row: 'database-calls', at: h.ns, failed: false }),
+              chainIndex(h.node),
+              { kind: 'call', at: h.ns },
+          )
         : next;
 }
 
@@ -414,7 +452,7 @@ function onTrace(s: Chains, h: Happening, n: Service): Chains {
         case 'breaker.Stopped':
             return n.circuit ? onCallRejected(s, h, n.circuit) : s;
         case 'breaker.Counted':
-            return onOutcomeRecorded(s, h, n.circuit ?? addedCircuit(h), message as Counted);
+            return onOutcomeRecorded(s, h, n.circuit ?? addedCircuit(h, n), message as Counted);
         case 'breaker.Turned': {
             const marked = markTransition(s, h, message as Turned);
             return n.circuit ? onCircuitTransition(marked, h, n.circuit, message as Turned) : marked;
@@ -459,7 +497,7 @@ function onSetCommand(before: Chains, operator: Operator): Chains {
     const own = { ...(maxAttempts !== undefined && { maxAttempts }), ...(removesBreaker && { circuit: undefined }) };
     const s = Object.values(before.nodes)
         .filter(isTargeted)
-        .reduce((all, n) => updateService(all, n.node, own), before);
+        .reduce((all, n) => updateService(onSettings(all, n, settings), n.node, own), before);
     const change = {
         ...(errorPercent === undefined ? {} : { errorPercent }),
         ...(latencyMs === undefined ? {} : { latencyMs }),
@@ -475,6 +513,15 @@ function onSetCommand(before: Chains, operator: Operator): Chains {
     return startsNewFault ? resetCounters(after) : after;
 }
 
+/* Shows a new breaker at once, because a fault may keep every call from reaching it. */
+function addInventoryBreakers(s: Chains, h: Happening, operator: Operator): Chains {
+    const { settings, nodes } = doneBy(operator);
+    if (!settings.some(({ key, value }) => key === 'breaker' && value === 'in-stock')) return s;
+    return Object.values(s.nodes)
+        .filter((n) => isDatabase(n.node + 1) && nodes.includes(n.node) && !n.circuit)
+        .reduce((all, n) => updateService(all, n.node, { circuit: addedCircuit(h, n) }), s);
+}
+
 export function apply(before: Chains, h: Happening): Chains {
     const body = h.event.body;
     const nodes = updateProcesses(before.nodes, h, newService);
@@ -485,10 +532,10 @@ export function apply(before: Chains, h: Happening): Chains {
             // Clear the exited service's calls, but keep its breaker so that the picture can show its last state.
             return s.nodes[body.value.node] ? updateService(s, body.value.node, { activeCalls: {} }) : s;
         case 'start':
-            return n ? updateService(s, h.node, { circuit: undefined }) : s;
+            return n ? onSettings(s, { ...n, circuit: undefined }, body.value.instances[0]?.settings ?? []) : s;
         case 'operator': {
             const verb = body.value.command?.verb;
-            if (verb?.case === 'set') return onSetCommand(s, body.value);
+            if (verb?.case === 'set') return addInventoryBreakers(onSetCommand(s, body.value), h, body.value);
             return verb?.case === 'link' && verb.value.delayNs !== undefined
                 ? { ...s, latency: Number(verb.value.delayNs) + 3e5 }
                 : s;

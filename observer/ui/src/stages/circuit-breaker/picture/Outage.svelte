@@ -1,39 +1,94 @@
-<!-- Draws the page views and the database calls of one chain during the first seconds of the latest outage. -->
+<!-- Charts the requests of an attempt, or of the last few seconds, together with the outage and the breaker's state. -->
 <script lang="ts">
-    import type { Box } from '../../shared/scale';
-    import type { Chains } from '../breaker';
+    import type { Bead } from '../../../walk/picture';
+    import { State } from '../../../wire/gen/breaker_pb';
+    import type { Point } from '../../shared/geometry';
+    import Markers from '../../shared/Markers.svelte';
+    import { crossPath, type Box } from '../../shared/scale';
+    import type { Sample } from '../breaker';
 
-    let { state: s, box, font }: { state: Chains; box: Box; font: number } = $props();
-    const spanNs = 2.6e9;
+    interface Props {
+        samples: readonly Sample[];
+        box: Box;
+        font: number;
+        at: number;
+        fromNs: number | undefined; // When the attempt began.
+        beads: readonly Bead[];
+        onbead: (n: number) => void;
+    }
+    let { samples, box, font, at, fromNs, beads, onbead }: Props = $props();
 
-    const marks = $derived((s.stats[0]?.marks ?? []).filter(({ at }) => s.outageAt > 0 && at - s.outageAt < spanNs));
-    const rows = $derived([
-        {
-            title: 'page views in the last outage (tall bars failed)',
-            bars: marks.filter(({ kind }) => kind === 'view' || kind === 'failed'),
-        },
-        { title: 'database calls in the last outage', bars: marks.filter(({ kind }) => kind === 'call') },
-    ]);
-    const x = (elapsedNs: number): number => box.x + (box.w * elapsedNs) / spanNs;
+    const minSpanNs = 4.2e9;
+    const sampleLastsNs = 2e8; // A longer gap means that the client had stopped.
+    const rows = ['page-views', 'purchases', 'database-calls'];
+    const bands = [
+        { label: 'database outage', tone: 'var(--fault)', row: 2, holds: (one: Sample) => one.outage },
+        { label: 'breaker open', tone: 'var(--brass)', row: 1, holds: (one: Sample) => one.breaker === State.OPEN },
+        { label: 'half-open', tone: 'var(--ink-2)', row: 1, holds: (one: Sample) => one.breaker === State.HALF_OPEN },
+    ];
+
+    const start = $derived(fromNs ?? at - minSpanNs);
+    const span = $derived(Math.max(minSpanNs, at - start));
+    const shown = $derived(samples.filter((one) => one.at >= start).sort((a, b) => a.at - b.at));
+    const pitch = $derived((box.h - font * 1.2) / rows.length);
+    const r = $derived(Math.min(4.5, box.w / 150));
+    const x = (ns: number): number => Math.round(box.x + (box.w * (ns - start)) / span);
+    const y = (row: number): number => box.y + row * pitch + font * 2.2;
+
+    const bandPath = ({ row, holds }: (typeof bands)[number]): string =>
+        shown
+            .map((one, i) =>
+                holds(one)
+                    ? `M${x(one.at)} ${y(row)}H${x(Math.min(shown[i + 1]?.at ?? at, one.at + sampleLastsNs))}`
+                    : '',
+            )
+            .join('');
+    const marksPath = (row: number, failed: boolean): string =>
+        shown
+            .filter((one) => one.row === rows[row] && one.failed === failed)
+            .map((one) =>
+                failed
+                    ? crossPath({ x: x(one.at), y: y(row) }, r)
+                    : `M${x(one.at) - r / 2} ${y(row) - font / 2}h${r}v${font}h${-r}z`,
+            )
+            .join('');
+    const spotOf = (bead: Bead): Point =>
+        bead.at === 'recovery'
+            ? { x: Math.min(x(at) + 20, box.x + box.w + 14), y: y(1) }
+            : { x: box.x - 22, y: y(rows.indexOf(bead.at)) };
 </script>
 
-{#each rows as { title, bars }, row (row)}
-    {@const baseline = box.y + font * (2.8 + 3.2 * row)}
-    <text x={box.x} y={baseline - font * 1.8} font-size={font}>{title}</text>
-    <path class="wire" d="M{box.x} {baseline}h{box.w}" />
-    {#each bars as { kind, at }, i (i)}
-        {@const height = font * (kind === 'view' ? 0.7 : 1.4)}
+{#each bands as band, i (i)}
+    {@const d = bandPath(band)}
+    {#if d}
+        {@const left = box.x + font * (i === 2 ? 16.5 : 8.5)}
+        <path {d} stroke={band.tone} stroke-width={font * 1.5} opacity="0.25" />
         <rect
-            class={kind === 'view' ? 'view' : kind === 'call' ? 'purchase' : 'lost'}
-            x={x(at - s.outageAt)}
-            y={baseline - height}
-            width={font / 5}
-            {height}
+            x={left}
+            y={y(band.row) - font * 1.9}
+            width={font * 0.8}
+            height={font * 0.8}
+            fill={band.tone}
+            opacity="0.4"
         />
-    {/each}
+        <text x={left + font * 1.1} y={y(band.row) - font * 1.2} font-size={font - 1}>{band.label}</text>
+    {/if}
 {/each}
-{#each [0, 1, 2] as second (second)}
-    <text class="soft" x={x(second * 1e9)} y={box.y + font * 7.1} font-size={font - 1} text-anchor="middle"
-        >{second} s</text
+{#each rows as name, row (name)}
+    <text class="strong" x={box.x} y={y(row) - font * 1.2} font-size={font}>{name.replace('-', ' ')}</text>
+    <path class="wire" d="M{box.x} {y(row) + font * 0.75}h{box.w}" />
+    <path class={row === 0 ? 'view' : 'purchase'} d={marksPath(row, false)} />
+    <path class="cross" style:stroke-width={r / 2.2} d={marksPath(row, true)} />
+{/each}
+<text x={box.x + font * 8.5} y={y(0) - font * 1.2} font-size={font - 1}><tspan class="bad">×</tspan> failed</text>
+{#each [0, 1, 2, 3, 4] as second (second)}
+    <text
+        class="soft"
+        x={x(fromNs === undefined ? at - second * 1e9 : start + second * 1e9)}
+        y={y(2) + font * 2}
+        font-size={font - 1}
+        text-anchor={fromNs === undefined && second === 0 ? 'end' : 'middle'}
+        >{fromNs !== undefined ? `${second} s` : second > 0 ? `${second} s ago` : 'now'}</text
     >
 {/each}
+<Markers {beads} width={box.w + 1.4 * box.x} height={box.y + box.h} {spotOf} {onbead} />

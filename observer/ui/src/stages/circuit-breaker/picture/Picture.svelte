@@ -2,6 +2,7 @@
 <script lang="ts" module>
     import type { LiveView } from '../../../walk/picture';
 
+    const chartParts = ['page-views', 'purchases', 'database-calls', 'recovery'];
     export const parts = [
         ...[
             'plain',
@@ -24,7 +25,8 @@
             'load',
         ],
         // These parts draw nothing. Captions use them to point at a component.
-        ...['frontend', 'inventory', 'breaker', 'database', 'half-open', 'reopen'],
+        ...['frontend', 'inventory', 'breaker', 'database', 'half-open', 'reopen', 'orders', 'stock', 'window'],
+        ...chartParts,
     ];
 
     export const liveView: LiveView<Chains> = {
@@ -34,7 +36,7 @@
         },
         describe: (_, node) => (node === 1 ? 'sends requests' : (serviceNames[positionInChain(node)] ?? '')),
         aboveDetails: true,
-        minHeight: (s, _, parts) => (chainServices(s, 1).length > 0 || parts?.length ? 330 : 180),
+        minHeight: (s, _, parts) => (parts?.length ? 370 : chainServices(s, 1).length > 0 ? 330 : 180),
         labelsProcesses: true,
     };
 </script>
@@ -55,14 +57,25 @@
     import States from './States.svelte';
     import Timeline from './Timeline.svelte';
 
-    let { state: s, at, width, height, show, beads, cluster, sandbox, nameOf, onbead }: PictureProps<Chains> = $props();
+    let {
+        state: s,
+        at,
+        width,
+        height,
+        show,
+        beads,
+        cluster,
+        sandbox,
+        attempt,
+        nameOf,
+        onbead,
+    }: PictureProps<Chains> = $props();
 
     const scale = $derived(pictureScale(width, height));
     const { unit, font, page } = $derived(scale);
     const chains = $derived([0, 1].filter((chain) => show.has(chain === 0 ? 'plain' : 'protected')));
-    const circuit = $derived(chainServices(s, sandbox ? 0 : 1)[2]?.circuit);
-    // A sandbox shows the breaker's transitions only if there is room for them.
-    const hasStates = $derived(sandbox ? !!circuit && height > 620 : show.has('trials') || show.has('rule'));
+    const circuit = $derived(chainServices(s, 1)[2]?.circuit);
+    const hasStates = $derived(show.has('trials') || show.has('rule'));
     const hasLegend = $derived(
         !hasStates && !show.has('states') && !show.has('rule') && (chains.length === 1 || height > 460),
     );
@@ -91,12 +104,12 @@
                 `chain ${chain}`,
                 (hasTitles ? font * 1.5 : 0) +
                     chainHeight(poolHeight, scale) +
-                    (show.has('views') || show.has('calls') || show.has('held') ? strip : 0),
+                    (sandbox || show.has('views') || show.has('calls') || show.has('held') ? strip : 0),
             ]),
-            ['outage', sandbox ? font * 7.4 : 0],
+            ['outage', sandbox ? font * 11.7 : 0],
             ['results', show.has('results') || show.has('trials') ? strip + 6 * unit : 0],
             ['demand', show.has('demand') ? font * 3 : 0],
-            ['states', hasStates ? font * 10.5 : show.has('states') || (sandbox && circuit) ? font * 3.1 : 0],
+            ['states', hasStates ? font * 10.5 : show.has('states') ? font * 3.1 : 0],
             ['cost', show.has('trials') ? font * 1.2 : 0],
             ['legend', hasLegend ? font * 1.2 : 0],
         ];
@@ -185,12 +198,22 @@
         if (part) return { x: part.x - 12 - 4 * unit, y: part.y + Math.min(part.h / 2, font * 2) };
         if (!row) return page;
         const { pools, breaker, database, below } = row.layout;
+        const pool = pools[['frontend', 'orders', 'stock'].indexOf(bead.at)];
+        if (sandbox && pool) return pool;
+        if (bead.at === 'window') return { x: breaker.x + breaker.w, y: breaker.y };
         if (bead.at === 'database') return { x: database.x + database.w / 2, y: database.y + database.h + 16 };
         if (bead.at === 'breaker' || (bead.at === 'inventory' && show.has('protected')))
             return { x: breaker.x + breaker.w / 2, y: hasTitles ? row.box.y + font * 0.7 : below + font * 0.6 };
         return { x: (pools[0]?.x ?? 0) - 12 - 4 * unit, y: breaker.y + 6 * unit };
     }
-    const markers = $derived(placeMarkers(width, height, beads, markerPosition));
+    const markers = $derived(
+        placeMarkers(
+            width,
+            height,
+            beads.filter((bead) => !chartParts.includes(bead.at)),
+            markerPosition,
+        ),
+    );
 </script>
 
 <svg class="picture chains" {width} {height} aria-hidden="true">
@@ -209,6 +232,7 @@
             {scale}
             {at}
             nameOf={cluster && !sandbox ? nameOf : undefined}
+            cluster={sandbox && cluster}
             hasStopwatch={show.has('stopwatch')}
             bulkhead={show.has('limit') || (show.has('bulkhead') && chain === 1) ? 5 : 0}
         />
@@ -265,7 +289,15 @@
     {#if circuit && states}
         <States box={states} {font} {circuit} {at} complete={hasStates} countsDown={!show.has('rule')} />
     {/if}
-    {#if outage}<Outage state={s} box={outage} {font} />{/if}
+    {#if outage}<Outage
+            samples={s.samples}
+            box={outage}
+            {font}
+            {at}
+            fromNs={attempt?.value ? attempt.fromNs : undefined}
+            beads={beads.filter((bead) => chartParts.includes(bead.at))}
+            {onbead}
+        />{/if}
     {#if circuit && cost && show.has('cost')}
         <text class="bad" x={cost.x} y={cost.y + font} font-size={font}
             >Purchases rejected since the database recovered: {circuit.rejectedAfterRecovery}</text

@@ -2,9 +2,10 @@
 <script lang="ts">
     import { isDead } from '../../../model/processes';
     import { State } from '../../../wire/gen/breaker_pb';
-    import { processLabel } from '../../shared/cluster';
+    import { linkState, processLabel, type ClusterState } from '../../shared/cluster';
     import { lerp, type Point } from '../../shared/geometry';
     import { fitText } from '../../shared/labels';
+    import Link from '../../shared/Link.svelte';
     import { crossPath, sectorPath, type Scale } from '../../shared/scale';
     import {
         serviceNames,
@@ -25,10 +26,11 @@
         scale: Scale;
         at: number;
         hasStopwatch: boolean; // Whether to show how long the database has been hung.
+        cluster?: ClusterState | undefined; // Adds the client and the faults of the links.
         bulkhead?: number; // The number of frontend threads that purchases may use.
         nameOf?: ((node: number) => string) | undefined; // adds node names, for the live view
     }
-    let { state: s, chain, layout, scale, at, hasStopwatch, bulkhead = 0, nameOf }: Props = $props();
+    let { state: s, chain, layout, scale, at, hasStopwatch, bulkhead = 0, cluster, nameOf }: Props = $props();
 
     const { box, y, pools, breaker, database } = $derived(layout);
     const { unit, font } = $derived(scale);
@@ -63,7 +65,7 @@
 
     // The start and end x coordinates of the arrow that leads to each service.
     const gaps = $derived([
-        [box.x, pools[0]?.x],
+        [box.x + (cluster ? r * 2.8 : 0), pools[0]?.x],
         ...[0, 1].map((i) => [(pools[i]?.x ?? 0) + (pools[i]?.w ?? 0), pools[i + 1]?.x]),
         [circuit ? breaker.x + breaker.w : (pools[2]?.x ?? 0) + (pools[2]?.w ?? 0), database.x],
     ] as [number, number][]);
@@ -89,7 +91,26 @@
         />{/if}
 {/snippet}
 
-{#each gaps as [from, to], i (i)}<path class="wire" d="M{from} {y}H{to}m-6 -4l6 4l-6 4" />{/each}
+{#each gaps as [from, to], i (i)}
+    {@const link = cluster && linkState(cluster, i + 1, i + 2)}
+    {#if cluster}
+        <Link
+            a={i + 1}
+            b={i + 2}
+            from={{ x: from, y }}
+            to={{ x: to, y }}
+            {cluster}
+            labelAt={{ x: (from + to) / 2, y: breaker.y - font * (unit > 1.4 ? 0.6 : 1.8) }}
+        />
+    {/if}
+    {#if !link?.cut && !link?.delayNs && !link?.loss}<path class="wire" d="M{from} {y}H{to}m-6 -4l6 4l-6 4" />{/if}
+{/each}
+{#if cluster}
+    {@const stopped = processLabel(s.nodes[1])}
+    <circle class="node" class:stopped data-anchor="1" cx={box.x + r} cy={y} r={r * 1.8} />
+    <text class="strong" x={box.x + r} y={y - r * 2.8} font-size={font - 1} text-anchor="middle">client</text>
+    <text class="bad" x={box.x - r * 2} y={y + r * 2 + font} font-size={font - 1}>{stopped}</text>
+{/if}
 {#each pools as pool, i (i)}
     {@const service = services[i]}
     {@const busy = Object.keys(service?.activeCalls ?? {}).length}
@@ -113,7 +134,7 @@
     <text
         class:bad={full || stopped}
         x={pool.x + pool.w / 2}
-        y={pool.y + pool.h + font * 1.15}
+        y={pool.y + pool.h + font * 1.15 + (cluster?.cuts.size ? 8 : 0)}
         font-size={font - 1}
         text-anchor="middle"
     >

@@ -16,7 +16,7 @@
 <Results
     {box}
     {font}
-    label={circuit.trials ? 'latest trial calls' : `last ${size} database calls`}
+    label={circuit.trials ? `latest trial ${size === 1 ? 'call' : 'calls'}` : `last ${size} database calls`}
     alarming={failed + slow > 0}
     verdict={circuit.results.length === 0
         ? 'no results yet'
