@@ -258,15 +258,16 @@ controls:
 
 sandbox:
   intro: >
-    This limiter allows 5 requests per second on average. Send it the same 20 requests with different settings, and
-    watch what reaches the server.
-  hint: The limiter forgets all earlier requests before each burst.
+    This limiter starts with a limit of 5 requests per second. Send it the same 20 requests with different settings,
+    and watch what reaches the server.
+  hint: Each burst resets the limiter. Click the limiter or its link to break it.
+  explains_faults: true
   groups:
     - name: traffic
       protocol: limiter
       count: 1
       roles: [{name: the client}]
-      settings: [role=traffic, shape=silent, load=10, gap_ms=5]
+      settings: [role=traffic, shape=silent, gap_ms=5]
     - name: gateway
       protocol: limiter
       count: 1
@@ -275,6 +276,7 @@ sandbox:
   show: [sandbox]
   controls:
     - {kind: command, title: Send one request, line: do n1 burst 1}
+    - {kind: setting, group: gateway, title: Requests per second, setting: limit, min: 2, max: 20, step: 1}
   invariants:
     - {text: No request is rejected while its client is within the limit, checker: limiter, invariant: no-needless-refusal}
   dials:
@@ -298,40 +300,82 @@ sandbox:
         - {wait_ms: 200}
       steps:
         - do: do n1 burst 10
+          until: [{as: began, event: limiter.Volley}, {event: send Request, count: 10}]
+          wait_ms: 145
+          within_ms: 1500
+          optional: true
+          waits_for: the client to send its requests
+        - if: "{began.requests} > 0"
+          do: [set n1 gap_ms=100, do n1 burst 10, set n1 gap_ms=5]
+        - if: "{began.requests} > 0"
           until:
-            - {as: burst, event: limiter.Decision, count: 10, then: set n1 shape=steady}
-            - {as: last, event: limiter.Decision, count: 10, then: set n1 shape=silent}
-          within_ms: 3000
-        - if: "{algorithm} = 2"
-          until: [{as: drained, event: limiter.Release waiting=0, after: last}]
-      restore: {do: set n1 shape=silent}
+            - {as: first, event: limiter.Decision, after: began}
+            - {as: burst, event: limiter.Decision, count: 9}
+            - {as: last, event: limiter.Decision, count: 10}
+          within_ms: 3300
+          optional: true
+          waits_for: the limiter to receive all 20 requests
+        - if: "{last.number} > 0"
+          until: [{event: receive Answer, count: 20, after: began}]
+          within_ms: 3500
+          optional: true
+          waits_for: the remaining responses
+        - if: "{disturbed} = 0 and {last.rule.count} < 5" # A low limit drains the queue slowly.
+          until: [{event: receive Answer, count: 20, after: began}]
+          within_ms: 6000
+          optional: true
+          waits_for: the queue to drain
       readings:
+        - {as: sent, measure: "count event='send Request'"}
+        - {as: checked, measure: "count event='limiter.Decision'"}
+        - {as: answered, measure: "count event='receive Answer'"}
+        - {as: replied, measure: "count event='send Answer'"}
         - {as: rejected, measure: "count event='limiter.Decision outcome=refused'"}
         - {as: passed, measure: "count event='limiter.Decision outcome=admitted'", to: burst}
         - {as: queued, measure: "count event='limiter.Decision outcome=delayed'", to: burst}
-        - {as: turned_away, measure: "count event='limiter.Decision outcome=refused'", to: burst}
+        - {as: delayed, measure: "count event='limiter.Decision outcome=delayed'"}
+        - {as: released, measure: "count event='limiter.Release'"}
+        - {as: dropped, measure: "count event='drop to=2'"}
+        - {as: silence, measure: "first event='link node=n1 up=false reason=LINK_SILENT'"}
+        - {as: crashes, measure: "count event='exit node=n2'"}
         - {as: peak, measure: worst-window on=n2}
         - {as: wait, measure: longest-wait on=n2}
       found:
-        - {if: "{algorithm} = 2", say: "The flow was even, but requests waited up to {wait}"}
-        - The server got {peak} requests in one second
+        - {if: "{sent} = 0", say: The client sent no requests}
+        - {if: "{checked} = 0", say: No request reached the server}
+        - {if: "{answered} < {sent}", say: "The client got {answered|response|responses} to {sent|request|requests}"}
+        - {if: "{algorithm} = 2 and {disturbed} = 0 and {rejected} = 0", say: "The flow was even, but requests waited up to {wait}"}
+        - {if: "{algorithm} = 2 and {disturbed} = 0", say: "The flow was even, but the limiter rejected {rejected|request|requests}"}
+        - {if: "{peak} > 1 and {first.rule.period_ns} = 1 s", say: "The server got {peak} requests in one second"}
+        - "The limiter checked {checked|request|requests}"
       tell:
-        - {of: burst, at: burst, if: "{algorithm} = 1 and {turned_away} = 0", say: "The [burst] used 10 of the {capacity} tokens."}
-        - {at: burst, if: "{algorithm} = 1 and {turned_away} > 0", say: "The [burst] found only {passed|token|tokens} for its 10 requests."}
-        - {at: burst, if: "{algorithm} = 2", say: "The [leaky bucket] passed {passed|request|requests} of the [burst] and queued {queued}."}
-        - {at: burst, if: "{algorithm} = 3", say: "The [sliding window log] accepted {passed} of the 10 requests in the [burst]."}
-        - {of: last, at: rejected, if: "{algorithm} = 1 and {rejected} > 0", say: "Requests arrived faster than the [refill rate], so the limiter rejected {rejected} in all."}
-        - {at: bucket, if: "{algorithm} = 1 and {rejected} = 0", say: "Every later request also found a token, so none was rejected."}
-        - {at: rejected, if: "{algorithm} = 2 and {rejected} > 0", say: "The limiter rejected {rejected|request|requests} that found the queue full."}
-        - {at: bucket, if: "{algorithm} = 2 and {rejected} = 0", say: "The queue had room for every later request, so none was rejected."}
-        - {at: rejected, if: "{algorithm} = 3", say: "The limiter rejected {rejected|request|requests} while the log held 5 timestamps from the past second."}
-        - {at: busiest, if: "{algorithm} = 1 and {rejected} = 0", say: "With this [capacity], the server had to absorb the client's whole peak."}
-        - {at: busiest, if: "{algorithm} = 1 and {rejected} > 0", say: "A larger [capacity] means fewer rejections, but the server must absorb a higher peak."}
-        - {at: busiest, if: "{algorithm} = 3", check: "{peak} <= 5", say: "The server never got more than 5 requests in any second, and no request waited."}
-        - {of: drained, at: busiest, if: "{algorithm} = 2", say: "The queue released one request every 200 ms, so a longer queue means a longer wait."}
+        - {at: client, if: "{sent} = 0", say: "The client was not running, so the limiter had nothing to check."}
+        - {at: client, if: "{sent} > 0 and {sent} < 20", say: "The client stopped after {sent} of its 20 requests."}
+        - {of: first, at: link, if: "{disturbed} = 1 and {first - began} > 80 ms", say: "The limiter got its first request {first - began} after the client began to send."}
+        - {of: burst, at: burst, if: "{algorithm} = 1 and {checked} >= 10 and {passed} = 10", say: "Each of the 10 requests in the [burst] found a token."}
+        - {of: burst, at: burst, if: "{algorithm} = 1 and {checked} >= 10 and {passed} < 10", say: "The [burst] found only {passed|token|tokens} for its 10 requests."}
+        - {of: burst, at: burst, if: "{algorithm} = 2 and {checked} >= 10 and {passed} >= 0", say: "The [leaky bucket] passed {passed|request|requests} of the [burst] and queued {queued}."}
+        - {of: burst, at: burst, if: "{algorithm} = 3 and {checked} >= 10 and {passed} >= 0", say: "The [sliding window log] accepted {passed} of the 10 requests in the [burst]."}
+        - {of: last, at: rejected, if: "{algorithm} = 1 and {last.number} > 0 and {rejected} > 0", say: "Requests arrived faster than the [refill rate], so the limiter rejected {rejected} in all."}
+        - {of: last, at: bucket, if: "{algorithm} = 1 and {last.number} > 0 and {rejected} = 0", say: "Every later request also found a token, so none was rejected."}
+        - {of: last, at: rejected, if: "{algorithm} = 2 and {last.number} > 0 and {rejected} > 0", say: "The limiter rejected {rejected|request|requests} that found the queue full."}
+        - {of: last, at: bucket, if: "{algorithm} = 2 and {last.number} > 0 and {rejected} = 0 and {crashes} = 0", say: "The queue had room for every later request, so none was rejected."}
+        - {of: last, at: rejected, if: "{algorithm} = 3 and {last.number} > 0 and {rejected} > 0", say: "The limiter rejected {rejected|request|requests} while the log was full. A timestamp expires when it leaves the window."}
+        - {at: bucket, if: "{crashes} > 0 and {released} >= {delayed}", say: "The limiter went down and lost its state, which it keeps only in memory."}
+        - {at: bucket, if: "{crashes} > 0 and {released} < {delayed}", say: "The limiter went down and lost its queue. It released only {released} of {delayed|queued request|queued requests}."}
+        - {at: bucket, if: "{crashes} = 0 and {released} < {delayed}", say: "The limiter had released only {released} of {delayed|queued request|queued requests} when the attempt ended."}
+        - {at: link, if: "{checked} < {sent} and {dropped} > 0", say: "The limiter received {checked} of {sent|request|requests}. The client could not reach it, and does not retry."}
+        - {at: link, if: "{checked} < {sent} and {dropped} = 0", say: "The limiter had read {checked} of {sent|request|requests} when the attempt ended, and the client got no response to the rest."}
+        - {at: client, if: "{silence} > 0", say: "The client gave up on the silent connection after {silence}."}
+        - {at: client, if: "{answered} < {replied}", say: "The limiter sent {replied|response|responses}, but the client received {answered}."}
+        - {at: server, if: "{sent} > 0 and {checked} = 0", say: "Every request must pass through the limiter, so it is a single point of failure."}
+        - {at: busiest, if: "{disturbed} = 0 and {algorithm} = 1 and {rejected} = 0", say: "With this [capacity], the server had to absorb the client's whole peak."}
+        - {at: busiest, if: "{disturbed} = 0 and {algorithm} = 1 and {rejected} > 0", say: "A larger [capacity] means fewer rejections, but the server must absorb a higher peak."}
+        - {at: busiest, if: "{disturbed} = 0 and {algorithm} = 3", check: "{peak} <= {first.rule.count}", say: "The log has no extra capacity for bursts, so the server never got more than {first.rule.count} requests in any second."}
+        - {at: busiest, if: "{disturbed} = 0 and {algorithm} = 2", say: "The queue releases {first.rule.count} requests per second, so a longer queue means a longer wait."}
   results:
     - {title: Rejected, say: "{rejected}", better: lower}
-    - {title: Busiest second, say: "{peak}", better: lower}
+    - {title: Busiest second, say: [{if: "{checked} = 0", say: "0"}, {if: "{first.rule.period_ns} = 1 s", say: "{peak}"}], better: lower}
     - {title: Longest wait, value: "{wait}", say: [{if: "{wait} = 0", say: 0 s}, "{wait}"], better: lower}
   experiments:
     - {goal: "Send a burst, and watch the tokens run out.", reached: "{algorithm} = 1 and {rejected} > 0"}

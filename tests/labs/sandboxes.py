@@ -82,13 +82,13 @@ class Rules(unittest.TestCase):
         lab, _ = self.variant("do: restart n2", "do: [heal, restart all]")
         for fault, repair in FAULTS[:3]:
             rows = rows_of(lab, fault.format("n2"), "burst", "burst", repair.format("n2"), "burst")
-            self.assertEqual(["own changes. No result" in row for row in rows], [True, True, False])
+            self.assertEqual(["own changes. Rejected: 0. Busiest second: 0." in row for row in rows], [True, True, False])
             self.assertIn("Rejected: 7.", rows[2])
 
     def test_a_disturbed_attempt_gets_no_caption_and_meets_no_experiment(self) -> None:
-        printed = play("rate-limiting", "set n2 limit=2", "burst").stdout
+        printed = play(self.variant("explains_faults: true", "")[0], "set n2 window_ms=2500", "burst").stdout
         self.assertIn("with your own changes. Rejected: 10.", printed)
-        self.assertNotRegex(printed, "The server got|Experiment 2")
+        self.assertNotRegex(printed, "The limiter checked|Experiment 2")
 
     def test_a_repair_uncovers_the_sandboxs_own_delay(self) -> None:
         lab, _ = self.variant("  dials:", "  prepare: {do: link all all --delay 30ms}\n  dials:")
@@ -113,7 +113,7 @@ class Rules(unittest.TestCase):
         self.assertEqual(re.findall("got (.*), Token bucket", printed), ["a, 1 try", "a, 2 tries"])
 
     def test_a_missed_goal_or_an_unfilled_caption_fails_the_run(self) -> None:
-        for old, new, message in [("capacity=12", "capacity=2", "did not reach"), ("got {peak}", "got {drained}", "never got a value")]:
+        for old, new, message in [("capacity=12", "capacity=2", "did not reach"), ("got {peak}", "got {silence}", "never got a value")]:
             run = play(self.variant(old, new)[0])
             self.assertEqual((run.returncode, message in run.stderr), (1, True), run.stderr)
 

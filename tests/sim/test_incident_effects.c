@@ -126,6 +126,12 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
           .expected = "The update reached n2 and n3.");
     STORY("limiter", {0}, {{"do n1 burst 14", 20}, {"do n1 burst 3", 2000}}, "burst of three",
           "of 3 requests");
+    STORY("limiter", {"shape=silent"}, {{"cut n1/n2", 20}, {"do n1 burst 1", 5000}},
+          "sent one request", "never received the request", .nodes = 2);
+    STORY("kv", {0}, {{"ask n1 SET x 1", 500}, {"do n1 checkpoint", 1000}}, "checkpoint",
+          .expected = "one dirty page");
+    STORY("breaker", {0}, {{"link n2 n3 --delay 20ms", 1000}, {"pause n5", 3000}}, "paused n5",
+          "n2 ran out of threads");
     STORY("breaker", {0}, {{"do n1 buy 1", 50}, {"do n1 look 1", 3000}}, "buy 1", "The purchase");
     STORY("quorum", {0}, {{"ask n4 DEL y", 1000}}, "DEL y", "found nothing to delete");
     STORY("cap", {"mode=primary"}, {{"kill n3", 500}, {"ask n1 SET y 1", 2000}}, "SET y 1",

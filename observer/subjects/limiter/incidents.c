@@ -5,7 +5,8 @@
 #include "limiter.pb-c.h"
 
 enum { ALGORITHMS = 5, OUTCOMES = 3, BURSTS_MAX = 4 };
-/* The traffic generator reports no timeouts, so only a recent answer is evidence. */
+/* The traffic generator reports no timeouts, so an answer is evidence only if it came no earlier
+ * than this before the latest request. */
 enum { EVIDENCE_MS = 4000 };
 
 static const char *const algorithms[ALGORITHMS] = {"token bucket", "leaky bucket", "fixed window",
@@ -23,6 +24,7 @@ struct story {
     /* The incident ID of the user's latest command. A burst that starts later is added to this
      * incident. */
     uint32_t command;
+    uint64_t evidence_since_ns;
 };
 
 static void on_burst(struct tracker *t, const void *trace)
@@ -42,18 +44,18 @@ static void on_burst(struct tracker *t, const void *trace)
     if (m->requests == 1) {
         x->label = "Request";
         step_say(step_replace(x, "root", t->now), "n%u sent one request.", t->now.node);
-        incident_result(x, STATE(DONE), "n%u sent one request", t->now.node);
+        incident_result(x, STATE(UNFOLDING), "n%u sent one request", t->now.node);
         return;
     }
     x->label = "Burst";
-    step_say(step_replace(x, "root", t->now), "n%u sent a burst of %s to the gateways%s.",
-             t->now.node, COUNT(m->requests, "request", "requests"),
+    step_say(step_replace(x, "root", t->now), "n%u sent a burst of %s%s.", t->now.node,
+             COUNT(m->requests, "request", "requests"),
              m->boundary_ns ? ", across a window boundary" : "");
-    incident_result(x, STATE(DONE), "n%u sent a burst of %s", t->now.node,
+    incident_result(x, STATE(UNFOLDING), "n%u sent a burst of %s", t->now.node,
                     COUNT(m->requests, "request", "requests"));
 }
 
-static void summarize_burst(struct incident *x, const struct burst *b)
+static void summarize_burst(const struct tracker *t, struct incident *x, const struct burst *b)
 {
     uint32_t fewest = UINT32_MAX, most = 0;
     for (size_t i = 0; i < ALGORITHMS; i++) {
@@ -67,7 +69,8 @@ static void summarize_burst(struct incident *x, const struct burst *b)
     if (b->size == 1 && fewest == most)
         incident_result(x, STATE(DONE), "The request was %s", most ? "accepted" : "rejected");
     else
-        incident_result(x, STATE(DONE), "The limiters accepted %s%u of %u requests",
+        incident_result(x, STATE(DONE), "The %s accepted %s%u of %u requests",
+                        set_size(t->members) > 2 ? "limiters" : "limiter",
                         fewest < most ? PHRASE("%u to ", fewest) : "", most, b->size);
 }
 
@@ -103,6 +106,10 @@ static void add_to_burst(struct tracker *t, struct burst *b, const Limiter__Deci
     struct incident *x = incident_get(t, b->incident);
     const char *name = algorithms[m->algorithm];
     const struct incident_step *known = x ? step_find(x, name) : NULL;
+    if (x && x->outlook.state == STATE(UNFOLDING)) {
+        x->outlook.state = STATE(DONE);
+        x->changed = true;
+    }
     if (!x || m->share != LIMITER__SHARE__ALONE || (known && !set_has(known->nodes, t->now.node)))
         return;
     uint32_t *counts = b->counts[m->algorithm];
@@ -123,7 +130,7 @@ static void add_to_burst(struct tracker *t, struct burst *b, const Limiter__Deci
     if (counts[LIMITER__OUTCOME__REFUSED] && m->rule && !t->in_task)
         append_limit(s, m);
     ARROW(t, x, tracker_input(t), .step = name, .count_repeats = true);
-    summarize_burst(x, b);
+    summarize_burst(t, x, b);
 }
 
 static void on_decision(struct tracker *t, const void *trace)
@@ -134,14 +141,13 @@ static void on_decision(struct tracker *t, const void *trace)
 
     if (!checked)
         on_counter_owner_timeout(t, m);
-    if (!checked || m->client || (unsigned)m->algorithm >= ALGORITHMS ||
-        (unsigned)m->outcome >= OUTCOMES)
+    if (m->client || (unsigned)m->algorithm >= ALGORITHMS || (unsigned)m->outcome >= OUTCOMES)
         return;
     for (struct burst *b = story->bursts; b < story->bursts + BURSTS_MAX; b++)
         if (m->number - b->first < b->size && b->boot == t->nodes[b->source].boot)
             add_to_burst(t, b, m);
     struct incident *x = incident_get(t, t->latest);
-    if (!x || x->verb != VERB(SET) ||
+    if (!checked || !x || x->verb != VERB(SET) ||
         !(x->nodes & (node_bit(t->now.node) | node_bit(t->nodes[t->now.node].input_from))))
         return;
     struct incident_step *s = step_add_event(x, "decisions", t->now);
@@ -151,9 +157,36 @@ static void on_decision(struct tracker *t, const void *trace)
              s->total ? COUNT(s->total, "of them", "of them") : "none");
 }
 
+/* With several gateways, another one may still check the request. */
+static void on_drop(struct tracker *t, const struct entry *drop)
+{
+    const struct story *story = t->state;
+    struct entry send;
+    if (set_size(t->members) != 2 || !timeline_get(t->timeline, drop->cause, &send) ||
+        send.head.body != BODY(SEND))
+        return;
+    const Limiter__Message *m = tracker_unpack_message(t, &limiter__message__descriptor, &send);
+    if (!m || m->kind_case != LIMITER__MESSAGE__KIND_REQUEST)
+        return;
+    for (const struct burst *b = story->bursts; b < story->bursts + BURSTS_MAX; b++) {
+        struct incident *x = incident_get(t, b->incident);
+        if (!x || m->request->number - b->first >= b->size || b->boot != send.boot)
+            continue;
+        struct incident_step *s = step_add_event(x, "dropped", t->now);
+        step_say(s, "n%u could not deliver %s, and it does not retry.", send.node,
+                 COUNT(s->count, "request", "requests"));
+        incident_result(x, STATE(FAILED), "%s never received %s", NAMES(t, send_recipients(&send)),
+                        b->size == 1 ? "the request" : COUNT(s->count, "request", "requests"));
+    }
+}
+
 static void on_event(struct tracker *t, const struct entry *e)
 {
     struct entry answer;
+    if (e->head.body == BODY(DROP))
+        on_drop(t, e);
+    if (e->head.body == BODY(SEND) && e->head.kind == LIMITER__MESSAGE__KIND_REQUEST)
+        ((struct story *)t->state)->evidence_since_ns = tracker_ago(t, MILLISECONDS(EVIDENCE_MS));
     if (t->latest && e->head.body == BODY(RECEIVE) &&
         e->head.kind == LIMITER__MESSAGE__KIND_ANSWER &&
         timeline_get(t->timeline, e->cause, &answer))
@@ -164,6 +197,17 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
 {
     if (x->verb == VERB(DO))
         ((struct story *)t->state)->command = x->id;
+}
+
+static struct phrase describe_obstacle(const struct tracker *t, uint32_t source, node_set gateways)
+{
+    if (!set_has(tracker_running(t), source))
+        return phrase_of("%s is not running", NAME(t, source));
+    return phrase_of("%s %s", agree(gateways, "it is", "they are"),
+                     !(gateways & ~t->down)           ? "down"
+                     : !(gateways & ~t->paused)       ? "paused"
+                     : gateways & ~tracker_running(t) ? "unreachable"
+                                                      : PHRASE("cut off from %s", NAME(t, source)));
 }
 
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
@@ -179,16 +223,12 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
         apart |= sharing & ~tracker_reachable(t, node) ? node_bit(node) : 0;
     o->state = state_when_working(x);
     CLAIM(t, x, o, OP(REQUEST), VERDICT(BLOCKED), gateways & ~reached,
-          set_has(tracker_running(t), source)
-              ? agree(gateways & ~reached, "that gateway is unreachable",
-                      "those gateways are unreachable")
-              : "the traffic generator is not running",
-          .verb = "be answered", .tolerable = reached != 0,
-          .scope = PHRASE("to %s", NAMES(t, gateways & ~reached)));
+          describe_obstacle(t, source, gateways & ~reached).text, .verb = "be answered",
+          .tolerable = reached != 0, .scope = PHRASE("to %s", NAMES(t, gateways & ~reached)));
     CLAIM(t, x, o, OP(REQUEST), VERDICT(WORKS), reached,
-          PHRASE("the %sgateways are reachable", reached == gateways ? "" : "other "),
-          .noun = "limit check", .verb = "continue", .scope = "",
-          .since_ns = tracker_ago(t, MILLISECONDS(EVIDENCE_MS)));
+          CLAUSE("%s can reach %s", NAME(t, source), NAMES(t, reached)), .noun = "rate limit check",
+          .verb = "continue", .scope = "",
+          .since_ns = ((const struct story *)t->state)->evidence_since_ns);
     if (apart)
         outlook_append(
             o, "A gateway that cannot reach the owner of the shared counter %s every request.",

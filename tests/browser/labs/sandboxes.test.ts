@@ -46,7 +46,7 @@ it('keeps its cluster, faults and results until Reset, which keeps only the resu
     expect(own.orrery('kill', 'n2')).toContain('kill n2');
     await page.getByText('You killed the limiter').waitFor();
     await press(page, 'Send a burst');
-    await page.getByRole('row', { name: /with your changes No result/ }).waitFor();
+    await page.getByRole('row', { name: /the limiter is down 0 0/ }).waitFor();
     const link = own.orrery('share', run).trim();
     await press(page, 'Reset');
     await expect.poll(() => runOf(page), polling).not.toBe(run);
@@ -57,7 +57,7 @@ it('keeps its cluster, faults and results until Reset, which keeps only the resu
     // A link replays the attempts. The browser version relies on this after a reload.
     await go(page, `#/link/${link}`);
     await press(page, 'What happened');
-    await page.getByText('Attempt 3 has no result').waitFor();
+    await page.getByRole('heading', { name: 'No request reached the server' }).waitFor();
     expect(await rows(page)).toHaveLength(3);
     expect(complaints).toEqual([]);
 });

@@ -4,6 +4,7 @@ import { Algorithm, Outcome, Reason, Role, Share, type Decision, type KeyView, t
 import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
 import { updateProcesses, processKinds, newProcess, type Process } from '../../model/processes';
+import { recordVerdict, trackDeliveries, type Delivery } from './deliveries';
 import { leakyBucket, levelAt, tokenBucket, type Fate, type Lane, type Rule, type Verdict } from './limits';
 
 export interface Gateway extends Process {
@@ -40,6 +41,7 @@ export interface RateLimit {
     burst: { from: number; to: number; event: number }; // numbers of the newest one
     bursts: Burst[]; // the newest of them, oldest first
     keys: string[];
+    deliveries: Delivery[];
 }
 
 const verdictsMax = 240;
@@ -115,7 +117,7 @@ function onDecision(s: RateLimit, h: Happening, d: Decision): RateLimit {
         number: Number(d.number), client: Number(d.client), fate, at, out: fate === 'acc' ? at : 0,
         level: Number(d.levelMilli) / 1000, retry: Number(d.retryAfterNs), wait: Number(d.waitNs), quantity: d.quantity, event: h.ordinal,
     };
-    let next = s;
+    let next = { ...s, deliveries: recordVerdict(s.deliveries, v) };
     // Where no algorithm decided, no state changed.
     if (d.reason === Reason.RULE && d.owner === 0)
         next = putLane(next, { ...g, algorithm: d.algorithm, share: d.share }, key, {
@@ -140,7 +142,8 @@ function onRelease(s: RateLimit, h: Happening, r: Release): RateLimit {
         const v = a.verdicts[h.node];
         return v && a.number === number && r.client === 0n ? { ...a, verdicts: { ...a.verdicts, [h.node]: left(v) } } : a;
     });
-    return { ...next, asked };
+    const queued = lane.verdicts.findLast(v => left(v) !== v);
+    return { ...next, asked, deliveries: recordVerdict(s.deliveries, queued && left(queued)) };
 }
 
 /** A view tells of keys that were judged before the first event that is known. */
@@ -205,7 +208,8 @@ function onTrace(s: RateLimit, h: Happening): RateLimit {
 export function apply(s: RateLimit, h: Happening): RateLimit {
     if (h.body === 'trace') return onTrace(s, h);
     const gateways = updateProcesses(s.gateways, h, fresh);
-    const next = gateways === s.gateways ? s : { ...s, gateways };
+    const deliveries = trackDeliveries(s.deliveries, h);
+    const next = gateways === s.gateways && deliveries === s.deliveries ? s : { ...s, gateways, deliveries };
     if (h.body === 'view') return h.message?.$typeName === 'limiter.NodeView' ? onView(next, h, h.message as NodeView) : next;
     const body = h.event.body;
     if (body.case === 'setting') return onSetting(next, h.node, body.value.settings);
@@ -231,7 +235,7 @@ export function isQueue(lane: Lane): boolean {
 }
 
 export const ratelimit: Reducer<RateLimit> = {
-    kinds: [...processKinds, 'setting', 'trace'],
-    initial: { gateways: {}, asked: [], burst: { from: 0, to: 0, event: 0 }, bursts: [], keys: [] },
+    kinds: [...processKinds, 'setting', 'trace', 'send', 'drop'],
+    initial: { gateways: {}, asked: [], burst: { from: 0, to: 0, event: 0 }, bursts: [], keys: [], deliveries: [] },
     apply,
 };

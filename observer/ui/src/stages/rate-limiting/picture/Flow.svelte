@@ -23,8 +23,9 @@
         scale: Scale;
         at: number;
         show: ReadonlySet<string>;
+        stopped?: string; // Why the limiter is not running, such as "paused".
     }
-    let { track, burst, flow, scale, at, show }: Props = $props();
+    let { track, burst, flow, scale, at, show, stopped = '' }: Props = $props();
 
     // These are fractions of a request's animation. The request reaches the limiter at 0.65, takes a token, and leaves
     // at 0.8.
@@ -78,7 +79,11 @@
         return interpolateClamped(inlet, destination(current), (phase - leaves) / (1 - leaves));
     });
 
-    const title = $derived(limiter === 'bucket' && !show.has('name') ? 'rate limiter' : algorithms[lane.algorithm]);
+    const title = $derived(
+        limiter === 'bucket' && !show.has('name')
+            ? 'rate limiter'
+            : `${algorithms[lane.algorithm]}${show.has('sandbox') ? ' limiter' : ''}`,
+    );
     const subtitle = $derived.by(() => {
         if (limiter === 'leaky') return `releases 1 request every ${duration(interval)}`;
         if (limiter === 'window') return 'timestamps of accepted requests';
@@ -86,6 +91,7 @@
         return `${lane.rule.count} requests per second on average`;
     });
     const level = $derived.by(() => {
+        if (stopped && stopped !== 'paused') return undefined;
         if (limiter === 'leaky') return [`${waiting.length - Number(released > 0)} of ${lane.rule.burst}`, 'queued'];
         if (limiter === 'window') return undefined;
         return [`${Math.max(0, Math.floor(tokensAt(lane, at)) - Number(paying))} of ${lane.rule.burst}`, 'tokens'];
@@ -93,9 +99,11 @@
 </script>
 
 <text class="title" x={gate.x} y={flow.top - font * 2.2} font-size={font * 1.3} text-anchor="middle">{title}</text>
-<text x={gate.x} y={flow.top - font * 0.8} font-size={font} text-anchor="middle">{subtitle}</text>
+<text class:rejected={stopped} x={gate.x} y={flow.top - font * 0.8} font-size={font} text-anchor="middle"
+    >{stopped || subtitle}</text
+>
 <path class="wire" d="M{gate.x} {machine.y + machine.h}V{gate.y}H{server.x - 2}m-8 -5l8 5l-8 5" />
-<path class="wire" d="M{client.x + client.w} {inlet.y}H{inlet.x}" />
+{#if !show.has('faulty-link')}<path class="wire" d="M{client.x + client.w} {inlet.y}H{inlet.x}" />{/if}
 {#if limiter === 'leaky'}
     <path class="wire" d="M{inlet.x} {inlet.y}V{machine.y}m-5 -8l5 8l5 -8" />
 {:else}
@@ -137,9 +145,13 @@
 <text class="strong" x={server.x + server.w / 2} y={server.y - font * 0.5} font-size={font} text-anchor="middle"
     >server</text
 >
-<text class="soft" x={server.x + server.w / 2} y={server.y - font * 1.6} font-size={font} text-anchor="middle"
-    >imaginary</text
->
+{#if !show.has('sandbox')}<text
+        class="soft"
+        x={server.x + server.w / 2}
+        y={server.y - font * 1.6}
+        font-size={font}
+        text-anchor="middle">imaginary</text
+    >{/if}
 
 {#each { length: lined }, i (i)}
     {@const spot = waitingPosition(i + 1.3 - Math.min(1, phase / reaches))}

@@ -8,7 +8,7 @@
         ...limiters,
         ...['name', 'refill', 'capacity', 'axis', 'busiest', 'first-second', 'gateways', 'shared'],
         ...['parameters', 'counting', 'compare', 'recent', 'sustained', 'sandbox'],
-        ...['client', 'server', 'rejected', 'formula', 'burst'], // Places that a caption can point at.
+        ...['client', 'server', 'rejected', 'formula', 'burst', 'link'], // Places that a caption can point at.
     ];
 
     export const liveView: LiveView<RateLimit> = {
@@ -48,6 +48,7 @@
         asking,
         live,
         attempt,
+        cluster,
         roleOf,
         term,
         onbead,
@@ -196,7 +197,7 @@
 </script>
 
 <svg class="picture limiting" data-term={term} {width} {height} aria-hidden="true">
-    {#if show.has('sandbox')}<Sandbox state={s} {at} {width} {height} {attempt} {beads} {onbead} />
+    {#if show.has('sandbox')}<Sandbox state={s} {at} {width} {height} {attempt} {cluster} {beads} {onbead} />
     {:else if show.has('recent')}<Recent state={s} {at} {width} {height} nameOf={roleOf} />
     {:else if show.has('gateways')}
         <Gateways state={s} nodes={sharers} {burst} box={page} {scale} shared={show.has('shared')} {roleOf} />
