@@ -368,12 +368,13 @@ sandbox:
         - {at: stock, if: "{at_orders} > 0 and {at_inventory} = 0", say: "Purchases got no further than the orders service, because the inventory service received none in time."}
         - {at: window, if: "{breaker} = 2 and {requests} > 0 and {at_inventory} = 0", say: "The breaker could not help, because it guards only the calls from the inventory service to the database."}
         - {of: hung, at: database-calls, if: "{disturbed} = 0", say: "The inventory service sent {calls|call|calls} to the hung database. Each waiting call held a thread in all three services."}
-        - {at: database-calls, if: "{disturbed} = 1 and {all_calls} > 0", say: "The inventory service tried {all_calls|call|calls} to the database, and {timeouts|purchase|purchases} timed out."}
+        - {at: purchases, if: "{disturbed} = 1 and {timeouts} > 0", say: "For {timeouts|purchase|purchases}, no result came within the [timeout]."}
+        - {at: page-views, if: "{views} > 0 and {shed} = 0", say: "Page views need only the frontend, but the client did not hear from it in time."}
         - {of: full, at: page-views, if: "{disturbed} = 0 and {trips} = 0 and {full.number} > 0", say: "Page views need no database, but after {full - hung} they found the frontend's [thread pool] full. This is a [cascading failure]."}
         - {at: page-views, if: "{disturbed} = 1 and {shed} > 0", say: "The frontend's [thread pool] filled up, so it rejected {shed|page view|page views}."}
         - {at: page-views, if: "{requests} > 0 and {views} = 0 and {stopped} = 0 and {timeouts} > 0", say: "Every page view found a free thread in the frontend, so the failure did not spread."}
         - {at: page-views, if: "{purchases} > 0 and {views} = 0 and {stopped} = 0 and {timeouts} = 0", say: "Purchases failed without waiting for the [timeout], so threads stayed free for page views."}
-        - {of: opened, at: purchases, if: "{disturbed} = 0 and {trips} = 1 and {opened - hung} > 0", say: "Timeouts opened the breaker after {opened - hung}. Purchases could then [fail fast], which freed threads for page views."}
+        - {of: opened, at: purchases, if: "{disturbed} = 0 and {trips} = 1 and {opened - hung} > 0", say: "Timeouts opened the breaker after {opened - hung}. Purchases could then [fail fast] instead of holding threads."}
         - {of: opened, at: purchases, if: "{disturbed} = 0 and {trips} > 1 and {opened - hung} > 0", say: "The breaker opened after {opened - hung}. It opened again when a trial call failed in the [half-open] state."}
         - {at: purchases, if: "{disturbed} = 1 and {stopped} > 0", say: "The breaker rejected {stopped|purchase|purchases} at once, without calling the database."}
         - {of: recovered, at: recovery, if: "{steady.number} > 0 and {rejected} = 0", say: "Purchases worked again {recovered - resumed} after the database resumed."}

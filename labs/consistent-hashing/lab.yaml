@@ -330,14 +330,14 @@ sandbox:
         - {as: emptiest, measure: emptiest}
         - {as: entries, measure: ring-entries}
       found:
-        - {if: "{announced} = 0", say: The request to remove server C has had no effect}
+        - {if: "{announced} = 0", say: The removal of server C has not started}
         - {if: "{finished} = 0", say: "The handoff is unfinished after moving {moved|key|keys}"}
         - {if: "{algorithm} = 1", say: "Removing one server moved {moved} keys"}
         - {if: "{fullest} > 115", say: "Only C's {moved} keys moved, but one server holds {fullest}"}
         - "Only C's {moved} keys moved, and no server is overloaded"
       tell:
         - {at: departed, if: "{announced} = 0", say: "You asked server C to leave, but server A, the coordinator, did not announce the change within 2 s."}
-        - {at: coordinator, if: "{announced} = 0", say: "A must hear from C, and every server must first finish any earlier handoff, such as the one that adds C back."}
+        - {at: coordinator, if: "{announced} = 0", say: "Server A must hear from C, and every server must first finish any earlier handoff, such as the one that adds C back."}
         - {of: removed, at: departed, if: "{adopted} > 0 and {algorithm} = 1", say: "You removed server C, so [hash mod N] now divides by a smaller N."}
         - {of: removed, at: departed, if: "{adopted} > 0 and {algorithm} = 2 and {points} = 1", say: "You removed server C, which had one position on the [hash ring]."}
         - {of: removed, at: departed, if: "{adopted} > 0 and {algorithm} = 2 and {points} > 1", say: "You removed server C and its {points} [virtual nodes]. How many keys they held is a matter of chance."}

@@ -296,7 +296,7 @@ sandbox:
     - name: burst
       label: Send a burst
       setup: # A restart empties the limiter's state.
-        - {do: restart n2, until: [{event: start node=n2}]}
+        - {do: restart n2, until: [{event: start node=n2}], within_ms: 3000, optional: true, waits_for: the limiter to restart}
         - {wait_ms: 200}
       steps:
         - do: do n1 burst 10
@@ -365,7 +365,7 @@ sandbox:
         - {at: bucket, if: "{crashes} > 0 and {released} < {delayed}", say: "The limiter went down and lost its queue. It released only {released} of {delayed|queued request|queued requests}."}
         - {at: bucket, if: "{crashes} = 0 and {released} < {delayed}", say: "The limiter had released only {released} of {delayed|queued request|queued requests} when the attempt ended."}
         - {at: link, if: "{checked} < {sent} and {dropped} > 0", say: "The limiter received {checked} of {sent|request|requests}. The client could not reach it, and does not retry."}
-        - {at: link, if: "{checked} < {sent} and {dropped} = 0", say: "The limiter had read {checked} of {sent|request|requests} when the attempt ended, and the client got no response to the rest."}
+        - {at: link, if: "{checked} < {sent} and {dropped} = 0", say: "The limiter had read {checked} of {sent|request|requests} when the attempt ended. Unread requests get no response."}
         - {at: client, if: "{silence} > 0", say: "The client gave up on the silent connection after {silence}."}
         - {at: client, if: "{answered} < {replied}", say: "The limiter sent {replied|response|responses}, but the client received {answered}."}
         - {at: server, if: "{sent} > 0 and {checked} = 0", say: "Every request must pass through the limiter, so it is a single point of failure."}

@@ -376,7 +376,7 @@ sandbox:
       - {if: "{logged} = 0", say: The database could not accept any writes}
       - {if: "{recoveries} > 0 and {lost} > 0", say: "The database lost {lost|acknowledged write|acknowledged writes}"}
       - {if: "{recoveries} = 1 and {time} >= 0 and {lost} = 0", say: "The nine writes took {time}, and all of them survived"}
-      - "The database acknowledged {acknowledged} of the nine writes"
+      - "The database acknowledged {acknowledged} of 9 writes"
     tell:
       - {at: pool, if: "{logged} = 0", say: "The database needs a running process and a working disk, and it has no replica that could take over."}
       - {at: waits, if: "{logged} > 0 and {acknowledged} < 9", say: "The database appended {logged|record|records} and acknowledged {acknowledged}. The client cannot tell whether the other writes took effect."}

@@ -128,6 +128,9 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
           "of 3 requests");
     STORY("limiter", {"shape=silent"}, {{"cut n1/n2", 20}, {"do n1 burst 1", 5000}},
           "sent one request", "never received the request", .nodes = 2);
+    STORY("limiter", {"shape=silent"},
+          {{"pause n2", 20}, {"do n1 burst 20", 500}, {"resume n2", 500}}, "resumed n2",
+          .expected = "20 requests that had been waiting", .nodes = 2);
     STORY("kv", {0}, {{"ask n1 SET x 1", 500}, {"do n1 checkpoint", 1000}}, "checkpoint",
           .expected = "one dirty page");
     STORY("breaker", {0}, {{"link n2 n3 --delay 20ms", 1000}, {"pause n5", 3000}}, "paused n5",

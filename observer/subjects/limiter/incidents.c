@@ -133,6 +133,22 @@ static void add_to_burst(struct tracker *t, struct burst *b, const Limiter__Deci
     summarize_burst(t, x, b);
 }
 
+/* Requests that waited for a repair arrive together, so the limiter treats them as a burst. */
+static void note_backlog(struct tracker *t, struct incident *x, const Limiter__Decision *m)
+{
+    struct entry receive, send;
+    if (!x || x->kind != KIND(REPAIR) || !timeline_get(t->timeline, tracker_input(t), &receive) ||
+        receive.head.body != BODY(RECEIVE) || !timeline_get(t->timeline, receive.cause, &send) ||
+        send.head.mono_ns >= x->root.ns ||
+        !cause_of_silence(t, send.node, t->now.node, send.head.mono_ns))
+        return;
+    struct incident_step *s = step_add_event(x, "backlog", t->now);
+    s->total += m->outcome == LIMITER__OUTCOME__REFUSED;
+    step_say(s, "%s checked %s that had been waiting, and rejected %s.", NAMES(t, s->nodes),
+             COUNT(s->count, "request", "requests"),
+             s->total ? PHRASE("%" PRIu64, s->total) : "none");
+}
+
 static void on_decision(struct tracker *t, const void *trace)
 {
     const Limiter__Decision *m = trace;
@@ -147,6 +163,7 @@ static void on_decision(struct tracker *t, const void *trace)
         if (m->number - b->first < b->size && b->boot == t->nodes[b->source].boot)
             add_to_burst(t, b, m);
     struct incident *x = incident_get(t, t->latest);
+    note_backlog(t, x, m);
     if (!checked || !x || x->verb != VERB(SET) ||
         !(x->nodes & (node_bit(t->now.node) | node_bit(t->nodes[t->now.node].input_from))))
         return;

@@ -54,7 +54,7 @@
             .join('');
     const spotOf = (bead: Bead): Point =>
         bead.at === 'recovery'
-            ? { x: Math.min(x(at) + 20, box.x + box.w + 14), y: y(1) }
+            ? { x: Math.min(x(at), box.x + box.w - 4), y: y(1) + font * 1.7 }
             : { x: box.x - 22, y: y(rows.indexOf(bead.at)) };
 </script>
 
@@ -91,4 +91,4 @@
         >{fromNs !== undefined ? `${second} s` : second > 0 ? `${second} s ago` : 'now'}</text
     >
 {/each}
-<Markers {beads} width={box.w + 1.4 * box.x} height={box.y + box.h} {spotOf} {onbead} />
+<Markers {beads} width={box.x + box.w + 12} height={box.y + box.h} {spotOf} {onbead} />

@@ -82,7 +82,7 @@
                 : { x: summary.x, y: summary.y + font * 3.8 };
         const fullest = rows.findIndex(({ count }) => count === Math.max(...loads.values()));
         const row = { coordinator: 0, departed: departingRow }[bead.at] ?? fullest;
-        return { x: left - 2 * r - 14, y: rowY(row) - r * (narrow ? 1.3 : 0.8) };
+        return narrow ? { x: width - 12, y: rowY(row) + 12 } : { x: left - 2 * r - 14, y: rowY(row) - r * 0.8 };
     }
 
     /** Returns the delay that all of a server's links have in common. */

@@ -178,7 +178,7 @@
         text-anchor="middle"
     >
         {accepted}
-        {limiter === 'leaky' ? 'released' : 'accepted'}
+        {limiter === 'leaky' ? (show.has('sandbox') ? 'forwarded' : 'released') : 'accepted'}
     </text>
 {/if}
 {#each { length: refused }, i (i)}<path class="cross" d={crossPath(rejectedPosition(i), r * 0.55)} />{/each}

@@ -41,7 +41,7 @@ export function drawWrites(s: Sketch, store: Store, fromNs: number, at: number):
     };
     const label = { align: 'start', size: 0.85 } as const;
     s.note('waits', center(chart).x, s.area.y + 0.7 * f, 'How long each write waited for its reply', titleStyle);
-    s.marker('outcomes', right(chart) + 2 * f, s.area.y + 0.7 * f);
+    s.marker('outcomes', right(chart) + 4 * f, s.area.y + 0.7 * f);
     s.text(s.area.x, center(row(ROWS)).y, 'fsync', { ...label, tone: 'green' });
     for (let i = 0; i <= ROWS; i++) s.rect(row(i), { tone: 'faint', fill: 0.1, stroke: 0 });
     for (const sync of store.syncs)
