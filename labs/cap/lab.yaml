@@ -257,8 +257,9 @@ controls:
 
 sandbox:
   intro: >-
-    Alice and Bob keep their meeting place on three replicas. Split the network, and choose whether an isolated replica
-    answers or refuses.
+    Alice and Bob keep their meeting place on three replicas. Choose whether an isolated replica answers or refuses.
+    Changing the design restarts the replicas.
+  explains_faults: true
   strip: show
   groups:
     - name: replicas
@@ -271,18 +272,20 @@ sandbox:
       protocol: caller
       count: 1
       roles: [{name: Alice, label: Al}]
-      settings: [name=Alice, every_ms=0, timeout_ms=1200, nodes=n1]
+      settings: [name=Alice, every_ms=0, timeout_ms=2000, nodes=n1]
       peers: [replicas, alice, bob]
     - name: bob
       protocol: caller
       count: 1
       roles: [{name: Bob, label: Bob}]
-      settings: [name=Bob, every_ms=0, timeout_ms=1200, nodes=n3]
+      settings: [name=Bob, every_ms=0, timeout_ms=2000, nodes=n3]
       peers: [replicas, alice, bob]
   breaks: [history/linearizable, cap/available]
   controls:
     - {kind: command, title: Alice writes “beach”, line: do n4 ask n1 SET x beach}
     - {kind: command, title: Bob reads, line: do n5 ask n3 GET x}
+    - {kind: command, title: Let Bob read here, group: replicas, line: do n5 ask NODE GET x}
+    - {kind: command, title: Let Bob write “cafe” here, group: replicas, line: do n5 ask NODE SET x cafe}
   show: [guarantees, recent]
   prepare:
     - wait_ms: 300
@@ -294,73 +297,111 @@ sandbox:
     - as: design
       label: Design
       choices: [{label: Answer (AP), value: always}, {label: Refuse (CP), value: sure}]
-      do: [link all all --no-cut, set n1-n3 mode=$design, restart n1-n3]
+      do: [set n1-n3 mode=$design, restart n1-n3]
     - as: isolated
       label: Isolate
       choices:
-        - {label: None, value: 0}
-        - {label: Replica 1, value: 1, do: "cut n1/n2,n3"}
-        - {label: Replica 2, value: 2, do: "cut n2/n1,n3"}
-        - {label: Replica 3, value: 3, do: "cut n3/n1,n2"}
+        - {label: None, value: 0, do: link all all --no-cut}
+        - {label: Replica 1, value: 1, do: ["cut n1/n2,n3", link n2 n3 --no-cut]}
+        - {label: Replica 2, value: 2, do: ["cut n2/n1,n3", link n1 n3 --no-cut]}
+        - {label: Replica 3, value: 3, do: ["cut n3/n1,n2", link n1 n2 --no-cut]}
   actions:
     - name: write
       label: Alice writes, then Bob reads
-      # The clients reconnect, and every replica stores "park" before the network splits again.
+      # The clients reconnect, and every replica stores "park" before the network splits again. The learner's faults
+      # could prevent that, so Alice then writes a value that no replica has seen.
       setup:
-        - {do: link all all --no-cut --delay 0, wait_ms: 300}
-        - {do: [do n4 ask n1 GET x, do n5 ask n3 GET x], until: [{event: caller.Told, count: 2}]}
-        - do: do n4 ask n1 SET x park
+        - {if: "{disturbed} = 0", do: link all all --no-cut --delay 0}
+        - wait_ms: 300
+        - {if: "{disturbed} = 0", do: [do n4 ask n1 GET x, do n5 ask n3 GET x], until: [{event: caller.Told, count: 2}], optional: true}
+        - if: "{disturbed} = 0"
+          do: do n4 ask n1 SET x park
           until:
             - {event: caller.Told node=n4}
             - {event: cap.Kept value=park from>0, count: 3, after: start}
           within_ms: 1500
           optional: true
-        - {do: do n5 ask n3 GET x, until: [{event: caller.Told node=n5}]}
+        - {if: "{disturbed} = 0", do: do n5 ask n3 GET x, until: [{event: caller.Told node=n5}], optional: true}
         - {if: "{isolated} = 1", do: "cut n1/n2,n3"}
         - {if: "{isolated} = 2", do: "cut n2/n1,n3"}
         - {if: "{isolated} = 3", do: "cut n3/n1,n2"}
         - {do: link all all --delay 30ms, wait_ms: 50}
       steps:
-        - do: do n4 ask n1 SET x zoo
-          until:
-            - {event: caller.Told node=n4, as: wrote, then: do n5 ask n3 GET x}
-            - {event: caller.Told node=n5, as: read}
-          within_ms: 3000
-        - {until: [{event: cap.Asked node=n3, after: wrote, as: asked}], within_ms: 100, optional: true}
+        - if: "{disturbed} = 1"
+          do: do n4 ask n1 SET x gate$attempt
+          until: [{event: caller.Asks node=n4, as: gate}, {event: caller.Told value=gate$attempt node=n4, as: wrote}]
+          waits_for: replica 1 to answer Alice
+          within_ms: 2300
+          optional: true
+        - if: "{disturbed} = 0"
+          do: do n4 ask n1 SET x zoo
+          until: [{event: caller.Told value=zoo node=n4, as: wrote}]
+          waits_for: replica 1 to answer Alice
+          within_ms: 2300
+          optional: true
+        - do: do n5 ask n3 GET x
+          until: [{event: caller.Asks node=n5, as: sent, catch: "request = number"}, {event: caller.Told node=n5 number=$request, as: read}]
+          waits_for: replica 3 to answer Bob
+          within_ms: 2300
+          optional: true
+        - {until: [{event: cap.Asked node=n3, after: sent, as: asked}], within_ms: 100, optional: true}
       readings:
-        - {as: acked, measure: "count event='caller.Told node=n4 outcome=answered'"}
-        - {as: answered, measure: "count event='caller.Told node=n5 outcome=answered'"}
-        - {as: old, measure: "count event='caller.Told node=n5 outcome=answered value!=zoo'"}
+        - {as: alice, measure: "count event='caller.Told node=n4'"}
+        - {as: bob, measure: "count event='caller.Told node=n5'"}
+        - {as: writes, measure: "count event='caller.Asks saves=true'"}
+        - {as: received, measure: "count event='cap.Asked node=n1 saves=true'", to: wrote}
+        - {as: doubtful, measure: "count event='cap.Refused node=n1 perhaps=true'"}
+        - {as: replies, measure: "count event='receive Found node=n3'", from: asked, to: read}
         - {as: errors, measure: "count event='caller.Told outcome!=answered'"}
+        # The second reading replaces the first if Alice wrote a gate.
+        - {as: old, measure: "count event='caller.Told node=n5 number=$request outcome=answered value!=zoo'"}
+        - {as: old, measure: "count event='caller.Told node=n5 number=$request outcome=answered value!=gate$attempt'", from: gate}
+      # An outcome is 0 for an answer, 1 for an error and 2 for a timeout.
       found:
-        - {if: "{acked} = 0", say: Alice could not write}
-        - {if: "{answered} = 0", say: Bob got an error instead of a stale read}
-        - {if: "{old} = 1", say: Bob got a stale read}
-        - Bob read the new value in {read.took_ns}
+        - {if: "{alice} = 0", say: Alice could not write}
+        - {if: "{wrote.outcome} > 0 and {read.outcome} > 0", say: "Alice's write and Bob's read both failed"}
+        - {if: "{wrote.outcome} > 0", say: "Alice's write was not acknowledged"}
+        - {if: "{read.outcome} = 2", say: Bob got no answer}
+        - {if: "{read.outcome} = 1 and {disturbed} = 0", say: Bob got an error instead of a stale read}
+        - {if: "{read.outcome} = 1", say: Replica 3 refused to risk a stale read}
+        - {if: "{wrote.outcome} = 0 and {old} = 1 and {writes} = 1", say: Bob got a stale read}
+        - {if: "{read.outcome} = 0 and {old} = 0", say: "Bob read the new value in {read.took_ns}"}
+        - {if: "{read.outcome} = 0", say: "Bob read “{read.value}”"}
+        - Bob could not read
       tell:
-        - {of: wrote, at: alice, if: "{acked} = 1 and {design} = 1", say: "Replica 1 acknowledged “zoo” without waiting for the other replicas."}
-        - {of: wrote, at: alice, if: "{acked} = 1 and {design} = 2", say: "Alice's write succeeded, because replica 1 reached a [quorum]."}
-        - {of: wrote, at: alice, if: "{acked} = 0", say: "Alice's write was not acknowledged. She got an error after {wrote.took_ns}."}
-        - {of: asked, if: "{design} = 1 and {old} = 1", say: "The update had not reached replica 3, which answered anyway."}
-        - {of: asked, if: "{design} = 1 and {old} = 0", say: "The update reached replica 3 before Bob's request did."}
-        - {of: asked, if: "{design} = 2 and {isolated} = 3", say: "Replica 3 asked the others for the latest value, but the [partition] blocked its messages."}
-        - {of: asked, if: "{design} = 2 and {isolated} != 3", say: "Replica 3 first asked the others for the latest value, which costs an extra round trip."}
-        - {of: read, at: bob, if: "{answered} = 0", say: "Bob got an error after {read.took_ns}, because replica 3 could not rule out a newer write."}
-        - {of: read, at: bob, if: "{acked} = 1 and {old} = 1", say: "Bob waited only {read.took_ns}, but “{read.value}” was a [stale read]."}
-        - {of: read, at: bob, if: "{acked} = 0 and {old} = 1", say: "Bob read “{read.value}”, which is still the latest acknowledged value."}
-        - {of: read, at: bob, if: "{answered} = 1 and {old} = 0", say: "Bob read “zoo” after {read.took_ns}."}
+        - {at: alice, if: "{alice} = 0", say: "Alice's client was not running, so she could not complete a write."}
+        - {at: bob, if: "{bob} = 0", say: "Bob's client was not running, so he could not complete a read."}
+        - {of: wrote, at: alice, if: "{wrote.outcome} = 0 and {design} = 1", say: "Replica 1 acknowledged “{wrote.value}” without waiting for the other replicas."}
+        - {at: alice, if: "{wrote.outcome} = 0 and {design} = 2", say: "Alice's write of “{wrote.value}” succeeded, because replica 1 reached a [quorum]."}
+        - {at: alice, if: "{wrote.outcome} = 1 and {doubtful} = 0", say: "Replica 1 rejected “{wrote.value}”, because it could not reach a [quorum] within 500 ms."}
+        - {at: alice, if: "{wrote.outcome} = 1 and {doubtful} > 0", say: "No [quorum] stored “{wrote.value}” in time. Alice got an error, but her write may still take effect."}
+        - {at: alice, if: "{wrote.outcome} = 2 and {received} = 0", say: "Alice timed out after {wrote.took_ns}, because replica 1 had not received her write."}
+        - {at: alice, if: "{wrote.outcome} = 2 and {received} > 0", say: "Replica 1 received the write, but Alice timed out after {wrote.took_ns} without an answer."}
+        - {of: asked, if: "{design} = 1 and {wrote.outcome} = 0 and {old} = 1 and {writes} = 1", say: "The update had not reached replica 3, which answered anyway."}
+        - {if: "{design} = 1 and {alice} > 0 and {read.outcome} = 0 and {old} = 0", say: "The update reached replica 3 before Bob's request did."}
+        - {if: "{read.outcome} = 1 and {isolated} = 3 and {disturbed} = 0", say: "Replica 3 queried the others for the latest value, but the [partition] blocked its messages."}
+        - {if: "{read.outcome} = 1 and {disturbed} = 1", say: "Replica 3 needed one other replica to confirm the latest value, but neither did within 500 ms."}
+        - {if: "{design} = 2 and {read.outcome} = 0 and {replies} > 0", say: "Replica 3 first queried the others for the latest value, which costs an extra round trip."}
+        - {of: read, at: bob, if: "{read.outcome} = 1", say: "Bob got an error after {read.took_ns}, because replica 3 could not rule out a newer write."}
+        - {at: bob, if: "{read.outcome} = 2", say: "Bob timed out after {read.took_ns} without an answer from replica 3. He does not try another replica."}
+        - {at: bob, if: "{wrote.outcome} = 0 and {old} = 1 and {writes} = 1", say: "Bob got “{read.value}” after {read.took_ns}, which was a [stale read]."}
+        - {at: bob, if: "{wrote.outcome} > 0 and {old} = 1", say: "Bob could still read, and got “{read.value}” after {read.took_ns}."}
+        - {at: bob, if: "{read.outcome} = 0 and {old} = 0", say: "Bob read “{read.value}” after {read.took_ns}."}
       row:
+        - {if: "{disturbed} = 1 and {isolated} = 0", say: "{design}"}
         - {if: "{design} = 1 and {isolated} = 0", say: "AP, no partition"}
         - {if: "{isolated} = 0", say: "CP, no partition"}
         - {if: "{design} = 1", say: "AP, {isolated} isolated"}
         - "CP, {isolated} isolated"
   results:
     # The old value is stale only if the new one was acknowledged.
-    - {title: Stale reads, better: lower, say: [{if: "{acked} = 0", say: "{acked}"}, "{old}"]}
+    - title: Stale reads
+      better: lower
+      say: [{if: "{wrote.outcome} = 0 and {writes} = 1", say: "{old}"}, {if: "{old} = 0", say: "{old}"}, {if: "{disturbed} = 0", say: "0"}]
     - {title: Errors, better: lower, say: "{errors}"}
-    - {title: Bob waited, better: lower, say: "{read.took_ns}"}
+    - {title: Bob waited, say: "{read.took_ns}"}
   experiments:
-    - {goal: Give Bob a stale read., reached: "{acked} = 1 and {old} = 1", show_me: isolated=3}
+    - {goal: Give Bob a stale read., reached: "{wrote.outcome} = 0 and {old} = 1", show_me: isolated=3}
     - {goal: Prevent the stale read while replica 3 is isolated., reached: "{isolated} = 3 and {old} = 0", show_me: design=sure isolated=3}
     - goal: Keep the CP design, but isolate no replica. What does consistency cost when nothing is broken?
       reached: "{design} = 2 and {isolated} = 0 and {errors} = 0"

@@ -43,8 +43,9 @@ struct call {
 };
 
 struct story {
+    node_set in_use; /* The replicas that have received a request. */
     struct key keys[KEYS_MAX];
-    struct call calls[NODE_SET_SIZE][CALLS_MAX];
+    struct call calls[NODE_SET_SIZE][CALLS_MAX]; /* The requests of each replica and client. */
 };
 
 static uint32_t hash_of(ProtobufCBinaryData data)
@@ -108,7 +109,7 @@ static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node
 static void on_request_started(struct tracker *t, const void *trace)
 {
     const Cap__Asked *m = trace;
-
+    ((struct story *)t->state)->in_use |= node_bit(t->now.node);
     struct key *k = find_or_reset_key_slot(t, m->key);
     struct call *c = &calls_of(t, t->now.node)[m->call % CALLS_MAX];
     *c = (struct call){.number = m->call,
@@ -265,9 +266,45 @@ static void on_request_rejected(struct tracker *t, const void *trace)
     }
 }
 
-static void describe_client_timeout(struct tracker *t, const void *trace)
+static void on_client_request(struct tracker *t, const void *trace)
+{
+    const Caller__Asks *m = trace;
+    if (t->in_lab_sandbox && m->n_replicas == 1)
+        calls_of(t, t->now.node)[m->number % CALLS_MAX] = (struct call){
+            .number = m->number, .incident = incident_id(current_request_incident(t))};
+}
+
+/* The client also waits for the reply's return trip, which the replica's own timing leaves out. */
+static void describe_client_wait(struct tracker *t, const Caller__Told *m)
+{
+    const struct call *c = find_call(t, m->number);
+    struct incident *x = c ? incident_get(t, c->incident) : NULL;
+    if (!x)
+        return;
+    if (m->outcome == CALLER__OUTCOME__SILENT) {
+        step_say(step_add_event(x, "gave up", t->now),
+                 "%s timed out after %s without an answer from n%u.", NAME(t, t->now.node),
+                 DURATION(m->took_ns), m->replica);
+        incident_result(x, STATE(FAILED), "%s got no answer", NAME(t, t->now.node));
+        return;
+    }
+    step_say(step_add_event(x, "returned", t->now), "%s got the reply after waiting %s.",
+             NAME(t, t->now.node), DURATION(m->took_ns));
+    band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns,
+             PHRASE("answered in %s", DURATION(m->took_ns)));
+    if (m->outcome == CALLER__OUTCOME__ANSWERED)
+        incident_result(
+            x, STATE(DONE), "%s %s %s in %s", NAME(t, t->now.node), m->saves ? "wrote" : "read",
+            m->value.len ? PHRASE("\"%s\"", DATA(m->value)) : "no value", DURATION(m->took_ns));
+    else if (!x->effect)
+        incident_result(x, STATE(FAILED), "%s got an error after %s", NAME(t, t->now.node),
+                        DURATION(m->took_ns));
+}
+
+static void on_client_finished(struct tracker *t, const void *trace)
 {
     const Caller__Told *m = trace;
+    describe_client_wait(t, m);
     struct incident *x =
         m->outcome == CALLER__OUTCOME__SILENT
             ? cause_of_no_reply(t, t->now.node, node_bit(m->replica), tracker_ago(t, m->took_ns))
@@ -284,6 +321,9 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
              apart = 0;
     bool faulty_disk = false;
     const unsigned both = OP(READ) | OP(WRITE);
+    const struct story *story = t->state;
+    /* A lab's clients do not fail over, so a stopped replica blocks the clients that use it. */
+    node_set stopped = t->in_lab_sandbox ? story->in_use & ~running : 0;
     FOR_NODES (node, running) {
         node_set present = tracker_reachable(t, node) & t->members;
         if (mode_of(t, node) == CAP__WAY__SURE) {
@@ -301,6 +341,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
           "a replica that cannot reach a majority must reject requests to stay consistent");
     CLAIM(t, x, o, both, VERDICT(WORKS), consistent & ~blocked,
           "a majority of the replicas is reachable",
+          .scope = stopped ? PHRASE("through %s", NAMES(t, consistent & ~blocked)) : NULL,
           .caveat = faulty_disk && t->requests.failed > x->requests_before.failed
                         ? "a read can get stuck behind a write to a faulty disk"
                         : NULL);
@@ -310,7 +351,11 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
           PHRASE("the primary, n%u, is reachable", primary));
     CLAIM(t, x, o, OP(READ), VERDICT(WORKS), backups, "each replica answers reads on its own");
     CLAIM(t, x, o, both, VERDICT(WORKS), running & ~consistent & ~backups,
-          "each replica answers on its own");
+          "each replica answers on its own",
+          .scope =
+              stopped ? PHRASE("through %s", NAMES(t, running & ~consistent & ~backups)) : NULL);
+    CLAIM(t, x, o, both, VERDICT(BLOCKED), stopped,
+          PHRASE("%s not running", agree(stopped, "it is", "they are")));
     if (apart & ~consistent)
         outlook_append(o, "A replica that is cut off may serve stale reads.");
 }
@@ -320,7 +365,8 @@ static const struct trace_handler traces[] = {
     {&cap__asked__descriptor, on_request_started, NULL},
     {&cap__answered__descriptor, on_request_answered, NULL},
     {&cap__refused__descriptor, on_request_rejected, NULL},
-    {&caller__told__descriptor, describe_client_timeout, NULL},
+    {&caller__asks__descriptor, on_client_request, NULL},
+    {&caller__told__descriptor, on_client_finished, NULL},
     {0},
 };
 

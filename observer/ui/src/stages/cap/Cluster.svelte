@@ -2,10 +2,12 @@
      messages. -->
 <script lang="ts">
     import { isDead } from '../../model/processes';
+    import { linkState, type ClusterState } from '../shared/cluster';
     import { progress, type Trip } from '../shared/flights';
     import { distance, pointBetween, textWidth } from '../shared/geometry';
     import { fitText } from '../shared/labels';
     import { isCut } from '../shared/links';
+    import Link from '../shared/Link.svelte';
     import Message from '../shared/Message.svelte';
     import { clientNodes, replicaValue, type Cap, type Store, type ClientRequest } from './cap';
     import { linkBetween, type Box, type Layout } from './layout';
@@ -17,6 +19,7 @@
         store: Store;
         layout: Layout;
         nameOf: (node: number) => string;
+        cluster?: ClusterState | undefined; // Set in the live view, which labels stopped nodes itself.
         title?: string;
         // The messages at the end of the replay, used to look up arrival times.
         known?: readonly Trip[] | undefined;
@@ -33,6 +36,7 @@
         store,
         layout,
         nameOf,
+        cluster,
         title = '',
         known,
         writesOnly = false,
@@ -51,12 +55,18 @@
         replicas.flatMap(([a, boxA], i) =>
             replicas.slice(i + 1).map(([b, boxB]) => ({
                 ...linkBetween(boxA, boxB),
-                ends: `${a} ${b}`,
+                a,
+                b,
                 cut: isCut(s.cuts, a, b),
                 across: boxA.y !== boxB.y,
             })),
         ),
     );
+
+    function isDegraded(a: number, b: number): boolean {
+        const link = cluster && linkState(cluster, a, b);
+        return !!link && (link.cut || link.delayNs > 0 || link.loss > 0);
+    }
 
     function displayedRequest(client: number): ClientRequest | undefined {
         if (since === 0) return lastRequest(s, store, client, writesOnly);
@@ -77,6 +87,7 @@
             const [a, b] = [endpointBox(flight.from, flight.to), endpointBox(flight.to, flight.from)];
             if (!a || !b) return [];
             const line = linkBetween(a, b);
+            const stalled = !!cluster && !flight.ended && s.processes[flight.to]?.life !== 'running';
             // Show the label only if it leaves room for the arrowhead, or for the cross that marks a lost message.
             const extent = a.y === b.y ? textWidth(flight.label, 12 * k) + 12 : 12 * k + 8;
             const fits = distance(line.from, line.to) * (flight.lost ? 0.5 : 1) > extent + (flight.lost ? 20 : 12);
@@ -98,6 +109,7 @@
                 {
                     flight,
                     line,
+                    stalled,
                     color,
                     label: fits && !isDuplicate && !hidesArrow ? fitText(120, 12, flight.label) : '',
                 },
@@ -119,8 +131,18 @@
 
 <g class="cluster" text-anchor="middle">
     <text class="strong" x={layout.x} y={layout.title} font-size={14 * k}>{title}</text>
-    {#each links as { from, to, ends, cut, across }, i (i)}
-        <path class="link" class:cut data-link={ends} d={`M${from.x} ${from.y}L${to.x} ${to.y}`} />
+    {#each links as { from, to, a, b, cut, across }, i (i)}
+        {#if !cut && isDegraded(a, b)}
+            {@const { x, y } = pointBetween(from, to, 0.5)}
+            <Link
+                {a}
+                {b}
+                {from}
+                {to}
+                {cluster}
+                labelAt={across ? { x: x + Math.sign(x - layout.x) * 62, y: y + 10 } : { x, y: y - 22 }}
+            />
+        {:else}<path class="link" class:cut data-link="{a} {b}" d={`M${from.x} ${from.y}L${to.x} ${to.y}`} />{/if}
         {#if cut && !(isSplit && across)}
             {@const middle = pointBetween(from, to, 0.5)}
             {@const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI}
@@ -142,8 +164,18 @@
         {@const box = layout.clients[clients.indexOf(client)] ?? layout.clients[0]}
         {@const request = displayedRequest(client)}
         {@const result = request && describeResult(s, store, request)}
-        {@const replica = layout.replicas.get(lastUsedReplica(s, store, client) ?? 0)}
-        {#if replica}<path class="link" d={`M${replica.x} ${box.y}V${replica.y}`} />{/if}
+        {@const server = lastUsedReplica(s, store, client) ?? 0}
+        {@const replica = layout.replicas.get(server)}
+        {#if replica && isDegraded(client, server)}
+            {@const line = linkBetween({ ...box, x: replica.x }, replica)}
+            <Link
+                a={client}
+                b={server}
+                {...line}
+                {cluster}
+                labelAt={{ x: replica.x - 70, y: (line.from.y + line.to.y) / 2 }}
+            />
+        {:else if replica}<path class="link" d={`M${replica.x} ${box.y}V${replica.y}`} />{/if}
         <g class="client" class:failed={result?.bad}>
             {@render outline(client, box, box.height / 2)}
             <text x={box.x} y={box.y + 4.7 * k} font-size={13.5 * k}
@@ -175,21 +207,24 @@
             <text x={box.x} y={box.y - 5 * k} font-size={12 * k}
                 >{identified
                     ? `${nameOf(node)}${store.primary === node && box.width >= 60 ? ', primary' : ''}`
-                    : isDead(life)
-                      ? 'crashed'
-                      : life === 'paused'
-                        ? 'paused'
-                        : name}</text
+                    : cluster
+                      ? name
+                      : isDead(life)
+                        ? 'crashed'
+                        : life === 'paused'
+                          ? 'paused'
+                          : name}</text
             >
             <text class="value" x={box.x} y={box.y + 13 * k} font-size={18 * k}
                 >{value.length > 7 ? `${value.slice(0, 6)}…` : value}</text
             >
         </g>
     {/each}
-    {#each messages as { flight, line, color, label } (`${flight.send} ${flight.to}`)}
+    {#each messages as { flight, line, stalled, color, label } (`${flight.send} ${flight.to}`)}
         <Message
             {...line}
-            progress={progress(flight, at, known ?? s.flights)}
+            progress={Math.min(cluster && !flight.ended ? 0.75 : 1, progress(flight, at, known ?? s.flights))}
+            dashed={stalled}
             lost={flight.lost}
             {label}
             {color}

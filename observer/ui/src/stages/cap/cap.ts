@@ -7,6 +7,7 @@ import type { Message as RaftMessage } from '../../wire/gen/raft_pb';
 import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
 import { updateProcesses, processKinds, newProcess, type Process } from '../../model/processes';
+import { processLabel } from '../shared/cluster';
 import { updateFlights, flightKinds, hasArrived, estimateLatency, type Flight } from '../shared/flights';
 import { afterCommand, type Cuts } from '../shared/links';
 import {
@@ -36,6 +37,8 @@ export interface ClientRequest {
     startedAt: number;
     finishedAt: number; // Zero while the request is pending.
     refused: boolean; // The request failed or timed out.
+    timedOut?: boolean;
+    replicaStopped?: boolean; // The replica was not running when the request ended.
     stale: boolean;
     networkDelay: number; // The one-way delay of the response.
     newestEvent: number; // The event that acknowledged `newest`.
@@ -250,6 +253,8 @@ function onClientResponse(s: Cap, h: Happening, m: Told): Cap {
         value,
         finishedAt: h.ns,
         refused,
+        timedOut: m.outcome === Outcome.SILENT,
+        replicaStopped: processLabel(s.processes[m.replica]) !== '',
         stale: !m.saves && !refused && isStaleRead(s, request, key, value),
         networkDelay: reply ? estimateLatency(reply, s.flights) : 0,
         event: h.ordinal,

@@ -34,7 +34,7 @@ export function describeResult(s: Cap, store: Store, t: ClientRequest): Result {
     // Highlight a rejected write only until the network next changes, for example when the partition heals.
     if (t.refused && t.isWrite)
         return { text: `could not write “${t.value}”`, bad: t.startedAt >= (s.periods.at(-1)?.at ?? 0) };
-    if (t.refused) return { text: 'gets an error', bad: true };
+    if (t.refused) return { text: t.timedOut ? 'gets no answer' : 'gets an error', bad: true };
     if (!t.isWrite) return { text: `reads “${t.value}”${t.stale ? ' (stale)' : ''}`, bad: t.stale };
     const isLost = store.members.every((node) => replicaValue(s, node) !== t.value);
     return { text: `wrote “${t.value}”${isLost ? ' (overwritten)' : ''}`, bad: isLost };
@@ -69,7 +69,12 @@ export function visibleMessages(
             // visible until then.
             progress(f, at, known) > 0.1,
     );
-    return [...new Map(current.map((f) => [[f.from, f.to].sort((a, b) => a - b).join(), f])).values()];
+    const isTooLate = (f: Flight<MessageDetails>): boolean => {
+        const rejectedAt = s.rejectedAt[f.to] ?? 0;
+        return f.kind === 'query' && !!f.reply && rejectedAt > since && rejectedAt < (f.ended || at);
+    };
+    const newest = new Map(current.map((f) => [[f.from, f.to].sort((a, b) => a - b).join(), f]));
+    return [...newest.values()].map((f) => (isTooLate(f) ? { ...f, label: 'too late', failed: true } : f));
 }
 
 /** Returns the replica that received a request, and the other replicas that it has reached so far while serving the

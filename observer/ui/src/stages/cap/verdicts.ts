@@ -24,12 +24,17 @@ export function checkGuarantees(s: Cap, store: Store, fromNs = 0): Verdicts {
     const everyClientAnswered =
         new Set(served.map((t) => t.client)).size >= Math.min(2, Object.keys(s.clientNames).length);
     // A replica also rejects requests from the toolbar and from real clients, which are not in `requests`.
-    const rejected = recent.some((t) => t.refused) || store.members.some((node) => (s.rejectedAt[node] ?? 0) > since);
+    // CAP's availability concerns only the replicas that are running.
+    const rejected =
+        recent.some((t) => t.refused && !t.replicaStopped) ||
+        store.members.some((node) => (s.rejectedAt[node] ?? 0) > since);
     return {
-        available: rejected ? false : (everySideAnswered && everyClientAnswered) || undefined,
+        available: rejected
+            ? false
+            : (everySideAnswered && everyClientAnswered && !recent.some((t) => t.refused)) || undefined,
         consistent: recent.some((t) => t.stale)
             ? false
-            : recent.some((t) => !t.isWrite && t.startedAt >= since) || undefined,
+            : recent.some((t) => !t.isWrite && !t.replicaStopped && t.startedAt >= since) || undefined,
     };
 }
 

@@ -129,7 +129,11 @@
             layout: layoutCluster(view.store.members, { ...column, left: margin + i * column.width }),
         }));
     });
-    const since = $derived(show.has('recent') ? Math.max(s.periods.at(-1)?.at ?? 0, attempt?.fromNs ?? 0) : 0);
+    // Outside an attempt, a crash or a repair also makes the earlier responses obsolete.
+    const processChanges = $derived(sandbox && !attempt?.value ? Object.values(s.processes).map((p) => p.since) : []);
+    const since = $derived(
+        show.has('recent') ? Math.max(s.periods.at(-1)?.at ?? 0, attempt?.fromNs ?? 0, ...processChanges) : 0,
+    );
     const known = $derived(end?.()?.state.flights);
 
     const latestStoreRequest = (state: Cap, store: Store): ClientRequest | undefined =>
@@ -212,6 +216,7 @@
             {layout}
             {title}
             {known}
+            {cluster}
             {nameOf}
             writesOnly={show.has('writes')}
             identified={!!cluster && !sandbox}
