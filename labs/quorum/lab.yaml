@@ -287,6 +287,7 @@ sandbox:
   intro: >-
     The writer is close to replica A, and the reader is close to replica C. Choose how many of the three replicas each
     request waits for.
+  explains_faults: true
   strip: show
   groups:
     - protocol: quorum
@@ -296,52 +297,96 @@ sandbox:
   invariants:
     - {text: Every acknowledged write is stored on at least W replicas, checker: quorum, invariant: confirmed}
   controls:
-    - {kind: command, title: Kill replica B, line: kill n2}
     - {kind: command, title: Write, line: do n4 ask SET x new}
     - {kind: command, title: Read, line: do n5 ask GET x}
   prepare:
-    do: do n4 ask SET x old W 3
-    until: [{event: quorum.Confirmed}]
+    - {do: do n4 ask SET x old W 3, until: [{event: quorum.Confirmed}]}
+    - {do: do n5 ask GET x, until: [{event: quorum.Answered}]}
+    - do: [link n4 n1 --delay 20ms, link n4 n2 --delay 100ms, link n4 n3 --delay 400ms]
+    - do: [link n5 n3 --delay 20ms, link n5 n2 --delay 100ms, link n5 n1 --delay 400ms]
   dials:
-    # The delays are repeated here, because healing the network removes them.
     - as: w
       label: Write quorum (W)
       choices: [{label: "1", value: 1}, {label: "2", value: 2}, {label: "3", value: 3}]
-      do: [set all w=$w, link n4 n1 --delay 20ms, link n4 n2 --delay 100ms, link n4 n3 --delay 400ms]
+      do: set all w=$w
     - as: r
       label: Read quorum (R)
       choices: [{label: "1", value: 1}, {label: "2", value: 2}, {label: "3", value: 3}]
-      do: [set all r=$r, link n5 n3 --delay 20ms, link n5 n2 --delay 100ms, link n5 n1 --delay 400ms]
+      do: set all r=$r
   actions:
     - name: write
       label: Write, then read
       setup: {wait_ms: 400} # The previous write reaches every replica.
       steps:
-        do: do n4 ask SET x new
-        until:
-          - {event: quorum.Confirmed node=n4, as: wrote, catch: "version = writes", then: do n5 ask GET x}
-          - {event: quorum.Answered node=n5, as: read}
-        within_ms: 3000
+        - do: do n4 ask SET x edit$attempt
+          until: [{event: quorum.Asked node=n4, as: began, catch: "put = call"}, {event: reply node=n4, as: wrote}]
+          waits_for: a write quorum
+          within_ms: 2300
+          optional: true
+        - do: do n5 ask GET x
+          until: [{event: quorum.Asked node=n5, as: asked, catch: "get = call"}, {event: reply node=n5, as: read}]
+          waits_for: a read quorum
+          within_ms: 2300
+          optional: true
+        # These replies have already arrived, if they ever will. Each one completed a quorum.
+        - until:
+            - {event: receive Done node=n4 call=$put, after: began, count_from: w, catch: "acker = from"}
+            - {event: receive Found node=n5 call=$get, after: asked, count_from: r, catch: "replier = from"}
+          within_ms: 100
+          optional: true
+      hold: read
       readings:
-        - {as: stale, measure: "count event='quorum.Answered node=n5 writes<$version'"}
+        - {as: writes, measure: "count event='reply node=n4'"}
+        - {as: reads, measure: "count event='reply node=n5'"}
+        - {as: acked, measure: "count event='quorum.Confirmed node=n4 call=$put'", to: wrote}
+        - {as: answered, measure: "count event='quorum.Answered node=n5 call=$get'", to: read}
+        - {as: fresh, measure: "count event='quorum.Answered node=n5 call=$get versions.value=edit$attempt'"}
+        - {as: stored, measure: "count event='quorum.Stored coordinator=4 call=$put'", to: wrote}
+        - {as: replies, measure: "count event='receive Found node=n5 call=$get'", to: read}
+        - {as: ack_a, measure: "count event='receive Done node=n4 call=$put from=1'", to: wrote}
+        - {as: ack_b, measure: "count event='receive Done node=n4 call=$put from=2'", to: wrote}
+        - {as: reply_b, measure: "count event='receive Found node=n5 call=$get from=2'", to: read}
+        - {as: reply_c, measure: "count event='receive Found node=n5 call=$get from=3'", to: read}
       found:
-        - {if: "{stale} > 0", say: The read missed an acknowledged write}
-        - The read returned the new version
+        - {if: "{writes} = 0", say: The write did not finish}
+        - {if: "{reads} = 0", say: The read did not finish}
+        - {if: "{acked} = 0 and {answered} = 0", say: Neither request reached its quorum}
+        - {if: "{acked} = 0 and {fresh} = 1", say: "The write failed, but the read returned it"}
+        - {if: "{acked} = 0", say: The write did not reach its quorum}
+        - {if: "{answered} = 0", say: The read did not reach its quorum}
+        - {if: "{fresh} = 1", say: The read returned the new version}
+        - {if: "{writes} > 1", say: The read returned a different write}
+        - The read missed an acknowledged write
       tell:
-        - {of: wrote, at: writer, say: "The writer waited {wrote.took_ns} for {w|replica|replicas} to store version {wrote.writes}."}
-        - {of: read, at: reader, say: "The reader waited {read.took_ns} for {r|reply|replies} and got version {read.writes}."}
-        - {of: read, at: sizes, if: "{stale} > 0", say: "The two quorums had no replica in common, so this was a [stale read]."}
-        - {of: read, at: sizes, if: "{stale} = 0 and {w} = 1 and {r} < 3", say: "The timing was lucky. R + W is not greater than 3, so the quorums need not overlap."}
-        - {of: read, at: sizes, if: "{stale} = 0 and {w} = 2 and {r} = 1", say: "The timing was lucky. R + W is not greater than 3, so the quorums need not overlap."}
-        - {of: read, at: sizes, if: "{stale} = 0 and {w} = 2 and {r} = 2", say: "Two [majorities] always overlap, and neither needs the slowest replica."}
-        - {of: read, at: sizes, if: "{stale} = 0 and {w} = 3", say: "These quorums always overlap, but one crashed replica would block all writes."}
-        - {of: read, at: sizes, if: "{stale} = 0 and {w} < 3 and {r} = 3", say: "These quorums always overlap, but one crashed replica would block all reads."}
+        - {at: writer, if: "{writes} = 0", say: "The writer was stopped, or was still busy with an earlier request."}
+        - {at: reader, if: "{reads} = 0", say: "The reader was stopped, or was still busy with an earlier request."}
+        - {of: wrote, at: writer, if: "{acked} = 1 and {ack_a} > 0 and {acker} <= {w}", say: "The writer waited {wrote - began} for {w|acknowledgment|acknowledgments}. {acker} completed the quorum."}
+        - {at: writer, if: "{acked} = 1 and {ack_a} = 0", say: "The writer had no answer from nearby replica A, so it waited {wrote - began} for {acker}."}
+        - {at: writer, if: "{acked} = 1 and {ack_a} > 0 and {ack_b} = 0 and {acker} = 3", say: "The writer had no answer from replica B, so it waited {wrote - began} for distant replica C."}
+        - {at: writer, if: "{acked} = 0 and {stored} = 0", say: "The write failed after {wrote - began}, because no replica had stored it."}
+        - {at: writer, if: "{acked} = 0 and {stored} > 0", say: "The writer gave up after waiting {wrote - began} for {w|acknowledgment|acknowledgments}. The write stays on {stored|replica|replicas}, because nothing rolls it back."}
+        - {of: read, at: reader, if: "{answered} = 1 and {reply_c} > 0 and {replier} > 1", say: "The reader waited {read - asked} for {r|reply|replies}. {replier} completed the quorum."}
+        - {at: reader, if: "{answered} = 1 and {reply_c} > 0 and {reply_b} > 0 and {replier} = 1", say: "The reader waited {read - asked} for {r|reply|replies}. Replica A completed the quorum."}
+        - {at: reader, if: "{answered} = 1 and {reply_c} = 0", say: "The reader had no answer from nearby replica C, so it waited {read - asked} for {replier}."}
+        - {at: reader, if: "{answered} = 1 and {reply_c} > 0 and {reply_b} = 0 and {replier} = 1", say: "The reader had no answer from replica B, so it waited {read - asked} for distant replica A."}
+        - {at: reader, if: "{answered} = 0", say: "The read failed after {read - asked}, because it needed {r|reply|replies} and got {replies}."}
+        - {at: sizes, if: "{acked} = 1 and {answered} = 1 and {fresh} = 0 and {writes} = 1", say: "The quorums shared no replica, so this was a [stale read]. Only R + W > N guarantees an overlap."}
+        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 1 and {r} < 3", say: "This result was not guaranteed, because R + W is not greater than N."}
+        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 2 and {r} = 1", say: "This result was not guaranteed, because R + W is not greater than N."}
+        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 2 and {r} = 2", say: "R + W > N, so these [majorities] always overlap, and each can do without one replica."}
+        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 3", say: "R + W > N, so the quorums always overlap, but one crashed replica blocks all writes."}
+        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} < 3 and {r} = 3", say: "R + W > N, so the quorums always overlap, but one crashed replica blocks all reads."}
       row: "W = {w}, R = {r}"
   results:
-    - {title: Write latency, better: lower, say: "{wrote.took_ns}"}
-    - {title: Read latency, better: lower, say: "{read.took_ns}"}
-    - {title: Read result, better: lower, value: "{stale}", say: [{if: "{stale} = 0", say: fresh}, {if: "{stale} > 0", say: stale}]}
+    - {title: Write latency, better: lower, say: [{if: "{acked} = 1", say: "{wrote - began}"}, {if: "{acked} = 0", say: failed}]}
+    - {title: Read latency, better: lower, say: [{if: "{answered} = 1", say: "{read - asked}"}, {if: "{answered} = 0", say: failed}]}
+    - title: Read result
+      say:
+        - {if: "{fresh} = 1", say: fresh}
+        - {if: "{answered} = 1 and {acked} = 1 and {writes} = 1", say: stale}
+        - {if: "{answered} = 1 and {acked} = 0", say: old value}
+        - {if: "{answered} = 0", say: none}
   experiments:
-    - {goal: Cause a stale read., reached: "{stale} > 0", show_me: write}
-    - {goal: Guarantee a fresh read from a single reply., reached: "{stale} = 0 and {r} = 1 and {w} = 3", show_me: w=3}
-    - {goal: Guarantee a fresh read without ever waiting for all three replicas., reached: "{stale} = 0 and {w} = 2 and {r} = 2", show_me: w=2 r=2}
+    - {goal: Cause a stale read., reached: "{answered} = 1 and {fresh} = 0", show_me: write}
+    - {goal: Guarantee a fresh read from a single reply., reached: "{fresh} = 1 and {r} = 1 and {w} = 3", show_me: w=3}
+    - {goal: Guarantee a fresh read without ever waiting for all three replicas., reached: "{fresh} = 1 and {w} = 2 and {r} = 2", show_me: w=2 r=2}

@@ -33,7 +33,8 @@ struct story {
     struct call calls[NODE_SET_SIZE][CALLS_MAX];
     struct key keys[KEYS_MAX];
     node_set replicas;
-    uint32_t reader, writer; /* The coordinators of the latest background read and write. */
+    uint32_t reader, writer;   /* The coordinators of the latest background read and write. */
+    node_set readers, writers; /* The coordinators of all requests so far. */
     /* The latest writes with an unknown outcome: the user's, and a background one. */
     struct call in_doubt[2];
     uint32_t defines_hint; /* The incident that explains what a hint is. */
@@ -220,6 +221,7 @@ static void on_request_started(struct tracker *t, const void *trace)
                        .key = *find_or_reset_key_slot(t, m->key),
                        .reads = m->verb == QUORUM__VERB__READ,
                        .deletes = m->verb == QUORUM__VERB__DELETE};
+    *(c->reads ? &story->readers : &story->writers) |= node_bit(t->now.node);
     if (t->nodes[t->now.node].paused.to_ns > c->key.acknowledged.ns &&
         c->key.acknowledged.ns > request_sent_ns(t))
         c->key.version = 0;
@@ -592,9 +594,24 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
 {
     const struct story *story = t->state;
     node_set replicas = replica_set(t);
+    uint32_t writer = set_next(story->writers, 0);
+    if (t->in_lab_sandbox && set_size(story->writers) == 1 && set_size(story->readers) == 1 &&
+        !tracker_setting(t, writer, "sloppy") && !tracker_setting(t, writer, "read_first")) {
+        quorum_claim_coordinator(t, x, o, replicas, writer, OP(WRITE));
+        quorum_claim_coordinator(t, x, o, replicas, set_next(story->readers, 0), OP(READ));
+        if (x->kind == KIND(REPAIR) && !tracker_setting(t, writer, "read_repair") &&
+            !tracker_setting(t, writer, "hinted_handoff"))
+            outlook_append(o, "Read repair is off, so a replica that missed a write stays stale "
+                              "until the next one.");
+        else if (x->outages &&
+                 (x->verb == VERB(PAUSE) || x->verb == VERB(CUT) || x->verb == VERB(LINK)))
+            outlook_explain_silence(t, x, o, "these nodes send no heartbeats");
+        return;
+    }
     bool works = quorum_claim_availability(t, x, o, replicas,
                                            node_bit(story->reader) | node_bit(story->writer));
-    if (x->verb != VERB(DISK) && x->verb != VERB(CLOCK) && (x->outages || !step_find(x, "latency")))
+    if (x->verb != VERB(RESTART) && x->verb != VERB(DISK) && x->verb != VERB(CLOCK) &&
+        (x->outages || !step_find(x, "latency")))
         outlook_explain_silence(
             t, x, o,
             !x->outages ? NULL

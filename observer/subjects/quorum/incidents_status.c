@@ -53,6 +53,22 @@ static void describe_sloppy_quorum(const struct tracker *t, const struct inciden
     outlook_append_requests(t, x, o);
 }
 
+void quorum_claim_coordinator(const struct tracker *t, const struct incident *x, struct outlook *o,
+                              node_set replicas, uint32_t node, unsigned operation)
+{
+    struct prospects p = assess(t, node, replicas);
+    bool running = set_has(tracker_running(t), node), works = running && (p.working & operation);
+    node_set present = tracker_reachable(t, node) & replicas;
+    CLAIM(t, x, o, operation, works ? VERDICT(WORKS) : VERDICT(BLOCKED), node_bit(node),
+          !running ? PHRASE("n%u is not running", node)
+          : !present
+              ? PHRASE("n%u cannot reach any replica", node)
+              : PHRASE("n%u can reach %s%s (%s)", node, works ? "" : "only ",
+                       works ? COUNT(set_size(present), "replica", "replicas") : NAMES(t, present),
+                       format_sizes(p, operation).text),
+          .scope = "");
+}
+
 bool quorum_claim_availability(const struct tracker *t, const struct incident *x, struct outlook *o,
                                node_set replicas, node_set in_use)
 {
@@ -85,7 +101,9 @@ bool quorum_claim_availability(const struct tracker *t, const struct incident *x
               PHRASE("too few replicas are reachable for %s", format_sizes(p, p.blocked).text),
               .tolerable = failing != running && !(failing & in_use));
         CLAIM(t, x, o, p.working, VERDICT(WORKS), p.working ? group : 0,
-              PHRASE("enough replicas are reachable for %s", format_sizes(p, p.working).text),
+              PHRASE("enough replicas are reachable %sfor %s",
+                     failing & ~group ? PHRASE("from %s ", NAMES(t, group)) : "",
+                     format_sizes(p, p.working).text),
               .caveat = stalling && stalling + p.r > set_size(replicas & tracker_reachable(
                                                                              t, set_next(group, 0)))
                             ? "a read can get stuck behind a write to a faulty disk"

@@ -45,6 +45,7 @@ export interface Request {
     // The number of the trial (a write followed by a read) that this request belongs to, or 0 for an ordinary request.
     pair: number;
     writes: number; // The version that was written or read, as a count of writes to the key.
+    earlierWrites?: number; // The part of `writes` that a restarted coordinator has forgotten.
     values: readonly string[];
     startedAt: number;
     finishedAt: number; // Zero until the client gets a response.
@@ -310,11 +311,26 @@ function markCountedReplies(
 const completionFields = (r: Request, h: Happening, m: Confirmed | Answered): Partial<Request> => ({
     finishedAt: h.ns,
     event: h.ordinal,
-    writes: Number(m.writes),
+    writes: Number(m.writes) + (r.earlierWrites ?? 0),
     counted: m.nodes,
     substitutes: m.substitutes,
     exchanges: markCountedReplies(r.exchanges, h, m),
 });
+
+/** A restarted coordinator that writes without reading counts from 1 again, but the replicas keep counting. */
+function onWriteSent(s: Quorum, h: Happening, m: Writes): Quorum {
+    const key = utf8.decode(m.key);
+    const previous = s.requests.findLast((r) => r.write && r.writes > 0 && r.key === key && r.coordinator === h.node);
+    const forgot = m.writes === 1n && previous && previous.startedAt < (s.processes[h.node]?.since ?? 0);
+    const earlierWrites = forgot
+        ? Math.max(0, ...Object.values(s.versions).map((byKey) => byKey[key] ?? 0))
+        : (previous?.earlierWrites ?? 0);
+    return updateRequest(s, h.node, Number(m.call), () => ({
+        writes: Number(m.writes) + earlierWrites,
+        earlierWrites,
+        event: h.ordinal,
+    }));
+}
 
 function onWriteAcknowledged(s: Quorum, h: Happening, m: Confirmed): Quorum {
     const next = updateRequest(s, h.node, Number(m.call), (r) => completionFields(r, h, m));
@@ -499,8 +515,9 @@ function onStored(s: Quorum, h: Happening, m: Stored): Quorum {
                     r.repaired.includes(h.node) ? {} : { repaired: [...r.repaired, h.node] },
                 )
               : s;
+    const request = s.requests.findLast((r) => r.coordinator === m.coordinator && r.call === Number(m.call));
     return m.owner === 0
-        ? recordVersion(next, h.node, utf8.decode(m.key), Number(m.writes))
+        ? recordVersion(next, h.node, utf8.decode(m.key), request?.earlierWrites ? request.writes : Number(m.writes))
         : recordHint(next, h, m, false);
 }
 
@@ -521,10 +538,7 @@ function onTrace(s: Quorum, h: Happening): Quorum {
         case 'quorum.Asked':
             return onRequestStarted(s, h, message as Asked);
         case 'quorum.Writes':
-            return updateRequest(s, h.node, Number((message as Writes).call), () => ({
-                writes: Number((message as Writes).writes),
-                event: h.ordinal,
-            }));
+            return onWriteSent(s, h, message as Writes);
         case 'quorum.Stored':
             return onStored(s, h, message as Stored);
         case 'quorum.Confirmed':

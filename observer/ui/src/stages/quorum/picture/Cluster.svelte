@@ -9,6 +9,7 @@
     import { clamp, lineBetweenDiscs, pointBetween, type Point } from '../../shared/geometry';
     import { replicaNodes, type ReplicaExchange, type Quorum, type Request } from '../quorum';
     import {
+        acknowledgedVersion,
         countReplies,
         hintLabel,
         isStale,
@@ -47,8 +48,10 @@
     });
     const reads = $derived(s.requests.filter((r) => !r.write && r.key === key && r.finishedAt > 0));
     // A lab hides the first write of a key, which only sets the initial value.
-    const current = $derived(write && (!named || write.writes > 1) ? write : undefined);
-    const shared = $derived(show.has('overlap') ? quorumOverlap(write, read) : []);
+    // A sandbox also hides a write that had ended before the learner's latest action.
+    const isObsolete = (r: Request): boolean => !!cluster && r.finishedAt > 0 && r.finishedAt < (attempt?.fromNs ?? 0);
+    const current = $derived(write && (!named || write.writes > 1) && !isObsolete(write) ? write : undefined);
+    const shared = $derived(show.has('overlap') && !write?.failed && !read?.failed ? quorumOverlap(write, read) : []);
     const hasSucceeded = (r: Request | undefined): r is Request => r !== undefined && r.finishedAt > 0 && !r.failed;
     // The nodes that store no replica. Before the first requests, the last two of them are drawn as the coordinators.
     const spare = $derived(s.members.filter((node) => !replicas.includes(node)));
@@ -97,11 +100,24 @@
         return [read.writes ? versionLabel(read.writes) : 'no value', isStale(s, read) ? 'stale read' : 'returned'];
     });
 
+    const isUnacknowledged = (version: number): boolean =>
+        !!cluster && !!s.requests.findLast((r) => r.write && r.key === key && r.writes === version)?.failed;
+
     function replicaNote(node: number): string {
         const fault = processLabel(s.processes[node]);
         if (fault) return cluster ? fault : 'crashed';
         if (shared.includes(node)) return font < 14 ? 'in both' : 'in both quorums';
         if ((cluster ? [read] : reads).some((r) => r?.repaired.includes(node))) return 'repaired';
+        if (cluster && named) {
+            const version = s.versions[node]?.[key] ?? 0;
+            const reply = read?.exchanges.find((leg) => leg.node === node && read.counted.includes(node));
+            if (current?.exchanges.some((leg) => leg.node === node && leg.arrived > 0 && !leg.done))
+                return font < 14 ? 'syncing' : 'writing to disk';
+            if (isUnacknowledged(version)) return font < 14 ? 'failed write' : 'from a failed write';
+            if (reply && reply.writes < version)
+                return `${font < 14 ? 'was' : 'replied with'} ${versionLabel(reply.writes)}`;
+            if (version < acknowledgedVersion(s, key)) return 'stale';
+        }
         const storing = current?.exchanges.some((leg) => leg.node === node && leg.arrived > 0 && !leg.done);
         return current && storing && s.slow.includes(node)
             ? `${font < 14 ? '' : 'still '}writing ${versionLabel(current.writes)}`
@@ -197,7 +213,7 @@
         <text
             class={`halo ${tone}`}
             x={tight ? center.x + (left ? -radius : radius) : center.x}
-            y={center.y + radius + font * (1.9 + i * 1.3)}
+            y={center.y + radius + font * ((cluster ? 2.3 : 1.9) + i * 1.3)}
             font-size={i === 0 && line.length < 4 ? font * 1.5 : font}
             text-anchor={tight ? (left ? 'start' : 'end') : 'middle'}>{line}</text
         >
@@ -295,7 +311,7 @@
             <g
                 class="replica"
                 class:dead={processLabel(s.processes[node]) !== ''}
-                class:newest={version > 0 && version >= (write?.writes ?? 0)}
+                class:newest={version > 0 && version >= (write?.writes ?? 0) && !isUnacknowledged(version)}
                 class:shared={shared.includes(node)}
             >
                 <rect {...box} rx="6" data-anchor={node} />
