@@ -331,6 +331,16 @@ sandbox:
       roles: [{name: replica A}, {name: replica B}, {name: replica C}]
   invariants:
     - {text: Replicas that have received the same updates hold the same state, checker: eventual, invariant: converged}
+  explains_faults: true
+  controls:
+    - {kind: command, title: Add a like here, line: do NODE ask INCR $key}
+    - {kind: command, title: Read the likes here, line: do NODE ask GET $key}
+  # A key that starts with SET is a last-write-wins register. Neither key is ever reset.
+  prepare:
+    - {do: set all anti_entropy_ms=0, wait_ms: 50}
+    - {do: [do n1 ask SET plain 0, set all anti_entropy_ms=100], until: [{event: eventual.Merged now.key=plain, count: 2}]}
+    - {do: set all anti_entropy_ms=0, wait_ms: 150}
+    - do: set all anti_entropy_ms=$interval
   dials:
     # The picture shows the key that this dial selects.
     - {as: key, label: Merge rule, choices: [{label: Last write wins, value: plain}, {label: G-counter, value: likes}]}
@@ -342,46 +352,68 @@ sandbox:
   actions:
     - name: like
       label: Add six likes
-      # Both keys return to zero. Restarting anti-entropy aligns the rounds, so the likes arrive just after one.
+      # Restarting anti-entropy aligns the rounds, so the likes arrive just after one. A new interval takes
+      # effect only after the next round.
       setup:
-        - {do: set all anti_entropy_ms=40, until: [{event: receive Board node=n1 from=2}, {event: receive Board node=n1 from=3}], within_ms: 1500, optional: true}
-        - do: [do n1 ask DEL likes, do n1 ask SET plain 0]
-          until: [{event: eventual.Merged now.key=plain, count: 2}]
-          within_ms: 1500
+        - if: "{disturbed} = 0"
+          do: set all anti_entropy_ms=100
+          until:
+            - {event: send Board node=n1, count: 2}
+            - {event: send Board node=n2, count: 2, after: start}
+            - {event: send Board node=n3, count: 2, after: start}
+          waits_for: the next synchronization
+          within_ms: 2200
           optional: true
+        - {if: "{disturbed} = 1 and {interval} < 2000", do: set all anti_entropy_ms=100, until: [{event: send Board}], waits_for: the next synchronization, within_ms: 2200, optional: true}
         - {do: set all anti_entropy_ms=0, wait_ms: 150}
         - {do: set all anti_entropy_ms=$interval, wait_ms: 70}
       steps:
-        - {do: do n1 series INCR $key 3 20, until: [{event: eventual.Confirmed node=n1, count: 3, as: began}], within_ms: 1000}
-        - {do: do n2 series INCR $key 2 20, until: [{event: eventual.Confirmed node=n2, count: 2}], within_ms: 1000, optional: true}
-        - {do: do n3 ask INCR $key, until: [{event: eventual.Confirmed node=n3, as: liked}], within_ms: 1000, optional: true}
-        - if: "{key} = 1"
-          until: [{event: eventual.Merged now.key=plain added.node=3, count: 2, after: began, as: converged}]
-          wait_ms: 2500
-          within_ms: 3500
-        - if: "{key} = 2"
-          until: [{event: eventual.Merged now.key=likes now.number=6, count: 3, after: began, as: converged}]
-          wait_ms: 2500
-          within_ms: 3500
-      hold: converged
+        - {do: do n1 series INCR $key 3 20, until: [{event: eventual.Changed node=n1, count: 3}], within_ms: 400, optional: true}
+        - {do: do n2 series INCR $key 2 20, until: [{event: eventual.Changed node=n2, count: 2}], within_ms: 400, optional: true}
+        - {do: do n3 ask INCR $key, until: [{event: eventual.Changed node=n3}], within_ms: 400, optional: true}
+        - {wait_ms: 2300, waits_for: the replicas to synchronize}
+        # An update needs two rounds to travel around a cut link.
+        - {if: "{disturbed} = 1 and {interval} = 2000", wait_ms: 1900, waits_for: a second synchronization}
       readings:
-        - {as: kept, measure: field of=converged name=now.number}
-        - {as: messages, measure: "count event='receive Board'", from: liked}
+        - {as: accepted, measure: "count event='eventual.Changed now.key=$key'"}
+        - {as: a, measure: "count event='eventual.Changed now.key=$key node=n1'"}
+        - {as: b, measure: "count event='eventual.Changed now.key=$key node=n2'"}
+        - {as: c, measure: "count event='eventual.Changed now.key=$key node=n3'"}
+        - {as: agreeing, measure: agreeing key=$key}
+        - {as: kept, measure: increments-kept key=$key}
+        - {as: took, measure: convergence-time key=$key}
+        - {as: messages, measure: messages-sent ms=2000}
+        - {as: to_a, measure: "count event='receive Board node=n1'"}
+        - {as: to_b, measure: "count event='receive Board node=n2'"}
+        - {as: to_c, measure: "count event='receive Board node=n3'"}
       found:
-        - {if: "{kept} = 6", say: The replicas converged on all six likes}
-        - "The replicas converged, but kept only {kept} of 6 likes"
+        - {if: "{accepted} = 0", say: No replica could accept a like}
+        - {if: "{kept} = {accepted}", say: The replicas converged and kept every new like}
+        - {if: "{kept} < {accepted}", say: "The replicas converged, but kept only {kept} of {accepted} new likes"}
+        - "The replicas accepted {accepted|like|likes}, but have not converged"
       tell:
-        - {of: liked, at: n3, say: "Just after a synchronization, A accepted three likes, B accepted two and C accepted one."}
-        - {of: converged, at: n1, if: "{key} = 1", say: "Under [last write wins], C's total replaced the others, because it was written last."}
-        - {of: converged, at: n1, if: "{key} = 2", say: "The [G-counter] kept a separate count for each replica, so no like was overwritten."}
-        - {of: converged, at: status, say: "The replicas took {converged - liked} to [converge]. They exchanged {messages} messages in 2.5 seconds."}
+        - {at: n1, if: "{accepted} >= 6", say: "Replica A accepted {a|like|likes}, B accepted {b} and C accepted {c}, without waiting for each other."}
+        - {at: n1, if: "{accepted} < 6", say: "Replica A accepted {a|like|likes}, B accepted {b} and C accepted {c}. A stopped replica accepts none."}
+        - {of: took, at: n3, if: "{key} = 1 and {disturbed} = 0 and {kept} = 1", say: "C wrote last, without having seen the other likes. Under [last write wins], its total replaced the others."}
+        - {at: n3, if: "{key} = 1 and {disturbed} = 0 and {kept} > 1", say: "C wrote last, so its total won. It included {kept} new likes, because a synchronization had just reached C."}
+        - {at: n3, if: "{key} = 1 and {disturbed} = 1 and {agreeing} = 3", say: "Under [last write wins], the total with the latest timestamp replaced the others."}
+        - {at: n3, if: "{key} = 2 and {agreeing} = 3", say: "The [G-counter] kept a separate count for each replica, so no like was overwritten."}
+        - {at: status, if: "{agreeing} = 3 and {disturbed} = 0", say: "With a round every {interval}, the replicas took {took} to [converge]. Shorter intervals cost more messages."}
+        - {at: status, if: "{agreeing} = 3 and {disturbed} = 1", say: "The replicas took {took} to [converge]. Every round resends the whole state, so an update can take any working path."}
+        - {of: agreeing, at: n1, if: "{agreeing} = 2 and {to_a} = 0", say: "B and C merged their states, but A received no message."}
+        - {at: n2, if: "{agreeing} = 2 and {to_b} = 0", say: "A and C merged their states, but B received no message."}
+        - {at: n3, if: "{agreeing} = 2 and {to_c} = 0", say: "A and B merged their states, but C received no message."}
+        - {at: links, if: "{agreeing} = 2 and {to_a} > 0 and {to_b} > 0 and {to_c} > 0", say: "Two replicas agree, but they have not exchanged every update with the third."}
+        - {at: links, if: "{agreeing} = 1", say: "No two replicas have exchanged all of their updates."}
+        - {at: status, if: "{agreeing} < 3 and {key} = 1", say: "Running replicas retry every {interval}. Once their messages get through, the latest total will overwrite the others."}
+        - {at: status, if: "{agreeing} < 3 and {key} = 2", say: "Running replicas retry every {interval}. Once their messages get through, the [G-counter] will include every like."}
   results:
-    - {title: Likes kept, better: higher, say: "{kept}"}
-    - {title: Time to converge, better: lower, say: "{converged - liked}"}
-    - {title: Messages, better: lower, say: "{messages}"}
+    - {title: Likes kept, better: higher, say: [{if: "{agreeing} = 3", say: "{kept} of {accepted}"}, unknown]}
+    - {title: Time to converge, better: lower, say: [{if: "{agreeing} = 3", say: "{took}"}, not yet]}
+    - {title: Messages in 2 s, better: lower, say: "{messages}"}
   experiments:
     - {goal: Make the replicas agree on the wrong total., reached: "{kept} < 6", show_me: like}
     - {goal: Keep all six likes., reached: "{kept} = 6", show_me: key=likes}
     - goal: Keep all six likes and converge within 1.2 seconds, using fewer than 60 messages.
-      reached: "{kept} = 6 and {converged - liked} < 1200 ms and {messages} < 60"
+      reached: "{kept} = 6 and {took} < 1200 ms and {messages} < 60"
       show_me: key=likes interval=500

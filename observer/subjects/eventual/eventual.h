@@ -3,6 +3,7 @@
 #ifndef ORRERY_SUBJECTS_EVENTUAL_H
 #define ORRERY_SUBJECTS_EVENTUAL_H
 
+#include "check/measure_inner.h"
 #include "registry/subject.h"
 #include "timeline/why/reason.h"
 
@@ -12,6 +13,7 @@ extern const struct narrator eventual_narrator;
 extern const struct checker eventual_checker;
 extern const struct wording eventual_wording;
 extern const struct preset eventual_preset;
+extern const struct measure eventual_measures[];
 extern const struct reason eventual_reasons[];
 void eventual_generate_trial(struct trial *t, struct random *r);
 int figure_eventual(const struct figure_options *options);

@@ -283,7 +283,7 @@ static void on_update_merged(struct tracker *t, const void *trace)
     step_say(step_add_event(x, "converged", t->now),
              "All running replicas held the same data again%s.",
              m->now->kind == EVENTUAL__KIND__COUNTER && !m->now->absent
-                 ? PHRASE(", and key %s was %" PRId64, DATA(m->now->key), m->now->number)
+                 ? PHRASE(", with %s = %" PRId64, DATA(m->now->key), m->now->number)
                  : "");
     incident_result(x, STATE(RECOVERED), "The %sreplicas converged after %s",
                     t->members & ~tracker_running(t) ? "running " : "",

@@ -18,6 +18,7 @@ const struct subject subject_eventual = {
     .preset = &eventual_preset,
     .narrator = &eventual_narrator,
     .checker = &eventual_checker,
+    .measures = eventual_measures,
     .figures = NATIVE_ONLY(figures),
     .draw = eventual_generate_trial,
     .reasons = eventual_reasons,

@@ -62,6 +62,8 @@ export interface MergeStep {
     from: number;
     at: number;
     entries: readonly Entry[]; // The entries after the merge.
+    replaced?: Entry | undefined; // A register's entry before the merge.
+    flight?: Flight | undefined;
 }
 
 /** The latest response to a client, or the reason that the client is still waiting. */
@@ -410,7 +412,9 @@ function onMerged(s: Eventual, h: Happening, m: Merged): Eventual {
     const key = m.now ? decodeText(m.now.key) : '';
     const copy = next.states[h.node]?.[key];
     if (!copy || copy.digest === s.states[h.node]?.[key]?.digest) return next;
-    const step = { node: h.node, key, from: s.deliveries[h.node]?.flight.from ?? 0, at: h.ns, entries: copy.entries };
+    const flight = s.deliveries[h.node]?.flight;
+    const replaced = s.states[h.node]?.[key]?.entries[0];
+    const step = { node: h.node, key, flight, replaced, from: flight?.from ?? 0, at: h.ns, entries: copy.entries };
     return { ...next, merges: [...s.merges, step].slice(-mergesMax) };
 }
 

@@ -14,7 +14,7 @@
     export const liveView: LiveView<Eventual> = {
         parts: (s) => (s.members.length <= 8 ? [] : undefined),
         describe: (s, node) => valueLabel(s, currentKey(s), node),
-        minHeight: () => 210,
+        minHeight: (_, width, parts) => (parts && isNarrow(width) ? 360 : 210),
         labelsProcesses: true,
     };
 </script>
@@ -22,16 +22,27 @@
 <script lang="ts">
     import './picture.css';
     import type { Bead, PictureProps } from '../../../walk/picture';
+    import { processLabel } from '../../shared/cluster';
     import { inFlight, progress } from '../../shared/flights';
-    import { pointBetween, type Point } from '../../shared/geometry';
+    import { isNarrow, pointBetween, type Point } from '../../shared/geometry';
     import { isCut } from '../../shared/links';
+    import Link from '../../shared/Link.svelte';
     import Markers from '../../shared/Markers.svelte';
     import Message from '../../shared/Message.svelte';
     import { updatesInFlight, hasConverged, flightProgress, countLostUpdates } from '../state-grid';
     import type { Eventual, Flight } from '../eventual';
     import { heartPath } from '../layout';
     import Client from './Client.svelte';
-    import { convergenceNote, countsPerReplica, currentKey, keys, clientReply, valueLabel, type View } from './labels';
+    import {
+        convergenceNote,
+        countsPerReplica,
+        currentKey,
+        decisiveMessages,
+        keys,
+        clientReply,
+        valueLabel,
+        type View,
+    } from './labels';
     import { layoutTriangle, linkEndpoints } from './layout';
     import Merge from './Merge.svelte';
     import MergeOrders from './MergeOrders.svelte';
@@ -83,7 +94,17 @@
     const merging = $derived(cuts.some(Boolean) ? beads.slice(-1).find((bead) => bead.at === 'merge') : undefined);
 
     const status = $derived.by(() => {
-        if (sandbox) return convergenceNote(s, key);
+        if (sandbox) {
+            const note = convergenceNote(s, key);
+            const { confirmed, lost } = countLostUpdates(s, key);
+            // The register's first write only set it to 0.
+            if (view === 'register' && lost > 1)
+                return {
+                    text: font < 14 ? `${lost - 1} lost` : `${lost - 1} of ${confirmed - 1} likes lost so far`,
+                    tone: 'bad',
+                };
+            return font < 14 && note.text ? { ...note, text: hasConverged(s, key) ? 'converged' : 'diverged' } : note;
+        }
         if (!attempt && cuts.filter(Boolean).length > 1) return { text: 'network partition', tone: 'bad' };
         if (isStrong || !s.states[nodes[0] ?? 0]?.[key]) return { text: '', tone: '' };
         if (view === 'tickets' && hasConverged(s, key) && Number(s.states[nodes[0] ?? 0]?.[key]?.value) > 1)
@@ -107,12 +128,18 @@
             ? s.flights.filter((f) => f.sent >= attempt.fromNs && !f.lost).slice(0, 1)
             : updatesInFlight(s, key, at),
     );
+    // A sandbox keeps the messages that mattered in view, until a newer one takes the same link.
+    const delivered = $derived(
+        decisiveMessages(s, key, sandbox ? (attempt?.fromNs ?? 0) : Infinity).filter(
+            (f) => !isCut(s.cuts, f.from, f.to) && !updates.some((next) => next.from === f.from && next.to === f.to),
+        ),
+    );
     const messages = $derived(
         isStrong
             ? inFlight(s.majority.flights, at)
                   .filter((f) => !isCut(s.cuts, f.from, f.to))
                   .map((f) => ({ ...f, id: `${f.send} ${f.to}`, share: progress(f, at, s.majority.flights) }))
-            : updates.map((f) => ({
+            : [...delivered, ...updates.filter((f) => !sandbox || !processLabel(s.processes[f.to]))].map((f) => ({
                   ...f,
                   label: messageLabel(f),
                   share: flightProgress(s, f, at),
@@ -163,12 +190,18 @@
             {#each pairs as [a, b], i (i)}
                 {@const { from, to } = linkEndpoints(layout, a, b)}
                 {@const { x, y } = pointBetween(from, to, 0.5)}
-                <path
-                    class="wire"
-                    class:cut={cuts[i]}
-                    data-link="{nodes[a]} {nodes[b]}"
-                    d={`M${from.x} ${from.y}L${to.x} ${to.y}`}
-                />
+                {#if sandbox && !cuts[i]}
+                    {@const labelAt =
+                        a === 0 ? { x: x + (b === 1 ? -5 : 5) * font, y: y - font } : { x, y: y + font * 2.6 }}
+                    <Link a={nodes[a] ?? 0} b={nodes[b] ?? 0} {from} {to} {cluster} {labelAt} />
+                {:else}
+                    <path
+                        class="wire"
+                        class:cut={cuts[i]}
+                        data-link="{nodes[a]} {nodes[b]}"
+                        d={`M${from.x} ${from.y}L${to.x} ${to.y}`}
+                    />
+                {/if}
                 {#if cuts[i]}<path class="cross" d={`M${x - 8} ${y - 8}l16 16m0 -16l-16 16`} />{/if}
             {/each}
             <text class="halo {status.tone}" {...layout.center} font-size={font * 1.1} text-anchor="middle"
@@ -183,7 +216,7 @@
                     {font}
                     noteAbove={i === 0}
                     timestamps={show.has('timestamps') || !!sandbox}
-                    unscripted={!!sandbox}
+                    sinceNs={sandbox && attempt?.fromNs}
                     latest={node === latest}
                     merged={!!attempt && updates.some((f) => f.to === node && f.arrived > 0)}
                     nameOf={shownName}
@@ -196,6 +229,7 @@
                         {...linkEndpoints(layout, nodes.indexOf(from), nodes.indexOf(to), shared ? font : 0)}
                         progress={headStart + (1 - headStart) * share}
                         {label}
+                        labelAt={sandbox && shared ? 0.3 : 0.5}
                         fontSize={font}
                     />
                 {/if}

@@ -23,32 +23,20 @@
         font: number;
         noteAbove: boolean;
         timestamps: boolean;
-        unscripted: boolean; // Omits the notes that assume the walkthrough's order of events.
+        sinceNs: number | undefined; // In a sandbox, the note describes only the merges since this time.
         latest: boolean; // Marks this replica's timestamp as the latest.
         merged: boolean; // Shows the effect of the last message that this replica received.
         nameOf: (node: number) => string;
     }
 
-    let {
-        state: s,
-        view,
-        node,
-        box,
-        font,
-        noteAbove,
-        timestamps,
-        unscripted,
-        latest,
-        merged,
-        nameOf,
-    }: Props = $props();
+    let { state: s, view, node, box, font, noteAbove, timestamps, sinceNs, latest, merged, nameOf }: Props = $props();
 
     const copy = $derived(s.states[node]?.[keys[view]]);
     const { value, unit } = $derived(displayedValue(s, view, node));
     const fault = $derived(processLabel(s.processes[node]));
     const note = $derived.by(() => {
         if (fault) return { text: fault, tone: 'bad' };
-        if (unscripted) return view === 'register' && value !== '0' ? overwrittenNote(s, node) : undefined;
+        if (sinceNs !== undefined) return view === 'register' ? overwrittenNote(s, node, sinceNs) : undefined;
         if (latest) return { text: 'latest timestamp', tone: 'good' };
         return merged ? mergeNote(s, node) : replicaNote(s, view, node);
     });
@@ -57,7 +45,7 @@
         x: box.x + 5,
         y: box.y + box.height * 0.68,
         width: box.width - 10,
-        height: box.height * 0.32 - 5,
+        height: box.height * 0.32 - (sinceNs === undefined ? 5 : 10),
     });
     const middle = $derived(box.x + box.width / 2);
     const size = $derived(Math.min(font * (unit ? 2.5 : 1.9), box.height * 0.37));
@@ -95,7 +83,7 @@
     <text
         class={note.tone}
         x={middle}
-        y={noteAbove ? box.y - font * 0.55 : box.y + box.height + font * 1.25}
+        y={noteAbove ? box.y - font * 0.55 : box.y + box.height + font * (sinceNs === undefined ? 1.25 : 1.6)}
         text-anchor="middle">{note.text}</text
     >
 {/if}

@@ -6,7 +6,7 @@ import { roundDuration } from '../../shared/labels';
 import { isCut } from '../../shared/links';
 import { haveSameState, readValue } from '../state-grid';
 import type { Entry } from '../key-state';
-import type { Eventual } from '../eventual';
+import type { Eventual, Flight } from '../eventual';
 
 export type View = 'register' | 'counter' | 'tickets' | 'title' | 'set' | 'majority' | 'coordinated';
 
@@ -56,7 +56,7 @@ export function convergenceNote(s: Eventual, key: string): Note {
     if (!running.some((node) => s.states[node]?.[key]) || running.length < 2) return { text: '', tone: '' };
     const subject = running.length < s.members.length ? 'The running replicas' : 'The replicas';
     if (running.every((node) => haveSameState(s, key, node, first)))
-        return { text: `${subject} have converged.`, tone: 'good' };
+        return { text: `${subject} have converged.`, tone: running.length < s.members.length ? '' : 'good' };
     const lookAlike = running.every((node) => readValue(s, key, node) === readValue(s, key, first));
     return { text: `${subject} ${lookAlike ? 'have seen different writes' : 'differ'}.`, tone: '' };
 }
@@ -115,12 +115,21 @@ function likeCounterStatus(s: Eventual, key: string, node: number): Note | undef
         : undefined;
 }
 
-/** Says which of a replica's own totals another replica has overwritten since the total was last reset to 0. */
-export function overwrittenNote(s: Eventual, node: number): Note | undefined {
-    const { entries = [], removed = [] } = s.states[node]?.[keys.register] ?? {};
-    const resetAt = Math.max(0, ...removed.filter((entry) => entry.word === '0').map((entry) => entry.time));
-    const own = removed.findLast((entry) => entry.by === node && entry.time > resetAt);
-    return own && entries[0]?.by !== node ? { text: `overwritten (was ${own.word})`, tone: 'bad' } : undefined;
+/** Returns the last message on each link that has changed its receiver's state since `fromNs`. */
+export function decisiveMessages(s: Eventual, key: string, fromNs: number): Flight[] {
+    const flights = s.merges.flatMap((m) => (m.key === key && m.at >= fromNs && m.flight) || []);
+    return [...new Map(flights.map((f) => [`${f.from} ${f.to}`, f])).values()];
+}
+
+/** Says whether a merge since `fromNs` has replaced the replica's own total with one that is no higher. */
+export function overwrittenNote(s: Eventual, node: number, fromNs: number): Note | undefined {
+    const own = s.merges.findLast(
+        (m) => m.node === node && m.key === keys.register && m.at >= fromNs && m.replaced?.by === node,
+    )?.replaced;
+    const winner = s.states[node]?.[keys.register]?.entries[0];
+    return own && winner && winner.by !== node && Number(own.word) >= Number(winner.word)
+        ? { text: `its ${own.word} was overwritten`, tone: 'bad' }
+        : undefined;
 }
 
 /** Describes how the last message that a replica received changed its count of likes. */
