@@ -231,8 +231,11 @@ sandbox:
   controls:
     - {kind: command, title: Run a backup, line: do n1 note backup}
     - {kind: command, title: Send an invoice, line: do n2 send n1 invoice}
-  show: [clocks, timestamps, skew, last-order, wall-log, lamport-log]
-  prepare: {do: do n1 order, until: [{event: lamport.Happened node=n1 word=shipped}], wait_ms: 1000}
+    - {kind: command, title: Set its clock 2 s ahead, line: clock NODE --skew 2s}
+  explains_faults: true
+  show: [clocks, timestamps, sums, skew, concurrent-pair, last-order, wall-log, lamport-log]
+  # This sandbox does not show hybrid clocks, so it lets them accept any skew.
+  prepare: {do: [set all ahead_ms_max=60000, do n1 order], until: [{event: lamport.Happened node=n1 word=shipped}], wait_ms: 1000}
   dials:
     - as: skew
       label: Billing's clock
@@ -250,27 +253,47 @@ sandbox:
       steps:
         do: do n1 order
         until:
-          - {event: lamport.Happened node=n1 word=ordered, as: ordered}
-          - {event: lamport.Happened node=n2 word=paid, as: paid}
-          - {event: lamport.Happened node=n3 word=shipped, as: shipped}
-          - {event: lamport.Happened node=n1 word=shipped, as: done}
-        within_ms: 3000
+          - {event: lamport.Happened node=n1 word=ordered, as: ordered, catch: "order = round"}
+          - {event: lamport.Happened node=n2 word=ordered round=$order, as: billed}
+          - {event: lamport.Happened node=n2 word=paid round=$order, as: paid}
+          - {event: lamport.Happened node=n3 word=paid round=$order, as: packed}
+          - {event: lamport.Happened node=n3 word=shipped round=$order, as: shipped}
+          - {event: lamport.Happened node=n1 word=shipped round=$order, as: done}
+        waits_for: the order to return to the store
+        within_ms: 3500
+        optional: true
       readings:
         - {as: wall, measure: falls by=wall}
         - {as: logical, measure: falls by=number}
+        - {as: placed, measure: "count event='lamport.Happened node=n1 word=ordered'"}
+        - {as: events, measure: "count event='lamport.Happened round=$order'"}
+        - {as: dropped, measure: "count event='drop reason=DROP_NO_LINK'"}
       found:
+        - {if: "{placed} = 0", say: The store could not place the order}
+        - {if: "{events} < 3", say: The order has not been paid for}
+        - {if: "{events} < 5", say: "The order was paid for, but has not shipped"}
+        - {if: "{events} = 5", say: "The item shipped, but the store does not know"}
         - {if: "{shipped.clock_ns} < {paid.clock_ns}", say: "By the wall clocks, the item shipped before it was paid for"}
         - {if: "{paid.clock_ns} < {ordered.clock_ns}", say: "By the wall clocks, the payment came before the order"}
+        - {if: "{wall} > 0", say: "By the wall clocks, a message arrived before it was sent"}
         - Both logs put the causes first
       tell:
-        - {of: paid, if: "{skew} = 2", say: "Billing recorded the payment with an accurate wall clock."}
-        - {of: paid, if: "{skew} != 2", say: "Billing recorded the payment while its wall clock was {skew}."}
-        - {of: done, at: wall-log, if: "{wall} > 0", say: "The [clock skew] exceeded the message delay, so {wall|message|messages} seemed to travel back in time."}
-        - {of: done, at: wall-log, if: "{wall} = 0", say: "The message delay exceeded any [clock skew], so the wall clocks gave the right order."}
-        - {of: done, at: lamport-log, check: "{logical} = 0", say: "The [Lamport clock] ignores skew. Its timestamps rose from {ordered.number} to {paid.number} to {shipped.number}."}
+        - {if: "{placed} = 0", say: "The store was not running, so it sent no order. Every order starts there."}
+        - {of: ordered, if: "{events} = 1", say: "The store sent the order with timestamp {ordered.number}, but Billing had not received it after 3.5 s."}
+        - {of: billed, if: "{events} > 1", say: "The order reached Billing after {billed - ordered}, and Billing's counter became max({billed.own}, {billed.heard}) + 1 = {billed.number}."}
+        - {if: "{events} = 2", say: "Billing had not recorded the payment when the 3.5 s wait ended."}
+        - {of: paid, if: "{events} = 3", say: "Billing sent “paid” with timestamp {paid.number}, but Shipping had not received it when the 3.5 s wait ended."}
+        - {of: packed, if: "{events} = 4", say: "Shipping received “paid”, but had not shipped the item when the 3.5 s wait ended."}
+        - {of: shipped, if: "{events} = 5", say: "Shipping sent “shipped”, but the store had not received it when the 3.5 s wait ended."}
+        - {of: ordered, if: "{events} < 6 and {dropped} > 0", say: "The connection was down, so the message was dropped. These services never resend a lost order."}
+        - {at: lamport-log, if: "{events} < 6 and {dropped} = 0", say: "A [Lamport clock] orders events, but cannot detect a missing message. The order continues only if its message gets through."}
+        - {of: done, at: wall-log, if: "{events} = 6 and {wall} > 0", say: "The [clock skew] exceeded the message delay, so {wall|message|messages} seemed to travel back in time."}
+        - {at: wall-log, if: "{events} = 6 and {wall} = 0", say: "Every message arrived after it was sent, even by the wall clocks, because its delay outweighed any [clock skew]."}
+        - {at: lamport-log, if: "{events} = 6", check: "{logical} = 0", say: "The [Lamport clock] ignores skew. Its timestamps rose from {ordered.number} to {paid.number} to {shipped.number}."}
   results:
     - {title: Misordered by wall clock, better: lower, say: "{wall}"}
     - {title: By Lamport clock, better: lower, say: "{logical}"}
+    - {title: Order took, better: lower, say: [{if: "{events} = 6", say: "{done - ordered}"}, stalled]}
   experiments:
     - {goal: Make the item seem to ship before it is paid for., reached: "{shipped.clock_ns} < {paid.clock_ns}", show_me: skew=1000ms}
     - {goal: Make the payment seem to come before the order., reached: "{paid.clock_ns} < {ordered.clock_ns}", show_me: skew=-1000ms}

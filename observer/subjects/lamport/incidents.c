@@ -1,5 +1,5 @@
 /* Explains to the user how the distributed lock is requested and granted, and how a fault blocks
- * it. */
+ * it or a book order. */
 #include "subjects/lamport/lamport.h"
 
 #include "incidents/narrator.h"
@@ -19,7 +19,10 @@ struct story {
     /* The latest book order that each process was told to place. */
     struct {
         uint32_t incident, round;
+        uint64_t placed_ns;
     } orders[NODE_SET_SIZE];
+    uint32_t store; /* The process that placed the latest order. */
+    bool uses_lock;
 };
 
 static void on_lock_requested(struct tracker *t, const void *trace)
@@ -32,6 +35,7 @@ static void on_lock_requested(struct tracker *t, const void *trace)
     story->processes[node] =
         (struct process){.request = incident_id(x), .asked = t->now, .timestamp = m->number};
     story->waiting |= node_bit(node);
+    story->uses_lock = true;
     if (!x)
         return;
     x->label = "Lock request";
@@ -98,7 +102,8 @@ static void describe_lock_acquired(struct tracker *t, struct incident *x, const 
     band_set(x, node, BAND(LEADING), t->now.ns, 0, "holds the lock");
     if (place == 1)
         incident_result(x, x->kind == KIND(REQUEST) ? STATE(DONE) : STATE(RECOVERED),
-                        "n%u acquired the lock after %s", node, DURATION(incident_age(t, x)));
+                        "n%u acquired the lock after %s", node,
+                        DURATION(x->kind == KIND(REQUEST) ? incident_age(t, x) : m->waited_ns));
 }
 
 static void on_lock_acquired(struct tracker *t, const void *trace)
@@ -141,18 +146,67 @@ static void on_timestamp_rejected(struct tracker *t, const void *trace)
     ARROW(t, x, tracker_input(t), .step = "ignored");
 }
 
+static bool explains_orders(const struct tracker *t)
+{
+    const struct story *story = t->state;
+    return t->in_lab_sandbox && story->store && !story->uses_lock;
+}
+
+/* Describes a local event or a single message that the user asked for. */
+static void describe_timestamp(struct tracker *t, const void *trace)
+{
+    const Lamport__Happened *m = trace;
+    struct incident *x = m->round ? NULL : current_request_incident(t);
+    if (!x || set_size(x->nodes) > 1)
+        return;
+    if (m->what == LAMPORT__WHAT__RECEIVE) {
+        step_say(step_add_event(x, "merged", t->now),
+                 "n%u received it and advanced its counter from %" PRIu64 " to %" PRIu64
+                 ", past the message's timestamp.",
+                 t->now.node, m->own, m->number);
+        return;
+    }
+    step_say(step_add_event(x, "stamped", t->now),
+             "n%u advanced its counter from %" PRIu64 " to %" PRIu64 " and sent %s.", t->now.node,
+             m->own, m->number,
+             m->n_to ? PHRASE("that timestamp to %s", NAMES(t, set_of(m->to, m->n_to)))
+                     : "no message");
+    incident_result(x, STATE(DONE), "n%u gave \"%.40s\" timestamp %" PRIu64, t->now.node, m->word,
+                    m->number);
+}
+
+static void on_order_completed(struct tracker *t, uint64_t placed_ns)
+{
+    evidence_record(t, OP(REQUEST), t->now.node, placed_ns, true);
+    struct incident *x = find_reconnecting_repair(t, t->now.node, t->members, placed_ns + 1);
+    if (!x)
+        return;
+    step_say(step_add_reaction(x, "order completed", t->now),
+             "The latest order returned to n%u, %s after it was placed.", t->now.node,
+             DURATION(tracker_since(t, placed_ns)));
+    incident_result(x, STATE(RECOVERED), "The waiting order was completed");
+}
+
 /* Follows a book order, which its origin and its round identify. */
 static void on_event(struct tracker *t, const struct entry *e)
 {
     static const char *const stages[] = {"ordered", "paid", "shipped"};
     struct story *story = t->state;
-    if (e->head.body != BODY(SEND) || e->head.kind != LAMPORT__MESSAGE__KIND_ORDER)
+    if ((e->head.body != BODY(SEND) && e->head.body != BODY(RECEIVE)) ||
+        e->head.kind != LAMPORT__MESSAGE__KIND_ORDER)
         return;
     const Lamport__Message *m = tracker_unpack_message(t, &lamport__message__descriptor, e);
     if (!m || m->kind_case != LAMPORT__MESSAGE__KIND_ORDER || !m->stamp ||
         !node_bit(m->order->by) || m->order->step - 1 >= 3)
         return;
+    if (e->head.body == BODY(RECEIVE)) {
+        if (m->order->step == 3 && story->orders[m->order->by].round == m->order->round)
+            on_order_completed(t, story->orders[m->order->by].placed_ns);
+        return;
+    }
     if (m->order->step == 1) {
+        story->store = m->order->by;
+        story->orders[m->order->by].placed_ns = t->now.ns;
         story->orders[m->order->by].incident = incident_id(current_request_incident(t));
         story->orders[m->order->by].round = m->order->round;
     }
@@ -177,9 +231,41 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
     story->holding &= ~t->down;
 }
 
+/* An order visits the next two processes and then returns to the store. */
+static void describe_order_status(const struct tracker *t, const struct incident *x,
+                                  struct outlook *o, uint32_t store)
+{
+    struct phrase obstacle = {""};
+    for (uint32_t hop = 1, from = store; hop <= 3 && !*obstacle.text; hop++) {
+        uint32_t next = set_next(t->members, from), to = hop == 3 ? store
+                                                         : next   ? next
+                                                                  : set_next(t->members, 0);
+        if (!set_has(tracker_running(t), from))
+            obstacle = phrase_of("n%u is %s", from, set_has(t->down, from) ? "down" : "paused");
+        else if (t->links[from][to].cut.active)
+            obstacle = phrase_of("n%u cannot reach n%u", from, to);
+        from = to;
+    }
+    CLAIM(t, x, o, OP(REQUEST), *obstacle.text ? VERDICT(BLOCKED) : VERDICT(WORKS), node_bit(store),
+          *obstacle.text ? obstacle.text : "each service can reach the next one",
+          .noun = "new order", .verb = "be completed", .scope = "");
+    if (x->verb == VERB(RESTART))
+        outlook_append(o, "A restarted counter jumps to an upper bound that was saved on disk, so "
+                          "no timestamp is reused.");
+    else if (x->verb == VERB(DISK))
+        outlook_append(
+            o, "A service rarely waits for its disk, because it reserves timestamps in blocks.");
+    else if (x->kind == KIND(REPAIR) && x->blocked_before)
+        outlook_append(o, "Any order whose message was dropped stays lost.");
+}
+
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     const struct story *story = t->state;
+    if (explains_orders(t)) {
+        describe_order_status(t, x, o, story->store);
+        return;
+    }
     node_set running = tracker_running(t) & t->members, hindered = 0;
     FOR_NODES (node, running)
         hindered |= t->members & ~tracker_reachable(t, node) ? node_bit(node) : 0;
@@ -207,6 +293,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
 }
 
 static const struct trace_handler traces[] = {
+    {&lamport__happened__descriptor, describe_timestamp, explains_orders},
     {&lamport__asked__descriptor, on_lock_requested, NULL},
     {&lamport__queue__descriptor, describe_blocked_lock_request, NULL},
     {&lamport__entered__descriptor, on_lock_acquired, NULL},

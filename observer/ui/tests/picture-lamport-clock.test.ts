@@ -14,6 +14,8 @@ import {
 } from '../src/stages/lamport-clock/causality';
 import { laneAt, shiftAfterDrag } from '../src/stages/lamport-clock/gestures';
 import { assignColumns } from '../src/stages/lamport-clock/picture/diagram';
+import { clusterReducer } from '../src/stages/shared/cluster';
+import { undeliveredLabel } from '../src/stages/lamport-clock/picture/labels';
 import { buildRows } from '../src/stages/lamport-clock/picture/rows';
 import { lamportClock } from '../src/stages/lamport-clock/lamport-clock';
 import { timeToX, layoutLanes, eventPosition, messageArrow } from '../src/stages/lamport-clock/layout';
@@ -186,5 +188,14 @@ describe('the interactive diagram', () => {
         const later = makeEvent(9, 3, 60_000, 12, 'note');
         const sheet = layoutLanes([1, 2, 3], [...all, later], 1052, 600, { rows: 0, queues: false });
         expect(timeToX(sheet, later.ns) - timeToX(sheet, notes[1]?.ns ?? 0)).toBeLessThan(250);
+    });
+});
+
+describe('a message that has not arrived', () => {
+    it('is labeled only if it is blocked or overdue', () => {
+        const [cluster, send] = [clusterReducer.initial, makeEvent(1, 1, 0, 1)];
+        expect(undeliveredLabel(cluster, send, 2, 1e6)).toBe('');
+        expect(undeliveredLabel(cluster, send, 2, 2e9)).toBe('not delivered');
+        expect(undeliveredLabel({ ...cluster, cuts: new Set(['1>2']) }, send, 2, 1e6)).toBe('link is cut');
     });
 });

@@ -12,6 +12,7 @@ export interface ClockEvent {
     // The ID of an event that caused this one through a channel outside the system (a "phone call"). It is 0 if there
     // is no such event.
     phoned: number;
+    to?: readonly number[]; // The recipients of a send.
     counterBefore: number;
     receivedTimestamp: number; // Zero unless the event is a receive.
     timestamp: number; // The Lamport timestamp.

@@ -53,6 +53,7 @@ function onClockEvent(s: LamportClock, h: Happening, m: Happened): LamportClock 
         word: m.word,
         from: m.what === What.RECEIVE ? findSourceEvent((o) => o.timestamp === Number(m.heard)) : 0,
         phoned: m.what === What.CALL ? findSourceEvent((o) => o.word === m.word) : 0,
+        to: m.to,
         counterBefore: Number(m.own),
         receivedTimestamp: Number(m.heard),
         timestamp: Number(m.number),

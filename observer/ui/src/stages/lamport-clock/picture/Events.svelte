@@ -1,10 +1,13 @@
 <!-- Draws the events on their processes' lanes, and the messages between them. -->
 <script lang="ts">
+    import type { ClusterState } from '../../shared/cluster';
+    import { roundDuration } from '../../shared/labels';
+    import Message from '../../shared/Message.svelte';
     import { clamp, lineBetweenDiscs, pointBetween, textWidth, type Point } from '../../shared/geometry';
     import type { LamportClock } from '../lamport-clock';
     import { messagePairs, isLockReply, type ClockEvent } from '../causality';
     import type { Diagram } from './diagram';
-    import { laneColor, hybridLabel, wallTimeLabel, eventLabel } from './labels';
+    import { laneColor, hybridLabel, wallTimeLabel, eventLabel, undeliveredLabel } from './labels';
 
     let {
         state: s,
@@ -14,6 +17,7 @@
         show,
         chain,
         half,
+        cluster,
     }: {
         state: LamportClock;
         marks: readonly ClockEvent[];
@@ -22,6 +26,7 @@
         show: ReadonlySet<string>;
         chain: readonly ClockEvent[]; // the events to highlight
         half: Point; // half the size of an event
+        cluster?: ClusterState | undefined; // If set, messages show their delay, or why they have not arrived.
     } = $props();
     const { small, font } = $derived(diagram);
     const eventPosition = (m: ClockEvent): Point => diagram.spots.get(m.id) ?? { x: 0, y: 0 };
@@ -53,14 +58,36 @@
             }),
     );
 
+    const undelivered = $derived(
+        past.flatMap((send) =>
+            (send.to ?? []).flatMap((node) => {
+                if (!cluster || s.events.some((m) => m.from === send.id && m.node === node)) return [];
+                const start = eventPosition(send);
+                const end = { x: Math.min(diagram.width, start.x + 5 * half.x), y: diagram.lanes.get(node) ?? 0 };
+                return {
+                    ...lineBetweenDiscs(start, half.y + 4, end, 0),
+                    why: undeliveredLabel(cluster, send, node, at),
+                };
+            }),
+        ),
+    );
+    /** A restarted process continues from the upper bound that it had saved. */
+    const followsRestart = (m: ClockEvent): boolean =>
+        m.counterBefore >
+        (s.events.findLast((other) => other.node === m.node && other.id < m.id)?.timestamp ?? Infinity);
+
     function eventLabels(m: ClockEvent): string[] {
         if (m.kind !== 'receive') {
             const time = show.has('clocks') ? [wallTimeLabel(m, s.epochMs)] : [];
             return isLockReply(m) && small ? [] : [eventLabel(m), ...time];
         }
+        if (cluster && diagram.width < marks.length * font * 7.5) return [];
         const isLatest = m === marks.findLast((other) => other.kind === 'receive');
         return show.has('sums') || (show.has('last-sum') && isLatest)
-            ? [`max(${m.counterBefore}, ${m.receivedTimestamp}) + 1`]
+            ? [
+                  `max(${m.counterBefore}, ${m.receivedTimestamp}) + 1`,
+                  ...(cluster && followsRestart(m) ? ['jumped at restart'] : []),
+              ]
             : [];
     }
 
@@ -69,7 +96,7 @@
     function isLabelAboveLane(m: ClockEvent): boolean {
         if (m.node === s.nodes[0] || m.node === s.nodes.at(-1)) return m.node === s.nodes[0];
         const other = pairs.find((pair) => pair.includes(m))?.find((end) => end !== m);
-        return other !== undefined && other.node > m.node;
+        return (other?.node ?? (cluster && m.to?.[0]) ?? 0) > m.node;
     }
 
     /** Returns the x coordinate of a label's center. To avoid overlaps on a small screen, the label of a receive event
@@ -98,6 +125,14 @@
             <text class="halo" x={a.token.x - font} y={a.token.y + font / 2} font-size={font} text-anchor="end"
                 >too far ahead: ignored</text
             >
+        {:else if cluster}
+            <text
+                class="halo"
+                x={a.token.x - font * 0.7}
+                y={a.token.y + font * 0.7}
+                font-size={small ? 12 : 16}
+                text-anchor="end">{roundDuration(a.receive.ns - a.send.ns)}</text
+            >
         {:else if show.has('carried')}
             {@const text = small ? `${a.send.timestamp}` : `timestamp ${a.send.timestamp}`}
             {@const room = small ? 9 : 56}
@@ -105,6 +140,18 @@
             <text class="carried" x={a.token.x} y={a.token.y + font * 0.32} font-size={small ? 12 : 17}>{text}</text>
         {/if}
     </g>
+{/each}
+{#each undelivered as { from, to, why }, i (i)}
+    {@const tip = pointBetween(from, to, 0.7)}
+    {@const flipped = tip.x > diagram.width * 0.6}
+    <Message {from} {to} progress={0.7} dashed color={why ? 'var(--fault)' : 'var(--ink-2)'} />
+    <text
+        class="call halo"
+        x={tip.x + (flipped ? -font : font)}
+        y={tip.y}
+        font-size={small ? 12 : 16}
+        text-anchor={flipped ? 'end' : 'start'}>{why}</text
+    >
 {/each}
 {#each past as m (m.id)}
     {@const news = past.find((other) => other.id === m.phoned)}
@@ -134,7 +181,7 @@
             {/each}
         {:else if show.has('timestamps') || show.has('hybrid')}
             <rect x={p.x - half.x} y={p.y - half.y} width={2 * half.x} height={2 * half.y} rx={half.y} />
-            {@const size = show.has('hybrid') ? font : font * 1.25}
+            {@const size = show.has('hybrid') || m.timestamp > 99 ? font : font * 1.25}
             <text class="stamp" x={p.x} y={p.y + size * 0.35} font-size={size}
                 >{show.has('hybrid') ? hybridLabel(m, s.epochMs) : m.timestamp}</text
             >

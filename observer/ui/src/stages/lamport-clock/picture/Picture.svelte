@@ -5,7 +5,7 @@
 
     export const parts = [
         // These parts add labels.
-        ...['clocks', 'timestamps', 'vectors', 'hybrid', 'carried', 'sums', 'last-sum', 'skew'],
+        ...['clocks', 'timestamps', 'vectors', 'hybrid', 'carried', 'sums', 'last-sum', 'skew', 'concurrent-pair'],
         ...['chain', 'concurrent', 'last-order', 'last-backup', 'since-release'], // These parts select and arrange the events.
         ...[
             'wall-log',
@@ -64,6 +64,7 @@
         asking,
         cluster,
         sandbox,
+        attempt,
         roleOf,
         onbead,
     }: PictureProps<LamportClock> = $props();
@@ -82,6 +83,7 @@
                     all.findLastIndex((m) => m.word === word && m.kind !== 'receive'),
                 ),
             );
+        if (sandbox && attempt?.value) return all.filter((m) => m.ns >= attempt.fromNs).slice(-10);
         if (show.has('last-order')) return sinceLast('ordered').slice(-10);
         if (show.has('last-backup')) return sinceLast('backup');
         return show.has('since-release')
@@ -132,7 +134,7 @@
         const skew = s.skews[node] ?? 0;
         if (show.has('vectors')) return '';
         if (show.has('total-order')) return `ID ${node}`;
-        if (show.has('skew'))
+        if (show.has('skew') && (skew || small || !sandbox))
             return skew ? `${small ? '' : 'clock '}${Math.abs(skew) / 1e9} s ${skew > 0 ? 'fast' : 'slow'}` : '';
         return show.has('timestamps') ? `counter ${counterAt(s.events, node, at)}` : '';
     }
@@ -193,7 +195,7 @@
     {/each}
     <path class="axis" d={`M${left} ${axis}H${width - panel.x}m-7 -4l7 4l-7 4`} />
     <text class="halo" x={width - panel.x - 16} y={axis + font * 0.3} font-size={small ? 12 : 17} text-anchor="end">
-        real time
+        real time{cluster ? ' (not to scale)' : ''}
     </text>
     {#if hasGap}
         {@const [before, after] = [...diagram.spots.values()]}
@@ -205,7 +207,7 @@
             >
         {/if}
     {/if}
-    <Events state={s} marks={drawn} {at} {diagram} {show} {half} chain={highlighted} />
+    <Events state={s} marks={drawn} {at} {diagram} {show} {half} chain={highlighted} cluster={sandbox && cluster} />
     {#if highlighted[0] && highlighted[1] && show.has('chain')}
         {@const [a, b] = [diagram.spots.get(highlighted[0].id), diagram.spots.get(highlighted[1].id)]}
         {#if a && b}<text

@@ -4,7 +4,7 @@
     import type { CardRow } from './rows';
 
     let { row, box, small }: { row: CardRow; box: Box; small: boolean } = $props();
-    const font = $derived(small ? 12 : 19);
+    const font = $derived(small ? 12 : Math.min(19, Math.max(15, box.height / 5)));
     const head = $derived(font * 1.5);
     const lines = $derived(Math.max(1, Math.ceil(row.cards.length / row.columns)));
     const pitch = $derived(Math.min((box.height - head - (small ? 3 : 0)) / lines, small ? 48 : 88));

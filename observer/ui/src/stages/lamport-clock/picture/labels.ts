@@ -1,4 +1,6 @@
 // Provides the labels and colors of the events in the picture.
+import { isDead } from '../../../model/processes';
+import { travelTime, type ClusterState } from '../../shared/cluster';
 import type { ClockEvent } from '../causality';
 
 const colors = ['var(--k-request)', 'var(--k-control)', 'var(--k-data)'];
@@ -17,6 +19,15 @@ const lockWords: Record<string, string> = { asks: 'request', answers: 'reply', e
 
 export const eventLabel = (m: ClockEvent): string =>
     m.kind === 'receive' ? 'receive' : (lockWords[m.word] ?? m.word.replaceAll('-', ' '));
+
+/** Says why a message has not arrived. The label is empty until the message is overdue. */
+export function undeliveredLabel(cluster: ClusterState, send: ClockEvent, to: number, at: number): string {
+    const life = cluster.processes[to]?.life;
+    if (isDead(life)) return 'receiver is down';
+    if (cluster.cuts.has(`${send.node}>${to}`)) return 'link is cut';
+    if (life === 'paused') return 'receiver is paused';
+    return at - send.ns > travelTime(cluster, send.node, to) + 500e6 ? 'not delivered' : '';
+}
 
 /** The time of day to a tenth of a second, such as "09:41:03.2". */
 const timeOfDay = (ms: number): string => new Date(ms).toISOString().slice(11, 21);

@@ -34,7 +34,7 @@ export interface Scene {
 }
 
 function sortedLogRow(
-    { state, marks }: Scene,
+    { state, marks, show }: Scene,
     title: string,
     key: (m: ClockEvent) => number,
     detail: (m: ClockEvent) => string,
@@ -50,6 +50,14 @@ function sortedLogRow(
         return { ...row, verdict: { text: `${eventLabel(wrong[1])} before ${eventLabel(wrong[0])}`, ok: false } };
     const call = log.find((m, i) => log.slice(i).some((later) => later.id === m.phoned));
     if (call) return { ...row, verdict: { text: 'effect before cause', ok: false } };
+    // A sorted log may reverse two events if neither caused the other.
+    const early = log.find((m, i) => log.slice(i).some((later) => later.ns < m.ns));
+    const late = early && log.slice(log.indexOf(early)).find((m) => m.ns < early.ns);
+    if (show.has('concurrent-pair') && log.length >= 3) {
+        const text =
+            early && late ? `${eventLabel(early)} and ${eventLabel(late)} are concurrent` : 'causes come first';
+        return { ...row, verdict: { text, ok: true } };
+    }
     return log.length >= 3 && log.every((m) => m.kind === 'send')
         ? { ...row, verdict: { text: 'causes come first', ok: true } }
         : row;
