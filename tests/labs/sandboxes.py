@@ -140,6 +140,18 @@ class Rules(unittest.TestCase):
             for cause, printed in zip(cases.values(), play(lab, *cases).stdout.split("> Attempt")[1:], strict=True):
                 self.assertIn(cause, printed)
 
+    def test_the_replicated_stores_explain_attempts_under_faults(self) -> None:
+        cases = [
+            ("cap", ["link n1 n3 --cut", "kill n2", "write", "write"], "“park” after .* stale read"),
+            ("quorum", ["kill n2", "link n4 n1 --cut", "w=2 r=2"], "The write failed, but the read returned it"),
+            ("quorum", ["write", "restart n4", "write"], "Attempt 2.*Read result: stale"),
+            ("eventual-consistency", ["pause n1", "key=likes"], "B and C merged their states, but A received no"),
+            ("eventual-consistency", ["link n1 n2 --delay 500ms", "key=likes interval=500"], "6 of 6.*in 2 s: 24"),
+            ("lamport-clock", ["isolate n3", "order"], "Shipping had not received it"),
+        ]
+        for lab, lines, expected in cases:
+            self.assertRegex(play(lab, *lines).stdout, expected)
+
     def test_invalid_attempts_are_refused(self) -> None:
         for line in ("capacity=21", "capacity=", "size=3", "bust", "'burst"):
             self.assertEqual(play("rate-limiting", line).returncode, 2, line)
