@@ -374,7 +374,7 @@ ProtobufCMessage *out_unpack(struct out *o, const ProtobufCMessageDescriptor *d,
  * a fix that changes events must check `core_config.edition`.
  * Edition 1: one node of a new Raft cluster starts an election at once.
  * Edition 2: bug fixes in gossip, kafka, producer, teller, eventual, and quorum.
- * Edition 3: a lossy link also loses TCP's retransmissions, and a snapshot frees the log. */
+ * Edition 3: lost TCP retransmissions, snapshots that free logs, and fixes in twopc and kafka. */
 enum { EDITION = 3 };
 
 /* What a protocol reads and never writes: a text, a table. */

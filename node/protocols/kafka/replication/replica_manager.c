@@ -100,10 +100,15 @@ static void isr_propose(struct broker *broker, struct replica *replica, uint32_t
 
 void isr_handle_proposal_result(struct broker *broker, uint64_t proposal_id)
 {
+    const nsec retry_at = broker->now + 50 * NSEC_PER_MS;
     for (struct replica *replica = broker->replicas; replica; replica = replica->next)
         if (replica->replication.isr_proposal == proposal_id) {
             replica->replication.isr_proposal = 0;
             replica->replication.proposed_isr = 0;
+            /* Writes wait for a pending shrink, which this proposal may have held up. */
+            if (broker->edition >= 3 && replica->replication.shrink_pending &&
+                broker->isr_check_at > retry_at)
+                broker->isr_check_at = retry_at;
         }
 }
 
