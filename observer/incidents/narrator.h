@@ -165,13 +165,14 @@ struct tracker {
     /* The run is a student's task, so sentences may describe symptoms but must not reveal the
      * bug. */
     bool in_task;
+    bool in_lab_sandbox;
     struct tracked_node nodes[NODE_SET_SIZE];
     /* The state of each link, indexed by [sender][receiver]. Index 0 stands for the clients. */
     struct tracked_link links[NODE_SET_SIZE][NODE_SET_SIZE];
 
     /* The remaining members are internal to the tracker. Narrators must not use them. */
     const struct narrator *narrator;
-    bool in_lab_sandbox, has_role_names;
+    bool has_role_names;
     bool actor_unknown; /* The events do not tell a script's commands from the user's. */
     bool automatic;     /* The current event is a command that the user did not give. */
     bool automatic_breakpoint;

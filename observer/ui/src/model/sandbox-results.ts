@@ -1,5 +1,6 @@
 // Keeps the rows of a sandbox's results table in this browser tab, so that they outlive a reset of the cluster.
-import type { ResultCell, SandboxAttempt, SandboxState } from '../wire/gen/lab_pb';
+import type { SandboxAttempt, SandboxState } from '../wire/gen/lab_pb';
+import type { ResultCell } from '../wire/gen/sandbox_report_pb';
 import { readStoredList, sessionStore } from './web-storage';
 
 type Cell = Pick<ResultCell, 'text' | 'value' | 'comparable'>;
