@@ -8,7 +8,6 @@
 #include "base/must.h"
 #include "base/utf8.h"
 #include "base/wire.h"
-#include "core/core.h"
 #include "timeline/inside.h"
 #include "timeline/schema/text.h"
 #include "timeline/wording/internal.h"
@@ -419,10 +418,10 @@ static void tell_wake(const struct telling *w)
     }
 }
 
-static void tell_record(const struct telling *w, const char *did, uint32_t log, lsn record,
+static void tell_record(const struct telling *w, const char *did, uint32_t log, uint64_t lsn,
                         const char *then)
 {
-    buf_printf(w->into, "%s %s %" PRIu64 " of ", w->lane, did, record);
+    buf_printf(w->into, "%s %s %" PRIu64 " of ", w->lane, did, lsn);
     log_name(w, log);
     buf_append(w->into, bytes_str(then));
 }
@@ -436,7 +435,7 @@ static bool skips_sync(const struct telling *w)
         if (strcmp(instance->settings[i]->key, "sync") == 0)
             never = strcasecmp(instance->settings[i]->value, "never") == 0;
     return never || (instance && strcmp(instance->protocol, "kafka") == 0 &&
-                     w->event->durable->log >= LOGS_MAX);
+                     w->event->durable->log >= instance->n_logs);
 }
 
 static void tell_durable(const struct telling *w)

@@ -112,7 +112,7 @@ export function partitionStatusLabel(cluster: ClusterState, node: number, nameOf
     // A peer with more cut links carries the label for the link between them.
     const ownCuts = peers.filter((peer) => disconnectedPeers(cluster, peer).length <= peers.length);
     if (ownCuts.length === 0) return '';
-    if (isIsolated(cluster, node)) return 'isolated';
+    if (isIsolated(cluster, node)) return peers.length > 1 ? 'isolated' : 'cut off';
     return ownCuts.length > 1 ? 'partitioned' : `cut off from ${ownCuts.map(nameOf).join()}`;
 }
 
