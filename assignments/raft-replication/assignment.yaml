@@ -23,6 +23,16 @@ scenarios:
     latency: 5ms
     faults: [partition, pause]
     fault_interval: 1500ms
+  - name: majority
+    summary: Two of three nodes must keep serving requests during a long partition.
+    seeds: 5
+    nodes: 3
+    duration: 14s
+    recovery: 0s
+    rate: 15
+    latency: 5ms
+    faults: partition
+    fault_interval: 7s
   - name: unreliable
     summary: The network is partitioned often, and it loses, duplicates and reorders messages.
     nodes: 5

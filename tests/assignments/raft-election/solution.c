@@ -208,6 +208,7 @@ static void record_match(int peer, long long index)
         for (int i = 0; i < node.count; i++)
             replicas += match_index[i] >= n;
         replicas += mistake("commit-on-half") && node.count % 2 == 0;
+        replicas -= mistake("majority-plus-one");
         if (replicas > node.count / 2 && (entries[n].term == term || mistake("commit-old-terms"))) {
             node_event("committed", "{\"term\":%lld,\"index\":%lld,\"entry_term\":%lld}", term, n,
                        entries[n].term);
