@@ -31,7 +31,7 @@ struct player {
     struct try_faults faults;
     nsec stopped_ns; /* When the clients stopped, or 0. */
     uint64_t exit_status;
-    bool done, keeps_output, mistaken;
+    bool done, keeps_output, mistaken, reached_until;
 };
 
 static void record_output(struct player *p, const struct entry *e)
@@ -144,6 +144,7 @@ static void run_until_done(struct player *p, const struct try_options *o, nsec u
         if (!p->done)
             (void)try_faults_advance(&p->faults);
     }
+    p->reached_until = until && now >= until;
 }
 
 static const struct report_property *first_failure(const struct check *c)
@@ -182,7 +183,7 @@ static void decide_verdict(struct player *p, bool explain)
         check_explain(c->check, session_timeline(p->session));
     const struct report_property *failure = first_failure(c->check);
     c->verdict = check_verdict(c->check);
-    bool completed = p->done && !c->refusal[0];
+    bool completed = (p->done || (p->reached_until && failure)) && !c->refusal[0];
     if (completed && (c->fatal.len > 0 || !p->faults.started))
         c->verdict = VERDICT_REFUTED;
     else if (!completed || c->verdict == VERDICT_NOTHING)

@@ -40,7 +40,7 @@ struct try_case_options {
     /* The now_awake() time at which to stop the test, or 0 for no deadline. A test that is stopped
      * early is inconclusive. */
     uint64_t give_up_ns;
-    nsec until;  /* The simulated time at which to stop the test, or 0. */
+    nsec until;  /* The simulated time at which to stop the test, or 0. It can still fail. */
     bool output; /* Keep what the programs write to stdout. */
     /* Called with the verdict while the timeline is still open. It may be NULL. */
     void (*finished)(void *ctx, const struct try_case *c, struct timeline *t);

@@ -16,6 +16,7 @@
 static const uint64_t time_allowed_ns = 20 * NSEC_PER_S;
 /* A test is not cut below this length, so that a corrected program has time to pass it. */
 static const nsec shortest = NSEC_PER_S, cut_unit = 100 * NSEC_PER_MS;
+static const nsec time_for_replies = 300 * NSEC_PER_MS;
 /* If a failure depends on exact timing, almost no removal keeps it. The search of a list therefore
  * ends after this many attempts in a row have lost the failure. */
 enum { MISSES_MAX = 12 };
@@ -46,6 +47,7 @@ struct shrinker {
     uint32_t nodes;
     nsec length;
     struct try_extent extent; /* Of the smallest failing run so far. */
+    bool skips_recovery;      /* Attempts end soon after the clients stop. */
 };
 
 static struct indexes indexes_below(size_t n)
@@ -94,21 +96,25 @@ static bool has_time_left(struct shrinker *s)
     return !s->result->out_of_time;
 }
 
-static bool still_fails(struct shrinker *s)
+static bool fails_in_the_same_way(struct shrinker *s, const struct try_case_options *limits)
 {
     struct try_case c;
-    if (!has_time_left(s))
-        return false;
     build_shrunk_options(s);
     progress("Shrinking the failure: attempt %u", ++s->result->runs);
-    try_case_run(&c, &s->result->options, s->programs,
-                 &(struct try_case_options){.give_up_ns = s->give_up_ns});
+    try_case_run(&c, &s->result->options, s->programs, limits);
     bool fails = c.verdict == VERDICT_REFUTED &&
                  bytes_equal(buf_bytes(&c.signature), buf_bytes(&s->failure->signature));
     if (fails)
         s->extent = c.extent;
     try_case_free(&c);
     return fails;
+}
+
+static bool still_fails(struct shrinker *s)
+{
+    const struct try_case_options limits = {
+        .give_up_ns = s->give_up_ns, .until = s->skips_recovery ? s->length + time_for_replies : 0};
+    return has_time_left(s) && fails_in_the_same_way(s, &limits);
 }
 
 /* Stops the clients just after `time`, if that saves at least a tenth of the test. */
@@ -202,8 +208,12 @@ static bool remove_nodes(struct shrinker *s)
     return false;
 }
 
-static void shrink_everything(struct shrinker *s)
+static void shrink_everything(struct shrinker *s, bool skips_recovery)
 {
+    /* The first cut also shows whether the failure is visible without the recovery period. */
+    s->skips_recovery = skips_recovery;
+    if (skips_recovery && !cut_after(s, s->extent.violation))
+        s->skips_recovery = false;
     shorten_run(s);
     if (remove_nodes(s))
         shorten_run(s);
@@ -218,8 +228,10 @@ static void shrink_everything(struct shrinker *s)
     (void)remove_unneeded_entries(s, &s->faults, 0);
 }
 
-void try_shrink(struct try_shrunk *result, const struct try_options *o,
-                struct sim_programs *programs, const struct try_case *failure)
+/* Returns false if the shrunk test fails differently once it includes the recovery period. */
+static bool shrink(struct try_shrunk *result, const struct try_options *o,
+                   struct sim_programs *programs, const struct try_case *failure,
+                   bool skips_recovery)
 {
     size_t faults;
     struct nemesis_episode *episodes = nemesis_draw(&o->nemesis, o->duration, o->seed, &faults);
@@ -234,15 +246,26 @@ void try_shrink(struct try_shrunk *result, const struct try_options *o,
                          .nodes = o->nodes,
                          .length = o->duration,
                          .extent = failure->extent};
-    *result = (struct try_shrunk){0};
     if (o->n_settings + 2 > TRY_SETTINGS_MAX || comma_list_matches(statistical, failure->property))
         (void)remove_unneeded_entries(&s, &s.faults, 0);
     else
-        shrink_everything(&s);
+        shrink_everything(&s, skips_recovery);
+    bool same = !s.skips_recovery || fails_in_the_same_way(&s, &(struct try_case_options){0});
     build_shrunk_options(&s);
     free(episodes);
     free(s.faults.all);
     free(s.operations.all);
+    return same;
+}
+
+void try_shrink(struct try_shrunk *result, const struct try_options *o,
+                struct sim_programs *programs, const struct try_case *failure)
+{
+    bool skips_recovery = o->recovery > time_for_replies && failure->failed_at < o->duration &&
+                          failure->fatal.len == 0 && !comma_list_matches(stuck, failure->property);
+    *result = (struct try_shrunk){0};
+    if (!shrink(result, o, programs, failure, skips_recovery))
+        (void)shrink(result, o, programs, failure, false);
 }
 
 void try_shrunk_free(struct try_shrunk *s)

@@ -13,6 +13,8 @@ from pathlib import Path
 from typing import Callable, Iterator
 
 ORRERY = f"{os.environ['ORRERY_BIN']}/orrery"
+# ORRERY_BENCH_BASELINE may name another build of orrery, which then takes turns with this one at shrinking.
+BUILDS = [ORRERY, *filter(None, [os.environ.get("ORRERY_BENCH_BASELINE")])]
 RELAY = str(Path(os.environ["ORRERY_BIN"]).parent / "tests/relay")
 PROGRAMS = Path(os.environ["ORRERY_ROOT"]) / "tests/programs"
 QUICK = bool(os.environ.get("ORRERY_BENCH_QUICK"))
@@ -140,10 +142,25 @@ def failing_tests(folder: str) -> Iterator[list[str]]:
             yield [*test, "--seeds", "1", "--seed", str(found["scenarios"][-1]["seed"]), *command]
 
 
+def failing_mutants(table: Path) -> Iterator[list[str]]:
+    """Yields the same arguments for a table with the tab-separated columns assignment, command and correct exit code."""
+    rows = [row for line in table.read_text().splitlines() if (row := line.split("\t"))[2:3] == ["1"]]
+    for assignment, line, *_ in rows[::max(1, len(rows) // 8) if QUICK else 1]:
+        progress(f"shrinking {assignment} with {line}")
+        command = ["--", *(str(table.parent / word) if "/" in word else word for word in line.split())]
+        # An older build may lack a scenario, so it chooses the seed.
+        found = json.loads(timed([BUILDS[-1], "try", assignment, "--json", "--no-shrink", "--no-record", *command])[1])["scenarios"][-1]
+        if found["verdict"] == "refuted":
+            yield ["try", assignment, "--scenario", found["scenario"], "--seeds", "1", "--seed", str(found["seed"]), *command]
+        else:
+            progress("skipping this mutant, because no seed failed")
+
+
 def shrinking(folder: str) -> None:
-    """ORRERY_BENCH_BASELINE may name another build of orrery, which then takes turns with this one."""
-    builds = [ORRERY, *filter(None, [os.environ.get("ORRERY_BENCH_BASELINE")])]
-    times = [[timed([build, *test])[0] for build in builds] for test in failing_tests(folder)]
+    """ORRERY_BENCH_MUTANTS may name a table of programs to use instead of the reference solutions."""
+    table = os.environ.get("ORRERY_BENCH_MUTANTS")
+    tests = failing_mutants(Path(table).resolve()) if table else failing_tests(folder)
+    times = [[timed([build, *test])[0] for build in BUILDS] for test in tests]
     for label, column in zip(("", " (baseline)"), zip(*times)):
         figure(f"from a failing seed to the shrunk report, median{label}", statistics.median(column), "s")
         figure(f"from a failing seed to the shrunk report, maximum{label}", max(column), "s")
