@@ -49,8 +49,8 @@ static const struct form requests[] = {
     {"add", .template = "add {element}"},
     {"transfer", .template = "transfer {amount} from {from} to {to} in transaction {txn}"},
     {"send", .template = "append {msg} to the log of key {key}"},
-    {"poll", .template = "poll for records"},
-    {"commit_offsets", .template = "commit offsets"},
+    {"poll", .template = "poll from {offsets}"},
+    {"commit_offsets", .template = "commit {offsets}"},
     {"list_committed_offsets", .template = "list the committed offsets"},
     {"txn", .template = "run the transaction {txn}"},
     {"echo", .template = "echo \"{echo}\""},
@@ -113,6 +113,7 @@ static bool is_envelope_field(const struct json *member)
 }
 
 static void put_value(const struct json *value, struct buf *into);
+static void put_by_key(const struct json *map, bool offsets, struct buf *into);
 
 /* Lists the elements of an array, or the members of an object as in "term = 3, leader = n1". */
 static void put_children(const struct json *parent, struct buf *into)
@@ -153,7 +154,10 @@ static bool put_template(const char *template, const struct json *object, struct
             into->len = before;
             return false;
         }
-        put_value(value, into);
+        if (value->type == JSON_OBJECT && (strcmp(key, "offsets") == 0 || strcmp(key, "msgs") == 0))
+            put_by_key(value, *key == 'o', into);
+        else
+            put_value(value, into);
     }
     return true;
 }
@@ -167,6 +171,28 @@ static const struct form *put_form(const struct form *row, const struct json *ob
             put_template(row->template, object, into))
             return row;
     return NULL;
+}
+
+/* Describes the kafka workload's maps from keys to offsets, or to [offset, record] pairs. */
+static void put_by_key(const struct json *map, bool offsets, struct buf *into)
+{
+    size_t before = into->len;
+    for (const struct json *key = map->first; key; key = key->next) {
+        bool pairs = !offsets && key->type == JSON_ARRAY;
+        for (const struct json *v = pairs ? key->first : key; v; v = pairs ? v->next : NULL) {
+            bool pair = pairs && v->type == JSON_ARRAY && v->n == 2 && v->first;
+            buf_printf(into, "%s%s", into->len > before ? ", " : "", offsets ? "offset " : "");
+            put_value(pair ? v->first->next : v, into);
+            if (pair) {
+                buf_printf(into, " at offset ");
+                put_value(v->first, into);
+            }
+            buf_printf(into, " of key ");
+            put_shortened(key->key, into);
+        }
+    }
+    if (into->len == before)
+        buf_printf(into, "no %s", offsets ? "offsets" : "records");
 }
 
 static void put_value(const struct json *value, struct buf *into)
@@ -292,7 +318,9 @@ struct program_text program_reply_text(struct bytes json)
             only = member;
     if (fields > 1)
         put_children(d.root, &d.words);
-    else if (only && !put_template("offset {offset}", d.root, &d.words))
+    else if (only && !put_template("offset {offset}", d.root, &d.words) &&
+             !put_template("{msgs}", d.root, &d.words) &&
+             !put_template("{offsets}", d.root, &d.words))
         put_value(only, &d.words);
     return document_close(&d);
 }

@@ -14,6 +14,8 @@
 
 enum {
     CALLS_MAX = FINDING_EVENTS_MAX + 2,
+    OTHER_UPDATES_MAX = 3,
+    SEARCH_MAX = 20000,
     NEARBY_EVENTS = 256,
     LABEL_RESULT_MAX = 16,
     LEADER_BANDS_MAX = 12,
@@ -39,11 +41,18 @@ static const struct call *find_call(const struct run *r, uint64_t event)
     return NULL;
 }
 
-static void select_call(struct story *s, const struct call *c)
+static bool is_selected(const struct story *s, const struct call *c)
 {
     for (uint32_t i = 0; i < s->n_calls; i++)
         if (s->calls[i] == c)
-            return;
+            return true;
+    return false;
+}
+
+static void select_call(struct story *s, const struct call *c)
+{
+    if (is_selected(s, c))
+        return;
     uint32_t at = s->n_calls++;
     for (; at > 0 && s->calls[at - 1] > c; at--)
         s->calls[at] = s->calls[at - 1];
@@ -132,7 +141,9 @@ static void add_call(struct story *s, const struct call *c)
         end = c->invoke_event;
     bool alone = !account_add_exchanges(&s->a, c->node, c->invoke_event, reply ? reply : end);
     bool needs_peers = run_has_registers(s->r) || s->r->workload == WORKLOAD__WORKLOAD__REGISTER;
-    account_add_step(&s->a, end, lane, "A client asked %s to %s, and %s %.*s%s.", node.text,
+    bool earlier = end != c->invoke_event && c->complete_ns >= c->invoke_ns + NS_PER_MS;
+    account_add_step(&s->a, end, lane, "A client asked %s%s%s to %s, and %s %.*s%s.", node.text,
+                     earlier ? " at " : "", earlier ? phrase_time(c->invoke_ns).text : "",
                      program_request_text(request).text, node.text, (int)outcome.len,
                      (const char *)outcome.base,
                      alone && needs_peers && call_ok(c) && s->r->roster.nodes > 1
@@ -140,6 +151,27 @@ static void add_call(struct story *s, const struct call *c)
                          : "");
     buf_free(&label);
     buf_free(&outcome);
+}
+
+/* If only a few other requests changed any state before the failure, they probably contributed. */
+static void add_other_updates(struct story *s)
+{
+    const uint32_t updates = 1U << F_BROADCAST | 1U << F_ADD | 1U << F_WRITE | 1U << F_CAS |
+                             1U << F_UNLOCK | 1U << F_SEND | 1U << F_COMMIT | 1U << F_TXN |
+                             1U << F_TRANSFER;
+    const struct call *others[OTHER_UPDATES_MAX];
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < s->r->n_calls; i++) {
+        const struct call *c = &s->r->calls[i];
+        if (!(updates >> c->f & 1) || !c->complete_event || c->complete_event > s->last ||
+            is_selected(s, c))
+            continue;
+        if (n == OTHER_UPDATES_MAX)
+            return;
+        others[n++] = c;
+    }
+    for (uint32_t i = 0; i < n; i++)
+        add_call(s, others[i]);
 }
 
 /* --- stale reads --- */
@@ -269,6 +301,44 @@ static void add_event(struct story *s, uint64_t event)
     account_add_event(&s->a, event);
 }
 
+/* Adds the event as a step and returns true if it is a request to append to the node's disk. */
+static bool add_last_disk_write(struct story *s, const struct entry *e)
+{
+    enum { OUTPUT_TEXT = 3 };
+    if (e->head.body != ORRERY__EVENT__BODY_OUTPUT)
+        return false;
+    arena_clear(&s->r->arena);
+    const struct json *m =
+        json_parse(&s->r->arena, wire_bytes(e->head.payload, OUTPUT_TEXT), 2, NULL);
+    const struct json *body = json_get(m, "body");
+    if (!body || !json_is_text(json_get(m, "dest"), "disk") ||
+        !json_is_text(json_get(body, "type"), "append"))
+        return false;
+    account_add_step(&s->a, e->ordinal, e->node,
+                     "%s began its last disk write before the crash (%s).",
+                     phrase_node(s->r, e->node).text, program_field_text(body->raw, "value").text);
+    return true;
+}
+
+/* Adds what decides a node's state after a crash: its last disk write, and its restart. */
+static void add_recovery(struct story *s, const struct crash *crash)
+{
+    enum { SPAWN_NODE = 1 };
+    struct timeline *t = s->a.timeline;
+    struct entry e;
+    uint64_t at = crash->event;
+    while (at <= s->last && timeline_get(t, at, &e) &&
+           (e.head.body != ORRERY__EVENT__BODY_SPAWN ||
+            wire_number(e.head.payload, SPAWN_NODE) != crash->node))
+        at++;
+    if (at > s->last)
+        return;
+    account_add_event(&s->a, at);
+    for (at = crash->event; crash->event - at < SEARCH_MAX && timeline_get(t, at, &e); at--)
+        if (e.node == crash->node && add_last_disk_write(s, &e))
+            return;
+}
+
 static void add_cited_events(struct story *s, const struct property *p, enum property_id id)
 {
     Orrery__Evidence *evidence = s->a.incident->evidence;
@@ -295,10 +365,14 @@ static void add_cited_events(struct story *s, const struct property *p, enum pro
     if (s->r->reports)
         add_leaders(s, p);
     account_add_faults(&s->a, s->first, s->last);
-    if (s->n_calls)
-        account_set(&evidence->caption,
-                    "This shows %u of %s. A bar runs from a request to its reply.", s->n_calls,
-                    counted(s->r->n_calls, "operation").text);
+    for (uint32_t i = 0; i < s->r->n_crashes; i++)
+        for (uint32_t k = 0; k < p->n_events; k++)
+            if (p->events[k] == s->r->crashes[i].event)
+                add_recovery(s, &s->r->crashes[i]);
+    if (s->n_calls == 0)
+        return;
+    add_other_updates(s);
+    account_set(&evidence->caption, "Each bar runs from a request to its reply.");
 }
 
 static void keep_account(struct property *p, struct account *a)

@@ -333,11 +333,10 @@ static void report_final_balance(struct bank *b, const struct call *c, uint32_t 
         return;
     }
     const struct crash *crash = run_find_crash(r, node, 0, c->invoke_event);
-    property_explain(
-        p,
-        "An account starts with %d, and each committed transfer must change it exactly "
-        "once, even if a message arrives twice.",
-        OPENING_BALANCE);
+    property_explain(p,
+                     "An account starts with %d. A committed transfer must change it exactly once, "
+                     "and an aborted transfer must not change it.",
+                     OPENING_BALANCE);
     if (crash)
         property_explain(p, "%s went down at %s, so also check what it recovers from its disk.",
                          name.text, phrase_time(crash->ns).text);
@@ -544,10 +543,10 @@ void bank_check(struct run *r)
         (void)property_set_verdict(r, PROPERTY_ATOMICITY, VERDICT_UNKNOWN,
                                    "the run ended before all transactions had time to finish");
     property_pass(r, PROPERTY_ATOMICITY, events.n,
-                  "each transfer changed both accounts or neither");
+                  "the participants of each transfer reported no conflicting outcomes");
     property_pass(
         r, PROPERTY_TERMINATION, b.n_doubts,
-        "every prepared transaction finished within %g s after all nodes were connected again",
+        "no transaction stayed in doubt for more than %g s while all nodes were connected",
         (double)s->liveness_ns / 1e9);
     property_pass(r, PROPERTY_BALANCES, reads, "%s saw the correct total",
                   counted(reads, "read").text);

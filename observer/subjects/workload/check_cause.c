@@ -2,6 +2,7 @@
 #include "subjects/workload/check_internal.h"
 
 #include "base/error_codes.h"
+#include "base/lines.h"
 #include "base/wire.h"
 #include "cluster/units.h"
 #include "service.pb-c.h"
@@ -77,7 +78,8 @@ static void record_activity(const struct run *r, struct timeline *t, const struc
             record_sighting(&a->dropped_out, e, to, cause);
         else if (to == node && e->head.peer != clients)
             record_sighting(&a->dropped_in, e, e->head.peer, cause);
-    } else if (e->node == node && e->head.body == ORRERY__EVENT__BODY_LOG_LINE) {
+    } else if (e->node == node && e->head.body == ORRERY__EVENT__BODY_LOG_LINE &&
+               !line_starts_with(wire_bytes(e->head.payload, 1), "@")) {
         record_sighting(&a->log, e, 0, wire_bytes(e->head.payload, 1));
     } else if (e->node == roster_services(&r->roster)) {
         record_service_event(r, t, e, node, a);
@@ -121,12 +123,39 @@ static void explain_dropped(const struct run *r, struct property *p, uint32_t no
 {
     bool out = a->dropped_out.n > 0;
     const struct sighting *s = out ? &a->dropped_out : &a->dropped_in;
-    if (s->n == 0)
+    /* Liveness is required only of nodes that can reach the peers that they need. */
+    if (s->n == 0 || p == &r->properties[PROPERTY_LIVENESS])
         return;
     property_explain(p, "%s dropped a message from %s to %s while the request was open.",
                      s->text.text, phrase_node(r, out ? node : s->peer).text,
                      phrase_node(r, out ? s->peer : node).text);
     property_cite_event(p, s->event);
+}
+
+/* Explains a request that caused no message at all, using the node's earlier requests. */
+static void explain_no_reaction(const struct run *r, struct property *p, const struct call *c)
+{
+    const struct call *first_ignored = NULL;
+    bool has_handler = false;
+    for (const struct call *o = r->calls; o < r->calls + r->n_calls; o++) {
+        has_handler |= o->f == c->f && call_ok(o);
+        if (o >= c || o->node != c->node || o->boot != c->boot || o->node_down)
+            continue;
+        first_ignored = o->failure != WORKLOAD__FAILURE__TIMEOUT ? NULL
+                        : first_ignored                          ? first_ignored
+                                                                 : o;
+    }
+    property_explain(
+        p, "%s received the request and sent nothing to other nodes or services.%s",
+        phrase_node(r, c->node).text,
+        has_handler
+            ? ""
+            : " Check that it handles this message type, sets in_reply_to and flushes stdout.");
+    if (!first_ignored || !has_handler)
+        return;
+    property_explain(p, "Every request to %s since %s had timed out, so the node may be stuck.",
+                     phrase_node(r, c->node).text, phrase_time(first_ignored->invoke_ns).text);
+    property_cite_event(p, first_ignored->invoke_event);
 }
 
 static void explain_timeout(const struct run *r, struct property *p, const struct call *c,
@@ -143,11 +172,7 @@ static void explain_timeout(const struct run *r, struct property *p, const struc
                          phrase_node(r, a->sent.peer).text);
         property_cite_event(p, a->sent.event);
     } else if (a->request.n) {
-        property_explain(
-            p,
-            "%s received the request and sent nothing to other nodes or services. Check "
-            "that it handles this message type, sets in_reply_to and flushes stdout.",
-            node.text);
+        explain_no_reaction(r, p, c);
     }
     explain_dropped(r, p, c->node, a);
 }

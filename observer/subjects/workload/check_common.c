@@ -143,8 +143,7 @@ static void check_operation_progress(struct run *r, enum function f)
     else if (attempts && !auxiliary)
         (void)property_set_verdict(
             r, PROPERTY_PROGRESS, VERDICT_UNKNOWN,
-            "no %s request succeeded, but faults or bad luck may explain that; "
-            "try a longer run",
+            "no %s request succeeded, but faults, bad luck or a short run may explain that",
             workload_functions[f]);
 }
 
@@ -227,9 +226,9 @@ static void check_final_reads(struct run *r)
         if (c->final && !c->auxiliary && !read[c->node])
             property_set_tracer(
                 property_fail_if_strict(r, PROPERTY_FINAL_READS,
-                                        "the final read on %s did not succeed, although all "
-                                        "faults had ended",
-                                        phrase_node(r, c->node).text),
+                                        "the final read on %s did not succeed%s",
+                                        phrase_node(r, c->node).text,
+                                        r->any_fault ? ", although all faults had ended" : ""),
                 diagnose_request, c);
     }
     property_pass(r, PROPERTY_FINAL_READS, nodes, "%s answered the final read",

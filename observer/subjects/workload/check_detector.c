@@ -251,21 +251,25 @@ static void explain_silence(const struct run *r, struct property *p, const struc
 {
     const struct silence *s = &h->longest;
     struct phrase node = phrase_node(r, r->calls[w->call].node), peer = phrase_node(r, w->peer);
-    property_explain(p,
-                     "Shortly before that, the longest gap between messages from %s to %s was %s.",
-                     peer.text, node.text, phrase_time(s->to.ns - s->from.ns).text);
+    property_explain(p, "Since %s, the longest gap between messages from %s to %s had been %s.",
+                     phrase_time(w->since_ns).text, peer.text, node.text,
+                     phrase_time(s->to.ns - s->from.ns).text);
     if (s->drops)
         property_explain(p, "The network lost %s during that gap.",
                          counted(s->drops, "message").text);
     if (s->paused)
         property_explain(p, "%s was paused during that gap.", phrase_node(r, s->paused).text);
     bool disturbed = s->drops || s->paused;
-    if (disturbed || !h->clock.event)
+    if (disturbed)
         property_explain(p, "The timeout must be long enough to cover a pause and several lost "
                             "heartbeats in a row.");
+    else if (!h->clock.event)
+        property_explain(
+            p, "If your timeout is longer than that, check how %s records a message from %s.",
+            node.text, peer.text);
     if (!disturbed || (h->clock_node != w->peer && h->clock.ns >= w->since_ns))
         explain_clock(r, p, h);
-    property_cite_event(p, s->from.event);
+    property_cite_event(p, disturbed ? s->from.event : h->last.from.event);
     property_cite_event(p, s->drop_event);
     property_cite_event(p, s->pause_event);
 }

@@ -18,7 +18,7 @@ struct claim {
     const struct call *call;
     /* The message that requested the lock, or NULL if the node sent nothing while it waited. */
     const struct transfer *request;
-    struct phrase node, body, ts;
+    struct phrase node, ts;
     bool has_ts;
     double time;
 };
@@ -31,7 +31,6 @@ static struct claim find_lock_request(const struct traffic *t, const struct call
         return claim;
     const struct json *body = transfer_body(t, m), *ts = json_get(body, "ts");
     claim.request = m;
-    claim.body = phrase_json(body);
     claim.ts = phrase_json(ts);
     claim.has_ts = json_is(ts, JSON_NUMBER);
     claim.time = strtod(claim.ts.text, NULL);
@@ -49,8 +48,8 @@ static void describe_lock_request(struct property *p, const struct claim *x, con
         return;
     }
     bool arrived = m->received.event != NEVER;
-    property_explain(p, "At %s, %s sent %s to %s, which %s%s.", phrase_time(m->sent.ns).text,
-                     x->node.text, x->body.text, y->node.text,
+    property_explain(p, "At %s, %s sent its request to %s, which %s%s.",
+                     phrase_time(m->sent.ns).text, x->node.text, y->node.text,
                      arrived ? "received it at " : "had not received it yet",
                      arrived ? phrase_time(m->received.ns).text : "");
     property_cite_event(p, m->sent.event);
@@ -106,6 +105,12 @@ static bool explain_reordered(const struct traffic *t, struct property *p, const
             "keep messages in order.",
             x->node.text, later ? "was overtaken by a later" : "overtook an earlier",
             phrase_message_type(t, m).text, y->node.text);
+        if (m->sent.event < y->request->received.event)
+            property_explain(p,
+                             "%s sent that message before it had received the request from %s, so "
+                             "the message was not an answer to that request.",
+                             x->node.text, y->node.text);
+        property_cite_event(p, m->sent.event);
         property_cite_event(p, m->received.event);
         return true;
     }

@@ -169,6 +169,23 @@ static void blame_skip(const struct logs *l, struct property *p, const struct ca
     p->other = send;
 }
 
+/* Returns whether the send's reply contradicts the offset at which a poll returned its record. */
+static bool has_moved(const struct logs *l, const struct call *send, const struct logged *record)
+{
+    int64_t offset;
+    return call_ok(send) && json_int(json_get(run_parse(l->r, send->reply), "offset"), &offset) &&
+           offset != record->offset;
+}
+
+static void describe_anomaly(struct property *p, const struct judgement *j)
+{
+    if (strcmp(j->anomaly, "inconsistent-offsets") == 0)
+        property_explain(p, "These replies have inconsistent offsets, because they put two "
+                            "different records at the same offset of one key:");
+    else
+        property_explain(p, "The checker found this anomaly: %s.", j->sentence);
+}
+
 /* Chooses how to diagnose an anomaly, based on its type and on the two conflicting records in the
  * counterexample. */
 static void blame_anomaly(const struct logs *l, struct property *p, const struct judgement *j)
@@ -185,7 +202,8 @@ static void blame_anomaly(const struct logs *l, struct property *p, const struct
                    first_record_from(l, a->key, a->offset + 1));
     } else if (strcmp(j->anomaly, "duplicate") == 0 && send) {
         property_set_tracer(p, diagnose_duplicate_append, send);
-    } else if (strcmp(j->anomaly, "inconsistent-offsets") == 0 && send && rival) {
+    } else if (strcmp(j->anomaly, "inconsistent-offsets") == 0 && send && rival &&
+               !has_moved(l, send, a) && !has_moved(l, rival, b)) {
         property_set_tracer(p, diagnose_shared_offset, rival);
         p->other = send;
     }
@@ -202,8 +220,9 @@ static void check_records(struct logs *l)
             worst = i;
     if (worst < n) {
         const struct judgement *j = &all[worst].judgement;
-        struct property *p = property_fail(l->r, PROPERTY_LOG, "the logs are inconsistent");
-        property_explain(p, "The checker found this anomaly: %s.", j->sentence);
+        struct property *p =
+            property_fail(l->r, PROPERTY_LOG, "the replies disagree about the records in a log");
+        describe_anomaly(p, j);
         explain_counterexample(l->r, p, &l->h, j);
         blame_anomaly(l, p, j);
     }

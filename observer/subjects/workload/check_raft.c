@@ -397,12 +397,15 @@ static void check_recovered_logs(struct run *r, const struct node_memory *nodes,
     if (commit && n - count <= n / 2) {
         struct property *p =
             property_fail(r, PROPERTY_RECOVERY, "a committed entry was lost in a restart");
-        property_explain(
-            p, "Entry %" PRId64 " was already committed at %s, but %s later restarted without it.",
-            last_index + 1, phrase_time(commit->ns).text, phrase_nodes(r, lacking).text);
         property_explain(p,
-                         "An entry must be durable before a follower acknowledges it, and before "
-                         "the leader counts its own copy.");
+                         "The log was committed up to entry %" PRId64
+                         " at %s, but %s later restarted without entry %" PRId64
+                         " or any later entry.",
+                         commit->index, phrase_time(commit->ns).text, phrase_nodes(r, lacking).text,
+                         last_index + 1);
+        property_explain(p, "Check what a node writes to its disk, when it does so, and what it "
+                            "loads. An entry must be durable before a follower acknowledges it, "
+                            "and before the leader counts its own copy.");
         for (uint32_t node = 1; node <= n; node++)
             if (lacking[node])
                 cite_crash(r, p, commit, &nodes[node].recovery);

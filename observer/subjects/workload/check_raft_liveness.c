@@ -184,9 +184,9 @@ static void check_call(const struct sweep *s, const struct call *c, const struct
                      phrase_node(r, leader->node).text, leader->term, phrase_time(leader->ns).text);
     property_cite_event(p, leader->event);
     if (!query && c->failure == WORKLOAD__FAILURE__TIMEOUT)
-        property_explain(
-            p, "A leader can commit only if a majority has its whole log. When a follower "
-               "rejects entries, the leader must retry at once from an earlier index.");
+        property_explain(p, "Check how the leader handles its followers' replies. It must commit a "
+                            "new entry once a majority, including itself, has that entry. After a "
+                            "rejection, it must retry at once from an earlier index.");
     if (!answered) {
         property_set_tracer(p, diagnose_request, c);
         return;

@@ -474,7 +474,9 @@ static void check_delivery(struct run *r)
         (void)property_set_verdict(r, PROPERTY_DELIVERY, VERDICT_UNKNOWN,
                                    "no final read succeeded");
     property_pass(r, PROPERTY_DELIVERY, required, "every final read contains %s%s",
-                  required == 1 ? "the " : "all ", counted(required, "acknowledged value").text);
+                  required == 1 ? "the " : "all ",
+                  required == 1 ? "acknowledged value"
+                                : counted(required, "acknowledged value").text);
 }
 
 static void check_rejected(struct run *r, const struct element *e)

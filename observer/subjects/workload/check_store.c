@@ -59,6 +59,18 @@ struct operation *history_add_call(struct history *h, const struct call *c, uint
 
 /* --- counterexamples --- */
 
+static void put_polled_records(const struct history *h, const struct operation *o, struct buf *into)
+{
+    const struct action *poll = &o->actions[o->n - 1];
+    buf_printf(into, "poll");
+    for (int64_t i = 0; i < poll->number; i++) {
+        const struct logged *record = &h->logged[poll->by + i];
+        buf_printf(into, "%s %s at offset %" PRId64 " of key %s", i ? "," : " returned",
+                   phrase_text(h->datatype.words.all[record->value]).text, record->offset,
+                   phrase_text(h->keys.all[record->key]).text);
+    }
+}
+
 static void explain_operation(struct run *r, struct property *p, const struct history *h,
                               const struct operation *o, uint32_t number)
 {
@@ -67,7 +79,9 @@ static void explain_operation(struct run *r, struct property *p, const struct hi
     if (!c)
         return;
     arena_clear(&r->arena);
-    if (c->f == F_TXN || c->f == F_POLL)
+    if (c->f == F_POLL)
+        put_polled_records(h, o, &what);
+    else if (c->f == F_TXN)
         history_print_operation(h, o, &what);
     else
         buf_printf(&what, "%s", phrase_request(r, c).text);

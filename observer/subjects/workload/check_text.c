@@ -169,7 +169,7 @@ struct phrase phrase_node(const struct run *r, uint32_t lane)
 
 struct phrase phrase_nodes(const struct run *r, const bool *by_lane)
 {
-    enum { NAMED_MAX = 4 };
+    enum { NAMED_MAX = 5, NAMED_AMONG_MANY = 3 };
     struct phrase all = {""};
     uint32_t n = 0, named = 0;
     for (uint32_t lane = 1; lane <= r->roster.nodes; lane++)
@@ -178,7 +178,7 @@ struct phrase phrase_nodes(const struct run *r, const bool *by_lane)
         uint32_t lane = roster_node_at_index(&r->roster, i);
         if (!by_lane[lane])
             continue;
-        if (n > NAMED_MAX && named == NAMED_MAX - 1)
+        if (n > NAMED_MAX && named == NAMED_AMONG_MANY)
             return phrase_format("%s and %u other nodes", all.text, n - named);
         const char *between = named == 0 ? "" : named + 1 == n ? " and " : ", ";
         all = phrase_format("%s%s%s", all.text, between, phrase_node(r, lane).text);
