@@ -27,12 +27,16 @@ struct replay {
     /* The target's incarnation has the steps from `incarnation` up to, but not including, `end`.
      * `begin` is earlier if previous incarnations have left files behind. */
     size_t begin, incarnation, end;
+    /* The steps during the client's operation that the event starts or ends, or only the target. */
+    size_t first_related, last_related;
+    bool unanswered; /* The event belongs to an operation, but not to its reply. */
     /* The line that the program wrote. For an input, it is the step's first message, or 0. */
     uint64_t output;
 };
 
-/* Finds the step in which a program caused or handled the event. Returns false and sets `why` if
- * there is none. Call replay_free() in either case. */
+/* Finds the step in which a program caused or handled the event. For a start or a restart, that is
+ * the step in which the program recovers. Returns false and sets `why` if there is none. Call
+ * replay_free() in either case. */
 bool replay_open(struct replay *r, struct timeline *t, uint64_t event, char *why, size_t why_size);
 void replay_free(struct replay *r);
 

@@ -11,7 +11,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { RECEIVE_BODY = 6, MESSAGE_SRC = 1, MESSAGE_DEST = 2, MESSAGE_BODY = 4 };
+enum { RECEIVE_BODY = 6, MESSAGE_SRC = 1, MESSAGE_DEST = 2, MESSAGE_BODY = 4, SPAWN_NODE = 1 };
+enum { RELATED_STEPS_MAX = 60 };
 
 static bool runs_program(struct timeline *t, uint32_t node)
 {
@@ -49,9 +50,28 @@ static bool go_to_request(struct timeline *t, const struct notice_operation *op,
     return false;
 }
 
+/* Moves from a restart command or a new process to the first event of that incarnation. */
+static bool go_to_start(struct timeline *t, struct entry *e)
+{
+    uint64_t node = wire_number(e->head.payload, SPAWN_NODE);
+    if (e->head.body == ORRERY__EVENT__BODY_OPERATOR) {
+        Orrery__Operator *o =
+            orrery__operator__unpack(NULL, e->head.payload.len, e->head.payload.base);
+        bool restarts = o && o->command && o->command->verb_case == ORRERY__COMMAND__VERB_RESTART;
+        node = restarts && o->n_nodes ? o->nodes[0] : 0;
+        orrery__operator__free_unpacked(o, NULL);
+    }
+    for (uint64_t i = e->ordinal + 1; node && timeline_get(t, i, e); i++)
+        if (e->node == node && e->head.body == ORRERY__EVENT__BODY_START)
+            return runs_program(t, e->node);
+    return false;
+}
+
 /* Moves from an event of the network, a client or a service to the program's part in it. */
 static bool go_to_program(struct timeline *t, struct entry *e)
 {
+    if (e->head.body == ORRERY__EVENT__BODY_OPERATOR || e->head.body == ORRERY__EVENT__BODY_SPAWN)
+        return go_to_start(t, e);
     if (e->head.body == ORRERY__EVENT__BODY_DROP && !go_back(t, e->cause, e))
         return false;
     if (runs_program(t, e->node))
@@ -120,10 +140,27 @@ static size_t find_events(struct replay *r)
     return at;
 }
 
+/* Returns the step that loads an incarnation's disk, or else its first message, or `n`. */
+static size_t find_recovery(const struct replay *r, size_t n, uint32_t boot)
+{
+    size_t init = n;
+    for (size_t i = 0; i < n; i++) {
+        struct bytes line = r->steps[i].input.line;
+        if (r->steps[i].boot != boot || line.len == 0)
+            continue;
+        if (line_contains(line, "\"src\":\"disk\"") && line_contains(line, "\"load_ok\""))
+            return i;
+        init = init < i ? init : i;
+    }
+    return init;
+}
+
 /* Returns the step that emitted the event or delivered its message, or `n`. */
 static size_t find_step(const struct replay *r, size_t n, const struct entry *e)
 {
     struct buf ending = {0};
+    if (e->head.body == ORRERY__EVENT__BODY_START)
+        return find_recovery(r, n, e->boot);
     if (e->head.body == ORRERY__EVENT__BODY_RECEIVE) {
         struct bytes message = wire_bytes(e->head.payload, RECEIVE_BODY);
         const struct bytes parts[] = {bytes_str("\""),
@@ -173,6 +210,28 @@ static void find_range_and_output(struct replay *r, size_t n, struct entry *e)
             r->output = i;
 }
 
+static void find_related_steps(struct replay *r)
+{
+    struct timeline *t = r->timeline;
+    struct entry e;
+    r->first_related = r->last_related = r->target;
+    if (!timeline_get(t, r->event, &e))
+        return;
+    const struct notice_operation op = notice_read_operation(t, &e);
+    r->unanswered = op.id && !op.answered;
+    while (r->unanswered && r->last_related + 1 < r->end &&
+           r->last_related < r->target + RELATED_STEPS_MAX &&
+           r->steps[r->last_related + 1].input.now < e.head.mono_ns)
+        r->last_related++;
+    if (!op.id || !op.answered || !go_to_request(t, &op, &e) || !go_to_receive(t, &e) ||
+        e.node != r->node)
+        return;
+    size_t first = find_step(r, r->target, &e);
+    if (first >= r->incarnation)
+        r->first_related =
+            first + RELATED_STEPS_MAX < r->target ? r->target - RELATED_STEPS_MAX : first;
+}
+
 static bool refuse_recording(const char *reason, char *why, size_t why_size)
 {
     (void)snprintf(why, why_size,
@@ -185,7 +244,8 @@ static bool refuse_recording(const char *reason, char *why, size_t why_size)
 static bool refuse_event(uint64_t event, char *why, size_t why_size)
 {
     (void)snprintf(why, why_size,
-                   "your program did not cause or handle e%" PRIu64 ". Choose a message or a log "
+                   "your program did not cause or handle e%" PRIu64
+                   ". Choose a message, a restart or a log "
                    "line of one of your nodes; 'orrery replay FILE --all' lists the events",
                    event);
     return false;
@@ -217,6 +277,7 @@ bool replay_open(struct replay *r, struct timeline *t, uint64_t event, char *why
     r->target = find_step(r, n, &e);
     if (r->target < n) {
         find_range_and_output(r, n, &e);
+        find_related_steps(r);
         return true;
     }
     if (e.head.mono_ns / 1000 <= r->saved_until_us)

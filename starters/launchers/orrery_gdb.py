@@ -1,9 +1,13 @@
-"""gdb runs this script for `orrery debug`. It stops a C program at its first own function in the target step."""
+"""gdb runs this script for `orrery debug`. It stops a C program at its first own function in the target step.
+
+With --trace, it writes the records that observer/cli/programs/debug_trace.h describes instead.
+"""
 
 import importlib
+import linecache
 import os
 import re
-from typing import Iterator
+from typing import Any, Iterator
 
 gdb = importlib.import_module("gdb")  # The module exists only inside gdb.
 
@@ -15,6 +19,51 @@ def own_functions() -> Iterator[tuple[str, str]]:
         if os.path.basename(file) != "orrery.h" and not file.startswith(("/usr/include/", "/usr/lib/")):
             for name in re.findall(r"^\d+:.*?(\w+)\(", section, re.M):
                 yield file, name
+
+
+def read_variables(frame: Any, line: int) -> dict[str, str]:
+    """Returns the arguments, and the local variables that are declared above this line or in its loop."""
+    values: dict[str, str] = {}
+    block = frame.block()
+    while not block.is_static:
+        for symbol in block:
+            if symbol.is_argument or (symbol.is_variable and symbol.line < line):
+                text = symbol.value(frame).format_string(max_elements=40, max_depth=1)
+                if not re.fullmatch(r"0x\w\w+", text):  # An address says nothing.
+                    values.setdefault(symbol.name, re.sub(r'0x\w+ (?=["<])', "", text))
+        block = block.superblock
+    return values
+
+
+def trace(step: Any, functions: set[tuple[str, str]]) -> None:
+    """Steps through the user's functions, each of which has a breakpoint, until the program ends."""
+    calls: dict[int, tuple[Any, str, dict[str, str]]] = {}  # The frame, place and variables at each depth.
+    steps = step.hit_count - 1
+    while True:
+        os.write(1, b"\n@trace step\n" * (step.hit_count - steps))
+        steps = step.hit_count
+        if not gdb.selected_inferior().pid:
+            return
+        stack = [gdb.newest_frame()]
+        while stack[-1].older():
+            stack.append(stack[-1].older())
+        own = [f for f in stack if f.function() and f.name() != "main" and (f.function().symtab.filename, f.name()) in functions]
+        depth = len(own) - 1
+        calls = {at: call for at, call in calls.items() if at <= depth}
+        if own and own[0] == stack[0]:
+            frame, where = own[0], own[0].find_sal()
+            place, values = f"{os.path.basename(where.symtab.filename)}:{where.line}", read_variables(frame, where.line)
+            _, previous, known = calls[depth] if depth in calls and calls[depth][0] == frame else (None, "", {})
+            changes = ", ".join(f"{name} = {text}" for name, text in values.items() if known.get(name) != text)
+            source = linecache.getline(where.symtab.fullname(), where.line).strip()
+            for kind, at, text in (
+                ("value", previous, changes) if previous else ("call", place, frame.name() + (changes and f", with {changes}")),
+                ("line", place, source if place != previous and source not in "{}" else ""),
+            ):
+                if text:
+                    os.write(1, f"\n@trace {kind} {depth}\t{at}\t{text}\n".encode(errors="replace"))
+            calls[depth] = frame, place, values
+        gdb.execute("continue" if not own else "next" if own[0] == stack[0] else "finish", to_string=True)
 
 
 def main() -> None:
@@ -31,6 +80,9 @@ def main() -> None:
     entries = [gdb.Breakpoint(source=file, function=name, internal=True) for file, name in functions]
     for entry in entries:
         entry.silent = True
+    if os.environ.get("ORRERY_DEBUG_TRACE"):
+        trace(step, set(functions))
+        return
     gdb.execute("continue", to_string=True)
     running = gdb.selected_inferior().pid != 0
     if step.hit_count > reached or not running:

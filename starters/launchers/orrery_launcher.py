@@ -300,7 +300,8 @@ def launch() -> None:
     replay = importlib.import_module("orrery_replay") if os.environ.get("ORRERY_REPLAY") else None
     steps = os.environ.get("ORRERY_DEBUG_STEPS")
     if replay and steps:
-        replay.Session(steps, int(os.environ["ORRERY_DEBUG_STOP"]), terminal).install()
+        session = replay.TraceSession if os.environ.get("ORRERY_DEBUG_TRACE") else replay.Session
+        session(steps, int(os.environ["ORRERY_DEBUG_STOP"]), terminal).install()
     else:
         fork_runs(fork)
     adopt_main_thread()

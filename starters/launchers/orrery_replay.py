@@ -1,37 +1,72 @@
 """Extends the Python launcher for a replay of saved steps.
 
 `orrery debug` first checks the program's output, and the launcher reports the stack behind each line. It then starts
-the program again with the steps in a file, which leaves the terminal to pdb.
+the program again with the steps in a file, which leaves the terminal to pdb. With --trace, it writes the records
+that observer/cli/programs/debug_trace.h describes instead.
 """
 
 import bdb
 import builtins
+import dis
+import functools
+import gc
 import json
+import linecache
 import os
 import pdb
 import re
 import sys
-from types import FrameType, SimpleNamespace
+from types import CoroutineType, FrameType, SimpleNamespace
 from typing import Any, Callable, Iterator, Optional
 
 import orrery_world
 from orrery_world import LIBRARY_FOLDERS, real_write, replace, world
 
 FRAMES_MAX = 3
+VALUE_MAX = 120
+
+
+def is_installed(file: str) -> bool:
+    return file.startswith((*LIBRARY_FOLDERS, "<")) or file.endswith("/orrery.py") or "-packages/" in file
+
+
+@functools.cache
+def is_library(file: str) -> bool:
+    """A module in the user's folder is a library if it reads stdin, but leaves the handlers to the main script."""
+    main = getattr(sys.modules["__main__"], "__file__", file)
+    if is_installed(file) or file == main:
+        return is_installed(file)
+    module, script = "".join(linecache.getlines(file)), "".join(linecache.getlines(main))
+    has_replies = re.search(r"""["'](?!init)\w+_ok["']""", module)
+    return "stdin" in module and not has_replies and bool(re.search(r"\bdef (?!main\b)", script))
 
 
 def is_own(frame: FrameType) -> bool:
-    file = frame.f_code.co_filename
-    return not file.startswith((*LIBRARY_FOLDERS, "<")) and not file.endswith("/orrery.py") and "-packages/" not in file
+    return not is_library(frame.f_code.co_filename)
 
 
-def own_frames() -> Iterator[FrameType]:
+def own_frames(innermost: Optional[FrameType] = None) -> Iterator[FrameType]:
     """Yields the innermost frame first, and leaves out the code that started the event loop."""
-    frame: Optional[FrameType] = sys._getframe()
+    frame: Optional[FrameType] = innermost or sys._getframe()
     while frame and frame.f_code.co_name != "run_forever":
         if is_own(frame):
             yield frame
         frame = frame.f_back
+
+
+def place_of(frame: FrameType) -> str:
+    return f"{os.path.basename(frame.f_code.co_filename)}:{frame.f_lineno}"
+
+
+def source_of(frame: FrameType) -> str:
+    return linecache.getline(frame.f_code.co_filename, frame.f_lineno or 0).strip()
+
+
+def waiting_places() -> list[tuple[str, str]]:
+    """Returns the lines at which the user's coroutines and threads are waiting."""
+    frames = [each.cr_frame for each in gc.get_objects() if isinstance(each, CoroutineType) and each.cr_await]
+    frames += [frame for top in sys._current_frames().values() for frame in list(own_frames(top))[:1]]
+    return sorted({(place_of(f), f"{f.f_code.co_name}: {source_of(f)}") for f in frames if f and is_own(f)})
 
 
 def divert_prints() -> None:
@@ -79,7 +114,7 @@ class Debugger(pdb.Pdb):
         os._exit(0)  # The program could catch the usual exception.
 
     def stop_here(self, frame: FrameType) -> bool:
-        return is_own(frame) and super().stop_here(frame)
+        return not is_installed(frame.f_code.co_filename) and super().stop_here(frame)
 
 
 class Session:
@@ -99,6 +134,11 @@ class Session:
     def next_step(self) -> bytes:
         line = self.steps.readline()
         self.step += 1
+        if self.searching and self.step == self.target + 1:
+            self.debugger.message("That step ran none of your code, apart from libraries.")
+            for place, code in waiting_places():
+                self.debugger.message(f"  A task or thread is waiting at {place} in {code}")
+            self.debugger.stdout.flush()
         if not line:
             real_write(1, b"The replay has reached its last step.\n")
         elif self.step == self.target:
@@ -122,7 +162,7 @@ class Session:
             return self.search
         self.searching = False
         if self.step > self.target:
-            self.debugger.message(f"That step ran none of your code. It runs next at {world.now_us / 1e6:.3f} s.")
+            self.debugger.message(f"Your code runs next at {world.now_us / 1e6:.3f} s.")
         self.attach(frame)
         self.debugger.set_step()
         return self.debugger.trace_dispatch(frame, event, argument)
@@ -152,3 +192,72 @@ class Session:
         replace(world, steps=SimpleNamespace(readline=self.next_step), suspend=resume_traced)
         replace(orrery_world, real_write=self.show_messages, start_new_thread=lambda body, _: start_new_thread(run_traced, (body,)))
         replace(pdb, set_trace=lambda **options: self.attach(sys._getframe(1)))
+
+
+def describe(value: Any) -> str:
+    try:
+        text = repr(value)
+        if text == object.__repr__(value):
+            text = f"{type(value).__name__}({getattr(value, '__dict__', '')})"
+    except Exception:  # The object may be only partly initialized.
+        text = type(value).__name__
+    return text if len(text) <= VALUE_MAX else text[:VALUE_MAX] + "..."
+
+
+def write_record(kind: str, depth: int, place: str, text: str) -> None:
+    real_write(1, f"@trace {kind} {depth}\t{place}\t{' '.join(text.splitlines())}\n".encode(errors="replace"))
+
+
+class CallTracer:
+    """Reports the lines and values of one call, until it returns or waits."""
+
+    def __init__(self, frame: FrameType) -> None:
+        self.depth = sum(f.f_code.co_name[0] != "<" for f in own_frames(frame) if f is not frame)
+        self.values: dict[str, str] = {}
+        self.place = ""
+
+    def changes(self, frame: FrameType) -> str:
+        old, self.values = self.values, {
+            name: describe(value) for name, value in list(frame.f_locals.items())
+            if name != "self" and name[0] != "_" and not callable(value) and not isinstance(value, type(sys))
+        }
+        return ", ".join(f"{name} = {text}" for name, text in self.values.items() if old.get(name) != text)
+
+    def __call__(self, frame: FrameType, event: str, argument: Any) -> "CallTracer":
+        code, changes = frame.f_code, self.changes(frame)
+        if not self.place:
+            write_record("call", self.depth, place_of(frame), code.co_name + (changes and f", with {changes}"))
+        elif changes:
+            write_record("value", self.depth, self.place, changes)
+        self.place = place_of(frame)
+        if event == "line":
+            write_record("line", self.depth, self.place, source_of(frame))
+        elif event == "exception" and not issubclass(argument[0], (StopIteration, StopAsyncIteration)):
+            write_record("return", self.depth, self.place, f"raises {describe(argument[1])}")
+        elif event == "return" and argument is not None and "RETURN" in dis.opname[code.co_code[frame.f_lasti]]:
+            write_record("return", self.depth, self.place, f"returns {describe(argument)}")
+        return self
+
+
+class TraceSession(Session):
+    """Reports the user's lines from the target step to the last saved step."""
+
+    def next_step(self) -> bytes:
+        line = self.steps.readline()
+        self.step += 1
+        if not line:
+            for place, code in waiting_places():
+                write_record("wait", 0, place, code)
+        elif self.step >= self.target:
+            real_write(1, b"@trace step\n")
+            self.searching = True
+            self.trace_thread()
+        return line
+
+    def search(self, frame: FrameType, event: str, argument: Any) -> Any:
+        if not is_own(frame) or frame.f_code.co_name.endswith(("comp>", "<genexpr>")):
+            return None
+        return CallTracer(frame)(frame, event, argument)
+
+    def attach(self, frame: FrameType) -> None:
+        """A trace ignores breakpoint()."""

@@ -21,7 +21,7 @@ class Program(Case):
         incidents = json.loads(self.orrery(0, f"incidents {mistake}.orr --json"))["incidents"]
         account = next(incident for incident in incidents if incident.get("evidence"))
         for step in account["steps"]:
-            self.assertIn(step["sentence"], " ".join(report.split()))
+            self.assertIn(f"e{step['event']} {step['offset']} {step['sentence']}", " ".join(report.split()))
             self.assertNotIn("{", step["sentence"])
         self.assertTrue(account["messages"])
         return report, account

@@ -72,7 +72,7 @@ class Case(unittest.TestCase):
     def fail_echo(self, command, pattern=""):
         """Returns the debug command from the report."""
         report = self.orrery(f"try echo --nodes 1 --for 3s --sim --seed 1 --headless --record run.orr -- {command}", 1, pattern)
-        return re.search(r"orrery'? (debug run.orr .*)", report)[1]
+        return re.search(r"orrery'? (debug run.orr e\d+ -- .*)", report)[1]
 
     def events(self):
         return [json.loads(line) for line in self.orrery("replay run.orr --all --json").splitlines()]
@@ -196,6 +196,31 @@ class Replays(Case):
 
 
 class Debuggers(Case):
+    def trace_echo(self, command, pattern):
+        report = self.orrery(f"try echo --nodes 1 --for 3s --sim --seed 1 --headless --record run.orr -- {command}", 1)
+        events = re.search(r"run.orr (\S+) --trace", report)[1]
+        return self.orrery(f"debug run.orr {events},{events} --trace -- {command}", 0, f"{pattern}.*{pattern}")
+
+    def test_a_trace_shows_helpers_and_their_arguments(self):
+        Path("node.py").write_text("def bump(n):\n    return n + 1\n" + ECHO_PY.replace("+= 1", "= bump(count)"))
+        Path("node.js").write_text("\nfunction bump(n) { return n + 1; }\n" + ECHO_JS.replace("+= 1", "= bump(count)"))
+        Path("node.c").write_text("\nint bump(int n) { return n + 1; }\n" + ECHO_C.replace("+= 1", "= bump(count)"))
+        subprocess.run(["cc", "-g", "node.c", "-o", "node"], check=True)
+        for command in (PYTHON, "node node.js", "./node"):
+            self.trace_echo(command, r"in bump, with n = 2\n +node.\w+:2 ")
+
+    def test_a_trace_shows_waiting_tasks_but_no_library(self):
+        Path("orrery.py").rename("transport.py")
+        Path("node.py").write_text(ECHO_PY.replace("from orrery", "import asyncio; from transport").replace("def ", "async def ")
+                                   .replace("count += 1", "await asyncio.sleep(999)"))
+        self.assertNotIn("transport.py", self.trace_echo(PYTHON, r"waiting at these lines:\n +node.py:7 +in answer"))
+
+    def test_a_lost_write_leads_to_the_last_disk_write_and_the_recovery(self):
+        subprocess.run(["cc", ROOT / "tests/assignments/write-ahead-log/solution.c", "-o", "node"], check=True)
+        report = self.orrery("try write-ahead-log --record run.orr --scenario crashes -- ./node no-replay", 1, "last disk write")
+        restart = re.search(r"(e\d+) .*restarted n1", report)[1]
+        self.orrery(f"debug run.orr {restart} --no-debugger -- ./node no-replay", 0, '"type":"(load_ok|init)"')
+
     def test_pdb(self):
         Path("node.py").write_text(ECHO_PY)
         self.orrery(self.fail_echo(PYTHON), 0, r"node.py\(7\)answer.*2000.*3000", "p count * 1000\nn\np count * 1000\nq\n")

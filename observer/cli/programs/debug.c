@@ -1,7 +1,8 @@
 /* orrery debug FILE EVENT -- COMMAND: replays one node twice. The first replay checks that the
- * program still behaves as recorded, and the second runs under a debugger. */
+ * program still behaves as recorded, and the second runs under a debugger or a tracer. */
 #include "cli/common/cli.h"
 #include "cli/programs/dashes.h"
+#include "cli/programs/debug_trace.h"
 #include "cli/programs/debuggers.h"
 #include "cli/programs/node_command.h"
 #include "cli/programs/try_leads.h"
@@ -10,18 +11,21 @@
 #include "cluster/program.h"
 #include "cluster/units.h"
 #include "sim/program/program_pipes.h"
+#include "source.pb-c.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
-enum { INPUT_SHOWN_MAX = 600 };
+enum { EVENTS_MAX = 64, PRINTS_BEFORE_DEBUGGER = 8 };
 
-static bool no_debugger;
+static bool no_debugger, trace;
 
 const struct opt debug_opts[] = {
     {"--no-debugger", OPT_FLAG, &no_debugger, NULL,
      "Only replay the node, and show what it prints up to the event"},
+    {"--trace", OPT_FLAG, &trace, NULL,
+     "List the lines that run and their values; EVENT may be a list such as e7,e12"},
     {NULL, 0, NULL, NULL, NULL},
 };
 
@@ -29,7 +33,7 @@ struct debug {
     struct replay replay;
     struct replay_pass pass;
     char **argv;
-    struct buf target_prints;
+    struct buf earlier_prints, target_prints;
 };
 
 static double step_seconds(const struct replay *r, size_t step)
@@ -47,31 +51,49 @@ static void print_and_free(struct buf *text)
 static void show_print(void *ctx, size_t step, struct bytes line)
 {
     struct debug *d = ctx;
+    struct buf *into = step < d->replay.target ? &d->earlier_prints : &d->target_prints;
     if (step > d->replay.target)
         return;
-    buf_printf(&d->target_prints, "%9.3f s  ", step_seconds(&d->replay, step));
-    notice_put_text(line, &d->target_prints);
-    buf_printf(&d->target_prints, "\n");
-    if (step < d->replay.target)
-        print_and_free(&d->target_prints);
+    buf_printf(into, "%9.3f s  ", step_seconds(&d->replay, step));
+    notice_put_text(line, into);
+    buf_printf(into, "\n");
+    if (no_debugger || !d->pass.launcher)
+        print_and_free(&d->earlier_prints);
 }
 
-static void print_step(const struct replay *r, size_t step)
+static void print_last_lines(struct buf *text)
 {
-    struct bytes line = r->steps[step].input.line;
-    struct buf text = {0};
-    buf_printf(&text, "At %.3f s, %s handles %s", step_seconds(r, step),
-               timeline_lane(r->timeline, r->node), line.len ? "this message:\n  " : "a timer.");
-    notice_put_text(bytes_of(line.base, line.len < INPUT_SHOWN_MAX ? line.len : INPUT_SHOWN_MAX),
-                    &text);
-    buf_printf(&text, "%s\n", line.len > INPUT_SHOWN_MAX ? " ..." : "");
-    print_and_free(&text);
+    size_t start = text->len;
+    for (int lines = 0; start > 0; start--) {
+        lines += text->base[start - 1] == '\n';
+        if (lines > PRINTS_BEFORE_DEBUGGER)
+            break;
+    }
+    if (start > 0) {
+        printf("To see what the program printed before these lines, add --no-debugger.\n");
+        buf_consume(text, start);
+    }
+    print_and_free(text);
+}
+
+static void print_breakpoint_advice(const struct debug *d, enum debugger debugger)
+{
+    Orrery__SourceSite *site = replay_read_source(&d->pass);
+    if (!site)
+        return;
+    const Orrery__SourceFrame *frame = site->frames[site->n_frames - 1];
+    printf("The debugger stops at the start of the step. To run to line %u, type ", frame->line);
+    if (debugger == DEBUGGER_PDB)
+        printf("'b %s:%u' and then 'c'.\n", cli_clean(frame->function->path), frame->line);
+    else
+        printf("'sb(\"%s\", %u)' and then 'c'.\n", cli_clean(frame->function->path), frame->line);
+    orrery__source_site__free_unpacked(site, NULL);
 }
 
 static void print_difference(struct debug *d)
 {
     printf("Your program behaves differently than in the recording.\n");
-    print_step(&d->replay, d->replay.begin + d->pass.taken);
+    debug_print_step(&d->replay, d->replay.begin + d->pass.taken);
     print_and_free(&d->pass.difference);
     printf("The replay ends with that step, because the later inputs depend on the old behavior.\n"
            "To test the changed program, run 'orrery try' again.\n");
@@ -85,10 +107,26 @@ static int start_debugger(struct debug *d, enum debugger debugger, size_t until)
     d->pass = (struct replay_pass){
         .programs = programs, .untimed = true, .program = programs->start(programs, NULL)};
     if (replay_advance(&d->replay, &d->pass, d->replay.incarnation))
-        return debugger_run(debugger, d->argv, &d->replay, until,
-                            program_pipes_folder(d->pass.program));
+        return (trace ? debugger_trace : debugger_run)(debugger, d->argv, &d->replay, until,
+                                                       program_pipes_folder(d->pass.program));
     print_difference(d);
     return EXIT_RUN_FAILED;
+}
+
+static int replay_and_trace(struct debug *d)
+{
+    const struct replay *r = &d->replay;
+    const char *advice = NULL;
+    if (!replay_advance(r, &d->pass, r->last_related + 1)) {
+        print_difference(d);
+        return EXIT_RUN_FAILED;
+    }
+    enum debugger debugger = debugger_choose(d->pass.launcher, d->argv, &advice);
+    if (debugger == DEBUGGER_NONE && !d->pass.launcher)
+        return cli_fail(EXIT_BAD_USAGE, "%s", advice);
+    printf("== e%" PRIu64 " on %s%s ==\n", r->event, timeline_lane(r->timeline, r->node),
+           r->first_related < r->last_related ? ", while the client was waiting" : "");
+    return start_debugger(d, debugger, r->last_related + 1);
 }
 
 static int replay_and_debug(struct debug *d)
@@ -96,6 +134,7 @@ static int replay_and_debug(struct debug *d)
     const struct replay *r = &d->replay;
     bool same = replay_advance(r, &d->pass, r->end);
     size_t reached = r->begin + d->pass.taken;
+    print_last_lines(&d->earlier_prints);
     if (d->pass.unsupported)
         return cli_fail(EXIT_BAD_USAGE, "%.*s", (int)d->pass.difference.len - 3,
                         (const char *)d->pass.difference.base + 2);
@@ -112,12 +151,14 @@ static int replay_and_debug(struct debug *d)
         no_debugger ? DEBUGGER_NONE : debugger_choose(d->pass.launcher, d->argv, &advice);
     putchar('\n');
     if (reached > r->target)
-        print_step(r, r->target);
+        debug_print_step(r, r->target);
     if (debugger == DEBUGGER_NONE)
         print_and_free(&d->target_prints);
     struct buf stack = {0};
     try_leads_put_source(r, &d->pass, &stack);
     print_and_free(&stack);
+    if (debugger)
+        print_breakpoint_advice(d, debugger);
     if (advice)
         printf("%s\n", advice);
     int code = debugger ? start_debugger(d, debugger, same ? reached : reached + 1) : EXIT_DONE;
@@ -136,8 +177,8 @@ static int debug_event(struct timeline *t, uint64_t event, const char *const *pr
     }
     struct sim_programs *programs = program_pipes_for_replay((const char *const *)d.argv);
     d.pass = (struct replay_pass){
-        .programs = programs, .untimed = true, .printed = show_print, .ctx = &d};
-    int code = replay_and_debug(&d);
+        .programs = programs, .untimed = true, .printed = trace ? NULL : show_print, .ctx = &d};
+    int code = trace ? replay_and_trace(&d) : replay_and_debug(&d);
     buf_free(&d.target_prints);
     replay_pass_free(&d.pass);
     program_pipes_free(programs);
@@ -146,11 +187,27 @@ static int debug_event(struct timeline *t, uint64_t event, const char *const *pr
     return code;
 }
 
+/* Parses a list such as "e7,e12". Returns its length, or 0 if it is invalid. */
+static size_t parse_events(const char *list, uint64_t *events)
+{
+    for (size_t n = 0; n < EVENTS_MAX; list++) {
+        char word[32];
+        size_t length = strcspn(list, ",");
+        (void)snprintf(word, sizeof word, "%.*s", (int)length, list);
+        if (!whole_parse(word + (word[0] == 'e'), &events[n]) || events[n++] == 0)
+            break;
+        list += length;
+        if (!*list)
+            return n;
+    }
+    return 0;
+}
+
 int debug_main(const struct cli_command *c, int argc, char **argv)
 {
     struct opt_words words;
     char why[600];
-    uint64_t event = 0;
+    uint64_t events[EVENTS_MAX];
     int end = 1;
     dashes_repair(argc, argv);
     while (end < argc && strcmp(argv[end], "--") != 0)
@@ -160,14 +217,19 @@ int debug_main(const struct cli_command *c, int argc, char **argv)
     if (words.n != 2 || end + 1 >= argc)
         return cli_bad_usage(c, "debug needs a recording, an event and your program, as in 'orrery "
                                 "debug run.orr e874 -- python3 node.py'");
-    if (!whole_parse(words.words[1] + (words.words[1][0] == 'e'), &event) || event == 0)
+    size_t n = parse_events(words.words[1], events);
+    if (n > 1 && !trace)
+        return cli_bad_usage(c, "a debugger stops at one event, so choose one or add --trace");
+    if (n == 0)
         return cli_fail(EXIT_BAD_USAGE, "'%.60s' is not an event; events are written like e874",
                         words.words[1]);
     struct timeline *t = timeline_open(cli_recording(words.words[0]), why, sizeof why);
     if (!t)
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
     cli_tell_trouble(t);
-    int code = debug_event(t, event, (const char *const *)argv + end + 1);
+    int code = EXIT_DONE;
+    for (size_t i = 0; i < n && code == EXIT_DONE; i++)
+        code = debug_event(t, events[i], (const char *const *)argv + end + 1);
     timeline_free(t);
     return code;
 }

@@ -3,6 +3,7 @@
 #include "base/lines.h"
 #include "base/must.h"
 #include "cli/common/cli.h"
+#include "cli/programs/debug_trace.h"
 #include "cluster/installed.h"
 #include "cluster/program.h"
 #include "cluster/units.h"
@@ -35,10 +36,10 @@ static const char *find_obstacle_to_gdb(const char *program)
     if (!is_c)
         return "Orrery cannot start a debugger for this program, but you can add prints to it.";
     if (!has_lines)
-        return "To stop in gdb, compile the program with -g and without optimization.";
+        return "To use gdb, compile the program with -g and without optimization.";
     char **gdb = program_resolve((const char *[]){"gdb", NULL}, why, sizeof why);
     if (!gdb)
-        return "To stop in a debugger, install gdb.";
+        return "To debug or trace a C program, install gdb.";
     program_argv_free(gdb);
     return NULL;
 }
@@ -66,7 +67,7 @@ enum debugger debugger_choose(enum replay_launcher launcher, char *const *argv, 
 }
 
 /* Writes the steps to an in-memory file and names it in the environment. Returns -1 on failure. */
-static int share_steps(const struct replay *r, size_t until)
+static int share_steps(const struct replay *r, size_t stop, size_t until)
 {
     struct buf lines = {0};
     char text[64];
@@ -79,11 +80,23 @@ static int share_steps(const struct replay *r, size_t until)
     buf_free(&lines);
     (void)snprintf(text, sizeof text, "/proc/%d/fd/%d", (int)getpid(), fd);
     (void)setenv("ORRERY_DEBUG_STEPS", text, 1);
-    (void)snprintf(text, sizeof text, "%zu", r->target - r->incarnation);
+    (void)snprintf(text, sizeof text, "%zu", stop - r->incarnation);
     (void)setenv("ORRERY_DEBUG_STOP", text, 1);
     if (!written)
         close(fd);
     return written ? fd : -1;
+}
+
+/* Waits for the debugger, takes back the shared steps, and returns an exit code. */
+static int finish(pid_t pid, int steps)
+{
+    int status = 0;
+    while (pid > 0 && waitpid(pid, &status, 0) < 0 && errno == EINTR) {
+    }
+    if (steps >= 0)
+        close(steps);
+    (void)unsetenv("ORRERY_DEBUG_STEPS");
+    return pid < 0 || WEXITSTATUS(status) == NOT_STARTED ? EXIT_BAD_USAGE : EXIT_DONE;
 }
 
 static void exec_gdb(char *const *argv, const char *output)
@@ -158,7 +171,7 @@ static FILE *open_terminal(int *slave)
 int debugger_run(enum debugger debugger, char *const *argv, const struct replay *r, size_t until,
                  const char *folder)
 {
-    int steps = share_steps(r, until), slave = -1, status = 0;
+    int steps = share_steps(r, r->target, until), slave = -1;
     FILE *output = debugger == DEBUGGER_GDB ? open_terminal(&slave) : NULL;
     (void)fflush(NULL);
     pid_t pid = steps < 0 || (debugger == DEBUGGER_GDB && !output) ? -1 : fork();
@@ -181,9 +194,41 @@ int debugger_run(enum debugger debugger, char *const *argv, const struct replay 
         relay_prints(output);
         (void)fclose(output);
     }
-    while (pid > 0 && waitpid(pid, &status, 0) < 0 && errno == EINTR) {
+    return finish(pid, steps);
+}
+
+static void exec_tracer(enum debugger debugger, char *const *argv, const char *folder, int records)
+{
+    int nothing = open("/dev/null", O_RDONLY | O_CLOEXEC);
+    (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+    (void)setenv("ORRERY_DEBUG_TRACE", "1", 1);
+    if (nothing < 0 || chdir(folder) != 0 || dup2(nothing, STDIN_FILENO) < 0 ||
+        dup2(records, STDOUT_FILENO) < 0)
+        return;
+    if (debugger == DEBUGGER_GDB)
+        exec_gdb(argv, "/dev/null");
+    else
+        exec_with_launcher(DEBUGGER_NONE, argv);
+}
+
+int debugger_trace(enum debugger debugger, char *const *argv, const struct replay *r, size_t until,
+                   const char *folder)
+{
+    int steps = share_steps(r, r->first_related, until), ends[2] = {-1, -1};
+    FILE *records = steps >= 0 && pipe2(ends, O_CLOEXEC) == 0 ? fdopen(ends[0], "r") : NULL;
+    (void)fflush(NULL);
+    pid_t pid = records ? fork() : -1;
+    if (pid == 0)
+        exec_tracer(debugger, argv, folder, ends[1]);
+    if (pid <= 0)
+        cli_fail(0, "cannot trace the program: %s", strerror(errno));
+    if (pid == 0)
+        _exit(NOT_STARTED);
+    if (records) {
+        close(ends[1]);
+        if (pid > 0 && !debug_print_trace(r, records))
+            (void)kill(pid, debugger == DEBUGGER_GDB ? SIGTERM : SIGKILL);
+        (void)fclose(records);
     }
-    if (steps >= 0)
-        close(steps);
-    return pid < 0 || WEXITSTATUS(status) == NOT_STARTED ? EXIT_BAD_USAGE : EXIT_DONE;
+    return finish(pid, steps);
 }

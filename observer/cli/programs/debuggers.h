@@ -15,5 +15,9 @@ enum debugger debugger_choose(enum replay_launcher launcher, char *const *argv,
  * the target. Returns an exit code when the user quits. */
 int debugger_run(enum debugger debugger, char *const *argv, const struct replay *r, size_t until,
                  const char *folder);
+/* Like debugger_run(), but it prints the lines that run in the related steps instead of stopping.
+ */
+int debugger_trace(enum debugger debugger, char *const *argv, const struct replay *r, size_t until,
+                   const char *folder);
 
 #endif

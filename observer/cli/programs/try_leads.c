@@ -2,6 +2,7 @@
 
 #include "base/lines.h"
 #include "cli/common/cli.h"
+#include "cli/programs/debuggers.h"
 #include "cli/programs/log.h"
 #include "cli/programs/node_command.h"
 #include "cluster/program.h"
@@ -14,7 +15,7 @@
 
 #include <inttypes.h>
 
-enum { LINES_OF_ALL = 5, LINES_MAX = 8, LINE_BYTES_MAX = 200, SEARCHED_MAX = 200000 };
+enum { LINES_OF_ALL = 3, LINES_MAX = 8, LINE_BYTES_MAX = 200, SEARCHED_MAX = 200000 };
 
 /* Appends the last lines of all nodes, and some earlier ones of `node`. Returns whether the nodes
  * have logged anything. */
@@ -44,6 +45,13 @@ static bool put_log(struct timeline *t, uint64_t until, uint32_t node, struct bu
     return true;
 }
 
+static void put_frame(const Orrery__SourceFrame *frame, struct buf *into)
+{
+    buf_printf(into, "%s:%u", cli_clean(frame->function->path), frame->line);
+    if (!strchr(frame->function->name, '<')) /* For example, "<anonymous>" or "<lambda>". */
+        buf_printf(into, " in %s", cli_clean(frame->function->name));
+}
+
 void try_leads_put_source(const struct replay *r, const struct replay_pass *pass, struct buf *into)
 {
     Orrery__SourceSite *site = replay_read_source(pass);
@@ -60,7 +68,9 @@ void try_leads_put_source(const struct replay *r, const struct replay_pass *pass
     for (size_t i = 0; site && i < site->n_frames; i++) {
         const Orrery__SourceFunction *f = site->frames[i]->function;
         uint32_t line = site->frames[i]->line, row = line - f->first_line;
-        buf_printf(into, "  %s:%u in %s\n      ", cli_clean(f->path), line, cli_clean(f->name));
+        buf_printf(into, "  ");
+        put_frame(site->frames[i], into);
+        buf_printf(into, "\n      ");
         if (row < f->n_lines)
             notice_put_text(line_trim(bytes_str(f->lines[row]->tokens[0]->text)), into);
         buf_printf(into, "\n");
@@ -90,40 +100,106 @@ static void save_source(const struct replay *r, const struct replay_pass *pass,
     orrery__source_site__free_unpacked(site, NULL);
 }
 
-static void find_source(const struct replay *r, const char *const *program, struct buf *into)
+/* Replays nodes to find the source lines of events. All replays share their processes. */
+struct locator {
+    const char *const *program;
+    struct replay_pass pass;
+    uint32_t node; /* The node and the first step of `pass`. */
+    size_t begin;
+};
+
+/* Replays up to the event and saves its source. Returns false if that is impossible. */
+static bool locate(struct locator *l, const struct replay *r)
 {
-    char why[600];
     const struct replay_step *target = &r->steps[r->target];
-    bool has_source = (r->output || target->exited) && !target->interrupted;
-    char **argv = has_source ? node_command_prepare(program, true, why, sizeof why) : NULL;
-    if (!argv)
-        return;
-    struct replay_pass pass = {.programs = program_pipes_for_replay((const char *const *)argv)};
-    /* Only a launcher reports stacks, and the first step shows whether there is one. */
-    if (replay_advance(r, &pass, r->begin + 1) && pass.launcher &&
-        replay_advance(r, &pass, r->target + 1)) {
-        try_leads_put_source(r, &pass, into);
-        save_source(r, &pass, program);
+    struct replay_pass *p = &l->pass;
+    if (l->node && !p->launcher)
+        return false;
+    if (l->node != r->node || l->begin != r->begin || r->begin + p->taken > r->target ||
+        p->difference.len) {
+        replay_pass_free(p);
+        *p = (struct replay_pass){.programs = p->programs, .launcher = p->launcher};
     }
-    replay_pass_free(&pass);
-    program_pipes_free(pass.programs);
-    program_argv_free(argv);
+    l->node = r->node;
+    l->begin = r->begin;
+    buf_clear(&p->stack);
+    buf_clear(&p->crash_log);
+    /* Only a launcher reports stacks, and the first step shows whether there is one. */
+    if (r->steps[r->begin].interrupted || !replay_advance(r, p, r->begin + 1) || !p->launcher ||
+        target->interrupted || !(r->output || target->exited) ||
+        !replay_advance(r, p, r->target + 1))
+        return false;
+    save_source(r, p, l->program);
+    return true;
 }
 
-/* Saves the source lines of the further examples that the page offers. */
-static void find_other_sources(struct timeline *t, const struct report_property *p,
-                               const char *const *program)
+static void put_step_source(const struct replay *r, const struct replay_pass *pass,
+                            struct buf *into)
 {
-    struct buf unused = {0};
+    Orrery__SourceSite *site = r->steps[r->target].exited ? NULL : replay_read_source(pass);
+    struct entry e;
+    if (site && timeline_get(r->timeline, r->output, &e)) {
+        buf_printf(into, "  e%-6" PRIu64 " %s ", r->event, timeline_lane(r->timeline, r->node));
+        notice_put_output(&e, into);
+        for (size_t i = site->n_frames; i-- > 0;) {
+            buf_printf(into, "%s", i + 1 == site->n_frames ? " at " : ", called from ");
+            put_frame(site->frames[i], into);
+        }
+        buf_printf(into, "\n");
+    }
+    orrery__source_site__free_unpacked(site, NULL);
+}
+
+/* Appends the source lines of the account's steps to `into`, and the steps to trace to `events`. */
+static void locate_steps(struct locator *l, const struct replay *culprit,
+                         const Orrery__Incident *account, struct buf *events, struct buf *into)
+{
+    struct buf lines = {0};
+    struct replay previous = {0}, r;
     char why[600];
-    for (uint32_t i = 1; i < p->n_accounts; i++) {
-        const Orrery__Evidence *evidence = p->accounts[i]->evidence;
+    for (size_t i = 0; i < account->n_steps; i++, replay_free(&r)) {
+        if (!replay_open(&r, culprit->timeline, (uint64_t)account->steps[i]->event, why,
+                         sizeof why))
+            continue;
+        if (locate(l, &r) && r.output <= r.event && r.output != culprit->output && !r.unanswered)
+            put_step_source(&r, &l->pass, &lines);
+        if (r.node != previous.node || r.first_related < previous.first_related ||
+            r.last_related > previous.last_related)
+            buf_printf(events, "%se%" PRIu64, events->len ? "," : "", r.event);
+        previous = r;
+    }
+    if (lines.len)
+        buf_printf(into, "The steps that led to the failure came from these lines:\n%.*s\n",
+                   (int)lines.len, (const char *)lines.base);
+    buf_free(&lines);
+}
+
+/* Appends the failure's source lines, and lists the events to trace if the program allows that. */
+static void find_sources(const struct replay *culprit, const struct report_property *p,
+                         const char *const *program, struct buf *events, struct buf *into)
+{
+    char why[600], **argv = node_command_prepare(program, true, why, sizeof why);
+    const char *advice;
+    if (!argv)
+        return;
+    struct locator l = {program,
+                        .pass.programs = program_pipes_for_replay((const char *const *)argv)};
+    if (p->n_accounts)
+        locate_steps(&l, culprit, p->accounts[0], events, into);
+    if (locate(&l, culprit))
+        try_leads_put_source(culprit, &l.pass, into);
+    for (uint32_t i = 1; i < p->n_accounts; i++) { /* The page offers further examples. */
         struct replay r;
-        if (replay_open(&r, t, evidence ? (uint64_t)evidence->culprit : 0, why, sizeof why))
-            find_source(&r, program, &unused);
+        if (replay_open(&r, culprit->timeline, (uint64_t)p->accounts[i]->evidence->culprit, why,
+                        sizeof why))
+            (void)locate(&l, &r);
         replay_free(&r);
     }
-    buf_free(&unused);
+    if (!l.pass.launcher && debugger_choose(REPLAY_NO_LAUNCHER, argv, &advice) == DEBUGGER_NONE)
+        buf_clear(events);
+    replay_pass_free(&l.pass);
+    program_pipes_free(l.pass.programs);
+    program_argv_free(argv);
 }
 
 /* Opens the event that the checker blames, or else the last cited event that has a step. */
@@ -137,19 +213,39 @@ static bool open_culprit(struct replay *r, struct timeline *t, const struct repo
     return false;
 }
 
-static void put_debug_command(const struct replay *r, const char *recording,
+static void put_debug_command(const char *recording, const struct buf *arguments,
                               const char *const *program, struct buf *into)
 {
-    buf_printf(into, "To debug %s at %.3f s, run:\n  %s debug ",
-               timeline_lane(r->timeline, r->node), (double)r->steps[r->target].input.now / 1e9,
-               cli_invocation());
+    buf_printf(into, "  %s debug ", cli_invocation());
     word_quote(recording, into);
-    buf_printf(into, " e%" PRIu64 " --", r->event);
+    buf_printf(into, " %.*s --", (int)arguments->len, (const char *)arguments->base);
     for (; *program; program++) {
         buf_printf(into, " ");
         word_quote(*program, into);
     }
     buf_printf(into, "\n");
+}
+
+static void put_sources_and_commands(const struct replay *r, const struct report_property *p,
+                                     const char *recording, const char *const *program,
+                                     struct buf *into)
+{
+    struct buf arguments = {0};
+    find_sources(r, p, program, &arguments, into);
+    if (arguments.len) {
+        buf_printf(into,
+                   "To see which of your lines led to the failure, with their values, run:\n");
+        buf_printf(&arguments, " --trace");
+        put_debug_command(recording, &arguments, program, into);
+    }
+    buf_clear(&arguments);
+    buf_printf(&arguments, "e%" PRIu64, r->event);
+    buf_printf(
+        into,
+        "To debug %s at %.3f s, run this command. It also accepts your nodes' other events.\n",
+        timeline_lane(r->timeline, r->node), (double)r->steps[r->target].input.now / 1e9);
+    put_debug_command(recording, &arguments, program, into);
+    buf_free(&arguments);
 }
 
 /* An endless loop only makes the test inconclusive, but it is worth debugging too. */
@@ -180,11 +276,8 @@ void try_leads_put(struct timeline *t, const struct check *c, const struct try_o
         until = r.steps[r.target].last_event;
     /* An explanation that quotes a stack trace already shows the lines that matter. */
     bool logged = log_has_stack_trace(bytes_str(p->explanation)) || put_log(t, until, r.node, into);
-    if (replays) {
-        find_source(&r, o->program, into);
-        find_other_sources(t, p, o->program);
-        put_debug_command(&r, recording, o->program, into);
-    }
+    if (replays)
+        put_sources_and_commands(&r, p, recording, o->program, into);
     if (logged && *recording) {
         buf_printf(into, "To read the log of all nodes, run:\n  %s log ", cli_invocation());
         word_quote(recording, into);

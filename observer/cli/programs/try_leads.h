@@ -7,8 +7,8 @@
 #include "course/replay.h"
 #include "course/try_options.h"
 
-/* Appends the text, or nothing if no property has failed. It replays one node to find the source
- * line, and adds that to the recording. `recording` is the path of `t`, or "". */
+/* Appends the text, or nothing if no property has failed. It replays nodes to find the source
+ * lines, and adds them to the recording. `recording` is the path of `t`, or "". */
 void try_leads_put(struct timeline *t, const struct check *c, const struct try_options *o,
                    const char *recording, struct buf *into);
 /* Appends the place in the source that crashed or wrote the replay's output, if it is known. */

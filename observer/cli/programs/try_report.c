@@ -8,7 +8,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-enum { WIDTH = 100, LABEL_COLUMNS = 13 };
+enum { WIDTH = 100, LABEL_COLUMNS = 13, STEP_COLUMNS = 21 };
 
 /* Prints a word-wrapped paragraph that starts at column `at`. Later lines are indented to that
  * column. */
@@ -138,8 +138,8 @@ static void print_account(const Orrery__Incident *account)
     putchar('\n');
     print_wrapped(bytes_str(account->headline), 0);
     for (size_t i = 0; i < account->n_steps; i++) {
-        printf("%*s  ", LABEL_COLUMNS - 2, account->steps[i]->offset);
-        print_wrapped(bytes_str(account->steps[i]->sentence), LABEL_COLUMNS);
+        printf("  e%-7.0f%9s  ", account->steps[i]->event, account->steps[i]->offset);
+        print_wrapped(bytes_str(account->steps[i]->sentence), STEP_COLUMNS);
     }
 }
 

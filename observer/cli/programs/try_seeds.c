@@ -236,7 +236,7 @@ static void print_failure(const struct try_shrunk *s, const struct try_case *ori
         printf("Shrinking %s. The test now has %u node%s and %" PRIu64 " operation%s",
                s->out_of_time ? "reached its time limit" : "is complete", o->nodes,
                o->nodes == 1 ? "" : "s", n, n == 1 ? "" : "s");
-        if (n != count_operations(original))
+        if (n < count_operations(original))
             printf(" instead of %" PRIu64, count_operations(original));
         printf(".\n");
     }

@@ -11,16 +11,19 @@
     interface Props {
         session: Session;
         incident: Incident;
+        step: number; // The selected step, counted from 1.
         at: number;
         onopen: (incident: Incident) => void;
         onjump: (event: number) => void;
     }
-    let { session, incident, at, onopen, onjump }: Props = $props();
+    let { session, incident, step, at, onopen, onjump }: Props = $props();
 
     let showsSource = $state(false);
     const nameOf = (node: number): string => session.labelOf(node);
     const lost = $derived(incident.evidence?.lostValue);
     const culprit = $derived(incident.evidence?.culprit ?? 0);
+    const earlierStep = $derived(lost ? undefined : incident.steps.slice(0, -1)[step - 1]?.event);
+    const sourceEvent = $derived(earlierStep ?? culprit);
     const examples = $derived(session.incidents?.incidents.filter(({ evidence }) => evidence?.lostValue) ?? []);
     const next = $derived(examples[examples.findIndex(({ id }) => id === incident.id) + 1] ?? examples[0]);
     const marks = $derived(
@@ -69,7 +72,9 @@
                     <header><h2>Log of all nodes</h2></header>
                     <MergedLog {session} {onjump} {until} rows={60} {marks} />
                 </div>
-                {#if culprit}<div><Source {session} event={culprit} /></div>{/if}
+                {#if sourceEvent}<div>
+                        {#key sourceEvent}<Source {session} event={sourceEvent} />{/key}
+                    </div>{/if}
             </div>
         {/key}
     {/if}

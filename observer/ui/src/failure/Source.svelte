@@ -21,6 +21,7 @@
     let chosen = $state.raw<SourceFrame>();
     let sentence = $state('');
     let program = $state('');
+    let isFault = $state(false);
     let box = $state<HTMLElement>();
     const frame = $derived(chosen ?? decidingFrame(frames ?? []));
     const command = $derived(debugCommand(session.status?.recording ?? '', event) + program);
@@ -31,6 +32,7 @@
         frames = workbench ? await workbench.locate(event).catch(() => []) : (site?.frames ?? []);
         const happening = await session.peek(event);
         sentence = happening?.sentence ?? '';
+        isFault = happening?.node === 0 && frames.length === 0;
         if (happening?.type === 'external.Mistake') chosen = frames.at(-1); // Even a helper can be at fault in a crash.
     }
     void load();
@@ -66,8 +68,11 @@
     {#if frame}<p>
             <button class="b" type="button" onclick={() => workbench.edit(frame.line)}>Edit line {frame.line}</button>
         </p>{/if}
-{:else if session.run?.simulated && !session.carried}
-    <p class="qq">To stop your program in a debugger at this step, run:</p>
+{:else if session.run?.simulated && !session.carried && !isFault}
+    <p class="qq">
+        This command stops your program in a debugger at e{event}. To list the lines that ran, add <code>--trace</code> after
+        the event.
+    </p>
     <p class="command">
         <code
             >{command}{#if !program}<i>COMMAND</i>{/if}</code

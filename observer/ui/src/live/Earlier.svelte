@@ -12,6 +12,8 @@
     let { all, open, onopen }: { all: Incidents; open: Incident | undefined; onopen: (incident: Incident) => void } =
         $props();
 
+    // A violation's account lists requests that this count does not know about.
+    const unlisted = $derived(all.incidents.some(({ evidence }) => evidence) ? 0 : all.unlistedRequests);
     const recentRequests = 2; // The number of client requests that are listed at first.
     let expanded = $state(false);
     const others = $derived(all.incidents.filter(({ id }) => id !== open?.id).sort((a, b) => b.atNs - a.atNs));
@@ -21,13 +23,15 @@
         ...others.filter(({ kind }) => kind !== Kind.REQUEST),
         ...requests.slice(0, requests.length - older.length),
     ]);
-    const title = $derived(open && others.some(({ atNs }) => atNs > open.atNs) ? 'Also in this run' : 'Earlier');
+    const title = $derived(
+        open && (open.evidence || others.some(({ atNs }) => atNs > open.atNs)) ? 'Also in this run' : 'Earlier',
+    );
     // Prefix each incident with its cause, because different faults often have the same outcome, such as a new leader.
     const causePrefix = ({ kind, label }: Incident): string =>
         kind === Kind.FAULT || kind === Kind.REPAIR ? `${label}: ` : '';
 </script>
 
-{#if others.length > 0 || all.unlistedRequests > 0}
+{#if others.length > 0 || unlisted > 0}
     <section class="earlier" aria-label="Other incidents">
         <h2>{title}</h2>
         <ul>
@@ -48,8 +52,8 @@
                         ><span></span>Show {many(older.length, 'older request')}</button
                     >
                 </li>{/if}
-            {#if all.unlistedRequests > 0}<li class="qq">
-                    Requests that are not listed: {grouped(all.unlistedRequests)} ({grouped(all.unlistedFailures)} failed)
+            {#if unlisted > 0}<li class="qq">
+                    Requests that are not listed: {grouped(unlisted)} ({grouped(all.unlistedFailures)} failed)
                 </li>{/if}
             {#if all.discarded > 0}<li class="qq">
                     Older incidents that are no longer kept: {grouped(all.discarded)}

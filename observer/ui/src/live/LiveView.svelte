@@ -313,7 +313,7 @@
     </div>
     <div class="scenery">
         {#if failure}
-            <Failure {session} incident={failure} at={looking.at} onopen={show} {onjump} />
+            <Failure {session} incident={failure} step={viewer.step} at={looking.at} onopen={show} {onjump} />
         {/if}
         <section class="figure" style:min-height={phone ? `${pictureHeight}px` : undefined} aria-label="Cluster">
             <LivePicture

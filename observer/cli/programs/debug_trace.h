@@ -1,0 +1,18 @@
+/* Prints the lines that a program runs in some steps of a replay. The launchers and the gdb script
+ * write records of the form "@trace KIND DEPTH<tab>FILE:LINE<tab>TEXT". The kinds are "call",
+ * "line", "value", "return", "wait" (a task that is waiting at the end), and "step", which starts a
+ * step. */
+#ifndef ORRERY_CLI_PROGRAMS_DEBUG_TRACE_H
+#define ORRERY_CLI_PROGRAMS_DEBUG_TRACE_H
+
+#include "course/replay.h"
+
+#include <stdio.h>
+
+/* Prints the time and the input of a step. */
+void debug_print_step(const struct replay *r, size_t step);
+/* Prints the records of the steps from r->first_related on. Returns false if there are too many,
+ * in which case the caller must end the program. */
+bool debug_print_trace(const struct replay *r, FILE *records);
+
+#endif
