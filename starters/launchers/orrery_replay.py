@@ -158,7 +158,7 @@ class Session:
     def search(self, frame: FrameType, event: str, argument: Any) -> Any:
         if not self.searching or not is_own(frame):
             return None
-        if event != "line":
+        if event != "line" or (self.step == 0 and world.inbox):  # Skip the start-up, until init has been read.
             return self.search
         self.searching = False
         if self.step > self.target:

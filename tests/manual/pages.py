@@ -72,7 +72,7 @@ def collect_submissions(reader):
 
 
 def note_failing_event(reader):
-    reader.notes["EVENT"] = re.search(r"debug lost.orr (e\d+)", reader.output)[1]
+    reader.notes["EVENT"] = re.search(r"debug lost.orr (e\d+) -- ", reader.output)[1]
 
 
 def python_blocks(reader):

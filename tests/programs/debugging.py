@@ -190,7 +190,8 @@ class Replays(Case):
         ):
             Path("node.py").write_text(ECHO_PY.replace(old, new))
             self.orrery(debug, code, pattern)
-        self.orrery(f"debug run.orr e1 -- {PYTHON}", 2, "did not cause or handle")
+        clients_start = next(e["ordinal"] for e in self.events() if e["kind"] == "start" and e["node"] == 2)
+        self.orrery(f"debug run.orr e{clients_start} -- {PYTHON}", 2, "did not cause or handle")
         self.orrery(f"debug run.orr e999999 -- {PYTHON}", 2, "the recording contains")
         self.orrery("debug run.orr e20", 2, "your program")
 

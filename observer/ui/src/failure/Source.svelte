@@ -31,7 +31,7 @@
         program = safeProgram(site?.pattern ?? '');
         frames = workbench ? await workbench.locate(event).catch(() => []) : (site?.frames ?? []);
         const happening = await session.peek(event);
-        sentence = happening?.sentence ?? '';
+        sentence = (happening?.sentence ?? '').replace(/ (to|from) clients\b/, ' $1 a client'); // All share one lane.
         isFault = happening?.node === 0 && frames.length === 0;
         if (happening?.type === 'external.Mistake') chosen = frames.at(-1); // Even a helper can be at fault in a crash.
     }
