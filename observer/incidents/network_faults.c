@@ -204,11 +204,11 @@ static void apply_link_fault(struct change *c, const Orrery__LinkFault *f, const
         return;
     }
     x->nodes = endpoint_nodes(c->t, f->from ? f->from : f->to);
-    x->label = f->cut           ? "Link failure"
-               : f->loss > 0    ? "Packet loss"
-               : f->reorder > 0 ? "Reordering"
-               : slows          ? "Slow link"
-                                : "Link fault";
+    x->label = f->cut                         ? "Link failure"
+               : f->loss > 0                  ? "Packet loss"
+               : f->jitter_ns && !f->delay_ns ? "Jitter"
+               : slows                        ? "Slow link"
+                                              : "Link fault";
     x->loses_packets = !f->cut && f->loss > 0;
     describe_link_fault(x->steps, f, actor, path.text);
     outlook_set_headline(&x->outlook, "The network %s %s", path.text,

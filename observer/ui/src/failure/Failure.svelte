@@ -36,7 +36,7 @@
             n: i + 1,
         })),
     );
-    const until = $derived((lost && culprit) || (incident.steps.at(-1)?.event ?? 0));
+    const until = $derived((lost && culprit) || (earlierStep ?? incident.steps.at(-1)?.event ?? 0));
 </script>
 
 <section class="failure" class:lost aria-label="Evidence">
