@@ -165,7 +165,7 @@ static int check_list(const struct cluster *c, const Orrery__Command *command,
         return 0;
     if (n == 1)
         snprintf(why, why_size, "%s is %s, so this command does not apply to it", node.name,
-                 node_state_name(node.state));
+                 node.state == NODE_KILLED ? "down" : node_state_name(node.state));
     else
         snprintf(why, why_size,
                  "this command does not apply to any of these %zu nodes in their current state; "

@@ -165,11 +165,13 @@ static void apply_partition(struct change *c, const Orrery__Cut *m, const char *
 }
 
 static void describe_link_fault(struct incident_step *s, const Orrery__LinkFault *f,
-                                const char *actor, const char *path)
+                                const char *actor, const char *path, bool has_usual_delay)
 {
     if (f->cut)
         step_append(s, "%s blocked the messages %s.", actor, path);
-    if (f->delay_ns)
+    if (f->delay_ns && has_usual_delay)
+        step_append(s, "%s set the delay %s to %s.", actor, path, DURATION(f->delay_ns));
+    else if (f->delay_ns)
         step_append(s, "%s delayed the messages %s by %s.", actor, path, DURATION(f->delay_ns));
     if (!*s->sentence)
         step_say(s, "%s %s %s.", actor,
@@ -210,7 +212,7 @@ static void apply_link_fault(struct change *c, const Orrery__LinkFault *f, const
                : slows                        ? "Slow link"
                                               : "Link fault";
     x->loses_packets = !f->cut && f->loss > 0;
-    describe_link_fault(x->steps, f, actor, path.text);
+    describe_link_fault(x->steps, f, actor, path.text, c->t->in_lab_sandbox);
     outlook_set_headline(&x->outlook, "The network %s %s", path.text,
                          f->cut                  ? "was cut"
                          : f->loss > 0           ? "began to lose packets"

@@ -184,7 +184,8 @@ static void add_caveats(const struct tracker *t, const struct incident *x, struc
     bool degraded = false;
     for (size_t i = 0; i < t->n_incidents; i++)
         degraded |= t->incidents[i]->outages && t->incidents[i]->delays && !t->incidents[i]->hidden;
-    if (o->state == STATE(BLOCKED) && x->blocked_before && x->kind == KIND(FAULT))
+    if (o->state == STATE(BLOCKED) && x->blocked_before && x->kind == KIND(FAULT) &&
+        !t->in_lab_sandbox)
         outlook_append(o, "An earlier fault was already blocking some work.");
     if (o->state == STATE(BLOCKED) && x->kind == KIND(REPAIR) &&
         x->outlook.state == STATE(RECOVERED))

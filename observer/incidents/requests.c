@@ -360,6 +360,8 @@ void requests_on_reply(struct tracker *t, const struct entry *e)
     struct incident *x = r ? close_request(t, r, OUTCOME(UNKNOWN)) : NULL;
     if (!x || x->outcome == OUTCOME(SUCCEEDED))
         return;
+    if (to_node)
+        ARROW(t, x, e->ordinal, .step = "reply", .label = "error", .emphasis = EMPHASIS(NEGATIVE));
     if (!*x->reason.text) {
         request_explain(x, phrase_untrusted(bytes_of(text.base + 1, text.len - 3), 90).text);
         x->quotes_error = true;

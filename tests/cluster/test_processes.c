@@ -55,7 +55,7 @@ static void a_killed_node_is_suspected_by_all(void **state)
     assert_true(lab_wait(l, kill, "move node=n3 of=2 to=2", NULL, 0) > exit);
     assert_true(gone_in_time(l->pids[1]));
     assert_int_equal(LAB_RUN(l, line, "kill", "n2"), 1);
-    assert_string_equal(line, "orrery: n2 is killed, so this command does not apply to it\n");
+    assert_string_equal(line, "orrery: n2 is down, so this command does not apply to it\n");
 }
 
 static void a_paused_node_is_suspected_and_trusted_again(void **state)

@@ -56,6 +56,15 @@ static bool sets(const Orrery__Command *c, const struct layered_link *link, int 
     return given[property];
 }
 
+bool link_layers_changes_cut(const struct link_layers *l, const Orrery__Command *c)
+{
+    double value;
+    for (const struct layered_link *link = l->all; link < l->all + l->n; link++)
+        if (sets(c, link, PROPERTY_CUT, &value) && islessgreater(value, link->actual[PROPERTY_CUT]))
+            return true;
+    return false;
+}
+
 static void record_done(struct link_layers *l, const Orrery__Command *c)
 {
     double value;

@@ -71,6 +71,16 @@ void sandbox_restore_layers(struct lab_engine *e)
     buf_free(&line);
 }
 
+/* An attempt's steps count as the learner's actions, and so does moving a dial that splits or heals
+ * the network. */
+static bool is_narrated(const struct sandbox_run *s, const Orrery__Command *c)
+{
+    if (s->state->phase == PHASE(RUNNING))
+        return !c || c->verb_case != ORRERY__COMMAND__VERB_SET;
+    return c && s->state->phase == PHASE(SETTING_UP) && !s->state->current && !s->state->queued &&
+           link_layers_changes_cut(&s->faults.links, c);
+}
+
 enum outcome { ISSUED, LEFT_OUT, REFUSED };
 
 static enum outcome issue_around_faults(struct lab_engine *e, struct buf *line, char *why,
@@ -79,8 +89,7 @@ static enum outcome issue_around_faults(struct lab_engine *e, struct buf *line, 
     struct sandbox_run *s = e->sandbox;
     Orrery__Command *command = parse_line((const char *)line->base);
     enum outcome outcome = ISSUED;
-    bool automatic = s->state->phase != PHASE(RUNNING) ||
-                     (command && command->verb_case == ORRERY__COMMAND__VERB_SET);
+    bool automatic = !is_narrated(s, command);
     if (command && command->verb_case == ORRERY__COMMAND__VERB_DISK)
         own_faults_record_usual_disk(&s->faults, command->disk);
     if (command && s->state->faulty && !own_faults_spare(&s->faults, e->lab, command)) {

@@ -317,7 +317,7 @@ static void a_refused_command_does_not_end_the_walk(void **state)
     run(s, 5);
     assert_true(go(s, 2));
     assert_true(until_phase(s, 2, ORRERY__BEAT_PHASE__BEAT_FAILED));
-    assert_string_equal(state_of(s)->failed, "The command failed: n3 is killed, so this command "
+    assert_string_equal(state_of(s)->failed, "The command failed: n3 is down, so this command "
                                              "does not apply to it. Try again, or continue.");
     user(s, "restart n3");
     run(s, 100);

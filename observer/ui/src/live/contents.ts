@@ -16,6 +16,7 @@ import {
 import { bandEndTime, medianMessageDelay, type Arrow, type Band } from './diagram/sequence';
 
 export const maxArrows = 2000;
+const maxAttemptArrows = 60; // Beyond this, only the first message of each type on each link stays bright.
 
 const arrowKey = (arrow: Arrow): string => `${arrow.event} ${arrow.to}`;
 
@@ -53,6 +54,13 @@ export function collectTraffic(
 /** Returns the messages of a sandbox's attempt. If a few routine messages are all that happened, they are not faint. */
 export function attemptArrows(traffic: readonly Arrow[], fromNs: number): Arrow[] {
     const arrows = traffic.filter(({ sentNs }) => sentNs >= fromNs).sort((a, b) => a.sentNs - b.sentNs);
+    if (arrows.length > maxAttemptArrows) {
+        const kinds = new Map(
+            [...arrows].reverse().map((arrow) => [`${arrow.from} ${arrow.to} ${arrow.label} ${arrow.fate}`, arrow]),
+        );
+        const first = new Set(kinds.values());
+        return arrows.map((arrow) => (first.has(arrow) ? arrow : { ...arrow, tone: 'faint' }));
+    }
     const onlyRoutine = arrows.length <= 40 && arrows.every(({ tone }) => tone === 'faint');
     return onlyRoutine ? arrows.map((arrow) => ({ ...arrow, tone: 'normal' })) : arrows;
 }

@@ -65,7 +65,7 @@ export function usualControls(protocol: Pick<Protocol, 'module' | 'logs'> | unde
         ...(linked ? [{ kind: 'cut' }, ...['loss', 'delay', 'jitter'].map(setting => ({ kind: 'link', setting }))] : []),
         ...(serves ? [{ kind: 'link', setting: 'delay', group: 'clients', title: 'Reply delay' }] : []),
         ...(protocol?.logs ? [{ kind: 'disk', title: 'Slow disk', setting: 'slow' }] : []),
-        protocol?.module ? { ...paceControl, title: 'Speed' } : paceControl,
+        linked ? paceControl : { ...paceControl, title: 'Speed' },
     ];
     return all.map(c => create(ControlSchema, c));
 }

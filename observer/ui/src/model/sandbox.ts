@@ -1,6 +1,6 @@
 // Builds the controls of a custom cluster from those of the lab that teaches its protocol.
 import { create } from '@bufbuild/protobuf';
-import { ControlSchema, type Control, type Dial, type Lab } from '../wire/gen/lab_pb';
+import { ControlSchema, type Control, type Lab } from '../wire/gen/lab_pb';
 import type { NodeStatus, Protocol } from '../wire/gen/session_pb';
 import { usualControls } from './commands';
 
@@ -73,24 +73,21 @@ export const isToolbarControl = ({ kind, line }: Control): boolean => kind === '
 export const isMenuControl = ({ kind, line }: Control): boolean =>
     kind === 'command' && line.includes('NODE') && !line.includes('VALUE');
 
-/** Replaces each `$name` in the controls' commands with the value of that dial. */
-export const withDialValues = (
-    controls: readonly Control[],
-    dials: readonly Dial[],
-    values: readonly string[] = [],
-): Control[] =>
-    controls.map((control) => ({
-        ...control,
-        line: control.line.replace(
-            /\$(\w+)/g,
-            (word, name: string) => values[dials.findIndex((dial) => dial.as === name && !dial.text)] ?? word,
-        ),
-    }));
-
-/** Adds the fault and speed controls, and thus their keyboard shortcuts, to those of a lab's sandbox. */
-export function withUsualControls(own: readonly Control[], protocol: Protocol | undefined, nodes: number): Control[] {
+/** Returns the controls of a lab's sandbox, in whose commands `$name` becomes the value of that dial. It adds the usual
+ * fault and speed controls, and thus their keyboard shortcuts. */
+export function labSandboxControls(
+    lab: Lab,
+    values: readonly string[],
+    protocol: Protocol | undefined,
+    nodes: number,
+): Control[] {
+    const dials = lab.sandbox?.dials ?? [];
+    const valueOf = (word: string, name: string): string =>
+        values[dials.findIndex((dial) => dial.as === name && !dial.text)] ?? word;
+    const covered = new Set(lab.controls.map(({ kind }) => kind));
+    if (dials.some((dial) => dial.do.some((line) => line.startsWith('disk ')))) covered.add('disk');
     return [
-        ...own,
-        ...usualControls(protocol, nodes, false).filter(({ kind }) => !own.some((control) => control.kind === kind)),
+        ...lab.controls.map((control) => ({ ...control, line: control.line.replace(/\$(\w+)/g, valueOf) })),
+        ...usualControls(protocol, nodes, false).filter(({ kind }) => !covered.has(kind)),
     ];
 }

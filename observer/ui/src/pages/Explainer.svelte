@@ -15,7 +15,7 @@
     import { cutLines, type Pair } from '../model/cutting';
     import { commandFor, commandsFor, paceControl } from '../model/commands';
     import { withRoles } from '../model/roles';
-    import { isMenuControl, isToolbarControl, sandboxControls, withDialValues, withUsualControls } from '../model/sandbox';
+    import { isMenuControl, isToolbarControl, labSandboxControls, sandboxControls } from '../model/sandbox';
     import { noResults, saveResults } from '../model/sandbox-results';
     import { addressValue, isSandboxRoute, runInAddress, withAddressValue } from '../model/run-address';
     import { duration, eventName, instant } from '../model/format';
@@ -381,7 +381,7 @@
     const its = $derived(session.recorded ? stateAt(session.story, looking.at) : session.labState);
     const leads = $derived(session.selected && inspected === session ? ledTo(sceneHere(), session.selected.happening.ordinal) : []);
     const open = $derived(its?.exercises.findIndex(e => e.state === AnswerState.ANSWER_OPEN) ?? -1);
-    const controls = $derived(session.lab?.task ? [...session.lab.controls, paceControl] : session.lab && session.sandbox ? withUsualControls(withDialValues(session.lab.controls, session.sandbox.dials, its?.sandbox?.dials), session.protocols.find(p => p.name === session.run?.protocol), nodes.length) : session.lab?.controls ?? sandboxControls(session.run?.protocol ?? '', session.protocols, session.labs, nodes).filter(c => c.kind !== 'pace' || !session.testsProgram || session.run?.simulated));
+    const controls = $derived(session.lab?.task ? [...session.lab.controls, paceControl] : session.lab && session.sandbox ? labSandboxControls(session.lab, its?.sandbox?.dials ?? [], session.protocols.find(p => p.name === session.run?.protocol), nodes.length) : session.lab?.controls ?? sandboxControls(session.run?.protocol ?? '', session.protocols, session.labs, nodes).filter(c => c.kind !== 'pace' || !session.testsProgram || session.run?.simulated));
     const commands = $derived(session.recorded ? [] : commandsFor(controls, session.nameOf(target), nodes.find(n => n.node === target)?.state ?? ''));
     const probe = $derived(session.recorded || session.lab?.task?.kind === 'tune' ? undefined : (line: string): void => void session.act(line));
     const isolated = $derived(nodes.map(n => n.node).filter(node => isIsolated(staged.clusterAt(looking.at, looking.live && !looking.recorded), node)));

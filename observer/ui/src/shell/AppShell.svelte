@@ -76,7 +76,7 @@
     {#if here}<button class="b ghost titled only-phone" type="button" onclick={() => (explaining = true)}><b>{crumbs.at(-1)?.text}</b><small>simulated, seed {here.seed}</small></button>{/if}
     <div class="end">
         {#if session.run && session.narrating}
-            <span class="qq only-desk">{alive}{session.recorded || session.ended || where ? '' : ` ${running === 1 || all === 1 ? 'is' : 'are'} running`}</span>
+            <span class="qq only-desk">{alive}{session.recorded || session.ended || where ? '' : `${running === 1 ? ' is' : all === 1 ? '' : ' are'} running`}</span>
             <button class="b ghost" type="button" popovertarget="runmenu">This run <Icon name="down" fill /></button>
             <div id="runmenu" popover="auto">{@render tools()}</div>
         {:else}{@render tools()}{/if}

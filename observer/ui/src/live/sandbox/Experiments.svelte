@@ -15,7 +15,7 @@
     const current = $derived(experiments.findIndex((_, i) => !met[i]));
 </script>
 
-<section class="experiments" class:folded aria-label="Experiments">
+<section class="experiments" class:folded={folded || current < 0} aria-label="Experiments">
     <p class="intro">{intro}</p>
     <ol>
         {#each experiments as { goal }, i (i)}

@@ -24,13 +24,12 @@
                 {@const attempt = attempts.state?.attempts.find((other) => isSameAttempt(row, other))}
                 {@const conditions = row.conditions.join(', ') || (row.disturbed ? 'with your changes' : '')}
                 <tr class:selected={isSameAttempt(row, attempts.shown)} hidden={i < rows.length - maxRows}>
-                    <th scope="row" title={`${row.label}\n${conditions}`}>
+                    <th scope="row" title={row.label}>
                         {#if attempts.accountOf(attempt) && !attempts.busy}
                             <button type="button" onclick={() => attempts.open(attempt)}
                                 ><span class="label">{unbroken(row.label)}</span></button
                             >
                         {:else}<span class="label">{unbroken(row.label)}</span>{/if}
-                        {#if conditions}<small class="conditions" class:worse={row.disturbed}>{conditions}</small>{/if}
                     </th>
                     {#each row.cells as { text, value, comparable }, k (k)}
                         {@const change =
@@ -50,6 +49,17 @@
                         <td class="qq" colspan={columns.length} title={row.failed}>No result</td>
                     {/each}
                 </tr>
+                {#if conditions}
+                    <tr
+                        class="note"
+                        class:selected={isSameAttempt(row, attempts.shown)}
+                        hidden={i < rows.length - maxRows}
+                    >
+                        <td colspan={columns.length + 1} title={conditions}
+                            ><small class="conditions" class:worse={row.disturbed}>{conditions}</small></td
+                        >
+                    </tr>
+                {/if}
             {:else}
                 <tr><td class="qq" colspan={columns.length + 1}>Each attempt adds a row.</td></tr>
             {/each}
@@ -89,7 +99,10 @@
         font-size: 15px;
         font-weight: 500;
     }
-    tbody tr {
+    .note td {
+        padding-block: 0 4px;
+    }
+    tbody tr:not(.note) {
         border-top: 1px solid var(--line);
     }
     tbody th {

@@ -138,6 +138,15 @@ export class Attempts {
     private liveIncident(focused: Incident | undefined): Incident | undefined {
         const { commandNs = 0, sinceNs = 0, faulty = false, current } = this.state ?? {};
         if (commandNs > 0 && !current && commandNs >= sinceNs && (focused?.atNs ?? 0) >= commandNs) return focused;
+        // A dial has split or healed the network.
+        const ofNetwork = focused?.kind === Kind.FAULT || focused?.kind === Kind.REPAIR;
+        if (
+            ofNetwork &&
+            !current &&
+            !this.held &&
+            focused.atNs > Math.max(commandNs, this.state?.attempts.at(-1)?.toNs ?? 0)
+        )
+            return focused;
         const disturbed = faulty || (current ?? this.held)?.disturbed === true;
         return disturbed || (commandNs > 0 && commandNs >= sinceNs)
             ? this.causedBetween(commandNs, commandNs)
