@@ -115,7 +115,9 @@ static void suggest_repair(const struct tracker *t, const struct incident *x, st
     suggest_node_command(t, o, paused, "Resume", "resume", "");
     suggest_node_command(t, o, clocks, "Correct the clock of", "clock", " --skew 0s --drift 0");
     if (x->verb == VERB(CUT) || x->verb == VERB(LINK))
-        outlook_suggest(o, "Heal the network", "heal");
+        outlook_suggest(o, "Heal the network",
+                        t->in_lab_sandbox && x->verb == VERB(CUT) ? "link all all --no-cut"
+                                                                  : "heal");
     if (x->verb == VERB(HOLD))
         outlook_suggest(o, "Release the messages", "hold --off");
 }

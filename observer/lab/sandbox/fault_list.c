@@ -98,7 +98,7 @@ static void list_link_faults(struct lab_engine *e, enum link_property p)
                            link_fault_of(node, 0, p, 0));
     if (single > LINKS_NAMED_MAX)
         add_link_fault(e,
-                       clause_of("%u %slinks are %s", single, surrounded ? "more " : "", states[p]),
+                       clause_of("%s links are %s", surrounded ? "further" : "several", states[p]),
                        link_fault_of(0, 0, p, 0));
     for (const struct layered_link *k = l->all; k < l->all + l->n; k++) {
         if (!stands_alone(l, k, p) || (k->b && single > LINKS_NAMED_MAX))

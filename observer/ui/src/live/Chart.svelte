@@ -6,7 +6,7 @@
     import { roleLabel } from '../model/choices';
     import { labelOf } from '../model/roles';
     import type { Session } from '../model/session.svelte';
-    import { isIsolated, processLabel, type ClusterState } from '../stages/shared/cluster';
+    import { isIsolated, processLabel, travelTime, type ClusterState } from '../stages/shared/cluster';
     import { clientsLane } from '../timeline/clients';
     import { holesIn, spansIn, type Paper, type Piece } from '../timeline/paper';
     import { tileOf } from '../timeline/tile';
@@ -128,7 +128,9 @@
     const lanes = $derived(nodes.map(buildLane));
     const cuts = $derived(cluster.cuts);
     const drawn = $derived(
-        markCutMessagesLost(session.run?.simulated ? arrows : markStalledMessages(arrows, bands), cuts),
+        markCutMessagesLost(session.run?.simulated ? arrows : markStalledMessages(arrows, bands), cuts).map(
+            withLinkDelay,
+        ),
     );
     const sequence = $derived({ fromNs, toNs, lanes, arrows: drawn, bands, steps: incident?.steps ?? [] });
     const scale = $derived((opened ? idleCompressingScale : linearScale)(sequence, frame.length));
@@ -164,6 +166,13 @@
                   : '';
         return `${limits} ${latency ? `A message normally takes ${latency / 1e6} ms.` : ''} ${faint}`;
     });
+
+    /** A message that is still traveling gets the slope of its own link, which may be slower than the others. */
+    function withLinkDelay(arrow: Arrow): Arrow {
+        const { fate, from, to, sentNs, endNs } = arrow;
+        if (fate !== 'pending' || Math.max(from, to) >= clientsLane) return arrow;
+        return { ...arrow, endNs: Math.max(endNs, sentNs + travelTime(cluster, from, to)) };
+    }
 
     /** A shortened role would lose the letter that tells "replica A" from "replica B". */
     function laneName(node: number): string {

@@ -1,6 +1,6 @@
 // Builds the controls of a custom cluster from those of the lab that teaches its protocol.
 import { create } from '@bufbuild/protobuf';
-import { ControlSchema, type Control, type Lab } from '../wire/gen/lab_pb';
+import { ControlSchema, type Control, type Dial, type Lab } from '../wire/gen/lab_pb';
 import type { NodeStatus, Protocol } from '../wire/gen/session_pb';
 import { usualControls } from './commands';
 
@@ -86,8 +86,26 @@ export function labSandboxControls(
         values[dials.findIndex((dial) => dial.as === name && !dial.text)] ?? word;
     const covered = new Set(lab.controls.map(({ kind }) => kind));
     if (dials.some((dial) => dial.do.some((line) => line.startsWith('disk ')))) covered.add('disk');
+    // One slider cannot show a node's delay if its links differ.
+    const { prepare, common, actions } = lab.sandbox ?? {};
+    if (/link n\d+ n\d+ --delay/.test(JSON.stringify([prepare, common, actions]))) covered.add('delay');
     return [
         ...lab.controls.map((control) => ({ ...control, line: control.line.replace(/\$(\w+)/g, valueOf) })),
-        ...usualControls(protocol, nodes, false).filter(({ kind }) => !covered.has(kind)),
+        ...usualControls(protocol, nodes, false).filter(
+            ({ kind, setting }) => !covered.has(kind) && !covered.has(setting),
+        ),
     ];
+}
+
+/** Whether a fault that `repair` undoes takes precedence over what the dial sets, such as a delay or a clock's skew. */
+export function overridesDial(repair: string, dial: Dial): boolean {
+    const [verb, node] = repair.split(' ');
+    const flag = /--(delay|loss)/.exec(repair)?.[0];
+    return [dial, ...dial.choices]
+        .flatMap((source) => source.do)
+        .some((line) =>
+            flag
+                ? line.includes(`${flag} $`)
+                : (verb === 'disk' || verb === 'clock') && line.startsWith(`${verb} ${node} `),
+        );
 }

@@ -154,7 +154,6 @@
 
 <div class="live-picture">
     <Toolbar
-        heals={session.labState?.sandbox?.faulty ?? true}
         splits={!scene || scope.nodes.length > 2}
         {scope}
         {hint}

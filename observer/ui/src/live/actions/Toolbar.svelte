@@ -8,7 +8,6 @@
     interface Props {
         scope: Scope;
         hint: string;
-        heals: boolean; // False if the only network faults are those that a sandbox has set up.
         splits: boolean; // Whether to offer a partition.
         side: number[] | undefined; // the nodes chosen so far for one side of a partition
         height: number;
@@ -17,17 +16,7 @@
         onact: (line: string) => void;
     }
 
-    let {
-        scope,
-        hint,
-        heals,
-        splits,
-        side = $bindable(),
-        height = $bindable(),
-        notice,
-        buttons,
-        onact,
-    }: Props = $props();
+    let { scope, hint, splits, side = $bindable(), height = $bindable(), notice, buttons, onact }: Props = $props();
     const split = $derived(side && partitionAction(scope, side));
     const heal = $derived(healAction(scope));
 
@@ -49,7 +38,7 @@
     </div>
     {#if side}
         <button class="b pri" type="button" disabled={!split} onclick={applyPartition}>Split</button>
-    {:else if heals && heal}
+    {:else if heal}
         <button class="b" type="button" title={typed.line(heal.line)} onclick={() => onact(heal.line)}
             ><Icon name="heal" /> Heal</button
         >

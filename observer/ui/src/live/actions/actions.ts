@@ -29,8 +29,9 @@ export interface Scope {
     cluster: ClusterState; // The current state, even while the user is looking at the past.
     nodes: readonly number[]; // The nodes into which the user can inject faults.
     nameOf: (node: number) => string;
-    // True in a lab's sandbox, whose links have short delays that it restores after a repair.
-    sandboxed?: boolean;
+    // The commands that repair the learner's faults. It is set only in a lab's sandbox, whose links have short
+    // delays of their own.
+    ownRepairs?: readonly string[] | undefined;
 }
 
 const slowDownMs = 500;
@@ -46,7 +47,7 @@ export function buildActionScope(session: Session, controls: readonly Control[])
         cluster,
         nodes,
         nameOf: (node) => session.nameOf(node),
-        sandboxed: session.sandbox !== undefined,
+        ownRepairs: session.labState?.sandbox?.faults.map(({ repair }) => repair),
     };
 }
 
@@ -106,7 +107,7 @@ export function nodeActions(scope: Scope, node: number): Action[] {
             : actionIfAllowed(scope, ['pause', 'resume'], 'Pause', `pause ${name}`)),
         ...(canIsolate ? actionIfAllowed(scope, ['cut'], 'Isolate', `link ${name} all --cut`) : []),
         ...reconnect,
-        ...(scope.sandboxed && canIsolate
+        ...(scope.ownRepairs && canIsolate
             ? actionIfAllowed(scope, [], 'Slow down its links', `link ${name} all --delay ${slowDownMs}ms`)
             : []),
     ];
@@ -115,7 +116,7 @@ export function nodeActions(scope: Scope, node: number): Action[] {
 export function linkActions(scope: Scope, a: number, b: number): Action[] {
     if (a === b || !scope.nodes.includes(a) || !scope.nodes.includes(b)) return [];
     const { cut, loss, ...state } = linkState(scope.cluster, a, b);
-    const usual = scope.sandboxed && linkFault(scope.cluster, 'delayNs', a, b) < slowDownMs * 1e6;
+    const usual = scope.ownRepairs && linkFault(scope.cluster, 'delayNs', a, b) < slowDownMs * 1e6;
     const delayNs = usual ? 0 : state.delayNs;
     // Try both `link a b` and `link b a`, because a task may allow only one of the two spellings.
     const actionInEitherOrder = (kinds: string[], label: string, flags: string, danger = false): Action[] =>
@@ -128,7 +129,7 @@ export function linkActions(scope: Scope, a: number, b: number): Action[] {
             )
             .slice(0, 1);
     // Find the lab's baseline delay for all links, because repairing a link restores that delay.
-    const usualMs = scope.sandboxed ? 0 : linkFault(scope.cluster, 'delayNs', 0, 0) / 1e6;
+    const usualMs = scope.ownRepairs ? 0 : linkFault(scope.cluster, 'delayNs', 0, 0) / 1e6;
     const repairs = [cut && '--no-cut', delayNs && `--delay ${usualMs}ms`, loss && '--loss 0%'].filter(Boolean);
     return [
         ...(cut ? [] : actionInEitherOrder(['cut'], 'Cut', '--cut', true)),
@@ -155,6 +156,12 @@ export function partitionAction(scope: Scope, side: readonly number[]): Action |
 }
 
 export function healAction(scope: Scope): Action | undefined {
+    if (scope.ownRepairs) {
+        const ofLinks = scope.ownRepairs.filter((line) => line.startsWith('link '));
+        // Unlike `heal`, this never lets a message skip the sandbox's delays.
+        const line = ofLinks.every((one) => one.endsWith('--no-cut')) ? 'link all all --no-cut' : 'heal';
+        return ofLinks.length > 0 ? actionIfAllowed(scope, [], 'Heal', line)[0] : undefined;
+    }
     const { cuts, rules } = scope.cluster;
     const usualDelay = linkFault(scope.cluster, 'delayNs', 0, 0);
     const degraded = rules.some((rule) => rule.value > (rule.fault === 'loss' ? 0 : usualDelay));

@@ -1,6 +1,7 @@
 <!-- The dials and action buttons on the lower edge of a sandbox's picture. -->
 <script lang="ts">
     import { untrack } from 'svelte';
+    import { overridesDial } from '../../model/sandbox';
     import type { Attempts } from './attempts.svelte';
 
     interface Props {
@@ -47,11 +48,16 @@
 </script>
 
 <form class="sandbox-dials" aria-label="Settings and actions" onsubmit={(event) => void submit(event)}>
-    {#each dials as { label, slider, text, choices, start }, i (i)}
+    {#each dials as dial, i (i)}
+        {@const { label, slider, text, choices, start } = dial}
         {@const value = edits[i] ?? attempts.state?.dials[i] ?? start}
         {@const disabled = !canAct || attempts.state?.enabled[i] === false}
         <div class="setting" class:slides={slider} class:types={text} class:disabled>
-            <span class="name" id="{id}-{i}">{label}</span>
+            <span class="name" id="{id}-{i}"
+                >{label}{#if attempts.state?.faults.some(({ repair }) => overridesDial(repair, dial))}<small
+                        >except for your fault</small
+                    >{/if}</span
+            >
             {#if slider}
                 <input
                     type="range"
@@ -137,6 +143,11 @@
     }
     .name {
         color: var(--ink-2);
+    }
+    small {
+        display: block;
+        color: var(--fault);
+        font-size: 12px;
     }
     .disabled output {
         visibility: hidden;
