@@ -205,12 +205,14 @@ static bool state_evidence(const struct tracker *t, struct outlook *o, const str
     return *list.text;
 }
 
-static bool depends_on_chance(const struct tracker *t)
+/* A throttled link builds up a queue. After a failure, a success on a random link may be luck. */
+static bool success_may_not_last(const struct tracker *t, bool after_failure)
 {
     FOR_NODES (from, tracker_running(t))
         FOR_NODES (to, tracker_reachable(t, from)) {
             const struct tracked_link *l = &t->links[from][to];
-            if ((l->loses || l->jitter_ns) && causes_delay(t, &l->degraded))
+            if ((l->throttles || (after_failure && (l->loses || l->jitter_ns))) &&
+                causes_delay(t, &l->degraded))
                 return true;
         }
     return false;
@@ -233,7 +235,7 @@ static void test_claim(const struct tracker *t, struct outlook *o, struct claim 
     o->doubted = true;
     c.reason = doubtful ? doubt.text : c.reason;
     bool tested = state_evidence(t, o, &c, VERDICT(FAILING), doubtful);
-    if (tested && !c.caveat && depends_on_chance(t))
+    if (!c.caveat && success_may_not_last(t, tested))
         c.caveat = "the next ones may fail";
     tested |= state_evidence(t, o, &c, VERDICT(WORKS), doubtful);
     if (state_evidence(t, o, &c, VERDICT(UNTESTED), doubtful) && !tested)
