@@ -258,7 +258,7 @@ controls:
 sandbox:
   intro: >-
     Alice and Bob keep their meeting place on three replicas. Choose whether an isolated replica answers or refuses.
-    Changing the design restarts the replicas.
+  hint: Without your own faults, each attempt starts from “park”. A new design restarts the replicas.
   explains_faults: true
   strip: show
   groups:
@@ -372,7 +372,7 @@ sandbox:
         - {at: alice, if: "{alice} = 0", say: "Alice's client was not running, so she could not complete a write."}
         - {at: bob, if: "{bob} = 0", say: "Bob's client was not running, so he could not complete a read."}
         - {of: wrote, at: alice, if: "{wrote.outcome} = 0 and {design} = 1", say: "Replica 1 acknowledged “{wrote.value}” without waiting for the other replicas."}
-        - {at: alice, if: "{wrote.outcome} = 0 and {design} = 2", say: "Alice's write of “{wrote.value}” succeeded, because replica 1 reached a [quorum]."}
+        - {at: alice, if: "{wrote.outcome} = 0 and {design} = 2", say: "Alice's write of “{wrote.value}” succeeded after {wrote.took_ns}, once replica 1 had reached a [quorum]."}
         - {at: alice, if: "{wrote.outcome} = 1 and {doubtful} = 0", say: "Replica 1 rejected “{wrote.value}”, because it could not reach a [quorum] within 500 ms."}
         - {at: alice, if: "{wrote.outcome} = 1 and {doubtful} > 0", say: "No [quorum] stored “{wrote.value}” in time. Alice got an error, but her write may still take effect."}
         - {at: alice, if: "{wrote.outcome} = 2 and {received} = 0", say: "Alice timed out after {wrote.took_ns}, because replica 1 had not received her write."}
@@ -385,10 +385,11 @@ sandbox:
         - {of: read, at: bob, if: "{read.outcome} = 1", say: "Bob got an error after {read.took_ns}, because replica 3 could not rule out a newer write."}
         - {at: bob, if: "{read.outcome} = 2", say: "Bob timed out after {read.took_ns} without an answer from replica 3. He does not try another replica."}
         - {at: bob, if: "{wrote.outcome} = 0 and {old} = 1 and {writes} = 1", say: "Bob got “{read.value}” after {read.took_ns}, which was a [stale read]."}
-        - {at: bob, if: "{wrote.outcome} > 0 and {old} = 1", say: "Bob could still read, and got “{read.value}” after {read.took_ns}."}
+        - {at: bob, if: "{wrote.outcome} > 0 and {old} = 1", say: "Bob could still read, and got the older value “{read.value}” after {read.took_ns}."}
         - {at: bob, if: "{read.outcome} = 0 and {old} = 0", say: "Bob read “{read.value}” after {read.took_ns}."}
       row:
-        - {if: "{disturbed} = 1 and {isolated} = 0", say: "{design}"}
+        - {if: "{disturbed} = 1 and {isolated} = 0 and {design} = 1", say: AP}
+        - {if: "{disturbed} = 1 and {isolated} = 0", say: CP}
         - {if: "{design} = 1 and {isolated} = 0", say: "AP, no partition"}
         - {if: "{isolated} = 0", say: "CP, no partition"}
         - {if: "{design} = 1", say: "AP, {isolated} isolated"}
@@ -397,7 +398,7 @@ sandbox:
     # The old value is stale only if the new one was acknowledged.
     - title: Stale reads
       better: lower
-      say: [{if: "{wrote.outcome} = 0 and {writes} = 1", say: "{old}"}, {if: "{old} = 0", say: "{old}"}, {if: "{disturbed} = 0", say: "0"}]
+      say: [{if: "{wrote.outcome} = 0 and {writes} = 1", say: "{old}"}, {if: "{old} = 0", say: "{old}"}, {if: "{disturbed} = 0", say: "0"}, {if: "{old} = 1 and {writes} < 2", say: old value}]
     - {title: Errors, better: lower, say: "{errors}"}
     - {title: Bob waited, say: "{read.took_ns}"}
   experiments:

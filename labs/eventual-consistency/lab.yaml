@@ -324,6 +324,7 @@ sandbox:
   intro: >-
     Three replicas accept likes independently and exchange their state at regular intervals. Choose how often they
     synchronize and how they merge.
+  hint: Each merge rule keeps its own total, in the key “plain” or “likes”.
   groups:
     - protocol: eventual
       count: 3
@@ -390,16 +391,16 @@ sandbox:
         - {if: "{accepted} = 0", say: No replica could accept a like}
         - {if: "{kept} = {accepted}", say: The replicas converged and kept every new like}
         - {if: "{kept} < {accepted}", say: "The replicas converged, but kept only {kept} of {accepted} new likes"}
-        - "The replicas accepted {accepted|like|likes}, but have not converged"
+        - "The replicas accepted {accepted|like|likes}, but did not all converge"
       tell:
         - {at: n1, if: "{accepted} >= 6", say: "Replica A accepted {a|like|likes}, B accepted {b} and C accepted {c}, without waiting for each other."}
-        - {at: n1, if: "{accepted} < 6", say: "Replica A accepted {a|like|likes}, B accepted {b} and C accepted {c}. A stopped replica accepts none."}
+        - {at: n1, if: "{accepted} < 6", say: "Replica A accepted {a|like|likes}, B accepted {b} and C accepted {c}. Likes for a paused replica wait until it resumes, and a crashed one accepts none."}
         - {of: took, at: n3, if: "{key} = 1 and {disturbed} = 0 and {kept} = 1", say: "C wrote last, without having seen the other likes. Under [last write wins], its total replaced the others."}
         - {at: n3, if: "{key} = 1 and {disturbed} = 0 and {kept} > 1", say: "C wrote last, so its total won. It included {kept} new likes, because a synchronization had just reached C."}
         - {at: n3, if: "{key} = 1 and {disturbed} = 1 and {agreeing} = 3", say: "Under [last write wins], the total with the latest timestamp replaced the others."}
-        - {at: n3, if: "{key} = 2 and {agreeing} = 3", say: "The [G-counter] kept a separate count for each replica, so no like was overwritten."}
+        - {at: n3, if: "{key} = 2 and {agreeing} = 3", say: "The [G-counter] keeps a count per replica and merges by taking each maximum, so no like was overwritten."}
         - {at: status, if: "{agreeing} = 3 and {disturbed} = 0", say: "With a round every {interval}, the replicas took {took} to [converge]. Shorter intervals cost more messages."}
-        - {at: status, if: "{agreeing} = 3 and {disturbed} = 1", say: "The replicas took {took} to [converge]. Every round resends the whole state, so an update can take any working path."}
+        - {at: status, if: "{agreeing} = 3 and {disturbed} = 1", say: "The replicas took {took} to [converge]. An update waits for the next round, and then for the fastest working path."}
         - {of: agreeing, at: n1, if: "{agreeing} = 2 and {to_a} = 0", say: "B and C merged their states, but A received no message."}
         - {at: n2, if: "{agreeing} = 2 and {to_b} = 0", say: "A and C merged their states, but B received no message."}
         - {at: n3, if: "{agreeing} = 2 and {to_c} = 0", say: "A and B merged their states, but C received no message."}
@@ -408,8 +409,8 @@ sandbox:
         - {at: status, if: "{agreeing} < 3 and {key} = 1", say: "Running replicas retry every {interval}. Once their messages get through, the latest total will overwrite the others."}
         - {at: status, if: "{agreeing} < 3 and {key} = 2", say: "Running replicas retry every {interval}. Once their messages get through, the [G-counter] will include every like."}
   results:
-    - {title: Likes kept, better: higher, say: [{if: "{agreeing} = 3", say: "{kept} of {accepted}"}, unknown]}
-    - {title: Time to converge, better: lower, say: [{if: "{agreeing} = 3", say: "{took}"}, not yet]}
+    - {title: Likes kept, better: higher, say: [{if: "{agreeing} = 3", say: "{kept} of {accepted}"}]}
+    - {title: Time to converge, better: lower, say: [{if: "{agreeing} = 3", say: "{took}"}, over 2 s]}
     - {title: Messages in 2 s, better: lower, say: "{messages}"}
   experiments:
     - {goal: Make the replicas agree on the wrong total., reached: "{kept} < 6", show_me: like}

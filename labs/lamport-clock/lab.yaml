@@ -287,13 +287,16 @@ sandbox:
         - {of: shipped, if: "{events} = 5", say: "Shipping sent “shipped”, but the store had not received it when the 3.5 s wait ended."}
         - {of: ordered, if: "{events} < 6 and {dropped} > 0", say: "The connection was down, so the message was dropped. These services never resend a lost order."}
         - {at: lamport-log, if: "{events} < 6 and {dropped} = 0", say: "A [Lamport clock] orders events, but cannot detect a missing message. The order continues only if its message gets through."}
-        - {of: done, at: wall-log, if: "{events} = 6 and {wall} > 0", say: "The [clock skew] exceeded the message delay, so {wall|message|messages} seemed to travel back in time."}
+        - {of: done, at: wall-log, if: "{events} = 6 and {billed.clock_ns} < {ordered.clock_ns}", say: "The [clock skew] exceeded the delay, so “ordered” seemed to reach Billing before it was sent."}
+        - {at: wall-log, if: "{events} = 6 and {packed.clock_ns} < {paid.clock_ns}", say: "The [clock skew] exceeded the delay, so “paid” seemed to reach Shipping before it was sent."}
+        - {at: wall-log, if: "{events} = 6 and {done.clock_ns} < {shipped.clock_ns}", say: "The [clock skew] exceeded the delay, so “shipped” seemed to reach the store before it was sent."}
         - {at: wall-log, if: "{events} = 6 and {wall} = 0", say: "Every message arrived after it was sent, even by the wall clocks, because its delay outweighed any [clock skew]."}
         - {at: lamport-log, if: "{events} = 6", check: "{logical} = 0", say: "The [Lamport clock] ignores skew. Its timestamps rose from {ordered.number} to {paid.number} to {shipped.number}."}
+      row: [{if: "{disturbed} = 1", say: With your faults}, "{skew}, {delay}"]
   results:
     - {title: Misordered by wall clock, better: lower, say: "{wall}"}
     - {title: By Lamport clock, better: lower, say: "{logical}"}
-    - {title: Order took, better: lower, say: [{if: "{events} = 6", say: "{done - ordered}"}, stalled]}
+    - {title: Time to complete, better: lower, say: [{if: "{events} = 6", say: "{done - ordered}"}, {if: "{placed} = 0", say: not placed}, over 3.5 s]}
   experiments:
     - {goal: Make the item seem to ship before it is paid for., reached: "{shipped.clock_ns} < {paid.clock_ns}", show_me: skew=1000ms}
     - {goal: Make the payment seem to come before the order., reached: "{paid.clock_ns} < {ordered.clock_ns}", show_me: skew=-1000ms}

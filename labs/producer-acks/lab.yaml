@@ -285,7 +285,7 @@ controls:
 
 sandbox:
   intro: A producer sends three records to a partition with three replicas. Choose how many replicas it waits for, and then crash the leader or the followers.
-  hint: Brokers 4 and 5 hold no replica.
+  hint: Click a broker to break it. Brokers 4 and 5 hold no replica.
   explains_faults: true
   # The request timeouts are longer than a round trip over a slow link.
   groups:
@@ -355,7 +355,7 @@ sandbox:
         - do: link all all --delay 10ms
         - {if: "{crashed - sent} >= 0 ms", do: restart n$victim, until: [{event: kafka.InSync in_sync=$victim}], within_ms: 3000, waits_for: the crashed broker to catch up}
         - {do: [link n1 n2 --delay 100ms, link n1 n3 --delay 100ms, link n2 n3 --delay 100ms], wait_ms: 200}
-      row: "acks={acks}, leader crash"
+      row: [{if: "{crashed - sent} >= 0 ms", say: "acks={acks}, leader crash"}, "acks={acks}, no crash"]
       found:
         - {if: "{kept} >= 3", say: All three records survived the crash}
         - {if: "{kept} = 0", say: All three records were lost}
@@ -367,7 +367,8 @@ sandbox:
       tell:
         - {of: sent, at: producer, if: "{commands} = 0", say: "The producer was not running, so it sent nothing."}
         - {of: sent, at: isr, if: "{rejections} > 0", say: "The [ISR] was smaller than min.insync.replicas, so the leader answered NOT_ENOUGH_REPLICAS."}
-        - {of: sent, at: producer, if: "{commands} > 0 and {accepted} < 3 and {rejections} = 0", say: "A working [leader] received {accepted} of the 3 records within the 3.5 s delivery timeout."}
+        - {of: sent, at: producer, if: "{commands} > 0 and {accepted} < 3 and {rejections} = 0", say: "After 3.6 s, {accepted} of the 3 records had reached a [leader]."}
+        - {of: sent, at: producer, if: "{commands} > 0 and {accepted} < 3 and {acks} = 0", say: "With acks=0, the producer expects no reply, so a record can be lost without an error."}
         - {of: sent, at: producer, if: "{accepted} < 3", say: "The writes did not complete, so we did not crash the leader."}
         - {of: sent, at: producer, if: "{accepted} >= 3 and {acks} > 0 and {acknowledged} < 3", say: "The leader stored the records, but not every [acknowledgment] arrived in time, so we did not crash it."}
         - {of: sent, at: isr, if: "{accepted} >= 3 and {acks} > 1 and {acknowledged} < 3", say: "With acks=all, a write waits for every [in-sync replica], even a slow or unreachable one."}
@@ -375,7 +376,7 @@ sandbox:
         - {of: sent, at: producer, if: "{acknowledged} >= 3 and {acks} = 1", say: "The leader replied without waiting for the [followers]. A write took {latency} on average."}
         - {of: sent, at: producer, if: "{acknowledged} >= 3 and {acks} > 1", say: "The leader replied once every [in-sync replica] had the record. A write took {latency} on average."}
         - {of: crashed, if: "{crashed - sent} >= 0 ms", say: "Then {victim} crashed. Only an in-sync replica can replace it, and a majority of the brokers must agree."}
-        - {of: elected, at: controller, if: "{elected - crashed} >= 0 ms", say: "The [controller] missed its heartbeats and elected broker {survivor} after {elected - crashed}."}
+        - {of: elected, at: controller, if: "{elected - crashed} >= 0 ms", say: "Its heartbeats stopped, so the [controller] elected broker {survivor} after {elected - crashed}."}
         - {of: crashed, at: controller, if: "{elected - crashed} < 0 ms", say: "The [controller] had already elected broker {survivor}, but {victim} did not know that when it accepted the records."}
         - {of: elected, at: watermark, if: "{kept} >= 3", say: "The new leader had every record."}
         - {of: elected, at: watermark, if: "{kept} = 0", say: "The new leader had none of the records, and the producer had no copies to resend."}
@@ -420,7 +421,7 @@ sandbox:
         - {of: shrunk, at: isr, if: "{reporter} > 0", say: "The crashed [followers] sent no heartbeats for a second, so the [ISR] shrank."}
         - {of: sent, at: watermark, if: "{rejections} > 0", say: "You required two in-sync replicas, so the leader answered NOT_ENOUGH_REPLICAS."}
         - {of: sent, at: producer, if: "{rejections} > 0 and {accepted} = 0", say: "The producer retries and then reports an error, so nothing is lost silently."}
-        - {of: sent, at: producer, if: "{rejections} = 0 and {accepted} = 0", say: "None of the records had reached a working [leader] when the attempt ended."}
+        - {of: sent, at: producer, if: "{rejections} = 0 and {accepted} = 0", say: "None of the records had reached a working [leader] when the attempt ended. Replacing a leader takes an in-sync replica and a majority of the five brokers."}
         - {of: sent, at: watermark, if: "{acknowledged} > 0 and {acks} > 1 and {copies} = 0", say: "Even with acks=all, the leader acknowledged records that no follower had."}
         - {of: sent, at: watermark, if: "{accepted} > 0 and {acks} > 1 and {acknowledged} = 0", say: "With acks=all, the leader waits for the whole [ISR]. Removing a crashed follower from the ISR takes a majority of the five brokers."}
         - {of: sent, at: watermark, if: "{accepted} > 0 and {acks} < 2", say: "The leader accepted {accepted|record|records}. It checks min.insync.replicas only with acks=all."}

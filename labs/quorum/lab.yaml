@@ -297,6 +297,7 @@ sandbox:
   invariants:
     - {text: Every acknowledged write is stored on at least W replicas, checker: quorum, invariant: confirmed}
   controls:
+    - {kind: command, title: Kill replica B, line: kill n2}
     - {kind: command, title: Write, line: do n4 ask SET x new}
     - {kind: command, title: Read, line: do n5 ask GET x}
   prepare:
@@ -370,11 +371,12 @@ sandbox:
         - {at: reader, if: "{answered} = 1 and {reply_c} = 0", say: "The reader had no answer from nearby replica C, so it waited {read - asked} for {replier}."}
         - {at: reader, if: "{answered} = 1 and {reply_c} > 0 and {reply_b} = 0 and {replier} = 1", say: "The reader had no answer from replica B, so it waited {read - asked} for distant replica A."}
         - {at: reader, if: "{answered} = 0", say: "The read failed after {read - asked}, because it needed {r|reply|replies} and got {replies}."}
-        - {at: sizes, if: "{acked} = 1 and {answered} = 1 and {fresh} = 0 and {writes} = 1", say: "The quorums shared no replica, so this was a [stale read]. Only R + W > N guarantees an overlap."}
-        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 1 and {r} < 3", say: "This result was not guaranteed, because R + W is not greater than N."}
-        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 2 and {r} = 1", say: "This result was not guaranteed, because R + W is not greater than N."}
-        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 2 and {r} = 2", say: "R + W > N, so these [majorities] always overlap, and each can do without one replica."}
-        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 3", say: "R + W > N, so the quorums always overlap, but one crashed replica blocks all writes."}
+        - {at: sizes, if: "{acked} = 1 and {answered} = 1 and {fresh} = 0 and {writes} = 1", say: "The write had not reached the read quorum, so this was a [stale read]. Only R + W > N guarantees an overlap."}
+        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 1 and {r} < 3", say: "The write happened to reach the read quorum in time. Only R + W > N guarantees that."}
+        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 2 and {r} = 1", say: "The write happened to reach the read quorum in time. Only R + W > N guarantees that."}
+        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 2 and {r} = 2", say: "R + W > N, so these [majorities] always overlap, and both tolerate one failed replica."}
+        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 3 and {r} < 3", say: "R + W > N, so the quorums always overlap, but one crashed replica blocks all writes."}
+        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 3 and {r} = 3", say: "Every request waits for the slowest replica, and one crash blocks all reads and writes."}
         - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} < 3 and {r} = 3", say: "R + W > N, so the quorums always overlap, but one crashed replica blocks all reads."}
       row: "W = {w}, R = {r}"
   results:

@@ -67,7 +67,7 @@ static void describe_overwrite(struct tracker *t, struct incident *x, const stru
                                x->request.text);
     else
         incident_harm_headline(x, s, "%s overwritten",
-                               s->count == 1 ? "An acknowledged write was"
+                               s->count == 1 ? "At least one acknowledged write was"
                                              : "Several acknowledged writes were");
 }
 

@@ -81,6 +81,13 @@ static bool is_narrated(const struct sandbox_run *s, const Orrery__Command *c)
            link_layers_changes_cut(&s->faults.links, c);
 }
 
+/* The learner may already have restarted a node that the last attempt killed. */
+static bool repeats_own_restart(const struct sandbox_run *s, const Orrery__Command *c)
+{
+    return s->state->phase == PHASE(RESTORING) && c->verb_case == ORRERY__COMMAND__VERB_RESTART &&
+           c->restart->n_nodes == 1 && set_has(s->restarted, c->restart->nodes[0]);
+}
+
 enum outcome { ISSUED, LEFT_OUT, REFUSED };
 
 static enum outcome issue_around_faults(struct lab_engine *e, struct buf *line, char *why,
@@ -92,7 +99,8 @@ static enum outcome issue_around_faults(struct lab_engine *e, struct buf *line, 
     bool automatic = !is_narrated(s, command);
     if (command && command->verb_case == ORRERY__COMMAND__VERB_DISK)
         own_faults_record_usual_disk(&s->faults, command->disk);
-    if (command && s->state->faulty && !own_faults_spare(&s->faults, e->lab, command)) {
+    if (command && (repeats_own_restart(s, command) ||
+                    (s->state->faulty && !own_faults_spare(&s->faults, e->lab, command)))) {
         outcome = LEFT_OUT;
     } else if (command && !link_layers_record_usual(&s->faults.links, command)) {
         sandbox_restore_layers(e);
@@ -135,6 +143,8 @@ static void note_own_command(struct lab_engine *e, const Orrery__Command *comman
 {
     Orrery__SandboxState *state = e->sandbox->state;
     own_faults_record(&e->sandbox->faults, e->lab, command);
+    if (command->verb_case == ORRERY__COMMAND__VERB_RESTART && !state->current)
+        e->sandbox->restarted |= set_of(command->restart->nodes, command->restart->n_nodes);
     sandbox_publish_faults(e);
     state->command_ns = (double)ns;
     if (state->current)

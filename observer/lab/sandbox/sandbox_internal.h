@@ -2,6 +2,7 @@
 #ifndef ORRERY_LAB_SANDBOX_INTERNAL_H
 #define ORRERY_LAB_SANDBOX_INTERNAL_H
 
+#include "incidents/phrase.h"
 #include "lab/engine/engine_internal.h"
 #include "lab/file/sandbox_plan.h"
 #include "lab/sandbox/own_faults.h"
@@ -31,6 +32,7 @@ struct sandbox_run {
     uint64_t issued[ISSUED_MAX];
     uint64_t commands_seen;
     struct own_faults faults;
+    node_set restarted; /* By the learner, since the last attempt. */
 };
 
 /* The functions below are defined in sandbox_commands.c. */

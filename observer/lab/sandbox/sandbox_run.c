@@ -312,6 +312,7 @@ static void finish_attempt(struct lab_engine *e)
     struct sandbox_run *s = e->sandbox;
     s->changed = *s->failure || s->state->current->disturbed;
     s->needs_restore = true;
+    s->restarted = 0;
     sandbox_close_attempt(e);
     message_set_text(&s->state->trouble, "");
     enter(e, PHASE(READY));

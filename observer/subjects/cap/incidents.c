@@ -178,10 +178,11 @@ static void resolve_unknown_outcome(struct tracker *t, const struct key *k, cons
 static void describe_stored_write(struct tracker *t, const struct key *k, struct write *w)
 {
     struct incident *x = incident_get(t, w->incident);
-    struct incident_step *s = x ? step_add_event(x, "stored", t->now) : NULL;
+    bool late = x && step_find(x, "reply");
+    struct incident_step *s = x ? step_add_event(x, late ? "stored late" : "stored", t->now) : NULL;
     w->holders |= node_bit(t->now.node);
     if (s)
-        step_say(s, "%s stored the value.", NAMES(t, s->nodes));
+        step_say(s, "%s stored the value%s.", NAMES(t, s->nodes), late ? " after that reply" : "");
     resolve_unknown_outcome(t, k, w);
     x = find_reconnecting_repair(t, t->now.node, node_bit(w->version.writer), w->made_ns + 1);
     if (!x || is_older(w->version, k->newest))

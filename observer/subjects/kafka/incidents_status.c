@@ -220,7 +220,9 @@ static void describe_pending_failover(const struct tracker *t, const struct heal
                        has_slow_broker_link(t) ? ", which is difficult while votes are late or lost"
                                                : "");
     else if (silent & kafka_awaiting_fencing(t))
-        outlook_append(o, "The brokers have not yet agreed to mark %s offline.", NAMES(t, silent));
+        outlook_append(
+            o, "The proposal to mark %s offline has not taken effect yet.%s", NAMES(t, silent),
+            has_slow_broker_link(t) ? " Slow links can make it time out repeatedly." : "");
     else if (silent)
         outlook_append(
             o, "The brokers still have to mark %s offline, which requires %s without a heartbeat.",

@@ -253,8 +253,8 @@ static void describe_order_status(const struct tracker *t, const struct incident
         outlook_append(o, "A restarted counter jumps to an upper bound that was saved on disk, so "
                           "no timestamp is reused.");
     else if (x->verb == VERB(DISK))
-        outlook_append(
-            o, "A service rarely waits for its disk, because it reserves timestamps in blocks.");
+        outlook_append(o, "A service waits for its disk only to reserve new timestamps, for "
+                          "example after a clock jumps ahead.");
     else if (x->kind == KIND(REPAIR) && x->blocked_before)
         outlook_append(o, "Any order whose message was dropped stays lost.");
 }

@@ -49,8 +49,20 @@
     import Replica from './Replica.svelte';
     import Values from './Values.svelte';
 
-    let { state, at, width, height, show, beads, attempt, sandbox, cluster, nameOf, onbead }: PictureProps<Eventual> =
-        $props();
+    let {
+        state,
+        at,
+        width,
+        height,
+        show,
+        beads,
+        attempt,
+        action,
+        sandbox,
+        cluster,
+        nameOf,
+        onbead,
+    }: PictureProps<Eventual> = $props();
 
     const s = $derived(show.has('second') ? { ...state, members: state.secondCluster } : state);
     const view = $derived(
@@ -130,7 +142,7 @@
     );
     // A sandbox keeps the messages that mattered in view, until a newer one takes the same link.
     const delivered = $derived(
-        decisiveMessages(s, key, sandbox ? (attempt?.fromNs ?? 0) : Infinity).filter(
+        decisiveMessages(s, key, sandbox ? Math.max(attempt?.fromNs ?? 0, action?.atNs ?? 0) : Infinity).filter(
             (f) => !isCut(s.cuts, f.from, f.to) && !updates.some((next) => next.from === f.from && next.to === f.to),
         ),
     );

@@ -131,7 +131,7 @@
                 x={a.token.x - font * 0.7}
                 y={a.token.y + font * 0.7}
                 font-size={small ? 12 : 16}
-                text-anchor="end">{roundDuration(a.receive.ns - a.send.ns)}</text
+                text-anchor="end">{roundDuration(a.receive.ns - a.send.ns)}{small ? '' : ' later'}</text
             >
         {:else if show.has('carried')}
             {@const text = small ? `${a.send.timestamp}` : `timestamp ${a.send.timestamp}`}

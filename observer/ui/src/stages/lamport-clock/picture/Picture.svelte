@@ -136,6 +136,9 @@
         if (show.has('total-order')) return `ID ${node}`;
         if (show.has('skew') && (skew || small || !sandbox))
             return skew ? `${small ? '' : 'clock '}${Math.abs(skew) / 1e9} s ${skew > 0 ? 'fast' : 'slow'}` : '';
+        // The events do not show a restarted counter's value until the process uses it.
+        const process = cluster?.processes[node];
+        if (process && process.boot > 1 && !s.events.some((m) => m.node === node && m.ns >= process.since)) return '';
         return show.has('timestamps') ? `counter ${counterAt(s.events, node, at)}` : '';
     }
 

@@ -55,7 +55,9 @@ function sortedLogRow(
     const late = early && log.slice(log.indexOf(early)).find((m) => m.ns < early.ns);
     if (show.has('concurrent-pair') && log.length >= 3) {
         const text =
-            early && late ? `${eventLabel(early)} and ${eventLabel(late)} are concurrent` : 'causes come first';
+            early && late
+                ? `${eventLabel(early)} and ${eventLabel(late)} are concurrent`
+                : 'these entries are in order';
         return { ...row, verdict: { text, ok: true } };
     }
     return log.length >= 3 && log.every((m) => m.kind === 'send')

@@ -22,6 +22,7 @@
         at: number;
         start?: number; // The first offset to draw.
         cluster?: ClusterState | undefined; // If given, the faults of nodes and links are drawn.
+        chosenAcks?: string | undefined; // A sandbox's setting, which may be newer than the last record's.
         frame: Frame;
         show: ReadonlySet<string>;
         // If given, brokers are labeled with their node names, which the user types in commands.
@@ -30,7 +31,7 @@
         onbead: (n: number) => void;
     }
 
-    let { state: s, last, at, start = 0, cluster, frame, show, nameOf, beads, onbead }: Props = $props();
+    let { state: s, last, at, start = 0, cluster, chosenAcks, frame, show, nameOf, beads, onbead }: Props = $props();
     const { small } = $derived(frame);
     const fontSize = $derived(small ? 12 : 15);
     const p = $derived(s.partitions[0]);
@@ -93,7 +94,7 @@
             .map((c) => c.value.slice(0, 3))
             .join(' '),
     );
-    const acks = $derived(!record ? s.settings.acks : record.acks < 0 ? 'all' : record.acks);
+    const acks = $derived(chosenAcks ?? (!record ? s.settings.acks : record.acks < 0 ? 'all' : record.acks));
     const status = $derived(record && producerStatus(s, newest.findLast((c) => c.sentAt > 0) ?? record));
     const producerNode = $derived(
         Number(Object.entries(s.members).find(([, one]) => one.role === 'producer')?.[0] ?? 0),

@@ -55,7 +55,18 @@
     <Comparison {state} {frame} latency={show.has('latency')} {beads} {onbead} />
 {:else if sandbox}
     {@const { recent, start } = withWritesSince(state, latestAttemptStart({ attempt, sandbox }))}
-    <Cluster state={recent} last={recent} {cluster} {start} {at} {frame} {show} {beads} {onbead} />
+    <Cluster
+        state={recent}
+        last={recent}
+        chosenAcks={sandbox?.dials.acks}
+        {cluster}
+        {start}
+        {at}
+        {frame}
+        {show}
+        {beads}
+        {onbead}
+    />
 {:else if crash}
     <Cluster state={crash.state} last={crash.state} at={crash.at} {frame} {show} {beads} {onbead} />
 {:else}
