@@ -302,7 +302,7 @@ sandbox:
   invariants:
     - {text: No call holds a thread beyond its timeout, checker: breaker, invariant: seats}
   controls:
-    - {kind: setting, group: services, title: Bulkhead, setting: max_concurrent_calls, min: 0, max: 4, step: 1}
+    - {kind: setting, group: services, title: Bulkhead (0 = off), setting: max_concurrent_calls, min: 0, max: 4, step: 1}
     - {kind: setting, group: services, title: Failure threshold, setting: failure_rate_threshold, min: 5, max: 100, step: 5, unit: "%"}
   show: [plain]
   dials:
@@ -364,8 +364,8 @@ sandbox:
       tell:
         - {at: frontend, if: "{requests} = 0", say: "Without traffic, no service can notice that the database has stopped responding."}
         - {at: frontend, if: "{requests} > 0 and {at_frontend} = 0", say: "The frontend handled no purchases, because none reached it before the [timeout]."}
-        - {at: orders, if: "{at_frontend} > 0 and {at_orders} = 0", say: "Purchases got no further than the frontend, because the orders service received none in time."}
-        - {at: stock, if: "{at_orders} > 0 and {at_inventory} = 0", say: "Purchases got no further than the orders service, because the inventory service received none in time."}
+        - {at: orders, if: "{at_frontend} > 0 and {at_orders} = 0", say: "Your fault stopped the purchases between the frontend and the orders service."}
+        - {at: stock, if: "{at_orders} > 0 and {at_inventory} = 0", say: "Your fault stopped the purchases between the orders service and the inventory service."}
         - {at: window, if: "{breaker} = 2 and {requests} > 0 and {at_inventory} = 0", say: "The breaker could not help, because it guards only the calls from the inventory service to the database."}
         - {of: hung, at: database-calls, if: "{disturbed} = 0", say: "The inventory service sent {calls|call|calls} to the hung database. Each waiting call held a thread in all three services."}
         - {at: purchases, if: "{disturbed} = 1 and {timeouts} > 0", say: "For {timeouts|purchase|purchases}, no result came within the [timeout]."}
@@ -378,14 +378,15 @@ sandbox:
         - {of: opened, at: purchases, if: "{disturbed} = 0 and {trips} > 1 and {opened - hung} > 0", say: "The breaker opened after {opened - hung}. It opened again when a trial call failed in the [half-open] state."}
         - {at: purchases, if: "{disturbed} = 1 and {stopped} > 0", say: "The breaker rejected {stopped|purchase|purchases} at once, without calling the database."}
         - {of: recovered, at: recovery, if: "{steady.number} > 0 and {rejected} = 0", say: "Purchases worked again {recovered - resumed} after the database resumed."}
-        - {of: recovered, at: recovery, if: "{steady.number} > 0 and {rejected} > 0", say: "After the database resumed, the breaker rejected {rejected|more purchase|more purchases}, so recovery took {recovered - resumed}."}
+        - {of: recovered, at: recovery, if: "{steady.number} > 0 and {rejected} = 0 and {trips} > 0", say: "A trial call happened to be due then. Otherwise, recovery can take a whole cooldown."}
+        - {of: recovered, at: recovery, if: "{steady.number} > 0 and {rejected} > 0", say: "The breaker rejected {rejected|more purchase|more purchases} until a trial call succeeded, so recovery took {recovered - resumed}."}
         - {at: recovery, if: "{requests} > 0 and {resumes} > 0 and {bought} < 4", say: "The database resumed, but purchases had not recovered when the attempt ended."}
         - {at: database, if: "{resumes} = 0", say: "You stopped the database yourself, so purchases will fail until you repair it."}
       row: [{if: "{breaker} = 1", say: No breaker}, "{cooldown} cooldown"]
   results:
     - {title: Failed views, better: lower, say: "{views}"}
     - {title: Calls in outage, better: lower, say: [{if: "{resumes} > 0", say: "{calls}"}, "{all_calls}"]}
-    - {title: Recovery time, better: lower, say: [{if: "{steady.number} > 0", say: "{recovered - resumed}"}, not yet]}
+    - {title: Recovery time, better: lower, say: [{if: "{steady.number} > 0", say: "{recovered - resumed}"}, unfinished]}
   experiments:
     - {goal: Cause a cascading failure without a breaker., reached: "{breaker} = 1 and {views} > 0", show_me: hang}
     - {goal: "Stop calling the database while it is hung. What does that cost?", reached: "{trips} > 0", show_me: breaker=in-stock}

@@ -276,7 +276,7 @@ controls:
 
 sandbox:
   intro: Five servers share 400 keys. Remove a server, and watch how many keys move and where they go. Server C rejoins before each attempt.
-  hint: Click a server to remove it, add it back or kill it.
+  hint: Click a server to remove it, add it back or kill it. Server A coordinates these changes.
   explains_faults: true
   groups:
     - name: servers
@@ -330,14 +330,14 @@ sandbox:
         - {as: emptiest, measure: emptiest}
         - {as: entries, measure: ring-entries}
       found:
-        - {if: "{announced} = 0", say: The removal of server C has not started}
+        - {if: "{announced} = 0", say: The cluster did not change}
         - {if: "{finished} = 0", say: "The handoff is unfinished after moving {moved|key|keys}"}
         - {if: "{algorithm} = 1", say: "Removing one server moved {moved} keys"}
         - {if: "{fullest} > 115", say: "Only C's {moved} keys moved, but one server holds {fullest}"}
         - "Only C's {moved} keys moved, and no server is overloaded"
       tell:
         - {at: departed, if: "{announced} = 0", say: "You asked server C to leave, but server A, the coordinator, did not announce the change within 2 s."}
-        - {at: coordinator, if: "{announced} = 0", say: "Server A must hear from C, and every server must first finish any earlier handoff, such as the one that adds C back."}
+        - {at: coordinator, if: "{announced} = 0", say: "No change of membership or algorithm takes effect until server A is running and reachable, and any earlier handoff has ended."}
         - {of: removed, at: departed, if: "{adopted} > 0 and {algorithm} = 1", say: "You removed server C, so [hash mod N] now divides by a smaller N."}
         - {of: removed, at: departed, if: "{adopted} > 0 and {algorithm} = 2 and {points} = 1", say: "You removed server C, which had one position on the [hash ring]."}
         - {of: removed, at: departed, if: "{adopted} > 0 and {algorithm} = 2 and {points} > 1", say: "You removed server C and its {points} [virtual nodes]. How many keys they held is a matter of chance."}
@@ -348,7 +348,7 @@ sandbox:
         - {of: settled, at: moves, if: "{finished} >= 5 and {algorithm} = 2 and {heirs} = 1", say: "All of C's keys went to one [successor], the next server clockwise."}
         - {of: settled, at: moves, if: "{finished} >= 5 and {algorithm} = 2 and {heirs} > 1", say: "Each virtual node has its own [successor], so C's keys were spread over {heirs} servers."}
         - {of: settled, at: bars, if: "{finished} >= 5", say: "The fullest server now holds {fullest} keys, and the emptiest holds {emptiest}."}
-        - {of: settled, at: coordinator, if: "{finished} >= 5 and {disturbed} = 1", say: "The handoff took {settled - removed}, because it waits for the slowest server."}
+        - {of: settled, at: moves, if: "{finished} >= 5 and {disturbed} = 1", say: "The handoff took {settled - removed}, because it waits for the slowest server."}
       row:
         - {if: "{algorithm} = 1 and {finished} >= 5 and {servers} < 4", say: "Hash mod N, {servers|server|servers} left"}
         - {if: "{finished} >= 5 and {servers} < 4", say: "Ring, {points|virtual node|virtual nodes}, {servers|server|servers} left"}
@@ -367,7 +367,7 @@ sandbox:
   results:
     - {title: Keys moved, better: lower, say: [{if: "{finished} > 0", say: "{moved}"}, unfinished]}
     - {title: Fullest server, better: lower, say: [{if: "{finished} >= 5", say: "{fullest}"}]}
-    - {title: Ring entries, better: lower, say: "{entries}"}
+    - {title: Ring entries, better: lower, say: [{if: "{finished} > 0", say: "{entries}"}]}
   experiments:
     - {goal: Remove server C under hash mod N., reached: "{algorithm} = 1 and {moved} > 0", show_me: remove}
     - {goal: Move fewer than 100 keys., reached: "{finished} > 0 and {moved} < 100", show_me: algorithm=ring}

@@ -258,8 +258,8 @@ controls:
 
 sandbox:
   intro: >
-    This limiter starts with a limit of 5 requests per second. Send it the same 20 requests with different settings,
-    and watch what reaches the server.
+    This limiter starts with a limit of 5 requests per second. Send it a burst of 10 requests followed by 10 slower
+    ones, and watch what an imaginary server behind it would get.
   hint: Each burst resets the limiter. Click the limiter or its link to break it.
   explains_faults: true
   groups:
@@ -276,7 +276,7 @@ sandbox:
   show: [sandbox]
   controls:
     - {kind: command, title: Send one request, line: do n1 burst 1}
-    - {kind: setting, group: gateway, title: Requests per second, setting: limit, min: 2, max: 20, step: 1}
+    - {kind: setting, group: gateway, title: Rate limit per second, setting: limit, min: 2, max: 20, step: 1}
   invariants:
     - {text: No request is rejected while its client is within the limit, checker: limiter, invariant: no-needless-refusal}
   dials:
@@ -331,6 +331,7 @@ sandbox:
         - {as: answered, measure: "count event='receive Answer'"}
         - {as: replied, measure: "count event='send Answer'"}
         - {as: rejected, measure: "count event='limiter.Decision outcome=refused'"}
+        - {as: overflow, measure: "count event='limiter.Decision outcome=refused'", to: burst}
         - {as: passed, measure: "count event='limiter.Decision outcome=admitted'", to: burst}
         - {as: queued, measure: "count event='limiter.Decision outcome=delayed'", to: burst}
         - {as: delayed, measure: "count event='limiter.Decision outcome=delayed'"}
@@ -356,7 +357,8 @@ sandbox:
         - {of: burst, at: burst, if: "{algorithm} = 1 and {checked} >= 10 and {passed} < 10", say: "The [burst] found only {passed|token|tokens} for its 10 requests."}
         - {of: burst, at: burst, if: "{algorithm} = 2 and {checked} >= 10 and {passed} >= 0", say: "The [leaky bucket] passed {passed|request|requests} of the [burst] and queued {queued}."}
         - {of: burst, at: burst, if: "{algorithm} = 3 and {checked} >= 10 and {passed} >= 0", say: "The [sliding window log] accepted {passed} of the 10 requests in the [burst]."}
-        - {of: last, at: rejected, if: "{algorithm} = 1 and {last.number} > 0 and {rejected} > 0", say: "Requests arrived faster than the [refill rate], so the limiter rejected {rejected} in all."}
+        - {of: last, at: rejected, if: "{algorithm} = 1 and {last.number} > 0 and {rejected} > {overflow}", say: "Later requests arrived faster than the [refill rate], so the limiter rejected {rejected} in all."}
+        - {of: last, at: rejected, if: "{algorithm} = 1 and {last.number} > 0 and {rejected} > 0 and {rejected} = {overflow}", say: "The limiter rejected {rejected|request|requests} of the burst, but the [refill rate] kept up with the later ones."}
         - {of: last, at: bucket, if: "{algorithm} = 1 and {last.number} > 0 and {rejected} = 0", say: "Every later request also found a token, so none was rejected."}
         - {of: last, at: rejected, if: "{algorithm} = 2 and {last.number} > 0 and {rejected} > 0", say: "The limiter rejected {rejected|request|requests} that found the queue full."}
         - {of: last, at: bucket, if: "{algorithm} = 2 and {last.number} > 0 and {rejected} = 0 and {crashes} = 0", say: "The queue had room for every later request, so none was rejected."}
@@ -365,7 +367,7 @@ sandbox:
         - {at: bucket, if: "{crashes} > 0 and {released} < {delayed}", say: "The limiter went down and lost its queue. It released only {released} of {delayed|queued request|queued requests}."}
         - {at: bucket, if: "{crashes} = 0 and {released} < {delayed}", say: "The limiter had released only {released} of {delayed|queued request|queued requests} when the attempt ended."}
         - {at: link, if: "{checked} < {sent} and {dropped} > 0", say: "The limiter received {checked} of {sent|request|requests}. The client could not reach it, and does not retry."}
-        - {at: link, if: "{checked} < {sent} and {dropped} = 0", say: "The limiter had read {checked} of {sent|request|requests} when the attempt ended. Unread requests get no response."}
+        - {at: link, if: "{checked} < {sent} and {dropped} = 0", say: "The limiter had read {checked} of {sent|request|requests} when the attempt ended. The others get a response only if it reads them later."}
         - {at: client, if: "{silence} > 0", say: "The client gave up on the silent connection after {silence}."}
         - {at: client, if: "{answered} < {replied}", say: "The limiter sent {replied|response|responses}, but the client received {answered}."}
         - {at: server, if: "{sent} > 0 and {checked} = 0", say: "Every request must pass through the limiter, so it is a single point of failure."}
@@ -374,9 +376,13 @@ sandbox:
         - {at: busiest, if: "{disturbed} = 0 and {algorithm} = 3", check: "{peak} <= {first.rule.count}", say: "The log has no extra capacity for bursts, so the server never got more than {first.rule.count} requests in any second."}
         - {at: busiest, if: "{disturbed} = 0 and {algorithm} = 2", say: "The queue releases {first.rule.count} requests per second, so a longer queue means a longer wait."}
   results:
-    - {title: Rejected, say: "{rejected}", better: lower}
-    - {title: Busiest second, say: [{if: "{checked} = 0", say: "0"}, {if: "{first.rule.period_ns} = 1 s", say: "{peak}"}], better: lower}
-    - {title: Longest wait, value: "{wait}", say: [{if: "{wait} = 0", say: 0 s}, "{wait}"], better: lower}
+    # Requests that are still unanswered would make an outage look like a good result.
+    - {title: Rejected, say: [{if: "{answered} >= 20", say: "{rejected}"}, unfinished], better: lower}
+    - {title: Busiest second, say: [{if: "{answered} >= 20 and {first.rule.period_ns} = 1 s", say: "{peak}"}], better: lower}
+    - title: Longest queue wait
+      value: "{wait}"
+      say: [{if: "{answered} >= 20 and {wait} = 0", say: 0 s}, {if: "{answered} >= 20", say: "{wait}"}]
+      better: lower
   experiments:
     - {goal: "Send a burst, and watch the tokens run out.", reached: "{algorithm} = 1 and {rejected} > 0"}
     - {goal: Reject fewer than 5 requests., reached: "{rejected} < 5", show_me: capacity=12}

@@ -312,7 +312,7 @@ sandbox:
   intro: >-
     Each attempt resets x, y and z, logs nine writes and then stops the database. Choose when it calls fsync, and see
     which writes it recovers.
-  hint: We slowed the disk. On an SSD, an fsync takes about 1 ms. A new fsync policy restarts the database.
+  hint: We slowed fsync, which takes about 1 ms on an SSD. A new policy restarts the database. Click it to break it.
   explains_faults: true
   show: [log, lost, waits]
   controls:

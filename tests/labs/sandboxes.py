@@ -82,7 +82,7 @@ class Rules(unittest.TestCase):
         lab, _ = self.variant("do: restart n2", "do: [heal, restart all]")
         for fault, repair in FAULTS[:3]:
             rows = rows_of(lab, fault.format("n2"), "burst", "burst", repair.format("n2"), "burst")
-            self.assertEqual(["own changes. Rejected: 0. Busiest second: 0." in row for row in rows], [True, True, False])
+            self.assertEqual(["own changes. Rejected: unfinished." in row for row in rows], [True, True, False])
             self.assertIn("Rejected: 7.", rows[2])
 
     def test_a_disturbed_attempt_gets_no_caption_and_meets_no_experiment(self) -> None:

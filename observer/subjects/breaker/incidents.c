@@ -99,8 +99,8 @@ static void on_call_finished(struct tracker *t, const void *trace)
         return;
     struct incident_step *s = step_add_event(x, "failed", t->now);
     s->about |= node_bit(callee);
-    step_say(s, "Calls from %s to %s began to %s.", NAMES(t, s->nodes), NAMES(t, s->about),
-             m->outcome == BREAKER__OUTCOME__LATE ? "time out" : "fail");
+    step_say(s, "Calls from %s to %s %s.", NAMES(t, s->nodes), NAMES(t, s->about),
+             m->outcome == BREAKER__OUTCOME__LATE ? "timed out" : "failed");
     band_set(x, t->now.node, BAND(WAITING), tracker_ago(t, m->held_ns), t->now.ns,
              PHRASE("waiting for n%u", callee));
 }

@@ -59,7 +59,7 @@ static void on_ring_adopted(struct tracker *t, const void *trace)
              left     ? PHRASE(", without %s", NAMES(t, left))
              : joined ? PHRASE(", which includes %s", NAMES(t, joined))
                       : "");
-    incident_result(x, STATE(UNFOLDING), "Keys are moving to their new owners");
+    incident_result(x, STATE(UNFOLDING), "The handoff of keys to their new owners is unfinished");
     uint64_t lost = had_replicas ? 0 : count_keys(t, left & ~t->all);
     if (!lost)
         return;
@@ -186,9 +186,9 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
         outlook_append(o, "%s %s %s.", NAMES(t, stopped), agree(stopped, "stores", "store"),
                        COUNT(count_keys(t, stopped), "key", "keys"));
     if (hindered & ~alike)
-        outlook_append(o, "Other nodes cannot forward requests across a cut link either.");
+        outlook_append(o, "Requests that must cross any other cut link fail too.");
     if (stopped && story->migration)
-        outlook_append(o, "The handoff of keys is unfinished.");
+        outlook_append(o, "The handoff of keys is waiting for %s.", NAMES(t, stopped));
     if (stopped || hindered)
         return;
     CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(WORKS), running, "every owner is reachable",

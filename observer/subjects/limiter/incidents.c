@@ -243,8 +243,8 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
           describe_obstacle(t, source, gateways & ~reached).text, .verb = "be answered",
           .tolerable = reached != 0, .scope = PHRASE("to %s", NAMES(t, gateways & ~reached)));
     CLAIM(t, x, o, OP(REQUEST), VERDICT(WORKS), reached,
-          CLAUSE("%s can reach %s", NAME(t, source), NAMES(t, reached)), .noun = "rate limit check",
-          .verb = "continue", .scope = "",
+          CLAUSE("%s can reach %s", NAME(t, source), NAMES(t, reached)), .noun = "round trip",
+          .scope = PHRASE("to %s", NAMES(t, reached)),
           .since_ns = ((const struct story *)t->state)->evidence_since_ns);
     if (apart)
         outlook_append(

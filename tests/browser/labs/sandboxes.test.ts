@@ -46,7 +46,7 @@ it('keeps its cluster, faults and results until Reset, which keeps only the resu
     expect(own.orrery('kill', 'n2')).toContain('kill n2');
     await page.getByText('You killed the limiter').waitFor();
     await press(page, 'Send a burst');
-    await page.getByRole('row', { name: 'the limiter is down' }).waitFor();
+    await page.getByRole('row', { name: 'the limiter was down' }).waitFor();
     const link = own.orrery('share', run).trim();
     await press(page, 'Reset');
     await expect.poll(() => runOf(page), polling).not.toBe(run);

@@ -6,6 +6,7 @@
 
     let { attempts, maxRows }: { attempts: Attempts; maxRows: number } = $props();
 
+    const pastTense: Record<string, string> = { is: 'was', are: 'were', has: 'had' };
     const columns = $derived(attempts.file.results);
     const rows = $derived(attempts.results.rows);
     const largest = $derived(columns.map((_, k) => Math.max(...rows.map(({ cells }) => cells[k]?.value ?? 0))));
@@ -22,7 +23,10 @@
         <tbody>
             {#each rows as row, i (i)}
                 {@const attempt = attempts.state?.attempts.find((other) => isSameAttempt(row, other))}
-                {@const conditions = row.conditions.join(', ') || (row.disturbed ? 'with your changes' : '')}
+                {@const conditions =
+                    row.conditions
+                        .map((text) => text.replace(/ (is|are|has) /, (_, verb: string) => ` ${pastTense[verb]} `))
+                        .join(', ') || (row.disturbed ? 'with your changes' : '')}
                 <tr class:selected={isSameAttempt(row, attempts.shown)} hidden={i < rows.length - maxRows}>
                     <th scope="row" title={row.label}>
                         {#if attempts.accountOf(attempt) && !attempts.busy}

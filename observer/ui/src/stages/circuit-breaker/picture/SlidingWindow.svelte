@@ -21,7 +21,7 @@
     verdict={circuit.results.length === 0
         ? 'no results yet'
         : slow > failed
-          ? `${slow} of ${size} slow`
-          : `${failed} of ${size} failed`}
+          ? `${slow} of ${circuit.results.length} slow`
+          : `${failed} of ${circuit.results.length} failed`}
     cells={Array.from({ length: size }, (_, i) => cellKind(circuit.results[i]))}
 />

@@ -8,7 +8,10 @@
 
     const columns = 5;
     const { font, log, memory, disk } = $derived(layout);
-    const all = $derived(store.records.filter((r) => r.change && r.lsn >= store.replayFrom));
+    const appended = $derived(store.records.filter((r) => r.change && r.lsn >= store.replayFrom));
+    // A record waits inside the process until it is written, so a crash can lose it without touching the page cache.
+    const all = $derived(appended.filter((r) => r.floor === 'kernel' || r.floor === 'disk'));
+    const unwritten = $derived(appended.filter((r) => !all.includes(r)));
     const drawn = $derived(all.slice(-2 * columns));
     const durable = $derived(all.filter((r) => r.floor === 'disk' && !isLost(r)).length);
     const lost = $derived(all.filter(isLost).length);
@@ -23,6 +26,13 @@
     {#if all.length > durable && wide}
         <text class={lost > 0 ? 'lost' : 'dirty'} y={memory.label}
             >{lost > 0 ? many(lost, 'lost record') : many(all.length - durable, 'unsynced record')}</text
+        >
+    {/if}
+    {#if unwritten.length > 0 && wide}
+        {@const gone = unwritten.every(isLost)}
+        <text class={gone ? 'lost' : 'dirty'} y={memory.y + font * 1.4}
+            >{many(unwritten.filter((r) => gone || !isLost(r)).length, 'record')}
+            {gone ? 'never left the process' : 'queued in the process'}</text
         >
     {/if}
     <text class:safe={durable > 0} y={disk.y + font * 1.4}>{many(durable, 'durable record')} since the checkpoint</text>
