@@ -302,7 +302,7 @@ sandbox:
   invariants:
     - {text: No call holds a thread beyond its timeout, checker: breaker, invariant: seats}
   controls:
-    - {kind: setting, group: services, title: Bulkhead (0 = off), setting: max_concurrent_calls, min: 0, max: 4, step: 1}
+    - {kind: setting, group: services, title: Bulkhead (0 is off), setting: max_concurrent_calls, min: 0, max: 4, step: 1}
     - {kind: setting, group: services, title: Failure threshold, setting: failure_rate_threshold, min: 5, max: 100, step: 5, unit: "%"}
   show: [plain]
   dials:

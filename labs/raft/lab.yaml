@@ -423,8 +423,8 @@ sandbox:
   controls:
     - {kind: command, title: Write, line: do leader ask SET x 9}
     - {kind: command, title: Read, line: do leader ask GET x}
-    - {kind: command, title: Write x=0 here, line: do NODE ask SET x 0}
-    - {kind: command, title: Read x here, line: do NODE ask GET x}
+    - {kind: command, title: Write here, line: do NODE ask SET x 0}
+    - {kind: command, title: Read here, line: do NODE ask GET x}
     - {kind: command, title: Slow down its disk, line: disk NODE --slow 500ms}
     - {kind: do, title: Start an election, setting: campaign}
   prepare:

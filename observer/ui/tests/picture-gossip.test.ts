@@ -93,6 +93,7 @@ describe('the chart', () => {
     const heard = { 1: delivery(130), 2: delivery(250), 3: delivery(350), 4: delivery(351) };
     const update: Rumor = {
         key: '1.1.1',
+        pushes: 0,
         origin: 1,
         text: '',
         at: 130 * ms,
