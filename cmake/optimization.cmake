@@ -11,4 +11,5 @@ if(CMAKE_BUILD_TYPE STREQUAL Release AND NOT ORRERY_TAB AND NOT ORRERY_SANITIZE)
     optimize(-O1 "observer_(cli|course|figure|incidents|lab|runs|storage|terminal)")
     optimize(-O2 "observer_(agent|cluster|session|subjects)")
     set(light_optimization -O1) # For single files of a target that is optimized more.
+    set(full_optimization -O3)
 endif()

@@ -58,6 +58,9 @@ observer_module(figure observer_session)
 observer_module(subjects observer_figure observer_sim observer_check)
 file(GLOB text_writers subjects/*/figure*.c subjects/*/wording*.c subjects/*/incidents*.c)
 set_source_files_properties(${text_writers} PROPERTIES COMPILE_OPTIONS "${light_optimization}")
+# Unlike the rest of the narration, these files handle every event.
+set_source_files_properties(incidents/tracker.c incidents/violations.c incidents/generic.c
+                            PROPERTIES COMPILE_OPTIONS "${full_optimization}")
 
 # Each folder subjects/NAME defines subject_NAME, so a new subject needs no change here.
 file(GLOB sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/subjects subjects/*/*.c)

@@ -18,7 +18,7 @@ enum { RECHECK_MS = 10, EVENTS_PER_INTERVAL = 1000, REPORT_DELAY_MS = 100 };
 
 struct violations {
     struct check *check;
-    bool bounded, ended;
+    bool bounded, ended, has_failed;
     uint64_t second, events_in_second;
     /* For each checked invariant, the ID of the incident that reports its violation, or 0. */
     uint32_t incidents[FINDINGS_MAX];
@@ -210,9 +210,14 @@ void violations_report(struct tracker *t)
     if (v->bounded && !v->ended && t->now.ns >= v->recheck_ns &&
         t->now.ordinal == timeline_newest(t->timeline))
         check_sandbox(t);
-    uint32_t n = check_peek(v->check, &findings);
-    for (uint32_t i = 0; i < n && i < FINDINGS_MAX; i++) {
+    uint32_t n = check_peek(v->check, &findings), first = 0;
+    /* This runs after every event, and usually no check has ever failed. */
+    while (!v->has_failed && !t->finished && first < n &&
+           findings[first].verdict != VERDICT_REFUTED)
+        first++;
+    for (uint32_t i = first; i < n && i < FINDINGS_MAX; i++) {
         const struct finding *f = &findings[i];
+        v->has_failed |= f->verdict == VERDICT_REFUTED;
         bool failed = f->verdict == VERDICT_REFUTED && !is_program_crash(t, f);
         if (failed == (v->incidents[i] != 0) && !t->finished)
             continue;
