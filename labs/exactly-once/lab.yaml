@@ -332,7 +332,7 @@ controls:
 
 sandbox:
   intro: A worker reads an order, writes a bill and saves its offset. Choose a processing guarantee and a crash point, and then count the bills.
-  hint: The consumer uses read_committed. A healthy link takes 30 ms.
+  hint: The consumer uses read_committed. The producer and the worker restart before each order.
   explains_faults: true
   # The request timeouts are longer than a round trip over a slow link.
   groups:
@@ -401,6 +401,9 @@ sandbox:
         - {as: aborts, measure: "count event='kafka.Marker topic=bills committed=false'"}
         - {as: bills, measure: "count event='consumer.Read key=0/$position'"}
       row:
+        - {if: "{orders} = 0", say: Order not stored in time}
+        - {if: "{reads} = 0", say: Order not read in time}
+        - {if: "{crashes} = 0", say: "{guarantee}"}
         - {if: "{crash} = 1", say: "{guarantee}"}
         - {if: "{crash} = 2", say: "{guarantee}, crash before billing"}
         - "{guarantee}, crash after billing"
@@ -421,9 +424,9 @@ sandbox:
         - {of: orders, at: first-run, if: "{reads} = 0", say: "The worker has not fetched the order. It stays in the log, so the worker can still bill it later."}
         - {of: took, at: first-run, if: "{reader} > 0 and {crashes} = 0 and {written} > 0 and {commits} > 0 and {guarantee} < 3", say: "The bill and the offset were separate writes, but no crash came between them."}
         - {of: took, at: first-run, if: "{reader} > 0 and {crashes} = 0 and {commits} > 0 and {guarantee} = 3", say: "The worker wrote the bill and the offset in one [transaction], which takes extra round trips."}
-        - {of: crashes, at: first-run, if: "{crashes} > 0 and {written_first} = 0", say: "The worker crashed before the broker had its bill."}
-        - {of: crashes, at: first-run, if: "{crashes} > 0 and {written_first} > 0", say: "The worker crashed after the broker had stored its bill."}
-        - {of: aborts, at: log, if: "{aborts} > 0 and {crashes} > 0", say: "When the worker restarted, the broker recognized its [transactional ID] and [aborted] the open [transaction]."}
+        - {of: crashes, at: first-run, if: "{crashes} > 0 and {written_first} = 0", say: "The worker crashed before the broker had the bill."}
+        - {of: crashes, at: first-run, if: "{crashes} > 0 and {written_first} > 0", say: "The worker crashed after the broker had stored the bill."}
+        - {of: aborts, at: log, if: "{aborts} > 0 and {crashes} > 0", say: "The broker recognized the restarted worker's [transactional ID] and [aborted] the open [transaction]."}
         - {of: resumed, at: second-run, if: "{restart_offset} > {position}", say: "The worker had already saved its offset, so it skipped the order after the restart."}
         - {of: resumed, at: second-run, if: "{restart_offset} <= {position} and {reads} > 1", say: "The [committed offset] had not moved, so the worker read the order again."}
         - {of: placed, at: first-run, if: "{failures} > 0 and {disturbed} = 1", say: "The worker saw {failures|request|requests} fail or time out."}
@@ -432,7 +435,7 @@ sandbox:
         - {of: bills, at: committed, if: "{bills} > 0 and {bills} = {written}", say: "The consumer received {bills|bill|bills} for this order."}
         - {of: bills, at: committed, if: "{bills} > 0 and {bills} < {written}", say: "The [read_committed] consumer received only {bills} of the {written} bills in the log."}
   results:
-    - {title: Bills received, say: [{if: "{bills} > 0", say: "{bills}"}, {if: "{written} = 0 and {restart_offset} > {position}", say: "{bills}"}, none yet]}
+    - {title: Bills received, say: [{if: "{bills} > 0", say: "{bills}"}, {if: "{written} = 0 and {restart_offset} > {position}", say: "{bills}"}, unfinished]}
     - {title: From order to bill, say: [{if: "{bills} > 0", say: "{billed - placed}"}]}
   experiments:
     - {goal: Crash the worker so that the order is billed twice., reached: "{bills} = 2", show_me: crash=after}

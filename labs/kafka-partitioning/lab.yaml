@@ -297,7 +297,7 @@ controls:
 
 sandbox:
   intro: A producer sends records with three keys (hall, porch and attic) to three partitions. Choose how it picks a partition, and see what that does to speed and order.
-  hint: Each record takes 50 to 250 ms to process.
+  hint: Each record takes 50 to 250 ms to process. Click a node to break it.
   explains_faults: true
   # The request timeouts are longer than a round trip over a slow link.
   groups:
@@ -351,7 +351,7 @@ sandbox:
         - {as: unread1, measure: unread partition=1}
         - {as: unread2, measure: unread partition=2}
       found:
-        - {if: "{stored} < 18", say: "The broker stored {stored} of the 18 records"}
+        - {if: "{stored} < 18", say: "The broker had stored {stored} of the 18 records when the attempt ended"}
         - {if: "{unread} > 0", say: "{unread|record is|records are} still waiting to be processed"}
         - {if: "{reordered} > 0", say: "The load was even, but {reordered|key was|keys were} processed out of order"}
         - {if: "{load} >= 12", say: "One consumer had to process {load} of the {created} records"}
@@ -361,11 +361,11 @@ sandbox:
         - {of: first, at: producer, if: "{created} > 0 and {partitioner} = 2", say: "The [round-robin] partitioner ignored the keys and used the partitions in turn."}
         - {of: first, at: producer, if: "{created} = 0", say: "The producer was not running or could not look up the partitions, so it sent nothing."}
         - {of: first, at: producer, if: "{created} > 0 and {created} < 18", say: "The producer created only {created} of the 18 records during this attempt."}
-        - {of: first, at: broker, if: "{stored} < {created}", say: "Produce requests did not get through to the log. A running producer retries them for 10 seconds and then gives up."}
+        - {of: first, at: broker, if: "{stored} < {created}", say: "The producer keeps trying for up to 10 seconds, unless it crashes. The next attempt restarts it to clear its buffer."}
         - {of: first, at: broker, if: "{disturbed} = 1 and {latency} > 200 ms", say: "The producer waited {latency} on average for an acknowledgment."}
-        - {of: first, at: consumer-1, if: "{stored} >= 18 and {unread0} > 0", say: "Consumer 1 still has {unread0|new record|new records} to process. No other consumer reads partition 0."}
-        - {of: first, at: consumer-2, if: "{stored} >= 18 and {unread1} > 0", say: "Consumer 2 still has {unread1|new record|new records} to process. No other consumer reads partition 1."}
-        - {of: first, at: consumer-3, if: "{stored} >= 18 and {unread2} > 0", say: "Consumer 3 still has {unread2|new record|new records} to process. No other consumer reads partition 2."}
+        - {of: first, at: consumer-1, if: "{stored} >= 18 and {unread0} > 0", say: "Consumer 1 still had {unread0|new record|new records} to process. No other consumer reads partition 0."}
+        - {of: first, at: consumer-2, if: "{stored} >= 18 and {unread1} > 0", say: "Consumer 2 still had {unread1|new record|new records} to process. No other consumer reads partition 1."}
+        - {of: first, at: consumer-3, if: "{stored} >= 18 and {unread2} > 0", say: "Consumer 3 still had {unread2|new record|new records} to process. No other consumer reads partition 2."}
         - {of: last, at: consumer, if: "{unread} = 0 and {load} > 0", say: "The last to finish was {slowest}, which fetched and processed {load|record|records} in {time}."}
         - {of: first, at: order, if: "{stored} > 0 and {partitioner} = 1 and {reordered} = 0", say: "Each key had only one consumer, so its records stayed in order."}
         - {of: first, at: order, if: "{stored} > 0 and {unread} = 0 and {partitioner} = 2 and {reordered} = 0", say: "No record overtook another with the same key, but that was luck."}

@@ -409,7 +409,7 @@ controls:
 sandbox:
   intro: >-
     Five servers keep one log, and a follower starts an election when it stops hearing from the leader. Choose how long
-    the followers wait. Each attempt restarts the previous victim, and tests the new leader with a write.
+    the followers wait. Between attempts, we restart the killed server and briefly use safe timeouts.
   hint: Click a server to write to it, kill it or isolate it.
   strip: show
   groups:
@@ -467,8 +467,8 @@ sandbox:
         within_ms: 2500
         waits_for: the restarted server to catch up
   results:
-    - {title: Failover time, better: lower, say: [{if: "{leaders} = 0", say: no leader yet}, "{elected - killed}"]}
-    - {title: Elections started, better: lower, say: "{candidacies}"}
+    - {title: Failover time, better: lower, say: [{if: "{leaders} = 0", say: over 5 s}, "{elected - killed}"]}
+    - {title: Elections started, better: lower, say: [{if: "{leaders} = 0", say: "{candidacies} in 5 s"}, "{candidacies}"]}
   experiments:
     - {goal: "Kill the leader, and watch the election.", reached: "{leaders} > 0", show_me: failover}
     - goal: Replace the leader within 900 ms.

@@ -113,7 +113,8 @@ static void on_drop(struct tracker *t, const struct entry *e)
         !node_bit(to) || !node_bit(e->head.peer) || !t->links[e->head.peer][to].loses)
         return;
     struct incident *x = incident_get(t, t->links[e->head.peer][to].degraded.fault);
-    struct incident_step *s = add_generic_event(t, x, "lost", node_bit(e->head.peer));
+    struct incident_step *s =
+        x && x->loses_packets ? add_generic_event(t, x, "lost", node_bit(e->head.peer)) : NULL;
     if (s)
         step_say(s, "The network began to lose messages from %s.", NAMES(t, s->about));
 }

@@ -154,9 +154,10 @@ struct phrase settings_find_doubt(const struct tracker *t)
         if (s->unusual || s->helper_changed)
             return phrase_of("%s has been changed", s->unusual ? s->unusual : "a setting");
     }
-    return phrase_of("%s", t->custom_timing && !t->ever_succeeded
-                               ? "the timeouts differ from the defaults"
-                               : "");
+    if (!t->custom_timing || t->ever_succeeded)
+        return (struct phrase){""};
+    return phrase_of("the timeouts %s",
+                     t->in_lab_sandbox ? "have been adjusted" : "differ from the defaults");
 }
 
 void settings_forget(struct tracker *t)

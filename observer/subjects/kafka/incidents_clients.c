@@ -573,14 +573,14 @@ static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_
     struct incident_step *s = step_replace(x, "resumed", t->now);
     s->total = reached != offset;
     s->major = s->reaction = true;
-    step_say(s, "n%u resumed partition %u at %s %" PRId64 "%s.", t->now.node, partition,
-             committed ? "the committed offset," : "offset", offset,
-             offset < reached ? PHRASE(", so it processes %s again",
-                                       COUNT((uint64_t)(reached - offset), "record", "records"))
-             : offset > reached
-                 ? PHRASE(", although processing had stopped at offset %" PRId64, reached)
-             : reached ? ", exactly where processing had stopped"
-                       : "");
+    step_say(
+        s, "n%u resumed partition %u at %s %" PRId64 "%s.", t->now.node, partition,
+        committed ? "the committed offset," : "offset", offset,
+        offset < reached
+            ? PHRASE(", so it processes the records up to offset %" PRId64 " again", reached - 1)
+        : offset > reached ? PHRASE(", although processing had stopped at offset %" PRId64, reached)
+        : reached          ? ", exactly where processing had stopped"
+                           : "");
     if (!committed && offset < reached)
         step_append(s, "It had no committed offset to resume from.");
     ARROW(t, x, tracker_input(t), .step = "resumed");

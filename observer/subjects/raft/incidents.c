@@ -180,8 +180,7 @@ static void describe_split_vote(struct tracker *t, struct incident *x)
         if (x->n_arrows < INCIDENT_ARROWS_MAX / 2)
             draw_campaign(t, x, rival, "split", true);
     if (s->total == s->count)
-        step_say(s,
-                 "%s timed out before the request from %s arrived, and had already voted for %s.",
+        step_say(s, "%s refused the request from %s, having already timed out and voted for %s.",
                  NAMES(t, s->nodes), NAMES(t, s->about), agree(s->nodes, "itself", "themselves"));
     else
         step_say(s, "%s refused to vote for %s, because %s had already voted in that term.",

@@ -96,7 +96,7 @@ static void describe_status_with_leader(const struct tracker *t, const struct in
     }
     const char *noun = voting_members(t) == t->members ? "node" : "voter";
     WRITES(WORKS, present & configured_nodes(t),
-           PHRASE("the leader, n%u, reaches %s", r->leader,
+           PHRASE("the leader, n%u, has links to %s", r->leader,
                   reached == all ? PHRASE("every %s", noun)
                                  : PHRASE("a majority (%u of the %u %ss)", reached, all, noun)),
            .since_ns = r->victory_ns, .caveat = ahead ? "the next ones may fail" : NULL,

@@ -271,8 +271,8 @@
                     />{/if}
                 <details class="all-checks"><summary>All checks</summary>{@render checks()}</details>
             {:else}{@render checks()}{/if}
-            {#if attempts?.state?.commandNs && session.incidents && !viewer.showsAttempt && !session.module}
-                <details class="history">
+            {#if attempts?.state?.commandNs && session.incidents && (!viewer.showsAttempt || attempts.shown?.disturbed) && !session.module}
+                <details class="history" ontoggle={(event) => event.currentTarget.scrollIntoView({ block: 'nearest' })}>
                     <summary>Other incidents</summary>
                     <Earlier all={session.incidents} open={incident} onopen={(other) => viewer.open(other)} />
                 </details>

@@ -69,3 +69,17 @@ export function changeOf(rows: readonly Row[], row: number, column: number, bett
     const rose = cell.value > before.value;
     return { rose, verdict: rose === (better === 'higher') ? 'better' : 'worse' };
 }
+
+const pastTense: Record<string, string> = { is: 'was', are: 'were', has: 'had' };
+
+/** A row outlives the faults that it names, so "the limiter is paused" becomes "the limiter was paused". */
+export const describeConditions = (conditions: readonly string[]): string =>
+    new Intl.ListFormat('en').format(
+        conditions.map((text) =>
+            isSetting(text)
+                ? text
+                : text.replace(/ (is|are|has) /, (_, verb: string) => ` ${pastTense[verb] ?? verb} `),
+        ),
+    );
+
+export const isSetting = (condition: string): boolean => condition.includes(': ');

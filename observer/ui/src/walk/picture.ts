@@ -38,6 +38,7 @@ export interface ExplainedAction {
 
 /** A finished attempt in a sandbox. */
 export interface EarlierAttempt {
+    disturbed?: boolean;
     number: number;
     label: string;
     action: string;

@@ -1,12 +1,11 @@
 <!-- The table of a sandbox's latest attempts. An arrow marks each result that is better or worse than before. -->
 <script lang="ts">
     import { unbroken } from '../../model/format';
-    import { changeOf, isSameAttempt } from '../../model/sandbox-results';
+    import { changeOf, describeConditions, isSameAttempt } from '../../model/sandbox-results';
     import type { Attempts } from './attempts.svelte';
 
     let { attempts, maxRows }: { attempts: Attempts; maxRows: number } = $props();
 
-    const pastTense: Record<string, string> = { is: 'was', are: 'were', has: 'had' };
     const columns = $derived(attempts.file.results);
     const rows = $derived(attempts.results.rows);
     const largest = $derived(columns.map((_, k) => Math.max(...rows.map(({ cells }) => cells[k]?.value ?? 0))));
@@ -23,10 +22,7 @@
         <tbody>
             {#each rows as row, i (i)}
                 {@const attempt = attempts.state?.attempts.find((other) => isSameAttempt(row, other))}
-                {@const conditions =
-                    row.conditions
-                        .map((text) => text.replace(/ (is|are|has) /, (_, verb: string) => ` ${pastTense[verb]} `))
-                        .join(', ') || (row.disturbed ? 'with your changes' : '')}
+                {@const conditions = describeConditions(row.conditions) || (row.disturbed ? 'with your changes' : '')}
                 <tr class:selected={isSameAttempt(row, attempts.shown)} hidden={i < rows.length - maxRows}>
                     <th scope="row" title={row.label}>
                         {#if attempts.accountOf(attempt) && !attempts.busy}
@@ -122,8 +118,8 @@
         overflow: hidden;
         overflow-wrap: anywhere;
         -webkit-box-orient: vertical;
-        -webkit-line-clamp: 2;
-        line-clamp: 2;
+        -webkit-line-clamp: 3;
+        line-clamp: 3;
     }
     button {
         display: flex;

@@ -1,7 +1,15 @@
 // Decides which attempt a sandbox shows, and sends the learner's choices to the observer.
 import { create } from '@bufbuild/protobuf';
 import { untrack } from 'svelte';
-import { loadResults, mergeResults, noResults, saveResults, type Results } from '../../model/sandbox-results';
+import {
+    describeConditions,
+    isSetting,
+    loadResults,
+    mergeResults,
+    noResults,
+    saveResults,
+    type Results,
+} from '../../model/sandbox-results';
 import type { Session } from '../../model/session.svelte';
 import type { Looking } from '../../timeline/view.svelte';
 import type { Bead, PictureProps } from '../../walk/picture';
@@ -18,7 +26,8 @@ import { replayEndNs, type Viewer } from '../viewer.svelte';
 export type Scene = Pick<PictureProps<unknown>, 'attempt' | 'sandbox' | 'beads' | 'onbead'> & { parts: string[] };
 
 /** Presents an attempt as an incident, so that it gets the same account, replay and sequence diagram. */
-function asIncident({ number, headline, shown, fromNs, toNs }: SandboxAttempt): Incident {
+function asIncident({ number, headline, shown, fromNs, toNs, conditions }: SandboxAttempt): Incident {
+    const faults = describeConditions(conditions.filter((text) => !isSetting(text)));
     let reached = fromNs;
     const steps = (shown?.told ?? []).map(({ parts, event, atNs, node }, i, all) => ({
         sentence: parts.map(({ text }) => text).join(''),
@@ -30,7 +39,8 @@ function asIncident({ number, headline, shown, fromNs, toNs }: SandboxAttempt): 
     return create(IncidentSchema, {
         id: -number,
         kind: Kind.REQUEST,
-        state: State.DONE,
+        state: faults ? State.ENDED : State.DONE,
+        waiting: faults && `This account covers ${((toNs - fromNs) / 1e9).toFixed(1)} s, during which ${faults}.`,
         headline,
         atNs: fromNs,
         fromNs,

@@ -17,6 +17,7 @@ export interface Lane {
     entries: readonly LogRecord[];
     position: number; // The next offset that the consumer will process.
     lag: number;
+    earlierLag?: number; // The consumer's further lag, in records before the first one that is drawn.
     consumer: 'ready' | 'slow' | 'paused' | 'none';
 }
 
@@ -103,7 +104,8 @@ export function partitionLanes(s: History, burst: Burst, at?: number): Lane[] {
 /** Gives a lane the position and lag of its consumer's current run. A restarted consumer starts again at offset 0. */
 export function withConsumerProgress(s: History, lane: Lane, node: number): Lane {
     const next = Math.max(-1, ...(s.tables[node] ?? []).map(({ offset }) => offset)) + 1;
-    return { ...lane, position: Math.max(lane.start, next), lag: Math.max(0, lane.position + lane.lag - next) };
+    const position = Math.max(lane.start, next);
+    return { ...lane, position, lag: Math.max(0, lane.position + lane.lag - position), earlierLag: position - next };
 }
 
 /** Returns the keys listed in the producer's `keys` setting, followed by any other lamps that were switched. */

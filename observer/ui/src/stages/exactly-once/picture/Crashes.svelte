@@ -23,7 +23,7 @@
     const { small, width, height } = $derived(frame);
     const left = $derived(small ? 58 : 110);
     const pitch = $derived((width - left - (small ? 8 : 50)) / 4);
-    const line = $derived((height / 2 - 18) / 4);
+    const line = $derived(((periods.length > 1 ? height / 2 : Math.min(height, 300)) - 18) / 4);
     const cell = $derived(line - (small ? 14 : 21));
 
     function newBills({ node, fromNs, toNs }: WorkPeriod): RowRecord[] {

@@ -102,7 +102,7 @@
         {#snippet lower()}<Crashes
                 {state}
                 frame={canvasFrame(width, height - split)}
-                periods={latestAttempts(state, { attempt, sandbox })}
+                periods={latestAttempts(state, { attempt, sandbox }).slice(0, height < 480 && !small ? 1 : 2)}
                 beads={beads.filter((bead) => !ROUTE_PARTS.includes(bead.at))}
                 {onbead}
             />{/snippet}

@@ -21,11 +21,12 @@ export const bothWorkers = (s: Pipeline, fromNs: number): WorkPeriod[] =>
         ([guarantee, title]) => ({ title, guarantee, node: findWorkers(s, guarantee)[0] ?? 0, fromNs, toNs: Infinity }),
     );
 
-/** Returns the sandbox's current attempt, followed by the previous one. */
+/** Returns the sandbox's current attempt, followed by the previous one unless a fault disturbed it. */
 export function latestAttempts(s: Pipeline, props: Pick<PictureProps<Pipeline>, 'attempt' | 'sandbox'>): WorkPeriod[] {
     const [node = 0] = findNodes(s, 'worker');
-    const periods = (props.sandbox?.earlier ?? []).map(({ number, dials: { guarantee }, fromNs }) => ({
-        title: `Attempt ${number}: ${guarantee ?? ''}`,
+    const periods = (props.sandbox?.earlier ?? []).map(({ number, dials: { guarantee }, fromNs }, i, all) => ({
+        // An order that a fault held up is billed in a later period.
+        title: `Attempt ${number}${all[i - 1]?.disturbed ? ' and waiting orders' : ''}: ${guarantee ?? ''}`,
         guarantee,
         fromNs,
     }));
@@ -37,7 +38,7 @@ export function latestAttempts(s: Pipeline, props: Pick<PictureProps<Pipeline>, 
     // A period lasts until the next setup, because a repair can let the worker finish after the attempt has ended.
     const endOf = (fromNs: number): number => s.setups.find((ns) => ns > fromNs) ?? Infinity;
     return periods
-        .slice(-2)
+        .slice(props.sandbox?.earlier[periods.length - 2]?.disturbed ? -1 : -2)
         .reverse()
         .map((period) => ({ ...period, node, toNs: endOf(period.fromNs) - 1 }));
 }

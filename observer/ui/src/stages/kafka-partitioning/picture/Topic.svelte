@@ -50,7 +50,10 @@
         {@const hindered = showPace && lane.consumer !== 'ready'}
         {@const crowded = consumer.height < 32 && small}
         {@const pace = hindered ? lane.consumer : showFast ? 'fast' : ''}
-        {@const notes = [pace, showLag ? `lag ${lane.lag}` : ''].filter(Boolean)}
+        {@const notes = [
+            pace,
+            showLag ? `lag ${lane.lag}${lane.earlierLag ? ` + ${lane.earlierLag} older` : ''}` : '',
+        ].filter(Boolean)}
         {@const name = layout.alone ? 'consumer' : `consumer ${lane.partition + 1}`}
         {@const lines =
             notes.length === 0
