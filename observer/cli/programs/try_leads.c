@@ -169,8 +169,10 @@ static void locate_steps(struct locator *l, const struct replay *culprit,
         previous = r;
     }
     if (lines.len)
-        buf_printf(into, "The steps that led to the failure came from these lines:\n%.*s\n",
-                   (int)lines.len, (const char *)lines.base);
+        buf_printf(
+            into,
+            "These lines produced the steps above, although the bug may be elsewhere:\n%.*s\n",
+            (int)lines.len, (const char *)lines.base);
     buf_free(&lines);
 }
 
@@ -240,10 +242,10 @@ static void put_sources_and_commands(const struct replay *r, const struct report
     }
     buf_clear(&arguments);
     buf_printf(&arguments, "e%" PRIu64, r->event);
-    buf_printf(
-        into,
-        "To debug %s at %.3f s, run this command. It also accepts your nodes' other events.\n",
-        timeline_lane(r->timeline, r->node), (double)r->steps[r->target].input.now / 1e9);
+    buf_printf(into,
+               "To debug %s at %.3f s, run this command. You can replace its event number with "
+               "another one.\n",
+               timeline_lane(r->timeline, r->node), (double)r->steps[r->target].input.now / 1e9);
     put_debug_command(recording, &arguments, program, into);
     buf_free(&arguments);
 }

@@ -41,8 +41,9 @@ static bool has_lost_values(const struct report *r)
 {
     for (uint32_t i = 0; i < r->n_properties; i++) {
         const struct report_property *p = &r->properties[i];
-        if (strcmp(p->name, "delivery") == 0)
-            return p->verdict == VERDICT_REFUTED || p->warning;
+        if ((strcmp(p->name, "delivery") == 0 || strcmp(p->name, "final-reads") == 0) &&
+            (p->verdict == VERDICT_REFUTED || p->warning))
+            return true;
     }
     return false;
 }

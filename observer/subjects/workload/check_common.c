@@ -157,7 +157,7 @@ static void check_progress(struct run *r)
         (void)property_set_verdict(r, PROPERTY_PROGRESS, VERDICT_UNKNOWN,
                                    "the run ended before the clients sent any request");
     property_pass(r, PROPERTY_PROGRESS, r->n_calls,
-                  "every kind of operation succeeded at least once");
+                  "every kind of operation got a valid answer at least once");
 }
 
 /* Checks the fraction of successful requests, ignoring those sent to a node that a fault had

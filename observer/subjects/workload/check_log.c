@@ -249,7 +249,7 @@ static void check_poll_start(struct logs *l, const struct call *c, uint32_t key,
     struct run *r = l->r;
     struct property *p = property_fail(
         r, PROPERTY_POLLS, "a poll on %s %s", phrase_node(r, c->node).text,
-        first < asked ? "returned records before the requested offset" : "skipped a record");
+        first < asked ? "returned offsets below the requested one" : "skipped a record");
     property_explain(p,
                      "At %s, the client asked for key %s from offset %" PRId64
                      ", but the reply started at offset %" PRId64 ".",

@@ -473,7 +473,7 @@ static void check_delivery(struct run *r)
     else if (reads == 0)
         (void)property_set_verdict(r, PROPERTY_DELIVERY, VERDICT_UNKNOWN,
                                    "no final read succeeded");
-    property_pass(r, PROPERTY_DELIVERY, required, "every final read contains %s%s",
+    property_pass(r, PROPERTY_DELIVERY, required, "every answered final read contains %s%s",
                   required == 1 ? "the " : "all ",
                   required == 1 ? "acknowledged value"
                                 : counted(required, "acknowledged value").text);
