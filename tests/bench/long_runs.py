@@ -17,7 +17,7 @@ if os.environ.get("ORRERY_BENCH_QUICK"):
 
 def wait_for_events(count):
     """Returns early if the run has paused itself at the limit of its disks, or if a quiet protocol takes too long."""
-    deadline = time.monotonic() + 800
+    deadline = time.monotonic() + 3000
     while True:
         status = json.loads(subprocess.check_output([ORRERY, "status", "--json"]))
         if status["newest"] >= count or status["pace"] == 0 or time.monotonic() > deadline:
@@ -26,7 +26,7 @@ def wait_for_events(count):
 
 
 def measure(protocol):
-    command = [ORRERY, "sandbox", protocol, "--nodes", "5", "--sim", "--pace", "1000", "--seed", "1", "--for", "30m", "--json"]
+    command = [ORRERY, "sandbox", protocol, "--nodes", "5", "--sim", "--pace", "1000", "--seed", "1", "--for", "110m", "--json"]
     with subprocess.Popen(command, stdout=subprocess.PIPE) as observer:
         try:
             observer.stdout.readline()
