@@ -164,6 +164,18 @@ static void print_heading(const struct run *r)
 
 /* --- following the run --- */
 
+/* The clients may start before or after the session reports that it is up. */
+static void announce_start(const struct run *r)
+{
+    if (!r->up || r->phase < NOTICE_STARTED)
+        return;
+    print_progress(r, "all nodes are ready, and the clients start");
+    /* Open the browser only after all nodes are ready. If the program cannot start, there is
+     * nothing to show. */
+    if (!r->options->headless && !r->options->no_open)
+        page_open_browser(r->page.url);
+}
+
 static void handle_notice(struct run *r, const struct notice *n)
 {
     if (n->kind >= NOTICE_MISTAKE) {
@@ -178,13 +190,8 @@ static void handle_notice(struct run *r, const struct notice *n)
     r->phase = n->kind;
     if (n->kind == NOTICE_RECOVERY)
         r->recovery_ms = n->lasts_ms;
-    if (n->kind != NOTICE_STARTED)
-        return;
-    print_progress(r, "all nodes are ready, and the clients start");
-    /* Open the browser only after all nodes are ready. If the program cannot start, there is
-     * nothing to show. */
-    if (!r->options->headless && !r->options->no_open)
-        page_open_browser(r->page.url);
+    if (n->kind == NOTICE_STARTED)
+        announce_start(r);
 }
 
 /* Marks the test as broken if a node exits with an error that no command caused. The node has
@@ -284,6 +291,8 @@ static void on_ready(void *ctx, bool up, const char *sentence)
         r->client->heading(r->client->ctx, r->session, r->page.url);
     else if (up && !r->options->json)
         print_heading(r);
+    if (!r->broken)
+        announce_start(r);
 }
 
 static void finish_check_and_report(void *ctx)
