@@ -18,7 +18,7 @@ static const struct {
     {{"isolate n1"}, 0, 100, "n1 still acts as the leader"},
     {{"isolate n2"}, 0, 100, "because n2 has not timed out yet"},
     {{"cut n2 n1 --one-way"}, 0, 1000, "n2 got no heartbeat from n1"},
-    {{"cut n1,n2/n3,n4,n5"}, 0, 1000, "had already voted"},
+    {{"cut n1,n2/n3,n4,n5"}, 0, 1000, "timed out and voted for"},
     {{"link n3 n4 --delay 500ms"}, 0, 1000, "reacted to this fault, because followers"},
     {{"link n3 n4 --cut", "heal"}, 1000, 1000, "reacted to this repair, because followers"},
     {{"kill n2", "link n1 n2 --cut"}, 1000, 1000, "because n2 is not running"},
