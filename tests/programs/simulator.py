@@ -106,5 +106,8 @@ with tempfile.TemporaryDirectory() as scratch:
         misbehaves("loop", 3, "inconclusive.*endless\\s+loop", ("--sim", "--headless"))
         misbehaves("block", 3, "blocked", ("--sim", "--headless"))
         misbehaves("flood", 3, "50,000 lines")
+        many_keys = "try kafka --nodes 1 --concurrency 10 --rate 500 --for 2s --max-writes-per-key 1 --faults none --seeds 1"
+        per_key = [sys.executable, "-B", str(HERE / "store.py"), "kafka", "local", "per-key"]
+        expect("messages for each key of a request are not a storm", [*many_keys.split(), "--", *per_key], 0)
         expect("a silent program is refused", [*ECHO, "--sim", "--headless", "--", "cat"], 2, "without --seeds")
 sys.exit(1 if failures else 0)

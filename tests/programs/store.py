@@ -2,7 +2,7 @@
 """store.py WORKLOAD [local]: a correct node for any workload, which keeps all of its state in lin-kv.
 
 With the argument "local", each node keeps the state in its own memory, which is wrong for every
-workload except echo.
+workload except echo. With "per-key", a poll first calls lin-kv twice for each of its keys.
 """
 
 import copy
@@ -96,6 +96,8 @@ def txn(state, body):
 def serve(kind, operation):
     @node.on(kind)
     async def handler(request):
+        for _ in range(2 * len(request.body["offsets"]) if kind == "poll" and "per-key" in sys.argv else 0):
+            await node.lin_kv.cas("probe", 0, 0, create=True)
         key = request.body["key"] if workload == "lin-kv" else "state"
         node.reply(request, await atomically(key, operation, request.body))
 

@@ -199,6 +199,7 @@ struct program_traffic {
     uint64_t second, wakes;
     uint64_t prompted, prompted_before; /* Messages in response to a client or a timer. */
     uint64_t reactions;                 /* Messages in response to any other message. */
+    uint64_t items, items_before;       /* Fields and list items in the clients' requests. */
 };
 
 struct sim_node {

@@ -13,6 +13,7 @@
  * messages sent in response to other nodes' messages, MESSAGES_MAX to all messages, and WAKES_MAX
  * to timer wakeups. */
 enum { REACTIONS_ALLOWED = 5000, MESSAGES_MAX = 100000, WAKES_MAX = 10000 };
+enum { REACTIONS_PER_ITEM = 10 };
 
 static void step_program(struct sim_node *n, struct bytes line);
 
@@ -117,20 +118,25 @@ static void stop_step(struct program_step *s, enum step_end end, const char *why
 
 /* Stops the program if it sends too many messages or fires too many timers in one simulated second.
  * The message limit is generous, because in a correct program one client request or timer may make
- * every node message every other. */
+ * every node message every other, and a request may need a few messages for each of its keys. */
 static void enforce_traffic_limits(struct sim_node *n, struct bytes input, struct program_step *s)
 {
     struct world *w = n->world;
     struct program_traffic *t = &w->traffic;
     uint64_t second = w->now / NSEC_PER_S, nodes = w->groups.all[0].nodes, sent = 0;
     if (second != t->second)
-        *t = (struct program_traffic){.second = second, .prompted_before = t->prompted};
+        *t = (struct program_traffic){
+            .second = second, .prompted_before = t->prompted, .items_before = t->items};
+    bool is_request = input.len > 0 && is_from_client(input);
+    for (size_t i = 0; is_request && i < input.len; i++)
+        t->items += input.base[i] == ',';
     for (size_t i = 0; i < s->lines.len; i++)
         sent += s->lines.base[i] == '\n';
     t->wakes += input.len == 0;
-    *(input.len == 0 || is_from_client(input) ? &t->prompted : &t->reactions) += sent;
+    *(input.len == 0 || is_request ? &t->prompted : &t->reactions) += sent;
     uint64_t round = 20 + 2 * nodes * nodes;
-    if (t->reactions > REACTIONS_ALLOWED + (t->prompted + t->prompted_before) * round)
+    if (t->reactions > REACTIONS_ALLOWED + (t->prompted + t->prompted_before) * round +
+                           (t->items + t->items_before) * REACTIONS_PER_ITEM)
         stop_step(
             s, STEP_STOPPED,
             "is part of a message storm, in which messages cause further messages without end. "
