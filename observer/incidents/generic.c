@@ -77,7 +77,7 @@ static void describe_lost_connection(struct tracker *t, const struct entry *e)
                                : agree(s->nodes, "its connections", "their connections"),
                  NAMES(t, s->about));
     else
-        step_say(s, "%s gave up on %s that had gone silent.", NAMES(t, s->nodes),
+        step_say(s, "%s closed %s after a timeout.", NAMES(t, s->nodes),
                  s->count == 1         ? PHRASE("a connection to %s", NAMES(t, s->about))
                  : s->nodes & s->about ? "connections"
                                        : PHRASE("connections to %s", step_format_peers(t, s).text));
@@ -96,10 +96,9 @@ static void describe_undelivered_message(struct tracker *t, const struct entry *
         struct incident_step *s =
             add_generic_event(t, incident_get(t, o->fault), "undelivered", node_bit(to));
         if (s && o == cut)
-            step_say(s, "Messages from %s did not get %s.", NAMES(t, s->nodes),
-                     s->nodes & s->about
-                         ? (t->links[e->node][to].severed ? "across the cut" : "through")
-                         : PHRASE("through to %s", NAMES(t, s->about)));
+            step_say(s, "%s from %s did not get through%s.",
+                     s->nodes & s->about ? "Some messages" : "Messages", NAMES(t, s->nodes),
+                     s->nodes & s->about ? "" : PHRASE(" to %s", NAMES(t, s->about)));
         else if (s)
             step_say(s, "%s sent messages to %s, which could not %s them.", NAMES(t, s->nodes),
                      NAMES(t, s->about), o == &n->down ? "receive" : "read");
@@ -138,8 +137,8 @@ static void describe_first_message_on_link(struct tracker *t, const struct entry
         step_add_event(x, "queued", t->now)->count == 1)
         step_append(x->steps, "At least one message sent during the fault arrived afterward.");
     node_set sender = node_bit(e->head.peer);
-    bool timed = link->degraded.fault == x->id ||
-                 (link->degraded.repair == x->id && link->cut.repair != x->id);
+    bool changes_links = x->verb == VERB(HEAL) || x->verb == VERB(LINK) || x->verb == VERB(HOLD);
+    bool timed = link->degraded.fault == x->id || (changes_links && link->cut.repair != x->id);
     if (timed && (step_find(x, "latency") || (link->degraded.active && !link->delay_ns)))
         return;
     struct incident_step *s = add_generic_event(t, x, timed ? "latency" : "contact", sender);

@@ -362,8 +362,10 @@ void outlook_set_headline(struct outlook *o, const char *format, ...)
 
 void outlook_suggest(struct outlook *o, const char *label, const char *command)
 {
-    if (o->n_actions == INCIDENT_ACTIONS_MAX ||
-        (o->n_actions && strcmp(o->actions[0].command.text, command) == 0))
+    for (size_t i = 0; i < o->n_actions; i++)
+        if (strcmp(o->actions[i].command.text, command) == 0)
+            return;
+    if (o->n_actions == INCIDENT_ACTIONS_MAX)
         return;
     label_copy(o->actions[o->n_actions].label.text, label);
     o->actions[o->n_actions++].command = phrase_of("%s", command);

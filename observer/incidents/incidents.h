@@ -29,6 +29,9 @@ enum {
 struct tracker *incidents_new(struct timeline *timeline, unsigned flags);
 /* Makes every sentence call the node by its role in a lab, such as "the coordinator". */
 void incidents_name_node(struct tracker *t, uint32_t node, const char *name);
+/* Keeps viewers from selecting a violation of "checker/invariant", which a lab causes on purpose
+ * and explains itself. A checker may notice it much later, during an unrelated action. */
+void incidents_expect_violation(struct tracker *t, const char *check);
 void incidents_free(struct tracker *t); /* Does nothing if `t` is NULL. */
 
 /* Reads up to `limit` more events, and returns true if none are left. It must not be called from a

@@ -99,6 +99,7 @@ struct tracked_link {
     struct outage cut, degraded;
     uint64_t delay_ns, jitter_ns;
     struct outage visible; /* `degraded`, as the last command outside a sandbox's setup left it. */
+    uint32_t visible_cut;  /* Likewise, the ID of the incident that cut the link, or 0. */
     bool severed, loses_all, loses, throttles, duplicates, reorders, holds;
 };
 

@@ -31,23 +31,29 @@ static void update_outage(struct change *c, uint32_t from, uint32_t to, struct o
         c->t->links[from][to].watched_by = c->x->id;
 }
 
+/* A sandbox's setup may lift a fault for a moment. When it puts the fault back, the fault's
+ * incident continues. */
+static bool restore_outage(struct change *c, struct outage *o, uint32_t fault)
+{
+    struct incident *x = c->x->hidden ? incident_get(c->t, fault) : NULL;
+    if (x) {
+        outage_begin(c->t, o, x);
+        x->repaired_by = 0;
+        x->outlook.waiting[0] = 0;
+        x->changed = true;
+    }
+    return x != NULL;
+}
+
 static void update_link_degradation(struct change *c, uint32_t from, uint32_t to, bool worsens)
 {
     struct tracked_link *l = &c->t->links[from][to];
     uint64_t delay =
         l->loses || l->throttles || l->holds ? UINT64_MAX : l->delay_ns + 3 * l->jitter_ns;
     bool degraded = delay || l->duplicates || l->reorders;
-    /* A sandbox sets the delay of all links, and then puts the learner's fault back. */
-    struct incident *restored =
-        c->x->hidden && degraded && l->visible.active && l->visible.delay_ns == delay
-            ? incident_get(c->t, l->visible.fault)
-            : NULL;
-    if (restored) {
-        outage_begin(c->t, &l->degraded, restored);
-        restored->repaired_by = 0;
-    } else if (worsens || !degraded) {
+    bool is_same = degraded && l->visible.active && l->visible.delay_ns == delay;
+    if (!(is_same && restore_outage(c, &l->degraded, l->visible.fault)) && (worsens || !degraded))
         update_outage(c, from, to, &l->degraded, degraded);
-    }
     if (degraded)
         l->degraded.delay_ns = delay;
     if (!c->x->hidden)
@@ -73,7 +79,10 @@ static void update_link(struct change *c, uint32_t from, uint32_t to, const Orre
     l->reorders = f->has_reorder ? f->reorder > 0 : l->reorders;
     l->throttles = f->has_bandwidth ? f->bandwidth > 0 : l->throttles;
     if ((l->severed || l->loses_all) != l->cut.active) {
-        update_outage(c, from, to, &l->cut, !l->cut.active);
+        if (l->cut.active || !restore_outage(c, &l->cut, l->visible_cut))
+            update_outage(c, from, to, &l->cut, !l->cut.active);
+        if (!c->x->hidden)
+            l->visible_cut = l->cut.active ? l->cut.fault : 0;
         c->t->nodes[from].cut_to ^= node_bit(to);
         c->t->nodes[to].cut_from ^= node_bit(from);
     }
@@ -177,6 +186,8 @@ static void describe_link_fault(struct incident_step *s, const Orrery__LinkFault
         step_say(s, "%s %s %s.", actor,
                  is_degrading_fault(f) ? "degraded the network"
                  : f->has_cut          ? "restored the connection"
+                 : f->has_loss         ? "stopped the packet loss"
+                 : f->has_delay_ns     ? "removed the added delay"
                                        : "removed a fault from the network",
                  path);
     if (f->jitter_ns)

@@ -114,10 +114,10 @@ static void suggest_repair(const struct tracker *t, const struct incident *x, st
     suggest_node_command(t, o, down, "Restart", "restart", "");
     suggest_node_command(t, o, paused, "Resume", "resume", "");
     suggest_node_command(t, o, clocks, "Correct the clock of", "clock", " --skew 0s --drift 0");
-    if (x->verb == VERB(CUT) || x->verb == VERB(LINK))
+    /* `heal` would also remove the delays that belong to a lab's sandbox. */
+    if (x->verb == VERB(CUT) || (x->verb == VERB(LINK) && !t->in_lab_sandbox))
         outlook_suggest(o, "Heal the network",
-                        t->in_lab_sandbox && x->verb == VERB(CUT) ? "link all all --no-cut"
-                                                                  : "heal");
+                        t->in_lab_sandbox ? "link all all --no-cut" : "heal");
     if (x->verb == VERB(HOLD))
         outlook_suggest(o, "Release the messages", "hold --off");
 }

@@ -457,7 +457,7 @@ void requests_receive_command(struct tracker *t)
     if (!x || x->has_result)
         return;
     x->outlook.state = STATE(DONE);
-    outlook_set_headline(&x->outlook, "%s ran \"%s\"",
+    outlook_set_headline(&x->outlook, "%s received the command \"%s\"",
                          NAMES(t, step_add_event(x, "received", t->now)->nodes), x->request.text);
 }
 

@@ -8,6 +8,7 @@
 
 #include <ctype.h>
 #include <stdlib.h>
+#include <string.h>
 
 /* Checking of a live run stops at these limits, because checkers need a lot of time and memory. */
 enum { LIVE_EVENTS_MAX = 500000, LIVE_EVENTS_PER_SECOND_MAX = 30000, FINDINGS_MAX = 256 };
@@ -29,6 +30,7 @@ struct violations {
     } early[REPORT_PROPERTIES_MAX];
     uint32_t n_early;
     uint64_t recheck_ns;
+    struct buf expected; /* The arguments of incidents_expect_violation(), each with its NUL. */
 };
 
 struct violations *violations_new(bool bounded)
@@ -41,9 +43,26 @@ struct violations *violations_new(bool bounded)
 
 void violations_free(struct violations *v)
 {
-    if (v)
+    if (v) {
         check_free(v->check);
+        buf_free(&v->expected);
+    }
     free(v);
+}
+
+void incidents_expect_violation(struct tracker *t, const char *check)
+{
+    if (t->violations)
+        buf_append(&t->violations->expected, bytes_of(check, strlen(check) + 1));
+}
+
+static bool is_expected(const struct violations *v, const struct finding *f)
+{
+    const char *checks = (const char *)v->expected.base;
+    for (size_t at = 0; at < v->expected.len; at += strlen(checks + at) + 1)
+        if (finding_is_about(f, checks + at))
+            return true;
+    return false;
 }
 
 void violations_stop(struct tracker *t)
@@ -227,6 +246,7 @@ void violations_report(struct tracker *t)
         if (failed) {
             x = x ? x : incident_open(t, KIND(VIOLATION), "Violation");
             v->incidents[i] = x->id;
+            x->background |= is_expected(v, f);
             describe_violation(t, x, f);
         } else if (x) {
             incident_result(x, STATE(ENDED), "The check %s/%s is inconclusive", f->checker,

@@ -27,6 +27,8 @@ static struct tracker *new_lab_tracker(struct timeline *t, const Orrery__Lab *la
             incidents_name_node(tracker, first + k, group->roles[k]->name);
         first += group->count ? group->count : 1;
     }
+    for (size_t i = 0; lab && (flags & INCIDENTS_LAB_SANDBOX) && i < lab->n_breaks; i++)
+        incidents_expect_violation(tracker, lab->breaks[i]);
     return tracker;
 }
 
