@@ -98,6 +98,18 @@ class Rules(unittest.TestCase):
         commands = re.findall(r": ((?:link|heal).*)", orrery("replay", recording, "--all").stdout)
         self.assertEqual(commands[-2:], ["heal", "link all all --delay 30ms"])
 
+    def test_the_account_outlasts_the_sandboxs_own_commands(self) -> None:
+        def incidents(lab: str, *lines: str) -> str:
+            recording = str(Path(tempfile.mkdtemp()) / "run.orr")
+            orrery("run", lab, "--chapter", "sandbox", "--sim", "--headless", "--record", recording, *(f"--try={line}" for line in lines))
+            return orrery("incidents", recording).stdout
+
+        lifted, _ = self.variant("do: restart n2", "do: [restart n2, heal, cut n1/n2]")
+        told = incidents(lifted, "cut n1/n2", "burst")
+        self.assertIn("Network partition", told)
+        self.assertNotIn("This fault was repaired", told)
+        self.assertNotIn("You restarted", incidents("wal", "power"))
+
     def test_the_first_payment_after_a_repair_commits(self) -> None:
         for fault, repair in FAULTS[:3]:
             rows = rows_of("two-phase-commit", "pay", fault.format("n3"), "pay", repair.format("n3"), "pay")

@@ -6,7 +6,7 @@
 #include "incidents/phrase.h"
 #include "lab/file/groups.h"
 
-enum { LINKS_NAMED_MAX = 2 };
+enum { LINKS_NAMED_MAX = 2, NODES_NAMED_MAX = 4 };
 
 static struct phrase name_of(const struct lab_engine *e, uint32_t node)
 {
@@ -76,6 +76,34 @@ static bool stands_alone(const struct link_layers *l, const struct layered_link 
             ((a < b || !is_faulty(l, b, a, p)) && !surrounds(l, a, p) && !surrounds(l, b, p)));
 }
 
+/* Returns whether the cut links are exactly those between two groups, and describes them if so. */
+static bool list_partition(struct lab_engine *e)
+{
+    const struct link_layers *l = &e->sandbox->faults.links;
+    uint32_t far = 0, named = 0;
+    for (const struct layered_link *k = l->all; k < l->all + l->n; k++) {
+        if (!k->a || !k->b)
+            continue;
+        bool crosses = is_faulty(l, 1, k->a, PROPERTY_CUT) != is_faulty(l, 1, k->b, PROPERTY_CUT);
+        if (crosses != is_faulty(l, k->a, k->b, PROPERTY_CUT))
+            return false;
+        far += k->a == 1 && crosses;
+    }
+    bool names_far = 2 * far < l->nodes;
+    uint32_t count = names_far ? far : l->nodes - far;
+    if (count < 2 || count > NODES_NAMED_MAX)
+        return false;
+    struct phrase names = {""};
+    for (uint32_t node = 1; node <= l->nodes; node++)
+        if (is_faulty(l, 1, node, PROPERTY_CUT) == names_far) {
+            const char *separator = ++named == 1 ? "" : named < count ? ", " : " and ";
+            names = phrase_of("%s%s%s", names.text, separator, name_of(e, node).text);
+        }
+    add_link_fault(e, clause_of("%s are partitioned from the other nodes", names.text),
+                   link_fault_of(0, 0, PROPERTY_CUT, 0));
+    return true;
+}
+
 static void list_link_faults(struct lab_engine *e, enum link_property p)
 {
     static const char *const states[] = {
@@ -121,7 +149,8 @@ void sandbox_publish_faults(struct lab_engine *e)
     for (uint32_t node = 1; node <= f->links.nodes; node++)
         list_node_faults(e, node);
     for (int p = 0; p < LINK_PROPERTIES; p++)
-        list_link_faults(e, (enum link_property)p);
+        if (p != PROPERTY_CUT || !list_partition(e))
+            list_link_faults(e, (enum link_property)p);
     if (f->holding)
         add_fault(e, clause_of("messages are being held"), "hold --off");
     if (f->reconfigured)

@@ -109,6 +109,15 @@ void own_faults_record(struct own_faults *f, const Orrery__Lab *lab, const Orrer
         record_setting(f, lab, c->set->settings[i]);
 }
 
+bool own_faults_record_halt(struct own_faults *f, uint32_t node, bool pauses)
+{
+    if (node > LAB_NODES_MAX || !(f->nodes[node] & OWN_BREAKPOINT))
+        return false;
+    apply(&f->nodes[node],
+          (struct change){.cleared = OWN_BREAKPOINT, .added = pauses ? OWN_PAUSED : OWN_DOWN});
+    return true;
+}
+
 static bool remove_faulty(const struct own_faults *f, unsigned kinds, uint32_t *nodes, size_t *n)
 {
     size_t kept = 0;

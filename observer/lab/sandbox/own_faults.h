@@ -30,6 +30,8 @@ struct own_faults {
 
 void own_faults_init(struct own_faults *f, const Orrery__Lab *lab);
 void own_faults_record(struct own_faults *f, const Orrery__Lab *lab, const Orrery__Command *c);
+/* If the breakpoint is the learner's, records that it has paused or killed its node. */
+bool own_faults_record_halt(struct own_faults *f, uint32_t node, bool pauses);
 void own_faults_record_usual_disk(struct own_faults *f, const Orrery__DiskFault *disk);
 /* Removes the nodes whose faults the sandbox's command would undo. Returns false if none is left.
  */

@@ -71,12 +71,13 @@ void sandbox_restore_layers(struct lab_engine *e)
     buf_free(&line);
 }
 
-/* An attempt's steps count as the learner's actions, and so does moving a dial that splits or heals
- * the network. */
+/* An attempt's steps count as the learner's actions, except for settings and restarts. So does
+ * moving a dial that splits or heals the network. */
 static bool is_narrated(const struct sandbox_run *s, const Orrery__Command *c)
 {
     if (s->state->phase == PHASE(RUNNING))
-        return !c || c->verb_case != ORRERY__COMMAND__VERB_SET;
+        return !c || (c->verb_case != ORRERY__COMMAND__VERB_SET &&
+                      c->verb_case != ORRERY__COMMAND__VERB_RESTART);
     return c && s->state->phase == PHASE(SETTING_UP) && !s->state->current && !s->state->queued &&
            link_layers_changes_cut(&s->faults.links, c);
 }
@@ -171,9 +172,24 @@ static void note_refusal(struct lab_engine *e, const struct entry *entry)
     buf_free(&why);
 }
 
+static void note_halt(struct lab_engine *e, const struct entry *entry)
+{
+    Orrery__Halt *halt =
+        orrery__halt__unpack(NULL, entry->head.payload.len, entry->head.payload.base);
+    if (halt && own_faults_record_halt(&e->sandbox->faults, entry->node,
+                                       strcmp(halt->action, "pause") == 0)) {
+        sandbox_publish_faults(e);
+        sandbox_note_conditions(e);
+        e->sandbox->changed = e->dirty = true;
+    }
+    orrery__halt__free_unpacked(halt, NULL);
+}
+
 void sandbox_entry(struct lab_engine *e, const struct entry *entry)
 {
     struct sandbox_run *s = e->sandbox;
+    if (entry->head.body == ORRERY__EVENT__BODY_HALT)
+        note_halt(e, entry);
     if (entry->node && entry->head.body == ORRERY__EVENT__BODY_TRACE &&
         s->state->phase == PHASE(RUNNING) && (double)entry->head.mono_ns > s->state->since_ns - 1)
         note_refusal(e, entry);
