@@ -1,7 +1,7 @@
 // The layout of the live timeline and of sequence diagrams, on random sequences and at several sizes.
 import { create } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
-import { chooseLanes, markCutMessagesLost, markStalledMessages } from '../src/live/contents';
+import { chooseLanes, markBlockedMessages, markStalledMessages } from '../src/live/contents';
 import { arrowSegment } from '../src/live/diagram/arrows';
 import { layoutLaneFrame } from '../src/live/diagram/frame';
 import { overlap } from '../src/live/diagram/labels';
@@ -158,15 +158,15 @@ it('marks the first use of each glossary term and leaves the text unchanged', ()
     ]);
 });
 
-it('crosses out only the messages that are stuck on a cut link', () => {
+it('marks only the messages that are stuck on a cut link', () => {
     const arrows = [
         arrow(1, 2, 0, 20),
         arrow(1, 2, 50, 20, { fate: 'pending' }),
         arrow(2, 1, 50, 20, { fate: 'pending' }),
     ];
-    expect(markCutMessagesLost(arrows, new Set(['1>2'])).map(({ fate }) => fate)).toEqual([
+    expect(markBlockedMessages(arrows, new Set(['1>2'])).map(({ fate }) => fate)).toEqual([
         'delivered',
-        'lost',
+        'blocked',
         'pending',
     ]);
 });

@@ -62,6 +62,22 @@ it('keeps its cluster, faults and results until Reset, which keeps only the resu
     expect(complaints).toEqual([]);
 });
 
+it('lists the learner’s faults as they are now', async () => {
+    const { page, complaints } = await open(browser, laptop, 'light');
+    const faults = page.getByRole('region', { name: 'Your faults' });
+    await visitLive(page, own.address, routeOf('quorum'));
+    await faults.getByText('Click a node').waitFor();
+    own.orrery('cut', 'n1,n4/n2,n3,n5');
+    await faults.getByText('replica A and the writer are partitioned from the other nodes').waitFor();
+    await press(page, 'Heal');
+    own.orrery('break', 'n1', '--at', 'receive', '--then', 'kill');
+    await press(page, 'Show me');
+    await faults.getByText('replica A is down').waitFor();
+    expect(await faults.innerText()).not.toMatch(/breakpoint|partitioned/);
+    expect(complaints).toEqual([]);
+    own.orrery('end');
+});
+
 // The suites open a few sandboxes. Running this file by name opens all of them.
 const labs = process.env.ORRERY_SUITE ? defaultLabs : labsOf(own).map(({ name }) => name);
 

@@ -18,7 +18,7 @@
         attemptArrows,
         incidentBands,
         chooseLanes,
-        markCutMessagesLost,
+        markBlockedMessages,
         markStalledMessages,
         maxArrows,
         separateIncidentMessages,
@@ -128,7 +128,7 @@
     const lanes = $derived(nodes.map(buildLane));
     const cuts = $derived(cluster.cuts);
     const drawn = $derived(
-        markCutMessagesLost(session.run?.simulated ? arrows : markStalledMessages(arrows, bands), cuts).map(
+        markBlockedMessages(session.run?.simulated ? arrows : markStalledMessages(arrows, bands), cuts).map(
             withLinkDelay,
         ),
     );
@@ -167,11 +167,12 @@
         return `${limits} ${latency ? `A message normally takes ${latency / 1e6} ms.` : ''} ${faint}`;
     });
 
-    /** A message that is still traveling gets the slope of its own link, which may be slower than the others. */
+    /** A message that has not arrived gets the slope of its own link, which may differ from the others. */
     function withLinkDelay(arrow: Arrow): Arrow {
         const { fate, from, to, sentNs, endNs } = arrow;
-        if (fate !== 'pending' || Math.max(from, to) >= clientsLane) return arrow;
-        return { ...arrow, endNs: Math.max(endNs, sentNs + travelTime(cluster, from, to)) };
+        if (fate === 'delivered' || Math.max(from, to) >= clientsLane) return arrow;
+        const dueNs = sentNs + travelTime(cluster, from, to);
+        return { ...arrow, endNs: fate === 'pending' || dueNs === sentNs ? Math.max(endNs, dueNs) : dueNs };
     }
 
     /** A shortened role would lose the letter that tells "replica A" from "replica B". */

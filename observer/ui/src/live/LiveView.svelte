@@ -348,6 +348,14 @@
                             onclick={() => runQuietly(line)}>{title}</button
                         >
                     {/each}
+                    {#if holdsOutcome && attempts?.shown?.disturbed && !hasChart && !session.recorded}
+                        <button
+                            class="b"
+                            type="button"
+                            title="The picture shows the end of the attempt"
+                            onclick={goLive}>Back to live</button
+                        >
+                    {/if}
                     {#if optionalChart}
                         <button class="b" type="button" onclick={() => (wantsChart = !wantsChart)}
                             >{wantsChart ? 'Hide' : 'Show'} messages</button
@@ -376,7 +384,10 @@
             <div class="overlay">{@render overlay()}</div>
         </section>
         {#if task && session.canAct}{@render settings()}{/if}
-        {#if attempts?.state?.faulty && session.canAct}<Faults faults={attempts.state.faults} onact={runQuietly} />{/if}
+        {#if attempts?.state && session.canAct && !session.module}<Faults
+                faults={attempts.state.faults}
+                onact={runQuietly}
+            />{/if}
         {#if attempts}<Dials {attempts} canAct={session.canAct} nameOf={(node) => session.labelOf(node)} />{/if}
         {#if hasChart}
             <Chart

@@ -105,11 +105,10 @@ export function separateIncidentMessages(
     return { own, others: [...others.values()] };
 }
 
-/** Marks pending messages on a cut link as lost. No event reports their loss, because TCP keeps retrying until it times
- * out. */
-export const markCutMessagesLost = (arrows: readonly Arrow[], cuts: ReadonlySet<string>): Arrow[] =>
+/** Marks the pending messages on a cut link. TCP keeps retrying, so they may still arrive after a repair. */
+export const markBlockedMessages = (arrows: readonly Arrow[], cuts: ReadonlySet<string>): Arrow[] =>
     arrows.map((arrow) =>
-        arrow.fate === 'pending' && cuts.has(`${arrow.from}>${arrow.to}`) ? { ...arrow, fate: 'lost' } : arrow,
+        arrow.fate === 'pending' && cuts.has(`${arrow.from}>${arrow.to}`) ? { ...arrow, fate: 'blocked' } : arrow,
     );
 
 /** Marks the messages whose sender stopped while they were traveling. A real process applies the network's

@@ -92,7 +92,7 @@
     const hasCard = (node: number): boolean => stageState !== undefined && !!liveView?.card?.has(stageState, node);
 
     const hint = $derived.by(() => {
-        if (session.sandbox?.hint) return session.sandbox.hint;
+        if (session.sandbox) return session.sandbox.hint || (links.length > 0 ? 'Click a link to cut it.' : '');
         if (session.module || scope.access === 'none') return '';
         if (!scope.nodes.some(hasMenu)) return 'Click a node to select it.';
         const all = scope.access === 'all' && scope.nodes.length > 1;

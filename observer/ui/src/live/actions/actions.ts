@@ -157,10 +157,9 @@ export function partitionAction(scope: Scope, side: readonly number[]): Action |
 
 export function healAction(scope: Scope): Action | undefined {
     if (scope.ownRepairs) {
-        const ofLinks = scope.ownRepairs.filter((line) => line.startsWith('link '));
         // Unlike `heal`, this never lets a message skip the sandbox's delays.
-        const line = ofLinks.every((one) => one.endsWith('--no-cut')) ? 'link all all --no-cut' : 'heal';
-        return ofLinks.length > 0 ? actionIfAllowed(scope, [], 'Heal', line)[0] : undefined;
+        const isCut = scope.ownRepairs.some((line) => line.endsWith('--no-cut'));
+        return isCut ? actionIfAllowed(scope, [], 'Heal', 'link all all --no-cut')[0] : undefined;
     }
     const { cuts, rules } = scope.cluster;
     const usualDelay = linkFault(scope.cluster, 'delayNs', 0, 0);

@@ -47,21 +47,22 @@ export function arrowSegment(
 
 export function drawArrow({ paths, labels, sequence }: Sheet, { arrow, tail, tip, moving }: Segment): void {
     const stroke = arrowColor(arrow);
-    const lost = arrow.fate === 'lost' && !moving;
+    const lost = (arrow.fate === 'lost' || arrow.fate === 'blocked') && !moving;
+    const mark = arrow.fate === 'blocked' ? dot : cross; // A ring shows that the message may still arrive.
     if (arrow.tone === 'faint') {
         paths.add(
             layers.routine,
             { stroke, opacity: sequence.arrows.length > 300 ? 0.13 : sequence.steps.length > 0 ? 0.24 : 0.45 },
             line(tail, tip),
         );
-        if (lost) paths.add(layers.routine, { stroke: 'fault', opacity: 0.55 }, cross(tip, 2.5));
+        if (lost) paths.add(layers.routine, { stroke: 'fault', opacity: 0.55 }, mark(tip, 2.5));
         if (moving) paths.add(layers.routine, { fill: stroke, opacity: 0.6 }, dot(tip, 2));
         return;
     }
     const pen = { stroke, width: 1.7 };
     paths.add(layers.arrow, arrow.tone === 'negative' ? { ...pen, dash: '5 4' } : pen, line(tail, tip));
     if (lost) {
-        paths.add(layers.mark, { stroke: 'fault', width: 2 }, cross(tip, 4.5));
+        paths.add(layers.mark, { stroke: 'fault', width: 2 }, mark(tip, 4.5));
         labels.reserve(tip, 8);
     } else if (moving || arrow.fate === 'pending') paths.add(layers.mark, { fill: stroke }, dot(tip, 3.5));
     else if (arrow.tone === 'negative') paths.add(layers.mark, pen, line(...arrowheadPoints(tail, tip, 6, 6)));
@@ -116,7 +117,7 @@ export function labelArrows(sheet: Sheet, segments: readonly Segment[]): void {
             form: arrow.tone === 'positive' ? 'solid' : 'outline',
             event: arrow.event,
         };
-        const delivered = bundle.filter((s) => s.arrow.fate !== 'lost');
+        const delivered = bundle.filter((s) => s.arrow.fate !== 'lost' && s.arrow.fate !== 'blocked');
         const centered = [...new Set([...delivered, ...bundle])].flatMap((segment) =>
             pointsBetweenLanes(sheet, segment),
         );

@@ -16,7 +16,7 @@ export interface Arrow {
     sentNs: number;
     endNs: number; // when the message arrived, or when it was expected to arrive
     stalledNs?: number; // when the message stopped on its way
-    fate: 'delivered' | 'lost' | 'pending';
+    fate: 'delivered' | 'lost' | 'blocked' | 'pending';
     label: string;
     kind: Kind;
     tone: 'normal' | 'faint' | 'reply' | 'positive' | 'negative';

@@ -1,4 +1,5 @@
-<!-- Lists the faults that the learner has injected into a sandbox, each with a button that repairs it. -->
+<!-- Lists the faults that the learner has injected into a sandbox, each with a button that repairs it. Without
+     faults, it says how to inject one. -->
 <script lang="ts">
     import { typed } from '../../model/typed.svelte';
     import type { OwnFault } from '../../wire/gen/sandbox_report_pb';
@@ -6,8 +7,8 @@
     let { faults, onact }: { faults: readonly OwnFault[]; onact: (line: string) => void } = $props();
 </script>
 
-<section class="own-faults" aria-label="Your faults">
-    Your faults:
+<section class:own-faults={faults.length > 0} aria-label="Your faults">
+    {faults.length > 0 ? 'Your faults:' : 'Click a node in the picture to kill, pause or isolate it.'}
     {#each faults as { text, repair }, i (i)}
         <span>
             {text}
@@ -28,9 +29,12 @@
         max-height: 84px;
         padding: 0 24px;
         overflow-y: auto;
-        background: var(--fault-bg);
         color: var(--ink-2);
         font-size: 14px;
+        line-height: 26px;
+    }
+    .own-faults {
+        background: var(--fault-bg);
     }
     span {
         color: var(--fault);

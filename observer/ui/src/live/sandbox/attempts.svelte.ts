@@ -40,7 +40,7 @@ function asIncident({ number, headline, shown, fromNs, toNs, conditions }: Sandb
         id: -number,
         kind: Kind.REQUEST,
         state: faults ? State.ENDED : State.DONE,
-        waiting: faults && `This account covers ${((toNs - fromNs) / 1e9).toFixed(1)} s, during which ${faults}.`,
+        waiting: faults && `During this attempt (${((toNs - fromNs) / 1e9).toFixed(1)} s), ${faults}.`,
         headline,
         atNs: fromNs,
         fromNs,
