@@ -47,8 +47,9 @@ static bool validate_field(const struct json *body, struct field field, struct b
 {
     const struct json *value = json_get(body, field.name);
     if (!value) {
-        buf_printf(why, "lacks the field \"%s\", which must hold %s", field.name,
-                   field.shape->name);
+        buf_printf(why, "lacks the field \"%s\"", field.name);
+        if (field.shape->kind != SHAPE_ANY)
+            buf_printf(why, ", which must hold %s", field.shape->name);
         return false;
     }
     const struct json *bad = find_type_mismatch(value, &field.shape);

@@ -6,6 +6,9 @@
 #include "timeline/schema/text.h"
 #include "timeline/wording/template.h"
 
+#include <ctype.h>
+#include <string.h>
+
 enum { OPERATOR_COMMAND = 3, EDITION_WITH_ACTORS = 3 };
 
 static const struct {
@@ -116,9 +119,24 @@ static void put_words(char *const *words, size_t n, struct buf *into)
     }
 }
 
+/* A client's `ask` command names the server to which the client sends the request. */
+static bool is_relayed_request(const Orrery__Command *c)
+{
+    const Orrery__Do *d = c->verb_case == ORRERY__COMMAND__VERB_DO ? c->do_ : NULL;
+    return d && d->verb && strcmp(d->verb, "ask") == 0 && d->n_words > 1 && d->words[0][0] == 'n' &&
+           isdigit((unsigned char)d->words[0][1]);
+}
+
 static bool put_verb_phrase(const struct template_input *in, const Orrery__Command *c,
                             struct buf *into)
 {
+    if (is_relayed_request(c)) {
+        template_render(in, "told {do.nodes as node} to send", into);
+        put_words(c->do_->words + 1, c->do_->n_words - 1, into);
+        buf_printf(into, " to");
+        put_words(c->do_->words, 1, into);
+        return true;
+    }
     size_t row = 0, rows = sizeof commands / sizeof commands[0];
     while (row < rows && !template_matches(in, commands[row].of))
         row++;
