@@ -145,6 +145,7 @@ struct result {
     int64_t position;
     uint64_t read;
     bool may_be_lost; /* An at-most-once worker fetched the input, whatever its setting is now. */
+    bool may_repeat;  /* An at-least-once worker fetched the input. */
 };
 
 struct worker_pipeline { /* The output records that workers produced from one input partition. */
@@ -203,6 +204,8 @@ void kafka_record_worker_input(struct kafka_check *c, const struct entry *e, con
             r->input_event = e->ordinal;
         if (r && !by->all)
             r->may_be_lost = true;
+        if (r && !by->once)
+            r->may_repeat = true;
     }
 }
 
@@ -266,7 +269,7 @@ static void check_processing_guarantee(struct kafka_check *c, const struct entry
     if (!r)
         return;
     struct finding *f = kafka_count_check(c, "results");
-    if (guarantee.once && r->position && r->position != place)
+    if (guarantee.once && !r->may_repeat && r->position && r->position != place)
         finding_refute(f, (uint64_t[]){r->read, e->ordinal}, 2,
                        "the result of record %" PRId64 " of partition %u appears twice in %s",
                        offset, partition, s->topic);

@@ -333,6 +333,7 @@ static const struct trace_handler traces[] = {
     {&kafka__led__descriptor, on_partition_leader, NULL},
     {&kafka__in_sync__descriptor, on_isr_changed, NULL},
     {&kafka__cut__descriptor, kafka_narrate_truncation, NULL},
+    {&kafka__cleaned__descriptor, kafka_narrate_cleaned, NULL},
     {&kafka__confirmed__descriptor, kafka_track_acknowledgment, NULL},
     {&kafka__topic__descriptor, kafka_track_topic, NULL},
     {&kafka__appended__descriptor, kafka_narrate_appended, NULL},

@@ -1,7 +1,7 @@
 /* The state that Kafka's narrator keeps. incidents.c describes partitions, incidents_brokers.c
- * describes elections and broker sessions, incidents_clients.c describes producers and consumers,
- * incidents_losses.c finds lost records, and incidents_status.c says what the cluster is waiting
- * for. */
+ * describes elections and broker sessions, incidents_clients.c describes producers,
+ * incidents_consumers.c describes consumers, incidents_losses.c finds lost records, and
+ * incidents_status.c says what the cluster is waiting for. */
 #ifndef ORRERY_SUBJECTS_KAFKA_INCIDENTS_H
 #define ORRERY_SUBJECTS_KAFKA_INCIDENTS_H
 
@@ -59,11 +59,13 @@ struct batch_story {
     uint32_t checksum, appended_by;
     int32_t epoch; /* The leader epoch in which the batch was appended. */
     bool consumed;
+    uint32_t unresolved;   /* The number of attempts that the broker may have appended. */
     struct event_ref sent; /* The latest attempt to send the batch. */
 };
 
 struct kafka_client_story {
     uint32_t command; /* The incident of a command that has had no effect yet. */
+    uint32_t joining; /* The incident of a command to join the group that is still waiting. */
     struct batch_story *sending;
     /* The user's records that the producer has not sent yet. `number` is 0 until the producer has
      * chosen a partition. */
@@ -80,6 +82,7 @@ struct kafka_client_story {
     uint32_t stalled;  /* The ID of the fault that explains the producer's latest failure. */
     bool skips_followers; /* The producer's latest batch did not use acks=all. */
     bool overran; /* The consumer last left its group because it exceeded its poll interval. */
+    bool revoked; /* The consumer has given up a partition since its latest assignment. */
     bool produces, consumes, uses_group, in_group;
 };
 
@@ -121,6 +124,22 @@ struct kafka_story {
 static inline bool is_offset(int64_t offset)
 {
     return offset >= 0 && offset < INT64_MAX / 2;
+}
+
+static inline struct kafka_client_story *current_client(const struct tracker *t)
+{
+    return &((struct kafka_story *)t->state)->clients[t->now.node];
+}
+
+static inline uint32_t partition_bit(uint32_t partition)
+{
+    return partition < NARRATED_PARTITIONS ? UINT32_C(1) << partition : 0;
+}
+
+static inline bool is_group_member(const struct tracker *t, uint32_t node)
+{
+    const struct kafka_client_story *c = &((const struct kafka_story *)t->state)->clients[node];
+    return node && c->in_group && c->joined_ns > t->nodes[node].started_ns;
 }
 
 /* Formats a bit mask as "partition 0", "partitions 0 and 2" or "five partitions". */
@@ -172,9 +191,13 @@ void kafka_narrate_appended(struct tracker *t, const void *trace);
 void kafka_narrate_acknowledged(struct tracker *t, const void *trace);
 void kafka_narrate_failed(struct tracker *t, const void *trace);
 void kafka_narrate_gave_up(struct tracker *t, const void *trace);
+/* Reports that an unacknowledged batch took effect, if a consumer has read it. `b` may be NULL. */
+void kafka_resolve_unknown_outcome(struct tracker *t, const struct batch_story *b);
+
 void kafka_narrate_membership_change(struct tracker *t, const void *trace);
 void kafka_narrate_assignment(struct tracker *t, const void *trace);
 void kafka_narrate_consumer_read(struct tracker *t, const void *trace);
+void kafka_narrate_cleaned(struct tracker *t, const void *trace);
 void kafka_track_revoked_partition(struct tracker *t, const void *trace);
 void kafka_narrate_consumer_began(struct tracker *t, const void *trace);
 void kafka_narrate_worker_wrote(struct tracker *t, const void *trace);

@@ -1,26 +1,13 @@
-/* Explains Kafka client incidents to the user, such as retried batches, consumer group rebalances,
- * and records that are read twice. */
+/* Explains the commands to Kafka clients, and what happens to a producer's batches. */
 #include "subjects/kafka/incidents.h"
 
-#include "cluster/units.h"
 #include "consumer.pb-c.h"
 #include "kafka.pb-c.h"
 #include "producer.pb-c.h"
 #include "timeline/sentence.h"
-#include "worker.pb-c.h"
 
 #include <ctype.h>
 #include <string.h>
-
-static struct kafka_client_story *current_client(const struct tracker *t)
-{
-    return &((struct kafka_story *)t->state)->clients[t->now.node];
-}
-
-static uint32_t partition_bit(uint32_t partition)
-{
-    return partition < NARRATED_PARTITIONS ? UINT32_C(1) << partition : 0;
-}
 
 static struct batch_story *find_batch(const struct tracker *t, const uint32_t *numbers, size_t n)
 {
@@ -57,6 +44,12 @@ static void on_command(struct tracker *t)
     struct kafka_client_story *c = current_client(t);
     struct incident *x = current_request_incident(t);
     c->command = incident_id(x);
+    if (x && strcmp(x->order.text, "join") == 0 && (c->uses_group || !c->consumes)) {
+        bool member = is_group_member(t, t->now.node);
+        c->joining = member ? 0 : x->id;
+        incident_result(x, member ? STATE(DONE) : STATE(UNFOLDING), "n%u %s", t->now.node,
+                        member ? "was already in the group" : "has not joined the group yet");
+    }
     if (!x || x->has_result ||
         (strncmp(x->order.text, "send", 4) != 0 && strcmp(x->order.text, "delete") != 0) ||
         !c->produces)
@@ -153,6 +146,7 @@ void kafka_narrate_sent(struct tracker *t, const void *trace)
     }
     b->broker = m->broker;
     b->sent = t->now;
+    b->unresolved++;
     current_client(t)->sending = b;
 }
 
@@ -280,8 +274,8 @@ static void describe_failed_write(struct tracker *t, struct incident_step *s,
 {
     struct entry input;
     if (error)
-        step_say(s, "The producer n%u got the error %s from n%u for a write to partition %u.",
-                 b->producer, error, b->broker, b->partition);
+        step_say(s, "n%u got the error %s from n%u for a write to partition %u.", b->producer,
+                 error, b->broker, b->partition);
     else if (timeline_get(t->timeline, tracker_input(t), &input) && input.head.body == BODY(LINK))
         step_say(s, "n%u's write to partition %u failed, because it had no connection to n%u.",
                  b->producer, b->partition, b->broker);
@@ -298,6 +292,7 @@ void kafka_narrate_failed(struct tracker *t, const void *trace)
     if (!b)
         return;
     current_client(t)->retrying |= partition_bit(m->partition);
+    b->unresolved -= b->unresolved && strcmp(m->why, "NOT_ENOUGH_REPLICAS") == 0;
     evidence_record(t, OP(WRITE), b->broker, b->sent.ns, false);
     bool rejected = isupper((unsigned char)*m->why); /* Kafka's error names are in capitals. */
     struct incident *x = incident_get(t, b->incident);
@@ -338,7 +333,7 @@ void kafka_narrate_failed(struct tracker *t, const void *trace)
     ARROW(t, x, b->sent.ordinal, .step = "failed");
 }
 
-static void resolve_unknown_outcome(struct tracker *t, const struct batch_story *b)
+void kafka_resolve_unknown_outcome(struct tracker *t, const struct batch_story *b)
 {
     struct incident *x = b && b->consumed ? incident_get(t, b->incident) : NULL;
     if (x && x->outcome == OUTCOME(UNKNOWN) && x->outlook.state == STATE(FAILED) && !x->effect)
@@ -364,7 +359,7 @@ void kafka_narrate_gave_up(struct tracker *t, const void *trace)
         t, both[0], OP(WRITE),
         b ? b->broker : k->partitions[m->partition % NARRATED_PARTITIONS].leader,
         tracker_ago(t, MILLISECONDS(tracker_setting(t, t->now.node, "delivery_timeout_ms"))),
-        b ? OUTCOME(UNKNOWN) : OUTCOME(FAILED));
+        b && b->unresolved ? OUTCOME(UNKNOWN) : OUTCOME(FAILED));
     request_explain(both[0], isupper((unsigned char)*m->why)
                                  ? PHRASE("the last error was %s", m->why)
                                  : "no acknowledgment arrived within the delivery timeout");
@@ -379,230 +374,10 @@ void kafka_narrate_gave_up(struct tracker *t, const void *trace)
     if (!both[0])
         return;
     step_append(step_add_event(both[0], "gave up", t->now), "%s",
-                b ? "The producer cannot tell whether the write took effect."
-                  : "The batch had never been sent.");
+                !b              ? "The batch had never been sent."
+                : b->unresolved ? "The producer cannot tell whether the write took effect."
+                                : "Every attempt was rejected, so the write did not take effect.");
     incident_result(both[0], STATE(FAILED), "n%u gave up on a write after %s", t->now.node,
                     DURATION(incident_age(t, both[0])));
-    resolve_unknown_outcome(t, b);
-}
-
-/* Returns the node of a built-in client, whose client ID is its node's name. Returns 0 for other
- * clients. */
-static uint32_t parse_client_node_id(const char *client_id)
-{
-    uint32_t node = 0;
-    return node_parse(client_id, &node) && node_bit(node) ? node : 0;
-}
-
-/* A consumer that is too slow leaves and rejoins endlessly, so one incident covers all of that.
- * Returns false if the member had another reason to leave. */
-static bool describe_poll_overrun(struct tracker *t, uint32_t member)
-{
-    struct kafka_story *k = t->state;
-    uint64_t limit_ms = tracker_setting(t, member, "max_poll_interval_ms");
-    if (t->in_task || k->clients[member].command ||
-        tracker_setting(t, member, "record_ms_max") <= limit_ms || !limit_ms)
-        return false;
-    struct incident *x = incident_get(t, k->overruns),
-                    *changes[] = {cause_of_setting(t, member, "max_poll_interval_ms"),
-                                  cause_of_setting(t, member, "record_ms_max")};
-    for (size_t i = 0; i < 2; i++)
-        x = incident_id(changes[i]) > incident_id(x) ? changes[i] : x;
-    x = x ? x : incident_open(t, KIND(PROTOCOL), "Rebalance");
-    k->overruns = k->rebalance = x->id;
-    k->rebalancing = true;
-    k->clients[member].in_group = false;
-    struct incident_step *s = step_add_reaction(x, "overran", t->now);
-    s->about |= node_bit(member);
-    s->major = true;
-    step_say(s,
-             "%s left the group %s, because processing a record took longer than "
-             "max_poll_interval_ms (%s).",
-             NAMES(t, s->about), TIMES(s->count), DURATION(MILLISECONDS(limit_ms)));
-    incident_result(x, STATE(DETECTED), "%s exceeded the poll interval %s", NAMES(t, s->about),
-                    TIMES(s->count));
-    return true;
-}
-
-void kafka_narrate_membership_change(struct tracker *t, const void *trace)
-{
-    const Kafka__Member *m = trace;
-    struct kafka_story *k = t->state;
-    uint32_t member = parse_client_node_id(m->client);
-    struct kafka_client_story *c = &k->clients[member];
-    bool expired = m->what == KAFKA__MEMBER__WHAT__EXPIRED,
-         joined = m->what == KAFKA__MEMBER__WHAT__JOINED;
-    /* Ignore a join by an existing member during a rebalance, because every member has to rejoin
-     * then. */
-    if (joined && member && c->in_group && c->joined_ns > t->nodes[member].started_ns &&
-        k->rebalancing)
-        return;
-    bool returns = joined && c->overran;
-    c->overran = m->what == KAFKA__MEMBER__WHAT__LEFT && describe_poll_overrun(t, member);
-    if (c->overran)
-        return;
-    struct incident *change = cause_of_setting(t, member, NULL);
-    struct incident *x =
-        expired ? cause_of_no_reply(t, t->now.node, node_bit(member), tracker_ago(t, m->silent_ns))
-                : incident_get(t, returns && !c->command ? k->overruns : c->command);
-    if (!x && joined)
-        x = find_reconnecting_repair(t, member, node_bit(t->now.node), c->joined_ns);
-    if (!x && change && incident_age(t, change) < MILLISECONDS(AFTERMATH_MS))
-        x = change;
-    if (!x && k->rebalancing)
-        x = incident_get(t, k->rebalance);
-    if (!x) {
-        x = incident_open(t, KIND(PROTOCOL), "Rebalance");
-        x->background = !expired;
-    }
-    c->command = 0;
-    c->uses_group = true;
-    c->in_group = joined;
-    c->joined_ns = joined ? t->now.ns : c->joined_ns;
-    k->rebalance = x->id;
-    k->rebalancing = true;
-    const char *key = expired ? "expired" : joined ? "joined" : "left";
-    struct incident_step *s = step_add_reaction(x, key, t->now);
-    s->about |= node_bit(member);
-    struct phrase who =
-        member ? phrase_names(t->timeline, s->about) : phrase_untrusted(bytes_str(m->client), 32);
-    if (expired && m->silent_ns < MILLISECONDS(tracker_setting(t, member, "session_timeout_ms")))
-        step_say(s, "The group coordinator on n%u removed %s for not rejoining in time.",
-                 t->now.node, who.text);
-    else if (expired)
-        step_say(
-            s,
-            "The group coordinator on n%u removed %s from the group %s after the last heartbeat.",
-            t->now.node, who.text, DURATION(m->silent_ns));
-    else
-        step_say(s, "%s %s the consumer group.", who.text, key);
-    ARROW(t, x, t->links[member][t->now.node].heard.ordinal, .step = key);
-    if (x->kind == KIND(PROTOCOL) && x->id != k->overruns)
-        incident_result(x, STATE(DONE), "%s %s the consumer group", who.text,
-                        joined ? "joined" : "left");
-}
-
-void kafka_narrate_assignment(struct tracker *t, const void *trace)
-{
-    const Kafka__Plan *m = trace;
-    struct kafka_story *k = t->state;
-    struct incident *x = incident_get(t, k->rebalance);
-    const struct incident_step *known = x ? step_find(x, "assigned") : NULL;
-    bool continues = !k->rebalancing && known && known->total == (uint64_t)m->generation;
-    if (!x || (!k->rebalancing && !continues))
-        return;
-    struct incident_step *s =
-        continues ? step_add_reaction(x, "assigned", t->now) : step_replace(x, "assigned", t->now);
-    k->rebalancing = false;
-    k->clients[parse_client_node_id(m->client)].in_group = true;
-    s->total = (uint64_t)m->generation;
-    s->about |= m->n_partitions ? node_bit(parse_client_node_id(m->client)) : 0;
-    step_say(s, "The group rebalanced%s.",
-             s->about ? PHRASE(", and partitions were assigned to %s", NAMES(t, s->about)) : "");
-    if (x->kind != KIND(PROTOCOL) && x->id != k->overruns)
-        incident_result(x, x->kind == KIND(REQUEST) ? STATE(DONE) : STATE(RECOVERED),
-                        "The group rebalanced after %s", DURATION(incident_age(t, x)));
-}
-
-static int64_t *processed_offset_slot(const struct tracker *t, uint32_t partition)
-{
-    struct kafka_story *k = t->state;
-    return current_client(t)->uses_group ? &k->group_processed[partition]
-                                         : &current_client(t)->processed[partition];
-}
-
-void kafka_narrate_consumer_read(struct tracker *t, const void *trace)
-{
-    const Consumer__Read *m = trace;
-    struct kafka_story *k = t->state;
-    uint32_t node = t->now.node;
-    if (m->partition >= NARRATED_PARTITIONS || m->offset < 0 || m->offset == INT64_MAX)
-        return;
-    *processed_offset_slot(t, m->partition) = m->offset + 1;
-    for (struct batch_story *b = k->batches; b < k->batches + NARRATED_BATCHES; b++)
-        if (b->offset == m->offset && b->partition == m->partition &&
-            b->epoch == k->partitions[m->partition].epoch) {
-            b->consumed = true;
-            resolve_unknown_outcome(t, b);
-        }
-    const struct tracked_link *link = &t->links[k->partitions[m->partition].leader][node];
-    bool repaired = t->nodes[node].paused.repair == t->latest || link->cut.repair == t->latest;
-    struct incident *x = repaired ? incident_get(t, t->latest) : NULL;
-    if (!x || step_find(x, "read"))
-        return;
-    struct incident_step *s = step_add_reaction(x, "read", t->now);
-    s->minor = true;
-    step_say(s, "n%u continued reading partition %u and finished processing offset %" PRId64 ".",
-             node, m->partition, m->offset);
-    struct entry response;
-    struct display_style style = {0};
-    if (timeline_get(t->timeline, link->heard.ordinal, &response))
-        timeline_message_style(t->timeline, &response, &style);
-    if (style.category == CATEGORY_DATA)
-        ARROW(t, x, link->heard.ordinal, .step = "read");
-    if (!x->has_result)
-        incident_result(x, STATE(RECOVERED), "n%u finished its next record %s after the repair",
-                        node, DURATION(incident_age(t, x)));
-}
-
-void kafka_narrate_worker_wrote(struct tracker *t, const void *trace)
-{
-    const Worker__Wrote *m = trace;
-    int64_t last = m->n_offsets ? m->offsets[m->n_offsets - 1] : -1;
-    if (m->partition < NARRATED_PARTITIONS && last >= 0 && last < INT64_MAX)
-        *processed_offset_slot(t, m->partition) = last + 1;
-}
-
-static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_t offset,
-                                   bool committed)
-{
-    const struct kafka_story *k = t->state;
-    struct kafka_client_story *c = current_client(t);
-    struct incident *x =
-        incident_get(t, c->uses_group ? k->rebalance : t->nodes[t->now.node].down.repair);
-    c->consumes = true;
-    c->uses |= partition_bit(partition);
-    if (!x || partition >= NARRATED_PARTITIONS || offset < 0 || current_request_incident(t) ||
-        x->id < t->latest)
-        return;
-    int64_t reached = *processed_offset_slot(t, partition);
-    const struct incident_step *known = step_find(x, "resumed");
-    /* Describe only one partition, preferably one in which records are repeated or skipped. */
-    if ((!reached && x->kind == KIND(PROTOCOL)) || (known && (known->total || reached == offset)))
-        return;
-    struct incident_step *s = step_replace(x, "resumed", t->now);
-    s->total = reached != offset;
-    s->major = s->reaction = true;
-    step_say(
-        s, "n%u resumed partition %u at %s %" PRId64 "%s.", t->now.node, partition,
-        committed ? "the committed offset," : "offset", offset,
-        offset < reached
-            ? PHRASE(", so it processes the records up to offset %" PRId64 " again", reached - 1)
-        : offset > reached ? PHRASE(", although processing had stopped at offset %" PRId64, reached)
-        : reached          ? ", exactly where processing had stopped"
-                           : "");
-    if (!committed && offset < reached)
-        step_append(s, "It had no committed offset to resume from.");
-    ARROW(t, x, tracker_input(t), .step = "resumed");
-    if (!x->has_result)
-        incident_result(x, STATE(RECOVERED), "n%u resumed reading after %s", t->now.node,
-                        DURATION(incident_age(t, x)));
-}
-
-void kafka_track_revoked_partition(struct tracker *t, const void *trace)
-{
-    const Consumer__GaveBack *m = trace;
-    current_client(t)->uses &= ~partition_bit(m->partition);
-}
-
-void kafka_narrate_consumer_began(struct tracker *t, const void *trace)
-{
-    const Consumer__Began *m = trace;
-    describe_resume_offset(t, m->partition, m->offset, m->bookmark);
-}
-
-void kafka_narrate_worker_began(struct tracker *t, const void *trace)
-{
-    const Worker__Began *m = trace;
-    describe_resume_offset(t, m->partition, m->offset, m->bookmark);
+    kafka_resolve_unknown_outcome(t, b);
 }

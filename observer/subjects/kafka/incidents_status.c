@@ -18,6 +18,7 @@ struct health {
     struct problem lagging; /* A replica is out of sync, but it can reach the leader. */
     struct problem absent;  /* A replica is out of sync and cannot reach the leader. */
     node_set silent;        /* The brokers whose sessions have expired or will expire. */
+    node_set producers;     /* The producers that are running. */
     node_set hasty;         /* The producers that do not use acks=all. */
     uint64_t unreached;     /* The partitions whose leaders no producer can reach. */
     bool leader_suffices;   /* No producer uses acks=all. */
@@ -55,6 +56,7 @@ static void survey_producers(const struct tracker *t, struct health *h)
                         k->partitions[i].claimants & tracker_reachable(t, node) &
                             ~node_bit(k->partitions[i].leader));
     }
+    h->producers = producers;
     h->leader_suffices = producers && h->hasty == producers;
     h->unreached = producers ? kafka_partitions_led_by(k, t->members & ~reached) : 0;
 }
@@ -162,11 +164,14 @@ static bool claim_partitions(const struct tracker *t, const struct incident *x,
            "fewer replicas are in sync than min_insync_replicas requires", .scope = acks);
     bool healthy = !o->n_claims;
     WRITES(BLOCKED, h->unreached, "no producer can reach the leader");
-    WRITES(WORKS, UINT64_MAX,
-           healthy && t->in_lab_sandbox && set_size(t->members) == 1 ? "the broker is running"
-           : healthy ? "every partition has a leader"
-                     : CLAUSE("%s %s a leader", PARTITIONS(left),
-                              left & (left - 1) ? "each have" : "has"));
+    if (healthy && t->in_lab_sandbox && set_size(t->members) == 1)
+        WRITES(WORKS, h->producers ? UINT64_MAX : 0, "the broker is running",
+               .scope = PHRASE("from %s", NAMES(t, h->producers)));
+    else
+        WRITES(WORKS, UINT64_MAX,
+               healthy ? "every partition has a leader"
+                       : CLAUSE("%s %s a leader", PARTITIONS(left),
+                                left & (left - 1) ? "each have" : "has"));
 #undef WRITES
     if (h->exposed.brokers)
         outlook_append(o,
@@ -326,8 +331,12 @@ static void describe_lost_clients(const struct tracker *t, const struct incident
         outlook_append(o, "%s cannot write.", NAMES(t, writers));
     if (readers)
         outlook_append(o, "%s %s not reading.", NAMES(t, readers), agree(readers, "is", "are"));
-    if ((own & readers) && !(own & t->members) && t->in_lab_sandbox)
-        outlook_append(o, "Unread records wait in the log, because no other node takes over.");
+    if ((own & readers) && !(own & t->members) &&
+        tracker_setting(t, set_next(t->members, 0), "cleanup_policy"))
+        outlook_append(o, "The log cleaner keeps running, so it can remove unread records.");
+    else if ((own & readers) && !(own & t->members) && t->in_lab_sandbox)
+        outlook_append(o, "No other node takes over, because this lab assigns partitions without a "
+                          "consumer group.");
     else if (own & readers)
         outlook_append(o, "Without a consumer group, no broker expects heartbeats, and no other "
                           "consumer takes over.");
@@ -336,6 +345,29 @@ static void describe_lost_clients(const struct tracker *t, const struct incident
     if (o->state != STATE(UNFOLDING) && o->state != STATE(BLOCKED) &&
         (own & (members | readers | (writers & tracker_running(t)))))
         o->state = members ? STATE(UNFOLDING) : STATE(BLOCKED);
+}
+
+/* Says what keeps running consumers out of their group. A lab's group has only one broker. */
+static void describe_outsiders(const struct tracker *t, struct outlook *o)
+{
+    const struct kafka_story *k = t->state;
+    uint32_t broker = set_next(t->members, 0);
+    node_set cut_off = 0, slow = 0;
+    FOR_NODES (node, tracker_running(t) & ~t->members) {
+        uint64_t round_trip = t->links[node][broker].delay_ns + t->links[broker][node].delay_ns;
+        if (!k->clients[node].uses_group)
+            continue;
+        if (!set_has(tracker_reachable(t, node), broker))
+            cut_off |= k->clients[node].in_group ? 0 : node_bit(node);
+        else if (round_trip &&
+                 round_trip >= MILLISECONDS(tracker_setting(t, node, "session_timeout_ms")))
+            slow |= node_bit(node);
+    }
+    if (cut_off)
+        outlook_append(o, "%s cannot reach the coordinator to rejoin.", NAMES(t, cut_off));
+    if (slow)
+        outlook_append(o, "For %s, one round trip to the coordinator uses up the session timeout.",
+                       NAMES(t, slow));
 }
 
 /* In a lab's sandbox, the cluster works only if records are both produced and consumed. */
@@ -378,6 +410,7 @@ static void describe_consumption(const struct tracker *t, struct outlook *o)
     } else if (readers) {
         outlook_append(o, "%s can reach the broker to fetch records.", NAMES(t, readers));
     }
+    describe_outsiders(t, o);
     if ((lost || idle) && outlook_works(o))
         o->state = STATE(DEGRADED);
 }

@@ -105,6 +105,9 @@ static void on_record_read(struct key_history *w, const Consumer__Read *m, uint6
         return; /* Ignore a record that was sent before the measured interval. */
     w->sent[i].read = true;
     w->swapped = w->swapped || i + 1 < w->newest;
+    /* An older record that is waiting in another partition has been overtaken already. */
+    for (uint32_t older = 0; older < i && !w->swapped; older++)
+        w->swapped = !w->sent[older].read && w->sent[older].partition != m->partition;
     w->newest = i + 1 > w->newest ? i + 1 : w->newest;
     w->read_value = nonzero_hash(m->value);
     w->read_at = ordinal;

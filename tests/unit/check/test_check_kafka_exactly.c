@@ -125,6 +125,17 @@ static void duplicates_and_losses_are_checked_against_the_guarantee(void **state
     }
 }
 
+static void a_stronger_guarantee_does_not_apply_to_earlier_records(void **state)
+{
+    (void)state;
+    struct tale t = start_cluster("at-least-once");
+    consume_input(&t, 0);
+    start_node(&t, WORKER, "worker", "processing_guarantee", "exactly-once");
+    read_result(&t, 0, "0/0");
+    read_result(&t, 1, "0/0");
+    end(&t, "results", VERDICT_PROVEN);
+}
+
 static void read_committed_consumers_must_see_only_committed_records(void **state)
 {
     enum { RIGHT, ABORTED, TOO_EARLY, CASES };
@@ -202,6 +213,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(one_result_per_input_record_passes),
         cmocka_unit_test(duplicates_and_losses_are_checked_against_the_guarantee),
+        cmocka_unit_test(a_stronger_guarantee_does_not_apply_to_earlier_records),
         cmocka_unit_test(read_committed_consumers_must_see_only_committed_records),
         cmocka_unit_test(a_fenced_producer_must_not_write),
         cmocka_unit_test(external_workers_are_checked_from_the_log),
