@@ -329,7 +329,7 @@ controls:
 
 sandbox:
   intro: A consumer group shares three partitions. Change its members, and watch which partitions stop while the group rebalances.
-  hint: Each attempt forms a new group with your settings.
+  hint: Click a node to break it. Each attempt forms a new group with your settings.
   explains_faults: true
   # The request timeouts are longer than a round trip over a slow link.
   groups:
@@ -374,6 +374,9 @@ sandbox:
       - {as: joins, measure: "count event='kafka.Member client=n3 what=JOINED'"}
       - {as: starts, measure: "count event='consumer.Began node=n3'"}
       - {as: evictions, measure: "count event='kafka.Member what=EXPIRED'"}
+      - {as: evicted1, measure: "count event='kafka.Member client=n1 what=EXPIRED'"}
+      - {as: evicted2, measure: "count event='kafka.Member client=n2 what=EXPIRED'"}
+      - {as: evicted3, measure: "count event='kafka.Member client=n3 what=EXPIRED'"}
       - {as: reads, measure: "count event='consumer.Read'", from: cause}
   actions:
     - name: add
@@ -394,21 +397,23 @@ sandbox:
         - {until: [{event: consumer.GaveBack, after: joined, as: revoked, catch: "giver = node"}], wait_ms: 500, within_ms: 500, optional: true}
       row: "Add C3: {strategy}"
       found:
-        - {if: "{takeover} > 0 ms and {disturbed} = 0", say: "The rebalance paused {paused|partition|partitions}, and C3 took over after {takeover}"}
-        - {if: "{takeover} > 0 ms", say: "Consumer 3 got a partition after {takeover}"}
+        - {if: "{takeover} > 0 ms and {disturbed} = 0", say: "The rebalance paused {paused|partition|partitions}, and consumer 3 was reading after {takeover}"}
+        - {if: "{takeover} > 0 ms", say: "Consumer 3 started reading after {takeover}"}
         - {if: "{joins} = 0", say: Consumer 3 could not join the group}
         - Consumer 3 did not get a partition in time
       tell:
         - {of: cause, at: cause, if: "{joins} = 0", say: "You added consumer 3, but the [coordinator] did not admit it within 3 seconds. Both must be running and able to reach each other."}
         - {of: cause, at: cause, if: "{joins} > 0 and {strategy} = 1", say: "Consumer 3 sent a JoinGroup request, which led to an [eager] rebalance."}
         - {of: cause, at: cause, if: "{joins} > 0 and {strategy} = 2", say: "Consumer 3 sent a JoinGroup request, which led to a [cooperative] rebalance."}
-        - {of: revoked, at: revoked, if: "{giver} > 0 and {disturbed} = 0 and {strategy} = 1", say: "The others learned of it from their [heartbeat] responses, gave up all their partitions and rejoined."}
-        - {of: revoked, at: revoked, if: "{giver} > 0 and {disturbed} = 0 and {strategy} = 2", say: "The others learned of it from their [heartbeat] responses and rejoined. Then {giver} gave up only partition {revoked.partition}."}
-        - {of: revoked, at: revoked, if: "{giver} > 0 and {disturbed} = 1", say: "After {revoked - cause}, {giver} gave up partition {revoked.partition}. The [coordinator] waits for every member to rejoin, so the slowest one sets the pace."}
-        - {of: evictions, at: removal, if: "{evictions} > 0", say: "The coordinator removed a member that had not responded in time."}
-        - {of: resumed, at: resumed, if: "{takeover} > 0 ms and {strategy} = 1", say: "The group reassigned every partition, and a SyncGroup response gave partition {resumed.partition} to consumer 3."}
+        - {of: revoked, at: revoked, if: "{giver} > 0 and {disturbed} = 0 and {strategy} = 1", say: "A [heartbeat] response told the other members to rejoin, so they gave up all their partitions. The first one stopped reading after {revoked - cause}."}
+        - {of: revoked, at: revoked, if: "{giver} > 0 and {disturbed} = 0 and {strategy} = 2", say: "A [heartbeat] response told the other members to rejoin. After {revoked - cause}, {giver} gave up only partition {revoked.partition}."}
+        - {of: revoked, at: revoked, if: "{giver} > 0 and {disturbed} = 1 and {evictions} = 0", say: "After {revoked - cause}, {giver} stopped reading partition {revoked.partition}. The [coordinator] waits for every member to rejoin, so the slowest one sets the pace."}
+        - {of: evicted1, at: coordinator, if: "{evicted1} > 0", say: "The coordinator removed consumer 1, which had not responded in time."}
+        - {of: evicted2, at: coordinator, if: "{evicted2} > 0", say: "The coordinator removed consumer 2, which had not responded in time."}
+        - {of: evicted3, at: coordinator, if: "{evicted3} > 0", say: "The coordinator removed consumer 3, which had not responded in time."}
+        - {of: resumed, at: resumed, if: "{takeover} > 0 ms and {strategy} = 1 and {disturbed} = 0", say: "The group reassigned every partition, and a SyncGroup response gave partition {resumed.partition} to consumer 3."}
         - {of: resumed, at: resumed, if: "{takeover} > 0 ms and {strategy} = 2 and {disturbed} = 0", say: "Consumer 3 got that partition only after a second round of JoinGroup and SyncGroup requests."}
-        - {of: resumed, at: resumed, if: "{takeover} > 0 ms and {strategy} = 2 and {disturbed} = 1", say: "A SyncGroup response gave partition {resumed.partition} to consumer 3."}
+        - {of: resumed, at: resumed, if: "{takeover} > 0 ms and {disturbed} = 1", say: "Consumer 3 received its assignment in a SyncGroup response, and it began to read."}
         - {of: cause, at: lag, if: "{starts} = 0", say: "When the attempt ended, consumer 3 was still not reading. The group had processed {reads|record|records} in that time."}
     - name: crash
       label: Crash C3
@@ -432,7 +437,8 @@ sandbox:
         - {as: takeover, measure: between a=cause b=resumed}
         - {as: heirs, measure: "count event='consumer.Began partition=$orphan'", from: cause}
         - {as: removals, measure: "count event='kafka.Member client=n3 what=EXPIRED'"}
-        - {as: evictions, measure: "count event='kafka.Member client!=n3 what=EXPIRED'"}
+        - {as: evicted1, measure: "count event='kafka.Member client=n1 what=EXPIRED'"}
+        - {as: evicted2, measure: "count event='kafka.Member client=n2 what=EXPIRED'"}
       restore: {do: restart n3, until: [{event: start node=n3}]}
       row: "Crash C3: {strategy}, {timeout}"
       found:
@@ -442,9 +448,10 @@ sandbox:
         - Consumer 3 crashed before it got a partition in the new group
       tell:
         - {of: cause, at: cause, show: [repeats], say: "Consumer 3 crashed, so it can no longer send [heartbeats]."}
-        - {of: cause, at: lag, if: "{removals} = 0", say: "The [coordinator] did not remove it during this attempt. Only a member's session can expire, and only while the broker is running."}
-        - {of: removed, at: revoked, if: "{coordinator} > 0", say: "The coordinator removed it after {removed.silent_ns} of silence. A shorter [session timeout] risks removing a consumer that is only slow."}
-        - {of: evictions, at: removal, if: "{evictions} > 0", say: "The coordinator also removed another member that had not responded in time."}
+        - {of: cause, at: lag, if: "{removals} = 0", say: "The [coordinator] did not remove consumer 3 during this attempt. Only a member's session can expire, and only while the broker is running."}
+        - {of: removed, at: revoked, if: "{coordinator} > 0", say: "The coordinator removed consumer 3 after {removed.silent_ns} of silence. A shorter [session timeout] risks removing a consumer that is only slow."}
+        - {of: evicted1, at: coordinator, if: "{evicted1} > 0", say: "The coordinator removed consumer 1, which had not responded in time."}
+        - {of: evicted2, at: coordinator, if: "{evicted2} > 0", say: "The coordinator removed consumer 2, which had not responded in time."}
         - {of: removed, at: lag, if: "{coordinator} > 0 and {heirs} = 0", say: "No other consumer completed the [rebalance] in the next 5 seconds."}
         - {of: resumed, at: resumed, if: "{heir} > 0 and {paused} > 1", say: "The [rebalance] also paused other partitions. Then {heir} resumed at offset {resumed.offset}, repeating any uncommitted work."}
         - {of: resumed, at: resumed, if: "{heir} > 0 and {paused} = 1", say: "After the [rebalance], {heir} resumed at offset {resumed.offset}, repeating any uncommitted work."}

@@ -332,7 +332,7 @@ controls:
 
 sandbox:
   intro: A worker reads an order, writes a bill and saves its offset. Choose a processing guarantee and a crash point, and then count the bills.
-  hint: The consumer uses read_committed. The producer and the worker restart before each order.
+  hint: Click a node to break it. Each order resets the counts and restarts the producer and the worker.
   explains_faults: true
   # The request timeouts are longer than a round trip over a slow link.
   groups:
@@ -401,8 +401,8 @@ sandbox:
         - {as: aborts, measure: "count event='kafka.Marker topic=bills committed=false'"}
         - {as: bills, measure: "count event='consumer.Read key=0/$position'"}
       row:
-        - {if: "{orders} = 0", say: Order not stored in time}
-        - {if: "{reads} = 0", say: Order not read in time}
+        - {if: "{orders} = 0", say: "{guarantee}, order not stored"}
+        - {if: "{reads} = 0", say: "{guarantee}, order not read"}
         - {if: "{crashes} = 0", say: "{guarantee}"}
         - {if: "{crash} = 1", say: "{guarantee}"}
         - {if: "{crash} = 2", say: "{guarantee}, crash before billing"}
@@ -434,9 +434,10 @@ sandbox:
         - {of: placed, at: committed, if: "{reads} > 0 and {bills} = 0", say: "The consumer has received no bill for this order."}
         - {of: bills, at: committed, if: "{bills} > 0 and {bills} = {written}", say: "The consumer received {bills|bill|bills} for this order."}
         - {of: bills, at: committed, if: "{bills} > 0 and {bills} < {written}", say: "The [read_committed] consumer received only {bills} of the {written} bills in the log."}
+        - {of: bills, at: committed, if: "{bills} > 0 and {guarantee} = 3", say: "The consumer had to wait for the COMMIT marker, so the bill arrived {billed - placed} after the order."}
   results:
-    - {title: Bills received, say: [{if: "{bills} > 0", say: "{bills}"}, {if: "{written} = 0 and {restart_offset} > {position}", say: "{bills}"}, unfinished]}
-    - {title: From order to bill, say: [{if: "{bills} > 0", say: "{billed - placed}"}]}
+    - {title: Bills received, say: [{if: "{bills} > 0", say: "{bills}"}, {if: "{written} = 0 and {restart_offset} > {position}", say: "{bills}"}, none in time]}
+    - {title: Time to first bill, say: [{if: "{bills} > 0", say: "{billed - placed}"}]}
   experiments:
     - {goal: Crash the worker so that the order is billed twice., reached: "{bills} = 2", show_me: crash=after}
     - {goal: Crash the worker so that the order is never billed., reached: "{bills} = 0 and {restart_offset} > {position}", show_me: guarantee=at-most-once crash=before}

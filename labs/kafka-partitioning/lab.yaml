@@ -296,8 +296,8 @@ controls:
   - {kind: resume, title: Resume}
 
 sandbox:
-  intro: A producer sends records with three keys (hall, porch and attic) to three partitions. Choose how it picks a partition, and see what that does to speed and order.
-  hint: Each record takes 50 to 250 ms to process. Click a node to break it.
+  intro: A producer has sent six records with three keys (hall, porch and attic) to three partitions. Choose how it picks a partition, send more records, and see what that does to speed and order.
+  hint: Click a node to break it. Each record takes 50 to 250 ms to process.
   explains_faults: true
   # The request timeouts are longer than a round trip over a slow link.
   groups:
@@ -352,10 +352,11 @@ sandbox:
         - {as: unread2, measure: unread partition=2}
       found:
         - {if: "{stored} < 18", say: "The broker had stored {stored} of the 18 records when the attempt ended"}
-        - {if: "{unread} > 0", say: "{unread|record is|records are} still waiting to be processed"}
+        - {if: "{unread} > 0", say: "The consumers have not processed {unread} of the 18 new records"}
         - {if: "{reordered} > 0", say: "The load was even, but {reordered|key was|keys were} processed out of order"}
+        - {if: "{load} = 18", say: One consumer had to process all 18 records}
         - {if: "{load} >= 12", say: "One consumer had to process {load} of the {created} records"}
-        - Every key was processed in order
+        - The records for each key were processed in order
       tell:
         - {of: first, at: producer, if: "{created} > 0 and {partitioner} = 1", say: "The [partitioner] hashed each [key], so records with the same key got the same partition."}
         - {of: first, at: producer, if: "{created} > 0 and {partitioner} = 2", say: "The [round-robin] partitioner ignored the keys and used the partitions in turn."}
@@ -367,9 +368,10 @@ sandbox:
         - {of: first, at: consumer-2, if: "{stored} >= 18 and {unread1} > 0", say: "Consumer 2 still had {unread1|new record|new records} to process. No other consumer reads partition 1."}
         - {of: first, at: consumer-3, if: "{stored} >= 18 and {unread2} > 0", say: "Consumer 3 still had {unread2|new record|new records} to process. No other consumer reads partition 2."}
         - {of: last, at: consumer, if: "{unread} = 0 and {load} > 0", say: "The last to finish was {slowest}, which fetched and processed {load|record|records} in {time}."}
+        - {of: last, at: consumer, if: "{unread} = 0 and {load} >= 12 and {hot} > 50", say: "The key “hall” is a [hot key]. The other consumers could not help, because all of its records were in one partition."}
         - {of: first, at: order, if: "{stored} > 0 and {partitioner} = 1 and {reordered} = 0", say: "Each key had only one consumer, so its records stayed in order."}
         - {of: first, at: order, if: "{stored} > 0 and {unread} = 0 and {partitioner} = 2 and {reordered} = 0", say: "No record overtook another with the same key, but that was luck."}
-        - {of: first, at: order, if: "{reordered} > 0 and {partitioner} = 2", say: "Several consumers worked on the same key, so newer records overtook older ones."}
+        - {of: first, at: order, if: "{reordered} > 0 and {partitioner} = 2", say: "Records with the same key went to different consumers, so newer records overtook older ones."}
   results:
     - {title: Time to finish, better: lower, say: [{if: "{unread} = 0 and {time} > 0 ms", say: "{time}"}, unfinished]}
     - {title: Keys out of order, better: lower, say: "{reordered}"}

@@ -257,7 +257,7 @@ controls:
 
 sandbox:
   intro: In each attempt, the producer adds soup to a price list, deletes it while the consumer is offline, and updates other prices for four seconds. Choose how long the broker keeps the tombstone.
-  hint: By default, Kafka keeps tombstones for a day.
+  hint: Click a node to break it. Kafka keeps tombstones for delete.retention.ms, which defaults to a day.
   explains_faults: true
   # The request timeouts are longer than a round trip over a slow link.
   groups:
@@ -305,7 +305,7 @@ sandbox:
         - {as: reads, measure: "count event='consumer.Read offset>=$tombstone'"}
         - {as: seen, measure: "count event='consumer.Read offset=$tombstone'"}
         - {as: freed, measure: "count event='kafka.Cleaned why=DELETED offset=$tombstone'"}
-      row: "Keep {retention}, offline {offline}"
+      row: "Kept for {retention}, offline for {offline}"
       found:
         - {if: "{reads} = 0 and {freed} > 0", say: The tombstone expired before the consumer could read it}
         - {if: "{reads} = 0", say: The tombstone is still waiting for the consumer}
@@ -321,11 +321,12 @@ sandbox:
         - {of: returned, at: table, if: "{seen} > 0", say: "The consumer read the tombstone after {returned - deleted}, so its table has no soup."}
         - {of: freed, at: race, if: "{freed} > 0", say: "A later pass of the cleaner removed the tombstone. Removed records leave gaps in the [offsets]."}
         - {of: deleted, at: race, if: "{freed} = 0", say: "When the attempt ended, the cleaner had not yet removed the tombstone."}
-        - {of: returned, at: mistakes, if: "{reads} > 0 and {seen} = 0", say: "The consumer continued at offset {returned.offset} after {returned - deleted}, so nothing told it about the deletion."}
+        - {of: returned, at: mistakes, if: "{reads} > 0 and {seen} = 0", say: "The consumer resumed at offset {returned.offset} after {returned - deleted}, so nothing told it about the deletion."}
+        - {of: returned, at: table, if: "{reads} > 0 and {seen} = 0", say: "A tombstone must stay in the log for longer than any consumer is offline."}
         - {of: deleted, at: table, if: "{reads} = 0", say: "The consumer was due back after {offline}, but it has not read the tombstone or any later record."}
   results:
-    - {title: Deletion, better: higher, value: "{seen}", say: [{if: "{seen} > 0", say: seen}, {if: "{freed} > 0", say: missed}, not seen yet]}
-    - {title: Tombstone after 4 s, better: higher, value: "{freed}", say: [{if: "{freed} = 0", say: kept}, {if: "{freed} > 0", say: removed}, not written]}
+    - {title: Deletion, better: higher, value: "{seen}", say: [{if: "{seen} > 0", say: seen}, {if: "{freed} > 0", say: missed}, not seen in time]}
+    - {title: Tombstone, better: higher, value: "{freed}", say: [{if: "{freed} = 0", say: kept}, {if: "{freed} > 0", say: removed}, not written]}
   experiments:
     - {goal: Make the consumer miss the deletion., reached: "{seen} = 0", show_me: delete}
     - {goal: Make the consumer see the deletion after 3 seconds offline., reached: "{seen} = 1 and {offline} = 3", show_me: retention=6000}

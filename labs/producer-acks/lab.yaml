@@ -285,7 +285,7 @@ controls:
 
 sandbox:
   intro: A producer sends three records to a partition with three replicas. Choose how many replicas it waits for, and then crash the leader or the followers.
-  hint: Click a broker to break it. Brokers 4 and 5 hold no replica.
+  hint: Click a node to break it. Brokers 4 and 5 only take part in the controller quorum.
   explains_faults: true
   # The request timeouts are longer than a round trip over a slow link.
   groups:
@@ -329,7 +329,7 @@ sandbox:
       label: Send, then crash the leader
       steps:
         - {if: "{disturbed} = 1", until: [{event: wake, as: sent}], within_ms: 3600, waits_for: any node to run} # The next command may be left out.
-        - do: do n6 send k$attempt A k$attempt B k$attempt C
+        - do: do n6 send k$attempt A$attempt k$attempt B$attempt k$attempt C$attempt
           until:
             - {event: operator, as: sent}
             - {event: kafka.Appended topic=notes follower=false, catch: ["epoch = leader_epoch", "base = offset"]}
@@ -374,13 +374,15 @@ sandbox:
         - {of: sent, at: isr, if: "{accepted} >= 3 and {acks} > 1 and {acknowledged} < 3", say: "With acks=all, a write waits for every [in-sync replica], even a slow or unreachable one."}
         - {of: sent, at: producer, if: "{accepted} >= 3 and {acks} = 0", say: "The producer discarded its copies without waiting for an [acknowledgment]."}
         - {of: sent, at: producer, if: "{acknowledged} >= 3 and {acks} = 1", say: "The leader replied without waiting for the [followers]. A write took {latency} on average."}
-        - {of: sent, at: producer, if: "{acknowledged} >= 3 and {acks} > 1", say: "The leader replied once every [in-sync replica] had the record. A write took {latency} on average."}
-        - {of: crashed, if: "{crashed - sent} >= 0 ms", say: "Then {victim} crashed. Only an in-sync replica can replace it, and a majority of the brokers must agree."}
-        - {of: elected, at: controller, if: "{elected - crashed} >= 0 ms", say: "Its heartbeats stopped, so the [controller] elected broker {survivor} after {elected - crashed}."}
+        - {of: sent, at: producer, if: "{acknowledged} >= 3 and {acks} > 1", say: "The leader waited until every [in-sync replica] had fetched the record and confirmed it in another Fetch request. A write took {latency} on average."}
+        - {of: crashed, if: "{crashed - sent} >= 0 ms", say: "Then {victim} crashed. Only an in-sync replica can replace it."}
+        - {of: crashed, at: controller, if: "{crashed - sent} >= 0 ms and {disturbed} = 1", say: "All five brokers form the controller quorum in this lab, so replacing a leader requires three of them."}
+        - {of: elected, at: controller, if: "{elected - crashed} >= 0 ms", say: "The old leader's heartbeats stopped, so the [controller] elected broker {survivor} after {elected - crashed}."}
         - {of: crashed, at: controller, if: "{elected - crashed} < 0 ms", say: "The [controller] had already elected broker {survivor}, but {victim} did not know that when it accepted the records."}
         - {of: elected, at: watermark, if: "{kept} >= 3", say: "The new leader had every record."}
         - {of: elected, at: watermark, if: "{kept} = 0", say: "The new leader had none of the records, and the producer had no copies to resend."}
         - {of: elected, at: watermark, if: "{kept} > 0 and {kept} < 3", say: "The new leader had fetched {kept} of the records, and the producer had no copies to resend."}
+        - {of: elected, at: isr, if: "{kept} >= 0 and {disturbed} = 0", say: "Writes can continue. Before the next attempt, {victim} restarts and makes its log match the new leader's."}
     - name: followers
       label: Crash the followers, then send
       # The restarted producer reports which broker leads the partition now.
@@ -393,7 +395,7 @@ sandbox:
         - {until: [{event: kafka.InSync node=n$survivor, as: shrunk, catch: "reporter = node"}, {event: kafka.Broker node=n$survivor alive=false, count: 2, after: start}], within_ms: 3000, optional: true, waits_for: the ISR to shrink}
         - wait_ms: 100
         - {if: "{disturbed} = 1", until: [{event: wake, as: sent}], within_ms: 3600, waits_for: any node to run} # The next command may be left out.
-        - do: do n6 send k$attempt A k$attempt B k$attempt C
+        - do: do n6 send k$attempt A$attempt k$attempt B$attempt k$attempt C$attempt
           until: [{event: operator, as: sent}]
           wait_ms: 400
         - {if: "{disturbed} = 1", wait_ms: 1200}
@@ -408,7 +410,7 @@ sandbox:
         - {if: "{survivor} > 0", until: [{event: kafka.InSync in_sync=1 in_sync=2 in_sync=3}], within_ms: 3000, waits_for: the followers to catch up}
         - {do: [link n1 n2 --delay 100ms, link n1 n3 --delay 100ms, link n2 n3 --delay 100ms], wait_ms: 200}
       row:
-        - {if: "{acks} > 1", say: "acks=all, minimum {minimum}, no followers"}
+        - {if: "{acks} > 1", say: "acks=all, min ISR {minimum}, no followers"}
         - "acks={acks}, no followers"
       found:
         - {if: "{accepted} = 0 and {rejections} > 0", say: The leader rejected the writes}
@@ -418,18 +420,28 @@ sandbox:
         - A follower returned and fetched records
       tell:
         - {of: sent, at: producer, if: "{commands} = 0", say: "The producer was not running, so it sent nothing."}
-        - {of: shrunk, at: isr, if: "{reporter} > 0", say: "The crashed [followers] sent no heartbeats for a second, so the [ISR] shrank."}
+        - {of: shrunk, at: controller, if: "{reporter} > 0", say: "The [controller] got no heartbeats from the crashed [followers] for a second, so the [ISR] shrank."}
         - {of: sent, at: watermark, if: "{rejections} > 0", say: "You required two in-sync replicas, so the leader answered NOT_ENOUGH_REPLICAS."}
-        - {of: sent, at: producer, if: "{rejections} > 0 and {accepted} = 0", say: "The producer retries and then reports an error, so nothing is lost silently."}
-        - {of: sent, at: producer, if: "{rejections} = 0 and {accepted} = 0", say: "None of the records had reached a working [leader] when the attempt ended. Replacing a leader takes an in-sync replica and a majority of the five brokers."}
+        - {of: sent, at: producer, if: "{rejections} > 0 and {accepted} = 0", say: "Such writes fail until a follower rejoins the ISR. The producer reports an error after retrying for 3.5 s, so nothing is lost silently."}
+        - {of: sent, at: producer, if: "{rejections} = 0 and {accepted} = 0", say: "None of the records had reached a working [leader] when the attempt ended. Replacing a leader takes an in-sync replica and three of the five brokers in the controller quorum."}
         - {of: sent, at: watermark, if: "{acknowledged} > 0 and {acks} > 1 and {copies} = 0", say: "Even with acks=all, the leader acknowledged records that no follower had."}
-        - {of: sent, at: watermark, if: "{accepted} > 0 and {acks} > 1 and {acknowledged} = 0", say: "With acks=all, the leader waits for the whole [ISR]. Removing a crashed follower from the ISR takes a majority of the five brokers."}
+        - {of: sent, at: watermark, if: "{accepted} > 0 and {acks} > 1 and {acknowledged} = 0", say: "With acks=all, the leader waits for the whole [ISR]. Removing a crashed follower from the ISR takes three of the five brokers in the controller quorum."}
         - {of: sent, at: watermark, if: "{accepted} > 0 and {acks} < 2", say: "The leader accepted {accepted|record|records}. It checks min.insync.replicas only with acks=all."}
         - {of: sent, at: producer, if: "{acknowledged} >= 3 and {copies} = 0", say: "The producer discarded its copies, so one disk failure would now lose the records."}
         - {of: sent, at: isr, if: "{copies} > 0", say: "A follower fetched from the leader during this attempt."}
   results:
     - {title: Wait for an ack, better: lower, value: "{latency}", say: [{if: "{acks} = 0", say: no wait}, {if: "{latency} > 0 ms", say: "{latency}"}, {if: "{rejections} > 0", say: rejected}, no ack]}
-    - {title: Records on the leader, better: higher, say: [{if: "{kept} <= 3", say: "{kept} of 3"}, {if: "{kept} > 3", say: "{kept}"}, {if: "{crashed - sent} >= 0 ms", say: no leader}, {if: "{accepted} > 0", say: unknown}, "{accepted} of 3"]}
+    - title: Records
+      better: higher
+      value: "{kept}"
+      say:
+        - {if: "{action} = 1 and {kept} = 0", say: all lost}
+        - {if: "{action} = 1 and {kept} < 3", say: "{kept} survived"}
+        - {if: "{action} = 1 and {kept} >= 3", say: all survived}
+        - {if: "{crashed - sent} >= 0 ms", say: no leader}
+        - {if: "{accepted} = 0", say: not stored}
+        - {if: "{copies} = 0", say: not replicated}
+        - stored
   experiments:
     - {goal: Lose a record that the leader has acknowledged., reached: "{action} = 1 and {acks} > 0 and {kept} < 3", show_me: leader}
     - {goal: Make every record survive the leader's crash. What does that cost?, reached: "{action} = 1 and {kept} = 3", show_me: leader acks=all}

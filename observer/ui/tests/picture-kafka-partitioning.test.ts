@@ -7,6 +7,7 @@ import {
     findBursts,
     lampStates,
     partitionLanes,
+    processingOrder,
     wholeTopicAsBurst,
     type Lane,
 } from '../src/stages/kafka-partitioning/scene';
@@ -40,6 +41,11 @@ describe('the picture of partitioning', () => {
         const lags = (at?: number) => partitionLanes(done, wholeTopicAsBurst(done), at).map((lane) => lane.lag);
         expect(lags()).toEqual([0, 0, 0, 0]);
         expect(lags(250 * ms)).toEqual([0, 1, 0, 1]);
+    });
+
+    it('reports a record as overtaken while it is still waiting', () => {
+        expect(processingOrder(waiting, wholeTopicAsBurst(waiting), 'kitchen').overtaken).toEqual([1]);
+        expect(processingOrder(done, wholeTopicAsBurst(done), 'kitchen').overtaken).toEqual([]);
     });
 
     it('calls a lamp wrong only when all its commands have been applied', () => {

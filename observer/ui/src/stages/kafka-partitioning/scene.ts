@@ -171,6 +171,7 @@ export function latestProduced(s: History, burst: Burst, node: number, key: stri
 export interface KeyOrder {
     key: string;
     records: { number: number; late: boolean }[]; // A record is late if a newer one with its key was processed first.
+    overtaken: number[]; // The unprocessed records that a newer one in another partition has overtaken.
 }
 
 /** Returns a record's position among those that were sent with its key in the burst, counting from 1. Its value must
@@ -183,5 +184,10 @@ export function processingOrder(s: History, burst: Burst, key: string): KeyOrder
         .filter((one) => one.key === key && one.to >= burst.from)
         .map((one) => numberWithinKey(s, burst, one))
         .filter(Boolean);
-    return { key, records: numbers.map((number, i) => ({ number, late: number < Math.max(...numbers.slice(0, i)) })) };
+    const sent = s.produced.filter((one) => one.key === key && one.ns >= burst.from);
+    const overtaken = sent.flatMap(({ partition }, i) =>
+        !numbers.includes(i + 1) && numbers.some((n) => n > i && sent[n - 1]?.partition !== partition) ? [i + 1] : [],
+    );
+    const records = numbers.map((number, i) => ({ number, late: number < Math.max(...numbers.slice(0, i)) }));
+    return { key, records, overtaken };
 }

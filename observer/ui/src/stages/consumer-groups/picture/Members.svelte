@@ -159,7 +159,7 @@
     const heading = $derived.by(() => {
         if (brokerFault) return `broker ${brokerFault}`;
         if (show.has('heartbeats'))
-            return `session timeout: ${timeoutMs / 1000} s (${width < 860 ? '' : 'Kafka’s '}default: 45 s)`;
+            return `session timeout: ${timeoutMs / 1000} s (${width < 860 ? 'Kafka' : 'Kafka’s default'}: 45 s)`;
         return rebalancing ? 'rebalancing' : 'partition assignment';
     });
 
@@ -196,9 +196,9 @@
         />
         <text class="title" x="13" y={small ? 22 : 29}>Group coordinator</text>
         <text class:accent-text={rebalancing} x={width - 14} y={small ? 22 : 28} text-anchor="end">{heading}</text>
-        {#if show.has('heartbeats') && width >= (cluster ? 900 : 780)}
+        {#if show.has('heartbeats') && width >= 780}
             <text class="beat" x="210" y="28"
-                >{cluster ? 'It runs on the broker. ' : ''}Bars show the time since the last heartbeat.</text
+                >{cluster && width >= 960 ? 'This is the broker. ' : ''}Bars show the time since the last heartbeat.</text
             >
         {/if}
         {#each consumers as consumer, i (consumer.client)}
@@ -233,14 +233,19 @@
     {#each rows as row, i (i)}<PartitionRow {row} />{/each}
     {#if outline && (show.has('group') || show.has('coordinator'))}
         <rect class="outline" {...outline} rx="10" />
-        <text class="accent-text halo" x={column} y={outline.y - (small ? 5 : 7)} text-anchor="middle"
-            >{names.length > 1 ? names[0] : small ? 'group' : 'consumer group'}</text
-        >
+        <!-- The status of a former member above the outline takes the place of the label. -->
+        {#if !cluster || !consumers.some((c) => c.y < outline.y)}
+            <text class="accent-text halo" x={column} y={outline.y - (small ? 5 : 7)} text-anchor="middle"
+                >{names.length > 1 ? names[0] : small ? 'group' : 'consumer group'}</text
+            >
+        {/if}
     {/if}
     {#each consumers as consumer (consumer.client)}
         {@const { y, life, reader } = consumer}
         {@const note = consumerStatus(consumer)}
         {@const link = connection(cluster, consumer.node, broker)}
+        {@const isolated = cluster && isIsolated(cluster, consumer.node)}
+        {@const notes = [note, isolated ? '' : link.label].filter(Boolean).slice(0, small ? 1 : 2)}
         {#each consumer.owns.flatMap((i) => rows[i] ?? []) as row, i (i)}
             <Wire
                 color={link.color}
@@ -262,20 +267,15 @@
             <path class="heartbeat" d={polylinePath(points)} />
             <g opacity={at - reader.heartbeatAt < PULSE_NS ? 1 : 0.25}><Wire {points} color="var(--k-control)" /></g>
         {/if}
-        {#if link.label}<text
-                class="halo"
-                x={column - radius - 12}
-                y={y - 16}
-                text-anchor="end"
-                font-size="13"
-                style:fill={link.color}>{link.label}</text
-            >{/if}
         <Disc node={consumer.node} x={column} {y} r={radius} name={consumerLabel(consumer)} {life} />
         <text
+            class="halo"
             class:fault-text={isDead(life) || !isActiveMember(reader)}
+            style:fill={note ? undefined : link.color}
             x={column}
-            y={y + radius + (small ? 14 : 17) + (cluster && isIsolated(cluster, consumer.node) ? 12 : 0)}
-            text-anchor="middle">{note}</text
+            y={y + radius + (small ? 14 : 17) + (isolated ? 12 : 0)}
+            text-anchor="middle"
+            >{#each notes as line, i (i)}<tspan x={column} dy={i * 15}>{line}</tspan>{/each}</text
         >
     {/each}
     {#if show.has('heartbeats') && consumers[0] && consumers.some((c) => isActiveMember(c.reader) && !connection(cluster, c.node, broker).broken)}

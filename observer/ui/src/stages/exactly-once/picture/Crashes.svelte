@@ -97,7 +97,7 @@
         {#each runs as run, i (i)}
             {@const y = top + (i + 1) * line}
             {@const done = plan.filter((step) => run.includes(step))}
-            <text x="4" y={y + cell / 2 + 4} opacity={i > 0 && run.length === 0 ? 0.4 : 1}>run {i + 1}</text>
+            <text x="4" y={y + cell / 2 + 4} opacity={i > 0 && run.length === 0 ? 0.65 : 1}>run {i + 1}</text>
             {#each i === 0 ? plan : done as step, k (step)}
                 {@const undone = aborted && i === 0 && step !== 'read' && done.includes(step)}
                 <g class="step" class:undone class:done={done.includes(step)} data-done={done.includes(step)}>

@@ -95,7 +95,7 @@
                 {state}
                 frame={canvasFrame(width, split)}
                 {cluster}
-                fromNs={latestAttemptStart({ attempt, sandbox })}
+                fromNs={latestAttemptStart({ attempt, sandbox }) || Infinity}
                 beads={beads.filter((bead) => ROUTE_PARTS.includes(bead.at))}
                 {onbead}
             />{/snippet}

@@ -18,14 +18,16 @@
 </script>
 
 <g font-size={small ? 12 : 14}>
-    <text class="title" x={box.x + 28} y={box.y + 15}>The order in which each key was processed</text>
-    {#each orders as { key, records }, row (key)}
+    <text class="title" x={box.x + 28} y={box.y + 15}>Processing order for each key</text>
+    {#each orders as { key, records, overtaken }, row (key)}
         {@const y = box.y + 26 + row * line}
-        {@const reordered = records.some((record) => record.late)}
+        {@const reordered = overtaken.length > 0 || records.some((record) => record.late)}
+        {@const boxes = [...records, ...overtaken.map((number) => ({ number, late: true }))].slice(-slots)}
         <text x={box.x} y={y + line / 2 + 2} style:fill={colorForKey(key)}>{key.slice(0, 6)}</text>
-        {#each records.slice(-slots) as { number, late }, i (i)}
+        {#each boxes as { number, late }, i (i)}
             <rect
                 class:late
+                class:waiting={overtaken.includes(number)}
                 x={left + i * pitch}
                 {y}
                 width={pitch - 2}
@@ -36,7 +38,7 @@
             <text class:late x={left + (i + 0.5) * pitch - 1} y={y + line / 2 + 2} text-anchor="middle">{number}</text>
         {/each}
         {#if !small && records.length > 0}
-            <text class:late={reordered} x={box.x + box.width} y={y + line / 2 + 2} text-anchor="end"
+            <text class:late={reordered} x={left + boxes.length * pitch + 8} y={y + line / 2 + 2}
                 >{new Set(records.map(({ number }) => number)).size < records.length
                     ? 'repeated'
                     : reordered
@@ -46,7 +48,10 @@
         {/if}
     {/each}
     <text x={box.x} y={box.y + box.height - 5} font-size="12"
-        >Each key’s records are numbered in the order they were sent.</text
+        >Each key’s records are numbered in the order they were sent.{!small &&
+        orders.some(({ overtaken }) => overtaken.length > 0)
+            ? ' A record with a gray outline has not been processed yet.'
+            : ''}</text
     >
 </g>
 
@@ -64,6 +69,11 @@
         stroke: var(--fault);
         stroke-width: 2;
         stroke-dasharray: 4 2;
+    }
+    rect.waiting {
+        fill: none;
+        stroke: var(--edge);
+        stroke-width: 1;
     }
     text.late {
         fill: var(--fault);

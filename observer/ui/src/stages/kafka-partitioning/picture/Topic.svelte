@@ -45,15 +45,13 @@
         {/if}
     {/if}
     {#if lane.consumer !== 'none'}
-        {@const x = offsetX(row, lane.position)}
+        {@const x = offsetX(row, lane.position - (lane.earlierLag ?? 0))}
+        {@const lag = lane.lag + (lane.earlierLag ?? 0)}
         {@const middle = consumer.x + consumer.width / 2}
         {@const hindered = showPace && lane.consumer !== 'ready'}
         {@const crowded = consumer.height < 32 && small}
         {@const pace = hindered ? lane.consumer : showFast ? 'fast' : ''}
-        {@const notes = [
-            pace,
-            showLag ? `lag ${lane.lag}${lane.earlierLag ? ` + ${lane.earlierLag} older` : ''}` : '',
-        ].filter(Boolean)}
+        {@const notes = [pace, showLag ? `lag ${lag}` : ''].filter(Boolean)}
         {@const name = layout.alone ? 'consumer' : `consumer ${lane.partition + 1}`}
         {@const lines =
             notes.length === 0
@@ -67,7 +65,7 @@
             class="consumer"
             style:color={link?.color}
             class:hindered
-            class:trouble={showLag && lane.lag >= OVERLOADED}
+            class:trouble={showLag && lag >= OVERLOADED}
             data-lag={lane.lag}
         >
             {#if link?.label}<text class="note halo" x={consumer.x - 48} y={row.y - 5} font-size="13">{link.label}</text

@@ -160,9 +160,10 @@
             return [{ offset, label: 'both consumers' }];
         return nodes.map((node) => {
             const offline = show.has('offline') && isOffline(node) && consumerPosition(s, node) > 0;
+            const reason = s.paused[node] || s.members[node]?.life !== 'running' ? 'offline' : 'disconnected';
             return {
                 offset: consumerPosition(s, node),
-                label: consumerName(node) + (offline ? ' (offline)' : ''),
+                label: consumerName(node) + (offline ? ` (${reason})` : ''),
                 tone: offline ? 'fault' : 'accent',
             };
         });
@@ -292,7 +293,7 @@
     );
 
     function markerPosition(bead: Bead): Point {
-        if (bead.at === 'race') return { x: raceBox.x + (frame.small ? 250 : 310), y: raceBox.y + 39 };
+        if (bead.at === 'race') return { x: raceBox.x + (frame.small ? 144 : 176), y: raceBox.y + 9 };
         if (bead.at === 'producer') return chainBox;
         const { table } = layout;
         const log = layout.logs[bead.at === 'other-topic' || bead.at === 'new-segment' ? 1 : 0];
@@ -300,11 +301,14 @@
             const wrong = rows.findIndex((row) => row.cells.some((cell) => cell.wrong));
             const column = rows[wrong]?.cells.findIndex((cell) => cell.wrong) ?? 0;
             if (bead.at === 'mistakes' && wrong >= 0)
-                return { x: table.x + table.cellWidth * (column + 1) - 2, y: table.y + table.rowHeight * wrong + 3 };
+                return {
+                    x: table.x + table.cellWidth * (column + 1) - (sandbox ? 14 : 2),
+                    y: table.y + table.rowHeight * wrong + 3,
+                };
             const own = rows.findLastIndex((row) => row.name === consumerName(bead.node));
             if (deletion)
                 return {
-                    x: table.x + table.cellWidth * (keys.indexOf(deletion.key) + 1) - 2,
+                    x: table.x + table.cellWidth * (keys.indexOf(deletion.key) + 1) - (sandbox ? 14 : 2),
                     y: table.y + table.rowHeight * Math.max(0, own) + 2,
                 };
             return {

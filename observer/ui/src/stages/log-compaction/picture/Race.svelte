@@ -30,7 +30,7 @@
         {
             name: 'consumer',
             ns: (returnedAt ?? at) - from,
-            note: returnedAt ? 'continued after' : 'nothing new read for',
+            note: returnedAt ? 'read a new record after' : 'nothing new read for',
             color: 'var(--brass-g)',
         },
     ]);

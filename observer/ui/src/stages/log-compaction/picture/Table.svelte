@@ -10,11 +10,12 @@
         small,
     }: { layout: TableLayout; keys: readonly string[]; rows: readonly TableRow[]; small: boolean } = $props();
     const { x, y, left, cellWidth, rowHeight } = $derived(layout);
+    const shorten = (text: string): string => (text.length > 9 ? `${text.slice(0, 8)}…` : text);
 </script>
 
 <g class="table" font-size={small ? 13 : 16}>
     {#each keys as key, i (key)}
-        <text class="value" x={x + cellWidth * (i + 0.5)} y={y - 7} style:fill={laneColor(i)}>{key.slice(0, 8)}</text>
+        <text class="value" x={x + cellWidth * (i + 0.5)} y={y - 7} style:fill={laneColor(i)}>{shorten(key)}</text>
     {/each}
     {#each rows as row, r (r)}
         {@const top = y + r * rowHeight}
@@ -29,8 +30,7 @@
                         class="value"
                         x={x + cellWidth * (i + 0.5)}
                         y={middle + (small ? 5 : 6)}
-                        font-size={!small ? 19 : cell.text.length * 7 > cellWidth ? 12 : 15}
-                        >{cell.text.slice(0, 8)}</text
+                        font-size={!small ? 19 : cell.text.length * 7 > cellWidth ? 12 : 15}>{shorten(cell.text)}</text
                     >
                 </g>
             {/each}

@@ -253,12 +253,12 @@
         <text
             class="accent-text halo"
             x={outline.x + outline.width - 26}
-            y={outline.y + (small ? 1 : cluster ? -4 : 3)}
+            y={outline.y + (small ? 1 : cluster ? -6 : 3)}
             text-anchor="end"
-            >{show.has('minimum')
-                ? `ISR (min.insync.replicas=${s.settings.min_insync_replicas})`
-                : i > 0
-                  ? 'also in the ISR'
+            >{i > 0
+                ? 'also in the ISR'
+                : show.has('minimum')
+                  ? `ISR (min.insync.replicas=${s.settings.min_insync_replicas})`
                   : 'in-sync replicas (ISR)'}</text
         >
     {/each}

@@ -32,7 +32,7 @@ export function layoutCluster({ small, width, height }: Frame, count: number, lo
             : { x: 10, y: top + 7, width: left - 128, height: 170 },
         controller: small
             ? { x: width - 126, y: 4, width: 122, height: 64 }
-            : { x: right - 250, y: 4, width: 250, height: 46 },
+            : { x: right - 250, y: 1, width: 250, height: 46 },
     };
 }
 
