@@ -332,7 +332,7 @@ controls:
 
 sandbox:
   intro: A worker reads an order, writes a bill and saves its offset. Choose a processing guarantee and a crash point, and then count the bills.
-  hint: Click a node to break it. Each order resets the counts and restarts the producer and the worker.
+  hint: Each order resets the counts and restarts the producer and the worker.
   explains_faults: true
   # The request timeouts are longer than a round trip over a slow link.
   groups:

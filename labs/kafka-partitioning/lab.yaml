@@ -297,7 +297,7 @@ controls:
 
 sandbox:
   intro: A producer has sent six records with three keys (hall, porch and attic) to three partitions. Choose how it picks a partition, send more records, and see what that does to speed and order.
-  hint: Click a node to break it. Each record takes 50 to 250 ms to process.
+  hint: Each record takes 50 to 250 ms to process.
   explains_faults: true
   # The request timeouts are longer than a round trip over a slow link.
   groups:

@@ -257,7 +257,7 @@ controls:
 
 sandbox:
   intro: In each attempt, the producer adds soup to a price list, deletes it while the consumer is offline, and updates other prices for four seconds. Choose how long the broker keeps the tombstone.
-  hint: Click a node to break it. Kafka keeps tombstones for delete.retention.ms, which defaults to a day.
+  hint: Kafka keeps tombstones for delete.retention.ms, which defaults to a day.
   explains_faults: true
   # The request timeouts are longer than a round trip over a slow link.
   groups:

@@ -285,7 +285,7 @@ controls:
 
 sandbox:
   intro: A producer sends three records to a partition with three replicas. Choose how many replicas it waits for, and then crash the leader or the followers.
-  hint: Click a node to break it. Brokers 4 and 5 only take part in the controller quorum.
+  hint: Brokers 4 and 5 only take part in the controller quorum.
   explains_faults: true
   # The request timeouts are longer than a round trip over a slow link.
   groups:

@@ -24,7 +24,7 @@ export interface Pipeline extends Topics {
     // The offset of the record that each worker read last, and when it was read. A restart clears the worker's entry.
     working: Readonly<Record<number, { offset: number; ns: number } | undefined>>;
     steps: readonly { node: number; ns: number; step: WorkerStep }[]; // The workers' latest steps, oldest first.
-    setups: readonly number[]; // When a sandbox restarted a node to prepare an attempt.
+    setups: readonly number[]; // When a sandbox restarted a node, before or during an attempt.
     offsetLog: readonly RowRecord[]; // The consumer offsets written in transactions, with the COMMIT and ABORT markers.
     transaction: Transaction_State; // The state of the latest transaction, as the coordinator reported it.
     pendingOffset?: number | undefined; // The offset that the open transaction will commit.

@@ -24,21 +24,22 @@ export const bothWorkers = (s: Pipeline, fromNs: number): WorkPeriod[] =>
 /** Returns the sandbox's current attempt, followed by the previous one unless a fault disturbed it. */
 export function latestAttempts(s: Pipeline, props: Pick<PictureProps<Pipeline>, 'attempt' | 'sandbox'>): WorkPeriod[] {
     const [node = 0] = findNodes(s, 'worker');
-    const periods = (props.sandbox?.earlier ?? []).map(({ number, dials: { guarantee }, fromNs }, i, all) => ({
+    const periods = (props.sandbox?.earlier ?? []).map(({ number, dials: { guarantee }, fromNs, toNs }, i, all) => ({
         // An order that a fault held up is billed in a later period.
         title: `Attempt ${number}${all[i - 1]?.disturbed ? ' and waiting orders' : ''}: ${guarantee ?? ''}`,
         guarantee,
         fromNs,
+        toNs,
     }));
     if (props.attempt?.value || periods.length === 0) {
         const guarantee = props.sandbox?.dials.guarantee;
         const fromNs = props.attempt?.value ? props.attempt.fromNs : Infinity;
-        periods.push({ title: `The ${guarantee ?? ''} worker`, guarantee, fromNs });
+        periods.push({ title: `The ${guarantee ?? ''} worker`, guarantee, fromNs, toNs: Infinity });
     }
     // A period lasts until the next setup, because a repair can let the worker finish after the attempt has ended.
-    const endOf = (fromNs: number): number => s.setups.find((ns) => ns > fromNs) ?? Infinity;
+    const endOf = (toNs: number): number => s.setups.find((ns) => ns > toNs) ?? Infinity;
     return periods
         .slice(props.sandbox?.earlier[periods.length - 2]?.disturbed ? -1 : -2)
         .reverse()
-        .map((period) => ({ ...period, node, toNs: endOf(period.fromNs) - 1 }));
+        .map((period) => ({ ...period, node, toNs: endOf(period.toNs) - 1 }));
 }
