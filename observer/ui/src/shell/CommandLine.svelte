@@ -40,7 +40,6 @@
             protocols: session.protocols.filter((p) => running.has(p.name)),
         };
     });
-    const speaksRedis = $derived(context.protocols.some((p) => p.redis));
     const choices = $derived(text === '' ? [] : listCompletions(text, context));
     const completedText = $derived(text === '' ? '' : complete(text, context).text);
 
@@ -85,7 +84,7 @@
             bind:value={text}
             use:focusOnMount
             onkeydown={handleKey}
-            placeholder={speaksRedis ? 'kill n2, GET x, or help' : 'kill n2, or help'}
+            placeholder="kill n1, or help"
             maxlength="400"
             autocomplete="off"
             autocapitalize="off"
