@@ -21,7 +21,7 @@ void outage_end(struct tracker *t, struct outage *o, const struct incident *repa
     if (!fault || --fault->outages > 0 || fault == repair)
         return;
     outlook_say(&fault->outlook, fault->outlook.state, "%s after %s.",
-                repair ? "This fault was repaired" : "Another fault replaced this one",
+                repair ? "This fault was repaired" : "Another fault followed this one",
                 DURATION(incident_age(t, fault)));
     fault->changed = true;
     fault->repaired_by = o->repair;
