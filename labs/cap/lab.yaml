@@ -257,8 +257,9 @@ controls:
 
 sandbox:
   intro: >-
-    Alice and Bob keep their meeting place on three replicas. Choose whether an isolated replica answers or refuses.
-  hint: Without your own faults, each attempt starts from “park”. A new design restarts the replicas.
+    Three replicas store Alice and Bob's meeting place in the key x. Choose whether an isolated replica answers or
+    refuses. Here, the CP design uses quorums without a leader.
+  hint: Messages normally take 30 ms. If you add a fault, Alice picks a new place each time, such as “gate4”.
   explains_faults: true
   strip: show
   groups:
@@ -284,8 +285,8 @@ sandbox:
   controls:
     - {kind: command, title: Alice writes “beach”, line: do n4 ask n1 SET x beach}
     - {kind: command, title: Bob reads, line: do n5 ask n3 GET x}
-    - {kind: command, title: Let Bob read here, group: replicas, line: do n5 ask NODE GET x}
-    - {kind: command, title: Let Bob write “cafe” here, group: replicas, line: do n5 ask NODE SET x cafe}
+    - {kind: command, title: Read here as Bob, group: replicas, line: do n5 ask NODE GET x}
+    - {kind: command, title: Write “cafe” here as Bob, group: replicas, line: do n5 ask NODE SET x cafe}
   show: [guarantees, recent]
   prepare:
     - wait_ms: 300
@@ -371,15 +372,16 @@ sandbox:
       tell:
         - {at: alice, if: "{alice} = 0", say: "Alice's client was not running, so she could not complete a write."}
         - {at: bob, if: "{bob} = 0", say: "Bob's client was not running, so he could not complete a read."}
-        - {of: wrote, at: alice, if: "{wrote.outcome} = 0 and {design} = 1", say: "Replica 1 acknowledged “{wrote.value}” without waiting for the other replicas."}
+        - {of: wrote, at: alice, if: "{wrote.outcome} = 0 and {design} = 1", say: "Alice's write of “{wrote.value}” succeeded after {wrote.took_ns}, without waiting for the other replicas."}
         - {at: alice, if: "{wrote.outcome} = 0 and {design} = 2", say: "Alice's write of “{wrote.value}” succeeded after {wrote.took_ns}, once replica 1 had reached a [quorum]."}
         - {at: alice, if: "{wrote.outcome} = 1 and {doubtful} = 0", say: "Replica 1 rejected “{wrote.value}”, because it could not reach a [quorum] within 500 ms."}
         - {at: alice, if: "{wrote.outcome} = 1 and {doubtful} > 0", say: "No [quorum] stored “{wrote.value}” in time. Alice got an error, but her write may still take effect."}
         - {at: alice, if: "{wrote.outcome} = 2 and {received} = 0", say: "Alice timed out after {wrote.took_ns}, because replica 1 had not received her write."}
         - {at: alice, if: "{wrote.outcome} = 2 and {received} > 0", say: "Replica 1 received the write, but Alice timed out after {wrote.took_ns} without an answer."}
-        - {of: asked, if: "{design} = 1 and {wrote.outcome} = 0 and {old} = 1 and {writes} = 1", say: "The update had not reached replica 3, which answered anyway."}
+        - {of: asked, if: "{design} = 1 and {wrote.outcome} = 0 and {old} = 1 and {writes} = 1 and {disturbed} = 1", say: "The update had not reached replica 3, which answered anyway."}
+        - {if: "{design} = 1 and {wrote.outcome} = 0 and {old} = 1 and {writes} = 1 and {disturbed} = 0 and {isolated} > 0", say: "The [partition] kept the update from replica 3, which answered anyway."}
         - {if: "{design} = 1 and {alice} > 0 and {read.outcome} = 0 and {old} = 0", say: "The update reached replica 3 before Bob's request did."}
-        - {if: "{read.outcome} = 1 and {isolated} = 3 and {disturbed} = 0", say: "Replica 3 queried the others for the latest value, but the [partition] blocked its messages."}
+        - {if: "{read.outcome} = 1 and {isolated} = 3 and {disturbed} = 0", say: "The [partition] blocked replica 3's query for the latest value, so it timed out after 500 ms."}
         - {if: "{read.outcome} = 1 and {disturbed} = 1", say: "Replica 3 needed one other replica to confirm the latest value, but neither did within 500 ms."}
         - {if: "{design} = 2 and {read.outcome} = 0 and {replies} > 0", say: "Replica 3 first queried the others for the latest value, which costs an extra round trip."}
         - {of: read, at: bob, if: "{read.outcome} = 1", say: "Bob got an error after {read.took_ns}, because replica 3 could not rule out a newer write."}
@@ -400,10 +402,13 @@ sandbox:
       better: lower
       say: [{if: "{wrote.outcome} = 0 and {writes} = 1", say: "{old}"}, {if: "{old} = 0", say: "{old}"}, {if: "{disturbed} = 0", say: "0"}, {if: "{old} = 1 and {writes} < 2", say: old value}]
     - {title: Errors, better: lower, say: "{errors}"}
-    - {title: Bob waited, say: "{read.took_ns}"}
+    - {title: Bob waited, better: lower, say: "{read.took_ns}"}
   experiments:
     - {goal: Give Bob a stale read., reached: "{wrote.outcome} = 0 and {old} = 1", show_me: isolated=3}
     - {goal: Prevent the stale read while replica 3 is isolated., reached: "{isolated} = 3 and {old} = 0", show_me: design=sure isolated=3}
-    - goal: Keep the CP design, but isolate no replica. What does consistency cost when nothing is broken?
+    - goal: Measure how long Bob waits with the AP design when no replica is isolated.
+      reached: "{design} = 1 and {isolated} = 0 and {errors} = 0"
+      show_me: design=always
+    - goal: Now measure the CP design. What does consistency cost when no replica is isolated?
       reached: "{design} = 2 and {isolated} = 0 and {errors} = 0"
       show_me: design=sure

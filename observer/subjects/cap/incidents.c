@@ -218,6 +218,29 @@ static void on_value_stored(struct tracker *t, const void *trace)
         describe_stored_write(t, k, w);
 }
 
+/* Says which running replicas an AP write could not be sent to, and whether it conflicts there. */
+static void describe_divergence(struct tracker *t, struct key *k, const struct write *w)
+{
+    uint32_t node = t->now.node;
+    struct incident *x = incident_get(t, w->incident);
+    node_set apart = tracker_running(t) & t->members & ~tracker_reachable(t, node);
+    if (!x || !apart || mode_of(t, node) != CAP__WAY__ALWAYS)
+        return;
+    struct incident_step *s = step_add_event(x, "diverged", t->now);
+    step_say(s, "The partition kept %s from sending the value to %s.", NAME(t, node),
+             NAMES(t, apart));
+    FOR_NODES (peer, apart) {
+        const struct write *other = find_write(k, k->held[peer]);
+        if (other && other->acknowledged_by && !other->superseded &&
+            !set_has(other->holders, node) && strcmp(other->value.text, w->value.text) != 0) {
+            step_append(s, "The value conflicts with “%s” on %s, and only one of them can survive.",
+                        other->value.text, NAME(t, peer));
+            return;
+        }
+    }
+    step_append(s, "Reads there can be stale.");
+}
+
 static void on_request_answered(struct tracker *t, const void *trace)
 {
     const Cap__Answered *m = trace;
@@ -228,6 +251,7 @@ static void on_request_answered(struct tracker *t, const void *trace)
     struct write *w = find_write(k, c->version);
     if (m->saves && w) {
         w->acknowledged_by = t->now.node;
+        describe_divergence(t, k, w);
         if (w->made_ns >= k->acknowledged.made_ns) {
             k->acknowledged = *w;
             k->acknowledged_ns = t->now.ns;
@@ -243,6 +267,25 @@ static void on_request_answered(struct tracker *t, const void *trace)
                       m->absent ? "no value" : DATA(m->value), c->missed.node);
 }
 
+/* Several faults can cost a replica its quorum together, so each of them reports the rejection. */
+static void report_rejection(struct tracker *t, node_set peers, uint64_t waited_ns,
+                             const char *reason)
+{
+    uint32_t node = t->now.node;
+    uint64_t since_ns = tracker_ago(t, waited_ns);
+    peers &= ~node_bit(node);
+    do {
+        request_report_rejection(t, peers, waited_ns, reason);
+        const struct incident *reported = cause_of_no_reply(t, node, peers, since_ns);
+        node_set others = 0;
+        FOR_NODES (peer, peers & ~tracker_reachable(t, node)) {
+            const struct incident *cause = cause_of_no_reply(t, node, node_bit(peer), since_ns);
+            others |= cause && cause != reported ? node_bit(peer) : 0;
+        }
+        peers = others;
+    } while (peers);
+}
+
 static void on_request_rejected(struct tracker *t, const void *trace)
 {
     const Cap__Refused *m = trace;
@@ -252,8 +295,8 @@ static void on_request_rejected(struct tracker *t, const void *trace)
                   m->answered ? PHRASE("fewer than %u replicas responded", m->needed)
                               : "the primary did not respond",
                   DURATION(MILLISECONDS(tracker_setting(t, t->now.node, "timeout_ms"))));
-    request_report_rejection(t, m->answered ? t->members : node_bit(primary_of(t, t->now.node)),
-                             m->took_ns, reason.text);
+    report_rejection(t, m->answered ? t->members : node_bit(primary_of(t, t->now.node)), m->took_ns,
+                     reason.text);
     if (!c)
         return;
     request_explain(incident_get(t, c->incident), reason.text);
@@ -296,7 +339,7 @@ static void describe_client_wait(struct tracker *t, const Caller__Told *m)
     if (m->outcome == CALLER__OUTCOME__ANSWERED)
         incident_result(
             x, STATE(DONE), "%s %s %s in %s", NAME(t, t->now.node), m->saves ? "wrote" : "read",
-            m->value.len ? PHRASE("\"%s\"", DATA(m->value)) : "no value", DURATION(m->took_ns));
+            m->value.len ? PHRASE("“%s”", DATA(m->value)) : "no value", DURATION(m->took_ns));
     else if (!x->effect)
         incident_result(x, STATE(FAILED), "%s got an error after %s", NAME(t, t->now.node),
                         DURATION(m->took_ns));

@@ -32,7 +32,7 @@
         <circle r="8.5" />
         {#if kept !== undefined}<path d={kept ? 'M-4 0l3 3.4l5.4 -6.6' : 'M-3.4 -3.4l6.8 6.8m0 -6.8l-6.8 6.8'} />{/if}
         <text x="15" y="5" font-size="14"
-            >{kept === undefined ? `${name}?` : `${kept ? name : `Not ${name.toLowerCase()}`} (${letter})`}</text
+            >{kept === undefined ? `${name}?` : kept ? `${name} (${letter})` : `Not ${name.toLowerCase()}`}</text
         >
     </g>
 {/each}
