@@ -143,6 +143,12 @@ static void on_local_write(struct tracker *t, const void *trace)
     struct incident *x = cause_of_no_reply(t, t->now.node, absent, t->now.ns);
     if (!x)
         return;
+    struct incident *request = current_request_incident(t);
+    if (request)
+        step_say(step_add_event(request, "unreachable", t->now),
+                 "%s applied the write without being able to reach %s, which will miss it until "
+                 "a message gets through.",
+                 NAME(t, t->now.node), NAMES(t, absent));
     struct incident_step *s = step_add_event(
         x, set_has(x->nodes, t->now.node) ? "wrote inside" : "wrote outside", t->now);
     s->about = s->count == 1 ? absent : s->about & absent;
@@ -326,6 +332,9 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
                        COUNT(differing, "key", "keys"));
     else if (!story->incomplete)
         outlook_append(o, "All running replicas hold the same data.");
+    if (t->in_lab_sandbox && x->outages &&
+        (x->verb == VERB(PAUSE) || x->verb == VERB(CUT) || x->verb == VERB(LINK)))
+        outlook_explain_silence(t, x, o, "the replicas never wait for each other");
 }
 
 static const struct trace_handler traces[] = {

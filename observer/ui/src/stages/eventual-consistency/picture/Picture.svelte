@@ -21,6 +21,7 @@
 
 <script lang="ts">
     import './picture.css';
+    import { many } from '../../../model/format';
     import type { Bead, PictureProps } from '../../../walk/picture';
     import { processLabel } from '../../shared/cluster';
     import { inFlight, progress } from '../../shared/flights';
@@ -40,6 +41,7 @@
         decisiveMessages,
         keys,
         clientReply,
+        timestampLabel,
         valueLabel,
         type View,
     } from './labels';
@@ -90,6 +92,7 @@
             width,
             height,
             !sandbox && ['register', 'counter', 'tickets', 'coordinated'].includes(view) ? 2 : 0,
+            !!sandbox,
         ),
     );
     const font = $derived(layout.font);
@@ -112,7 +115,7 @@
             // The register's first write only set it to 0.
             if (view === 'register' && lost > 1)
                 return {
-                    text: font < 14 ? `${lost - 1} lost` : `${lost - 1} of ${confirmed - 1} likes lost so far`,
+                    text: font < 14 ? `${lost - 1} lost so far` : `${lost - 1} of ${confirmed - 1} likes lost so far`,
                     tone: 'bad',
                 };
             return font < 14 && note.text ? { ...note, text: hasConverged(s, key) ? 'converged' : 'diverged' } : note;
@@ -131,7 +134,8 @@
         if (view === 'set') return flight.fullState ? 'anti-entropy' : entries.length > 0 ? 'add' : 'remove';
         if (!entries[0]) return '';
         if (view === 'title') return entries[0].word;
-        return `likes = ${entries[0].word}`;
+        const likes = many(Number(entries[0].word), 'like');
+        return sandbox && font >= 14 ? `${likes} at ${timestampLabel(s, key, entries[0], false)}` : likes;
     }
 
     // An attempt's message is drawn even if it carries nothing new, and it stays visible after it arrives.
@@ -238,10 +242,15 @@
                 {@const shared = messages.some((other) => other.from === to && other.to === from)}
                 {#if nodes.includes(from) && nodes.includes(to)}
                     <Message
-                        {...linkEndpoints(layout, nodes.indexOf(from), nodes.indexOf(to), shared ? font : 0)}
+                        {...linkEndpoints(
+                            layout,
+                            nodes.indexOf(from),
+                            nodes.indexOf(to),
+                            shared || (sandbox && font >= 14) ? font : 0,
+                        )}
                         progress={headStart + (1 - headStart) * share}
                         {label}
-                        labelAt={sandbox && shared ? 0.3 : 0.5}
+                        labelAt={sandbox ? 0.3 : 0.5}
                         fontSize={font}
                     />
                 {/if}

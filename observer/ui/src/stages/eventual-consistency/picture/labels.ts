@@ -128,7 +128,7 @@ export function overwrittenNote(s: Eventual, node: number, fromNs: number): Note
     )?.replaced;
     const winner = s.states[node]?.[keys.register]?.entries[0];
     return own && winner && winner.by !== node && Number(own.word) >= Number(winner.word)
-        ? { text: `lost its total of ${own.word}`, tone: 'bad' }
+        ? { text: `overwritten (was ${own.word})`, tone: 'bad' }
         : undefined;
 }
 

@@ -10,10 +10,11 @@ export interface Layout {
     font: number;
     cards: [Box, Box, Box];
     center: Point;
+    linkHeight: number; // Where the links meet the top card, as a fraction of its height.
     tally: Point; // The top left corner of the count of likes.
 }
 
-export function layoutTriangle(width: number, height: number, tallyRows: number): Layout {
+export function layoutTriangle(width: number, height: number, tallyRows: number, sandbox = false): Layout {
     const narrow = isNarrow(width);
     const font = narrow ? 13 : clamp(14, Math.min(width / 46, height / 31), 22);
     const span = Math.min(width - 12, font * 42);
@@ -33,16 +34,23 @@ export function layoutTriangle(width: number, height: number, tallyRows: number)
             { x: right, y: lower, ...size },
         ],
         center: { x: width / 2, y: top + size.height + (lower - top - size.height) * 0.6 },
+        // A sandbox draws its arrows beside the links, so they clear the card only at its corners.
+        linkHeight: sandbox ? 1 : 0.7,
         tally: { x: Math.max(left, width / 2 - font * 14), y: bottom + font * 3.1 },
     };
 }
 
 /** Returns the endpoints of the link between the replicas at indexes `a` and `b`. `shift` moves the link sideways, so
  * that arrows in opposite directions do not overlap. */
-export function linkEndpoints({ cards }: Layout, a: number, b: number, shift = 0): { from: Point; to: Point } {
+export function linkEndpoints(
+    { cards, linkHeight }: Layout,
+    a: number,
+    b: number,
+    shift = 0,
+): { from: Point; to: Point } {
     const endpoint = (own: number, other: number): Point => {
         const { x, y, width, height } = cards[own] ?? cards[0];
-        if (own === 0) return { x: other === 1 ? x : x + width, y: y + height * 0.7 };
+        if (own === 0) return { x: other === 1 ? x : x + width, y: y + height * linkHeight };
         if (other === 0) return { x: x + width / 2, y };
         return { x: own === 1 ? x + width : x, y: y + height / 2 };
     };
