@@ -287,6 +287,7 @@ sandbox:
   intro: >-
     The writer is close to replica A, and the reader is close to replica C. Choose how many of the three replicas each
     request waits for.
+  hint: The delays are one-way and exaggerated. Inside a data center, they are usually under 1 ms.
   explains_faults: true
   strip: show
   groups:
@@ -297,11 +298,11 @@ sandbox:
   invariants:
     - {text: Every acknowledged write is stored on at least W replicas, checker: quorum, invariant: confirmed}
   controls:
-    - {kind: command, title: Kill replica B, line: kill n2}
-    - {kind: command, title: Write, line: do n4 ask SET x new}
+    - {kind: command, title: Write, line: do n4 ask SET x hello}
     - {kind: command, title: Read, line: do n5 ask GET x}
+    - {kind: setting, title: Read repair, setting: read_repair, choices: ["false", "true"]}
   prepare:
-    - {do: do n4 ask SET x old W 3, until: [{event: quorum.Confirmed}]}
+    - {do: do n4 ask SET x draft W 3, until: [{event: quorum.Confirmed}]}
     - {do: do n5 ask GET x, until: [{event: quorum.Answered}]}
     - do: [link n4 n1 --delay 20ms, link n4 n2 --delay 100ms, link n4 n3 --delay 400ms]
     - do: [link n5 n3 --delay 20ms, link n5 n2 --delay 100ms, link n5 n1 --delay 400ms]
@@ -329,9 +330,14 @@ sandbox:
           waits_for: a read quorum
           within_ms: 2300
           optional: true
-        # These replies have already arrived, if they ever will. Each one completed a quorum.
+        # These replies have already arrived, if they ever will. The second one in each step completed a quorum.
         - until:
+            - {event: receive Done node=n4 call=$put, after: began, catch: "first_ack = from"}
             - {event: receive Done node=n4 call=$put, after: began, count_from: w, catch: "acker = from"}
+          within_ms: 100
+          optional: true
+        - until:
+            - {event: receive Found node=n5 call=$get, after: asked, catch: "first_reply = from"}
             - {event: receive Found node=n5 call=$get, after: asked, count_from: r, catch: "replier = from"}
           within_ms: 100
           optional: true
@@ -344,6 +350,7 @@ sandbox:
         - {as: fresh, measure: "count event='quorum.Answered node=n5 call=$get versions.value=edit$attempt'"}
         - {as: stored, measure: "count event='quorum.Stored coordinator=4 call=$put'", to: wrote}
         - {as: replies, measure: "count event='receive Found node=n5 call=$get'", to: read}
+        - {as: acks, measure: "count event='receive Done node=n4 call=$put'", to: wrote}
         - {as: ack_a, measure: "count event='receive Done node=n4 call=$put from=1'", to: wrote}
         - {as: ack_b, measure: "count event='receive Done node=n4 call=$put from=2'", to: wrote}
         - {as: reply_b, measure: "count event='receive Found node=n5 call=$get from=2'", to: read}
@@ -362,21 +369,25 @@ sandbox:
         - {at: writer, if: "{writes} = 0", say: "The writer was stopped, or was still busy with an earlier request."}
         - {at: reader, if: "{reads} = 0", say: "The reader was stopped, or was still busy with an earlier request."}
         - {of: wrote, at: writer, if: "{acked} = 1 and {ack_a} > 0 and {acker} <= {w}", say: "The writer waited {wrote - began} for {w|acknowledgment|acknowledgments}. {acker} completed the quorum."}
-        - {at: writer, if: "{acked} = 1 and {ack_a} = 0", say: "The writer had no answer from nearby replica A, so it waited {wrote - began} for {acker}."}
-        - {at: writer, if: "{acked} = 1 and {ack_a} > 0 and {ack_b} = 0 and {acker} = 3", say: "The writer had no answer from replica B, so it waited {wrote - began} for distant replica C."}
+        - {at: writer, if: "{acked} = 1 and {ack_a} = 0", say: "Replica A did not answer in time, so the writer waited {wrote - began} for {acker}."}
+        - {at: writer, if: "{acked} = 1 and {ack_a} > 0 and {ack_b} = 0 and {acker} = 3", say: "Replica B did not answer in time, so the writer waited {wrote - began} for replica C."}
         - {at: writer, if: "{acked} = 0 and {stored} = 0", say: "The write failed after {wrote - began}, because no replica had stored it."}
-        - {at: writer, if: "{acked} = 0 and {stored} > 0", say: "The writer gave up after waiting {wrote - began} for {w|acknowledgment|acknowledgments}. The write stays on {stored|replica|replicas}, because nothing rolls it back."}
+        - {at: writer, if: "{acked} = 0 and {stored} > 0 and {acks} = 0", say: "The writer gave up after {wrote - began} with no acknowledgment. Nothing rolls the write back, so it stays on {stored|replica|replicas}."}
+        - {at: writer, if: "{acked} = 0 and {acks} = 1", say: "The writer needed {w|acknowledgment|acknowledgments}, but only {first_ack} answered. It gave up after {wrote - began}, and nothing rolls the write back."}
+        - {at: writer, if: "{acked} = 0 and {acks} > 1", say: "The writer needed {w|acknowledgment|acknowledgments}, but got only {acks}. It gave up after {wrote - began}, and nothing rolls the write back."}
         - {of: read, at: reader, if: "{answered} = 1 and {reply_c} > 0 and {replier} > 1", say: "The reader waited {read - asked} for {r|reply|replies}. {replier} completed the quorum."}
         - {at: reader, if: "{answered} = 1 and {reply_c} > 0 and {reply_b} > 0 and {replier} = 1", say: "The reader waited {read - asked} for {r|reply|replies}. Replica A completed the quorum."}
-        - {at: reader, if: "{answered} = 1 and {reply_c} = 0", say: "The reader had no answer from nearby replica C, so it waited {read - asked} for {replier}."}
-        - {at: reader, if: "{answered} = 1 and {reply_c} > 0 and {reply_b} = 0 and {replier} = 1", say: "The reader had no answer from replica B, so it waited {read - asked} for distant replica A."}
-        - {at: reader, if: "{answered} = 0", say: "The read failed after {read - asked}, because it needed {r|reply|replies} and got {replies}."}
+        - {at: reader, if: "{answered} = 1 and {reply_c} = 0", say: "Replica C did not answer in time, so the reader waited {read - asked} for {replier}."}
+        - {at: reader, if: "{answered} = 1 and {reply_c} > 0 and {reply_b} = 0 and {replier} = 1", say: "Replica B did not answer in time, so the reader waited {read - asked} for replica A."}
+        - {at: reader, if: "{answered} = 0 and {replies} = 0", say: "The read failed after {read - asked}, because no replica answered."}
+        - {at: reader, if: "{answered} = 0 and {replies} = 1", say: "The read failed after {read - asked}, because it needed {r|reply|replies} and only {first_reply} answered."}
+        - {at: reader, if: "{answered} = 0 and {replies} > 1", say: "The read failed after {read - asked}, because it needed {r|reply|replies} and got only {replies}."}
         - {at: sizes, if: "{acked} = 1 and {answered} = 1 and {fresh} = 0 and {writes} = 1", say: "The write had not reached the read quorum, so this was a [stale read]. Only R + W > N guarantees an overlap."}
         - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 1 and {r} < 3", say: "The write happened to reach the read quorum in time. Only R + W > N guarantees that."}
         - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 2 and {r} = 1", say: "The write happened to reach the read quorum in time. Only R + W > N guarantees that."}
-        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 2 and {r} = 2", say: "R + W > N, so these [majorities] always overlap, and both tolerate one failed replica."}
+        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 2 and {r} = 2", say: "R + W > N, so these [majorities] always overlap. Reads and writes can each tolerate one failed replica."}
         - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 3 and {r} < 3", say: "R + W > N, so the quorums always overlap, but one crashed replica blocks all writes."}
-        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 3 and {r} = 3", say: "Every request waits for the slowest replica, and one crash blocks all reads and writes."}
+        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 3 and {r} = 3", say: "Two [majorities] would already overlap. Waiting for every replica is slower, and one crash blocks all requests."}
         - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} < 3 and {r} = 3", say: "R + W > N, so the quorums always overlap, but one crashed replica blocks all reads."}
       row: "W = {w}, R = {r}"
   results:

@@ -156,6 +156,10 @@ class Rules(unittest.TestCase):
         cases = [
             ("cap", ["link n1 n3 --cut", "kill n2", "write", "write"], "“park” after .* stale read"),
             ("quorum", ["kill n2", "link n4 n1 --cut", "w=2 r=2"], "The write failed, but the read returned it"),
+            ("quorum", ["link n1 all --delay 500ms", "w=2 r=2"], "Replica A did not answer in time, so the writer"),
+            ("quorum", ["kill n2", "cut n1,n4/n3,n5", "w=2 r=2"], "(?s)only replica A answered.*only replica C answered"),
+            ("quorum", ["kill n2", "w=3 r=1"], "Replica C completed the quorum"),
+            ("eventual-consistency", ["isolate n1", "kill n3", "like"], "No message got through"),
             ("quorum", ["write", "restart n4", "write"], "Attempt 2.*Read result: stale"),
             ("eventual-consistency", ["pause n1", "key=likes"], "B and C merged their states, but A received no"),
             ("eventual-consistency", ["link n1 n2 --delay 500ms", "key=likes interval=500"], "6 of 6.*in 2 s: 24"),

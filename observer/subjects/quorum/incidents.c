@@ -601,8 +601,13 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
         quorum_claim_coordinator(t, x, o, replicas, set_next(story->readers, 0), OP(READ));
         if (x->kind == KIND(REPAIR) && !tracker_setting(t, writer, "read_repair") &&
             !tracker_setting(t, writer, "hinted_handoff"))
-            outlook_append(o, "Read repair is off, so a replica that missed a write stays stale "
-                              "until the next one.");
+            outlook_append(o,
+                           "Read repair is off, so a replica that missed a write stays stale "
+                           "until the next write.%s",
+                           tracker_setting(t, writer, "w") + tracker_setting(t, writer, "r") <=
+                                   set_size(replicas)
+                               ? " With these quorums, a read can return its old version."
+                               : "");
         else if (x->outages &&
                  (x->verb == VERB(PAUSE) || x->verb == VERB(CUT) || x->verb == VERB(LINK)))
             outlook_explain_silence(t, x, o, "these nodes send no heartbeats");
@@ -627,8 +632,8 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
 {
     if (x->verb == VERB(SET))
         ((struct story *)t->state)->replicas = 0;
-    if (x->kind == KIND(FAULT) && x->steps[0].mark && set_size(x->nodes) == 1 &&
-        (x->splits || (x->nodes & ~tracker_running(t))))
+    if (!t->in_lab_sandbox && x->kind == KIND(FAULT) && x->steps[0].mark &&
+        set_size(x->nodes) == 1 && (x->splits || (x->nodes & ~tracker_running(t))))
         step_append(x->steps, "It is %s of the %s.", x->nodes & replica_set(t) ? "one" : "not one",
                     COUNT(set_size(replica_set(t)), "replica", "replicas"));
     /* Skip the generic report of lost messages, because each request's arrows show them. */

@@ -276,7 +276,7 @@
             {@const replica = replicas[i] ?? 0}
             {@const labelAt = {
                 x: to.x + Math.sign(from.x - to.x) * (font + 28),
-                y: to.y + (to.y > from.y + 1 ? 1 : -1) * 20,
+                y: to.y + (to.y > from.y + 1 ? 1 : -1) * (font + 7),
             }}
             {#if cluster && coordinators[side]}<Link
                     a={coordinators[side]}

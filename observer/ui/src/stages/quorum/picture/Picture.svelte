@@ -74,7 +74,7 @@
             reader: { x: reader.x, y: reader.y - radius - font * 1.2 },
             write: { x: sizes.x - font * 6.4, y: first.y - layout.gap * 0.4 - font * 0.9 },
             read: { x: sizes.x + font * 6.4, y: last.y + last.height + layout.gap * 0.4 + font * 0.9 },
-            sizes: { x: sizes.x + font * (show.has('rule') ? 12.6 : 9.6), y: sizes.y - font * 0.45 },
+            sizes: { x: sizes.x + font * (cluster ? 6.4 : show.has('rule') ? 12.6 : 9.6), y: sizes.y - font * 0.45 },
             last: corner(boxes.length - 1),
             overlap: { x: first.x + first.width * 0.62, y: corner(1).y + first.height * 0.25 },
             'single-copy': { x: sizes.x - font * 12, y: sizes.y + font * 0.3 },
