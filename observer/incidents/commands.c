@@ -124,7 +124,7 @@ static void handle_clock_command(struct tracker *t, const Orrery__ClockFault *cl
         action_report_no_effect(x, "There was nothing to repair.");
 }
 
-static struct phrase join_words(const char *first, char *const *words, size_t n)
+struct phrase join_words(const char *first, char *const *words, size_t n)
 {
     struct phrase p = phrase_of("%s", first);
     for (size_t i = 0; i < n; i++)

@@ -87,7 +87,9 @@ void requests_on_reply(struct tracker *t, const struct entry *e);
 void requests_fail_pending(struct tracker *t, uint32_t node);
 void requests_add_caused_event(struct tracker *t, const struct entry *e);
 void requests_receive_request(struct tracker *t, const struct entry *e);
-void requests_receive_command(struct tracker *t);
+void requests_receive_command(struct tracker *t, const struct entry *e);
+/* Returns a command as its incident quotes it. */
+struct phrase join_words(const char *first, char *const *words, size_t n);
 void requests_on_command_rejected(struct tracker *t, const struct entry *e);
 
 /* The functions below are defined in violations.c. */

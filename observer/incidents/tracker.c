@@ -177,7 +177,7 @@ static void track_node_input(struct tracker *t, const struct entry *e)
     } else if (e->head.body == BODY(REQUEST) && (t->asked_by_user || n->last_queued_ask)) {
         requests_receive_request(t, e);
     } else if (e->head.body == BODY(ORDER)) {
-        requests_receive_command(t);
+        requests_receive_command(t, e);
     } else if (e->head.body == BODY(SETTING)) {
         settings_on_change(t, e);
     }

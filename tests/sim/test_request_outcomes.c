@@ -147,6 +147,9 @@ static void changes_and_commands_show_their_results(void **state)
         {"kv", "after a disk error", {{"disk n1 --full", 3000}, {"restart n1", 2000}}},
         {"kv", "must restart", {{"set n1 sync=never", 100}}},
         {"kv", "finished a checkpoint", {{"do n1 checkpoint", 500}}},
+        {"kv",
+         "finished a checkpoint", /* The starting node misses the first command. */
+         {{"restart n1", 1}, {"do n1 ask GET a", 500}, {"do n1 checkpoint", 500}}},
         {"kv", "nothing to repair", {{"disk n1 --repair", 100}}},
         {"gossip", "n1 and all seven other nodes", {{"set all fanout=1", 100}}},
         {"raft", "n2 has not received GET k", {{"pause n2", 10}, {"ask n2 GET k", 100}}},
