@@ -20,6 +20,7 @@ enum {
     EXCHANGES_MAX = 16,
     USUAL_STEPS = 6,
     COMMANDS_PER_KIND = 2,
+    HOLD_MS = 30000,        /* See NEMESIS_HOLD. */
     SEARCH_MAX = 20000,     /* The most events that one search reads. */
     SAME_STEP_NS = 1000000, /* A node's events within this time are taken as one reaction. */
     INPUT_AGE_MAX_NS = 20000000,
@@ -240,6 +241,9 @@ static struct fault_command classify_link_fault(const Orrery__LinkFault *link)
 {
     if (link->has_cut)
         return (struct fault_command){PARTITION, link->cut, link->from};
+    /* An aimed fault uses this setting to keep holding back duplicates. It is not a new fault. */
+    if (link->one_way && !link->from && link->delay_ns >= (uint64_t)HOLD_MS * 1000000)
+        return (struct fault_command){.kind = NO_FAULT};
     bool begins = link->loss > 0 || link->duplicate > 0 || link->reorder > 0 || link->delay_ns ||
                   link->jitter_ns || link->bandwidth;
     return (struct fault_command){link->has_loss ? PACKET_LOSS : OTHER_LINK_FAULT, begins,

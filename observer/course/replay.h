@@ -30,6 +30,7 @@ struct replay {
     /* The steps during the client's operation that the event starts or ends, or only the target. */
     size_t first_related, last_related;
     bool unanswered; /* The event belongs to an operation, but not to its reply. */
+    bool unrelated;  /* Opening failed because no program caused or handled the event. */
     /* The line that the program wrote. For an input, it is the step's first message, or 0. */
     uint64_t output;
 };

@@ -241,13 +241,10 @@ static bool refuse_recording(const char *reason, char *why, size_t why_size)
     return false;
 }
 
-static bool refuse_event(uint64_t event, char *why, size_t why_size)
+static bool refuse_event(struct replay *r, char *why, size_t why_size)
 {
-    (void)snprintf(why, why_size,
-                   "your program did not cause or handle e%" PRIu64
-                   ". Choose a message, a restart or a log "
-                   "line of one of your nodes; 'orrery replay FILE --all' lists the events",
-                   event);
+    r->unrelated = true;
+    (void)snprintf(why, why_size, "your program did not cause or handle e%" PRIu64, r->event);
     return false;
 }
 
@@ -273,7 +270,7 @@ bool replay_open(struct replay *r, struct timeline *t, uint64_t event, char *why
                                 why, why_size);
     size_t n = find_events(r);
     if (!r->node || !timeline_get(t, e.ordinal, &e))
-        return refuse_event(event, why, why_size);
+        return refuse_event(r, why, why_size);
     r->target = find_step(r, n, &e);
     if (r->target < n) {
         find_range_and_output(r, n, &e);
@@ -281,7 +278,7 @@ bool replay_open(struct replay *r, struct timeline *t, uint64_t event, char *why
         return true;
     }
     if (e.head.mono_ns / 1000 <= r->saved_until_us)
-        return refuse_event(event, why, why_size);
+        return refuse_event(r, why, why_size);
     (void)snprintf(why, why_size,
                    "the saved steps end at %.3f s, before e%" PRIu64 ". A recording keeps at most "
                    "%d MiB of steps, so choose an earlier event or record a shorter test",

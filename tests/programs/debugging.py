@@ -45,6 +45,14 @@ static void answer(const struct message *request) {
 }
 int main(void) { node_on("echo", answer); return node_run(); }
 """
+SILENT_BROADCAST_JS = """const node = require('./orrery');
+const messages = [];
+node.on('topology', (request) => node.reply(request));
+node.on('broadcast', (request) => { messages.push(request.body.message); node.reply(request); });
+node.on('read', (request) => node.reply(request, { messages }));
+node.every(300, function gossip() { return messages.length; });
+node.run();
+"""
 CACHED_PROPERTY_PY = """import functools, threading
 class Slow:
     value = functools.cached_property(lambda self: threading.Event().wait())
@@ -200,7 +208,25 @@ class Debuggers(Case):
     def trace_echo(self, command, pattern):
         report = self.orrery(f"try echo --nodes 1 --for 3s --sim --seed 1 --headless --record run.orr -- {command}", 1)
         events = re.search(r"run.orr (\S+) --trace", report)[1]
-        return self.orrery(f"debug run.orr {events},{events} --trace -- {command}", 0, f"{pattern}.*{pattern}")
+        return self.orrery(f"debug run.orr {events} --trace -- {command}", 0, pattern)
+
+    def test_a_trace_skips_unrelated_events_and_repeated_steps(self):
+        Path("node.py").write_text(ECHO_PY)
+        event = self.fail_echo(PYTHON).split()[2]
+        other = next(f"e{e['ordinal']}" for e in self.events() if e["kind"] == "start" and e["node"] == 2)
+        out = self.orrery(f"debug run.orr {other},{event},{event} --trace -- {PYTHON}", 0, f"skips.*{other}.*in answer.*shown above")
+        self.assertEqual(out.count("in answer"), 1)
+        self.orrery(f"debug run.orr {other} --trace -- {PYTHON}", 2, "replay run.orr --all")
+
+    def test_a_trace_shows_the_steps_before_a_crash(self):
+        Path("node.py").write_text(ECHO_PY.replace("count += 1", "assert count < 2; count += 1"))
+        out = self.trace_echo(PYTHON, "before the crash.*node.reply.*raises AssertionError")
+        self.assertEqual(out.count("in answer"), 2)
+
+    def test_a_trace_shows_the_timer_that_did_not_send_a_lost_value(self):
+        Path("node.js").write_text(SILENT_BROADCAST_JS)
+        report = self.orrery("try broadcast --nodes 2 --faults none --for 1s --recovery 1s --seeds 1 --record run.orr -- node node.js", 1)
+        self.orrery(re.search(r"debug run.orr \S+ --trace.*", report)[0], 0, "did next.*wakes up for a timer.*in gossip")
 
     def test_a_trace_shows_helpers_and_their_arguments(self):
         Path("node.py").write_text("def bump(n):\n    return n + 1\n" + ECHO_PY.replace("+= 1", "= bump(count)"))

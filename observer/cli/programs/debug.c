@@ -17,7 +17,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { EVENTS_MAX = 64, PRINTS_BEFORE_DEBUGGER = 8 };
+enum { EVENTS_MAX = 64, PRINTS_BEFORE_DEBUGGER = 8, NEARBY_STEPS = 24 };
 
 static bool no_debugger, trace;
 
@@ -25,11 +25,18 @@ const struct opt debug_opts[] = {
     {"--no-debugger", OPT_FLAG, &no_debugger, NULL,
      "Only replay the node, and show what it prints up to the event"},
     {"--trace", OPT_FLAG, &trace, NULL,
-     "List the lines that run and their values; EVENT may be a list such as e7,e12"},
+     "List the lines that run and their values; EVENT may be a list (e7,e12), and e7+ adds the "
+     "next steps"},
     {NULL, 0, NULL, NULL, NULL},
 };
 
+struct choice {
+    uint64_t event;
+    bool with_next_steps;
+};
+
 struct debug {
+    struct words *printed; /* The steps that the trace has shown, also for earlier events. */
     struct replay replay;
     struct replay_pass pass;
     char **argv;
@@ -106,17 +113,39 @@ static int start_debugger(struct debug *d, enum debugger debugger, size_t until)
     replay_pass_free(&d->pass);
     d->pass = (struct replay_pass){
         .programs = programs, .untimed = true, .program = programs->start(programs, NULL)};
-    if (replay_advance(&d->replay, &d->pass, d->replay.incarnation))
-        return (trace ? debugger_trace : debugger_run)(debugger, d->argv, &d->replay, until,
-                                                       program_pipes_folder(d->pass.program));
-    print_difference(d);
-    return EXIT_RUN_FAILED;
+    if (!replay_advance(&d->replay, &d->pass, d->replay.incarnation)) {
+        print_difference(d);
+        return EXIT_RUN_FAILED;
+    }
+    const char *folder = program_pipes_folder(d->pass.program);
+    return trace ? debugger_trace(debugger, d->argv, &d->replay, until, folder, d->printed)
+                 : debugger_run(debugger, d->argv, &d->replay, until, folder);
 }
 
-static int replay_and_trace(struct debug *d)
+/* Adds the steps before a crash, or the next steps. Returns the words for the trace's heading. */
+static const char *add_nearby_steps(struct replay *r, bool with_next_steps)
+{
+    if (r->steps[r->target].exited && r->target > r->incarnation + 1) {
+        r->first_related = r->target > r->incarnation + NEARBY_STEPS ? r->target - NEARBY_STEPS
+                                                                     : r->incarnation + 1;
+        return ", with the steps before the crash";
+    }
+    if (with_next_steps && r->last_related + 1 < r->end) {
+        r->last_related += NEARBY_STEPS;
+        r->last_related = r->last_related < r->end ? r->last_related : r->end - 1;
+        return ", and what the node did next";
+    }
+    return r->first_related < r->last_related ? ", while the client was waiting" : "";
+}
+
+static int replay_and_trace(struct debug *d, bool with_next_steps)
 {
     const struct replay *r = &d->replay;
-    const char *advice = NULL;
+    const char *advice = NULL, *extent = add_nearby_steps(&d->replay, with_next_steps);
+    if (r->first_related == r->last_related && debug_was_printed(r, d->printed, r->target)) {
+        printf("e%" PRIu64 " belongs to a step that is shown above.\n\n", r->event);
+        return EXIT_DONE;
+    }
     if (!replay_advance(r, &d->pass, r->last_related + 1)) {
         print_difference(d);
         return EXIT_RUN_FAILED;
@@ -124,8 +153,7 @@ static int replay_and_trace(struct debug *d)
     enum debugger debugger = debugger_choose(d->pass.launcher, d->argv, &advice);
     if (debugger == DEBUGGER_NONE && !d->pass.launcher)
         return cli_fail(EXIT_BAD_USAGE, "%s", advice);
-    printf("== e%" PRIu64 " on %s%s ==\n", r->event, timeline_lane(r->timeline, r->node),
-           r->first_related < r->last_related ? ", while the client was waiting" : "");
+    printf("== e%" PRIu64 " on %s%s ==\n", r->event, timeline_lane(r->timeline, r->node), extent);
     return start_debugger(d, debugger, r->last_related + 1);
 }
 
@@ -165,20 +193,25 @@ static int replay_and_debug(struct debug *d)
     return code == EXIT_DONE && !same ? EXIT_RUN_FAILED : code;
 }
 
-static int debug_event(struct timeline *t, uint64_t event, const char *const *program)
+/* Skips an event that does not belong to the program, and counts it in `skipped`. */
+static int debug_event(struct timeline *t, struct choice choice, const char *const *program,
+                       struct words *printed, size_t *skipped)
 {
-    struct debug d = {0};
+    struct debug d = {.printed = printed};
     char why[600];
-    if (replay_open(&d.replay, t, event, why, sizeof why))
+    if (replay_open(&d.replay, t, choice.event, why, sizeof why))
         d.argv = node_command_prepare(program, true, why, sizeof why);
     if (!d.argv) {
+        *skipped += d.replay.unrelated;
+        if (d.replay.unrelated && trace)
+            printf("The trace skips an event, because %s.\n\n", why);
         replay_free(&d.replay);
-        return cli_fail(EXIT_BAD_USAGE, "%s", why);
+        return d.replay.unrelated ? EXIT_DONE : cli_fail(EXIT_BAD_USAGE, "%s", why);
     }
     struct sim_programs *programs = program_pipes_for_replay((const char *const *)d.argv);
     d.pass = (struct replay_pass){
         .programs = programs, .untimed = true, .printed = trace ? NULL : show_print, .ctx = &d};
-    int code = trace ? replay_and_trace(&d) : replay_and_debug(&d);
+    int code = trace ? replay_and_trace(&d, choice.with_next_steps) : replay_and_debug(&d);
     buf_free(&d.target_prints);
     replay_pass_free(&d.pass);
     program_pipes_free(programs);
@@ -187,14 +220,15 @@ static int debug_event(struct timeline *t, uint64_t event, const char *const *pr
     return code;
 }
 
-/* Parses a list such as "e7,e12". Returns its length, or 0 if it is invalid. */
-static size_t parse_events(const char *list, uint64_t *events)
+/* Parses a list such as "e7+,e12". Returns its length, or 0 if it is invalid. */
+static size_t parse_events(const char *list, struct choice *events)
 {
     for (size_t n = 0; n < EVENTS_MAX; list++) {
         char word[32];
         size_t length = strcspn(list, ",");
-        (void)snprintf(word, sizeof word, "%.*s", (int)length, list);
-        if (!whole_parse(word + (word[0] == 'e'), &events[n]) || events[n++] == 0)
+        events[n].with_next_steps = length > 0 && list[length - 1] == '+';
+        (void)snprintf(word, sizeof word, "%.*s", (int)length - events[n].with_next_steps, list);
+        if (!whole_parse(word + (word[0] == 'e'), &events[n].event) || events[n++].event == 0)
             break;
         list += length;
         if (!*list)
@@ -203,11 +237,23 @@ static size_t parse_events(const char *list, uint64_t *events)
     return 0;
 }
 
+static int refuse_events(const char *list, const char *recording)
+{
+    struct buf path = {0};
+    word_quote(recording, &path);
+    cli_fail(0,
+             "your program did not cause or handle %s. Choose a message, a restart or a log line "
+             "of one of your nodes. To list the events, run: %s replay %.*s --all",
+             list, cli_invocation(), (int)path.len, (const char *)path.base);
+    buf_free(&path);
+    return EXIT_BAD_USAGE;
+}
+
 int debug_main(const struct cli_command *c, int argc, char **argv)
 {
     struct opt_words words;
     char why[600];
-    uint64_t events[EVENTS_MAX];
+    struct choice events[EVENTS_MAX];
     int end = 1;
     dashes_repair(argc, argv);
     while (end < argc && strcmp(argv[end], "--") != 0)
@@ -228,8 +274,12 @@ int debug_main(const struct cli_command *c, int argc, char **argv)
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
     cli_tell_trouble(t);
     int code = EXIT_DONE;
+    struct words printed;
+    size_t skipped = 0;
+    words_init(&printed);
     for (size_t i = 0; i < n && code == EXIT_DONE; i++)
-        code = debug_event(t, events[i], (const char *const *)argv + end + 1);
+        code = debug_event(t, events[i], (const char *const *)argv + end + 1, &printed, &skipped);
+    words_free(&printed);
     timeline_free(t);
-    return code;
+    return skipped == n ? refuse_events(words.words[1], words.words[0]) : code;
 }

@@ -212,7 +212,7 @@ static void exec_tracer(enum debugger debugger, char *const *argv, const char *f
 }
 
 int debugger_trace(enum debugger debugger, char *const *argv, const struct replay *r, size_t until,
-                   const char *folder)
+                   const char *folder, struct words *printed)
 {
     int steps = share_steps(r, r->first_related, until), ends[2] = {-1, -1};
     FILE *records = steps >= 0 && pipe2(ends, O_CLOEXEC) == 0 ? fdopen(ends[0], "r") : NULL;
@@ -226,7 +226,7 @@ int debugger_trace(enum debugger debugger, char *const *argv, const struct repla
         _exit(NOT_STARTED);
     if (records) {
         close(ends[1]);
-        if (pid > 0 && !debug_print_trace(r, records))
+        if (pid > 0 && !debug_print_trace(r, printed, records))
             (void)kill(pid, debugger == DEBUGGER_GDB ? SIGTERM : SIGKILL);
         (void)fclose(records);
     }

@@ -4,6 +4,7 @@
 #define ORRERY_CLI_PROGRAMS_DEBUGGERS_H
 
 #include "course/replay.h"
+#include "history/words.h"
 
 enum debugger { DEBUGGER_NONE, DEBUGGER_PDB, DEBUGGER_NODE, DEBUGGER_GDB };
 
@@ -18,6 +19,6 @@ int debugger_run(enum debugger debugger, char *const *argv, const struct replay 
 /* Like debugger_run(), but it prints the lines that run in the related steps instead of stopping.
  */
 int debugger_trace(enum debugger debugger, char *const *argv, const struct replay *r, size_t until,
-                   const char *folder);
+                   const char *folder, struct words *printed);
 
 #endif

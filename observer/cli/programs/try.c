@@ -301,6 +301,8 @@ static int report_result(void *ctx, const struct try_result *result)
         putchar('\n');
         try_report_print(result->check);
         printf("\n%s\n", try_result_sentence(result));
+        if (result->finished && !result->broken)
+            try_report_print_shrunk_result(result->check, o);
         if (leads.len > 0)
             printf("\n%.*s", (int)leads.len, (const char *)leads.base);
         try_report_print_replay(result->check, result->recording);

@@ -163,9 +163,13 @@ static void locate_steps(struct locator *l, const struct replay *culprit,
             continue;
         if (locate(l, &r) && r.output <= r.event && r.output != culprit->output && !r.unanswered)
             put_step_source(&r, &l->pass, &lines);
-        if (r.node != previous.node || r.first_related < previous.first_related ||
+        /* A value is usually lost in the steps after the last one that handled it. */
+        bool follow =
+            account->evidence->lost_value && r.node == culprit->node && r.target == culprit->target;
+        if (follow || r.node != previous.node || r.first_related < previous.first_related ||
             r.last_related > previous.last_related)
-            buf_printf(events, "%se%" PRIu64, events->len ? "," : "", r.event);
+            buf_printf(events, "%se%" PRIu64 "%s", events->len ? "," : "", r.event,
+                       follow ? "+" : "");
         previous = r;
     }
     if (lines.len)

@@ -62,7 +62,7 @@ static void print_statistics(const struct report *r)
         buf_printf(&row, "%s", r->errors);
         print_row("Errors", &row);
     }
-    buf_printf(&row, "%" PRIu64 " between servers, or %.2f per operation", r->servers.sent,
+    buf_printf(&row, "%" PRIu64 " among nodes and services, or %.2f per operation", r->servers.sent,
                r->servers.per_operation);
     print_row("Messages", &row);
     if (l->n) {
@@ -190,6 +190,25 @@ void try_report_print_repeat(const char *introduction, const struct try_options 
     try_repeat_print(cli_invocation(), o, &line);
     printf("%s\n  %.*s\n", introduction, (int)line.len, (const char *)line.base);
     buf_free(&line);
+}
+
+void try_report_print_shrunk_result(const struct check *c, const struct try_options *o)
+{
+    const struct report *r = check_report(c);
+    bool shrunk = false, lacks_progress = false;
+    for (size_t i = 0; i < o->n_settings; i++)
+        shrunk |= strncmp(o->settings[i], "only=", strlen("only=")) == 0 ||
+                  strncmp(o->settings[i], "time_limit_ms=", strlen("time_limit_ms=")) == 0;
+    for (uint32_t i = 0; r && i < r->n_properties; i++) {
+        if (r->properties[i].verdict != VERDICT_UNKNOWN)
+            continue;
+        if (strcmp(r->properties[i].name, "progress") != 0)
+            return;
+        lacks_progress = true;
+    }
+    if (shrunk && lacks_progress && check_verdict(c) == VERDICT_UNKNOWN)
+        printf("No check failed, so the failure no longer occurs here. A shrunk test is often too "
+               "small for every\nkind of operation to succeed, so run the full test next.\n");
 }
 
 static const struct report_property *find_property(const struct report *r, const struct finding *f)

@@ -302,7 +302,7 @@ static void add_event(struct story *s, uint64_t event)
 }
 
 /* Adds the event as a step and returns true if it is a request to append to the node's disk. */
-static bool add_last_disk_write(struct story *s, const struct entry *e)
+static bool add_last_disk_write(struct story *s, const struct entry *e, uint64_t crash_ns)
 {
     enum { OUTPUT_TEXT = 3 };
     if (e->head.body != ORRERY__EVENT__BODY_OUTPUT)
@@ -315,8 +315,9 @@ static bool add_last_disk_write(struct story *s, const struct entry *e)
         !json_is_text(json_get(body, "type"), "append"))
         return false;
     account_add_step(&s->a, e->ordinal, e->node,
-                     "%s began its last disk write before the crash (%s).",
-                     phrase_node(s->r, e->node).text, program_field_text(body->raw, "value").text);
+                     "%s began its last disk write (%s), and it kept running for another %s.",
+                     phrase_node(s->r, e->node).text, program_field_text(body->raw, "value").text,
+                     phrase_time(crash_ns - e->head.mono_ns).text);
     return true;
 }
 
@@ -335,7 +336,7 @@ static void add_recovery(struct story *s, const struct crash *crash)
         return;
     account_add_event(&s->a, at);
     for (at = crash->event; crash->event - at < SEARCH_MAX && timeline_get(t, at, &e); at--)
-        if (e.node == crash->node && add_last_disk_write(s, &e))
+        if (e.node == crash->node && add_last_disk_write(s, &e, crash->ns))
             return;
 }
 

@@ -379,8 +379,10 @@ static void report_total(struct bank *b, const struct call *c, const struct json
             property_explain(p, "The read saw only half of this transfer. A participant that "
                                 "recovers a prepared transaction must take its lock again.");
         else
-            property_explain(p, "The read saw only half of this transfer. A read must lock the "
-                                "accounts too, and hold each lock until it has all of them.");
+            property_explain(
+                p, "The read saw only half of this transfer. Check that a read locks every "
+                   "account and holds each lock until it has all of them. Also check that "
+                   "nothing releases a lock before the transaction that holds it has ended.");
         property_cite_event(p, t->commit->event);
         return;
     }
@@ -390,8 +392,8 @@ static void report_total(struct bank *b, const struct call *c, const struct json
     if (restarted)
         property_explain(p, "Recovery must restore the balance and every prepared transaction, "
                             "including its lock.");
-    property_explain(p,
-                     "A read must lock all accounts, and each transfer must be applied only once.");
+    property_explain(
+        p, "Check that a read locks all accounts, and that each transfer is applied only once.");
 }
 
 static void check_read(struct bank *b, const struct call *c)

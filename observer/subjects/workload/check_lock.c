@@ -106,10 +106,12 @@ static bool explain_reordered(const struct traffic *t, struct property *p, const
             x->node.text, later ? "was overtaken by a later" : "overtook an earlier",
             phrase_message_type(t, m).text, y->node.text);
         if (m->sent.event < y->request->received.event)
-            property_explain(p,
-                             "%s sent that message before it had received the request from %s, so "
-                             "the message was not an answer to that request.",
-                             x->node.text, y->node.text);
+            property_explain(
+                p,
+                "%s sent that message before it had received the request from %s, so "
+                "the message was not an answer to that request. Check whether %s should "
+                "have sent the message at all, and what %s concluded from it.",
+                x->node.text, y->node.text, x->node.text, y->node.text);
         property_cite_event(p, m->sent.event);
         property_cite_event(p, m->received.event);
         return true;

@@ -202,6 +202,7 @@ static void blame_anomaly(const struct logs *l, struct property *p, const struct
                    first_record_from(l, a->key, a->offset + 1));
     } else if (strcmp(j->anomaly, "duplicate") == 0 && send) {
         property_set_tracer(p, diagnose_duplicate_append, send);
+        p->other = run_call_at(l->r, last->invoke_event);
     } else if (strcmp(j->anomaly, "inconsistent-offsets") == 0 && send && rival &&
                !has_moved(l, send, a) && !has_moved(l, rival, b)) {
         property_set_tracer(p, diagnose_shared_offset, rival);

@@ -193,11 +193,23 @@ void diagnose_duplicate_append(struct run *r, struct property *p, struct timelin
 {
     struct traffic t;
     struct accesses a;
+    bool explained = false;
     if (read_traffic(&t, r, timeline, p->subject, p->subject)) {
         find_accesses(&t, p->subject, &a);
-        if (!explain_forwarded_twice(&t, p, p->subject) && !explain_early_retry(r, p, &a))
+        explained = explain_forwarded_twice(&t, p, p->subject) || explain_early_retry(r, p, &a);
+        if (!explained)
             explain_accesses(r, p, &a);
     }
+    traffic_free(&t);
+    if (explained || !p->other || p->other->f != F_POLL)
+        return;
+    p->subject = p->other; /* Nothing points to the send, and the poll shows the failure. */
+    if (read_traffic(&t, r, timeline, p->subject, p->subject)) {
+        find_accesses(&t, p->subject, &a);
+        explain_accesses(r, p, &a);
+    }
+    property_explain(p, "Either the record was stored twice, or a reply gave it the wrong offset. "
+                        "Check how the poll finds its records and their offsets.");
     traffic_free(&t);
 }
 

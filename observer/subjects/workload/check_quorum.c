@@ -266,10 +266,11 @@ static void explain_cause(const struct inquiry *q)
                 return;
         }
     if (q->saw_reply)
-        property_explain(q->p,
-                         "The quorums overlap, so check the versions. A write needs a unique "
-                         "version that is higher than all versions in its quorum, and a replica "
-                         "must never replace a higher version with a lower one.");
+        property_explain(
+            q->p, "The quorums overlap, so the cause may be in the versions. Check that a write "
+                  "takes a unique version above all versions in its quorum, and that a read "
+                  "writes a value back with its original version. Also check how versions are "
+                  "compared, because a replica must keep the higher one.");
 }
 
 void diagnose_register_conflict(struct run *r, struct property *p, struct timeline *timeline)
@@ -283,6 +284,11 @@ void diagnose_register_conflict(struct run *r, struct property *p, struct timeli
     }
     for (uint32_t i = 0; i < q.n; i++)
         last = q.all[i].call->complete_event > last ? q.all[i].call->complete_event : last;
+    /* In a very small test, every operation that came before the conflict probably matters. */
+    for (const struct call *c = r->calls; r->n_calls <= OPERATIONS_MAX && c < r->calls + r->n_calls;
+         c++)
+        if (c->complete_event < last && call_ok(c) && (c->f == F_READ || c->f == F_WRITE))
+            add_operation(&q, c);
     bool complete = traffic_read(&q.traffic, r, timeline, q.all[0].call->invoke_event, last);
     for (uint32_t i = 0; i < q.n && complete; i++)
         find_rounds(&q, &q.all[i]);

@@ -430,8 +430,8 @@ static void report_lost(struct run *r, uint32_t missing, uint32_t required)
     bool *lacking = must_alloc(r->roster.nodes + 1, sizeof *lacking);
     const struct call *read = find_nodes_missing_value(r, r->set->lost, lacking);
     struct property *p =
-        property_fail(r, PROPERTY_DELIVERY, "%u of %s %s missing from at least one final read",
-                      missing, counted(required, "value").text, missing == 1 ? "is" : "are");
+        property_fail(r, PROPERTY_DELIVERY, "at least one final read lacks %s (out of %u)",
+                      counted(missing, "value").text, required);
     if (call_ok(add))
         property_explain(p,
                          "%s acknowledged the value %" PRId64 " at %s, but at the end it was "
