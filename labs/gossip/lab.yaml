@@ -254,8 +254,8 @@ controls:
 
 sandbox:
   intro: >-
-    Sixteen nodes spread an update by forwarding it to one random peer per round. Choose how many messages each node sends
-    before it stops.
+    Sixteen nodes spread an update by forwarding it to one random peer every 100 ms. Choose how many messages each node
+    sends before it stops. If you break a node, the picture shows the failure detector until you publish again.
   explains_faults: true
   groups:
     - name: nodes
@@ -264,7 +264,7 @@ sandbox:
       settings: [mode=push, interval_ms=100, exchange_ms=0, seeds=0, ping_ms=1000, ping_timeout_ms=300, suspicion=2, suspicion_max=2]
   controls:
     - {kind: command, title: Kill n5, line: kill n5}
-    - {kind: command, title: Publish from this node, line: do NODE tell hello}
+    - {kind: command, title: Send an update from here, line: do NODE tell hello}
   show: [newest, reach, chart, stale]
   # Every node compares its state with a peer once when it starts, which must not help an update along.
   prepare: {until: [{event: gossip.Compared, count: 16, after: run}], optional: true}
@@ -273,7 +273,7 @@ sandbox:
       label: Messages per node
       choices: [{label: "1", value: 1}, {label: "2", value: 2}, {label: "4", value: 4}, {label: "8", value: 8}, {label: "12", value: 12}, {label: "20", value: 20}]
       do: [set all retransmits=$limit, link all all --delay 40ms]
-    - {as: loss, label: Loss, choices: [{label: 0%, value: 0}, {label: 30%, value: 30}, {label: 60%, value: 60}]}
+    - {as: loss, label: Loss during Publish, choices: [{label: 0%, value: 0}, {label: 30%, value: 30}, {label: 60%, value: 60}]}
     - {as: sync, label: Anti-entropy, choices: [{label: "Off", value: 0}, {label: "On", value: 500}], do: set all exchange_ms=$sync}
   actions:
     - name: publish
@@ -297,9 +297,10 @@ sandbox:
         - if: "{sync} > 0 and {update} > 0"
           until: [{event: gossip.Heard origin=1 generation=$generation number=$update, count: 15, after: published}]
           waits_for: anti-entropy
-          within_ms: 1500
+          within_ms: 6000
           optional: true
-        - do: [link all all --loss 0%, set all membership=true in_step=false]
+        - {if: "{loss} > 0", do: link all all --loss 0%}
+        - do: set all membership=true in_step=false
           until: [{event: operator, as: ended}]
       readings:
         - {as: told, measure: "count event='gossip.Told node=1'"}
@@ -314,21 +315,22 @@ sandbox:
         - {if: "{missed} = 0 and {useful} >= 15", say: The update reached all 16 nodes}
         - {if: "{missed} = 0", say: The update reached every running node}
         - {if: "{sender5} > 0", say: "The update was still spreading, with {missed|node|nodes} to go"}
+        - {if: "{sync} > 0", say: "The attempt ended with {missed|node|nodes} still stale"}
         - The update missed {missed|node|nodes}
       tell:
-        - {at: source, if: "{told} = 0", say: "The source, n1, is not running. Repair it, or click another node to publish from there."}
-        - {of: published, at: source, if: "{update} > 0", say: "The source published an update, and each informed node could forward it in {limit|message|messages}."}
+        - {at: source, if: "{told} = 0", say: "The source, n1, is not running. Repair it, or click another node to send an update from there."}
+        - {of: published, at: source, if: "{update} > 0", say: "The source published update v{attempt}, and each informed node could send {limit|message|messages} to spread it."}
         - {of: ended, at: round, if: "{sent} = 0", say: "The source sent nothing. A node gossips only while it runs and believes that a peer is alive."}
         - {of: ended, at: round, if: "{sent} > 0 and {sync} = 0 and {arrived} = {sent}", say: "The nodes sent {sent|message|messages}, of which {useful} reached a new node. A duplicate does not spread the update."}
         - {of: ended, at: round, if: "{sync} = 0 and {arrived} < {sent}", say: "The nodes sent {sent|message|messages}, of which {arrived} arrived and {useful} reached a new node."}
         - {of: ended, at: round, if: "{sent} > 0 and {sync} > 0", say: "The nodes sent {sent|gossip message|gossip messages}. [Anti-entropy] added {syncs} sync messages, in which peers compared their state."}
-        - {of: ended, at: round, if: "{missed} > 0 and {blocked} > 0", say: "No message could cross the links that you had cut."}
-        - {of: ended, at: stale, if: "{missed} > 0 and {sent} > 0 and {sync} = 0", say: "Once the informed nodes have used up their messages, only [anti-entropy] can update a stale node."}
-        - {of: ended, at: stale, if: "{missed} > 0 and {sync} > 0", say: "A stale node will catch up once it can compare its state with an informed peer."}
+        - {of: ended, at: round, if: "{missed} > 0 and {blocked} > 0", say: "No message could cross the network partition."}
+        - {of: ended, at: stale, if: "{missed} > 0 and {sent} > 0 and {sync} = 0", say: "Gossip stops once the informed nodes have used up their messages. [Anti-entropy] would keep updating stale nodes."}
+        - {of: ended, at: stale, if: "{missed} > 0 and {sync} > 0", say: "The attempt stopped waiting here, but anti-entropy keeps running and updates every stale node that it can reach."}
         - {of: ended, at: legend, if: "{missed} = 0 and {sync} = 0 and {arrived} < {sent}", say: "Each node needs only one copy, so [redundancy] made up for the missing messages."}
         - {of: ended, at: legend, if: "{missed} = 0 and {sync} = 0 and {arrived} = {sent}", say: "Peers are chosen at random, so repeat the attempt to see whether this setting is reliable."}
         - {of: ended, at: round, if: "{update} > 0 and {loss} > 0 and {disturbed} = 1", say: "The sandbox turns failure detection off while it adds loss, so the nodes could also pick unreachable peers."}
-      row: [{if: "{sync} > 0", say: "{limit} per node, {loss} loss, sync"}, "{limit} per node, {loss} loss"]
+      row: [{if: "{sync} > 0", say: "{limit} per node, {loss} loss, anti-entropy"}, "{limit} per node, {loss} loss"]
       restore: {do: [link all all --loss 0%, set all membership=true in_step=false]}
   results:
     - {title: Stale nodes, better: lower, say: "{missed}"}

@@ -54,7 +54,7 @@ static const struct {
     {"gossip", "pinged n6 and got no reply", {{"cut n1-n4/n5-n8", 3000}, {"kill n6", 15000}}},
     {"gossip", "n2 is still paused", {{"pause n2", 500}, {"isolate n2", 500}, {"heal", 500}}},
     {"gossip", "learned that it had restarted", {{"restart n3", 4000}}},
-    {"gossip", "n3, which is cut off", {{"isolate n3", 500}, {"do n1 tell news", 3000}}},
+    {"gossip", "n3, which is partitioned", {{"isolate n3", 500}, {"do n1 tell news", 3000}}},
 };
 
 static void each_account_states_its_key_fact(void **state)

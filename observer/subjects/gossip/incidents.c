@@ -321,8 +321,9 @@ static void on_member_dead(struct tracker *t, struct incident *x, const Gossip__
             step_say(s, "%s did not get the refutation in time and declared n%u dead.",
                      NAMES(t, s->nodes), m->about);
         else if (m->why == GOSSIP__REASON__EXPIRED)
-            step_say(s, "No refutation from n%u arrived %s, so %s declared it dead.", m->about,
-                     s->count == 1 ? PHRASE("within %s", DURATION(m->limit_ns)) : "in time",
+            step_say(s, "n%u did not refute the suspicion %s, so %s declared it dead.", m->about,
+                     s->count == 1 ? PHRASE("within %s", DURATION(m->limit_ns))
+                                   : "before the timeout",
                      NAMES(t, s->nodes));
         else
             step_say(s, "%s declared n%u dead.", NAMES(t, s->nodes), m->about);

@@ -128,9 +128,10 @@ static void append_reaction(const struct tracker *t, const struct incident *x, s
                        NAMES(t, node_bit(inside->first.node)),
                        DURATION(inside->first.ns - x->root.ns));
     else if (all && !gossip_lost_members(t, x))
-        outlook_append(o, "This %s has caused %s so far.",
+        outlook_append(o, "This %s has caused %s so far%s.",
                        x->kind == KIND(CHANGE) ? "change" : "fault",
-                       COUNT(all->count, "false suspicion", "false suspicions"));
+                       COUNT(all->count, "false suspicion", "false suspicions"),
+                       all->count > 1 ? ", and the numbered steps follow the first one" : "");
     else if (x->outages && !gossip_lost_members(t, x))
         outlook_explain_silence(t, x, o, "it has not made any probe time out");
     else if (x->kind == KIND(REPAIR) && !x->has_result && !step_find(x, "followed") &&
@@ -194,5 +195,5 @@ void gossip_describe_status(const struct tracker *t, const struct incident *x, s
     append_beliefs(t, o, members, GOSSIP__RANK__DEAD, &listed);
     append_beliefs(t, o, members, GOSSIP__RANK__SUSPECTED, &listed);
     if (listed > BELIEFS_LISTED)
-        outlook_append(o, "There are other suspicions too.");
+        outlook_append(o, "Other nodes are also suspected or considered dead.");
 }

@@ -28,7 +28,7 @@ static void append_missing(const struct tracker *t, struct outlook *o, node_set 
                            const char *reason)
 {
     if (nodes)
-        outlook_append(o, "It %s %s, which %s %s.", not_reached(t), NAMES(t, nodes),
+        outlook_append(o, "The update %s %s, which %s %s.", not_reached(t), NAMES(t, nodes),
                        agree(nodes, "is", "are"), reason);
 }
 
@@ -44,15 +44,17 @@ static void describe_missing_nodes(const struct tracker *t, struct outlook *o, n
     append_missing(t, o, missing & t->down, "down");
     append_missing(t, o, missing & t->paused, "paused");
     append_missing(t, o, missing & tracker_running(t) & ~connected,
-                   "cut off from the nodes that have it");
+                   "partitioned from the informed nodes");
     if (!connected)
         return;
-    outlook_append(o, "It %s %s.", not_reached(t), NAMES(t, connected));
+    outlook_append(o, "%s %s %s.", missing == connected ? "The update" : "It also", not_reached(t),
+                   NAMES(t, connected));
     if (has_anti_entropy(t))
         outlook_append(o,
                        "If gossip misses a node, a periodic state sync delivers the update later.");
     else
-        outlook_append(o, "Anti-entropy is off, so a node that gossip misses stays stale.");
+        outlook_append(o, "Anti-entropy is off, so a node that gossip misses stays stale unless a "
+                          "restart triggers a state sync.");
 }
 
 /* Sets the status of the update that `origin` published. */
@@ -64,16 +66,16 @@ static void describe_update(const struct tracker *t, struct incident *x, uint32_
     if (x->steps[0].about)
         describe_missing_nodes(t, &x->outlook, x->steps[0].about);
     else if (!set_has(t->members & ~t->down, origin))
-        outlook_say(&x->outlook, STATE(FAILED), "It had reached no other node when n%u stopped.",
-                    origin);
+        outlook_say(&x->outlook, STATE(FAILED),
+                    "The update had reached no other node when n%u stopped.", origin);
     else if (tracker_reachable(t, origin) == node_bit(origin))
-        outlook_say(
-            &x->outlook, STATE(BLOCKED),
-            "It has reached no other node, because n%u cannot exchange messages with any of them.",
-            origin);
+        outlook_say(&x->outlook, STATE(BLOCKED),
+                    "The update has reached no other node, because n%u cannot exchange messages "
+                    "with any of them.",
+                    origin);
     else
         outlook_say(&x->outlook, has_anti_entropy(t) ? STATE(UNFOLDING) : STATE(DEGRADED),
-                    "It %s any other node.", not_reached(t));
+                    "The update %s any other node.", not_reached(t));
 }
 
 void gossip_refresh_updates(const struct tracker *t)
@@ -107,6 +109,23 @@ void gossip_on_rumor_published(struct tracker *t, const void *trace)
     describe_update(t, x, t->now.node);
 }
 
+/* Tells how a restarted node obtained an update that was published before its restart. */
+static void describe_catch_up(struct tracker *t, const struct incident *update, uint32_t from)
+{
+    uint32_t node = t->now.node;
+    struct incident *x = incident_get(t, t->nodes[node].down.repair);
+    const struct incident_step *known = x ? step_find(x, "caught up") : NULL;
+    if (!x || x->id != t->latest || x->id < update->id || x->nodes != node_bit(node) ||
+        (known && known->total > update->id))
+        return;
+    struct incident_step *s = step_replace(x, "caught up", t->now);
+    s->total = update->id;
+    step_say(s,
+             "n%u received the update %s from n%u. A starting node syncs its state with a peer and "
+             "gossips what it learns.",
+             node, update->request.text, from);
+}
+
 void gossip_on_rumor_received(struct tracker *t, const void *trace)
 {
     const Gossip__Heard *m = trace;
@@ -115,6 +134,8 @@ void gossip_on_rumor_received(struct tracker *t, const void *trace)
     for (const struct update *u = story->updates; u < story->updates + UPDATES_MAX; u++)
         if (u->origin == m->origin && u->generation == m->generation && u->number == m->number)
             x = incident_get(t, u->incident);
+    if (x)
+        describe_catch_up(t, x, m->from);
     if (!x || set_has(x->steps[0].about | x->nodes, t->now.node))
         return;
     const char *key = m->hops <= 1 ? "direct" : "indirect";
@@ -124,10 +145,11 @@ void gossip_on_rumor_received(struct tracker *t, const void *trace)
     x->outlives_node = true;
     s->total = m->hops > s->total ? m->hops : s->total;
     if (m->hops <= 1)
-        step_say(s, "%s received it directly from %s.", NAMES(t, s->nodes), NAMES(t, x->nodes));
+        step_say(s, "%s received the update directly from %s.", NAMES(t, s->nodes),
+                 NAMES(t, x->nodes));
     else
-        step_say(s, "%s received it from other nodes, in at most %s.", NAMES(t, s->nodes),
-                 COUNT(s->total, "hop", "hops"));
+        step_say(s, "%s received the update indirectly, in %s%s.", NAMES(t, s->nodes),
+                 s->count > 1 ? "at most " : "", COUNT(s->total, "hop", "hops"));
     ARROW(t, x, tracker_input(t), .step = key, .label = x->request.text);
     band_set(x, t->now.node, BAND(INFORMED), t->now.ns, 0, "");
     incident_result(x, STATE(DONE), "The update %s reached %u of %u nodes in %s", x->request.text,

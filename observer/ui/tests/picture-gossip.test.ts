@@ -101,6 +101,7 @@ describe('the chart', () => {
         messages: 0,
         bytes: 0,
         duplicates: 0,
+        duplicateRoutes: [],
         lost: [],
         deliveries: heard,
     };

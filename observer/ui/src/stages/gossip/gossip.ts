@@ -59,6 +59,7 @@ export interface Rumor {
     pushes: number; // The number of those messages that were not replies.
     bytes: number; // The total size of the messages that carried the rumor, including their other contents.
     duplicates: number; // The number of times that the rumor reached a node that already had it.
+    duplicateRoutes: { from: number; to: number }[]; // The latest of those messages, which outlive their packets.
     lost: { from: number; to: number; at: number }[];
 }
 
@@ -78,6 +79,7 @@ export interface Gossip {
 }
 
 const rumorsMax = 24;
+const duplicateRoutesMax = 400;
 const noTraffic: Traffic = { messages: 0, bytes: 0 };
 const initial: Gossip = {
     nodes: {},
@@ -194,7 +196,16 @@ function onReceive(s: Gossip, h: Happening): Gossip {
         rumors:
             news.length > newRumorKeys.length
                 ? s.rumors.map((p) =>
-                      news.includes(p) && !newRumorKeys.includes(p.key) ? { ...p, duplicates: p.duplicates + 1 } : p,
+                      news.includes(p) && !newRumorKeys.includes(p.key)
+                          ? {
+                                ...p,
+                                duplicates: p.duplicates + 1,
+                                duplicateRoutes: [
+                                    ...p.duplicateRoutes.slice(1 - duplicateRoutesMax),
+                                    { from: packet.from, to: packet.to },
+                                ],
+                            }
+                          : p,
                   )
                 : s.rumors,
     };
@@ -248,6 +259,7 @@ function onRumorPublished(s: Gossip, h: Happening, t: Told): Gossip {
         pushes: 0,
         bytes: 0,
         duplicates: 0,
+        duplicateRoutes: [],
         lost: [],
         deliveries: { [h.node]: { from: 0, hops: 0, at: h.ns, event: h.ordinal } },
     };

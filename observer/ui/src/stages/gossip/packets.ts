@@ -73,13 +73,6 @@ export function isAntiEntropy(packets: readonly Packet[], packet: Packet): boole
     return trigger?.name === 'Exchange';
 }
 
-/** Returns the packets that delivered a rumor to a node that already had it. */
-export function duplicatePackets(packets: readonly Packet[], key: string): Packet[] {
-    return packets.filter(
-        (c) => c.arrived > 0 && !c.lost && c.rumorKeys.includes(key) && !c.newRumorKeys.includes(key),
-    );
-}
-
 /** Returns the delivered Exchange messages that were sent after `since`, without their replies. */
 export function exchangesSince(packets: readonly Packet[], since: number): Packet[] {
     const recent = packets.filter((c) => c.name === 'Exchange' && c.sent > since && c.arrived > 0 && !c.lost);

@@ -32,6 +32,7 @@
         cluster = clusterReducer.initial,
         nameOf,
         action,
+        sandbox,
     }: PictureProps<Gossip> = $props();
     const meshMax = 8; // Links are drawn only up to this number of nodes, because more would hide the arrows.
     const top = 24;
@@ -92,9 +93,9 @@
 {#if members.length <= meshMax}<g opacity="0.7"><Mesh {places} radius={r} {cluster} faint /></g>{/if}
 {#if news?.text}
     <text x={center.x} y="16" font-size={narrow ? 13 : 15} text-anchor="middle">
-        <tspan fill={news.color} font-weight="500">{fitText(width - 230, 13, news.text)}</tspan>{news.about
-            ? ', according to'
-            : ' has reached'}
+        {sandbox && news.about && !narrow ? 'Failure detector: ' : ''}<tspan fill={news.color} font-weight="500"
+            >{fitText(width - 230, 13, news.text)}</tspan
+        >{news.about ? ', according to' : ' has reached'}
         {believers} of {audience} nodes
     </text>
     {#each informed.filter(({ from }) => places.has(from)) as { node, from } (node)}
@@ -105,6 +106,10 @@
             textWidth(news.text, 14) + 50 < distance(line.from, line.to)}
         <Message {...line} progress={1} color={news.color} label={labeled ? news.text : ''} filled />
     {/each}
+{:else if sandbox}
+    <text x={center.x} y="16" font-size={narrow ? 13 : 15} text-anchor="middle"
+        >Failure detector: each blue dot is a message.</text
+    >
 {/if}
 {#each messages as { from, to, name, share, lost, notable }, i (i)}
     {@const { x, y } = pointBetween(from, to, share)}

@@ -10,7 +10,7 @@
     import { clamp, isNarrow, textWidth, type Point } from '../../shared/geometry';
     import Trials from '../../shared/Trials.svelte';
     import { trialResults } from '../../shared/trials';
-    import { duplicatePackets, exchangesSince, isAntiEntropy, packetProgress } from '../packets';
+    import { exchangesSince, isAntiEntropy, packetProgress } from '../packets';
     import { memberList, type Gossip } from '../gossip';
     import { layoutRing, partialArc } from '../layout';
     import { slowLinksLabel } from './news';
@@ -98,7 +98,7 @@
     // When the picture counts messages, the duplicates of all rounds stay visible.
     const duplicates = $derived(
         update && show.has('reach')
-            ? duplicatePackets(s.packets, update.key).flatMap(({ from, to }) => arrowBetween(from, to, 1) ?? [])
+            ? update.duplicateRoutes.flatMap(({ from, to }) => arrowBetween(from, to, 1) ?? [])
             : [],
     );
     const drops = $derived(
@@ -146,19 +146,13 @@
     const earlierCurves = $derived(
         (sandbox?.earlier ?? []).slice(-2).flatMap(({ number, label, fromNs, toNs }) => {
             const one = s.rumors.find((rumor) => rumor.at >= fromNs && rumor.at <= toNs);
-            return one
-                ? [
-                      {
-                          color: colors[2 * (number % 2)],
-                          counts: informedByRound(one, nodes.length, toNs, interval).slice(
-                              0,
-                              roundAt(one, toNs, interval) + 1,
-                          ),
-                          repairedFrom: Infinity,
-                          label,
-                      },
-                  ]
-                : [];
+            if (!one) return [];
+            // The curve ends with its attempt, so that it agrees with the table of results.
+            const deliveries = Object.fromEntries(Object.entries(one.deliveries).filter(([, { at }]) => at <= toNs));
+            const counts = informedByRound({ ...one, deliveries }, nodes.length, toNs, interval);
+            return [
+                { color: colors[2 * (number % 2)], counts, repairedFrom: Infinity, label: `${label} (#${number})` },
+            ];
         }),
     );
     const ownCurves = $derived(

@@ -26,7 +26,7 @@ export interface News {
     describeKnowledge: (member: Member) => Knowledge;
 }
 
-const heardFromLabels = (name: string): string[] => [`heard it from ${name}`, `from ${name}`];
+const heardFromLabels = (name: string): string[] => [`informed by ${name}`, `from ${name}`];
 
 /** Alternative summaries of a node's membership list, longest first. */
 export function membershipLabels(member: Member): string[] {
@@ -59,7 +59,7 @@ function suspectLabels(member: Member, nameOf: NameOf): string[] {
 function newsAboutUpdate(update: Rumor, nameOf: NameOf): News {
     function describeKnowledge(member: Member): Knowledge {
         const learned = update.deliveries[member.node];
-        if (!learned || learned.at < member.startedAt) return { wordings: ['does not have it', 'stale'] };
+        if (!learned || learned.at < member.startedAt) return { wordings: ['lacks the update', 'stale'] };
         return {
             learned,
             wordings: learned.from ? heardFromLabels(nameOf(learned.from)) : ['published the update', 'published it'],
@@ -97,7 +97,12 @@ function newsAboutMember(members: readonly Member[], subject: Member, nameOf: Na
         .sort((a, b) => a.at - b.at);
     // Find the earliest record of the subject's newest status. That status is the news, even if an older one is still
     // spreading.
-    const first = records.findLast((record) => record === records.find((other) => other.rank === record.rank));
+    const isSuperseded = ({ rank, incarnation }: MemberRecord): boolean =>
+        rank === Rank.SUSPECTED &&
+        records.some((other) => other.rank === Rank.DEAD && other.incarnation >= incarnation);
+    const first = records.findLast(
+        (record) => record === records.find((other) => other.rank === record.rank) && !isSuperseded(record),
+    );
     if (!first && !faultAt) return undefined;
 
     function describeKnowledge(member: Member): Knowledge {
