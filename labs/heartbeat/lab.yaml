@@ -294,7 +294,7 @@ controls:
 sandbox:
   intro: >-
     Three servers exchange heartbeats with a monitor every 100 ms. Choose a timeout that detects a crash quickly but
-    tolerates a short pause.
+    tolerates a short pause. Server C restarts when you change a setting or try again.
   strip: show
   explains_faults: true
   # Each server knows only the monitor, as in the picture.
@@ -353,8 +353,10 @@ sandbox:
         - {as: heard, measure: "count event='heartbeat.Gap node=n1'"}
         - {as: from_b, measure: "count event='heartbeat.Gap node=n1 peer=3'"}
         - {as: returns, measure: "count event='heartbeat.Gap node=n1 peer=3 gap_ns>300ms'"}
+        - {as: monitoring, measure: "count event='send node=1'"}
       found:
         - {if: "{crashes} = 0", say: Server C was already down}
+        - {if: "{monitoring} = 0", say: "The monitor was not running, so it could not detect the crash"}
         - {if: "{detected - crash} >= 0 ms and {mistakes} > 0", say: "The monitor detected the crash, but it also suspected B"}
         - {if: "{detected - crash} >= 0 ms", say: "The monitor detected the crash after {detected - crash}"}
         - The monitor did not notice the crash
@@ -362,18 +364,19 @@ sandbox:
         - {at: n4, if: "{crashes} = 0", say: "There was no new crash to detect. Repair server C to measure the [detection time]."}
         - {of: crash, at: n4, if: "{crash.node} = 4 and {returns} > 0", say: "Server C crashed and server B paused, so both stopped sending heartbeats."}
         - {of: crash, at: n4, if: "{crash.node} = 4 and {returns} = 0", say: "Server C crashed, so its heartbeats stopped."}
-        - {of: detected, at: crash, if: "{doubted - detected} > 0 ms", say: "The monitor suspected C after {detected.silent_ns} without a [heartbeat]. The [detection time] was {detected - crash}."}
-        - {of: doubted, at: n3, if: "{doubted.peer} = 3", say: "B's [timeout] expired after {doubted.silent_ns} of silence, so the monitor suspected B."}
-        - {of: resumed, at: n3, if: "{mistakes} = 0 and {resumed.gap_ns} <= {timeout}", say: "B was silent for {resumed.gap_ns}, so its next [heartbeat] arrived before the [timeout]."}
-        - {of: detected, at: crash, if: "{mistakes} = 0 and {detected.peer} = 4", say: "The monitor suspected C after {detected.silent_ns} without a [heartbeat]. The [detection time] was {detected - crash}."}
-        - {of: detected, at: crash, if: "{detected - doubted} >= 0 ms", say: "The monitor suspected C after {detected.silent_ns} without a [heartbeat]. The [detection time] was {detected - crash}."}
+        - {of: detected, at: crash, if: "{doubted - detected} > 0 ms", say: "The monitor suspected C after {detected.silent_ns} without a [heartbeat]. The [detection time], counted from the crash, was {detected - crash}."}
+        - {of: doubted, at: n3, if: "{doubted.peer} = 3", say: "The monitor's [timeout] expired after {doubted.silent_ns} without a heartbeat from B, so it suspected B."}
+        - {of: resumed, at: n3, if: "{mistakes} = 0 and {resumed.gap_ns} <= {timeout}", say: "B was silent for {resumed.gap_ns}, which is within the [timeout], so the monitor did not suspect B."}
+        - {of: detected, at: crash, if: "{mistakes} = 0 and {detected.peer} = 4", say: "The monitor suspected C after {detected.silent_ns} without a [heartbeat]. The [detection time], counted from the crash, was {detected - crash}."}
+        - {of: detected, at: crash, if: "{detected - doubted} >= 0 ms", say: "The monitor suspected C after {detected.silent_ns} without a [heartbeat]. The [detection time], counted from the crash, was {detected - crash}."}
         - {of: resumed, at: n3, if: "{resumed - doubted} >= 0 ms", say: "A heartbeat from B arrived after a gap of {resumed.gap_ns}, so suspecting B was a [false positive]."}
         - {of: resumed, at: n3, if: "{mistakes} = 0 and {cleared} > 0 and {resumed.gap_ns} > {timeout}", say: "The monitor already suspected B before the pause, and trusted it again when a heartbeat arrived."}
         - {of: detected, at: n4, if: "{disturbed} = 1 and {detected - crash} > {detected.silent_ns}", say: "A heartbeat from C was still in transit at the crash, which delayed the detection."}
-        - {of: crash, at: monitor, if: "{crash.node} = 4 and {alarms} = 0 and {heard} = 0", say: "The monitor received no heartbeat from any server, so the crash changed nothing that it could see."}
+        - {at: monitor, if: "{crashes} > 0 and {monitoring} = 0", say: "Only the monitor watches the servers, so no crash is detected until you repair it."}
+        - {of: crash, at: monitor, if: "{crash.node} = 4 and {alarms} = 0 and {heard} = 0 and {monitoring} > 0", say: "The monitor received no heartbeat from any server, so the crash changed nothing that it could see."}
         - {of: crash, at: monitor, if: "{crash.node} = 4 and {alarms} = 0 and {heard} > 0", say: "The monitor raised no new suspicion. It notices a crash only if heartbeats were arriving and then stop."}
-        - {of: began, at: n3, if: "{crashes} > 0 and {from_b} = 0 and {heard} > 0", say: "No heartbeat from B reached the monitor, which cannot tell a crash from a pause or a broken link."}
-        - {of: began, at: n2, if: "{crashes} > 0 and {others} > 0", say: "Heartbeats from A were missing too, which caused {others|more suspicion|more suspicions}."}
+        - {at: n3, if: "{crashes} > 0 and {from_b} = 0 and {heard} > 0", say: "No heartbeat from B reached the monitor, which cannot tell a crash from a pause or a broken link."}
+        - {at: n2, if: "{crashes} > 0 and {others} > 0", say: "Heartbeats from A were missing too, which caused {others|more suspicion|more suspicions}."}
       row: "{timeout}, {pause} pause"
       restore: {do: [resume n3, restart n4]}
   results:

@@ -19,6 +19,7 @@ struct belief {
 struct story {
     struct belief beliefs[NODE_SET_SIZE][NODE_SET_SIZE]; /* Indexed by [observer][peer]. */
     node_set ever_suspected[NODE_SET_SIZE]; /* The peers that each node has suspected so far. */
+    node_set ever_monitored[NODE_SET_SIZE]; /* This also survives a restart of the node. */
     uint32_t start, false_suspicion;
     uint64_t false_suspicion_ns;
 };
@@ -147,6 +148,9 @@ static void describe_first_suspicion(struct tracker *t, struct incident *x, uint
                     FACT(SUSPECTED), node_bit(peer));
     s->about |= node_bit(peer);
     write_suspicion_sentence(t, s, b);
+    bool mistaken = !set_has(t->down, peer) && !t->in_task;
+    if (mistaken && !reverse && set_size(s->about) == 1)
+        step_append(s, "This was a false positive, because n%u had not crashed.", peer);
     if (!reverse && heard && (s->count == set_size(s->nodes) || x->splits))
         show_last_heartbeat(t, x, peer);
     if (s->count <= DRAWN_MAX) {
@@ -165,10 +169,11 @@ static void describe_first_suspicion(struct tracker *t, struct incident *x, uint
             x->nodes == node_bit(peer) && (x->splits || !set_has(tracker_running(t), peer));
         incident_result(x, STATE(DETECTED), "%s after %s",
                         by_all ? PHRASE("n%u was suspected", peer)
-                               : PHRASE("n%u suspected n%u", t->now.node, peer),
+                               : PHRASE("n%u %ssuspected n%u", t->now.node,
+                                        mistaken && x->delays ? "wrongly " : "", peer),
                         DURATION(incident_age(t, x)));
         band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns,
-                 PHRASE("detected in %s", DURATION(incident_age(t, x))));
+                 PHRASE("suspected after %s", DURATION(incident_age(t, x))));
     }
 }
 
@@ -240,13 +245,32 @@ static void on_peer_dead(struct tracker *t, uint32_t peer, const struct belief *
     /* The nodes may have different settings. `total` holds their common wait, or 0. */
     uint64_t wait_ms = tracker_setting(t, t->now.node, "dead_after_ms");
     s->total = s->count == 1 || s->total == wait_ms ? wait_ms : 0;
-    step_say(s, "After %s silence, %s declared %s dead%s.",
-             s->total ? PHRASE("another %s of", DURATION(tracker_since(t, b->suspected_ns)))
-                      : "further",
+    step_say(s, "The suspicion lasted %s, so %s declared %s dead%s.",
+             s->total ? DURATION(tracker_since(t, b->suspected_ns)) : "too long",
              NAMES(t, s->nodes), step_format_peers(t, s).text, wrong ? although.text : "");
     if (!reverse || !step_find(x, "not dead"))
         incident_harm_headline(x, s, "%s %s declared dead%s", NAMES(t, s->about),
                                agree(s->about, "was", "were"), although.text);
+}
+
+static void write_trust_sentence(struct tracker *t, const struct incident *x,
+                                 struct incident_step *s, uint32_t peer)
+{
+    const struct tracked_link *l = &t->links[peer][t->now.node];
+    if (s->nodes == s->about && set_size(s->nodes) == 2)
+        step_say(s, "%s heard from each other and trusted each other again.", NAMES(t, s->nodes));
+    else
+        step_say(s, "%s received %s from %s and trusted %s again.", NAMES(t, s->nodes),
+                 agree(s->about, "a heartbeat", "heartbeats"),
+                 s->nodes & s->about ? "suspected peers" : step_format_peers(t, s).text,
+                 agree(s->about, "it", "them"));
+    if (x->verb == VERB(RESUME) && (s->about & ~tracker_running(t)))
+        step_append(s, "The heartbeats from %s were old ones that had been waiting in a queue.",
+                    NAMES(t, s->about & ~tracker_running(t)));
+    else if (l->visible.active && l->visible.fault == x->id && l->delay_ns && !t->in_task &&
+             !(l->jitter_ns || l->loses || l->throttles || l->holds || l->reorders))
+        step_append(s, "A constant delay causes only one gap, because later heartbeats are all "
+                       "equally late.");
 }
 
 static void on_peer_trusted(struct tracker *t, uint32_t peer, const struct belief *b)
@@ -265,12 +289,7 @@ static void on_peer_trusted(struct tracker *t, uint32_t peer, const struct belie
     const char *key = reverse ? "trusted others" : "trusted";
     struct incident_step *s = step_add_event(x, key, t->now);
     s->about |= node_bit(peer);
-    step_say(s, "%s received %s from %s and trusted %s again.", NAMES(t, s->nodes),
-             agree(s->about, "a heartbeat", "heartbeats"), step_format_peers(t, s).text,
-             agree(s->about, "it", "them"));
-    if (x->verb == VERB(RESUME) && (s->about & ~tracker_running(t)))
-        step_append(s, "The heartbeats from %s were old ones that had been waiting in a queue.",
-                    NAMES(t, s->about & ~tracker_running(t)));
+    write_trust_sentence(t, x, s, peer);
     if (s->count <= DRAWN_MAX)
         ARROW(t, x, tracker_input(t), .step = key, .label = "heartbeat");
     if (x->kind == KIND(PROTOCOL))
@@ -311,6 +330,7 @@ static void on_event(struct tracker *t, const struct entry *e)
     struct story *story = t->state;
     struct belief *b = &story->beliefs[e->node][move->of];
     b->state = move->to;
+    story->ever_monitored[e->node] |= node_bit(move->of);
     story->ever_suspected[e->node] |= move->to >= SUSPECTED ? node_bit(move->of) : 0;
     if (move->to == SUSPECTED)
         on_peer_suspected(t, move->of, b);
@@ -391,18 +411,42 @@ static struct census summarize_beliefs(const struct tracker *t, const struct inc
     return c;
 }
 
+/* A restarted node has forgotten its suspicions, and waits `dead_after_ms` for a first heartbeat.
+ */
+static void append_unheard_peers(const struct tracker *t, const struct incident *x,
+                                 struct outlook *o)
+{
+    const struct story *story = t->state;
+    uint32_t node = set_next(x->nodes & tracker_running(t), 0);
+    node_set unheard = 0;
+    if (x->verb != VERB(RESTART) || !node_bit(node) ||
+        tracker_setting(t, node, "watch") == HEARTBEAT__WATCH__RING)
+        return;
+    FOR_NODES (peer, story->ever_monitored[node] & t->members &
+                         (~tracker_running(t) | t->nodes[node].cut_from))
+        unheard |= story->beliefs[node][peer].state == UNKNOWN ? node_bit(peer) : 0;
+    if (unheard)
+        outlook_append(o,
+                       "Since its restart, n%u has not heard from %s. It waits %s for a first "
+                       "heartbeat before it suspects a peer.",
+                       node, NAMES(t, unheard),
+                       DURATION(MILLISECONDS(tracker_setting(t, node, "dead_after_ms"))));
+}
+
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     struct census all = summarize_beliefs(t, NULL), c = x->outages ? summarize_beliefs(t, x) : all;
     node_set running = tracker_running(t);
-    Orrery__Incident__State settled =
-        x->has_result && x->outages ? STATE(DETECTED) : state_when_working(x);
+    /* A suspicion that a slow or lossy link causes is a mistake, so it is no detection. */
+    Orrery__Incident__State settled = !x->has_result || !x->outages ? state_when_working(x)
+                                      : x->delays                   ? STATE(DEGRADED)
+                                                                    : STATE(DETECTED);
     node_set cut_off = c.dead & running & (x->splits ? x->nodes : running);
     uint64_t left_ns = c.declared_ns > t->now.ns ? c.declared_ns - t->now.ns : 0;
     if (c.unaware)
         outlook_say(o, STATE(UNFOLDING), "%s %s waiting for the next heartbeat from %s.",
                     NAMES(t, c.unaware), agree(c.unaware, "is", "are"),
-                    c.unaware & c.silent ? "across the cut" : NAMES(t, c.silent));
+                    c.unaware & c.silent ? "across the partition" : NAMES(t, c.silent));
     else if (c.mistaken && !(x->outages && ((c.suspects | c.dead) & x->nodes)))
         outlook_say(o, STATE(UNFOLDING),
                     "%s %s running, but will be suspected until a heartbeat arrives.",
@@ -419,7 +463,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
                     DURATION(left_ns));
     else if (cut_off)
         outlook_say(o, settled,
-                    "%s %s still running, but the other side of the cut considers %s dead. A "
+                    "%s %s still running, but the other side of the partition considers %s dead. A "
                     "timeout cannot tell a broken link from a crash.",
                     NAMES(t, cut_off), agree(cut_off, "is", "are"), agree(cut_off, "it", "them"));
     else if (c.dead & ~running)
@@ -433,6 +477,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
         outlook_say(o, settled, "Some heartbeats are missing because of another fault.");
     else
         outlook_say(o, settled, "No node is suspected now.");
+    append_unheard_peers(t, x, o);
     node_set unnoticed = t->members & ~running & ~(all.silent | all.suspects | all.dead);
     if (unnoticed && tracker_setting(t, set_next(running, 0), "watch") == HEARTBEAT__WATCH__RING)
         outlook_append(

@@ -152,6 +152,7 @@
         let status = open ? 'suspected' : belief?.heardAt && !earlier ? 'presumed alive' : '';
         if (counts || wasMistaken) status = `${mistakes} false positive${mistakes === 1 ? '' : 's'}`;
         else if (sandbox && isDeclaredDead(belief)) status = 'now declared dead';
+        else if (sandbox && !open && !belief?.heardAt) status = 'no heartbeat yet';
         else if (isRule) status = open && truth ? `detected after ${formatDuration(detectedAt - truth.since)}` : '';
         let measure: (Period & { text: string }) | undefined;
         if (killedAt !== undefined) {
@@ -186,7 +187,7 @@
                       : pinned
                         ? small
                             ? ', earlier'
-                            : ', when it fell silent'
+                            : ', earlier, when its heartbeats stopped'
                         : ''),
             barLabel: sandbox && !pinned && isDeclaredDead(belief) ? 'no heartbeats' : 'suspected',
             alarmed: counts || wasMistaken ? mistakes > 0 : !!open && !isRule,
@@ -272,7 +273,7 @@
         const server = layout.servers.find(({ peer }) => (bead.at ? bead.at === `n${peer}` : bead.node === peer));
         if (server) return { x: disc.x + disc.r + gap * 0.7, y: server.y - gap * (layout.panels.length > 1 ? 2 : 1) };
         const panel = layout.panels[['monitor', 'second-monitor'].indexOf(bead.at)];
-        if (panel) return { x: right - gap / 2, y: panel.top + (small ? 14 : 28) };
+        if (panel) return { x: sandbox ? box.left - gap : right - gap / 2, y: panel.top + (small ? 14 : 28) };
         if (!lane) return { x: width / 2, y: height / 2 };
         if (bead.at === 'overlap' && primaryPeriods)
             return {
@@ -324,12 +325,12 @@
         <text class="title" x={left} y={panel.top + (small ? 19 : sandbox ? 24 : 35)} font-size={font * 1.15}
             >{panelTitle(panel)}</text
         >
-        {#if sandbox && right - left > 560}<text
+        {#if sandbox && right - left > 600}<text
                 class="note"
-                x={right - 30}
+                x={right}
                 y={panel.top + 23}
                 font-size="13"
-                text-anchor="end">green: heartbeat · amber: silence · dashed: timeout · ▼ crash</text
+                text-anchor="end">green: heartbeat · amber: silence · red: suspected · dashed: timeout · ▼ crash</text
             >{/if}
     {/each}
 
