@@ -260,7 +260,7 @@ sandbox:
   intro: >
     This limiter starts with a limit of 5 requests per second. Send it a burst of 10 requests followed by 10 slower
     ones, and watch what an imaginary server behind it would get.
-  hint: Each burst resets the limiter. Click the limiter or its link to break it.
+  hint: Each burst resets the limiter.
   explains_faults: true
   groups:
     - name: traffic
@@ -339,6 +339,7 @@ sandbox:
         - {as: dropped, measure: "count event='drop to=2'"}
         - {as: silence, measure: "first event='link node=n1 up=false reason=LINK_SILENT'"}
         - {as: crashes, measure: "count event='exit node=n2'"}
+        - {as: crash, measure: "first event='exit node=n2'"}
         - {as: peak, measure: worst-window on=n2}
         - {as: wait, measure: longest-wait on=n2}
       found:
@@ -355,33 +356,34 @@ sandbox:
         - {of: first, at: link, if: "{disturbed} = 1 and {first - began} > 80 ms", say: "The limiter got its first request {first - began} after the client began to send."}
         - {of: burst, at: burst, if: "{algorithm} = 1 and {checked} >= 10 and {passed} = 10", say: "Each of the 10 requests in the [burst] found a token."}
         - {of: burst, at: burst, if: "{algorithm} = 1 and {checked} >= 10 and {passed} < 10", say: "The [burst] found only {passed|token|tokens} for its 10 requests."}
-        - {of: burst, at: burst, if: "{algorithm} = 2 and {checked} >= 10 and {passed} >= 0", say: "The [leaky bucket] passed {passed|request|requests} of the [burst] and queued {queued}."}
+        - {of: burst, at: burst, if: "{algorithm} = 2 and {checked} >= 10 and {passed} >= 0", say: "The [leaky bucket] forwarded {passed|request|requests} immediately and queued {queued} more from the [burst]."}
         - {of: burst, at: burst, if: "{algorithm} = 3 and {checked} >= 10 and {passed} >= 0", say: "The [sliding window log] accepted {passed} of the 10 requests in the [burst]."}
-        - {of: last, at: rejected, if: "{algorithm} = 1 and {last.number} > 0 and {rejected} > {overflow}", say: "Later requests arrived faster than the [refill rate], so the limiter rejected {rejected} in all."}
+        - {of: last, at: rejected, if: "{algorithm} = 1 and {last - first} < 400 ms and {rejected} > {overflow}", say: "The delayed requests piled up, so the limiter checked all 20 almost at once and rejected {rejected}."}
+        - {of: last, at: rejected, if: "{algorithm} = 1 and {last - first} >= 400 ms and {rejected} > {overflow}", say: "Later requests arrived faster than the [refill rate], so the limiter rejected {rejected} in all."}
         - {of: last, at: rejected, if: "{algorithm} = 1 and {last.number} > 0 and {rejected} > 0 and {rejected} = {overflow}", say: "The limiter rejected {rejected|request|requests} of the burst, but the [refill rate] kept up with the later ones."}
         - {of: last, at: bucket, if: "{algorithm} = 1 and {last.number} > 0 and {rejected} = 0", say: "Every later request also found a token, so none was rejected."}
         - {of: last, at: rejected, if: "{algorithm} = 2 and {last.number} > 0 and {rejected} > 0", say: "The limiter rejected {rejected|request|requests} that found the queue full."}
         - {of: last, at: bucket, if: "{algorithm} = 2 and {last.number} > 0 and {rejected} = 0 and {crashes} = 0", say: "The queue had room for every later request, so none was rejected."}
         - {of: last, at: rejected, if: "{algorithm} = 3 and {last.number} > 0 and {rejected} > 0", say: "The limiter rejected {rejected|request|requests} while the log was full. A timestamp expires when it leaves the window."}
-        - {at: bucket, if: "{crashes} > 0 and {released} >= {delayed}", say: "The limiter went down and lost its state, which it keeps only in memory."}
-        - {at: bucket, if: "{crashes} > 0 and {released} < {delayed}", say: "The limiter went down and lost its queue. It released only {released} of {delayed|queued request|queued requests}."}
+        - {at: bucket, if: "{crashes} > 0 and {released} >= {delayed}", say: "The limiter went down after {crash} and lost its state, which it keeps only in memory."}
+        - {at: bucket, if: "{crashes} > 0 and {released} < {delayed}", say: "The limiter went down after {crash} and lost its queue. It released only {released} of {delayed|queued request|queued requests}."}
         - {at: bucket, if: "{crashes} = 0 and {released} < {delayed}", say: "The limiter had released only {released} of {delayed|queued request|queued requests} when the attempt ended."}
         - {at: link, if: "{checked} < {sent} and {dropped} > 0", say: "The limiter received {checked} of {sent|request|requests}. The client could not reach it, and does not retry."}
         - {at: link, if: "{checked} < {sent} and {dropped} = 0", say: "The limiter had read {checked} of {sent|request|requests} when the attempt ended. The others get a response only if it reads them later."}
         - {at: client, if: "{silence} > 0", say: "The client gave up on the silent connection after {silence}."}
         - {at: client, if: "{answered} < {replied}", say: "The limiter sent {replied|response|responses}, but the client received {answered}."}
-        - {at: server, if: "{sent} > 0 and {checked} = 0", say: "Every request must pass through the limiter, so it is a single point of failure."}
+        - {at: bucket, if: "{sent} > 0 and {checked} = 0", say: "Every request must pass through the limiter, so it is a single point of failure."}
         - {at: busiest, if: "{disturbed} = 0 and {algorithm} = 1 and {rejected} = 0", say: "With this [capacity], the server had to absorb the client's whole peak."}
         - {at: busiest, if: "{disturbed} = 0 and {algorithm} = 1 and {rejected} > 0", say: "A larger [capacity] means fewer rejections, but the server must absorb a higher peak."}
         - {at: busiest, if: "{disturbed} = 0 and {algorithm} = 3", check: "{peak} <= {first.rule.count}", say: "The log has no extra capacity for bursts, so the server never got more than {first.rule.count} requests in any second."}
         - {at: busiest, if: "{disturbed} = 0 and {algorithm} = 2", say: "The queue releases {first.rule.count} requests per second, so a longer queue means a longer wait."}
   results:
-    # Requests that are still unanswered would make an outage look like a good result.
-    - {title: Rejected, say: [{if: "{answered} >= 20", say: "{rejected}"}, unfinished], better: lower}
-    - {title: Busiest second, say: [{if: "{answered} >= 20 and {first.rule.period_ns} = 1 s", say: "{peak}"}], better: lower}
+    # Requests that are still unchecked or queued would make an outage look like a good result.
+    - {title: Rejected, say: [{if: "{checked} >= 20", say: "{rejected}"}, unfinished], better: lower}
+    - {title: Busiest second, say: [{if: "{checked} >= 20 and {released} >= {delayed} and {first.rule.period_ns} = 1 s", say: "{peak}"}], better: lower}
     - title: Longest queue wait
       value: "{wait}"
-      say: [{if: "{answered} >= 20 and {wait} = 0", say: 0 s}, {if: "{answered} >= 20", say: "{wait}"}]
+      say: [{if: "{checked} >= 20 and {delayed} = 0", say: 0 s}, {if: "{checked} >= 20 and {released} >= {delayed}", say: "{wait}"}]
       better: lower
   experiments:
     - {goal: "Send a burst, and watch the tokens run out.", reached: "{algorithm} = 1 and {rejected} > 0"}

@@ -8,6 +8,7 @@ enum { ALGORITHMS = 5, OUTCOMES = 3, BURSTS_MAX = 4 };
 /* The traffic generator reports no timeouts, so an answer is evidence only if it came no earlier
  * than this before the latest request. */
 enum { EVIDENCE_MS = 4000 };
+enum { STEADY_GAP_MS = 50 }; /* Requests that are this far apart are not called a burst. */
 
 static const char *const algorithms[ALGORITHMS] = {"token bucket", "leaky bucket", "fixed window",
                                                    "sliding log", "sliding window counter"};
@@ -47,12 +48,14 @@ static void on_burst(struct tracker *t, const void *trace)
         incident_result(x, STATE(UNFOLDING), "n%u sent one request", t->now.node);
         return;
     }
-    x->label = "Burst";
-    step_say(step_replace(x, "root", t->now), "n%u sent a burst of %s%s.", t->now.node,
-             COUNT(m->requests, "request", "requests"),
+    bool steady = m->gap_ns >= MILLISECONDS(STEADY_GAP_MS);
+    struct phrase count = phrase_count(m->requests, "request", "requests");
+    struct phrase sent = steady ? phrase_of("%s, one every %s", count.text, DURATION(m->gap_ns))
+                                : phrase_of("a burst of %s", count.text);
+    x->label = steady ? "Requests" : "Burst";
+    step_say(step_replace(x, "root", t->now), "n%u sent %s%s.", t->now.node, sent.text,
              m->boundary_ns ? ", across a window boundary" : "");
-    incident_result(x, STATE(UNFOLDING), "n%u sent a burst of %s", t->now.node,
-                    COUNT(m->requests, "request", "requests"));
+    incident_result(x, STATE(UNFOLDING), "n%u sent %s", t->now.node, sent.text);
 }
 
 static void summarize_burst(const struct tracker *t, struct incident *x, const struct burst *b)

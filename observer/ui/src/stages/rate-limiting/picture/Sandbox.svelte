@@ -59,10 +59,12 @@
         }).filter(([, n]) => n > 0),
     );
     const firstAt = $derived(requests[0]?.at ?? since);
-    const length = $derived(Math.max(span, ...requests.map((v) => (Math.max(v.at, v.out) - since) * 1.03)));
-
     const passed = $derived(forwardedRequests(requests, at).map((v) => v.out));
-    const columns = $derived(stackNearbyTimes(passed, togetherNs));
+    // A stack of dots means "at once", so it must not swallow a queue's evenly spaced releases.
+    const columns = $derived(stackNearbyTimes(passed, queues ? period / count / 4 : togetherNs));
+    const busiest = $derived(busiestWindow(passed, period));
+    const lastNs = $derived(Math.max(busiest.from + period, ...requests.flatMap((v) => [v.at, v.out])));
+    const length = $derived(Math.max(span, (lastNs - since) * 1.03));
 
     const flow = $derived(layoutFlow({ ...page, y: page.y + 4 * unit, h: page.h * 0.55 }, scale, queues));
     const axis = $derived.by(() => {
@@ -80,7 +82,6 @@
     });
     const { x, r } = $derived(axis);
     const rowY = (row: number): number => axis.y - r * (1.3 + 2.2 * row);
-    const busiest = $derived(busiestWindow(passed, period));
     const rejections = $derived(
         stackNearbyTimes(
             rejectedRequests(requests, at).map((v) => (v.at - firstAt < togetherNs ? firstAt : v.at)),
@@ -95,6 +96,7 @@
     );
     const waitY = (i: number): number => rowY(1.3 + (7.4 * i) / Math.max(12, delayed.length));
     const saved = $derived(passed.filter((ns) => ns - firstAt < togetherNs).length);
+    const busiestLabelX = $derived(Math.max(0, Math.min(x(busiest.from) - r * 1.6, width - font * 22.5)));
     const burstY = $derived(rowY(Math.max(3.5, saved - 1.2)));
     const tickNs = $derived(length > 2.5e9 ? Math.ceil(length / 6e9) * 1e9 : length > 1.3e9 ? 5e8 : 2e8);
 
@@ -105,7 +107,7 @@
         if (bead.at === 'link') return { x: client.x + client.w + 22, y: inlet.y - 18 };
         if (bead.at === 'burst')
             return queues ? { x: x(firstAt) - 18, y: waitY(1) } : { x: x(firstAt) + r + 20, y: burstY };
-        if (bead.at === 'busiest') return { x: x(busiest.from) + font * 19.6, y: axis.top - font * 0.85 };
+        if (bead.at === 'busiest') return { x: busiestLabelX + font * 19.6 + r * 1.6, y: axis.top - font * 0.85 };
         if (bead.at === 'rejected') return { x: rejects.x + flow.r * 1.8 + font * 6.2, y: rejects.y };
         return { x: machine.x + (queues ? machine.w * 0.18 : 0) - 18, y: machine.y + machine.h * 0.6 };
     }
@@ -160,7 +162,7 @@
                 height={axis.y - axis.top}
                 rx="3"
             />
-            <text x={Math.min(left, width - font * 20)} y={axis.top - font * 0.45}
+            <text x={busiestLabelX} y={axis.top - font * 0.45}
                 ><tspan class="strong" font-size={font * 1.35}>{busiest.count}</tspan> reached the server in the busiest second</text
             >
         {:else if !attempt?.value && deliveries.length === 0}
@@ -213,22 +215,23 @@
                     ? ''
                     : delayed.length > 0
                       ? 'Each line is one request’s time in the queue.'
-                      : 'Dashed requests were sent but not received.'}</text
+                      : 'A dashed circle is a request that has not arrived.'}</text
             >
         {/if}
         {#if track.limiter === 'bucket' && beads.length > 0 && saved > 0}
             {@const empty = rejections.find(({ ns }) => ns > firstAt)?.ns}
-            <text class="note" x={x(firstAt) + r + 40} y={burstY + font * 0.35}
-                >{many(saved, 'token')} spent at once</text
-            >
-            {#if empty}
-                {@const right = x(requests.at(-1)?.at ?? empty) + r}
+            {@const left = x(firstAt) + r + 40}
+            {#if left + font * 10 < width}
+                <text class="note" x={left} y={burstY + font * 0.35}
+                    >{many(saved, 'token')} spent{saved > 1 ? ' at once' : ''}</text
+                >
+            {/if}
+            {@const right = x(requests.at(-1)?.at ?? firstAt) + r}
+            {@const labelEnd = Math.min(right, x(firstAt + period) - r * 2)}
+            {#if empty && labelEnd - font * 15 > x(firstAt) + r}
                 <path class="message" d="M{x(empty) - r} {rowY(1) + r * 0.6}v{-r * 0.7}H{right}v{r * 0.7}" />
-                <text
-                    class="note"
-                    x={Math.max(font * 16, Math.min(right, x(firstAt + period) - r * 2))}
-                    y={rowY(1) - font * 0.6}
-                    text-anchor="end">afterward: limited by the refill rate</text
+                <text class="note" x={labelEnd} y={rowY(1) - font * 0.6} text-anchor="end"
+                    >afterward: limited by the refill rate</text
                 >
             {/if}
         {/if}
@@ -236,7 +239,7 @@
             <text
                 class="note halo"
                 x={Math.max(x(slowest.out), page.x + font * 12)}
-                y={waitY(delayed.indexOf(slowest)) - font * 0.45}
+                y={waitY(delayed.length - 1) - font * 0.45}
                 text-anchor="end">longest wait: {Number(((slowest.out - slowest.at) / 1e9).toFixed(1))} s</text
             >
         {/if}
