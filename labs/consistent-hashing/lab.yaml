@@ -276,7 +276,7 @@ controls:
 
 sandbox:
   intro: Five servers share 400 keys. Remove a server, and watch how many keys move and where they go. Server C rejoins before each attempt.
-  hint: Click a server to remove it, add it back or kill it. Server A coordinates these changes.
+  hint: Click a server to remove it or add it back. Server A coordinates these changes.
   explains_faults: true
   groups:
     - name: servers
@@ -290,8 +290,8 @@ sandbox:
     - {kind: command, title: Read a key, line: "do n1 ask GET photo:14"}
     - {kind: command, title: Remove from the cluster, line: do NODE leave}
     - {kind: command, title: Add back to the cluster, line: do NODE join}
-    - {kind: command, title: "Read photo:14 through it", line: "do NODE ask GET photo:14"}
-    - {kind: command, title: "Read photo:7 through it", line: "do NODE ask GET photo:7"}
+    - {kind: command, title: "Read photo:14 via this server", line: "do NODE ask GET photo:14"}
+    - {kind: command, title: "Read photo:7 via this server", line: "do NODE ask GET photo:7"}
   prepare:
     until:
       - {event: hashing.Follows ring.number>0, count: 5, after: run, then: do n1 fill photo 400}
@@ -331,23 +331,25 @@ sandbox:
         - {as: entries, measure: ring-entries}
       found:
         - {if: "{announced} = 0", say: The cluster did not change}
-        - {if: "{finished} = 0", say: "The handoff is unfinished after moving {moved|key|keys}"}
+        - {if: "{finished} = 0", say: The handoff did not finish within 4 s}
         - {if: "{algorithm} = 1", say: "Removing one server moved {moved} keys"}
+        - {if: "{servers} < 4", say: "Only C's {moved} keys moved"}
         - {if: "{fullest} > 115", say: "Only C's {moved} keys moved, but one server holds {fullest}"}
         - "Only C's {moved} keys moved, and no server is overloaded"
       tell:
-        - {at: departed, if: "{announced} = 0", say: "You asked server C to leave, but server A, the coordinator, did not announce the change within 2 s."}
+        - {at: departed, if: "{announced} = 0", say: "Server A, the coordinator, did not announce server C's departure within 2 s."}
         - {at: coordinator, if: "{announced} = 0", say: "No change of membership or algorithm takes effect until server A is running and reachable, and any earlier handoff has ended."}
         - {of: removed, at: departed, if: "{adopted} > 0 and {algorithm} = 1", say: "You removed server C, so [hash mod N] now divides by a smaller N."}
         - {of: removed, at: departed, if: "{adopted} > 0 and {algorithm} = 2 and {points} = 1", say: "You removed server C, which had one position on the [hash ring]."}
         - {of: removed, at: departed, if: "{adopted} > 0 and {algorithm} = 2 and {points} > 1", say: "You removed server C and its {points} [virtual nodes]. How many keys they held is a matter of chance."}
         - {at: coordinator, if: "{adopted} > 0 and {adopted} < 5", say: "Server A, the coordinator, announced the change, but only {adopted} of the 5 servers adopted it."}
-        - {at: moves, if: "{finished} = 0", say: "The handoff ends only when every server has fetched its new keys and told server A. That had not happened after 4 s."}
+        - {at: moves, if: "{finished} = 0", say: "The handoff ends only when every server has fetched its new keys and told server A. After 4 s, the servers had moved {moved|key|keys}."}
         - {at: moves, if: "{finished} > 0 and {finished} < 5", say: "The handoff ended, but only {finished} of the 5 servers had learned that after 4 s."}
         - {of: settled, at: moves, if: "{finished} >= 5 and {algorithm} = 1", say: "A key moved whenever its new remainder selected a different server, even if the key was not on C."}
         - {of: settled, at: moves, if: "{finished} >= 5 and {algorithm} = 2 and {heirs} = 1", say: "All of C's keys went to one [successor], the next server clockwise."}
         - {of: settled, at: moves, if: "{finished} >= 5 and {algorithm} = 2 and {heirs} > 1", say: "Each virtual node has its own [successor], so C's keys were spread over {heirs} servers."}
         - {of: settled, at: bars, if: "{finished} >= 5", say: "The fullest server now holds {fullest} keys, and the emptiest holds {emptiest}."}
+        - {of: settled, at: moves, if: "{finished} >= 5 and {disturbed} = 0 and {algorithm} = 2 and {points} > 1", say: "The cost is memory, because every server stores all {entries} ring entries, one per virtual node."}
         - {of: settled, at: moves, if: "{finished} >= 5 and {disturbed} = 1", say: "The handoff took {settled - removed}, because it waits for the slowest server."}
       row:
         - {if: "{algorithm} = 1 and {finished} >= 5 and {servers} < 4", say: "Hash mod N, {servers|server|servers} left"}
@@ -365,7 +367,7 @@ sandbox:
         - {if: "{disturbed} = 0 and {finished} = 0", do: do n3 join, wait_ms: 2000, waits_for: the repaired servers to catch up}
         - {if: "{disturbed} = 0 and {announced} = 0", do: do n3 join, wait_ms: 2000, waits_for: the repaired servers to catch up}
   results:
-    - {title: Keys moved, better: lower, say: [{if: "{finished} > 0", say: "{moved}"}, unfinished]}
+    - {title: Keys moved, better: lower, say: [{if: "{finished} > 0", say: "{moved}"}, {if: "{announced} > 0", say: "{moved} in 4 s"}, no change]}
     - {title: Fullest server, better: lower, say: [{if: "{finished} >= 5", say: "{fullest}"}]}
     - {title: Ring entries, better: lower, say: [{if: "{finished} > 0", say: "{entries}"}]}
   experiments:

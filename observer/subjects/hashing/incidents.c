@@ -16,8 +16,8 @@ struct call {
 
 struct story {
     struct call calls[NODE_SET_SIZE][CALLS_MAX];
-    uint32_t version, copies;
-    node_set ring;
+    uint32_t version, copies, coordinator;
+    node_set ring, previous_ring;
     uint32_t keys[NODE_SET_SIZE];
     /* For each node, the incident ID of the command that told it to join or leave. */
     uint32_t wishes[NODE_SET_SIZE];
@@ -48,6 +48,8 @@ static void on_ring_adopted(struct tracker *t, const void *trace)
     story->keys_before = count_keys(t, story->ring);
     story->version = m->number;
     story->copies = m->now->copies;
+    story->coordinator = m->keeper;
+    story->previous_ring = story->ring;
     story->ring = ring;
     if (!x && story->keys_before)
         x = incident_open(t, KIND(PROTOCOL), "Rebalancing");
@@ -55,7 +57,10 @@ static void on_ring_adopted(struct tracker *t, const void *trace)
     if (!x)
         return;
     step_say(step_replace(x, "ring", t->now), "n%u announced version %u of the %s%s.", t->now.node,
-             m->number, m->now->way == HASHING__WAY__REMAINDER ? "membership" : "ring",
+             m->number,
+             m->now->way != HASHING__WAY__REMAINDER ? "ring"
+             : joined | left                        ? "membership"
+                                                    : "placement, which uses hash mod N",
              left     ? PHRASE(", without %s", NAMES(t, left))
              : joined ? PHRASE(", which includes %s", NAMES(t, joined))
                       : "");
@@ -82,8 +87,12 @@ static void on_keys_stored(struct tracker *t, const void *trace)
     struct incident_step *s = step_add_event(x, "moved", t->now);
     s->about |= node_bit(m->from);
     s->total += m->n_held;
-    step_say(s, "%s took over %s from %s.", NAMES(t, s->nodes), COUNT(s->total, "key", "keys"),
-             NAMES(t, s->about));
+    if (s->nodes & s->about)
+        step_say(s, "%s exchanged %s.", NAMES(t, s->nodes | s->about),
+                 COUNT(s->total, "key", "keys"));
+    else
+        step_say(s, "%s took over %s from %s.", NAMES(t, s->nodes), COUNT(s->total, "key", "keys"),
+                 NAMES(t, s->about));
     ARROW(t, x, t->links[m->from % NODE_SET_SIZE][t->now.node].heard.ordinal, .step = "moved",
           .count_repeats = true);
 }
@@ -102,12 +111,17 @@ static void on_migration_finished(struct tracker *t, const void *trace)
     if (!x)
         return;
     const struct incident_step *moved = step_find(x, "moved");
-    step_say(step_replace(x, "settled", t->now), "n%u learned that the migration was complete.",
+    step_say(step_replace(x, "settled", t->now), "n%u learned that the handoff was complete.",
              t->now.node);
     incident_result(x, STATE(DONE), "The change moved %" PRIu64 " of %" PRIu64 " %s in %s",
                     moved ? moved->total : 0, story->keys_before,
                     story->copies > 1 ? "key replicas" : "keys", DURATION(incident_age(t, x)));
     story->migration = 0;
+    struct incident *repair = incident_get(t, t->latest);
+    if (repair && repair->kind == KIND(REPAIR) && repair->id > x->id)
+        step_say(step_add_reaction(repair, "handoff", t->now),
+                 "The pending handoff finished. It moved %s in all.",
+                 COUNT(moved ? moved->total : 0, "key", "keys"));
 }
 
 static void on_key_lookup(struct tracker *t, const void *trace)
@@ -164,6 +178,23 @@ static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node
         ((struct story *)t->state)->wishes[node] = x->id;
 }
 
+/* A handoff ends when the coordinator has heard from every node of the old and the new ring. */
+static void describe_blocked_changes(const struct tracker *t, struct outlook *o)
+{
+    const struct story *story = t->state;
+    if (!set_has(t->all, story->coordinator))
+        return;
+    bool running = set_has(tracker_running(t), story->coordinator);
+    node_set awaited = (story->ring | story->previous_ring) & t->all &
+                       ~(running ? tracker_reachable(t, story->coordinator) : tracker_running(t));
+    if (story->migration && awaited)
+        outlook_append(o, "The handoff of keys is waiting for %s.", NAMES(t, awaited));
+    if (!running)
+        outlook_append(
+            o, "No change of membership or algorithm can take effect without %s, the coordinator.",
+            NAME(t, story->coordinator));
+}
+
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     const struct story *story = t->state;
@@ -176,19 +207,19 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
         hindered |= missing ? node_bit(node) : 0;
         alike |= missing && missing == beyond ? node_bit(node) : 0;
     }
+    describe_blocked_changes(t, o);
     CLAIM(t, x, o, operations, VERDICT(BLOCKED), stopped ? running : 0,
-          "a stopped node still owns its keys",
+          story->copies > 1 ? "a stopped node still owns its keys"
+                            : "a stopped node still owns its keys, and they have no other replica",
           .scope = CLAUSE("of the keys on %s", NAMES(t, stopped)), .partitions = (uint64_t)stopped);
-    CLAIM(t, x, o, operations, VERDICT(BLOCKED), alike, "the network between them is cut",
+    CLAIM(t, x, o, operations, VERDICT(BLOCKED), alike, "the network between them is partitioned",
           .scope = CLAUSE("that %s must forward to %s", NAMES(t, alike), NAMES(t, beyond)),
           .partitions = (uint64_t)beyond);
     if (stopped && !hindered)
         outlook_append(o, "%s %s %s.", NAMES(t, stopped), agree(stopped, "stores", "store"),
                        COUNT(count_keys(t, stopped), "key", "keys"));
     if (hindered & ~alike)
-        outlook_append(o, "Requests that must cross any other cut link fail too.");
-    if (stopped && story->migration)
-        outlook_append(o, "The handoff of keys is waiting for %s.", NAMES(t, stopped));
+        outlook_append(o, "Any other request that must cross the partition also fails.");
     if (stopped || hindered)
         return;
     CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(WORKS), running, "every owner is reachable",

@@ -67,6 +67,7 @@ export interface Cluster {
     event: number; // The first event that reported the latest ring.
     settled: readonly number[]; // The nodes that know that the migration has finished.
     keys: Keys;
+    keysBefore: Keys; // Where the keys were when the latest ring appeared.
     reads: readonly Read[]; // The reads since the ring last changed.
     lookup: KeyLookup | undefined;
 }
@@ -165,6 +166,7 @@ function onStart(s: Hashing, h: Happening, start: BodyOf<'start'>): Hashing {
         event: h.ordinal,
         settled: [],
         keys: noKeys,
+        keysBefore: noKeys,
         reads: [],
         lookup: undefined,
     };
@@ -190,6 +192,7 @@ function onRing(s: Hashing, h: Happening, { ring, points, name }: Pick<Follows, 
                   positions,
                   ring,
                   before: ring.before ?? c.ring?.now,
+                  keysBefore: c.keys,
                   since: h.ns,
                   event: h.ordinal,
                   settled: [],

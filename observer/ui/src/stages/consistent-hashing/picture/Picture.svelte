@@ -52,6 +52,7 @@
         onbead,
         goal,
         attempt,
+        sandbox,
         cluster: network,
     }: PictureProps<Hashing> = $props();
 
@@ -198,6 +199,7 @@
             {beads}
             {onbead}
             {attempt}
+            {sandbox}
             {network}
         />{/if}
     {#each panels as { cluster, later, keys, marksMoves, head, body } (cluster.members[0])}

@@ -20,10 +20,23 @@
         showsOwners: boolean;
         marksMoves: boolean;
         nameOf?: (node: number) => string; // Supplies names to show instead of the servers' letters.
+        isDown?: (node: number) => boolean;
         example: string | undefined;
         fetched: string | undefined; // A key to highlight because a read had to fetch it from its previous owner.
     }
-    let { state: s, cluster, keys, box, font, showsOwners, marksMoves, nameOf, example, fetched }: Props = $props();
+    let {
+        state: s,
+        cluster,
+        keys,
+        box,
+        font,
+        showsOwners,
+        marksMoves,
+        nameOf,
+        isDown = (node) => isDead(s.nodes[node]?.life),
+        example,
+        fetched,
+    }: Props = $props();
 
     // Keep the positions in their own derived value, so that thousands of ranges are not recomputed whenever a key
     // changes.
@@ -41,7 +54,6 @@
     const band = $derived(Math.max(6, radius * 0.06));
     const r = $derived(Math.max(3, radius * 0.031) * (keys.length > 200 ? 0.45 : 1));
     const pointForHash = (hash: number, distance: number): Point => pointOnRing(center, distance, hash, hashSpace);
-    const isDown = (node: number): boolean => isDead(s.nodes[node]?.life);
 
     function arcPath(from: number, to: number, distance: number): string {
         // The range covers the whole ring. Shorten it slightly, because SVG omits an arc whose ends coincide.

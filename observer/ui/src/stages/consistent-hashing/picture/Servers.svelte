@@ -1,26 +1,25 @@
 <!-- Draws a cluster for the live view. It shows where the keys are, which of them moved, and how many each server has. -->
 <script lang="ts">
     import { duration, grouped, many } from '../../../model/format';
-    import { isDead } from '../../../model/processes';
     import Disc from '../../../walk/Disc.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
-    import { linkState, processLabel, type ClusterState } from '../../shared/cluster';
+    import { disconnectedPeers, linkState, processLabel, type ClusterState } from '../../shared/cluster';
     import { isNarrow, type Point } from '../../shared/geometry';
     import Markers from '../../shared/Markers.svelte';
     import { hasRing, placementAlgorithm, ringMembers, usesModulo, type Cluster, type Hashing } from '../hashing';
     import { listKeys } from '../keys';
-    import { keysPerServer, countUnavailableKeys, countMoves, describeAlgorithm, unlistedKeyCounts } from '../scene';
+    import { keysPerServer, countMoves, describeAlgorithm, unlistedKeyCounts } from '../scene';
     import Bins from './Bins.svelte';
     import { serverColor, placeKeys } from './placement';
     import Ring from './Ring.svelte';
 
     type Props = Pick<
         PictureProps<Hashing>,
-        'state' | 'width' | 'height' | 'nameOf' | 'beads' | 'onbead' | 'attempt'
+        'state' | 'width' | 'height' | 'nameOf' | 'beads' | 'onbead' | 'attempt' | 'sandbox'
     > & { cluster: Cluster; network: ClusterState | undefined };
 
-    let { state: s, cluster, network, width, height, nameOf, beads, onbead, attempt }: Props = $props();
-    const dotsMax = 400; // With more keys than this, the picture shows an evenly spaced sample.
+    let { state: s, cluster, network, width, height, nameOf, beads, onbead, attempt, sandbox }: Props = $props();
+    const dotsMax = 600; // With more keys than this, the picture shows an evenly spaced sample.
     const departingRow = 2; // The lab's sandbox removes server C.
 
     const narrow = $derived(isNarrow(width));
@@ -31,7 +30,8 @@
     const read = $derived(attempt && cluster.reads.findLast(({ ns }) => ns >= attempt.fromNs));
     const example = $derived(keys.find(({ name }) => name === (read ?? cluster.lookup)?.key));
     const migrating = $derived(!!cluster.ring?.before && cluster.settled.length === 0);
-    const dots = $derived(keys.filter((key, i) => i % Math.ceil(keys.length / dotsMax) === 0 || key === example));
+    const keysPerDot = $derived(Math.ceil(keys.length / dotsMax));
+    const dots = $derived(keys.filter((key, i) => i % keysPerDot === 0 || key === example));
     // A lab's sandbox hides the moves that only prepare the next attempt.
     const isSetup = $derived(
         !!attempt &&
@@ -39,20 +39,38 @@
                 !listKeys(cluster.keys).some((key) => key.arrived >= attempt.fromNs)),
     );
     const moved = $derived(isSetup ? 0 : countMoves(cluster).moved);
-    const lost = $derived(countUnavailableKeys(s, cluster));
+    const isStopped = (node: number): boolean => processLabel(s.nodes[node]) !== '';
+    const cutOffFrom = (node: number): number[] => (network ? disconnectedPeers(network, node) : []);
+    // During a partition, availability depends on where a request enters, so we show the best-connected server's view.
+    const entry = $derived(
+        cluster.members
+            .filter((node) => !isStopped(node))
+            .sort((a, b) => cutOffFrom(a).length - cutOffFrom(b).length)[0] ?? 0,
+    );
+    const cutOff = $derived(cutOffFrom(entry));
+    const isDown = (node: number): boolean => isStopped(node) || cutOff.includes(node);
+    const lost = $derived(keys.filter((key) => key.holders.every(isDown)).length);
+    // The coordinator applies a new setting only when it is running and the previous handoff has ended.
+    const isChangePending = $derived.by(() => {
+        const { algorithm, points } = sandbox?.dials ?? {};
+        if (!algorithm || !(migrating || isStopped(cluster.ring?.keeper ?? 0))) return false;
+        return usesModulo(cluster)
+            ? algorithm !== 'remainder'
+            : algorithm !== 'ring' || Number(points) !== cluster.ring?.now?.points;
+    });
+    const keysBefore = $derived(listKeys(cluster.keysBefore));
     const loads = $derived(keysPerServer(cluster, unlistedKeyCounts(s, cluster)));
     const total = $derived([...loads.values()].reduce((sum, count) => sum + count, 0));
     // Earlier counts can be derived only if every key is known and has one replica.
-    const showsBefore = $derived(moved > 0 && total === keys.length);
+    const showsBefore = $derived(moved > 0 && total === keys.length && keysBefore.length > 0);
     const rows = $derived(
         cluster.members.map((node) => {
             const count = loads.get(node) ?? 0;
-            const own = keys.filter((key) => key.from === node);
             return {
                 node,
                 count,
-                before: showsBefore ? own.length : count,
-                kept: showsBefore ? own.filter((key) => key.to === node).length : 0,
+                before: showsBefore ? keysBefore.filter((key) => key.holders[0] === node).length : count,
+                kept: showsBefore ? keys.filter((key) => key.from === node && key.to === node).length : 0,
             };
         }),
     );
@@ -93,6 +111,19 @@
             : 0;
     }
 
+    const title = $derived.by(() => {
+        const name = describeAlgorithm(cluster).title;
+        if (!isChangePending) return name;
+        return narrow ? 'Change pending' : `${name} (change pending)`;
+    });
+    const status = $derived.by(() => {
+        const via = cutOff.length > 0 ? ` via ${nameOf(entry)}` : '';
+        if (lost > 0 && narrow) return `${lost}${migrating ? '+' : ''} unavailable`;
+        if (lost > 0) return `${migrating ? 'at least ' : ''}${lost} unavailable${via}`;
+        if (migrating) return 'handoff in progress';
+        if (keysPerDot > 1) return `1 dot per ${keysPerDot} keys`;
+        return narrow ? '' : describeAlgorithm(cluster).short;
+    });
     const footnote = $derived.by(() => {
         if (!example) return moved > 0 ? 'Solid keys have moved. Faded keys have not.' : '';
         const remainder = usesModulo(cluster) ? ` (remainder ${example.hash % members.length})` : '';
@@ -110,7 +141,7 @@
         marksMoves={moved > 0}
         example={example?.name ?? ''}
         minCapacity={dots.length * 0.3}
-        isDown={(node) => isDead(s.nodes[node]?.life)}
+        {isDown}
     />
 {:else if hasRing(placementAlgorithm(cluster))}
     <Ring
@@ -123,23 +154,16 @@
         marksMoves={moved > 0}
         example={example?.name}
         fetched={undefined}
+        {isDown}
         {nameOf}
     />
 {/if}
 <g transform="translate({summary.x} {summary.y})" font-size={font} text-anchor="middle">
-    <text class="strong" y={-font * 1.4}>{describeAlgorithm(cluster).title}</text>
+    <text class="strong" y={-font * 1.4}>{title}</text>
     <text class="halo" class:note={moved > 0} y={font * 0.4} font-size={font * (tall ? 1.4 : 1)}
-        >{moved > 0 ? `${moved} of ${keys.length} keys moved` : many(keys.length, 'key')}</text
+        >{moved > 0 ? `${moved} of ${keysBefore.length || keys.length} keys moved` : many(keys.length, 'key')}</text
     >
-    <text class={lost > 0 ? 'bad' : 'soft'} y={font * 2}
-        >{lost > 0
-            ? `${migrating ? 'at least ' : ''}${lost} unavailable`
-            : migrating
-              ? 'handoff in progress'
-              : narrow
-                ? ''
-                : describeAlgorithm(cluster).short}</text
-    >
+    <text class="halo {lost > 0 ? 'bad' : 'soft'}" y={font * 2}>{status}</text>
 </g>
 {#if tall}<text x={summary.x} y={height - 12} font-size="15" text-anchor="middle">{footnote}</text>{/if}
 {#each rows as { node, count, before, kept }, i (node)}
@@ -162,8 +186,11 @@
 {/each}
 {#if tall && total > 0 && members.length > 0}
     {@const x = left + barLength(total / members.length)}
-    <path class="pointer" d={rows.map((_, i) => `M${x} ${rowY(i)}v${pitch / 4 + 5}`).join('')} />
-    <text class="note" {x} y={rowY(rows.length - 0.25)} font-size="15" text-anchor="middle"
+    <path
+        class="pointer"
+        d={rows.map(({ node }, i) => (members.includes(node) ? `M${x} ${rowY(i)}v${pitch / 4 + 5}` : '')).join('')}
+    />
+    <text class="note" x={Math.min(x, width - 62)} y={rowY(rows.length - 0.25)} font-size="15" text-anchor="middle"
         >even share: {Math.round(total / members.length)}</text
     >
 {/if}
