@@ -283,6 +283,7 @@ sandbox:
   intro: >-
     This store handles 12 purchases and 15 page views per second, with a timeout of 500 ms. Hang its database, and see
     what a circuit breaker saves and what it costs.
+  hint: Requests time out after 500 ms. A half-open breaker allows one trial call.
   explains_faults: true
   groups:
     - name: load
@@ -298,7 +299,7 @@ sandbox:
         - {name: the orders service, label: O}
         - {name: the inventory service, label: I}
         - {name: the database, label: D}
-      settings: [view_ms=30, database_ms=20, breaker=nowhere, pool_size=4, sliding_window_size=6, minimum_number_of_calls=6, permitted_number_of_calls_in_half_open_state=1]
+      settings: [view_ms=30, database_ms=20, breaker=nowhere, pool_size=4, sliding_window_size=6, minimum_number_of_calls=6, permitted_number_of_calls_in_half_open_state=1, only_trials=true]
   invariants:
     - {text: No call holds a thread beyond its timeout, checker: breaker, invariant: seats}
   controls:
@@ -356,6 +357,8 @@ sandbox:
         - {as: trips, measure: "count event='breaker.Turned state=OPEN'"}
         - {as: stopped, measure: "count event='breaker.Stopped'"}
         - {as: rejected, measure: "count event='breaker.Stopped'", from: resumed}
+        - {as: trials, measure: "count event='breaker.Permitted trial=true'", from: resumed}
+        - {as: walled, measure: "count event='breaker.Left node=n2 outcome=NO_SEAT by=2'"}
         - {as: bought, measure: "count event='breaker.Ended kind=BUY outcome=ANSWERED'", from: resumed}
       found:
         - {if: "{requests} = 0", say: The client sent no requests}
@@ -364,29 +367,37 @@ sandbox:
       tell:
         - {at: frontend, if: "{requests} = 0", say: "Without traffic, no service can notice that the database has stopped responding."}
         - {at: frontend, if: "{requests} > 0 and {at_frontend} = 0", say: "The frontend handled no purchases, because none reached it before the [timeout]."}
-        - {at: orders, if: "{at_frontend} > 0 and {at_orders} = 0", say: "Your fault stopped the purchases between the frontend and the orders service."}
-        - {at: stock, if: "{at_orders} > 0 and {at_inventory} = 0", say: "Your fault stopped the purchases between the orders service and the inventory service."}
+        - {at: orders, if: "{at_frontend} > 0 and {at_orders} = 0", say: "No purchase got from the frontend to the orders service in time."}
+        - {at: stock, if: "{at_orders} > 0 and {at_inventory} = 0", say: "No purchase got from the orders service to the inventory service in time."}
         - {at: window, if: "{breaker} = 2 and {requests} > 0 and {at_inventory} = 0", say: "The breaker could not help, because it guards only the calls from the inventory service to the database."}
         - {of: hung, at: database-calls, if: "{disturbed} = 0", say: "The inventory service sent {calls|call|calls} to the hung database. Each waiting call held a thread in all three services."}
-        - {at: purchases, if: "{disturbed} = 1 and {timeouts} > 0", say: "For {timeouts|purchase|purchases}, no result came within the [timeout]."}
+        - {at: purchases, if: "{disturbed} = 1 and {timeouts} > 0", say: "The client gave up on {timeouts|purchase|purchases} after the [timeout]."}
         - {at: page-views, if: "{views} > 0 and {shed} = 0", say: "Page views need only the frontend, but the client did not hear from it in time."}
         - {of: full, at: page-views, if: "{disturbed} = 0 and {trips} = 0 and {full.number} > 0", say: "Page views need no database, but after {full - hung} they found the frontend's [thread pool] full. This is a [cascading failure]."}
         - {at: page-views, if: "{disturbed} = 1 and {shed} > 0", say: "The frontend's [thread pool] filled up, so it rejected {shed|page view|page views}."}
+        - {at: frontend, if: "{walled} > 0", say: "The bulkhead limits how many frontend threads can wait for the next service, so it rejected {walled|purchase|purchases}."}
         - {at: page-views, if: "{requests} > 0 and {views} = 0 and {stopped} = 0 and {timeouts} > 0", say: "Every page view found a free thread in the frontend, so the failure did not spread."}
         - {at: page-views, if: "{purchases} > 0 and {views} = 0 and {stopped} = 0 and {timeouts} = 0", say: "Purchases failed without waiting for the [timeout], so threads stayed free for page views."}
         - {of: opened, at: purchases, if: "{disturbed} = 0 and {trips} = 1 and {opened - hung} > 0", say: "Timeouts opened the breaker after {opened - hung}. Purchases could then [fail fast] instead of holding threads."}
         - {of: opened, at: purchases, if: "{disturbed} = 0 and {trips} > 1 and {opened - hung} > 0", say: "The breaker opened after {opened - hung}. It opened again when a trial call failed in the [half-open] state."}
-        - {at: purchases, if: "{disturbed} = 1 and {stopped} > 0", say: "The breaker rejected {stopped|purchase|purchases} at once, without calling the database."}
+        - {at: purchases, if: "{disturbed} = 1 and {stopped} > 0", say: "The breaker rejected {stopped|purchase|purchases} without calling the database."}
         - {of: recovered, at: recovery, if: "{steady.number} > 0 and {rejected} = 0", say: "Purchases worked again {recovered - resumed} after the database resumed."}
-        - {of: recovered, at: recovery, if: "{steady.number} > 0 and {rejected} = 0 and {trips} > 0", say: "A trial call happened to be due then. Otherwise, recovery can take a whole cooldown."}
-        - {of: recovered, at: recovery, if: "{steady.number} > 0 and {rejected} > 0", say: "The breaker rejected {rejected|more purchase|more purchases} until a trial call succeeded, so recovery took {recovered - resumed}."}
+        - {of: recovered, at: recovery, if: "{steady.number} > 0 and {rejected} = 0 and {trips} > 0 and {trials} = 0", say: "A trial call was already waiting in the database, and its success closed the breaker."}
+        - {of: recovered, at: recovery, if: "{steady.number} > 0 and {rejected} = 0 and {trips} > 0 and {trials} > 0", say: "The cooldown was over by the next purchase, so that purchase became the trial call."}
+        - {of: recovered, at: recovery, if: "{steady.number} > 0 and {rejected} > 0", say: "After the database resumed, the breaker rejected {rejected|purchase|purchases} before a trial call succeeded. Recovery took {recovered - resumed}."}
         - {at: recovery, if: "{requests} > 0 and {resumes} > 0 and {bought} < 4", say: "The database resumed, but purchases had not recovered when the attempt ended."}
         - {at: database, if: "{resumes} = 0", say: "You stopped the database yourself, so purchases will fail until you repair it."}
       row: [{if: "{breaker} = 1", say: No breaker}, "{cooldown} cooldown"]
   results:
     - {title: Failed views, better: lower, say: "{views}"}
-    - {title: Calls in outage, better: lower, say: [{if: "{resumes} > 0", say: "{calls}"}, "{all_calls}"]}
-    - {title: Recovery time, better: lower, say: [{if: "{steady.number} > 0", say: "{recovered - resumed}"}, unfinished]}
+    - {title: Calls while hung, better: lower, say: [{if: "{resumes} > 0", say: "{calls}"}, "{all_calls}"]}
+    - title: Recovery time
+      value: "{recovered - resumed}"
+      say: # Shorter times differ only by chance.
+        - {if: "{steady.number} > 0 and {recovered - resumed} < 200 ms", say: "< 0.2 s"}
+        - {if: "{steady.number} > 0", say: "{recovered - resumed}"}
+        - not yet
+      better: lower
   experiments:
     - {goal: Cause a cascading failure without a breaker., reached: "{breaker} = 1 and {views} > 0", show_me: hang}
     - {goal: "Stop calling the database while it is hung. What does that cost?", reached: "{trips} > 0", show_me: breaker=in-stock}

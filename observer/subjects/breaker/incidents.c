@@ -5,7 +5,7 @@
 #include "breaker.pb-c.h"
 #include "incidents/narrator.h"
 
-enum { RECENT_MS = 3000, DEPTH_MAX = 4, COMMANDS_MAX = 8 };
+enum { RECENT_MS = 3000, DEPTH_MAX = 4, COMMANDS_MAX = 8, OUTAGE_PURCHASES = 10 };
 
 struct service {
     uint32_t callee;
@@ -13,6 +13,7 @@ struct service {
     uint32_t calls, failures, slow_calls;
     uint32_t tripped;     /* The incident in which the service's breaker opened. */
     uint32_t hindered_by; /* The changed setting that explains its latest slow or failed call. */
+    uint32_t failed_purchases; /* How many purchases in a row have failed through this frontend. */
     Breaker__State state;
 };
 
@@ -84,6 +85,13 @@ static void on_event(struct tracker *t, const struct entry *e)
         ((struct story *)t->state)->edges |= send_recipients(e);
 }
 
+static bool link_exceeds_timeout(const struct tracker *t, uint32_t caller, uint32_t callee)
+{
+    return set_has(tracker_reachable(t, caller), callee) &&
+           t->links[caller][callee].delay_ns + t->links[callee][caller].delay_ns >
+               MILLISECONDS(tracker_setting(t, set_next(t->members, 0), "timeout_ms"));
+}
+
 static void on_call_finished(struct tracker *t, const void *trace)
 {
     const Breaker__Left *m = trace;
@@ -100,7 +108,10 @@ static void on_call_finished(struct tracker *t, const void *trace)
     struct incident_step *s = step_add_event(x, "failed", t->now);
     s->about |= node_bit(callee);
     step_say(s, "Calls from %s to %s %s.", NAMES(t, s->nodes), NAMES(t, s->about),
-             m->outcome == BREAKER__OUTCOME__LATE ? "timed out" : "failed");
+             m->outcome != BREAKER__OUTCOME__LATE ? "failed"
+             : link_exceeds_timeout(t, t->now.node, callee)
+                 ? "timed out, because a round trip now takes longer than the timeout"
+                 : "timed out");
     band_set(x, t->now.node, BAND(WAITING), tracker_ago(t, m->held_ns), t->now.ns,
              PHRASE("waiting for n%u", callee));
 }
@@ -153,12 +164,15 @@ static void describe_breaker_opened(struct tracker *t, struct service *service)
     if (step_find(x, "opened"))
         return;
     step_say(step_add_event(x, "opened", t->now),
-             "n%u's circuit breaker opened, because %u of its last %u calls had %s.", node,
+             "n%u's circuit breaker opened, because %u of the %u calls in its window had %s.", node,
              slow ? service->slow_calls : service->failures, service->calls,
              slow ? "been slow" : "failed");
+    const struct incident *enabled = cause_of_setting(t, node, "breaker");
     incident_result(x, STATE(DETECTED), "n%u's circuit breaker opened%s", node,
                     x->kind == KIND(PROTOCOL) ? ""
-                                              : PHRASE(" after %s", DURATION(incident_age(t, x))));
+                    : incident_id(enabled) > x->id
+                        ? PHRASE(" %s after it was turned on", DURATION(incident_age(t, enabled)))
+                        : PHRASE(" after %s", DURATION(incident_age(t, x))));
 }
 
 static void on_breaker_transition(struct tracker *t, const void *trace)
@@ -171,6 +185,9 @@ static void on_breaker_transition(struct tracker *t, const void *trace)
     struct incident *change =
         fault && fault->kind != KIND(FAULT) ? find_downstream_change(t, node, t->now.ns) : NULL;
     x = incident_id(change) > incident_id(x) ? change : x;
+    struct incident *latest = incident_get(t, t->latest);
+    if (x && x->kind == KIND(REPAIR) && latest && latest->kind == KIND(REPAIR))
+        x = latest;
     Breaker__State before = service->state;
     service->state = m->state;
     if (m->why == BREAKER__WHY__ORDERED) {
@@ -184,9 +201,11 @@ static void on_breaker_transition(struct tracker *t, const void *trace)
                  "breaker again.",
                  NAMES(t, s->nodes), TIMES(s->count));
     } else if (x && m->state == BREAKER__STATE__CLOSED) {
-        step_say(step_replace(x, "closed", t->now), "n%u's breaker %s, so it closed.", node,
-                 m->why == BREAKER__WHY__RATE ? "became half-open and its trial calls went well"
-                                              : "had waited long enough");
+        step_say(step_replace(x, "closed", t->now), "n%u's half-open breaker closed, because %s.",
+                 node,
+                 m->why != BREAKER__WHY__RATE ? "it had waited long enough"
+                 : service->calls == 1        ? "a call succeeded"
+                                              : "enough calls succeeded");
         ARROW(t, x, tracker_input(t), .step = "closed", .emphasis = EMPHASIS(POSITIVE));
         incident_result(x, STATE(RECOVERED), "n%u's circuit breaker closed after %s", node,
                         DURATION(incident_age(t, x)));
@@ -221,6 +240,9 @@ static void on_request_finished(struct tracker *t, const void *trace)
         if (story->commands[i].number == m->number &&
             story->commands[i].boot == t->nodes[t->now.node].boot)
             x = incident_get(t, story->commands[i].incident);
+    if (!views && node_bit(m->edge))
+        story->services[m->edge].failed_purchases =
+            succeeded ? 0 : story->services[m->edge].failed_purchases + 1;
     /* Every chain gets the request, and a failure in either one sets the headline. */
     bool failed_before = x && x->outlook.state == STATE(FAILED);
     request_record(t, failed_before ? NULL : x, views ? OP(READ) : OP(WRITE), m->edge,
@@ -277,12 +299,17 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
           .doubt = errors            ? "a database is set to return errors"
                    : open && !broken ? "a circuit breaker is open"
                                      : NULL);
+    FOR_NODES (edge, edges & ~broken)
+        if (story->services[edge].failed_purchases >= OUTAGE_PURCHASES)
+            outlook_append(o, "None of the last %d purchases%s succeeded.", OUTAGE_PURCHASES,
+                           set_size(story->edges) > 1 ? PHRASE(" through n%u", edge) : "");
     CLAIM(t, x, o, OP(READ), VERDICT(WORKS), edges, "a page view needs only the frontend",
           .noun = "page view",
           .doubt = broken ? "waiting purchases can fill its thread pool" : NULL);
     if (open)
-        outlook_append(o, "The open breaker on %s rejects calls at once, which keeps threads free.",
-                       NAMES(t, open));
+        outlook_append(
+            o, "The open breaker on %s rejects calls immediately, which keeps threads free.",
+            NAMES(t, open));
 }
 
 static const struct trace_handler traces[] = {

@@ -22,9 +22,9 @@
     const sampleLastsNs = 2e8; // A longer gap means that the client had stopped.
     const rows = ['page-views', 'purchases', 'database-calls'];
     const bands = [
-        { label: 'database outage', tone: 'var(--fault)', row: 2, holds: (one: Sample) => one.outage },
-        { label: 'breaker open', tone: 'var(--brass)', row: 1, holds: (one: Sample) => one.breaker === State.OPEN },
-        { label: 'half-open', tone: 'var(--ink-2)', row: 1, holds: (one: Sample) => one.breaker === State.HALF_OPEN },
+        { label: 'database outage', tone: 'var(--ink-2)', row: 2, holds: (one: Sample) => one.outage },
+        { label: 'breaker open', tone: 'var(--fault)', row: 1, holds: (one: Sample) => one.breaker === State.OPEN },
+        { label: 'half-open', tone: 'var(--brass)', row: 1, holds: (one: Sample) => one.breaker === State.HALF_OPEN },
     ];
 
     const start = $derived(fromNs ?? at - minSpanNs);
@@ -54,7 +54,7 @@
             .join('');
     const spotOf = (bead: Bead): Point =>
         bead.at === 'recovery'
-            ? { x: Math.min(x(at), box.x + box.w - 4), y: y(1) + font * 1.7 }
+            ? { x: Math.min(Math.max(x(at), box.x + font * 19), box.x + box.w - 4), y: y(1) + font * 1.7 }
             : { x: box.x - 22, y: y(rows.indexOf(bead.at)) };
 </script>
 
