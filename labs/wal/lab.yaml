@@ -312,7 +312,7 @@ sandbox:
   intro: >-
     Each attempt resets x, y and z, logs nine writes and then stops the database. Choose when it calls fsync, and see
     which writes it recovers.
-  hint: We slowed fsync, which takes about 1 ms on an SSD. A new policy restarts the database. Click it to break it.
+  hint: We slowed fsync, which takes about 1 ms on an SSD. Changing “Call fsync” restarts a running database.
   explains_faults: true
   show: [log, lost, waits]
   controls:
@@ -380,13 +380,13 @@ sandbox:
     tell:
       - {at: pool, if: "{logged} = 0", say: "The database needs a running process and a working disk, and it has no replica that could take over."}
       - {at: waits, if: "{logged} > 0 and {acknowledged} < 9", say: "The database appended {logged|record|records} and acknowledged {acknowledged}. The client cannot tell whether the other writes took effect."}
-      - {of: last, at: waits, if: "{sync} = 1 and {time} >= 0", say: "Each write waited for its own [fsync]. The first call took {synced.sync_ns}, and the last OK came after {time}."}
+      - {of: last, at: waits, if: "{sync} = 1 and {time} >= 0", say: "The nine writes arrived together, but each needed its own [fsync]. One call took {synced.sync_ns}, and the last write waited {time}."}
       - {of: last, at: waits, if: "{sync} = 2 and {time} >= 0 and {syncs} = 1", say: "The nine writes shared one [fsync], which took {synced.sync_ns}. This is called group commit."}
       - {of: last, at: waits, if: "{sync} = 2 and {time} >= 0 and {syncs} > 1", say: "Writes that arrived during an [fsync] shared the next one, so {syncs} calls were enough. This is called group commit."}
       - {of: last, at: waits, if: "{sync} = 3 and {time} >= 0", say: "The database replied without calling [fsync], and the nine writes took {time}."}
       - {of: failed, at: cache, if: "{action} = 1 and {failed.boot} > 0", say: "The power failure erased the [buffer pool] and the [page cache]."}
-      - {of: failed, at: cache, if: "{action} = 2 and {failed.boot} > 0 and {sync} < 3", say: "The crash erased the [buffer pool], but the nine records were already on the disk."}
-      - {of: failed, at: cache, if: "{action} = 2 and {failed.boot} > 0 and {sync} = 3", say: "The crash erased the [buffer pool], but the operating system kept its [page cache]."}
+      - {of: failed, at: log, if: "{action} = 2 and {failed.boot} > 0 and {sync} < 3", say: "The crash erased the [buffer pool], but the nine records were already on the disk."}
+      - {of: failed, at: cache, if: "{action} = 2 and {failed.boot} > 0 and {sync} = 3", say: "The crash erased the [buffer pool], but the operating system kept its [page cache]. A power failure could still erase those records."}
       - {at: pool, if: "{exits} > {recoveries}", say: "The database is down. Restart it to see which records recovery finds."}
       - {at: outcomes, if: "{acknowledged} < 9 and {recoveries} = 1 and {lost} = 0", say: "After the restart, no acknowledged write was missing from the log."}
       - {of: recovered, at: outcomes, if: "{recovered.replayed} > 0 and {lost} = 0", say: "Recovery replayed {recovered.replayed|record|records} from the log to restore the pages. This step is called [redo]."}

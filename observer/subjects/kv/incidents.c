@@ -15,8 +15,10 @@ struct log_story {
     /* The log sequence numbers (LSNs) of the latest records in each state. With sync=never, a
      * record is reported as durable although it has not been synced. */
     uint64_t appended, durable, acknowledged;
-    uint64_t checkpointed;       /* The data pages may contain the records up to this LSN. */
-    uint64_t checkpoints;        /* The number of records that are not writes. */
+    /* For each recent page image, by its own LSN, the latest record that it may contain. */
+    uint64_t images[WRITES_MAX];
+    uint64_t recovered_image; /* The last page image that the current recovery has read. */
+    uint64_t checkpoints[WRITES_MAX], n_checkpoints; /* The latest records that are not writes. */
     uint64_t appended_in;        /* The input event that caused the latest record. */
     uint64_t dirty;              /* The number of dirty pages when the latest checkpoint began. */
     uint32_t writes[WRITES_MAX]; /* The incidents of the latest records, by LSN. */
@@ -38,8 +40,8 @@ static void on_append(struct tracker *t, struct log_story *log, struct bytes app
     struct incident *x = changes ? current_request_incident(t) : NULL;
     log->appended = wire_number(append, FIELD_LSN);
     log->appended_in = tracker_input(t);
-    log->checkpointed = changes ? log->checkpointed : log->appended;
-    log->checkpoints += !changes;
+    if (!changes)
+        log->checkpoints[log->n_checkpoints++ % WRITES_MAX] = log->appended;
     if (!x || step_find(x, "appended"))
         return;
     struct incident_step *s = step_add_event(x, "appended", t->now);
@@ -47,7 +49,8 @@ static void on_append(struct tracker *t, struct log_story *log, struct bytes app
     log->writes[s->index % WRITES_MAX] = x->id;
     step_say(s, "n%u appended record %" PRIu64 " to its write-ahead log.", t->now.node, s->index);
     if (never_syncs(t, t->now.node) && !t->in_task)
-        step_append(s, "With sync=never, it does not wait for the record to reach the disk.");
+        step_append(s,
+                    "It never calls fsync, so it does not wait for the record to reach the disk.");
 }
 
 static void on_durable(struct tracker *t, struct log_story *log, uint64_t lsn)
@@ -71,10 +74,18 @@ static void on_event(struct tracker *t, const struct entry *e)
     if (e->head.body == BODY(REPLY)) {
         uint64_t lsn = log->appended_in == tracker_input(t) ? log->appended : log->durable;
         log->acknowledged = lsn > log->acknowledged ? lsn : log->acknowledged;
+    } else if (e->head.body == BODY(START)) {
+        log->recovered_image = 0;
+    } else if (e->head.body == BODY(RECOVERED)) {
+        const Orrery__Recovered *m =
+            tracker_unpack(t, &orrery__recovered__descriptor, e->head.payload);
+        if (m && m->log != LOG_WAL && !m->last && !m->snapshot)
+            log->recovered_image = m->lsn;
     } else if (!appends && e->head.body != BODY(DURABLE)) {
         return;
     } else if (wire_number(e->head.payload, FIELD_LOG) != LOG_WAL) {
-        log->checkpointed = appends ? log->appended : log->checkpointed;
+        if (appends)
+            log->images[wire_number(e->head.payload, FIELD_LSN) % WRITES_MAX] = log->appended;
     } else if (appends) {
         on_append(t, log, e->head.payload);
     } else {
@@ -117,6 +128,19 @@ static void describe_loss(struct tracker *t, struct incident *x, uint64_t writes
     incident_harm_headline(x, s, "%s lost %s", NAMES(t, s->nodes), lost.text);
 }
 
+/* Counts the writes among the records after `after`, up to `last`. The result is never too high. */
+static uint64_t count_writes(const struct log_story *log, uint64_t after, uint64_t last)
+{
+    uint64_t others = log->n_checkpoints, records = last > after ? last - after : 0;
+    bool complete =
+        log->n_checkpoints <= WRITES_MAX || log->checkpoints[others % WRITES_MAX] <= after;
+    if (complete)
+        others = 0;
+    for (size_t i = 0; complete && i < WRITES_MAX; i++)
+        others += log->checkpoints[i] > after && log->checkpoints[i] <= last;
+    return records > others ? records - others : 0;
+}
+
 static void on_recovered(struct tracker *t, const void *trace)
 {
     const Kv__RecoveryDone *m = trace;
@@ -124,35 +148,44 @@ static void on_recovered(struct tracker *t, const void *trace)
     const struct log_story log = *node_log_state(t, node);
     const struct outage *down = &t->nodes[node].down;
     struct incident *x = incident_get(t, down->repair);
-    uint64_t lost = log.appended > m->last_lsn ? log.appended - m->last_lsn : 0;
-    bool covered = log.checkpointed > m->last_lsn;
-    uint64_t kept = covered && m->pages ? log.checkpointed : m->last_lsn;
+    uint64_t lost = count_writes(&log, m->last_lsn, log.appended);
+    uint64_t in_pages = m->pages ? log.images[log.recovered_image % WRITES_MAX] : 0;
+    uint64_t kept = in_pages > m->last_lsn ? in_pages : m->last_lsn;
+    bool lost_checkpoint = false;
     /* Keep the surviving writes, because a later power failure may still lose them. */
     struct log_story *next = node_log_state(t, node);
     next->appended = next->durable = m->last_lsn;
     next->appended_in = 0;
     next->acknowledged = log.acknowledged < m->last_lsn ? log.acknowledged : m->last_lsn;
-    next->checkpointed = covered ? m->last_lsn : log.checkpointed;
+    for (size_t i = 0; i < WRITES_MAX; i++) {
+        lost_checkpoint |= log.checkpoints[i] > m->last_lsn;
+        next->checkpoints[i] = log.checkpoints[i] > m->last_lsn ? 0 : log.checkpoints[i];
+        next->images[i] = log.images[i] < m->last_lsn ? log.images[i] : m->last_lsn;
+    }
     settle_writes(t, next, m->last_lsn, kept);
-    kept += covered && !m->pages ? log.checkpoints : 0;
     if (x && !step_find(x, "replayed")) {
         struct incident_step *s = step_add_event(x, "replayed", t->now);
         step_say(s, "n%u %sreplayed %s from its write-ahead log.", node,
                  m->pages ? PHRASE("loaded %s and ", COUNT(m->pages, "page", "pages")) : "",
                  COUNT(m->replayed, "record", "records"));
         if (lost)
-            step_append(s, "The last %s not survive.",
-                        lost == 1 ? "record did" : COUNT(lost, "", "records did"));
+            step_append(s, "The last %s%s did not survive.",
+                        lost == 1 ? "record" : COUNT(lost, "", "records"),
+                        lost_checkpoint ? " and the latest checkpoint" : "");
+        else if (lost_checkpoint)
+            step_append(s, "The record of the latest checkpoint did not survive.");
         else if (log.appended && log.durable >= log.appended && !m->malformed && !t->in_task)
             step_append(s, "The log was complete.");
         incident_result(x, STATE(RECOVERED), "n%u recovered %s in %s", node,
                         COUNT(m->keys, "key", "keys"), DURATION(incident_age(t, x)));
     }
-    if (log.acknowledged <= kept)
+    uint64_t missing = count_writes(&log, kept, log.acknowledged);
+    bool exact = kept == m->last_lsn && log.checkpoints[log.n_checkpoints % WRITES_MAX] <= kept;
+    if (!missing)
         return;
-    describe_loss(t, x, log.acknowledged - kept, !covered);
+    describe_loss(t, x, missing, exact);
     if (down->fault != down->repair)
-        describe_loss(t, incident_get(t, down->fault), log.acknowledged - kept, !covered);
+        describe_loss(t, incident_get(t, down->fault), missing, exact);
 }
 
 static void on_checkpoint(struct tracker *t, const void *trace)
@@ -163,9 +196,16 @@ static void on_checkpoint(struct tracker *t, const void *trace)
     log->dirty = m->done ? log->dirty : m->dirty;
     if (!x || strcmp(x->order.text, "checkpoint") != 0 || step_find(x, "finished") || !m->done)
         return;
-    step_say(step_add_event(x, "finished", t->now),
-             "n%u had %s to write. Recovery can now start at record %" PRIu64 ".", t->now.node,
-             COUNT(log->dirty, "dirty page", "dirty pages"), m->replay_from);
+    struct incident_step *s = step_add_event(x, "finished", t->now);
+    step_say(s, "n%u had %s to write.", t->now.node,
+             COUNT(log->dirty, "dirty page", "dirty pages"));
+    if (!never_syncs(t, t->now.node))
+        step_append(s,
+                    "Recovery can now start at record %" PRIu64
+                    ", so the earlier records are no longer needed.",
+                    m->replay_from);
+    else if (!t->in_task)
+        step_append(s, "It never calls fsync, so a power failure can still undo the checkpoint.");
     incident_result(x, STATE(DONE), "n%u finished a checkpoint in %s", t->now.node,
                     DURATION(incident_age(t, x)));
 }
@@ -180,8 +220,9 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
         return;
     if (never_syncs(t, node)) {
         if (!t->in_task)
-            step_append(x->steps, "With sync=never, its recent records were only in the page "
-                                  "cache, which survives a crash but not a power failure.");
+            step_append(x->steps,
+                        "It never calls fsync, so its recent records were only in the page "
+                        "cache, which survives a crash but not a power failure.");
     } else if (log->appended > log->durable) {
         step_append(x->steps, "Its log had %s not been synced.",
                     COUNT(log->appended - log->durable, "record that had", "records that had"));

@@ -15,11 +15,12 @@ function toPrintable(bytes: Uint8Array, maxLength: number): string {
     return bytes.length > maxLength ? `${s}…` : s;
 }
 
+export const shorten = (label: string, max: number): string =>
+    label.length > max ? `${label.slice(0, max - 1)}…` : label;
+
 /** Strips the padding that clients add to their values, so "2.17.xxxx" becomes "2.17". */
 export function valueLabel(value: Uint8Array): string {
-    return toPrintable(value, 24)
-        .replace(/\.x*…?$/, '')
-        .slice(0, 12);
+    return shorten(toPrintable(value, 24).replace(/\.x*…?$/, ''), 12);
 }
 
 export function keyLabel(write: Write): string {

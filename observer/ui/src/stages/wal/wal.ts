@@ -118,6 +118,7 @@ export interface Store extends Process {
     half: Half | undefined;
     checkpoint: 'none' | 'runs' | 'done'; // of this life, the newest
     unflushed: PageState[]; // the pages when that checkpoint began, since its images are not durable until it is done
+    cachedCheckpoint: boolean; // A checkpoint ran without fsync, so the disk still has the earlier pages and log.
     asks: number; // `ask` commands in this incarnation, which are the requests of client 0
     syncs: Sync[];
 }
@@ -134,7 +135,7 @@ function fresh(node: number): Store {
     return {
         ...newProcess, node, log: 0, records: [], written: 0, durable: 0, replayFrom: 0, keys: 0,
         pages: [], death: undefined, replay: undefined, gone: [], acked: 0, syncNs: 0, slow: '', flaws: [], sync: '',
-        tables: 0, asking: '', half: undefined, checkpoint: 'none', unflushed: [], asks: 0, syncs: [],
+        tables: 0, asking: '', half: undefined, checkpoint: 'none', unflushed: [], cachedCheckpoint: false, asks: 0, syncs: [],
     };
 }
 
@@ -302,17 +303,19 @@ function onStart(s: Wal, h: Happening): Wal {
     if (!instance) return s;
     const old = s.stores[h.node] ?? fresh(h.node);
     const settings = new Map(instance.settings.map(kv => [kv.key, kv.value]));
+    const sync = (settings.get('sync') ?? 'group').toLowerCase();
     return put(s, {
         ...old,
         life: 'starting', // until it has read its log
         log: Math.max(0, instance.logs.indexOf('wal')),
         flaws: instance.flaws,
-        sync: (settings.get('sync') ?? 'group').toLowerCase(),
+        sync,
         replay: h.boot > 1 ? { at: 0, replayed: 0, skipped: 0, done: false, cut: 0, event: h.ordinal } : undefined,
         records: mark(old.records, r => (r.replayed ? { ...r, replayed: false } : r)),
         written: 0, durable: 0, pages: h.boot > 1 ? mark2(old.pages) : [],
         tables: old.tables || Number(settings.get('pages') ?? 0),
         asking: '', half: undefined, checkpoint: 'none', asks: 0,
+        cachedCheckpoint: old.cachedCheckpoint && sync === 'never' && old.death?.how !== 'powerless',
     });
 }
 
@@ -336,7 +339,7 @@ function onRecovered(st: Store, h: Happening): Store {
     const replay = st.replay ?? { at: 0, replayed: 0, skipped: 0, done: false, cut: 0, event: h.ordinal };
     if (r.last) return closeReplay({ ...st, replay });
     if (r.snapshot) return st;
-    if (r.log !== st.log) return { ...st, pages: pageRead(st.pages, Number(r.lsn), r.body, h.ordinal) };
+    if (r.log !== st.log) return { ...st, pages: pageRead(st, Number(r.lsn), r.body, h.ordinal) };
     const lsn = Number(r.lsn);
     const known = st.records.find(one => one.lsn === lsn);
     const writes = writesOf(r.type, r.body);
@@ -355,14 +358,16 @@ function onRecovered(st: Store, h: Happening): Store {
 }
 
 /* The newest image of a page is where its replay begins. */
-function pageRead(pages: PageState[], image: number, body: Uint8Array, event: number): PageState[] {
+function pageRead({ pages, cachedCheckpoint }: Store, image: number, body: Uint8Array, event: number): PageState[] {
     try {
         const page = fromBinary(PageSchema, body);
-        const copy = entriesFromSnapshot(page.entries, pages.find(p => p.number === page.number)?.copy ?? []);
+        const known = pages.find(p => p.number === page.number)?.copy ?? [];
+        const copy = entriesFromSnapshot(page.entries, known);
         const read: PageState = {
             number: page.number, lsn: Number(page.lsn), image, disk: Number(page.lsn), dirty: false, keys: page.entries.length,
             bytes: page.entries.reduce((sum, e) => sum + e.key.length + e.value.length, 0),
-            entries: page.entries.map(e => `${clean(e.key)} = ${clean(e.value)}`), event, held: copy, packed: copy, copy,
+            entries: page.entries.map(e => `${clean(e.key)} = ${clean(e.value)}`), event, held: copy, packed: copy,
+            copy: cachedCheckpoint ? known : copy,
         };
         return [...pages.filter(p => p.number !== page.number), read].sort((a, b) => a.number - b.number);
     } catch {
@@ -392,14 +397,14 @@ function onTrace(st: Store, h: Happening): Store {
         case 'kv.PageFlush': {
             const f = h.message as PageFlush;
             const pages = st.pages.map(p =>
-                p.number === f.page ? { ...p, image: Number(f.imageLsn), disk: Number(f.pageLsn), dirty: p.lsn > Number(f.pageLsn), event: h.ordinal, copy: p.packed } : p,
+                p.number === f.page ? { ...p, image: Number(f.imageLsn), disk: Number(f.pageLsn), dirty: p.lsn > Number(f.pageLsn), event: h.ordinal, copy: st.cachedCheckpoint ? p.copy : p.packed } : p,
             );
             return { ...st, pages };
         }
         case 'kv.Checkpoint': {
             const c = h.message as Checkpoint;
-            if (c.done) return { ...st, replayFrom: Number(c.replayFrom), checkpoint: 'done' };
-            return { ...st, checkpoint: 'runs', unflushed: st.pages, pages: st.pages.map(p => ({ ...p, packed: p.held })) };
+            if (c.done) return { ...st, replayFrom: st.cachedCheckpoint ? st.replayFrom : Number(c.replayFrom), checkpoint: 'done' };
+            return { ...st, checkpoint: 'runs', cachedCheckpoint: st.sync === 'never', unflushed: st.pages, pages: st.pages.map(p => ({ ...p, packed: p.held })) };
         }
         case 'kv.RecoveryDone': {
             const d = h.message as RecoveryDone;
@@ -422,7 +427,7 @@ function diskOf(st: Store, page: number, image: number, clean: number): number {
 function heldOf(st: Store, view: PageView): Pick<PageState, 'held' | 'packed' | 'copy'> {
     const known = st.pages.find(p => p.number === view.number);
     const held = view.entries.length > 0 || view.keys === 0 ? entriesFromSnapshot(view.entries, known?.held ?? []) : (known?.held ?? []);
-    return { held, packed: known?.packed ?? held, copy: !view.dirty && view.imageLsn > 0n ? held : (known?.copy ?? []) };
+    return { held, packed: known?.packed ?? held, copy: !view.dirty && view.imageLsn > 0n && !st.cachedCheckpoint ? held : (known?.copy ?? []) };
 }
 
 function onView(st: Store, h: Happening): Store {
@@ -430,7 +435,8 @@ function onView(st: Store, h: Happening): Store {
     const v = h.message as NodeView;
     return {
         ...st,
-        written: Number(v.writtenLsn), durable: Number(v.durableLsn), replayFrom: Number(v.replayFrom), keys: Number(v.keys),
+        written: Number(v.writtenLsn), durable: Number(v.durableLsn), keys: Number(v.keys),
+        replayFrom: st.cachedCheckpoint ? st.replayFrom : Number(v.replayFrom),
         tables: v.pages.length,
         pages: v.pages.map(p => ({
             number: p.number, lsn: Number(p.lsn), image: Number(p.imageLsn), disk: diskOf(st, p.number, Number(p.imageLsn), p.dirty ? 0 : Number(p.lsn)),

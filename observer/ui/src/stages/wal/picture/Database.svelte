@@ -150,7 +150,9 @@
 
     {#if hasPages}
         <text x={layout.pages.x} y={memory.label}>Buffer pool</text>
-        <text x={layout.pages.x} y={disk.label}>Data file</text>
+        <text x={layout.pages.x} y={disk.label}
+            >Data file{store.cachedCheckpoint && wide ? ' (the checkpoint was not synced)' : ''}</text
+        >
         {#each pages as page, i (page.number)}
             {#if page.held.length > 0}
                 <Card

@@ -1,6 +1,7 @@
 <!-- Draws the numbered log records since the last checkpoint, each in the page cache or on the disk. -->
 <script lang="ts">
     import { many } from '../../../model/format';
+    import { shorten } from '../table';
     import type { Store } from '../wal';
     import { isLost, type Layout } from './layout';
 
@@ -35,8 +36,12 @@
             {gone ? 'never left the process' : 'queued in the process'}</text
         >
     {/if}
-    <text class:safe={durable > 0} y={disk.y + font * 1.4}>{many(durable, 'durable record')} since the checkpoint</text>
-    {#if all.length > drawn.length && wide}<text y={disk.label}>{all.length - drawn.length} older not shown</text>{/if}
+    <text class:safe={durable > 0} y={disk.y + font * 1.4}
+        >{many(durable, 'durable record')}{store.cachedCheckpoint ? '' : ' since the checkpoint'}</text
+    >
+    {#if all.length > drawn.length && wide}<text y={disk.label}
+            >and {many(all.length - drawn.length, 'older record')}</text
+        >{/if}
 </g>
 {#each drawn as record, i (record.lsn)}
     {@const synced = record.floor === 'disk'}
@@ -45,7 +50,7 @@
     <g class="card {isLost(record) ? 'lost' : synced ? 'safe' : 'dirty'}" style:transform="translate({x}px, {y}px)">
         <rect width={pitch.x - 5} height={pitch.y - 5} rx="4" />
         <text x={pitch.x / 2 - 2.5} y={pitch.y / 2 + 2} font-size={wide ? 14 : 12} text-anchor="middle"
-            >{wide ? `#${record.lsn} ` : ''}<tspan class="strong">{record.words.replaceAll(' ', '').slice(0, 5)}</tspan
+            >{wide ? `#${record.lsn} ` : ''}<tspan class="strong">{shorten(record.words.replaceAll(' ', ''), 5)}</tspan
             ></text
         >
     </g>

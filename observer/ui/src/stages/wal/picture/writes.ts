@@ -10,6 +10,7 @@ import {
     type Sketch,
     type Tone,
 } from '../../shared/sketch/sketch';
+import { shorten } from '../table';
 import type { LogRecord, Store } from '../wal';
 import { formatLatency } from './layout';
 
@@ -17,7 +18,7 @@ const ROWS = 9;
 const MIN_SPAN_NS = 1.4e9;
 
 function outcome(record: LogRecord): [string, Tone] {
-    if (record.fate === 'lost') return record.heard ? ['lost after OK', 'fault'] : ['discarded', 'soft'];
+    if (record.fate === 'lost') return record.heard ? ['lost', 'fault'] : ['discarded', 'soft'];
     if (record.fate === 'doubtful') return ['unsynced', 'orange'];
     if (record.survived) return ['recovered', 'green'];
     return record.fate === 'durable' ? ['durable', 'green'] : ['unsynced', 'orange'];
@@ -40,7 +41,7 @@ export function drawWrites(s: Sketch, store: Store, fromNs: number, at: number):
         return bar;
     };
     const label = { align: 'start', size: 0.85 } as const;
-    s.note('waits', center(chart).x, s.area.y + 0.7 * f, 'How long each write waited for its reply', titleStyle);
+    s.note('waits', center(chart).x, s.area.y + 0.7 * f, 'Time from each append to its reply', titleStyle);
     s.marker('outcomes', right(chart) + 4 * f, s.area.y + 0.7 * f);
     s.text(s.area.x, center(row(ROWS)).y, 'fsync', { ...label, tone: 'green' });
     for (let i = 0; i <= ROWS; i++) s.rect(row(i), { tone: 'faint', fill: 0.1, stroke: 0 });
@@ -50,7 +51,7 @@ export function drawWrites(s: Sketch, store: Store, fromNs: number, at: number):
         const bar = drawBar(i, record.born, end(record), 'blue');
         const [text, tone] = outcome(record);
         const { y } = center(bar);
-        s.text(s.area.x, y, record.words.slice(0, 7), label);
+        s.text(s.area.x, y, shorten(record.words, 7), label);
         s.text(right(bar) + 6, y, record.heard ? formatLatency(record.latency) : 'no reply', label);
         s.text(right(chart) + 0.6 * f, y, text, { ...label, tone, bold: true });
     });
