@@ -409,8 +409,8 @@ controls:
 sandbox:
   intro: >-
     Five servers keep one log, and a follower starts an election when it stops hearing from the leader. Choose how long
-    the followers wait. Between attempts, we restart the killed server and briefly use safe timeouts.
-  hint: Click a server to write to it, kill it or isolate it.
+    the followers wait. Before the next attempt, we restart the killed server and wait for a leader.
+  hint: Click a server to send it a write or a read.
   strip: show
   groups:
     - name: nodes
@@ -452,10 +452,10 @@ sandbox:
         - {do: kill leader, until: [{event: operator, as: killed}, {event: exit, catch: "victim = node"}]}
         - until:
             - {event: raft.Candidacy, after: killed, catch: "first_term = term"}
-            - {event: raft.Elected, after: killed, as: elected, catch: "winner = node"}
+            - {event: raft.Elected, after: killed, as: elected}
           waits_for: a new leader
           optional: true
-        - {if: "{elected.term} > 0", do: do n$winner ask SET x $attempt, until: [{event: history.Complete}], within_ms: 1000, optional: true}
+        - {if: "{elected.term} > 0", until: [{event: raft.Committed, after: elected}], waits_for: the new leader to commit, within_ms: 1000, optional: true}
       readings:
         - {as: leaders, measure: "count event='raft.Elected'"}
         - {as: candidacies, measure: "count event='raft.Candidacy'"}

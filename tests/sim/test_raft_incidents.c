@@ -29,6 +29,8 @@ static const struct {
     {{"kill n1,n2,n3", "kill n4"}, 2000, 2000, "n5 could not collect a majority"},
     {{"pause n1", "resume n1"}, 100, 1000, "heard from the leader after"},
     {{"isolate n4", "do n4 campaign"}, 1000, 1000, "n4 did not win"},
+    {{"link n1 all --delay 60ms", "ask n1 SET x 1"}, 500, 1000, "reply over a slow link"},
+    {{"kill n3,n4,n5", "ask n1 SET x 1", "restart n3"}, 100, 3000, "committed the pending write"},
     {{"ask n1 SET x 1"}, 0, 1000, "first appended a session entry"},
     {{"isolate n2", "ask n2 SET x 1", "ask n1 SET x 2"}, 1000, 1000, "n1 appended the write"},
 };

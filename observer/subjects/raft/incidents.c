@@ -5,6 +5,8 @@
 
 #include <string.h>
 
+enum { TIMER_LATENESS_MS = 50 }; /* A real timer may fire this long after it is due. */
+
 static struct incident *newer_incident(struct incident *a, struct incident *b)
 {
     return incident_id(b) > incident_id(a) ? b : a;
@@ -65,7 +67,8 @@ static void draw_timeouts(struct tracker *t, struct incident *x, uint32_t leader
                                      : (struct event_ref){0};
         uint64_t timeout_ns = r->servers[node].timeout_ns;
         bool own = node == t->now.node;
-        if (!own && (node == leader || heard.ns + timeout_ns < t->now.ns))
+        if (!own &&
+            (node == leader || heard.ns + timeout_ns + MILLISECONDS(TIMER_LATENESS_MS) < t->now.ns))
             continue;
         band_set(x, node, BAND(WAITING), own ? since_ns : heard.ns, t->now.ns,
                  PHRASE("timeout %s", DURATION(timeout_ns)))
@@ -143,7 +146,7 @@ static void describe_first_timeout(struct tracker *t, struct incident *x,
         step_say(s, "n%u got no heartbeat from n%u for %s, so its election timeout ran out%s.",
                  node, m->leader, DURATION(m->waited_ns), first ? " first" : "");
     else if (r->leader)
-        step_say(s, "n%u knew of no leader when its election timeout ran out.", node);
+        step_say(s, "n%u still had no leader when its election timeout ran out.", node);
     else
         step_say(s, "n%u's election timeout ran out%s.", node, first ? " first" : "");
     draw_timeouts(t, x, node_bit(m->leader) ? m->leader : 0, since_ns);
@@ -185,6 +188,7 @@ static void describe_split_vote(struct tracker *t, struct incident *x)
     else
         step_say(s, "%s refused to vote for %s, because %s had already voted in that term.",
                  NAMES(t, s->nodes), NAMES(t, s->about), agree(s->nodes, "it", "they"));
+    raft_explain_split_vote(t, s);
 }
 
 static void on_timeout(struct tracker *t, const void *trace)
@@ -268,15 +272,17 @@ static void describe_denied_vote(struct tracker *t, const void *trace)
     bool behind = m->refusal == RAFT__REFUSAL__LOG_BEHIND,
          loyal = m->refusal == RAFT__REFUSAL__LEADER_KNOWN;
     r->servers[t->now.node].ballot_term = m->term;
-    if (!x || !candidate->drawn || m->term < candidate->term || m->granted ||
+    /* The election restriction decides who wins, so it matters in any campaign. */
+    bool decisive = behind && r->election;
+    x = decisive ? incident_get(t, r->election) : x;
+    if (!x || !(candidate->drawn || decisive) || m->term < candidate->term || m->granted ||
         m->refusal == RAFT__REFUSAL__STALE_TERM)
         return;
-    struct incident_step *s = step_add_event(x,
-                                             behind  ? "behind"
-                                             : loyal ? "loyal"
-                                                     : "split",
-                                             t->now);
-    s->minor = true;
+    const char *key = behind ? "behind" : loyal ? "loyal" : "split";
+    if (step_find(x, key) && step_find(x, key)->about != node_bit(m->candidate))
+        return;
+    struct incident_step *s = step_add_event(x, key, t->now);
+    s->minor = !decisive;
     s->about = node_bit(m->candidate);
     s->total += r->servers[t->now.node].term == m->term;
     if (behind || loyal)
@@ -304,7 +310,12 @@ static void describe_competing_candidates(struct tracker *t, struct incident *x,
             others->sentence[0] = 0;
         step_say(step_replace(x, "retry", r->servers[winner].timed_out),
                  "%sn%u timed out%s and asked for votes in term %" PRIu64 ".",
-                 retried ? "No candidate collected a majority in time. Then " : "", winner,
+                 term > r->term + 2 && r->leader
+                     ? PHRASE("Terms %" PRIu64 " to %" PRIu64 " had no winner. Then ", r->term + 1,
+                              term - 1)
+                 : retried ? "No candidate collected a majority in time. Then "
+                           : "",
+                 winner,
                  retried || !first             ? ""
                  : first->first.node == winner ? " again"
                                                : " too",
@@ -565,6 +576,7 @@ static void on_event(struct tracker *t, const struct entry *e)
         raft_follow_commands(t, e);
     if (e->head.body == BODY(RECEIVE) && kind == RAFT__MESSAGE__KIND_APPEND_ENTRIES) {
         struct raft_server_story *server = &r->servers[e->node];
+        raft_record_timely_heartbeat(t, e->head.peer);
         server->heartbeat = t->now;
         server->heartbeat_from = e->head.peer;
         if (e->head.peer == r->leader && (server->campaign || set_has(r->unaware, e->node)))

@@ -110,6 +110,11 @@ static inline bool leader_has_quorum(const struct tracker *t)
 }
 
 void raft_describe_status(const struct tracker *t, const struct incident *x, struct outlook *o);
+void raft_explain_split_vote(const struct tracker *t, struct incident_step *refusals);
+void raft_record_timely_heartbeat(struct tracker *t, uint32_t sender);
+/* Returns the nodes whose link to or from `node` is degraded, apart from a sandbox's usual delay.
+ */
+node_set raft_degraded_peers(const struct tracker *t, uint32_t node);
 void raft_narrate_request(struct tracker *t, struct incident *x);
 void raft_follow_requests(struct tracker *t, const struct entry *e);
 void raft_explain_failure(struct tracker *t, struct incident *x);

@@ -209,6 +209,27 @@ static void on_append(struct tracker *t, uint64_t index, const Raft__Entry *entr
              retried ? "retried " : "", index, entry->term);
 }
 
+/* Says whether slow links or disks held up the write that the current node has just committed. */
+static void explain_commit_time(const struct tracker *t, const struct incident *x,
+                                struct incident_step *s, node_set holders)
+{
+    node_set syncing = 0, slow = 0;
+    FOR_NODES (node, holders) {
+        const struct outage *disk = &t->nodes[node].disk;
+        if (disk->active && disk->from_ns < x->root.ns && incident_age(t, x) < disk->delay_ns)
+            syncing |= node_bit(node);
+    }
+    FOR_NODES (node, holders & raft_degraded_peers(t, t->now.node))
+        if (t->links[node][t->now.node].delay_ns + t->links[t->now.node][node].delay_ns >
+            incident_age(t, x) / 4)
+            slow |= node_bit(node);
+    if (slow && set_size(holders & ~slow) < majority_size(t))
+        step_append(s, "It had to wait for a reply over a slow link.");
+    else if (syncing)
+        step_append(s, "That majority did not include %s, so the slow %s did not delay the commit.",
+                    NAMES(t, syncing), agree(syncing, "disk", "disks"));
+}
+
 static void describe_fate(struct tracker *t, const struct raft_request_story *q,
                           struct raft_entry_story entry, bool committed)
 {
@@ -230,15 +251,13 @@ static void describe_fate(struct tracker *t, const struct raft_request_story *q,
                  "n%u, the leader of a later term, committed a different entry instead, so entry "
                  "%" PRIu64 " of term %" PRIu64 " can never commit.",
                  t->now.node, entry.index, entry.term);
-    node_set syncing = 0;
-    FOR_NODES (node, committed && !t->in_task ? entry.holders : 0) {
-        const struct outage *disk = &t->nodes[node].disk;
-        if (disk->active && disk->from_ns < x->root.ns && incident_age(t, x) < disk->delay_ns)
-            syncing |= node_bit(node);
-    }
-    if (syncing)
-        step_append(s, "The commit did not wait for the slow %s of %s.",
-                    agree(syncing, "disk", "disks"), NAMES(t, syncing));
+    if (committed && !t->in_task)
+        explain_commit_time(t, x, s, entry.holders);
+    struct incident *repair = incident_get(t, t->latest);
+    if (committed && !x->background && repair && repair->kind == KIND(REPAIR) && repair->id > x->id)
+        step_say(step_replace(repair, "pending write", t->now),
+                 "n%u committed the pending write, %s, %s after it was sent.", t->now.node,
+                 x->request.text, DURATION(incident_age(t, x)));
 }
 
 /* Terms never decrease along a log, so a commit in a later term also rules out any entry of an
@@ -297,7 +316,7 @@ static void draw_message(struct tracker *t, const struct raft_request_story *q,
         draw_read(t, x, q, m, to);
     if (m->kind_case == RAFT__MESSAGE__KIND_APPENDED && !m->appended->refused &&
         t->nodes[t->now.node].serving == x->id)
-        ARROW(t, x, t->now.ordinal, .step = "resolved", .label = "ok",
+        ARROW(t, x, t->now.ordinal, .step = "resolved", .label = "stored",
               .emphasis = EMPHASIS(POSITIVE));
     if (m->kind_case != RAFT__MESSAGE__KIND_APPEND_ENTRIES)
         return;

@@ -12,6 +12,44 @@ static node_set changed_link_ends(const struct tracker *t, const struct incident
     return ends;
 }
 
+static bool is_degraded(const struct tracker *t, const struct tracked_link *link)
+{
+    const struct incident *fault = incident_get(t, link->degraded.fault);
+    return link->degraded.active && (fault ? !fault->hidden : link->visible.active);
+}
+
+node_set raft_degraded_peers(const struct tracker *t, uint32_t node)
+{
+    node_set peers = 0;
+    FOR_NODES (peer, t->members)
+        if (is_degraded(t, &t->links[peer][node]) || is_degraded(t, &t->links[node][peer]))
+            peers |= node_bit(peer);
+    return peers;
+}
+
+/* A sandbox changes the election timeouts, which puts the status in doubt. A heartbeat that arrives
+ * well within the timeout settles that doubt, although it is no evidence about writes. */
+void raft_record_timely_heartbeat(struct tracker *t, uint32_t sender)
+{
+    const struct raft_story *r = t->state;
+    const struct raft_server_story *server = &r->servers[t->now.node];
+    if (t->in_lab_sandbox && sender == r->leader && sender == server->heartbeat_from &&
+        tracker_since(t, server->heartbeat.ns) < server->timeout_ns / 2)
+        evidence_record(t, OP(REQUEST), t->now.node, t->now.ns, true);
+}
+
+void raft_explain_split_vote(const struct tracker *t, struct incident_step *refusals)
+{
+    uint32_t candidate = set_next(refusals->about, 0), voter = refusals->first.node;
+    uint64_t min_ms = tracker_setting(t, voter, "election_ms_min"),
+             max_ms = tracker_setting(t, voter, "election_ms_max");
+    if (!t->in_task && max_ms > min_ms &&
+        MILLISECONDS(max_ms - min_ms) < t->links[candidate][voter].delay_ns)
+        step_append(refusals,
+                    "A split vote is likely, because the timeouts differ by less than the network "
+                    "delay.");
+}
+
 /* Explains why no node has reacted to an action that left the leader in charge. */
 static void explain_lack_of_reaction(const struct tracker *t, const struct incident *x,
                                      struct outlook *o)
@@ -75,18 +113,16 @@ static void describe_status_with_leader(const struct tracker *t, const struct in
                                         struct outlook *o)
 {
     const struct raft_story *r = t->state;
-    node_set present = tracker_reachable(t, r->leader), behind = 0, ahead = 0, slow = 0;
+    node_set present = tracker_reachable(t, r->leader), behind = 0, ahead = 0;
     node_set apart = configured_nodes(t) & tracker_running(t) & ~present;
     uint32_t reached = count_reachable_voters(t, r->leader), all = set_size(voting_members(t));
     bool same_leader = r->victory < x->root.ordinal;
     FOR_NODES (node, present & voting_members(t)) {
         behind |= r->servers[node].rejoins == x->id ? node_bit(node) : 0;
         ahead |= r->servers[node].term > r->term ? node_bit(node) : 0;
-        if (t->links[node][r->leader].visible.active || t->links[r->leader][node].visible.active)
-            slow |= node_bit(node);
     }
     /* Over a degraded link, the leader may not learn of a higher term for a long time. */
-    if (ahead & ~slow) {
+    if (ahead & ~raft_degraded_peers(t, r->leader)) {
         WRITES(WAITING, t->members & tracker_running(t), "the next election is over");
         outlook_append(o,
                        "%s %s a higher term, so the leader, n%u, will step down when a reply "

@@ -154,15 +154,17 @@
 
     const entryLegend = $derived(
         Object.entries({
-            config: 'A config lists the servers.',
+            config: 'A config entry lists the servers.',
             'no-op': 'A no-op starts a term.',
-            session: 'A session makes retries safe.',
+            session: 'A session entry prevents duplicate writes.',
         })
             .filter(([name]) => members.some((m) => entriesToDraw(m).some((entry) => entry?.short === name)))
             .map(([, meaning]) => meaning)
             .slice(-2)
             .join(' '),
     );
+
+    const termLabel = (m: Member): string => (m.term < (layout.disc < 26 ? 10 : 100) ? `term ${m.term}` : `${m.term}`);
 
     function serverStatus(m: Member): { text: string; kind?: string } {
         const overwritten = m.log.cut?.cells.find((c) => isWrite(c.short));
@@ -250,7 +252,7 @@
                         name={nameOf(m.node)}
                         life={role === 'crashed' ? 'killed' : m.life}
                         role={m.role === leader ? 'leads' : m.role === follower ? '' : 'asks'}
-                        under={m.life === 'running' && (m.term > 0 || !s.reported) ? `term ${m.term}` : ''}
+                        under={m.life === 'running' && (m.term > 0 || !s.reported) ? termLabel(m) : ''}
                     />
                 </g>
                 {@const room = p.role.anchor === 'start' ? width - p.role.x : p.role.x}

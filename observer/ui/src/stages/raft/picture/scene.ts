@@ -103,8 +103,7 @@ export function roleLabels(s: Raft, m: Member, at: number, nameOf: (node: number
     const own =
         m.role === follower || m.role === preCandidate ? undefined : election.find((c) => c.candidate === m.node);
     // A winner stops counting at a majority, although more servers may have voted for it.
-    if (own && m.role === leader) return ['newly elected leader', role];
-    if (own) return [`${role}, with ${countVotes(own)} of ${own.voters.length} votes`, role];
+    if (own && m.role !== leader) return [`${role}, with ${countVotes(own)} of ${own.voters.length} votes`, role];
     if (m.role !== follower || election.length === 0 || !m.votedFor) return [role];
     return [`${role}, voted for ${m.votedFor === m.node ? 'itself' : nameOf(m.votedFor)}`, role];
 }
