@@ -271,8 +271,8 @@ controls:
 
 sandbox:
   intro: >-
-    Amy pays Bob and Cleo, but Cleo's database has a slow disk and needs half a second to vote. Choose how long the
-    coordinator waits for votes.
+    Amy pays Bob and Cleo, but Cleo's database has a slow disk and needs half a second to vote. Each account stays locked
+    from its update until the decision arrives. Choose how long the coordinator waits for votes.
   strip: show
   explains_faults: true
   groups:
@@ -297,7 +297,7 @@ sandbox:
   controls:
     - {kind: command, title: Kill the coordinator, line: kill n1}
     - {kind: command, title: Slow down its disk, line: disk NODE --slow 1500ms, group: bank}
-    - {kind: do, title: Vote no next time, setting: veto}
+    - {kind: command, title: Vote no next time, line: do NODE veto, group: bank}
     - kind: command
       title: Kill the coordinator at
       line: break n1 --at 'VALUE' --then kill
@@ -328,7 +328,7 @@ sandbox:
       - {if: "{locks} > 0", say: "Amy's database has not learned the outcome"}
       - The payment did not finish
   actions:
-    # This action has no captions, so the page explains the transaction step by step.
+    # The first two actions have no captions, so the page explains them step by step.
     - name: pay
       label: Pay
       steps:
@@ -363,24 +363,12 @@ sandbox:
         - {if: "{begun.number} > 0", until: [{event: teller.Ends, after: begun, as: ended}], waits_for: the client to get an answer, within_ms: 8000, optional: true}
         - if: "{txn} > 0"
           until:
-            - {event: twopc.Decided node=1 transaction=$txn, after: begun, as: decided, catch: "blamed = nodes.0"}
+            - {event: twopc.Decided node=1 transaction=$txn, after: begun, as: decided}
             - {event: twopc.Finished node=2 transaction=$txn, after: begun, as: unlocked}
             - {event: twopc.Finished node=3 transaction=$txn, after: begun}
           waits_for: the databases to release their locks
           within_ms: 2000
           optional: true
-        # Catching one of the node's own events turns its number into its name.
-        - {if: "{blamed} > 0", until: [{event: twopc.Recovered node=$blamed, after: run, catch: "culprit = node"}], within_ms: 500, optional: true}
-      tell:
-        - {if: "{requests} = 0", say: "The client is not running, so it sent no payment."}
-        - {of: ended, at: coordinator, if: "{transactions} = 0 and {ended.number} > 0", say: "The client got no answer from the [coordinator], and gave up after {ended.took_ns}."}
-        - {of: begun, at: coordinator, if: "{begun.number} > 0 and {transactions} > 0 and {prepares} = 0", say: "Cleo's database never got a request to vote, so this attempt did not pause it."}
-        - {of: decided, if: "{unreachable} > 0 and {culprit} > 0", say: "The [coordinator] could not update the account in {culprit}, so it decided to [abort]."}
-        - {of: asked, if: "{asked - begun} > 0 ms", say: "Cleo's database froze just after it was asked to vote."}
-        - {of: decided, if: "{vetoes} > 0 and {culprit} > 0", say: "The [coordinator] got a no vote from {culprit}, so it decided to [abort]."}
-        - {of: decided, if: "{late} > 0", say: "The [coordinator] cannot tell a frozen [participant] from a slow one, so it waited {timeout} before aborting."}
-        - {of: unlocked, if: "{unlocked.doubt_ns} > 0 ms", say: "Amy's database had voted yes, so it could release its lock only when the decision arrived."}
-        - {of: ended, at: coordinator, if: "{committed} = 0 and {aborted} = 0 and {ended.number} > 0", say: "The [coordinator] reached no decision, and the client gave up after {ended.took_ns}."}
       row: [{if: "{asked - begun} > 0 ms", say: "Pause, {timeout} timeout"}, "Pay, {timeout} timeout"]
       restore: {do: resume n4}
     - name: crash
@@ -400,7 +388,7 @@ sandbox:
           optional: true
         - if: "{crashed.node} = 1"
           until: [{event: send Question node=2, as: inquired}]
-          waits_for: the coordinator to restart
+          waits_for: Orrery to restart the coordinator
           wait_ms: 3000
           within_ms: 3000
           optional: true
@@ -419,13 +407,13 @@ sandbox:
       tell:
         - {if: "{requests} = 0", say: "The client is not running, so it sent no payment."}
         - {of: ended, at: coordinator, if: "{transactions} = 0 and {ended.number} > 0", say: "The client got no answer from the [coordinator], and gave up after {ended.took_ns}."}
-        - {of: begun, at: coordinator, if: "{begun.number} > 0 and {transactions} > 0 and {crashes} = 0", say: "Not every database got a request to vote in time, so this attempt did not crash the coordinator."}
+        - {of: begun, at: coordinator, if: "{begun.number} > 0 and {transactions} > 0 and {crashes} = 0", say: "The request to vote did not reach all three databases, so this attempt did not crash the coordinator."}
         - {of: decided, if: "{unreachable} > 0 and {culprit} > 0", say: "The [coordinator] could not update the account in {culprit}, so it decided to [abort]."}
         - {of: decided, if: "{vetoes} > 0 and {culprit} > 0", say: "The [coordinator] got a no vote from {culprit}, so it decided to [abort]."}
         - {of: decided, if: "{late} > 0 and {culprit} > 0", say: "The [coordinator] had no vote from {culprit} after {timeout}, so it decided to [abort]."}
         - {of: crashed, at: coordinator, if: "{crashed.node} = 1", say: "The [coordinator] crashed after it had asked for the votes."}
         - {of: inquired, if: "{inquired - crashed} > 0 ms", say: "Amy's database had voted yes, so it was [in doubt]. It asked for the decision {inquired - crashed} after the crash."}
-        - {of: decided, at: record, if: "{presumed} > 0 and {decided - crashed} > 0 ms", say: "The restarted coordinator had no record of the payment, so it answered the next inquiry with ABORT."}
+        - {of: decided, at: record, if: "{presumed} > 0 and {decided - crashed} > 0 ms", say: "We restarted the coordinator. It had no record of the payment, so it answered ABORT. This rule is called presumed abort."}
         - {of: unlocked, if: "{unlocked - inquired} > 0 ms", say: "Amy's database was in doubt for {unlocked.doubt_ns}. No timeout could help, because only the coordinator may decide."}
         - {of: ended, at: coordinator, if: "{committed} = 0 and {aborted} = 0 and {ended.number} > 0", say: "The [coordinator] reached no decision, and the client gave up after {ended.took_ns}."}
       row: [{if: "{crashed.node} = 1", say: "Crash, {timeout} timeout"}, "Pay, {timeout} timeout"]
@@ -433,7 +421,7 @@ sandbox:
     - title: Outcome
       say: [{if: "{committed} > 0", say: committed}, {if: "{aborted} > 0", say: aborted}, {if: "{transactions} = 0", say: not started}, undecided]
     - title: Amy's lock held
-      say: [{if: "{unlocked.locked_ns} > 0 ms", say: "{unlocked.locked_ns}"}, {if: "{locks} > 0", say: not released}, not taken]
+      say: [{if: "{unlocked.locked_ns} > 0 ms", say: "{unlocked.locked_ns}"}, {if: "{locks} > 0", say: outlasted the attempt}, not taken]
   experiments:
     - {goal: Make a payment abort even though no node fails., reached: "{action} = 1 and {late} > 0", show_me: pay timeout=250}
     - goal: Choose the shortest timeout that lets a normal payment commit, and then pause Cleo's database.

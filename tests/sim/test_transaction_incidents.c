@@ -28,6 +28,8 @@ static const struct {
     {{"kill n1", "do n6 pay a b=5"}, "when the connection to n1 failed"},
     {{"pause n1", "do n6 pay a b=5"}, "no reply from n1 arrived in time"},
     {{"kill n5", "do n6 pay a b=999"}, "a would hold"},
+    {{"do n1 veto"}, "n1 does not vote", "will vote no"},
+    {{"disk n1 --slow 300ms", "do n6 pay a b=1"}, "write the decision to its slow disk"},
     {{"ask n1 GET a"}, "GET a returned"},
 };
 

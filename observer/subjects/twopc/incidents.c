@@ -7,8 +7,6 @@
 #include "history.pb-c.h"
 #include "teller.pb-c.h"
 
-#include <string.h>
-
 /* Protobuf field numbers. The transaction ID is the first field of every message. */
 enum { SEND_BODY = 4, RECEIVE_BODY = 6, FIELD_TRANSACTION = 1 };
 
@@ -240,7 +238,7 @@ static void on_voted(struct tracker *t, const void *trace)
     struct incident *request = txn ? incident_get(t, txn->request) : NULL;
     struct incident_step *undone = request ? step_find_for_update(request, "rolled back") : NULL;
     if (undone && m->vote == TWOPC__CHOICE__YES && set_has(undone->nodes, t->now.node))
-        step_append(undone, "The vote of n%u was still waiting for its disk.", t->now.node);
+        step_append(undone, "n%u was still writing its vote to disk.", t->now.node);
     if (!txn || m->vote != TWOPC__CHOICE__YES || set_has(txn->finished, t->now.node))
         return;
     if (!txn->voted_yes)
@@ -327,8 +325,9 @@ static struct incident *find_resolving_incident(const struct tracker *t,
                                                 const struct transaction *txn, node_set waiting)
 {
     struct incident *fault = incident_get(t, txn->blocked);
+    uint64_t since_ns = fault && fault->root.ns > txn->began.ns ? fault->root.ns : txn->began.ns;
     struct incident *repair =
-        fault ? find_reconnecting_repair(t, txn->coordinator, waiting, fault->root.ns) : NULL;
+        fault ? find_reconnecting_repair(t, txn->coordinator, waiting, since_ns) : NULL;
     const struct incident_step *featured = fault ? step_find(fault, "prepare") : NULL;
     if (!repair && fault && !(twopc_scope(t, fault).affected & waiting))
         return NULL;
@@ -475,7 +474,7 @@ static void on_participant_finished(struct tracker *t, const void *trace)
     if (s && !m->in_doubt)
         step_append(s, "That was safe, because %s had not voted.", agree(s->nodes, "it", "they"));
     if (s && m->in_doubt && x != fault)
-        band_set(x, node, BAND(WAITING), x->root.ns, t->now.ns, "in doubt");
+        band_set(x, node, BAND(WAITING), tracker_ago(t, m->doubt_ns), t->now.ns, "in doubt");
     /* One transaction that gets through a faulty link is not a recovery. */
     if (!s || !m->in_doubt || (txn->in_doubt & tracker_reachable(t, txn->coordinator)) ||
         (x->outages && m->why == TWOPC__REASON__TOLD))
@@ -548,17 +547,6 @@ static void on_decision_request(struct tracker *t, struct transaction *txn)
             txn->id);
 }
 
-static void on_veto_command(struct tracker *t)
-{
-    struct incident *x = current_request_incident(t);
-    if (!x || strcmp(x->order.text, "veto") != 0)
-        return;
-    ((struct story *)t->state)->vetoes[t->now.node] = x->id;
-    incident_result(x, STATE(UNFOLDING), "n%u will vote no next time", t->now.node);
-    outlook_say(&x->outlook, STATE(UNFOLDING),
-                "Nothing changes until a transaction needs the vote of n%u.", t->now.node);
-}
-
 static void on_receive(struct tracker *t, const struct entry *e)
 {
     uint32_t sender = t->nodes[e->node].input_from;
@@ -593,7 +581,7 @@ static void on_event(struct tracker *t, const struct entry *e)
         story->servers |= t->nodes[e->node].down.repair ? 0 : node_bit(e->node);
     }
     if (e->head.body == BODY(ORDER))
-        on_veto_command(t);
+        twopc_on_veto_command(t);
     if (e->head.body != BODY(SEND) || e->head.instance != 1 || kind >= TWOPC__MESSAGE__KIND_WAITING)
         return;
     struct bytes message = wire_bytes(wire_bytes(e->head.payload, SEND_BODY), kind);

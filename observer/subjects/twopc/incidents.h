@@ -82,6 +82,7 @@ void twopc_describe_status(const struct tracker *t, const struct incident *x, st
 
 /* incidents_clients.c */
 void twopc_on_client_event(struct tracker *t, const struct entry *e);
+void twopc_on_veto_command(struct tracker *t);
 void twopc_on_client_started(struct tracker *t, const void *trace);
 void twopc_on_client_ended(struct tracker *t, const void *trace);
 bool twopc_user_has_connected(const struct tracker *t);

@@ -35,6 +35,25 @@ void twopc_on_client_started(struct tracker *t, const void *trace)
     incident_result(x, STATE(UNFOLDING), "n%u is waiting for the coordinator", t->now.node);
 }
 
+void twopc_on_veto_command(struct tracker *t)
+{
+    struct story *story = t->state;
+    struct incident *x = current_request_incident(t);
+    uint32_t node = t->now.node;
+    if (!x || strcmp(x->order.text, "veto") != 0)
+        return;
+    story->vetoes[node] = x->id;
+    if (node == coordinator_of(t) && set_size(story->servers) > 1) {
+        incident_result(x, STATE(DONE), "n%u does not vote", node);
+        outlook_say(
+            &x->outlook, STATE(DONE),
+            "A coordinator only collects the votes. Tell a participant to vote no instead.");
+        return;
+    }
+    incident_result(x, STATE(UNFOLDING), "n%u will vote no next time", node);
+    outlook_say(&x->outlook, STATE(UNFOLDING), "Nothing changes until n%u is asked to vote.", node);
+}
+
 static void draw_wait(struct tracker *t, struct incident *x, struct event_ref request)
 {
     if (request.ordinal <= t->links[coordinator_of(t)][t->now.node].heard.ordinal)

@@ -1,6 +1,8 @@
 /* Says what the coordinator decided about a transaction, and why. */
 #include "subjects/twopc/incidents.h"
 
+enum { NOTICEABLE_WAIT_MS = 100 };
+
 struct incident *twopc_just_resumed(const struct tracker *t)
 {
     const struct outage *pause = &t->nodes[t->now.node].paused;
@@ -48,6 +50,10 @@ static struct phrase format_decision_reason(const struct tracker *t, const struc
     case TWOPC__REASON__NO_VOTE:
         return phrase_of("did not get a vote from %s within %s", nodes.text, waited.text);
     case TWOPC__REASON__WORK_FAILED:
+        if (twopc_aborted_by_disconnect(t, m) &&
+            set_has(txn->disconnected & ~story->refused[t->now.node], m->nodes[0]) &&
+            tracker_since(t, txn->active_ns) > MILLISECONDS(NOTICEABLE_WAIT_MS))
+            return phrase_of("could not reconnect to %s within %s", nodes.text, waited.text);
         if (twopc_aborted_by_disconnect(t, m))
             return set_has(txn->disconnected | story->refused[t->now.node], m->nodes[0])
                        ? phrase_of("had no connection to %s", nodes.text)
@@ -80,18 +86,26 @@ static struct phrase format_decision_reason(const struct tracker *t, const struc
     }
 }
 
+/* Returns whether a slow link or disk accounts for at least a tenth of the wait for the votes. */
+static bool delayed_votes(const struct tracker *t, const struct outage *o,
+                          const struct transaction *txn)
+{
+    return o->active && o->from_ns < txn->prepared.ns && o->delay_ns != UINT64_MAX &&
+           o->delay_ns > tracker_since(t, txn->prepared.ns) / 10;
+}
+
 /* Names the slow disks and links that delayed the votes of these participants. */
 static void append_delays(const struct tracker *t, struct incident_step *s,
                           const struct transaction *txn, node_set voters)
 {
     node_set disks = 0, links = 0;
     FOR_NODES (node, voters & tracker_reachable(t, t->now.node)) {
-        const struct outage *disk = &t->nodes[node].disk;
-        const struct tracked_link *link = &t->links[node][t->now.node];
-        if (disk->active && disk->delay_ns && disk->from_ns < txn->prepared.ns)
+        const struct outage *link = &t->links[node][t->now.node].degraded;
+        const struct incident *fault = incident_get(t, link->fault);
+        if (delayed_votes(t, &t->nodes[node].disk, txn))
             disks |= node_bit(node);
-        if (link->visible.active && link->visible.from_ns < txn->prepared.ns && !link->loses &&
-            link->delay_ns)
+        /* A hidden fault is the usual delay of a sandbox. */
+        if (fault && !fault->hidden && delayed_votes(t, link, txn))
             links |= node_bit(node);
     }
     if (disks && links)
@@ -100,6 +114,10 @@ static void append_delays(const struct tracker *t, struct incident_step *s,
     else if (disks || links)
         step_append(s, "A slow %s had delayed %s.", disks ? "disk" : "link",
                     NAMES(t, disks | links));
+    const struct outage *own = &t->nodes[t->now.node].disk;
+    if (s->fact == FACT(COMMITTED) && delayed_votes(t, own, txn) &&
+        tracker_since(t, txn->last_vote_ns) >= own->delay_ns)
+        step_append(s, "n%u had to write the decision to its slow disk.", t->now.node);
 }
 
 void twopc_describe_decision(struct tracker *t, struct incident *x, const char *key,
@@ -124,6 +142,12 @@ void twopc_describe_decision(struct tracker *t, struct incident *x, const char *
     if (late && m->why == TWOPC__REASON__NO_VOTE)
         step_append(s, "%s had voted, but %s had not been delivered.", NAMES(t, late),
                     agree(late, "its vote", "their votes"));
+    else if (m->why == TWOPC__REASON__NO_VOTE && x->verb == VERB(PAUSE) &&
+             (x->nodes & set_of(m->nodes, m->n_nodes)))
+        step_append(s, "It cannot tell a paused participant from a slow one.");
+    if (x->id == txn->request && m->why == TWOPC__REASON__WORK_FAILED && t->in_lab_sandbox &&
+        !t->nodes[t->now.node].input_from)
+        step_append(s, "The vote timeout did not apply, because voting had not begun.");
     if (x->id == txn->request && !t->in_task &&
         (m->why == TWOPC__REASON__NO_VOTE || m->why == TWOPC__REASON__ALL_YES))
         append_delays(t, s, txn,

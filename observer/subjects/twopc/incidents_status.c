@@ -73,6 +73,8 @@ static void describe_availability(const struct tracker *t, const struct incident
     CLAIM(t, x, o, OP(TRANSACTION), VERDICT(BLOCKED), all & ~working, list_faults(t, servers).text,
           .verb = "commit", .noun = working ? NULL : "distributed transaction",
           .scope = working ? PHRASE("that involve %s", NAMES(t, all & ~working)) : "");
+    if (t->in_lab_sandbox && working != all)
+        return; /* The lab's payment involves every participant. */
     CLAIM(t, x, o, OP(TRANSACTION), VERDICT(WORKS), working,
           working == all ? "the coordinator can reach every participant"
                          : "the coordinator can reach the other participants",

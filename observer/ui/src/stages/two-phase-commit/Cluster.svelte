@@ -8,7 +8,7 @@
     import { faultMarkShare, isCut } from '../shared/links';
     import Message from '../shared/Message.svelte';
     import Card from './Card.svelte';
-    import { findParticipantTxn, type Database, type ParticipantTxn } from './database';
+    import type { Database, ParticipantTxn } from './database';
     import { bottom, centerX, linkEndpoints, logHeight, type Box, type Layout } from './layout';
     import {
         currentTxnNumber,
@@ -27,7 +27,7 @@
         type Cluster,
         type Status,
     } from './scene';
-    import type { TwoPhaseState } from './two-phase-commit';
+    import type { Transaction, TwoPhaseState } from './two-phase-commit';
 
     interface Props {
         state: TwoPhaseState;
@@ -104,13 +104,19 @@
             : lastRecordLabel(coordinator, number);
     }
 
+    function progressBeforeFault({ outcome }: Transaction): string {
+        if (outcome === 'open') return `had announced no decision on ${transactionName(number)}`;
+        return `had decided to ${outcome === 'committed' ? 'commit' : 'abort'} ${transactionName(number)}`;
+    }
+
     function changeLabel(d: Database, part: ParticipantTxn | undefined): string {
         const change = part?.changes[0];
         if (!part || !change)
             return transaction?.participants.length && !transaction.participants.includes(d.node)
                 ? `not part of ${transactionName(number)}`
                 : '';
-        if (part.endedAt === 0) return `${change.value || 'deleted'} if ${transactionName(part.transaction)} commits`;
+        if (part.endedAt === 0)
+            return `${change.value ? currency + change.value : 'deleted'} if ${transactionName(part.transaction)} commits`;
         return `${formatSigned(change.by)} ${part.outcome === 'committed' ? 'applied' : 'discarded'}`;
     }
 
@@ -158,12 +164,11 @@
         {#if crashed(node) || s.processes[node]?.life === 'paused'}
             {@render badge(node, box, 26, crashed(node) ? 'crashed' : 'paused')}
             {#if layout.wide}
-                {@const yes = cluster.participants.filter((d) => findParticipantTxn(d, number)?.vote === 'yes').length}
                 {#if transaction?.participants.length}<text
                         class="votes"
                         x={centerX(box)}
                         y={box.y + 41 * k}
-                        font-size={12 * k}>{yes} of {transaction.participants.length} had voted yes</text
+                        font-size={12 * k}>{progressBeforeFault(transaction)}</text
                     >{/if}
                 {#if crashed(node)}<rect
                         data-restart={node}
