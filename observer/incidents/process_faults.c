@@ -144,8 +144,7 @@ void handle_breakpoint_halt(struct tracker *t, const struct entry *e)
                                      : strcmp(halt->action, "power") == 0 ? VERB(POWER)
                                                                           : VERB(KILL);
     record_process_action(t, verb, node_bit(e->node),
-                          t->automatic_breakpoint ? "A breakpoint"
-                                                  : "At the moment that you chose, Orrery");
+                          t->automatic_breakpoint ? "A breakpoint" : "Your breakpoint");
 }
 
 static void record_unexpected_exit(struct tracker *t, const Orrery__Exit *exit)

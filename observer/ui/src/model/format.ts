@@ -60,4 +60,8 @@ export function grouped(n: number): string {
 }
 
 /** Keeps each number on the same line as its unit, and a quorum size such as "W = 2" on one line. */
-export const unbroken = (text: string): string => text.replace(/(\d) (?=(?:ms|µs|s|KB|MB)\b)/g, '$1\u00a0').replace(/\b([NRW]) = (?=\d)/g, '$1\u00a0=\u00a0');
+export const unbroken = (text: string): string =>
+    text
+        .replace(/(\d) (?=(?:ms|µs|s|KB|MB)\b)/g, '$1\u00a0')
+        .replace(/\b([NRW]) = (?=\d)/g, '$1\u00a0=\u00a0')
+        .replace(/R \+ W ([>≤]) N/g, 'R\u00a0+\u00a0W\u00a0$1\u00a0N');

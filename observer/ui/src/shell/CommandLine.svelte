@@ -29,7 +29,7 @@
     let text = $state('');
     let results = $state.raw<CommandResult[]>([]); // The newest result comes first.
     let field: HTMLInputElement;
-    let log: HTMLElement;
+    let log: HTMLElement | null; // This becomes null if the panel closes before a reply arrives.
     const context = $derived.by((): CompletionContext => {
         const nodes = session.status?.nodes ?? [];
         const running = new Set((session.run?.protocol ?? '').split('+'));
@@ -57,7 +57,7 @@
             event: session.selected?.happening.ordinal ?? 0,
         });
         results = [result, ...results].slice(0, maxResults);
-        log.scrollTop = 0;
+        log?.scrollTo(0, 0);
     }
     function handleKey(event: KeyboardEvent): void {
         if (event.key === 'Escape') onclose();

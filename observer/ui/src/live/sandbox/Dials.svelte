@@ -55,7 +55,7 @@
         <div class="setting" class:slides={slider} class:types={text} class:disabled>
             <span class="name" id="{id}-{i}"
                 >{label}{#if attempts.state?.faults.some(({ repair }) => overridesDial(repair, dial))}<small
-                        >your fault overrides this</small
+                        >overridden by a fault</small
                     >{/if}</span
             >
             {#if slider}
