@@ -406,9 +406,6 @@ sandbox:
   experiments:
     - {goal: Give Bob a stale read., reached: "{wrote.outcome} = 0 and {old} = 1", show_me: isolated=3}
     - {goal: Prevent the stale read while replica 3 is isolated., reached: "{isolated} = 3 and {old} = 0", show_me: design=sure isolated=3}
-    - goal: Measure how long Bob waits with the AP design when no replica is isolated.
-      reached: "{design} = 1 and {isolated} = 0 and {errors} = 0"
-      show_me: design=always
-    - goal: Now measure the CP design. What does consistency cost when no replica is isolated?
+    - goal: Isolate no replica, and try both designs. What does CP cost when nothing is broken?
       reached: "{design} = 2 and {isolated} = 0 and {errors} = 0"
       show_me: design=sure
