@@ -14,6 +14,7 @@ struct service {
     uint32_t tripped;     /* The incident in which the service's breaker opened. */
     uint32_t hindered_by; /* The changed setting that explains its latest slow or failed call. */
     uint32_t failed_purchases; /* How many purchases in a row have failed through this frontend. */
+    uint64_t unguarded_ns; /* When the service last sent a call while breakers were turned off. */
     Breaker__State state;
 };
 
@@ -81,6 +82,8 @@ static void on_event(struct tracker *t, const struct entry *e)
     if (e->head.body != BODY(SEND) || e->head.kind != BREAKER__MESSAGE__KIND_CALL)
         return;
     s->callee = set_next(send_recipients(e), 0);
+    if (tracker_setting(t, e->node, "breaker") == BREAKER__PLACE__NOWHERE)
+        s->unguarded_ns = t->now.ns;
     if (e->node == set_next(t->members, 0))
         ((struct story *)t->state)->edges |= send_recipients(e);
 }
@@ -167,11 +170,10 @@ static void describe_breaker_opened(struct tracker *t, struct service *service)
              "n%u's circuit breaker opened, because %u of the %u calls in its window had %s.", node,
              slow ? service->slow_calls : service->failures, service->calls,
              slow ? "been slow" : "failed");
-    const struct incident *enabled = cause_of_setting(t, node, "breaker");
     incident_result(x, STATE(DETECTED), "n%u's circuit breaker opened%s", node,
                     x->kind == KIND(PROTOCOL) ? ""
-                    : incident_id(enabled) > x->id
-                        ? PHRASE(" %s after it was turned on", DURATION(incident_age(t, enabled)))
+                    : service->unguarded_ns > x->root.ns
+                        ? " once it was turned on"
                         : PHRASE(" after %s", DURATION(incident_age(t, x))));
 }
 
