@@ -4,7 +4,7 @@
 
 #include "lab.h"
 
-enum { ACTIONS_MAX = 5, SETTINGS_MAX = 4 };
+enum { ACTIONS_MAX = 8, SETTINGS_MAX = 4 };
 
 struct story {
     const char *protocol, *settings[SETTINGS_MAX];
@@ -73,6 +73,19 @@ static void a_lost_write_sets_the_headline(void **state)
     STORY("eventual", {0},
           {{"isolate n3", 100}, {"ask n3 SET x a", 500}, {"ask n1 SET x b", 500}, {"heal", 3000}},
           "SET x a", "a concurrent write overwrote it");
+    STORY("cap", {"mode=always"},
+          {{"cut n1,n2/n3,n4,n5", 100}, {"ask n1 SET y 1", 500}, {"ask n3 SET y 2", 500}},
+          "SET y 2", .expected = "conflicts with “1” on n1");
+    STORY("kv", {0},
+          {{"ask n1 SET x 1", 500},
+           {"do n1 checkpoint", 500},
+           {"set n1 sync=never", 20},
+           {"restart n1", 500},
+           {"ask n1 SET x 2", 100},
+           {"do n1 checkpoint", 100},
+           {"power n1", 100},
+           {"restart n1", 500}},
+          "cut the power", "lost one acknowledged write");
     STORY("hashing", {0}, {{"remove n3", 3000}}, "removed", "Removing n3 lost");
 }
 
@@ -126,6 +139,12 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
           .expected = "The update reached n2 and n3.");
     STORY("limiter", {0}, {{"do n1 burst 14", 20}, {"do n1 burst 3", 2000}}, "burst of three",
           "of 3 requests");
+    STORY("limiter", {"shape=silent", "gap_ms=100"}, {{"do n1 burst 3", 2000}}, "one every 100 ms",
+          .nodes = 2);
+    STORY("hashing", {0}, {{"cut n2/others", 20}, {"do n3 leave", 3000}}, "leave",
+          .expected = "handoff of keys is waiting for n2");
+    STORY("hashing", {0}, {{"pause n2", 20}, {"do n3 leave", 3000}, {"resume n2", 3000}}, "resumed",
+          .expected = "pending handoff finished");
     STORY("limiter", {"shape=silent"}, {{"cut n1/n2", 20}, {"do n1 burst 1", 5000}},
           "sent one request", "never received the request", .nodes = 2);
     STORY("limiter", {"shape=silent"},
@@ -175,6 +194,8 @@ static void a_changed_setting_is_linked_to_its_result(void **state)
     STORY("heartbeat", {0},
           {{"link all all --delay 100ms --jitter 100ms", 2000}, {"set all timeout_ms=260", 2000}},
           "=260", "suspected");
+    STORY("cap", {0}, {{"kill n2,n3", 500}, {"pause n4", 100}, {"ask n1 SET y 1", 4000}}, "killed",
+          .expected = "rejected");
     STORY("cap", {0}, {{"set n1-n5 timeout_ms=150", 5000}}, "150", .expected = "within 150 ms");
     STORY("kafka", {0}, {{"kill n3", 4000}, {"set n1,n2 min_insync_replicas=3", 4000}}, "=3",
           .expected = "NOT_ENOUGH_REPLICAS");
