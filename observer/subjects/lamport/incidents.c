@@ -13,6 +13,14 @@ struct process {
     uint64_t timestamp;
 };
 
+enum { SENT_MAX = 32 };
+
+struct sent_message {
+    uint64_t ordinal;
+    uint32_t from;
+    uint32_t incident; /* The command that caused the message, or 0. */
+};
+
 struct story {
     struct process processes[NODE_SET_SIZE];
     node_set waiting, holding;
@@ -21,6 +29,8 @@ struct story {
         uint32_t incident, round;
         uint64_t placed_ns;
     } orders[NODE_SET_SIZE];
+    struct sent_message sent[SENT_MAX]; /* A ring buffer of the latest messages. */
+    uint32_t n_sent;
     uint32_t store; /* The process that placed the latest order. */
     bool uses_lock;
 };
@@ -164,6 +174,7 @@ static void describe_timestamp(struct tracker *t, const void *trace)
                  "n%u received it and advanced its counter from %" PRIu64 " to %" PRIu64
                  ", past the message's timestamp.",
                  t->now.node, m->own, m->number);
+        incident_result(x, STATE(DONE), "n%u received the message \"%.40s\"", t->now.node, m->word);
         return;
     }
     step_say(step_add_event(x, "stamped", t->now),
@@ -171,8 +182,30 @@ static void describe_timestamp(struct tracker *t, const void *trace)
              m->own, m->number,
              m->n_to ? PHRASE("that timestamp to %s", NAMES(t, set_of(m->to, m->n_to)))
                      : "no message");
-    incident_result(x, STATE(DONE), "n%u gave \"%.40s\" timestamp %" PRIu64, t->now.node, m->word,
-                    m->number);
+    if (m->n_to)
+        incident_result(x, STATE(UNFOLDING), "The message \"%.40s\" has not arrived yet", m->word);
+    else
+        incident_result(x, STATE(DONE), "n%u recorded \"%.40s\" with timestamp %" PRIu64,
+                        t->now.node, m->word, m->number);
+}
+
+/* Reports the loss of a message that one of the user's commands caused. */
+static void track_message_loss(struct tracker *t, const struct entry *e)
+{
+    struct story *story = t->state;
+    if (e->head.body == BODY(SEND))
+        story->sent[story->n_sent++ % SENT_MAX] =
+            (struct sent_message){e->ordinal, e->node, incident_id(current_request_incident(t))};
+    if (e->head.body != BODY(DROP))
+        return;
+    for (const struct sent_message *m = story->sent; m < story->sent + SENT_MAX; m++) {
+        struct incident *x = m->ordinal == e->cause ? incident_get(t, m->incident) : NULL;
+        if (!x)
+            continue;
+        step_say(step_add_event(x, "lost", t->now),
+                 "The message was dropped, and n%u does not resend it.", m->from);
+        incident_result(x, STATE(FAILED), "The message from n%u was lost", m->from);
+    }
 }
 
 static void on_order_completed(struct tracker *t, uint64_t placed_ns)
@@ -192,6 +225,8 @@ static void on_event(struct tracker *t, const struct entry *e)
 {
     static const char *const stages[] = {"ordered", "paid", "shipped"};
     struct story *story = t->state;
+    if (explains_orders(t))
+        track_message_loss(t, e);
     if ((e->head.body != BODY(SEND) && e->head.body != BODY(RECEIVE)) ||
         e->head.kind != LAMPORT__MESSAGE__KIND_ORDER)
         return;
@@ -217,7 +252,7 @@ static void on_event(struct tracker *t, const struct entry *e)
     step_say(step_add_event(x, stage, t->now), "n%u sent \"%s\" to %s with timestamp %" PRIu64 ".",
              e->node, stage, NAMES(t, send_recipients(e)), m->stamp->number);
     ARROW(t, x, e->ordinal, .step = stage);
-    incident_result(x, STATE(DONE), "The book was %s with timestamp %" PRIu64,
+    incident_result(x, STATE(DONE), "The item was %s with timestamp %" PRIu64,
                     m->order->step == 2 ? "paid for" : stage, m->stamp->number);
 }
 
@@ -253,8 +288,8 @@ static void describe_order_status(const struct tracker *t, const struct incident
         outlook_append(o, "A restarted counter jumps to an upper bound that was saved on disk, so "
                           "no timestamp is reused.");
     else if (x->verb == VERB(DISK))
-        outlook_append(o, "A service waits for its disk only to reserve new timestamps, for "
-                          "example after a clock jumps ahead.");
+        outlook_append(o, "A service writes to its disk only now and then, to save an upper bound "
+                          "for its timestamps, so most orders do not wait.");
     else if (x->kind == KIND(REPAIR) && x->blocked_before)
         outlook_append(o, "Any order whose message was dropped stays lost.");
 }

@@ -1,5 +1,6 @@
 // Tests the happens-before relation and the layout of the space-time diagrams.
 import { describe, expect, it } from 'vitest';
+import type { Happening } from '../src/model/happening';
 import {
     clampShifts,
     messagePairs,
@@ -15,7 +16,7 @@ import {
 import { laneAt, shiftAfterDrag } from '../src/stages/lamport-clock/gestures';
 import { assignColumns } from '../src/stages/lamport-clock/picture/diagram';
 import { clusterReducer } from '../src/stages/shared/cluster';
-import { undeliveredLabel } from '../src/stages/lamport-clock/picture/labels';
+import { delayLabels, undeliveredLabel } from '../src/stages/lamport-clock/picture/labels';
 import { buildRows } from '../src/stages/lamport-clock/picture/rows';
 import { lamportClock } from '../src/stages/lamport-clock/lamport-clock';
 import { timeToX, layoutLanes, eventPosition, messageArrow } from '../src/stages/lamport-clock/layout';
@@ -188,6 +189,19 @@ describe('the interactive diagram', () => {
         const later = makeEvent(9, 3, 60_000, 12, 'note');
         const sheet = layoutLanes([1, 2, 3], [...all, later], 1052, 600, { rows: 0, queues: false });
         expect(timeToX(sheet, later.ns) - timeToX(sheet, notes[1]?.ns ?? 0)).toBeLessThan(250);
+    });
+});
+
+describe('the label of a delivered message', () => {
+    it('separates a wait for the disk from the network delay', () => {
+        const [send, receive] = [makeEvent(1, 1, 0, 1), makeEvent(2, 2, 490, 2, '', 1)];
+        expect(delayLabels({ ...send, departedNs: 1e6 }, receive, false)).toEqual(['490\u2009ms later']);
+        const departure = { node: 1, ns: 450e6, event: { body: { case: 'send' } }, message: { stamp: { number: 1n } } };
+        const { events } = lamportClock.apply(
+            { ...lamportClock.initial, events: [send] },
+            departure as unknown as Happening,
+        );
+        expect(events.map((m) => delayLabels(m, receive, false))).toEqual([['disk 450\u2009ms', 'then 40\u2009ms']]);
     });
 });
 

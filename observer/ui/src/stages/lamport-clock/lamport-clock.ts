@@ -4,7 +4,14 @@ import type { Reducer } from '../../model/fold';
 import type { Happening } from '../../model/happening';
 import { updateProcesses, processKinds, newProcess, type Process } from '../../model/processes';
 import type { Operator } from '../../wire/gen/event_pb';
-import { What, type Claim, type Happened, type NodeView, type Queue as QueueEvent } from '../../wire/gen/lamport_pb';
+import {
+    What,
+    type Claim,
+    type Happened,
+    type Message,
+    type NodeView,
+    type Queue as QueueEvent,
+} from '../../wire/gen/lamport_pb';
 import type { ClockEvent } from './causality';
 
 export interface LockRequest {
@@ -61,6 +68,19 @@ function onClockEvent(s: LamportClock, h: Happening, m: Happened): LamportClock 
         hybrid: [Math.floor(Number(m.clockNs + m.aheadNs) / 1e6), m.count],
     };
     return { ...s, clockLag, events: [...s.events.slice(-eventsMax), event] };
+}
+
+/** Records when a message left its process. The message carries the timestamp of its send event. */
+function onDeparture(s: LamportClock, h: Happening): LamportClock {
+    const timestamp = Number((h.message as Message | undefined)?.stamp?.number);
+    const send = s.events.findLast((m) => m.node === h.node && m.timestamp === timestamp);
+    return send ? { ...s, events: s.events.map((m) => (m === send ? { ...m, departedNs: h.ns } : m)) } : s;
+}
+
+/** Whether a process has restarted and had no event since. Only its next event reveals its counter. */
+export function isCounterUnknown(s: LamportClock, node: number): boolean {
+    const process = s.processes[node];
+    return !!process && process.boot > 1 && !s.events.some((m) => m.node === node && m.ns >= process.since);
 }
 
 function onOperator(s: LamportClock, h: Happening, operator: Operator): LamportClock {
@@ -120,11 +140,12 @@ export function apply(before: LamportClock, h: Happening): LamportClock {
             epochMs: Number(body.value.epochMs),
         };
     if (body.case === 'operator' && s.epochMs > 0) return onOperator(s, h, body.value);
+    if (body.case === 'send') return onDeparture(s, h);
     return body.case === 'trace' || body.case === 'view' ? onTrace(s, h) : s;
 }
 
 export const lamportClock: Reducer<LamportClock> = {
-    kinds: [...processKinds, 'lamport.Happened', 'lamport.Queue', 'lamport.Entered', 'lamport.Left'],
+    kinds: [...processKinds, 'send', 'lamport.Happened', 'lamport.Queue', 'lamport.Entered', 'lamport.Left'],
     initial,
     apply,
 };

@@ -1,13 +1,12 @@
 <!-- Draws the events on their processes' lanes, and the messages between them. -->
 <script lang="ts">
     import type { ClusterState } from '../../shared/cluster';
-    import { roundDuration } from '../../shared/labels';
     import Message from '../../shared/Message.svelte';
     import { clamp, lineBetweenDiscs, pointBetween, textWidth, type Point } from '../../shared/geometry';
     import type { LamportClock } from '../lamport-clock';
     import { messagePairs, isLockReply, type ClockEvent } from '../causality';
     import type { Diagram } from './diagram';
-    import { laneColor, hybridLabel, wallTimeLabel, eventLabel, undeliveredLabel } from './labels';
+    import { delayLabels, laneColor, hybridLabel, wallTimeLabel, eventLabel, undeliveredLabel } from './labels';
 
     let {
         state: s,
@@ -77,16 +76,15 @@
         (s.events.findLast((other) => other.node === m.node && other.id < m.id)?.timestamp ?? Infinity);
 
     function eventLabels(m: ClockEvent): string[] {
-        if (m.kind !== 'receive') {
-            const time = show.has('clocks') ? [wallTimeLabel(m, s.epochMs)] : [];
-            return isLockReply(m) && small ? [] : [eventLabel(m), ...time];
-        }
-        if (cluster && diagram.width < marks.length * font * 7.5) return [];
+        const time = show.has('clocks') ? [wallTimeLabel(m, s.epochMs)] : [];
+        if (m.kind !== 'receive') return isLockReply(m) && small ? [] : [eventLabel(m), ...time];
+        const room = diagram.width / (marks.length * font);
+        if (cluster && room < 7.5) return room < 5.3 ? [] : time;
         const isLatest = m === marks.findLast((other) => other.kind === 'receive');
         return show.has('sums') || (show.has('last-sum') && isLatest)
             ? [
                   `max(${m.counterBefore}, ${m.receivedTimestamp}) + 1`,
-                  ...(cluster && followsRestart(m) ? ['jumped at restart'] : []),
+                  ...(!cluster ? [] : followsRestart(m) ? ['jumped at restart'] : time),
               ]
             : [];
     }
@@ -126,13 +124,15 @@
                 >too far ahead: ignored</text
             >
         {:else if cluster}
-            <text
-                class="halo"
-                x={a.token.x - font * 0.7}
-                y={a.token.y + font * 0.7}
-                font-size={small ? 12 : 16}
-                text-anchor="end">{roundDuration(a.receive.ns - a.send.ns)}{small ? '' : ' later'}</text
-            >
+            {#each delayLabels(a.send, a.receive, small) as line, i (i)}
+                <text
+                    class="halo"
+                    x={a.token.x - font * 0.7}
+                    y={a.token.y + font * (0.7 + i)}
+                    font-size={small ? 12 : 16}
+                    text-anchor="end">{line}</text
+                >
+            {/each}
         {:else if show.has('carried')}
             {@const text = small ? `${a.send.timestamp}` : `timestamp ${a.send.timestamp}`}
             {@const room = small ? 9 : 56}

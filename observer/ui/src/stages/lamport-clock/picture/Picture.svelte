@@ -29,7 +29,8 @@
     export const liveView: LiveView<LamportClock> = {
         parts: (s, width) =>
             s.nodes.length > 6 ? undefined : ['timestamps', ...(showsQueues(s, width) ? ['queues'] : [])],
-        describe: (s, node) => `counter ${counterAt(s.events, node, Infinity)}`,
+        describe: (s, node) =>
+            isCounterUnknown(s, node) ? 'restarted' : `counter ${counterAt(s.events, node, Infinity)}`,
         taskButtons: (s, from) => [
             { label: `Local event at n${from}`, line: `do n${from} note price` },
             ...s.nodes
@@ -45,7 +46,7 @@
     import type { Bead, PictureProps } from '../../../walk/picture';
     import Disc from '../../../walk/Disc.svelte';
     import { isNarrow, pointBetween } from '../../shared/geometry';
-    import type { LamportClock } from '../lamport-clock';
+    import { isCounterUnknown, type LamportClock } from '../lamport-clock';
     import { findCausalChain, counterAt, causalRelation } from '../causality';
     import { layoutDiagram, type Box } from './diagram';
     import Events from './Events.svelte';
@@ -136,9 +137,7 @@
         if (show.has('total-order')) return `ID ${node}`;
         if (show.has('skew') && (skew || small || !sandbox))
             return skew ? `${small ? '' : 'clock '}${Math.abs(skew) / 1e9} s ${skew > 0 ? 'fast' : 'slow'}` : '';
-        // The events do not show a restarted counter's value until the process uses it.
-        const process = cluster?.processes[node];
-        if (process && process.boot > 1 && !s.events.some((m) => m.node === node && m.ns >= process.since)) return '';
+        if (cluster && isCounterUnknown(s, node)) return '';
         return show.has('timestamps') ? `counter ${counterAt(s.events, node, at)}` : '';
     }
 

@@ -1,6 +1,7 @@
 // Provides the labels and colors of the events in the picture.
 import { isDead } from '../../../model/processes';
 import { travelTime, type ClusterState } from '../../shared/cluster';
+import { roundDuration } from '../../shared/labels';
 import type { ClockEvent } from '../causality';
 
 const colors = ['var(--k-request)', 'var(--k-control)', 'var(--k-data)'];
@@ -19,6 +20,13 @@ const lockWords: Record<string, string> = { asks: 'request', answers: 'reply', e
 
 export const eventLabel = (m: ClockEvent): string =>
     m.kind === 'receive' ? 'receive' : (lockWords[m.word] ?? m.word.replaceAll('-', ' '));
+
+/** Says how long a message took. A noticeable wait for the sender's disk is listed on its own line. */
+export function delayLabels(send: ClockEvent, receive: ClockEvent, small: boolean): string[] {
+    const departed = send.departedNs ?? send.ns;
+    if (departed - send.ns < 20e6) return [`${roundDuration(receive.ns - send.ns)}${small ? '' : ' later'}`];
+    return [`disk ${roundDuration(departed - send.ns)}`, `then ${roundDuration(receive.ns - departed)}`];
+}
 
 /** Says why a message has not arrived. The label is empty until the message is overdue. */
 export function undeliveredLabel(cluster: ClusterState, send: ClockEvent, to: number, at: number): string {
