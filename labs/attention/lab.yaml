@@ -222,8 +222,8 @@ controls:
   - {kind: restart, title: Restart}
 
 sandbox:
-  intro: This small transformer knows no English, but it has learned to copy from earlier in a text. End your text with a repeated word, and watch where the model looks.
-  hint: Type up to 120 bytes. The model reads the last 24 words and ignores punctuation.
+  intro: This small transformer knows no English, but it has learned to copy from earlier in a text. End your text with a word from its middle, and watch where the model looks.
+  hint: The model reads your last 24 words, without punctuation, and assigns them to its 32 vocabulary slots.
   groups:
     - name: model
       protocol: attention
@@ -241,9 +241,9 @@ sandbox:
       start: my aunt zora made pie so we thank aunt
       text: {max_length: 120, examples: [so we thank aunt, uno dos tres cuatro uno dos]}
     - as: disabled
-      label: Disable
+      label: Disabled layer
       do: set n1 cut=$disabled
-      choices: [{label: Nothing, value: 0}, {label: Layer 1, value: 1}, {label: Layer 2, value: 2}]
+      choices: [{label: None, value: 0}, {label: Layer 1, value: 1}, {label: Layer 2, value: 2}]
   actions:
     - name: predict
       label: Predict
@@ -262,34 +262,38 @@ sandbox:
         - {if: "{copy.targets} = 0", say: "The last word is new, so there is nothing to copy"}
         - {if: "{disabled} > 0 and {copy.correct} = 1", say: "With one layer disabled, “{guess.word}” is a lucky guess"}
         - {if: "{disabled} > 0", say: "With one layer disabled, the model failed to copy “{copy.target}”"}
-        - {if: "{copy.correct} = 1 and {copy.targets} > 1", say: "Of {copy.targets} correct words, the model chose “{guess.word}”"}
+        - {if: "{copy.correct} = 1 and {copy.targets} > 1", say: "The model copied “{guess.word}”, one of {copy.targets} candidates"}
+        - {if: "{copy.correct} = 1 and {copy.distance} = 1", say: "The model repeated “{guess.word}” once more"}
         - {if: "{copy.correct} = 1 and {copy.found} = 1", say: "The model looked back and copied “{guess.word}”"}
         - {if: "{copy.correct} = 1", say: "The model predicted “{guess.word}”, although another key scored higher"}
         - "The model failed to copy “{copy.target}”"
       tell:
         - {of: guess, at: query, if: "{copy.dropped} > 0", say: "The context window holds 24 words, so the model dropped {copy.dropped|word|words} from the start."}
         - {of: guess, at: query, if: "{disabled} = 0 and {copy.targets} = 0 and {copy.dropped} = 0", say: "The [query] looks for a word that came after “{look.word}”, but this text has none."}
-        - {of: guess, at: query, if: "{disabled} = 0 and {copy.targets} = 1 and {copy.target_link} >= 0.3", say: "In layer 1, “{copy.target}” gave {copy.target_link as percent} of its attention to “{look.word}”, so its [key] says “after {look.word}”."}
-        - {of: guess, at: query, if: "{disabled} = 0 and {copy.targets} = 1 and {copy.target_link} < 0.3", say: "In layer 1, “{copy.target}” gave only {copy.target_link as percent} of its attention to “{look.word}”, so its [key] says little about that word."}
-        - {of: guess, at: query, if: "{disabled} = 0 and {copy.targets} > 1", say: "Earlier, {copy.targets} different words followed “{look.word}”, so their [keys] compete. Scores also depend on distance."}
-        - {of: guess, at: query, if: "{disabled} = 1", say: "Without layer 1, a word's [key] says nothing about the word before it."}
+        - {of: guess, at: first-layer-cell, if: "{disabled} = 0 and {copy.targets} = 1 and {copy.target_link} >= 0.3 and {copy.distance} = 1", say: "In layer 1, the last word gave {copy.target_link as percent} of its attention to itself and the previous “{look.word}” together."}
+        - {of: guess, at: first-layer-cell, if: "{disabled} = 0 and {copy.targets} = 1 and {copy.target_link} >= 0.3 and {copy.distance} > 1", say: "In layer 1, “{copy.target}” gave {copy.target_link as percent} of its attention to “{look.word}”, so its [key] says “after {look.word}”."}
+        - {of: guess, at: first-layer-cell, if: "{disabled} = 0 and {copy.targets} = 1 and {copy.target_link} < 0.3", say: "In layer 1, “{copy.target}” gave only {copy.target_link as percent} of its attention to “{look.word}”, so its [key] says little about that word."}
+        - {of: guess, at: query, if: "{disabled} = 0 and {copy.targets} > 1", say: "Earlier, {copy.targets} different words followed “{look.word}”, so their [keys] compete for the attention."}
+        - {of: guess, at: first-layer-cell, if: "{disabled} = 1", say: "Without layer 1, a word's [key] says nothing about the word before it."}
         - {of: guess, at: query, if: "{disabled} = 2", say: "Layer 2 normally fetches the word to copy, but its output is now discarded."}
-        - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} = 0", say: "[Softmax] must still assign 100% of the weight, so “{look.most_word}” got {look.most_share as percent}."}
-        - {of: look, at: softmax, if: "{disabled} = 1", say: "The [query] had no such information to match, and “{look.most_word}” happened to get {look.most_share as percent} of the weight."}
+        - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} = 0", say: "[Softmax] must still assign 100% of the weight, so even a poor match, “{look.most_word}”, got {look.most_share as percent}."}
+        - {of: look, at: softmax, if: "{disabled} = 1", say: "The [query] could not find the right word, and “{look.most_word}” happened to get {look.most_share as percent} of the weight."}
         - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} > 0 and {copy.found} = 1", say: "The word “{look.most_word}” scored highest, so [softmax] gave it {look.most_share as percent} of the weight."}
-        - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} > 0 and {copy.found} = 0 and {look.most} = 1 and {copy.winner_link} >= 0.25", say: "The first word can attend only to itself, so its key also says “after {look.word}”. It took {look.most_share as percent} of the weight."}
+        - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} > 0 and {copy.found} = 0 and {look.most} = 1 and {copy.winner_link} >= 0.25", say: "The first word can attend only to itself, so it also matched and took {look.most_share as percent} of the weight. Try adding a word at the start."}
         - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} > 0 and {copy.found} = 0 and {look.most} > 1 and {copy.winner_link} >= 0.25", say: "But word {look.most}, “{look.most_word}”, also attended to “{look.word}” in layer 1, and it took {look.most_share as percent} of the weight."}
         - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} > 0 and {copy.found} = 0 and {copy.winner_link} < 0.25 and {copy.distance} < 5", say: "But “{look.most_word}” scored higher. Your word repeats at a distance of {copy.distance}, and training used distances of 5 to 12."}
         - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} > 0 and {copy.found} = 0 and {copy.winner_link} < 0.25 and {copy.distance} > 12", say: "But “{look.most_word}” scored higher. Your word repeats at a distance of {copy.distance}, and training used distances of 5 to 12."}
         - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} > 0 and {copy.found} = 0 and {copy.winner_link} < 0.25 and {copy.distance} >= 5 and {copy.distance} <= 12", say: "But this small model confuses some keys, and “{look.most_word}” took {look.most_share as percent} of the weight."}
-        - {of: look, at: prediction, if: "{copy.temperature} > 1", say: "A temperature of {copy.temperature} flattens the probabilities but keeps their order, so “{guess.word}” leads with {guess.share as percent}."}
-        - {of: look, at: prediction, if: "{copy.temperature} < 1", say: "A temperature of {copy.temperature} sharpens the probabilities but keeps their order, so “{guess.word}” leads with {guess.share as percent}."}
+        - {of: look, at: prediction, if: "{copy.temperature} > 1", say: "A temperature of {copy.temperature} flattens the probabilities, so sampled text would be more random. “{guess.word}” leads with {guess.share as percent}."}
+        - {of: look, at: prediction, if: "{copy.temperature} < 1", say: "A temperature of {copy.temperature} sharpens the probabilities, so sampled text would be more repetitive. “{guess.word}” leads with {guess.share as percent}."}
         - {of: look, at: prediction, if: "{copy.temperature} = 1 and {copy.targets} = 0", say: "The word “{guess.word}” is therefore only a guess among the model's 32 words."}
-        - {of: look, at: prediction, if: "{copy.temperature} = 1 and {copy.correct} = 1", say: "A final softmax over all 32 known words gave “{guess.word}” a probability of {guess.share as percent}."}
-        - {of: look, at: prediction, if: "{copy.temperature} = 1 and {copy.targets} > 0 and {copy.correct} = 0 and {disabled} < 2", say: "The correct [value] made up {copy.weight as percent} of the weighted average, which was too little to beat “{guess.word}”."}
+        - {of: look, at: prediction, if: "{copy.temperature} = 1 and {copy.correct} = 1 and {copy.targets} > 1", say: "A final softmax gave the candidates {copy.probability as percent} in total, and “{guess.word}” alone got {guess.share as percent}."}
+        - {of: look, at: prediction, if: "{copy.temperature} = 1 and {copy.correct} = 1 and {copy.targets} = 1 and {guess.place} < 14", say: "A final softmax over the whole vocabulary gave “{guess.word}” a probability of {guess.share as percent}."}
+        - {of: look, at: prediction, if: "{copy.temperature} = 1 and {copy.correct} = 1 and {copy.targets} = 1 and {guess.place} >= 14", say: "“{guess.word}” got a probability of {guess.share as percent}. That took {guess.matches} scores per layer, and doubling the text would almost quadruple them."}
+        - {of: look, at: prediction, if: "{copy.temperature} = 1 and {copy.targets} > 0 and {copy.correct} = 0 and {disabled} < 2", say: "The [value] of the word to copy got {copy.weight as percent} of the weight, and the model predicted “{guess.word}” instead."}
         - {of: look, at: prediction, if: "{copy.temperature} = 1 and {copy.targets} > 0 and {copy.correct} = 0 and {disabled} = 2", say: "Without that output, the model guessed the word “{guess.word}” from its vocabulary."}
   results:
-    - {title: Probability of a correct word, value: "{copy.probability}", say: [{if: "{copy.targets} = 0", say: none exists}, "{copy.probability as percent}"]}
+    - {title: Probability of a correct word, value: "{copy.probability}", say: [{if: "{copy.targets} = 0", say: no match}, "{copy.probability as percent}"]}
     - {title: Query-key scores per layer, say: "{guess.matches}"}
   experiments:
     - {goal: End the text with a word that the model cannot find earlier., reached: "{copy.targets} = 0", show_me: "text='so we thank aunt'"}

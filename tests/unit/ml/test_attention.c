@@ -177,6 +177,12 @@ static void text_is_encoded_as_words(void **state)
     assert_string_equal(t.known[t.words[1]], "über");
     assert_string_equal(t.known[t.words[2]], "ant");
     assert_string_equal(t.known[t.words[5]], "naïveté-naïveté-na");
+    const char *repeats[] = {"“hello” — hello…", "«Привет», привет", "'Über' - über",
+                             "don’t don't",      "ŁÓDŹ łódź",        "猫、猫。"};
+    for (size_t i = 0; i < sizeof repeats / sizeof repeats[0]; i++) {
+        assert_int_equal(text_encode_words(&t, bytes_str(repeats[i])), 2);
+        assert_int_equal(t.words[0], t.words[1]);
+    }
     char many[200] = "";
     for (int i = 0; i < 30; i++)
         strcat(many, i < 15 ? "a " : "b c ");

@@ -27,7 +27,7 @@ export const parts = [
     ['masks', 'unmasked'],
     ['cheating', 'last-word'],
     ['scaling', 'unscaled', 'unscaled-weights'],
-    ['sandbox'],
+    ['sandbox', 'first-layer-cell'],
 ].flat();
 
 export function drawScene(s: Sketch, state: Attention): Sketch {

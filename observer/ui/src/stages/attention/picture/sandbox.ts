@@ -14,6 +14,26 @@ import type { Box, Sketch } from '../../shared/sketch/sketch';
 import { argmax, currentPrediction, isHeadDisabled, predictionWeights, reportedWeights, type Net } from '../attention';
 
 const CANDIDATES = 4;
+const CLEAR_KEY_WEIGHT = 0.3; // The captions in the lab file use the same threshold.
+
+/** Interprets a word's key, which names the previous word only if layer 1 attended to that word. */
+function describeKey(net: Net, position: number): string[] {
+    if (position === 0) return ['first', 'word'];
+    const weight = predictionWeights(net, 0, 0, position)[position - 1] ?? 0;
+    return weight >= CLEAR_KEY_WEIGHT ? ['after', net.words[position - 1] ?? ''] : ['unclear'];
+}
+
+/** Outlines the cell of layer 1 in which the word to copy attends to the word before it. */
+function markKeySource(s: Sketch, net: Net, grid: Box): void {
+    const n = net.words.length;
+    const pitch = grid.width / n;
+    const weights = predictionWeights(net, net.layers - 1, 0, n - 1);
+    const row = argmax(weights.map((weight, i) => (net.words[i - 1] === net.words.at(-1) ? weight : -1)));
+    if (row < 1 || !currentPrediction(net)?.whole) return s.marker('first-layer-cell', center(grid).x, grid.y + s.font);
+    const cell = { x: grid.x + (row - 1) * pitch, y: grid.y + row * pitch, width: pitch - 1, height: pitch - 1 };
+    s.rect(cell, { tone: 'green', stroke: 2 });
+    s.marker('first-layer-cell', right(cell) + pitch + s.font, center(cell).y);
+}
 
 function drawText(s: Sketch, net: Net, box: Box): void {
     const f = s.font;
@@ -36,8 +56,8 @@ function drawText(s: Sketch, net: Net, box: Box): void {
     } else s.note('query', center(box).x, box.y + 0.7 * f, prediction?.whole ? question : title, titleStyle);
     const words = [...net.words, prediction?.word ?? '?'];
     const lines = Math.ceil(words.length / Math.floor(box.width / (3.6 * f)));
-    // A key mostly describes the word that got the most attention in layer 1, which can be the word itself.
-    const keys = explained ? net.words.map((_, from) => argmax(predictionWeights(net, 0, 0, from))) : [];
+    const hasKeys = prediction?.whole && net.layers > 1 && (!s.small || lines <= 2);
+    const keyHeight = !hasKeys ? 0 : lines > 1 ? 1.4 * f : 2.4 * f;
     if (explained)
         s.text(box.x, box.y + 2.1 * f, 'The label under each word is our interpretation of its key.', {
             align: 'start',
@@ -52,7 +72,7 @@ function drawText(s: Sketch, net: Net, box: Box): void {
                 sliceRows(inset(box, (explained ? 2.8 : 2) * f, 0, 0), line / lines, (line + 1) / lines),
                 0,
                 0,
-                explained ? 2.4 * f : 0,
+                keyHeight,
             ),
             column / columns,
             (column + 1) / columns,
@@ -67,8 +87,8 @@ function drawText(s: Sketch, net: Net, box: Box): void {
         }
         const best = i === argmax(weights);
         s.chip(chip, i < net.read ? label : '', i === last ? 'blue' : best ? 'accent' : 'faint', { size });
-        const key = keys.length === 0 ? [] : ['after', net.words[keys[i] ?? 0] ?? ''];
-        key.forEach((text, k) =>
+        const key = hasKeys ? describeKey(net, i) : [];
+        (lines > 1 && hasKeys ? [key.join(' ')] : key).forEach((text, k) =>
             s.text(x, bottom(chip) + (0.9 + k) * f, fitText(chip.width, 0.85 * f, text), {
                 tone: best ? 'accent' : 'green',
                 size: 0.85,
@@ -113,6 +133,7 @@ function drawMatrix(s: Sketch, net: Net, layer: number, box: Box): void {
         s.text(grid.x - 5, grid.y + middle, label, { ...style, tone: from === n - 1 ? 'blue' : 'soft' });
         s.text(grid.x + middle, bottom(grid) + 5, label, { ...style, upright: true });
     });
+    if (layer === 0) markKeySource(s, net, grid);
     if (layer === net.layers - 1) s.rect(sliceRows(grid, 1 - 1 / n, 1), { tone: 'blue' });
     if (net.mask && margin) s.text(right(grid), grid.y + f, 'masked', { align: 'end', size: 0.85 });
 }
@@ -130,7 +151,7 @@ function drawCandidates(s: Sketch, net: Net, box: Box): void {
     if (rest.length > 0)
         ranked.push({ word: `${rest.length} others`, share: rest.reduce((sum, one) => sum + one.share, 0) });
     if (!s.small)
-        s.text(right(box), bottom(s.area) - 0.4 * f, 'The vocabulary includes filler words.', {
+        s.text(right(box), bottom(s.area) - 0.4 * f, 'Spare words fill the vocabulary.', {
             align: 'end',
             size: 0.85,
         });
