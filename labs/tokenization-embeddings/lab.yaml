@@ -211,7 +211,7 @@ controls:
   - {kind: pace, title: Speed, min: 0.05, max: 4, step: 0.05, log_scale: true}
 
 sandbox:
-  intro: A tokenizer merges bytes into the tokens of its vocabulary. Type up to 120 bytes, and compare how three real vocabularies split them.
+  intro: A tokenizer merges bytes into the tokens of its vocabulary. Type a short text, and compare how three real vocabularies split it. This tokenizer omits their special tokens, such as the end-of-text marker.
   hint: Click a token or press Embed to see embeddings. ␣ stands for a space.
   groups:
     - {protocol: tokenization, count: 1, settings: [list=r50k, every_ms=25, "watch= the"], roles: [{name: the model, label: M}]}
@@ -247,15 +247,16 @@ sandbox:
       tell:
         - {of: opened, at: characters, if: "{split.bytes} > {split.characters}", say: "UTF-8 needs {split.bytes} bytes for your {split.characters|character|characters}, and each byte starts as one [token]."}
         - {of: opened, at: characters, if: "{split.bytes} = {split.characters} and {split.digit_cuts} > 0", say: "{vocabulary} first cuts numbers into chunks of up to three digits, and no [token] can span two chunks."}
-        - {of: opened, at: characters, if: "{split.bytes} = {split.characters} and {split.digit_cuts} = 0 and {split.chunks} > 1", say: "The text was first cut into {split.chunks} chunks, such as words. No [token] can span two chunks."}
+        - {of: opened, at: characters, if: "{split.bytes} = {split.characters} and {split.digit_cuts} = 0 and {split.chunks} > 1", say: "Pre-tokenization first cut the text into {split.chunks} chunks, and no [token] can span two chunks."}
         - {of: opened, at: characters, if: "{split.bytes} = {split.characters} and {split.chunks} = 1", say: "Each byte of your text starts as one [token]."}
         - {of: encoded, at: merged, if: "{split.split_characters} > 0", say: "After {merges|merge|merges}, {split.split_characters|character is|characters are} still split, because the [vocabulary] has no merge for the remaining parts."}
-        - {of: encoded, at: merged, if: "{split.split_characters} = 0 and {split.split_chunks} > 0", say: "“{split.costliest}” needs {split.costliest_tokens} tokens, because it was too rare in the tokenizer's training text to get its own."}
-        - {of: encoded, at: merged, if: "{split.split_chunks} = 0 and {merges} > 0 and {split.chunks} > 1", say: "Every chunk was common enough in the training text to get its own token in this [vocabulary]."}
+        - {of: encoded, at: merged, if: "{split.split_characters} = 0 and {split.split_chunks} > 0", say: "“{split.costliest}” needs {split.costliest_tokens} tokens, because the [vocabulary] has no single token for it. Only frequent strings get one."}
+        - {of: encoded, at: merged, if: "{split.split_chunks} = 0 and {merges} > 0 and {split.chunks} > 1", say: "The [vocabulary] has a token for each of these chunks, so none had to be split."}
         - {of: encoded, at: merged, if: "{split.split_chunks} = 0 and {merges} > 0 and {split.chunks} = 1", say: "This string was common enough in the training text to get its own token in this [vocabulary]."}
         - {of: encoded, at: merged, if: "{split.split_chunks} = 0 and {merges} = 0", say: "There was no pair of bytes to merge."}
-        - {of: encoded, at: ids, if: "{vocabulary} = 1", say: "Each token costs computation. GPT-2 learned mostly from English, so common English words need few tokens."}
-        - {of: encoded, at: ids, if: "{vocabulary} > 1", say: "A larger vocabulary usually saves tokens and computation, but each entry needs an [embedding]."}
+        - {of: encoded, at: ids, if: "{vocabulary} = 1", say: "The model reads {encoded.count|token|tokens}, and each token costs computation. GPT-2's vocabulary was learned mostly from English, so other languages usually cost more."}
+        - {of: encoded, at: ids, if: "{vocabulary} > 1 and {split.digit_cuts} > 0", say: "GPT-2 has no three-digit limit, so it can need fewer tokens for a number, despite its smaller vocabulary."}
+        - {of: encoded, at: ids, if: "{vocabulary} > 1 and {split.digit_cuts} = 0", say: "A larger vocabulary usually saves tokens and computation, but the model must store an [embedding] for every entry."}
     - name: embed
       label: Embed
       row: "{vocabulary}, embed “{text}”"
@@ -264,16 +265,16 @@ sandbox:
         - "Your text became {encoded.count|vector|vectors} of 48 numbers"
       tell:
         - {of: encoded, at: ids, say: "Each [token ID] selects an [embedding] in our [word2vec] model, which has read only the King James Bible."}
-        - {of: embedded, at: table, if: "{embedded.rare} > 0", say: "Training skipped {embedded.rare|token that occurs|tokens that occur} fewer than 20 times there. Case and leading spaces count."}
-        - {of: embedded, at: similarity, if: "{embedded.similarity} >= 0.6 and {embedded.context} > 0", say: "For example, “{embedded.example}” is closest to “{embedded.neighbor}”, because both occur near tokens such as “{embedded.context}”."}
+        - {of: embedded, at: table, if: "{embedded.rare} > 0", say: "Your text has {embedded.rare|token that occurs|tokens that occur} fewer than 20 times in the Bible. Such tokens keep their random initial vectors."}
+        - {of: embedded, at: similarity, if: "{embedded.similarity} >= 0.6 and {embedded.context} > 0", say: "The token “{embedded.example}” is closest to “{embedded.neighbor}”, because both occur near tokens such as “{embedded.context}”."}
         - {of: embedded, at: similarity, if: "{embedded.similarity} >= 0.6 and {embedded.context} = 0", say: "Training gave “{embedded.example}” and “{embedded.neighbor}” a [cosine similarity] of {embedded.similarity}."}
         - {of: embedded, at: similarity, if: "{embedded.similarity} < 0.6 and {embedded.rare} < {encoded.count}", say: "“{embedded.example}” is closest to “{embedded.neighbor}”, but a [cosine similarity] below 0.6 is a weak match. Try number words."}
+        - {of: embedded, at: similarity, if: "{embedded.rare} < {encoded.count}", say: "Neighbors share contexts, but not always meanings. Some are fragments of longer words, such as biblical names."}
   results:
     - {title: Tokens, say: "{encoded.count}"}
     - {title: Bytes per token, say: "{split.bytes_per_token}"}
-    - {title: Vocabulary size, say: "{loaded.pieces as count}"}
+    - {title: Vocabulary size, value: "{loaded.pieces}", say: [{if: "{vocabulary} = 1", say: "about 50,000"}, {if: "{vocabulary} = 2", say: "about 100,000"}, "about 200,000"]}
   experiments:
-    - {goal: "Tokenize the Spanish greeting, or your own text, with GPT-2.", reached: "{vocabulary} = 1", show_me: tokenize}
-    - {goal: "The greeting has 20 bytes. Encode that much text in at most 4 tokens with a larger vocabulary.", reached: "{vocabulary} > 1 and {text} >= 20 and {encoded.count} <= 4", show_me: tokenize vocabulary=o200k}
+    - {goal: "GPT-2 needs 8 tokens for “hola a todos ustedes”. Find a vocabulary that needs only 4.", reached: "{vocabulary} > 1 and {text} >= 20 and {encoded.count} <= 4", show_me: tokenize vocabulary=o200k}
     - {goal: Find a text of 20 bytes or more that even GPT-2 encodes in at most 4 tokens. Which language works?, reached: "{vocabulary} = 1 and {text} >= 20 and {encoded.count} <= 4", show_me: "tokenize text='thanks for your help'"}
     - {goal: Embed a sentence with number words. Which tokens are their nearest neighbors?, reached: "{embedded.similarity} >= 0.6", show_me: "embed text='My father had three sons and five daughters'"}

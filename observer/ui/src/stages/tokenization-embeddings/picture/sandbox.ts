@@ -16,6 +16,8 @@ import type { Encoding, MergeNode, Tokenization } from '../tokenization';
 import { colorLegend } from './embeddings';
 
 const BYTE_WIDTH_MIN = 17; // Room for two hexadecimal digits.
+const NEIGHBORS = 3;
+const WEAK_MATCH = 0.6; // The captions in the lab file use the same threshold.
 const modelNames: Record<string, string> = { r50k: 'GPT-2', cl100k: 'GPT-4', o200k: 'GPT-4o' };
 const idStyle = { mono: true, tone: 'accent', size: 0.85 } as const;
 const count = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? '' : 's'}`;
@@ -77,7 +79,7 @@ function drawMerges(s: Sketch, text: Encoding, area: Box, selection?: TokenSelec
         for (const child of node.children) draw(child, node);
     };
     for (const root of text.roots) draw(root);
-    const legend = 'Merges apply in the order in which they were learned. Final tokens are gold.';
+    const legend = 'The merges that were learned first apply first. Final tokens are gold.';
     const hexadecimal = /[\x80-\xff]/.test(text.text) ? ' Blue bytes are parts of a character.' : '';
     if (s.width >= 800)
         s.text(area.x, bottom(area) - 0.2 * s.font, legend + hexadecimal, { align: 'start', size: 0.85 });
@@ -110,7 +112,10 @@ function drawTokenLines(
     );
     // Where there is room, a token is as wide as its bytes, so that it lines up with the merges above it.
     const pitch = Math.min(4 * f, box.width / tokens.join('').length);
-    const aligned = tokens.every((token, i) => token.length * pitch >= (natural[i] ?? 0) - 0.6 * f);
+    const idWidth = (i: number): number => (withIds ? s.textWidth(String(ids[i]), idStyle) + 3 : 0);
+    const aligned = tokens.every(
+        (token, i) => token.length * pitch >= Math.max(idWidth(i), (natural[i] ?? 0) - 0.6 * f),
+    );
     const line = (withIds ? 3.6 : 2.2) * f;
     let { x, y } = box;
     for (const [i, token] of tokens.entries()) {
@@ -147,8 +152,10 @@ function drawEmbeddingRows(s: Sketch, text: Encoding, area: Box, selected?: stri
             'table',
             area,
             shown.length < all.length
-                ? `${shown.length} of ${all.length} embeddings (click a token)`
-                : 'Embeddings in our small model',
+                ? `${shown.length} of ${all.length} distinct tokens (click one)`
+                : s.small
+                  ? 'Embeddings and nearest tokens'
+                  : 'Embeddings in our small model',
         ),
         0,
         0,
@@ -170,23 +177,23 @@ function drawEmbeddingRows(s: Sketch, text: Encoding, area: Box, selected?: stri
                 size: 0.85,
             });
         s.vector(inset(sliceColumns(row, 0, s.small ? 1 : 0.47), 0, 0, 0, 7 * f), values, rare ? 0.35 : 1);
-        const nearest = neighbors.map(
-            (word, k) => `“${word.replaceAll(' ', '␣')}” ${formatFixed(similarities[k] ?? 0)}`,
-        );
         const note = s.small ? { ...row, y: bottom(row) } : sliceColumns(row, 0.6, 1);
-        const label = rare
-            ? 'too rare to train, so still random'
-            : fitText(note.width, 0.95 * f, nearest.join(', '), nearest.slice(0, 2).join(', '));
-        s.text(note.x, center(note).y, label, {
-            align: 'start',
-            tone: (similarities[0] ?? 0) < 0.6 ? 'soft' : 'green',
-            size: 0.95,
+        const style = { align: 'start', size: s.small ? 0.85 : 0.95 } as const;
+        if (rare) return s.text(note.x, center(note).y, 'This token was too rare to train.', style);
+        neighbors.slice(0, NEIGHBORS).forEach((word, k) => {
+            const column = sliceColumns(note, k / NEIGHBORS, (k + 1) / NEIGHBORS);
+            const score = formatFixed(similarities[k] ?? 0);
+            const name = fitText(column.width - 3.2 * f, style.size * f, word.replaceAll(' ', '␣'));
+            const tone = Number(score) < WEAK_MATCH ? 'soft' : 'green';
+            s.text(column.x, center(note).y, `“${name}” ${score}`, { ...style, tone });
         });
     });
     s.text(
         s.width / 2,
         bottom(area) - 0.5 * f,
-        colorLegend + (s.width < 800 ? '' : ' Gray neighbors are weak matches.'),
+        s.small
+            ? 'Under each embedding are its most similar tokens.'
+            : colorLegend + (s.width < 800 ? '' : ` Gray neighbors score below ${WEAK_MATCH}.`),
         { size: 0.85 },
     );
 }
@@ -215,7 +222,8 @@ export function drawSandbox(
             s.height / 2,
             `Training has read ${(near?.read ?? 0).toLocaleString('en-US')} tokens of the book.`,
         );
-    for (const other of earlier.toReversed()) {
+    const isSameText = (other: Encoding): number => Number(other.text === text.text);
+    for (const other of earlier.toReversed().sort((a, b) => isSameText(b) - isSameText(a))) {
         if (y + 3.4 * f > bottom(s.area)) break;
         if (other.text === text.text && other.vocabulary === text.vocabulary) continue;
         s.text(box.x, y + 0.5 * f, `Earlier: ${describe(other)}`, { align: 'start', size: 0.9 });
