@@ -132,15 +132,19 @@ class Rules(unittest.TestCase):
     def test_the_ai_labs_name_the_cause(self) -> None:
         causes = {
             "attention": {
-                "text='the cat sat and the dog ran and the'": "Of 2 correct words",
+                "text='the cat sat and the dog ran and the'": "one of 2 candidates",
                 "text='Harry Potter met Ron and then Harry'": "can attend only to itself",
                 f"text='x {'a b ' * 12}x'": "dropped 2 words",
+                "text='one two three go go'": "repeated “go” once more",
+                "text='she said “hello” to me and I said — hello'": "copied “to”",
             },
             "backpropagation": {
                 "rate=10": "saturated the neurons",
                 "activation=relu": "ReLUs died",
                 "activation=linear": "overflowed after 9 updates",
-                "rate=0.05 activation=sigmoid": "gradients faded",
+                "rate=0.05 activation=sigmoid": "Vanishing gradients",
+                "rate=2 activation=tanh": "33 updates overshot",
+                "rate=10 activation=relu": "can never recover",
             },
             "tokenization-embeddings": {
                 "tokenize": "“␣ustedes” needs 3 tokens",

@@ -38,10 +38,10 @@ function drawNeurons(s: Sketch, net: Net, box: Box): void {
         x: box.x + ((1 + shift) * side) / 2 + (layer * (box.width - side)) / outputLayer(net),
         y: center(box).y + (neuron - ((net.sizes[layer] ?? 1) - 1) / 2) * pitch,
     });
-    const largest = Math.max(3, ...net.weights.map(Math.abs).filter(Number.isFinite));
     for (const edge of edgesOf(net.sizes)) {
         const weight = net.weights[edge.at] || 0;
-        const stroke = 0.4 + 0.26 * s.font * Math.min(1, Math.abs(weight) / largest);
+        // The scale is the same in every attempt, so that attempts can be compared.
+        const stroke = 0.4 + 0.26 * s.font * Math.tanh(Math.abs(weight) / 4);
         s.line([at(edge.layer - 1, edge.from, 1), at(edge.layer, edge.to, -1)], {
             tone: 'blue',
             stroke,
@@ -50,7 +50,7 @@ function drawNeurons(s: Sketch, net: Net, box: Box): void {
     }
     const row = bottom(box) + 0.6 * s.font;
     const hasGradients = net.health.length > 0 && !net.broken;
-    s.marker('gradients', s.small ? center(box).x : at(0, 0).x, row - 1.5 * s.font);
+    s.marker('gradients', at(0, 0).x, row - 1.5 * s.font);
     if (hasGradients && !s.small) s.text(at(0, 0).x, row, 'last gradient', { tone: 'accent', size: 0.85 });
     net.sizes.forEach((size, layer) => {
         const { x } = at(layer, 0);
@@ -119,16 +119,23 @@ function drawLosses(s: Sketch, net: Net, box: Box): void {
         const tone = run === current ? ('accent' as const) : ('soft' as const);
         s.line(points, { tone, stroke: run === current ? 2 : 1.1, opacity: run === current ? 1 : 0.6 });
         const peak = points.reduce((a, b) => (b.y < a.y ? b : a));
-        s.marker('peak', peak.x + 0.9 * f, peak.y);
-        s.marker('curve', last.x - f, last.y - f);
-        return [{ y: last.y, tone, text: fitText(margin, 0.85 * f, nameOf(run)) }];
+        s.marker('peak', peak.x + 1.3 * f, peak.y - 0.6 * f);
+        s.marker('curve', last.x - f, last.y - 1.5 * f);
+        return [{ y: last.y, tone, text: fitText(margin - 6, 0.85 * f, nameOf(run)) }];
     });
     let y = -Infinity;
     labels
         .sort((a, b) => a.y - b.y)
         .forEach((label, i) => {
             y = Math.min(Math.max(label.y, y + f), bottom(plot.box) - (labels.length - 1 - i) * f);
-            s.text(right(plot.box) + 6, y, label.text, { tone: label.tone, align: 'start', size: 0.85 });
+            s.line(
+                [
+                    { x: right(plot.box), y: label.y },
+                    { x: right(plot.box) + 10, y },
+                ],
+                { tone: label.tone, stroke: 0.7 },
+            );
+            s.text(right(plot.box) + 12, y, label.text, { tone: label.tone, align: 'start', size: 0.85 });
         });
 }
 
@@ -150,7 +157,7 @@ export function drawSandbox(s: Sketch, net: Net, training = false): void {
     legend(network, [tiles, 'Thick lines are large weights. Dashed ones are negative.']);
     legend(
         plane,
-        [shading, 'Gray curves below are earlier attempts on the same data.'].slice(
+        [shading, 'Gray curves below are recent attempts on the same data.'].slice(
             0,
             net.earlier.some((run) => run.data === net.data) ? 2 : 1,
         ),
