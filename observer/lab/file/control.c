@@ -81,14 +81,15 @@ static bool parse_text(const Orrery__TextBox *box, const char *text, struct cont
 {
     size_t length = strlen(text);
     if (strspn(text, " ") == length) {
-        (void)snprintf(why, why_size, "the text is empty: type at least one character");
+        (void)snprintf(why, why_size, "the text is blank: type at least one visible character");
     } else if (length > box->max_length) {
         (void)snprintf(why, why_size, "the text has %zu bytes: shorten it to %u", length,
                        box->max_length);
     } else if (!text_printable(bytes_str(text))) {
         (void)snprintf(why, why_size, "the text contains control characters: remove them");
     } else if (strncmp(text, "--", 2) == 0) { /* A command would take it for an option. */
-        (void)snprintf(why, why_size, "the text starts with two hyphens: remove one of them");
+        (void)snprintf(why, why_size,
+                       "the text starts with two hyphens: put another character first");
     } else {
         *into = (struct control_value){0};
         set_text(into, text);

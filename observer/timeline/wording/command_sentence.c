@@ -39,7 +39,7 @@ static const struct {
      "set a breakpoint that will kill {break.nodes as node}"},
     {"Command break.then=ACTION_PAUSE", "set a breakpoint that will pause {break.nodes as node}"},
     {"Command break", "set a breakpoint that will cut the power to {break.nodes as node}"},
-    {"Command pace.factor", "set the cluster speed to {pace.factor}\xc3\x97"},
+    {"Command pace.factor", "set the speed to {pace.factor}\xc3\x97"},
     {"Command pace", "froze the cluster"},
     {"Command hold.off",
      "stopped holding back messages[ from {hold.from as node}][ to {hold.to as node}]"},

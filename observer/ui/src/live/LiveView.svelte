@@ -207,7 +207,7 @@
         <b class="brass"
             >{viewer.diagram && viewer.step > 0
                 ? `Replay, step ${viewer.step} of ${incident?.steps.length}.`
-                : `This is the cluster at ${(looking.at / 1e9).toFixed(1)} s.`}</b
+                : `This is the ${session.module ? 'model' : 'cluster'} at ${(looking.at / 1e9).toFixed(1)} s.`}</b
         >
         {#if !session.recorded && !session.ended && !session.module}The cluster is {viewer.frozen
                 ? 'frozen'
