@@ -99,7 +99,7 @@ static void print_steps(struct trace *t, struct words *printed)
         buf_free(&t->texts[i]);
     }
     if (hidden)
-        printf("The trace omits %zu step%s that ran no other lines.\n\n", hidden,
+        printf("The trace omits %zu step%s that ran only the lines shown here.\n\n", hidden,
                hidden == 1 ? "" : "s");
 }
 

@@ -130,7 +130,7 @@ static void describe_operation_rounds(const struct inquiry *q, const struct coor
                      c->f == F_WRITE ? "write" : "read returned", o->value.text,
                      call_ok(c) ? "" : " (not acknowledged)");
     for (uint32_t i = 0; i < o->n_rounds && q->saw_reply; i++)
-        property_explain(q->p, "%32s'%s' round, eventually answered by %s", "",
+        property_explain(q->p, "%32s'%s' round, which ended with answers from %s", "",
                          phrase_message_type(&q->traffic, o->rounds[i].request).text,
                          phrase_nodes(q->r, o->rounds[i].quorum).text);
 }
