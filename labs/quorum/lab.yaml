@@ -287,7 +287,7 @@ sandbox:
   intro: >-
     The writer is close to replica A, and the reader is close to replica C. Choose how many of the three replicas each
     request waits for.
-  hint: The delays are one-way and exaggerated. Inside a data center, they are usually under 1 ms.
+  hint: These one-way delays are exaggerated. In a data center, they are under 1 ms.
   explains_faults: true
   strip: show
   groups:

@@ -133,7 +133,7 @@ describe('the picture', () => {
         await run.runUntil(() => nodeButton(page, 'n1', 'killed').waitFor());
         await run.runFor(3);
         await page.locator('.live-picture [data-status="in doubt"]').first().waitFor();
-        await page.locator('.live-picture').getByText('no decision').waitFor();
+        await page.locator('.live-picture').getByText('no decision', { exact: true }).waitFor();
     });
 
     const protocols = 'heartbeat raft twopc gossip quorum kafka cap breaker eventual hashing lamport limiter kv'.split(

@@ -67,15 +67,16 @@ it('lists the learner’s faults as they are now', async () => {
     const faults = page.getByRole('region', { name: 'Your faults' });
     await visitLive(page, own.address, routeOf('quorum'));
     await faults.getByText('Click a node').waitFor();
-    own.orrery('cut', 'n1,n4/n2,n3,n5');
+    const run = await runOf(page); // Another test's page may still be watching its own run.
+    own.orrery('cut', 'n1,n4/n2,n3,n5', '--run', run);
     await faults.getByText('replica A and the writer are partitioned from the other nodes').waitFor();
     await press(page, 'Heal');
-    own.orrery('break', 'n1', '--at', 'receive', '--then', 'kill');
+    own.orrery('break', 'n1', '--at', 'receive', '--then', 'kill', '--run', run);
     await press(page, 'Show me');
     await faults.getByText('replica A is down').waitFor();
     expect(await faults.innerText()).not.toMatch(/breakpoint|partitioned/);
     expect(complaints).toEqual([]);
-    own.orrery('end');
+    own.orrery('end', '--run', run);
 });
 
 // The suites open a few sandboxes. Running this file by name opens all of them.
