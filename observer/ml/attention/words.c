@@ -12,7 +12,8 @@ static const char default_words[WORDS][WORD_BYTES] = {
 
 enum character_kind { SEPARATOR, JOINER, WORD_CHARACTER };
 
-/* The punctuation and spaces of Latin-1, Arabic, Devanagari, and Chinese and Japanese text. */
+/* The punctuation and spaces of Latin-1, Arabic, Devanagari, and Chinese and Japanese text. These
+ * tables stand in for utf8proc, which the WebAssembly build does not include. */
 static const uint32_t punctuation[][2] = {
     {0xa0, 0xa1},     {0xab, 0xab},     {0xb7, 0xb7},     {0xbb, 0xbb},     {0xbf, 0xbf},
     {0x60c, 0x60c},   {0x61b, 0x61f},   {0x964, 0x965},   {0x2000, 0x200b}, {0x2010, 0x205f},
