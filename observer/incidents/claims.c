@@ -205,9 +205,13 @@ static bool state_evidence(const struct tracker *t, struct outlook *o, const str
     return *list.text;
 }
 
-/* A throttled link builds up a queue. After a failure, a success on a random link may be luck. */
+/* A throttled link builds up a queue, and a faulty disk may not have been used yet. After a
+ * failure, a success on a random link may be luck. */
 static bool success_may_not_last(const struct tracker *t, bool after_failure)
 {
+    FOR_NODES (node, tracker_running(t))
+        if (t->nodes[node].disk.active && disk_fails(&t->faults.disks[node - 1]))
+            return true;
     FOR_NODES (from, tracker_running(t))
         FOR_NODES (to, tracker_reachable(t, from)) {
             const struct tracked_link *l = &t->links[from][to];

@@ -59,6 +59,8 @@ struct narrator {
     /* Called for each of a node's events, except traces, views and timers. It runs very often, so
      * it must be fast. */
     void (*event)(struct tracker *t, const struct entry *e);
+    /* Called when a member reports its state. Looking up another event invalidates `e`. */
+    void (*view)(struct tracker *t, const struct entry *e);
     /* Called when a fault, repair or change takes effect, or when a request or command arrives. */
     void (*opened)(struct tracker *t, struct incident *x);
     /* Called when the incident `x` restarts or adds a node, before the node reports any event. */

@@ -208,6 +208,9 @@ static void dispatch_node_event(struct tracker *t, const struct entry *e)
     }
     if (n->serving)
         requests_add_caused_event(t, e);
+    if (body == BODY(VIEW) && t->narrator->view && e->head.instance == 1 &&
+        set_has(t->members, e->node))
+        t->narrator->view(t, e);
     if (body == BODY(TRACE) || body == BODY(VIEW) || body == BODY(WAKE))
         return;
     if (t->latest && set_has(exposed_nodes(t), e->node))

@@ -175,6 +175,20 @@ static void the_narration_agrees_with_the_run(void **state)
     assert_int_equal(contradictions, 0);
 }
 
+/* These seeds have a pending disk error, a stranded leader, and a loss that no append follows. */
+static void rare_kafka_cases_agree_with_the_run(void **state)
+{
+    static const uint64_t seeds[] = {2156, 2453, 3241};
+    const struct protocol *p = protocols;
+    struct tally tally = {0};
+    (void)state;
+    while (strcmp(p->name, "kafka") != 0)
+        p++;
+    for (size_t i = 0; i < LENGTH(seeds); i++)
+        run_case(p, seeds[i], NO_LIE, &tally);
+    assert_int_equal(tally.contradictions, 0);
+}
+
 static void each_lie_is_noticed(void **state)
 {
     static const struct {
@@ -202,6 +216,7 @@ static void each_lie_is_noticed(void **state)
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(the_narration_agrees_with_the_run),
+                                       cmocka_unit_test(rare_kafka_cases_agree_with_the_run),
                                        cmocka_unit_test(each_lie_is_noticed)};
     if (argc == 4) {
         chosen = argv[1];

@@ -379,6 +379,7 @@ const struct narrator kafka_narrator = {
                                               "group_initial_rebalance_delay_ms",
                                               NULL},
     .event = on_event,
+    .view = kafka_track_log_ends,
     .opened = on_incident_opened,
     .spawned = on_node_spawned,
     .outlook = kafka_describe_status,

@@ -160,6 +160,7 @@ void kafka_check_leader_log(struct tracker *t, struct partition_story *p, int64_
 void kafka_track_acknowledgment(struct tracker *t, const void *trace);
 void kafka_deliver_acknowledgment(struct tracker *t, uint32_t partition, uint32_t broker,
                                   int64_t offset);
+void kafka_track_log_ends(struct tracker *t, const struct entry *view);
 void kafka_track_topic(struct tracker *t, const void *trace);
 void kafka_narrate_truncation(struct tracker *t, const void *trace);
 

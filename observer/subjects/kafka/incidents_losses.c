@@ -2,9 +2,12 @@
  * lacks it, even if the broker that acknowledged it never returns to truncate its log. */
 #include "subjects/kafka/incidents.h"
 
+#include "base/wire.h"
 #include "kafka.pb-c.h"
 
 #include <string.h>
+
+enum { VIEW_BODY = 1 };
 
 static void add_range(struct partition_story *p, struct acknowledged_range range)
 {
@@ -94,6 +97,24 @@ void kafka_track_acknowledgment(struct tracker *t, const void *trace)
         (struct acknowledged_range){m->offset, m->offset + m->count, t->now.node, false};
     if (k->has_external_clients && !m->again)
         kafka_deliver_acknowledgment(t, (uint32_t)m->partition, t->now.node, m->offset);
+}
+
+/* A power failure can shorten a log. Only the state that the broker reports afterward shows that.
+ */
+void kafka_track_log_ends(struct tracker *t, const struct entry *view)
+{
+    const struct kafka_story *k = t->state;
+    const Kafka__NodeView *m =
+        tracker_unpack(t, &kafka__node_view__descriptor, wire_bytes(view->head.payload, VIEW_BODY));
+    for (size_t i = 0; m && *k->topic.text && i < m->n_partitions; i++) {
+        const Kafka__PartitionView *log = m->partitions[i];
+        struct partition_story *p = kafka_find_partition(t, log->topic, log->partition);
+        if (!p || !is_offset(log->end) || log->end >= p->ends[t->now.node])
+            continue;
+        p->ends[t->now.node] = log->end;
+        if (log->leader == t->now.node && log->epoch == p->epoch && p->acting_leader == t->now.node)
+            kafka_check_leader_log(t, p, log->end);
+    }
 }
 
 /* A new topic with the same name starts at offset 0 again. */

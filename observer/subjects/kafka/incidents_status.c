@@ -20,6 +20,7 @@ struct health {
     node_set silent;        /* The brokers whose sessions have expired or will expire. */
     node_set producers;     /* The producers that are running. */
     node_set hasty;         /* The producers that do not use acks=all. */
+    uint64_t stranded;      /* The partitions whose only in-sync replica still serves a producer. */
     uint64_t unreached;     /* The partitions whose leaders no producer can reach. */
     bool leader_suffices;   /* No producer uses acks=all. */
 };
@@ -55,6 +56,11 @@ static void survey_producers(const struct tracker *t, struct health *h)
             add_problem(&h->deposed, i,
                         k->partitions[i].claimants & tracker_reachable(t, node) &
                             ~node_bit(k->partitions[i].leader));
+    }
+    for (int i = 0; i < NARRATED_PARTITIONS; i++) {
+        const struct partition_story *p = &k->partitions[i];
+        h->stranded |=
+            (uint64_t)(set_size(p->in_sync) == 1 && (p->in_sync & p->claimants & reached)) << i;
     }
     h->producers = producers;
     h->leader_suffices = producers && h->hasty == producers;
@@ -133,7 +139,7 @@ static bool claim_partitions(const struct tracker *t, const struct incident *x,
     for (int i = 0; i < NARRATED_PARTITIONS; i++)
         left |= (uint64_t)(k->partitions[i].replicas != 0) << i;
     /* A write to a former leader is neither blocked nor safe. */
-    left &= ~h->deposed.partitions;
+    left &= ~(h->deposed.partitions | (h->hopeless.partitions & h->stranded));
     o->state = STATE(DEGRADED);
 #define WRITES(rule, mask, ...)                                                                    \
     claim_writes(                                                                                  \
