@@ -454,6 +454,7 @@ sandbox:
             - {event: raft.Candidacy, after: killed, catch: "first_term = term"}
             - {event: raft.Elected, after: killed, as: elected}
           waits_for: a new leader
+          within_ms: 3500
           optional: true
         - {if: "{elected.term} > 0", until: [{event: raft.Committed, after: elected}], waits_for: the new leader to commit, within_ms: 1000, optional: true}
       readings:
@@ -467,8 +468,8 @@ sandbox:
         within_ms: 2500
         waits_for: the restarted server to catch up
   results:
-    - {title: Failover time, better: lower, say: [{if: "{leaders} = 0", say: over 5 s}, "{elected - killed}"]}
-    - {title: Elections started, better: lower, say: [{if: "{leaders} = 0", say: "{candidacies} in 5 s"}, "{candidacies}"]}
+    - {title: Failover time, better: lower, say: [{if: "{leaders} = 0", say: over 3.5 s}, "{elected - killed}"]}
+    - {title: Elections started, better: lower, say: [{if: "{leaders} = 0", say: "{candidacies} in 3.5 s"}, "{candidacies}"]}
   experiments:
     - {goal: "Kill the leader, and watch the election.", reached: "{leaders} > 0", show_me: failover}
     - goal: Replace the leader within 900 ms.
