@@ -1,7 +1,7 @@
 // What time it is in the cluster, between what the observer tells of it. Pure: the page's own
 // clock, in milliseconds, comes with each call.
 
-const jumpNs = 400e6; // further off than this, it is set; nearer, it drifts there
+const jumpNs = 400e6; // A clock that is further ahead than this is set back. Otherwise, it drifts back.
 const drift = 0.08;
 
 export class Clock {
@@ -21,9 +21,10 @@ export class Clock {
         }
         const guess = this.at(ms);
         const off = ns - guess;
-        this.ns = Math.abs(off) > jumpNs ? ns : guess + off * drift;
+        // A report may be late, but never early. If the clock lagged behind one, pictures would omit events.
+        this.ns = off > 0 || off < -jumpNs ? ns : guess + off * drift;
         this.ms = ms;
-        if (Math.abs(off) > jumpNs) this.last = 0;
+        if (off < -jumpNs) this.last = 0;
     }
 
     /** Jumps to `ns` instead of drifting there. */

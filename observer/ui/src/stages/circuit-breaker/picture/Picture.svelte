@@ -59,7 +59,7 @@
 
     let {
         state: s,
-        at: playhead,
+        at,
         width,
         height,
         show,
@@ -71,8 +71,6 @@
         onbead,
     }: PictureProps<Chains> = $props();
 
-    // On a busy page, the live clock can fall behind the events that have already arrived.
-    const at = $derived(sandbox ? Math.max(playhead, s.samples.at(-1)?.at ?? 0) : playhead);
     const scale = $derived(pictureScale(width, height));
     const { unit, font, page } = $derived(scale);
     const chains = $derived([0, 1].filter((chain) => show.has(chain === 0 ? 'plain' : 'protected')));
