@@ -74,4 +74,10 @@ describe('the results of a sandbox', () => {
         expect(verdicts).toEqual([undefined, undefined, undefined, undefined, 'worse']);
         expect(changeOf(rows, 4, 0, 'higher')).toEqual({ rose: true, verdict: 'better' });
     });
+    it('are compared under a fault if both attempts had the same one', () => {
+        const { rows } = mergeResults(noResults, stateWith([7, 300, 900], 1));
+        const faults = ['A is down', 'B is down', 'B is down'];
+        const faulty = rows.map((row, i) => ({ ...row, disturbed: true, conditions: [faults[i]] }));
+        expect(faulty.map((_, i) => changeOf(faulty, i, 0, 'lower')?.verdict)).toEqual([undefined, undefined, 'worse']);
+    });
 });

@@ -60,8 +60,11 @@ const noise = 0.05; // A smaller relative difference is within the variation bet
  * "higher" or empty. */
 export function changeOf(rows: readonly Row[], row: number, column: number, better: string): Change | undefined {
     const [own, above] = [rows[row], rows[row - 1]];
-    if (!own || own.action !== above?.action || own.disturbed || above.disturbed) return undefined;
-    if (own.label === above.label && own.conditions.join() === above.conditions.join()) return undefined;
+    if (!own || own.action !== above?.action) return undefined;
+    const sameConditions = own.conditions.join() === above.conditions.join();
+    const sameFaults = sameConditions && own.disturbed === above.disturbed && own.conditions.length > 0;
+    if ((own.disturbed || above.disturbed) && !sameFaults) return undefined;
+    if (own.label === above.label && sameConditions) return undefined;
     const [cell, before] = [own.cells[column], above.cells[column]];
     if (!better || !cell?.comparable || !before?.comparable) return undefined;
     if (cell.text === before.text || Math.abs(cell.value - before.value) <= noise * Math.abs(before.value))
