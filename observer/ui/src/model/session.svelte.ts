@@ -531,11 +531,12 @@ export class Session {
         return refused && why ? `${this.nameOf(refused.node)} rejected the command: ${why}` : '';
     }
 
-    /** The same for a button: what came of it is shown for a while. A `quiet` command leaves the view as it is unless it fails. */
-    async act(line: string, quiet = false): Promise<void> {
+    /** The same for a button: what came of it is shown for a while. A `quiet` command leaves the view as it is unless it fails.
+     * If the button's `title` is given, the notification quotes it instead of the command line. */
+    async act(line: string, quiet = false, title = ''): Promise<void> {
         try {
             const { sentence, notice } = await this.give(line, quiet);
-            if (!quiet) this.say(withRoles(this.sandbox && this.lab, notice || sentence));
+            if (!quiet) this.say(withRoles(this.sandbox && this.lab, notice || (title ? `You chose “${title}”.` : sentence)));
         } catch (error) {
             this.say(withRoles(this.sandbox && this.lab, error instanceof Error ? error.message : String(error)), true);
         }

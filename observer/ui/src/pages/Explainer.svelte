@@ -565,7 +565,7 @@
 
 {#snippet sliders()}
     {@const own = controls.filter(c => (session.sandbox ? !isToolbarControl(c) && !isMenuControl(c) : c.kind !== 'pace' || session.module))}
-    <Controls {nodes} controls={own} {target} labels={session.labels} retitle={text => (session.sandbox ? withRoles(session.lab, text) : text)} pace={session.status?.pace ?? 1} {settings} wraps onact={line => void session.act(line)} ontarget={node => (target = node)} />
+    <Controls {nodes} controls={own} {target} labels={session.labels} retitle={text => (session.sandbox ? withRoles(session.lab, text) : text)} pace={session.status?.pace ?? 1} {settings} wraps onact={(line, title) => void session.act(line, false, session.sandbox && title)} ontarget={node => (target = node)} />
 {/snippet}
 
 {#snippet nodeActions()}

@@ -16,7 +16,7 @@
         wraps?: boolean; // no control is left behind "More"
         labels?: ReadonlyMap<number, string>; // other names of the nodes
         retitle?: (text: string) => string; // Replaces the node names in a title.
-        onact: (line: string) => void; ontarget?: (node: number) => void; ondrawer?: () => void;
+        onact: (line: string, title?: string) => void; ontarget?: (node: number) => void; ondrawer?: () => void;
         stepping?: Snippet<[(line: string) => void]>; // told what line is under the pointer
     } = $props();
     const node = $derived(nodes.find(n => n.node === target));
@@ -48,7 +48,7 @@
         {#each buttons as c (c.verb)}
             <button class="b" type="button" disabled={!c.can} title={typed.line(c.line)}
                 onpointerenter={() => (hovered = c.line)} onfocus={() => (hovered = c.line)} onpointerleave={() => (hovered = '')} onblur={() => (hovered = '')}
-                onclick={() => onact(c.line)}><Icon name={c.icon} /> {retitle(c.title)} {#if c.deed}<Key of={c.deed} />{/if}</button>
+                onclick={() => onact(c.line, c.title)}><Icon name={c.icon} /> {retitle(c.title)} {#if c.deed}<Key of={c.deed} />{/if}</button>
         {/each}
         {@render stepping?.(line => (hovered = line))}
     </span>

@@ -29,7 +29,7 @@
         return {
             ...action,
             choose: () => {
-                void session.act(action.line);
+                void session.act(action.line, false, session.sandbox && action.label);
                 onclose();
             },
         };
