@@ -10,6 +10,7 @@
 
 /* After a fault, this many sent messages are examined to find examples that were not delivered. */
 enum { SENDS_EXAMINED = 200 };
+enum { ORDER_NUMBER = 3 }; /* A field number in event.proto. */
 
 struct incident *action_open_incident(struct tracker *t, Orrery__Incident__Kind kind,
                                       const char *label, node_set nodes)
@@ -124,7 +125,7 @@ static void handle_clock_command(struct tracker *t, const Orrery__ClockFault *cl
         action_report_no_effect(x, "There was nothing to repair.");
 }
 
-struct phrase join_words(const char *first, char *const *words, size_t n)
+static struct phrase join_words(const char *first, char *const *words, size_t n)
 {
     struct phrase p = phrase_of("%s", first);
     for (size_t i = 0; i < n; i++)
@@ -197,7 +198,8 @@ static void handle_do_command(struct tracker *t, const Orrery__Operator *o, node
     const Orrery__Do *order = o->command->do_;
     struct incident *x = incident_open(t, KIND(REQUEST), "Command");
     x->verb = VERB(DO);
-    x->background = o->automatic && !t->scripted;
+    x->background = t->automatic && !t->scripted;
+    x->command_number = order->number;
     x->by_user = !o->automatic && !t->actor_unknown;
     x->order = phrase_of("%s", order->verb ? order->verb : "");
     x->asks = strcmp(x->order.text, "ask") == 0;
@@ -210,11 +212,49 @@ static void handle_do_command(struct tracker *t, const Orrery__Operator *o, node
     x->outlook.state = nodes & ~t->down ? STATE(UNFOLDING) : STATE(FAILED);
     FOR_NODES (node, nodes & ~t->down) {
         struct tracked_node *n = &t->nodes[node];
-        if (n->n_commands < TRACKED_COMMANDS_MAX)
-            n->commands[n->n_commands++] = x->id;
+        n->commands[n->commands_sent++ % TRACKED_INCIDENTS_MAX] = x->id;
+        n->n_commands++;
     }
     if (t->narrator->opened)
         t->narrator->opened(t, x);
+}
+
+/* Returns the `age`th latest command that was sent to the node, if its incident is still kept. */
+static struct incident *recent_command(const struct tracker *t, const struct tracked_node *n,
+                                       uint32_t age)
+{
+    return age > TRACKED_INCIDENTS_MAX
+               ? NULL
+               : incident_get(t, n->commands[(n->commands_sent - age) % TRACKED_INCIDENTS_MAX]);
+}
+
+/* Commands arrive in order. A receipt without a number thus belongs to the oldest pending one. */
+struct incident *commands_match_receipt(struct tracker *t, const struct entry *e)
+{
+    struct tracked_node *n = &t->nodes[e->node];
+    uint64_t number = wire_number(e->head.payload, ORDER_NUMBER);
+    for (uint32_t age = n->n_commands; age > 0; age--) {
+        struct incident *x = recent_command(t, n, age);
+        if (!number || (x && x->command_number == number)) {
+            n->n_commands = age - 1;
+            return x;
+        }
+    }
+    return NULL;
+}
+
+/* Only a simulated node misses such commands. A real one reads them once it has started. */
+void commands_drop_before_start(struct tracker *t)
+{
+    struct tracked_node *n = &t->nodes[t->now.node];
+    for (; n->n_commands > 0 && timeline_info(t->timeline)->simulated; n->n_commands--) {
+        struct incident *x = recent_command(t, n, n->n_commands);
+        if (x && x->root.ns >= t->now.ns)
+            return;
+        if (x && x->nodes == node_bit(t->now.node))
+            incident_result(x, STATE(FAILED), "%s was still starting, so it missed \"%s\"",
+                            NAMES(t, x->nodes), x->request.text);
+    }
 }
 
 /* An `ask` command is recorded even if it is rejected, or if a test's client carries it out. */
@@ -295,13 +335,13 @@ static void dispatch_command(struct tracker *t, const Orrery__Operator *o, node_
     }
 }
 
-static const char *actor_name(const struct tracker *t, bool automatic)
+static const char *actor_name(const struct tracker *t, const Orrery__Operator *o)
 {
-    if (!automatic && !t->actor_unknown)
+    if (!o->automatic && !t->actor_unknown)
         return "You";
     if (t->narrator->injects_faults)
         return "The test";
-    return t->scripted && !t->actor_unknown ? "The lab" : "Orrery";
+    return (t->scripted || o->in_attempt) && !t->actor_unknown ? "The lab" : "Orrery";
 }
 
 void commands_handle_event(struct tracker *t, const struct entry *e)
@@ -314,8 +354,8 @@ void commands_handle_event(struct tracker *t, const struct entry *e)
     size_t n = 0;
     const uint32_t *listed = command_nodes(o->command, &n);
     node_set nodes = listed && n && listed[0] ? set_of(listed, n) & t->all : t->all;
-    const char *actor = actor_name(t, o->automatic);
-    t->automatic = o->automatic;
+    const char *actor = actor_name(t, o);
+    t->automatic = o->automatic && !o->in_attempt;
     if (o->command->verb_case == VERB(SET) || o->command->verb_case == VERB(DO))
         nodes &= exposed_nodes(t);
     if (!t->oversized && nodes)

@@ -143,10 +143,11 @@ struct incident {
     uint32_t repaired_by; /* The ID of the repair that ended this incident's last outage. */
     bool splits; /* The fault is a partition that separates `nodes` from all other members. */
     bool asks;   /* The command was `do NODE ask`, which acts as a client request. */
-    struct phrase order;   /* The verb of a `do` command. */
-    struct phrase request; /* The request as text, such as "SET x 7". */
-    bool reads;            /* The request changes nothing. */
-    bool outlives_node;    /* Other nodes will finish the request if its node goes down. */
+    uint64_t command_number; /* The number of a `do` command, or 0 if it has none. */
+    struct phrase order;     /* The verb of a `do` command. */
+    struct phrase request;   /* The request as text, such as "SET x 7". */
+    bool reads;              /* The request changes nothing. */
+    bool outlives_node;      /* Other nodes will finish the request if its node goes down. */
     uint64_t queued_ns; /* How long the request waited for a paused node before the root event. */
     struct request_counts requests_before;
     unsigned operations; /* The request's operation, such as OP(WRITE). */

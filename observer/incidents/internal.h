@@ -29,6 +29,8 @@ void settings_on_start(struct tracker *t, const Orrery__Instance *instance);
 void settings_on_change(struct tracker *t, const struct entry *e);
 /* Returns how the settings might make requests fail, or an empty phrase. */
 struct phrase settings_find_doubt(const struct tracker *t);
+/* Returns the shortest timeout among the running nodes' settings, or 0 if they have none. */
+uint64_t settings_shortest_timeout_ns(const struct tracker *t);
 void settings_forget(struct tracker *t);
 
 /* The functions below are defined in arrows.c. */
@@ -44,6 +46,10 @@ void outage_end(struct tracker *t, struct outage *o, const struct incident *repa
 
 /* The functions below are defined in commands.c. */
 void commands_handle_event(struct tracker *t, const struct entry *e);
+/* Returns the incident of the `do` command that a node receives in `e`, or NULL. */
+struct incident *commands_match_receipt(struct tracker *t, const struct entry *e);
+/* Forgets the commands that the current node missed because it had not started yet. */
+void commands_drop_before_start(struct tracker *t);
 /* Opens an incident for a fault, repair or change. Its first step is shown on each of `nodes`. */
 struct incident *action_open_incident(struct tracker *t, Orrery__Incident__Kind kind,
                                       const char *label, node_set nodes);
@@ -88,8 +94,6 @@ void requests_fail_pending(struct tracker *t, uint32_t node);
 void requests_add_caused_event(struct tracker *t, const struct entry *e);
 void requests_receive_request(struct tracker *t, const struct entry *e);
 void requests_receive_command(struct tracker *t, const struct entry *e);
-/* Returns a command as its incident quotes it. */
-struct phrase join_words(const char *first, char *const *words, size_t n);
 void requests_on_command_rejected(struct tracker *t, const struct entry *e);
 
 /* The functions below are defined in violations.c. */

@@ -22,7 +22,6 @@
 #define MILLISECONDS(n) ((uint64_t)(n)*UINT64_C(1000000))
 
 enum {
-    TRACKED_COMMANDS_MAX = 16,
     TRACKED_TRACES_MAX = 128,
     TRACKED_INCIDENTS_MAX = 200,
     TRACKED_REQUESTS_MAX = 24,
@@ -102,7 +101,7 @@ struct tracked_link {
     uint64_t delay_ns, jitter_ns;
     struct outage visible; /* `degraded`, as the last command outside a sandbox's setup left it. */
     uint32_t visible_cut;  /* Likewise, the ID of the incident that cut the link, or 0. */
-    bool severed, loses_all, loses, throttles, duplicates, reorders, holds;
+    bool severed, loses_all, loses_most, loses, throttles, duplicates, reorders, holds;
 };
 
 struct tracked_node {
@@ -112,9 +111,10 @@ struct tracked_node {
     uint32_t input_from; /* The sender, if the current input is a message. */
     uint32_t serving;    /* The ID of the request or command that caused the current input, or 0. */
     uint32_t syncing; /* The ID of the request or command whose records are being synced, or 0. */
-    /* The incident IDs of the commands that the node has not received yet. */
-    uint32_t commands[TRACKED_COMMANDS_MAX];
-    uint32_t n_commands;
+    /* A ring of the incident IDs of the `do` commands sent to the node. The node has not received
+     * the latest `n_commands` of them yet. */
+    uint32_t commands[TRACKED_INCIDENTS_MAX];
+    uint32_t commands_sent, n_commands;
     uint32_t last_command;    /* The incident of the latest command that the node has received. */
     uint32_t pending;         /* The number of client requests that the node has not answered. */
     uint64_t client;          /* The connection of the node's latest client request. */
@@ -140,7 +140,7 @@ struct tracked_request {
 struct evidence {
     uint64_t success, failure;       /* The events in which they ended. */
     uint64_t success_ns, failure_ns; /* When they began. */
-    uint64_t successes;              /* The number of successes since the failure. */
+    uint64_t successes;              /* The successes since the failure or the last change. */
     bool slow;                       /* The failure was a success that took too long. */
 };
 
@@ -177,7 +177,7 @@ struct tracker {
     const struct narrator *narrator;
     bool has_role_names;
     bool actor_unknown; /* The events do not tell a script's commands from the user's. */
-    bool automatic;     /* The current event is a command that the user did not give. */
+    bool automatic;     /* The current command is neither the user's nor a step of an attempt. */
     bool automatic_breakpoint;
     char role_names[NODE_SET_SIZE][INCIDENT_LABEL_SIZE];
     bool mixed, oversized, scripted, hides_bug, shutting_down, finished;

@@ -445,31 +445,11 @@ void requests_receive_request(struct tracker *t, const struct entry *e)
     }
 }
 
-/* Commands arrive in order, but a node that is still starting misses some. Returns how many of the
- * node's pending commands precede the one that it has received. */
-static uint32_t count_missed_commands(struct tracker *t, const struct entry *e)
-{
-    const struct tracked_node *n = &t->nodes[e->node];
-    const Orrery__Order *order = tracker_unpack(t, &orrery__order__descriptor, e->head.payload);
-    for (uint32_t i = 0; order && i < n->n_commands; i++) {
-        const struct incident *x = incident_get(t, n->commands[i]);
-        if (x && strcmp(x->request.text,
-                        join_words(order->verb, order->words, order->n_words).text) == 0)
-            return i;
-    }
-    return 0;
-}
-
 void requests_receive_command(struct tracker *t, const struct entry *e)
 {
     struct tracked_node *n = &t->nodes[t->now.node];
-    if (n->n_commands == 0)
-        return;
-    uint32_t missed = count_missed_commands(t, e);
-    n->serving = n->commands[missed];
-    n->n_commands -= missed + 1;
-    memmove(n->commands, n->commands + missed + 1, n->n_commands * sizeof *n->commands);
-    struct incident *x = current_request_incident(t);
+    struct incident *x = commands_match_receipt(t, e);
+    n->serving = incident_id(x);
     n->last_command = x && !x->asks ? x->id : n->last_command;
     if (!x || x->has_result)
         return;

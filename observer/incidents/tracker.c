@@ -129,6 +129,7 @@ static void register_incarnation(struct tracker *t, const struct entry *e)
     n->boot = e->boot;
     n->has_view = false;
     n->serving = n->syncing = 0;
+    commands_drop_before_start(t);
     if (!start || !start->n_instances)
         return;
     choose_narrator(t, start);

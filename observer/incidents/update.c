@@ -276,7 +276,7 @@ static const char *state_label(const struct incident *x, Orrery__Incident__State
     if (state == STATE(HARMED))
         return x->harm == FACT(LOST)    ? "data lost"
                : x->harm == FACT(STALE) ? "inconsistent"
-                                        : "false alarm";
+                                        : "false positive";
     return state == STATE(FAILED) && x->outcome == OUTCOME(UNKNOWN) ? "not acknowledged"
                                                                     : labels[state];
 }

@@ -61,6 +61,13 @@ static int act_automatically(void *ctx, const char *line, char *why, size_t why_
                     : session_act_automatically(p->session, line, why, why_size);
 }
 
+static int act_in_attempt(void *ctx, const char *line, char *why, size_t why_size)
+{
+    struct lab_play *p = ctx;
+    return p->again ? do_line(p, line, why, why_size)
+                    : session_act_in_attempt(p->session, line, why, why_size);
+}
+
 static uint64_t count_commands(void *ctx)
 {
     return session_commands(((struct lab_play *)ctx)->session);
@@ -167,6 +174,7 @@ static void make_engine(struct lab_play *p)
         .reached = !p->options.simulated,
         .act = act,
         .act_automatically = act_automatically,
+        .act_in_attempt = act_in_attempt,
         .commands = count_commands,
         .fast_forward = fast_forward,
         .now = now,

@@ -302,6 +302,12 @@ static bool complete(struct session *s, Orrery__Command *c, const struct why *wh
         return clients_allow(s, c->pace, why->text, why->size);
     if (c->verb_case == ORRERY__COMMAND__VERB_HOLD && c->hold->only)
         return kinds_known(s, c->hold, why);
+    /* A real node's receipt can get lost, so the number ties it to its command. The simulator
+     * adds none, because a number would change the hash of a link's events. */
+    if (c->verb_case == ORRERY__COMMAND__VERB_DO && !c->do_->number && !s->options.simulated) {
+        c->do_->has_number = 1;
+        c->do_->number = s->commands + 1;
+    }
     if (c->verb_case == ORRERY__COMMAND__VERB_DO)
         return order_known(s, c->do_, why);
     if (c->verb_case == ORRERY__COMMAND__VERB_TRAFFIC)
@@ -324,7 +330,7 @@ static void settle(struct session *s)
 }
 
 static uint64_t tell_timeline(struct session *s, const char *line, Orrery__Command *command,
-                              bool automatic)
+                              bool automatic, bool in_attempt)
 {
     uint64_t mono;
     int64_t wall;
@@ -336,6 +342,7 @@ static uint64_t tell_timeline(struct session *s, const char *line, Orrery__Comma
     operator.n_nodes = n;
     operator.command = command;
     operator.automatic = automatic;
+    operator.in_attempt = in_attempt;
     Orrery__Event event = ORRERY__EVENT__INIT;
     event.body_case = ORRERY__EVENT__BODY_OPERATOR;
     event.operator_ = &operator;
@@ -356,7 +363,7 @@ static int carry_out(struct session *s, const Orrery__Command *command, uint64_t
 
 /* `note` is appended to the line of an automatic command. It is NULL for a user's command. */
 static int act(struct session *s, const char *line, const Orrery__Command *given, const char *note,
-               uint64_t *seq, char *why, size_t why_size)
+               bool in_attempt, uint64_t *seq, char *why, size_t why_size)
 {
     const struct why sentence = {why, why_size};
     struct buf printed = {0};
@@ -390,7 +397,7 @@ static int act(struct session *s, const char *line, const Orrery__Command *given
         buf_append(&printed, bytes_str(note ? note : program_hold_warning(s, command)));
         buf_append(&printed, bytes_of("", 1));
         settle(s);
-        *seq = tell_timeline(s, (const char *)printed.base, command, note != NULL);
+        *seq = tell_timeline(s, (const char *)printed.base, command, note != NULL, in_attempt);
         error = carry_out(s, command, *seq, why, why_size);
     }
     if (error == 0)
@@ -406,14 +413,14 @@ static int act(struct session *s, const char *line, const Orrery__Command *given
 int session_act(struct session *s, const char *line, const Orrery__Command *command, uint64_t *seq,
                 char *why, size_t why_size)
 {
-    return act(s, line, command, NULL, seq, why, why_size);
+    return act(s, line, command, NULL, false, seq, why, why_size);
 }
 
 void act_again(struct session *s, const Orrery__Operator *done)
 {
     char why[200]; /* What was refused then is refused again. */
     settle(s);
-    uint64_t seq = tell_timeline(s, done->line, done->command, done->automatic);
+    uint64_t seq = tell_timeline(s, done->line, done->command, done->automatic, done->in_attempt);
     (void)carry_out(s, done->command, seq, why, sizeof why);
     if (done->command->verb_case == ORRERY__COMMAND__VERB_BREAK &&
         done->command->break_->id > s->next_break)
@@ -423,7 +430,13 @@ void act_again(struct session *s, const Orrery__Operator *done)
 int act_by_itself(struct session *s, const char *line, const char *note, char *why, size_t why_size)
 {
     uint64_t seq;
-    return act(s, line, NULL, note, &seq, why, why_size);
+    return act(s, line, NULL, note, false, &seq, why, why_size);
+}
+
+int session_act_in_attempt(struct session *s, const char *line, char *why, size_t why_size)
+{
+    uint64_t seq;
+    return act(s, line, NULL, "", true, &seq, why, why_size);
 }
 
 int session_act_automatically(struct session *s, const char *line, char *why, size_t why_size)

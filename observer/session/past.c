@@ -213,6 +213,7 @@ static Orrery__Event *operated(const Orrery__SharedDeed *deed)
     operator.line = * deed->line ? deed->line : (char *)line.base;
     operator.command = deed->command;
     operator.automatic = deed->automatic;
+    operator.in_attempt = deed->in_attempt;
     event.body_case = ORRERY__EVENT__BODY_OPERATOR;
     event.operator_ = &operator;
     orrery__event__pack(&event, buf_extend(&packed, orrery__event__get_packed_size(&event)));

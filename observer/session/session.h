@@ -92,6 +92,8 @@ int session_act(struct session *s, const char *line, const Orrery__Command *comm
                 char *why, size_t why_size);
 /* Like session_act(), for a command that Orrery gives by itself, such as a test's fault. */
 int session_act_automatically(struct session *s, const char *line, char *why, size_t why_size);
+/* Like session_act_automatically(), for a step of a sandbox's attempt. */
+int session_act_in_attempt(struct session *s, const char *line, char *why, size_t why_size);
 /* While this is on, a simulation that is not frozen runs as fast as it can. */
 void session_fast_forward(struct session *s, bool on);
 /* As a text: shared.h. False and a sentence. */

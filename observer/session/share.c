@@ -49,6 +49,7 @@ static void append_command(struct link_builder *m, const Orrery__Operator *given
     Orrery__SharedDeed *action = append_action(m, ns);
     action->command = given->command;
     action->automatic = given->automatic;
+    action->in_attempt = given->in_attempt;
     command_print(given->command, &own);
     if (!bytes_equal(buf_bytes(&own), bytes_str(given->line)))
         action->line = given->line;

@@ -43,6 +43,12 @@ def rows_of(lab: str, *lines: str) -> list[str]:
     return re.findall(r"^> Attempt .*", run.stdout, re.M)
 
 
+def incidents(lab: str, *lines: str) -> str:
+    recording = str(Path(tempfile.mkdtemp()) / "run.orr")
+    orrery("run", lab, "--chapter", "sandbox", "--sim", "--headless", "--record", recording, *(f"--try={line}" for line in lines))
+    return orrery("incidents", recording).stdout
+
+
 def play_at_random(lab: str) -> None:
     listed = next(one for one in json.loads(orrery("labs", "--json").stdout) if one["name"] == lab)
     sandbox = listed["sandbox"]
@@ -99,16 +105,20 @@ class Rules(unittest.TestCase):
         self.assertEqual(commands[-2:], ["heal", "link all all --delay 30ms"])
 
     def test_the_account_outlasts_the_sandboxs_own_commands(self) -> None:
-        def incidents(lab: str, *lines: str) -> str:
-            recording = str(Path(tempfile.mkdtemp()) / "run.orr")
-            orrery("run", lab, "--chapter", "sandbox", "--sim", "--headless", "--record", recording, *(f"--try={line}" for line in lines))
-            return orrery("incidents", recording).stdout
-
         lifted, _ = self.variant("do: restart n2", "do: [restart n2, heal, cut n1/n2]")
         told = incidents(lifted, "cut n1/n2", "burst")
         self.assertIn("Network partition", told)
         self.assertNotIn("This fault was repaired", told)
         self.assertNotIn("You restarted", incidents("wal", "power"))
+
+    def test_only_an_attempts_faults_are_attributed_to_the_learner(self) -> None:
+        lab, _ = self.variant("do: do n1 burst 10", "do: [pause n2, resume n2, link all all --loss 0%, do n1 burst 10]")
+        told = incidents(lab, "burst")
+        self.assertEqual(re.findall(r"\bYou \w+", told), ["You paused"])
+        self.assertRegex(told, "(?s)The lab resumed.*sent a burst of 10 requests")
+        self.assertRegex(incidents("raft"), "(?s)You killed .*became the leader")
+        self.assertEqual(re.findall(r"(\w+) sent SET x (1|9)\b", incidents("wal", "power", "do n1 ask SET x 9")), [("client", "1"), ("You", "9")])
+        self.assertNotIn("You sent", incidents("two-phase-commit", "pay"))
 
     def test_the_first_payment_after_a_repair_commits(self) -> None:
         for fault, repair in FAULTS[:3]:

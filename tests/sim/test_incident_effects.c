@@ -15,8 +15,8 @@ struct story {
     /* The opening step of the incident to check mentions `root`. The other texts are optional. */
     const char *root, *headline, *expected, *forbidden;
     uint32_t nodes;
-    bool harmless;    /* No incident of the whole run may report harm. */
-    bool false_alarm; /* As an exception, a running node may be declared dead. */
+    bool harmless;       /* No incident of the whole run may report harm. */
+    bool false_positive; /* As an exception, a running node may be declared dead. */
 };
 
 static void check_story(const struct story *story)
@@ -38,7 +38,7 @@ static void check_story(const struct story *story)
     for (size_t i = 0; i < s.view.incidents->n_incidents; i++) {
         const Orrery__Incident *x = s.view.incidents->incidents[i];
         assert_false(story->harmless && x->state == ORRERY__INCIDENT__STATE__HARMED &&
-                     !(story->false_alarm && strcmp(x->state_label, "false alarm") == 0));
+                     !(story->false_positive && strcmp(x->state_label, "false positive") == 0));
         for (size_t k = 0; k < x->n_steps; k++)
             if ((k == 0 || !*x->steps[k]->offset) && strstr(x->steps[k]->sentence, story->root))
                 s.view.incidents->focus = x->id;
@@ -93,7 +93,7 @@ static void a_safe_run_reports_no_harm(void **state)
 {
     (void)state;
     STORY("kafka", {0}, {{"cut n1,n4/others", 5000}, {"heal", 5000}}, "healed", .harmless = true,
-          .false_alarm = true);
+          .false_positive = true);
     STORY("eventual", {0},
           {{"ask n3 SET x a", 500}, {"isolate n3", 100}, {"ask n1 SET x b", 500}, {"heal", 3000}},
           "healed", .harmless = true);

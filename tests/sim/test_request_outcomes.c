@@ -176,6 +176,38 @@ static void changes_and_commands_show_their_results(void **state)
     }
 }
 
+/* The last case sends more commands than the tracker keeps. */
+static void identical_commands_are_told_apart(void **state)
+{
+    static const struct {
+        const char *before, *between;
+        int copies;
+        const char *first_headline;
+    } cases[] = {{"restart n1", "traffic off", 1, "was still starting"},
+                 {"pause n1", "resume n1", 20, "was acknowledged"},
+                 {"pause n1", "resume n1", 250, "was acknowledged"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct scene s;
+        play(&s, "kv", 1,
+             (struct timed_command[]){{"traffic off", 100}, {cases[i].before, 1}, {0}});
+        for (int k = 0; k < cases[i].copies; k++)
+            assert_true(act(&s, "do n1 ask INCR twin"));
+        assert_true(act(&s, cases[i].between));
+        run(&s, 500);
+        assert_true(act(&s, "do n1 ask INCR twin"));
+        run(&s, 500);
+        const Orrery__Incidents *all = s.view.incidents;
+        const Orrery__Incident *first = NULL, *last = focus_of(all);
+        for (size_t k = 0; k < all->n_incidents && !first; k++)
+            first = mentions(all->incidents[k], "twin") ? all->incidents[k] : NULL;
+        assert_true(first && first != last && mentions(first, cases[i].first_headline));
+        assert_true(mentions(last, "INCR twin was acknowledged"));
+        end_run(&s);
+        view_free(&s.view);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -184,6 +216,7 @@ int main(void)
         cmocka_unit_test(a_value_is_never_replaced_by_a_role_name),
         cmocka_unit_test(a_rejected_request_does_not_wait_for_a_paused_node),
         cmocka_unit_test(changes_and_commands_show_their_results),
+        cmocka_unit_test(identical_commands_are_told_apart),
     };
     struct lab lab = {0};
     lab_home(&lab);

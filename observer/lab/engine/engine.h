@@ -49,8 +49,9 @@ struct lab_engine_options {
     bool reached; /* Programs from outside can reach the nodes. */
     /* Does what a line says: 0, or negative and a sentence. */
     int (*act)(void *ctx, const char *line, char *why, size_t why_size);
-    /* Only a sandbox uses these three. See the functions with the same names in session.h. */
+    /* Only a sandbox uses these four. See the functions with the same names in session.h. */
     int (*act_automatically)(void *ctx, const char *line, char *why, size_t why_size);
+    int (*act_in_attempt)(void *ctx, const char *line, char *why, size_t why_size);
     uint64_t (*commands)(void *ctx);
     void (*fast_forward)(void *ctx, bool on);
     uint64_t (*now)(void *ctx); /* Cluster time. */

@@ -5,17 +5,25 @@
 #include "incidents/phrase.h"
 
 #include <inttypes.h>
+#include <math.h>
 #include <stdio.h>
 #include <string.h>
 
-static bool issue(struct lab_engine *e, const char *line, bool automatic, char *why,
+#define VERB(name) ORRERY__COMMAND__VERB_##name
+
+/* Who gave a command, according to its incident. The incidents of the setup are not listed. */
+enum actor { BY_SETUP, BY_LAB, BY_LEARNER };
+
+static bool issue(struct lab_engine *e, const char *line, enum actor actor, char *why,
                   size_t why_size)
 {
     const struct lab_engine_options *o = &e->options;
     uint64_t position = o->commands(o->ctx) + 1;
     uint64_t *slot = &e->sandbox->issued[position % ISSUED_MAX];
     *slot = position; /* The command's event may arrive before the call returns. */
-    int error = (automatic ? o->act_automatically : o->act)(o->ctx, line, why, why_size);
+    int error = actor == BY_LEARNER ? o->act(o->ctx, line, why, why_size)
+                : actor == BY_LAB   ? o->act_in_attempt(o->ctx, line, why, why_size)
+                                    : o->act_automatically(o->ctx, line, why, why_size);
     if (o->commands(o->ctx) < position)
         *slot = 0;
     e->acts++;
@@ -45,7 +53,7 @@ static void print_command(const Orrery__Command *command, struct buf *line)
 void sandbox_print_link(Orrery__LinkFault *link, struct buf *line)
 {
     Orrery__Command command = ORRERY__COMMAND__INIT;
-    command.verb_case = ORRERY__COMMAND__VERB_LINK;
+    command.verb_case = VERB(LINK);
     command.link = link;
     print_command(&command, line);
 }
@@ -59,33 +67,60 @@ void sandbox_restore_layers(struct lab_engine *e)
     e->sandbox->layers_moved = false;
     while (link_layers_next_correction(&f->links, &link)) {
         sandbox_print_link(&link, &line);
-        (void)issue(e, (const char *)line.base, true, why, sizeof why);
+        (void)issue(e, (const char *)line.base, BY_SETUP, why, sizeof why);
     }
     for (uint32_t node = 1; node <= f->links.nodes; node++) {
         if (f->disks[node].repaired && f->disks[node].usual_slow_ns)
             (void)issue(e,
                         PHRASE("disk n%u --slow %" PRIu64 "ns", node, f->disks[node].usual_slow_ns),
-                        true, why, sizeof why);
+                        BY_SETUP, why, sizeof why);
         f->disks[node].repaired = false;
     }
     buf_free(&line);
 }
 
-/* An attempt's steps count as the learner's actions, except for settings and restarts. So does
- * moving a dial that splits or heals the network. */
-static bool is_narrated(const struct sandbox_run *s, const Orrery__Command *c)
+static bool injects_fault(const Orrery__Command *c)
 {
-    if (s->state->phase == PHASE(RUNNING))
-        return !c || (c->verb_case != ORRERY__COMMAND__VERB_SET &&
-                      c->verb_case != ORRERY__COMMAND__VERB_RESTART);
-    return c && s->state->phase == PHASE(SETTING_UP) && !s->state->current && !s->state->queued &&
-           link_layers_changes_cut(&s->faults.links, c);
+    switch (c->verb_case) {
+    case VERB(KILL):
+    case VERB(POWER):
+    case VERB(PAUSE):
+    case VERB(CUT):
+        return true;
+    case VERB(LINK):
+        return c->link->cut || c->link->delay_ns || c->link->jitter_ns || c->link->loss > 0 ||
+               c->link->duplicate > 0 || c->link->reorder > 0 || c->link->bandwidth;
+    case VERB(DISK):
+        return c->disk->full || c->disk->eio || c->disk->sync_fails || c->disk->slow_ns;
+    case VERB(CLOCK):
+        return c->clock->skew_ns || fabs(c->clock->drift_ppm) > 0;
+    default:
+        return false;
+    }
+}
+
+/* The learner chose the faults in an attempt's steps by pressing its button, and likewise a split
+ * or heal by moving a dial. The other steps are the lab's way of running the attempt. `c` is NULL
+ * if `line` names a role. */
+static enum actor choose_actor(const struct sandbox_run *s, const Orrery__Command *c,
+                               const char *line)
+{
+    if (s->state->phase != PHASE(RUNNING))
+        return c && s->state->phase == PHASE(SETTING_UP) && !s->state->current &&
+                       !s->state->queued && link_layers_changes_cut(&s->faults.links, c)
+                   ? BY_LEARNER
+                   : BY_SETUP;
+    if (!c)
+        return strncmp(line, "do ", strlen("do ")) == 0 ? BY_LAB : BY_LEARNER;
+    if (c->verb_case == VERB(SET) || c->verb_case == VERB(RESTART))
+        return BY_SETUP;
+    return injects_fault(c) || c->verb_case == VERB(ASK) ? BY_LEARNER : BY_LAB;
 }
 
 /* The learner may already have restarted a node that the last attempt killed. */
 static bool repeats_own_restart(const struct sandbox_run *s, const Orrery__Command *c)
 {
-    return s->state->phase == PHASE(RESTORING) && c->verb_case == ORRERY__COMMAND__VERB_RESTART &&
+    return s->state->phase == PHASE(RESTORING) && c->verb_case == VERB(RESTART) &&
            c->restart->n_nodes == 1 && set_has(s->restarted, c->restart->nodes[0]);
 }
 
@@ -97,8 +132,8 @@ static enum outcome issue_around_faults(struct lab_engine *e, struct buf *line, 
     struct sandbox_run *s = e->sandbox;
     Orrery__Command *command = parse_line((const char *)line->base);
     enum outcome outcome = ISSUED;
-    bool automatic = !is_narrated(s, command);
-    if (command && command->verb_case == ORRERY__COMMAND__VERB_DISK)
+    enum actor actor = choose_actor(s, command, (const char *)line->base);
+    if (command && command->verb_case == VERB(DISK))
         own_faults_record_usual_disk(&s->faults, command->disk);
     if (command && (repeats_own_restart(s, command) ||
                     (s->state->faulty && !own_faults_spare(&s->faults, e->lab, command)))) {
@@ -108,7 +143,7 @@ static enum outcome issue_around_faults(struct lab_engine *e, struct buf *line, 
     } else {
         if (command && s->state->faulty)
             print_command(command, line);
-        if (!issue(e, (const char *)line->base, automatic, why, why_size))
+        if (!issue(e, (const char *)line->base, actor, why, why_size))
             /* The learner may have stopped the node that the command is for. */
             outcome = command && s->state->faulty ? LEFT_OUT : REFUSED;
     }
@@ -144,7 +179,7 @@ static void note_own_command(struct lab_engine *e, const Orrery__Command *comman
 {
     Orrery__SandboxState *state = e->sandbox->state;
     own_faults_record(&e->sandbox->faults, e->lab, command);
-    if (command->verb_case == ORRERY__COMMAND__VERB_RESTART && !state->current)
+    if (command->verb_case == VERB(RESTART) && !state->current)
         e->sandbox->restarted |= set_of(command->restart->nodes, command->restart->n_nodes);
     sandbox_publish_faults(e);
     state->command_ns = (double)ns;
@@ -200,7 +235,7 @@ void sandbox_entry(struct lab_engine *e, const struct entry *entry)
     if (o && o->command) {
         uint64_t position = ++s->commands_seen;
         if (s->issued[position % ISSUED_MAX] != position && !o->automatic &&
-            o->command->verb_case != ORRERY__COMMAND__VERB_PACE)
+            o->command->verb_case != VERB(PACE))
             note_own_command(e, o->command, entry->head.mono_ns);
     }
     orrery__operator__free_unpacked(o, NULL);
