@@ -4,8 +4,8 @@
 
 /* Elections and reconnections can make a request fail for this long after an action. */
 enum { SETTLING_MS = 3000 };
-/* On an unreliable network, one success after a failure may be luck. */
-enum { SUCCESSES_AFTER_FAILURE = 3 };
+/* After a failure, or under a fault that spares some messages, fewer successes may be luck. */
+enum { CONVINCING_SUCCESSES = 3 };
 /* A typical client has given up by this time. */
 enum { TOO_SLOW_MS = 5000 };
 enum { SETUP_DELAY_MS_MAX = 400 };
@@ -25,25 +25,30 @@ void evidence_record(struct tracker *t, unsigned operations, uint32_t node, uint
             e->failure_ns = started_ns > e->failure_ns ? started_ns : e->failure_ns;
             e->successes = 0;
         } else if (started_ns >= e->success_ns) {
+            if (e->success_ns < t->latest_ns)
+                e->successes = 0;
             /* Cite the first of several successes, so that viewers need no update for each one. */
-            if (e->successes++ == 0 || e->success_ns <= t->latest_ns)
+            if (e->successes++ == 0)
                 e->success = t->now.ordinal;
             e->success_ns = started_ns;
         }
     }
 }
 
-/* A lab's sandbox adds short delays to make its messages visible. They are not faults. */
-static bool is_setup(const struct tracker *t, const struct outage *o, uint64_t delay_ns)
+/* A lab's sandbox adds delays to make its work visible. They are not faults if they are short, or
+ * if a sync leaves at least half of every timeout for the rest of a request. */
+static bool is_setup(const struct tracker *t, const struct outage *o, uint64_t delay_ns, bool disk)
 {
     const struct incident *x = t->in_lab_sandbox ? incident_get(t, o->fault) : NULL;
-    return x && x->hidden && delay_ns <= MILLISECONDS(SETUP_DELAY_MS_MAX);
+    return x && x->hidden &&
+           (delay_ns <= MILLISECONDS(SETUP_DELAY_MS_MAX) ||
+            (disk && delay_ns <= settings_shortest_timeout_ns(t) / 2));
 }
 
 /* A message or a sync that was delayed before a repair still takes its full time. */
 static bool causes_delay(const struct tracker *t, const struct outage *o)
 {
-    return o->active ? o->delay_ns > 0 && !is_setup(t, o, o->delay_ns)
+    return o->active ? o->delay_ns > 0 && !is_setup(t, o, o->delay_ns, false)
                      : o->delay_ns != UINT64_MAX && o->delay_ns >= MILLISECONDS(1000) &&
                            tracker_since(t, o->to_ns) < o->delay_ns;
 }
@@ -54,7 +59,7 @@ static struct phrase find_degradation(const struct tracker *t)
     FOR_NODES (from, t->ever_degraded ? tracker_running(t) : 0) {
         const struct outage *disk = &t->nodes[from].disk;
         const Orrery__DiskFault *fault = &t->faults.disks[from - 1];
-        if (disk->active ? disk_fails(fault) || !is_setup(t, disk, fault->slow_ns)
+        if (disk->active ? disk_fails(fault) || !is_setup(t, disk, fault->slow_ns, true)
                          : causes_delay(t, disk))
             disks |= node_bit(from);
         if (t->links[from][0].cut.active || causes_delay(t, &t->links[from][0].degraded))
@@ -89,16 +94,17 @@ static struct phrase find_doubt(const struct tracker *t)
     return *doubt.text ? doubt : settings_find_doubt(t);
 }
 
+/* WORKS takes `needed` successes in a row. With 0, the protocol's rules are enough. */
 static Orrery__IncidentClaim__Verdict weigh_evidence(const struct evidence *e, uint64_t since_ns,
-                                                     bool doubtful)
+                                                     unsigned needed)
 {
-    if (!doubtful)
+    if (!needed)
         return !e->successes && e->failure_ns > since_ns + MILLISECONDS(SETTLING_MS)
                    ? VERDICT(FAILING)
                    : VERDICT(WORKS);
-    if (e->failure && e->failure_ns >= since_ns && e->successes < SUCCESSES_AFTER_FAILURE)
+    if (e->failure && e->failure_ns >= since_ns && e->successes < CONVINCING_SUCCESSES)
         return VERDICT(FAILING);
-    return e->successes && e->success_ns >= since_ns ? VERDICT(WORKS) : VERDICT(UNTESTED);
+    return e->successes >= needed && e->success_ns >= since_ns ? VERDICT(WORKS) : VERDICT(UNTESTED);
 }
 
 /* Returns words such as "reads and writes through n1". */
@@ -149,7 +155,7 @@ static void state_rule(const struct tracker *t, struct outlook *o, const struct 
 
 /* Returns the part of the claim for which the requests of one operation lead to `verdict`. */
 static struct claim select_part(const struct tracker *t, const struct claim *c, unsigned op,
-                                Orrery__IncidentClaim__Verdict verdict, bool doubtful)
+                                Orrery__IncidentClaim__Verdict verdict, unsigned needed)
 {
     struct claim part = *c;
     part.operations &= 1u << op;
@@ -159,10 +165,10 @@ static struct claim select_part(const struct tracker *t, const struct claim *c, 
         const struct evidence *writes =
             &t->evidence[node][ORRERY__INCIDENT_CLAIM__OPERATION__WRITE];
         Orrery__IncidentClaim__Verdict found =
-            weigh_evidence(&t->evidence[node][op], c->since_ns, doubtful);
+            weigh_evidence(&t->evidence[node][op], c->since_ns, needed);
         /* The next read may have to wait behind a growing queue of slow writes. */
-        if (found == VERDICT(WORKS) && doubtful && writes->slow &&
-            weigh_evidence(writes, c->since_ns, true) == VERDICT(FAILING))
+        if (found == VERDICT(WORKS) && needed && writes->slow &&
+            weigh_evidence(writes, c->since_ns, needed) == VERDICT(FAILING))
             found = VERDICT(UNTESTED);
         part.nodes |= found == verdict ? node_bit(node) : 0;
     }
@@ -172,13 +178,13 @@ static struct claim select_part(const struct tracker *t, const struct claim *c, 
 
 /* Reports the parts of the claim that have this verdict, and returns whether there were any. */
 static bool state_evidence(const struct tracker *t, struct outlook *o, const struct claim *c,
-                           Orrery__IncidentClaim__Verdict verdict, bool doubtful)
+                           Orrery__IncidentClaim__Verdict verdict, unsigned needed)
 {
     struct clause list = {""};
-    bool slow = false, failed = false;
+    bool slow = false, failed = false, doubtful = needed > 0;
     bool works = verdict == VERDICT(WORKS), untested = verdict == VERDICT(UNTESTED);
     for (unsigned op = 0; op < OPERATION_COUNT; op++) {
-        struct claim part = select_part(t, c, op, verdict, doubtful);
+        struct claim part = select_part(t, c, op, verdict, needed);
         const struct evidence *e = &t->evidence[set_next(part.nodes, 0)][op];
         if (!part.nodes)
             continue;
@@ -205,21 +211,30 @@ static bool state_evidence(const struct tracker *t, struct outlook *o, const str
     return *list.text;
 }
 
-/* A throttled link builds up a queue, and a faulty disk may not have been used yet. After a
- * failure, a success on a random link may be luck. */
-static bool success_may_not_last(const struct tracker *t, bool after_failure)
+/* How the faults in effect can let one request succeed and the next one fail. */
+struct risks {
+    bool growing; /* A throttled link builds up a queue, and a faulty disk may not be in use yet. */
+    bool uneven;  /* Requests take different times, so a failure may recur through any node. */
+    bool lucky;   /* A message may escape a fault that stops most of the others. */
+};
+
+static struct risks find_risks(const struct tracker *t)
 {
-    FOR_NODES (node, tracker_running(t))
-        if (t->nodes[node].disk.active && disk_fails(&t->faults.disks[node - 1]))
-            return true;
-    FOR_NODES (from, tracker_running(t))
+    struct risks r = {0};
+    FOR_NODES (from, tracker_running(t)) {
+        r.growing |= t->nodes[from].disk.active && disk_fails(&t->faults.disks[from - 1]);
+        r.uneven |= t->nodes[from].disk.active;
         FOR_NODES (to, tracker_reachable(t, from)) {
             const struct tracked_link *l = &t->links[from][to];
-            if ((l->throttles || (after_failure && (l->loses || l->jitter_ns))) &&
-                causes_delay(t, &l->degraded))
-                return true;
+            if (!causes_delay(t, &l->degraded))
+                continue;
+            r.growing |= l->throttles;
+            r.uneven |= l->loses || l->jitter_ns || l->reorders;
+            /* A reordered packet skips the link's delay. */
+            r.lucky |= l->loses_most || l->holds || l->reorders;
         }
-    return false;
+    }
+    return r;
 }
 
 static void test_claim(const struct tracker *t, struct outlook *o, struct claim c)
@@ -228,7 +243,7 @@ static void test_claim(const struct tracker *t, struct outlook *o, struct claim 
     bool doubtful = *doubt.text, failing = false;
     c.since_ns = c.since_ns > t->latest_ns ? c.since_ns : t->latest_ns;
     for (unsigned op = 0; op < OPERATION_COUNT && !doubtful; op++)
-        failing |= select_part(t, &c, op, VERDICT(FAILING), false).nodes != 0;
+        failing |= select_part(t, &c, op, VERDICT(FAILING), 0).nodes != 0;
     if (!doubtful && !failing) {
         state_rule(t, o, &c);
         return;
@@ -238,13 +253,16 @@ static void test_claim(const struct tracker *t, struct outlook *o, struct claim 
                        doubt.text);
     o->doubted = true;
     c.reason = doubtful ? doubt.text : c.reason;
-    bool tested = state_evidence(t, o, &c, VERDICT(FAILING), doubtful);
-    if (!c.caveat && success_may_not_last(t, tested))
+    struct risks risks = find_risks(t);
+    unsigned needed = !doubtful ? 0 : risks.lucky ? CONVINCING_SUCCESSES : 1;
+    bool tested = state_evidence(t, o, &c, VERDICT(FAILING), needed);
+    if (!c.caveat && (risks.growing || (risks.uneven && tested)))
         c.caveat = "the next ones may fail";
-    tested |= state_evidence(t, o, &c, VERDICT(WORKS), doubtful);
-    if (state_evidence(t, o, &c, VERDICT(UNTESTED), doubtful) && !tested)
-        outlook_append(o, "%s have not been tested since the last change.",
-                       clause_capitalized(format_subject(t, &c).text).text);
+    tested |= state_evidence(t, o, &c, VERDICT(WORKS), needed);
+    if (state_evidence(t, o, &c, VERDICT(UNTESTED), needed) && !tested)
+        outlook_append(o, "%s have not been tested %ssince the last change.",
+                       clause_capitalized(format_subject(t, &c).text).text,
+                       needed > 1 ? "often enough " : "");
 }
 
 static Orrery__Incident__State derive_state(const struct incident *x, const struct outlook *o)

@@ -72,6 +72,7 @@ static void update_link(struct change *c, uint32_t from, uint32_t to, const Orre
     struct tracked_link *l = &c->t->links[from][to];
     l->severed = f->has_cut ? f->cut : l->severed;
     l->loses_all = f->has_loss ? f->loss >= 1 : l->loses_all;
+    l->loses_most = f->has_loss ? f->loss >= 0.5 : l->loses_most;
     l->delay_ns = f->has_delay_ns ? f->delay_ns : l->delay_ns;
     l->jitter_ns = f->has_jitter_ns ? f->jitter_ns : l->jitter_ns;
     l->loses = f->has_loss ? f->loss > 0 : l->loses;

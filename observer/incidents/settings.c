@@ -160,6 +160,20 @@ struct phrase settings_find_doubt(const struct tracker *t)
                      t->in_lab_sandbox ? "have been adjusted" : "differ from the defaults");
 }
 
+uint64_t settings_shortest_timeout_ns(const struct tracker *t)
+{
+    uint64_t shortest = 0;
+    FOR_NODES (node, tracker_running(t)) {
+        const ProtobufCMessage *m = t->settings[node].current;
+        for (unsigned i = 0; m && i < m->descriptor->n_fields; i++) {
+            const ProtobufCFieldDescriptor *f = &m->descriptor->fields[i];
+            uint64_t ms = strstr(f->name, "timeout_ms") ? field_bits(m, f) : 0;
+            shortest = ms && (!shortest || ms < shortest) ? ms : shortest;
+        }
+    }
+    return MILLISECONDS(shortest);
+}
+
 void settings_forget(struct tracker *t)
 {
     for (size_t node = 0; node < NODE_SET_SIZE; node++) {

@@ -125,6 +125,11 @@ class Rules(unittest.TestCase):
             rows = rows_of("two-phase-commit", "pay", fault.format("n3"), "pay", repair.format("n3"), "pay")
             self.assertEqual(["Outcome: committed" in row for row in rows], [True, False, True])
 
+    def test_a_sandboxs_slow_disk_is_a_fault_only_if_it_can_cause_a_timeout(self) -> None:
+        repair = ("do n5 pay Amy Bob=1", "kill n3", "restart n3")
+        self.assertIn("Transactions can commit", incidents("two-phase-commit", "pay timeout=1000", *repair))
+        self.assertIn("the disk of Cleo's DB is slow", incidents("two-phase-commit", "pay timeout=250", *repair))
+
     def test_a_refused_request_ends_the_attempt(self) -> None:
         lab, _ = self.variant("do n1 burst 10", "do n1 burst many")
         self.assertIn("No result. The request was refused", rows_of(lab, "burst")[0])

@@ -175,17 +175,33 @@ static void the_narration_agrees_with_the_run(void **state)
     assert_int_equal(contradictions, 0);
 }
 
-/* These seeds have a pending disk error, a stranded leader, and a loss that no append follows. */
-static void rare_kafka_cases_agree_with_the_run(void **state)
+static const struct protocol *find_protocol(const char *name)
 {
-    static const uint64_t seeds[] = {2156, 2453, 3241};
     const struct protocol *p = protocols;
+    while (strcmp(p->name, name) != 0)
+        p++;
+    return p;
+}
+
+static void rare_cases_agree_with_the_run(void **state)
+{
+    static const struct {
+        const char *protocol;
+        uint64_t seed;
+    } cases[] = {
+        {"kafka", 2156},   /* A disk error is pending. */
+        {"kafka", 2453},   /* A leader is stranded. */
+        {"kafka", 3241},   /* No append follows a loss. */
+        {"kv", 3668},      /* A node gets a memory limit while it is down. */
+        {"cap", 2391},     /* A write succeeds because its packets skip a long delay. */
+        {"quorum", 2047},  /* One write gets through heavy packet loss. */
+        {"quorum", 2402},  /* A write succeeds before a slow disk holds up the next one. */
+        {"lamport", 2355}, /* A lock is granted on a message that was sent before a hold. */
+    };
     struct tally tally = {0};
     (void)state;
-    while (strcmp(p->name, "kafka") != 0)
-        p++;
-    for (size_t i = 0; i < LENGTH(seeds); i++)
-        run_case(p, seeds[i], NO_LIE, &tally);
+    for (size_t i = 0; i < LENGTH(cases); i++)
+        run_case(find_protocol(cases[i].protocol), cases[i].seed, NO_LIE, &tally);
     assert_int_equal(tally.contradictions, 0);
 }
 
@@ -202,10 +218,8 @@ static void each_lie_is_noticed(void **state)
                 {"heartbeat", NO_HEADLINE},      {"twopc", LOSS_ONLY_DELAYS}};
     (void)state;
     for (size_t i = 0; i < LENGTH(lies); i++) {
-        const struct protocol *p = protocols;
+        const struct protocol *p = find_protocol(lies[i].protocol);
         struct tally tally = {0};
-        while (strcmp(p->name, lies[i].protocol) != 0)
-            p++;
         for (uint64_t seed = 1; seed <= 300 && !tally.contradictions; seed++)
             run_case(p, seed, lies[i].lie, &tally);
         if (!tally.contradictions)
@@ -216,7 +230,7 @@ static void each_lie_is_noticed(void **state)
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(the_narration_agrees_with_the_run),
-                                       cmocka_unit_test(rare_kafka_cases_agree_with_the_run),
+                                       cmocka_unit_test(rare_cases_agree_with_the_run),
                                        cmocka_unit_test(each_lie_is_noticed)};
     if (argc == 4) {
         chosen = argv[1];

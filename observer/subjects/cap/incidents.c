@@ -363,7 +363,6 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
 {
     node_set running = tracker_running(t) & t->members, consistent = 0, backups = 0, blocked = 0,
              apart = 0;
-    bool faulty_disk = false;
     const unsigned both = OP(READ) | OP(WRITE);
     const struct story *story = t->state;
     /* A lab's clients do not fail over, so a stopped replica blocks the clients that use it. */
@@ -378,17 +377,13 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
             blocked |= set_has(present, primary_of(t, node)) ? 0 : node_bit(node);
         }
         apart |= running & ~present;
-        faulty_disk |= t->nodes[node].disk.active;
     }
     uint32_t primary = primary_of(t, set_next(backups, 0));
     CLAIM(t, x, o, both, VERDICT(BLOCKED), consistent & blocked,
           "a replica that cannot reach a majority must reject requests to stay consistent");
     CLAIM(t, x, o, both, VERDICT(WORKS), consistent & ~blocked,
           "a majority of the replicas is reachable",
-          .scope = stopped ? PHRASE("through %s", NAMES(t, consistent & ~blocked)) : NULL,
-          .caveat = faulty_disk && t->requests.failed > x->requests_before.failed
-                        ? "a read can get stuck behind a write to a faulty disk"
-                        : NULL);
+          .scope = stopped ? PHRASE("through %s", NAMES(t, consistent & ~blocked)) : NULL);
     CLAIM(t, x, o, OP(WRITE), VERDICT(BLOCKED), backups & blocked,
           PHRASE("the primary, n%u, is unreachable", primary));
     CLAIM(t, x, o, OP(WRITE), VERDICT(WORKS), backups & ~blocked,

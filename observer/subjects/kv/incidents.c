@@ -239,7 +239,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     /* Near the memory limit, one write says nothing about the next. */
     node_set limited = 0;
     FOR_NODES (node, running)
-        if (cause_of_setting(t, node, "memory_bytes") && tracker_setting(t, node, "memory_bytes"))
+        if (tracker_setting(t, node, "memory_bytes"))
             limited |= node_bit(node);
     CLAIM(t, x, o, OP(READ) | (limited ? 0 : OP(WRITE)), VERDICT(WORKS), running,
           PHRASE("%s %s running", NAMES(t, running), agree(running, "is", "are")),
