@@ -532,11 +532,12 @@ export class Session {
     }
 
     /** The same for a button: what came of it is shown for a while. A `quiet` command leaves the view as it is unless it fails.
-     * If the button's `title` is given, the notification quotes it instead of the command line. */
+     * The button's `title` replaces the notice of a `do` command, which would only repeat the command's words. */
     async act(line: string, quiet = false, title = ''): Promise<void> {
         try {
             const { sentence, notice } = await this.give(line, quiet);
-            if (!quiet) this.say(withRoles(this.sandbox && this.lab, notice || (title ? `You chose “${title}”.` : sentence)));
+            const titled = title && /^do \S+ (?!ask )/.test(line) ? `You chose “${title}”` : '';
+            if (!quiet) this.say(withRoles(this.sandbox && this.lab, titled || notice || sentence));
         } catch (error) {
             this.say(withRoles(this.sandbox && this.lab, error instanceof Error ? error.message : String(error)), true);
         }
