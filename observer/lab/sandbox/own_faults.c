@@ -64,12 +64,27 @@ void own_faults_init(struct own_faults *f, const Orrery__Lab *lab)
     link_layers_init(&f->links, lab_nodes(lab));
 }
 
+static bool is_initial(const Orrery__Lab *lab, const Orrery__Control *control, const char *setting)
+{
+    for (size_t i = 0; i < lab->n_groups; i++) {
+        const Orrery__LabGroup *group = lab->groups[i];
+        if (*control->group && strcmp(control->group, group->name) != 0)
+            continue;
+        for (size_t k = 0; k < group->n_settings; k++)
+            if (strcmp(group->settings[k], setting) == 0)
+                return true;
+    }
+    return false;
+}
+
 static void record_setting(struct own_faults *f, const Orrery__Lab *lab, const char *setting)
 {
     struct bytes key = bytes_of(setting, strcspn(setting, "="));
     for (size_t i = 0; i < lab->n_controls && setting[key.len]; i++)
         if (bytes_equal(key, bytes_str(lab->controls[i]->setting))) {
-            text_clean(f->settings[i], sizeof f->settings[i], bytes_str(setting + key.len + 1));
+            const char *value =
+                is_initial(lab, lab->controls[i], setting) ? "" : setting + key.len + 1;
+            text_clean(f->settings[i], sizeof f->settings[i], bytes_str(value));
             return;
         }
     f->reconfigured = true;

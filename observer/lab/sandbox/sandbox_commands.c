@@ -185,7 +185,7 @@ static void note_own_command(struct lab_engine *e, const Orrery__Command *comman
     state->command_ns = (double)ns;
     if (state->current)
         state->current->disturbed = true;
-    sandbox_note_conditions(e);
+    sandbox_note_conditions(e, ns);
     if (state->holds)
         state->since_ns = (double)ns;
     state->holds = false;
@@ -214,7 +214,7 @@ static void note_halt(struct lab_engine *e, const struct entry *entry)
     if (halt && own_faults_record_halt(&e->sandbox->faults, entry->node,
                                        strcmp(halt->action, "pause") == 0)) {
         sandbox_publish_faults(e);
-        sandbox_note_conditions(e);
+        sandbox_note_conditions(e, entry->head.mono_ns);
         e->sandbox->changed = e->dirty = true;
     }
     orrery__halt__free_unpacked(halt, NULL);

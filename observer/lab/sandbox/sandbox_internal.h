@@ -50,8 +50,8 @@ void sandbox_bind_dials(const Orrery__Sandbox *file, const struct sandbox_choice
                         struct bindings *into);
 void sandbox_publish_dials(struct lab_engine *e);
 void sandbox_open_attempt(struct lab_engine *e);
-/* Adds the learner's faults to the current attempt, and binds `disturbed`. */
-void sandbox_note_conditions(struct lab_engine *e);
+/* Binds `disturbed`, and records in the current attempt which faults began or ended at `ns`. */
+void sandbox_note_conditions(struct lab_engine *e, uint64_t ns);
 /* Measures the attempt, adds its row and checks the experiments. */
 void sandbox_close_attempt(struct lab_engine *e);
 

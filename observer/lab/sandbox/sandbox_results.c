@@ -63,29 +63,49 @@ static const char *choose_phrase(const struct caption *c, Orrery__Phrase *const 
     return NULL;
 }
 
-static void add_condition(Orrery__SandboxAttempt *attempt, const char *text)
+static bool is_in_effect(const Orrery__SandboxState *state, const char *fault)
 {
-    size_t n = attempt->n_conditions;
-    for (size_t i = 0; i < n; i++)
-        if (strcmp(attempt->conditions[i], text) == 0)
-            return;
-    attempt->conditions = must_grow(attempt->conditions, n, n + 1, sizeof *attempt->conditions);
-    attempt->conditions[attempt->n_conditions++] = must_copy(text);
+    for (size_t i = 0; i < state->n_faults; i++)
+        if (strcmp(state->faults[i]->text, fault) == 0)
+            return true;
+    return false;
 }
 
-void sandbox_note_conditions(struct lab_engine *e)
+static void open_span(Orrery__SandboxAttempt *attempt, const char *fault, uint64_t ns)
 {
-    const struct sandbox_run *s = e->sandbox;
+    size_t n = attempt->n_faults;
+    for (size_t i = 0; i < n; i++)
+        if (attempt->faults[i]->to_ns <= 0 && strcmp(attempt->faults[i]->text, fault) == 0)
+            return;
+    attempt->faults = must_grow(attempt->faults, n, n + 1, sizeof(Orrery__FaultSpan *));
+    Orrery__FaultSpan *span = attempt->faults[attempt->n_faults++] = must_alloc(1, sizeof *span);
+    orrery__fault_span__init(span);
+    span->text = must_copy(fault);
+    span->from_ns = (double)ns;
+}
+
+void sandbox_note_conditions(struct lab_engine *e, uint64_t ns)
+{
+    const Orrery__SandboxState *state = e->sandbox->state;
     const struct entry no_event = {0};
-    Orrery__SandboxAttempt *attempt = s->state->current;
-    bindings_value(&e->bindings, "disturbed", attempt ? attempt->disturbed : s->state->faulty,
+    Orrery__SandboxAttempt *attempt = state->current;
+    bindings_value(&e->bindings, "disturbed", attempt ? attempt->disturbed : state->faulty,
                    NUMBER_PLAIN, &no_event);
-    for (size_t i = 0; attempt && i < s->state->n_faults; i++)
-        add_condition(attempt, s->state->faults[i]->text);
-    for (size_t i = 0; attempt && i < e->lab->n_controls; i++)
-        if (*s->faults.settings[i])
-            add_condition(attempt,
-                          PHRASE("%s: %s", e->lab->controls[i]->title, s->faults.settings[i]));
+    for (size_t i = 0; attempt && i < attempt->n_faults; i++)
+        if (attempt->faults[i]->to_ns <= 0 && !is_in_effect(state, attempt->faults[i]->text))
+            attempt->faults[i]->to_ns = (double)ns;
+    for (size_t i = 0; attempt && i < state->n_faults; i++)
+        open_span(attempt, state->faults[i]->text, ns);
+}
+
+static void list_settings(const struct lab_engine *e, Orrery__SandboxAttempt *attempt)
+{
+    const struct own_faults *f = &e->sandbox->faults;
+    attempt->settings = must_alloc(e->lab->n_controls, sizeof *attempt->settings);
+    for (size_t i = 0; i < e->lab->n_controls; i++)
+        if (*f->settings[i])
+            attempt->settings[attempt->n_settings++] =
+                must_copy(PHRASE("%s: %s", e->lab->controls[i]->title, f->settings[i]));
 }
 
 void sandbox_open_attempt(struct lab_engine *e)
@@ -110,7 +130,7 @@ void sandbox_open_attempt(struct lab_engine *e)
     buf_append(&label, bytes_of("", 1));
     (void)fill(&c, (const char *)label.base, &attempt->label);
     buf_free(&label);
-    sandbox_note_conditions(e);
+    sandbox_note_conditions(e, 0);
 }
 
 static Orrery__ResultCell *measure_cell(const struct caption *c, const Orrery__ResultColumn *column)
@@ -197,6 +217,7 @@ void sandbox_close_attempt(struct lab_engine *e)
     const struct caption c = caption_context(e);
     attempt->to_ns = (double)engine_now(e);
     attempt->failed = must_copy(s->failure);
+    list_settings(e, attempt);
     if (!*s->failure)
         measure(e, attempt);
     (void)fill(&c, choose_phrase(&c, s->plan.row, s->plan.n_row), &attempt->label);

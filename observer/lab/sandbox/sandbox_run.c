@@ -83,7 +83,8 @@ bool sandbox_request(struct lab_engine *e, const Orrery__LabDo *what, char *why,
             return false;
         /* During an attempt, the value waits for the next one, so that the outcome stays in view.
          */
-        s->dials_moved = !s->state->current;
+        s->state->deferred = s->state->current != NULL;
+        s->dials_moved = !s->state->deferred;
         sandbox_publish_dials(e);
         return true;
     case ORRERY__LAB_DO__VERB_ATTEMPT:
@@ -261,7 +262,8 @@ static void apply_dials(struct lab_engine *e)
     bindings_value(&e->bindings, "changed", s->changed, NUMBER_PLAIN, &no_event);
     bindings_value(&e->bindings, "action", (double)s->applied.action + 1, NUMBER_PLAIN, &no_event);
     bindings_label(&e->bindings, "action", s->plan.label);
-    sandbox_note_conditions(e);
+    sandbox_note_conditions(e, 0);
+    s->state->deferred = false;
     for (size_t i = 0; i < s->file->n_dials; i++)
         run_dial_commands(e, i);
 }

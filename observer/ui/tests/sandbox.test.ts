@@ -4,8 +4,8 @@ import { choiceLabel } from '../src/model/choices';
 import { commandsFor, slidersFor, type SliderSpec } from '../src/model/commands';
 import { learnLine } from '../src/model/faults';
 import { sandboxControls } from '../src/model/sandbox';
-import { changeOf, mergeResults, noResults } from '../src/model/sandbox-results';
-import { LabSchema, SandboxStateSchema, type SandboxState } from '../src/wire/gen/lab_pb';
+import { changeOf, describeFaults, firstAndLatest, mergeResults, noResults } from '../src/model/sandbox-results';
+import { LabSchema, SandboxAttemptSchema, SandboxStateSchema, type SandboxState } from '../src/wire/gen/lab_pb';
 import { NodeStatusSchema } from '../src/wire/gen/session_pb';
 
 const lab = create(LabSchema, {
@@ -61,23 +61,40 @@ describe('the results of a sandbox', () => {
             })),
         });
 
-    it('keep the last five rows and the finished experiments across a reset and a reload', () => {
+    const lower = { better: 'lower', noise: 0, noiseMs: 0 };
+    const verdictsOf = (state: SandboxState, column = lower) => {
+        const { rows } = mergeResults(noResults, state);
+        return rows.map((_, i) => changeOf(rows, i, 0, column)?.verdict);
+    };
+    const withFaults = (state: SandboxState, faults: object[]) => {
+        state.attempts.forEach((attempt, i) => Object.assign(attempt, { disturbed: true, faults: [faults[i]] }));
+        return state;
+    };
+    const down = (node: string, fromNs = 0, toNs = 0) => ({ text: `${node} is down`, fromNs, toNs });
+
+    it('keep their rows and the finished experiments across a reset and a reload', () => {
         const second = stateWith([5, 6], 2, [false, true]);
         const results = mergeResults(mergeResults(noResults, stateWith([1, 2, 3, 4], 1, [true, false])), second);
-        expect(results.rows.map(({ cells }) => cells[0]?.value)).toEqual([2, 3, 4, 5, 6]);
+        const shown = (count: number) => firstAndLatest(results.rows, count).map(({ cells }) => cells[0]?.value);
+        expect([9, 5, 3, 2, 0].map(shown)).toEqual([[1, 2, 3, 4, 5, 6], [1, 3, 4, 5, 6], [1, 5, 6], [5, 6], []]);
         expect(results.met).toEqual([true, true]);
         expect(mergeResults(results, second)).toEqual(results);
     });
     it('are compared with the row above, unless a fault or noise may explain the difference', () => {
-        const { rows } = mergeResults(noResults, stateWith([7, -1, 300, 310, 900], 1));
-        const verdicts = rows.map((_, i) => changeOf(rows, i, 0, 'lower')?.verdict);
-        expect(verdicts).toEqual([undefined, undefined, undefined, undefined, 'worse']);
-        expect(changeOf(rows, 4, 0, 'higher')).toEqual({ rose: true, verdict: 'better' });
+        const state = stateWith([7, -1, 300, 310, 900], 1);
+        expect(verdictsOf(state)).toEqual([undefined, undefined, undefined, undefined, 'worse']);
+        expect(verdictsOf(state, { ...lower, better: 'higher' })[4]).toBe('better');
+        expect(verdictsOf(state, { ...lower, noise: 600 })[4]).toBeUndefined();
     });
-    it('are compared under a fault if both attempts had the same one', () => {
-        const { rows } = mergeResults(noResults, stateWith([7, 300, 900], 1));
-        const faults = ['A is down', 'B is down', 'B is down'];
-        const faulty = rows.map((row, i) => ({ ...row, disturbed: true, conditions: [faults[i]] }));
-        expect(faulty.map((_, i) => changeOf(faulty, i, 0, 'lower')?.verdict)).toEqual([undefined, undefined, 'worse']);
+    it('are compared under a fault only if it lasted throughout both attempts', () => {
+        const faults = [down('A'), down('B'), down('B'), down('B', 5), down('B', 5)];
+        const state = withFaults(stateWith([1, 2, 3, 4, 5], 1), faults);
+        expect(verdictsOf(state)).toEqual([undefined, undefined, 'worse', undefined, undefined]);
+    });
+    it('say when each fault was in effect', () => {
+        const faults = [down('A'), down('B', 0, 10.5e9), down('C', 11.2e9, 12.9e9), down('D', 13e9)];
+        expect(describeFaults(create(SandboxAttemptSchema, { fromNs: 10e9, faults }))).toBe(
+            'In this attempt, A was down throughout, B was down until 0.5 s, C was down from 1.2 s to 2.9 s, and D was down from 3.0 s on.',
+        );
     });
 });

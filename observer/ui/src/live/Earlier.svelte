@@ -9,8 +9,14 @@
         type Incidents,
     } from '../wire/gen/incident_pb';
 
-    let { all, open, onopen }: { all: Incidents; open: Incident | undefined; onopen: (incident: Incident) => void } =
-        $props();
+    interface Props {
+        all: Incidents;
+        open: Incident | undefined;
+        heading?: string;
+        originNs?: number; // Times are counted from here.
+        onopen: (incident: Incident) => void;
+    }
+    let { all, open, heading, originNs = 0, onopen }: Props = $props();
 
     // A violation's account lists requests that this count does not know about.
     const unlisted = $derived(all.incidents.some(({ evidence }) => evidence) ? 0 : all.unlistedRequests);
@@ -33,13 +39,13 @@
 
 {#if others.length > 0 || unlisted > 0}
     <section class="earlier" aria-label="Other incidents">
-        <h2>{title}</h2>
+        <h2>{heading ?? title}</h2>
         <ul>
             {#each listed as incident, i (incident.id)}
                 {#if i > 0 && incident === requests[0]}<li class="qq">Client requests</li>{/if}
                 <li>
                     <button type="button" onclick={() => onopen(incident)}>
-                        <span class="qq">{(incident.atNs / 1e9).toFixed(1)} s</span>
+                        <span class="qq">{(Math.max(0, incident.atNs - originNs) / 1e9).toFixed(1)} s</span>
                         <span class:badtext={incident.state === State.BLOCKED || incident.state === State.FAILED}
                             >{causePrefix(incident)}{unbroken(incident.headline)}.</span
                         >

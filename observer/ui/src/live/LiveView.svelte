@@ -78,6 +78,8 @@
     const holdsOutcome = $derived(
         attempts?.shown !== undefined && incident !== undefined && looking.at >= replayEndNs(incident),
     );
+    // Under a fault, the cluster may have changed since the attempt ended.
+    const holdsDisturbed = $derived(holdsOutcome && attempts?.shown?.disturbed === true && !session.recorded);
     const rewound = $derived(!looking.live && !holdsOutcome);
     const toolbarControls = $derived(attempts && session.canAct ? controls.filter(isToolbarControl) : []);
     const stepEvent = $derived(incident?.steps[viewer.step - 1]?.event);
@@ -215,6 +217,10 @@
     </span>
 {/snippet}
 
+{#snippet heldNotice()}
+    <b class="brass">The picture shows the end of attempt {attempts?.shown?.number}.</b>
+{/snippet}
+
 {#snippet recap()}
     <div class="recap">
         <div class="reading" bind:this={reading}>
@@ -271,6 +277,13 @@
                     />{/if}
                 <details class="all-checks"><summary>All checks</summary>{@render checks()}</details>
             {:else}{@render checks()}{/if}
+            {#if attempts}<Earlier
+                    all={attempts.interruptions}
+                    heading="What your faults did"
+                    originNs={attempts.shown?.fromNs ?? 0}
+                    open={undefined}
+                    onopen={show}
+                />{/if}
             {#if attempts?.state?.commandNs && session.incidents && (!viewer.showsAttempt || attempts.shown?.disturbed) && !session.module}
                 <details class="history" ontoggle={(event) => event.currentTarget.scrollIntoView({ block: 'nearest' })}>
                     <summary>Other incidents</summary>
@@ -333,7 +346,7 @@
                 onheight={(pixels) => (pictureHeight = pixels)}
                 onpick={pick}
                 {onjump}
-                notice={rewound ? replayNotice : undefined}
+                notice={rewound ? replayNotice : holdsDisturbed ? heldNotice : undefined}
             >
                 {#snippet buttons()}
                     {#each actions.filter(({ place }) => place === Place.TOOLBAR) as action, i (i)}
@@ -348,14 +361,6 @@
                             onclick={() => runQuietly(line)}>{title}</button
                         >
                     {/each}
-                    {#if holdsOutcome && attempts?.shown?.disturbed && !hasChart && !session.recorded}
-                        <button
-                            class="b"
-                            type="button"
-                            title="The picture shows the end of the attempt"
-                            onclick={goLive}>Back to live</button
-                        >
-                    {/if}
                     {#if optionalChart}
                         <button class="b" type="button" onclick={() => (wantsChart = !wantsChart)}
                             >{wantsChart ? 'Hide' : 'Show'} messages</button
@@ -370,8 +375,11 @@
                         <button class="b pri" type="button" onclick={() => viewer.setPace(viewer.pace)}>Unfreeze</button
                         >
                     {/if}
-                    {#if !hasChart && rewound}<button class="b pri" type="button" onclick={goLive}
-                            >{session.recorded ? 'Go to the end' : 'Back to live'}</button
+                    {#if !hasChart && (rewound || holdsDisturbed)}<button
+                            class="b"
+                            class:pri={rewound}
+                            type="button"
+                            onclick={goLive}>{session.recorded ? 'Go to the end' : 'Back to live'}</button
                         >{/if}
                     {#if !session.recorded}<button
                             class="b"

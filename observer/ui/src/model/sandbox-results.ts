@@ -1,14 +1,14 @@
 // Keeps the rows of a sandbox's results table in this browser tab, so that they outlive a reset of the cluster.
 import type { SandboxAttempt, SandboxState } from '../wire/gen/lab_pb';
-import type { ResultCell } from '../wire/gen/sandbox_report_pb';
+import type { FaultSpan, ResultCell, ResultColumn } from '../wire/gen/sandbox_report_pb';
 import { readStoredList, sessionStore } from './web-storage';
 
 type Cell = Pick<ResultCell, 'text' | 'value' | 'comparable'>;
-export type Row = Pick<
-    SandboxAttempt,
-    'number' | 'action' | 'fromNs' | 'label' | 'failed' | 'disturbed' | 'conditions'
-> & {
+export type Row = Pick<SandboxAttempt, 'number' | 'action' | 'fromNs' | 'label' | 'failed' | 'disturbed'> & {
     cells: Cell[];
+    settings: string;
+    faults: string;
+    repeatable: boolean; // False if the learner interfered while the attempt was running.
 };
 
 export interface Results {
@@ -16,7 +16,7 @@ export interface Results {
     met: boolean[]; // For each experiment.
 }
 
-const maxRows = 5;
+const maxRows = 50;
 export const noResults: Results = { rows: [], met: [] };
 const storageKey = (lab: string): string => `orrery-results ${lab}`;
 
@@ -26,25 +26,55 @@ export const loadResults = (lab: string): Results =>
 export const saveResults = (lab: string, results: Results): void =>
     sessionStore.setItem(storageKey(lab), JSON.stringify([results]));
 
-export const isSameAttempt = (a: Row, b: Row | undefined): boolean => a.number === b?.number && a.fromNs === b.fromNs;
+export const isSameAttempt = (a: Row, b: Pick<Row, 'number' | 'fromNs'> | undefined): boolean =>
+    a.number === b?.number && a.fromNs === b.fromNs;
 
-/** Appends the attempts of the current cluster to the results of earlier clusters. */
+const pastTense: Record<string, string> = { is: 'was', are: 'were', has: 'had' };
+
+/** An attempt outlives the faults that it names, so "the limiter is paused" becomes "the limiter was paused". */
+const inPastTense = ({ text }: FaultSpan): string =>
+    text.replace(/ (is|are|has) /, (_, verb: string) => ` ${pastTense[verb] ?? verb} `);
+
+const beganDuring = (attempt: SandboxAttempt, fault: FaultSpan): boolean => fault.fromNs > attempt.fromNs;
+const lastedThroughout = (attempt: SandboxAttempt, fault: FaultSpan): boolean =>
+    !beganDuring(attempt, fault) && !fault.toNs;
+
+/** Says when each of the learner's faults was in effect, counted from the start of the attempt. */
+export function describeFaults(attempt: SandboxAttempt): string {
+    const offset = (ns: number): string => `${((ns - attempt.fromNs) / 1e9).toFixed(1)} s`;
+    const timing = (fault: FaultSpan): string => {
+        if (beganDuring(attempt, fault))
+            return `from ${offset(fault.fromNs)} ${fault.toNs ? `to ${offset(fault.toNs)}` : 'on'}`;
+        if (!fault.toNs) return 'throughout';
+        return fault.toNs > attempt.fromNs ? `until ${offset(fault.toNs)}` : 'until just before the start';
+    };
+    const clauses = attempt.faults.map((fault) => `${inPastTense(fault)} ${timing(fault)}`);
+    return clauses.length > 0 ? `In this attempt, ${new Intl.ListFormat('en').format(clauses)}.` : '';
+}
+
+function rowOf(attempt: SandboxAttempt): Row {
+    const { number, action, fromNs, label, failed, disturbed, cells, faults, settings } = attempt;
+    const clauses = faults.map(
+        (fault) => `${inPastTense(fault)}${lastedThroughout(attempt, fault) ? '' : ' part of the time'}`,
+    );
+    return {
+        ...{ number, action, fromNs, label, failed, disturbed, cells },
+        settings: settings.join(', '),
+        faults: new Intl.ListFormat('en').format(new Set(clauses)) || (disturbed ? 'with your changes' : ''),
+        repeatable: !disturbed || (faults.length > 0 && faults.every((fault) => lastedThroughout(attempt, fault))),
+    };
+}
+
+/** The first row stays, because it is the baseline that later attempts try to beat. */
+export const firstAndLatest = (rows: readonly Row[], count: number): Row[] =>
+    rows.filter((_, i) => (count < 3 ? i >= rows.length - count : i === 0 || i > rows.length - count));
+
+/** Appends the latest attempts of the current cluster to the earlier results. */
 export function mergeResults(earlier: Results, state: SandboxState | undefined): Results {
     if (!state) return earlier;
-    const own = state.attempts.map(({ number, action, fromNs, label, failed, disturbed, conditions, cells }) => ({
-        number,
-        action,
-        fromNs,
-        label,
-        failed,
-        disturbed,
-        conditions,
-        cells,
-    }));
+    const kept = earlier.rows.filter((row) => !state.attempts.some((other) => isSameAttempt(row, other)));
     return {
-        rows: [...earlier.rows.filter((row) => !own.some((other) => isSameAttempt(row, other))), ...own].slice(
-            -maxRows,
-        ),
+        rows: firstAndLatest([...kept, ...state.attempts.map(rowOf)], maxRows),
         met: state.met.map((met, i) => met || earlier.met[i] === true),
     };
 }
@@ -54,35 +84,23 @@ export interface Change {
     verdict: 'better' | 'worse';
 }
 
-const noise = 0.05; // A smaller relative difference is within the variation between runs.
+const relativeNoise = 0.05; // A smaller difference is within the variation between runs.
 
-/** Compares a cell with the one above it, if a different setting can explain the difference. `better` is "lower",
- * "higher" or empty. */
-export function changeOf(rows: readonly Row[], row: number, column: number, better: string): Change | undefined {
+/** Compares a cell with the one above it, if a different setting can explain the difference. */
+export function changeOf(
+    rows: readonly Row[],
+    row: number,
+    column: number,
+    { better, noise, noiseMs }: Pick<ResultColumn, 'better' | 'noise' | 'noiseMs'>,
+): Change | undefined {
     const [own, above] = [rows[row], rows[row - 1]];
-    if (!own || own.action !== above?.action) return undefined;
-    const sameConditions = own.conditions.join() === above.conditions.join();
-    const sameFaults = sameConditions && own.disturbed === above.disturbed && own.conditions.length > 0;
-    if ((own.disturbed || above.disturbed) && !sameFaults) return undefined;
-    if (own.label === above.label && sameConditions) return undefined;
+    if (!own?.repeatable || !above?.repeatable || own.action !== above.action || own.faults !== above.faults)
+        return undefined;
+    if (own.label === above.label && own.settings === above.settings) return undefined;
     const [cell, before] = [own.cells[column], above.cells[column]];
     if (!better || !cell?.comparable || !before?.comparable) return undefined;
-    if (cell.text === before.text || Math.abs(cell.value - before.value) <= noise * Math.abs(before.value))
-        return undefined;
+    const tolerance = Math.max(relativeNoise * Math.abs(before.value), noise, noiseMs * 1e6);
+    if (cell.text === before.text || Math.abs(cell.value - before.value) <= tolerance) return undefined;
     const rose = cell.value > before.value;
     return { rose, verdict: rose === (better === 'higher') ? 'better' : 'worse' };
 }
-
-const pastTense: Record<string, string> = { is: 'was', are: 'were', has: 'had' };
-
-/** A row outlives the faults that it names, so "the limiter is paused" becomes "the limiter was paused". */
-export const describeConditions = (conditions: readonly string[]): string =>
-    new Intl.ListFormat('en').format(
-        conditions.map((text) =>
-            isSetting(text)
-                ? text
-                : text.replace(/ (is|are|has) /, (_, verb: string) => ` ${pastTense[verb] ?? verb} `),
-        ),
-    );
-
-export const isSetting = (condition: string): boolean => condition.includes(': ');

@@ -8,7 +8,7 @@
 </script>
 
 <section class:own-faults={faults.length > 0} aria-label="Your faults">
-    {faults.length > 0 ? 'Your faults:' : 'Click a node in the picture to kill it, pause it or inject another fault.'}
+    {faults.length > 0 ? 'Your faults:' : 'Click a node to kill it or inject another fault.'}
     {#each faults as { text, repair }, i (i)}
         <span>
             {text}

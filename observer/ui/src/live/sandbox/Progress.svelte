@@ -30,6 +30,7 @@
     {:else if idle && sandbox?.attempts.length && !held}
         <p>Press {attempts.file.actions.map(({ label }) => `“${label}”`).join(' or ')} to try these settings.</p>
     {/if}
+    {#if sandbox?.deferred && !sandbox.queued}<p>Your new settings will take effect in the next attempt.</p>{/if}
 </div>
 
 <style>

@@ -1,29 +1,35 @@
 <!-- The table of a sandbox's latest attempts. An arrow marks each result that is better or worse than before. -->
 <script lang="ts">
     import { unbroken } from '../../model/format';
-    import { changeOf, describeConditions, isSameAttempt } from '../../model/sandbox-results';
+    import { changeOf, firstAndLatest, isSameAttempt } from '../../model/sandbox-results';
     import type { Attempts } from './attempts.svelte';
 
     let { attempts, maxRows }: { attempts: Attempts; maxRows: number } = $props();
 
     const columns = $derived(attempts.file.results);
-    const rows = $derived(attempts.results.rows);
+    let expanded = $state(false);
+    const all = $derived(attempts.results.rows);
+    const rows = $derived(expanded ? all : firstAndLatest(all, maxRows));
     const largest = $derived(columns.map((_, k) => Math.max(...rows.map(({ cells }) => cells[k]?.value ?? 0))));
 </script>
 
-<section class="attempt-results" aria-label="Your results" hidden={maxRows === 0}>
+<section class="attempt-results" class:expanded aria-label="Your results" hidden={maxRows === 0}>
     <table>
         <thead>
             <tr>
-                <th scope="col">Your results</th>
+                <th scope="col"
+                    >Your results
+                    {#if all.length > maxRows}<button class="all" type="button" onclick={() => (expanded = !expanded)}
+                            >{expanded ? 'Show fewer' : `Show all ${all.length}`}</button
+                        >{/if}</th
+                >
                 {#each columns as { title }, k (k)}<th scope="col">{title}</th>{/each}
             </tr>
         </thead>
         <tbody>
             {#each rows as row, i (i)}
                 {@const attempt = attempts.state?.attempts.find((other) => isSameAttempt(row, other))}
-                {@const conditions = describeConditions(row.conditions) || (row.disturbed ? 'with your changes' : '')}
-                <tr class:selected={isSameAttempt(row, attempts.shown)} hidden={i < rows.length - maxRows}>
+                <tr class:selected={isSameAttempt(row, attempts.shown)}>
                     <th scope="row" title={row.label}>
                         {#if attempts.accountOf(attempt) && !attempts.busy}
                             <button type="button" onclick={() => attempts.open(attempt)}
@@ -32,8 +38,7 @@
                         {:else}<span class="label">{unbroken(row.label)}</span>{/if}
                     </th>
                     {#each row.cells as { text, value, comparable }, k (k)}
-                        {@const change =
-                            i > rows.length - maxRows ? changeOf(rows, i, k, columns[k]?.better ?? '') : undefined}
+                        {@const change = columns[k] && changeOf(rows, i, k, columns[k])}
                         {@const numeric = comparable && /\d/.test(text)}
                         <td
                             class={change?.verdict}
@@ -49,15 +54,12 @@
                         <td class="qq" colspan={columns.length} title={row.failed}>No result</td>
                     {/each}
                 </tr>
-                {#if conditions}
-                    <tr
-                        class="note"
-                        class:selected={isSameAttempt(row, attempts.shown)}
-                        hidden={i < rows.length - maxRows}
-                    >
-                        <td colspan={columns.length + 1} title={conditions}
-                            ><small class="conditions" class:worse={row.disturbed}>{conditions}</small></td
-                        >
+                {#if row.settings || row.faults}
+                    <tr class="note" class:selected={isSameAttempt(row, attempts.shown)}>
+                        <td colspan={columns.length + 1}>
+                            <small>{row.settings}</small>
+                            <small class="faults worse" title={row.faults}>{row.faults}</small>
+                        </td>
                     </tr>
                 {/if}
             {:else}
@@ -71,6 +73,16 @@
     .attempt-results {
         flex: none;
         padding: 4px 24px 12px;
+    }
+    .expanded {
+        max-height: 55%;
+        overflow-y: auto;
+    }
+    .all {
+        color: var(--ink-3);
+        font-size: 12.5px;
+        font-weight: 400;
+        text-decoration: underline;
     }
     table {
         width: 100%;
@@ -113,7 +125,7 @@
         background: color-mix(in srgb, var(--ink) 6%, transparent);
     }
     .label,
-    .conditions {
+    .faults {
         display: -webkit-box;
         overflow: hidden;
         overflow-wrap: anywhere;

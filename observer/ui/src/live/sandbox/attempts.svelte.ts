@@ -2,8 +2,7 @@
 import { create } from '@bufbuild/protobuf';
 import { untrack } from 'svelte';
 import {
-    describeConditions,
-    isSetting,
+    describeFaults,
     loadResults,
     mergeResults,
     noResults,
@@ -17,7 +16,9 @@ import {
     Incident_Kind as Kind,
     Incident_State as State,
     IncidentSchema,
+    IncidentsSchema,
     type Incident,
+    type Incidents,
 } from '../../wire/gen/incident_pb';
 import { SandboxState_Phase as Phase, type Sandbox, type SandboxAttempt } from '../../wire/gen/lab_pb';
 import { LabDoSchema, type LabDo } from '../../wire/gen/session_pb';
@@ -40,7 +41,7 @@ function asIncident({ number, headline, shown, fromNs, toNs, conditions }: Sandb
         id: -number,
         kind: Kind.REQUEST,
         state: faults ? State.ENDED : State.DONE,
-        waiting: faults && `During this attempt (${((toNs - fromNs) / 1e9).toFixed(1)} s), ${faults}.`,
+        waiting: faults,
         headline,
         atNs: fromNs,
         fromNs,
@@ -52,7 +53,7 @@ function asIncident({ number, headline, shown, fromNs, toNs, conditions }: Sandb
 export class Attempts {
     pending = $state(false); // The observer has not yet reported the attempt that was requested.
     refusal = $state('');
-    private readonly earlier: Results;
+    private earlier: Results; // The observer reports only the latest attempts.
 
     /** Call this while a component is being initialized, because it creates effects. */
     constructor(
@@ -65,7 +66,9 @@ export class Attempts {
         this.earlier = session.recorded ? noResults : loadResults(name);
         viewer.chooseLiveIncident = (focused) => this.liveIncident(focused);
         $effect(() => {
-            if (!session.recorded && this.state) saveResults(name, this.results);
+            if (session.recorded || !this.state) return;
+            this.earlier = this.results;
+            saveResults(name, this.earlier);
         });
         $effect(() => {
             void this.state;
@@ -129,6 +132,16 @@ export class Attempts {
                     .map((attempt) => ({ ...attempt, dials: named(attempt.dials) })),
             },
         };
+    });
+
+    /** The accounts of the faults and repairs that the learner caused while the shown attempt was running. */
+    readonly interruptions = $derived.by((): Incidents => {
+        const { shown, session, viewer } = this;
+        const times = viewer.showsAttempt ? (shown?.faults.flatMap(({ fromNs, toNs }) => [fromNs, toNs]) ?? []) : [];
+        const incidents = (session.incidents?.incidents ?? []).filter(
+            ({ kind, atNs }) => (kind === Kind.FAULT || kind === Kind.REPAIR) && atNs > 0 && times.includes(atNs),
+        );
+        return create(IncidentsSchema, { incidents });
     });
 
     private causedBetween(fromNs: number, toNs: number): Incident | undefined {
