@@ -6,6 +6,7 @@
 </script>
 
 <script lang="ts">
+    import { rolesOf } from '../model/roles';
     import type { Session } from '../model/session.svelte';
     import { runCommandLine, type CommandResult } from '../model/run-command';
     import {
@@ -40,6 +41,14 @@
             protocols: session.protocols.filter((p) => running.has(p.name)),
         };
     });
+    // A sandbox's picture shows roles, but commands take IDs.
+    const legend = $derived(
+        new Intl.ListFormat('en').format(
+            (session.sandbox && session.lab ? rolesOf(session.lab) : []).map(
+                ({ node, role }) => `${session.nameOf(node)} is ${role}`,
+            ),
+        ),
+    );
     const choices = $derived(text === '' ? [] : listCompletions(text, context));
     const completedText = $derived(text === '' ? '' : complete(text, context).text);
 
@@ -104,6 +113,7 @@
                 >{/each}{#if choices.length > maxChoices}<span class="qq">and {choices.length - maxChoices} more</span
                 >{/if}
         </p>
+    {:else if legend}<p class="choices qq">In commands, {legend}.</p>
     {/if}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -- it scrolls, so the keyboard must reach it -->
     <div
