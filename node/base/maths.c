@@ -32,27 +32,45 @@ static double power_of_2(int n)
 
 static int round_to_int(double x)
 {
-    return (int)(x < 0 ? x - 0.5 : x + 0.5);
+    return (int)(x + copysign(0.5, x));
 }
 
 /* Computes e^x as 2^k * e^r. The integer k is chosen so that |r| <= ln(2) / 2, which makes the
- * Taylor series for e^r converge quickly. */
-double maths_exp(double x)
+ * Taylor series for e^r converge quickly. It has no branches, so that loops can be vectorized. */
+static inline double exp_in_range(double x)
 {
     static const double c[] = {1.0 / 2,        1.0 / 6,         1.0 / 24,        1.0 / 120,
                                1.0 / 720,      1.0 / 5040,      1.0 / 40320,     1.0 / 362880,
                                1.0 / 3628800., 1.0 / 39916800., 1.0 / 479001600, 1.0 / 6227020800.};
+    int k = round_to_int(x / ln_2[0]);
+    double high = x - k * ln_2[0], low = k * ln_2[1], r = high - low;
+    double y = 1 + (high + (r * r * evaluate_polynomial(r, c, sizeof c / sizeof *c) - low));
+    /* Scale in two steps, because 2^k alone could overflow or underflow. */
+    return y * power_of_2(k / 2) * power_of_2(k - k / 2);
+}
+
+double maths_exp(double x)
+{
     if (x != x)
         return x;
     if (x > 709.8)
         return INFINITY;
     if (x < -745.2)
         return 0;
-    int k = round_to_int(x / ln_2[0]);
-    double high = x - k * ln_2[0], low = k * ln_2[1], r = high - low;
-    double y = 1 + (high + (r * r * evaluate_polynomial(r, c, sizeof c / sizeof *c) - low));
-    /* Scale in two steps, because 2^k alone could overflow or underflow. */
-    return y * power_of_2(k / 2) * power_of_2(k - k / 2);
+    return exp_in_range(x);
+}
+
+VECTORIZED void maths_exp_each(double *x, size_t n)
+{
+    size_t in_range = 0;
+    for (size_t i = 0; i < n; i++)
+        in_range += fabs(x[i]) <= 709;
+    if (in_range == n)
+        for (size_t i = 0; i < n; i++)
+            x[i] = exp_in_range(x[i]);
+    else
+        for (size_t i = 0; i < n; i++)
+            x[i] = maths_exp(x[i]);
 }
 
 /* Computes the natural logarithm as ln x = k ln 2 + ln(1 + f). With s = f / (2 + f), the last term

@@ -7,7 +7,17 @@
 #ifndef ORRERY_BASE_MATHS_H
 #define ORRERY_BASE_MATHS_H
 
+#include <stddef.h>
 #include <stdint.h>
+
+/* Also compiles a function for AVX2, which is used if the processor has it. The results are
+ * identical, because the order of each sum stays the same. */
+#if defined(__x86_64__) && defined(__GLIBC__) && !defined(__clang__) &&                            \
+    !defined(__SANITIZE_THREAD__) && !defined(__SANITIZE_ADDRESS__)
+#define VECTORIZED __attribute__((target_clones("avx2", "default")))
+#else
+#define VECTORIZED
+#endif
 
 double maths_exp(double x);   /* Accurate to 1 ulp. */
 double maths_log(double x);   /* The natural logarithm, accurate to 1 ulp. */
@@ -18,5 +28,8 @@ double maths_tanh(double x);  /* Accurate to 4 ulp. */
 double maths_sin(double x);   /* The absolute error is at most 2^-52 for |x| up to 10^5. */
 double maths_cos(double x);   /* Has the same error bound as maths_sin(). */
 double maths_power(double base, uint64_t exp); /* Accurate to exp + 1 ulp for a base from 0 to 1. */
+
+/* Replaces each of the `n` numbers with exactly what maths_exp() returns for it, but is faster. */
+void maths_exp_each(double *x, size_t n);
 
 #endif

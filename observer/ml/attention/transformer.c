@@ -6,14 +6,8 @@
 #include <math.h>
 #include <string.h>
 
-/* Also compiles a function for AVX2, which is used if the processor has it. The results are
- * identical, because the order of each sum stays the same. */
-#if defined(__x86_64__) && defined(__GLIBC__) && !defined(__clang__) &&                            \
-    !defined(__SANITIZE_THREAD__) && !defined(__SANITIZE_ADDRESS__)
-#define VECTORIZED __attribute__((target_clones("avx2", "default")))
-#else
-#define VECTORIZED
-#endif
+/* Aligns a local matrix, because a vector load that spans two cache lines takes longer. */
+#define ALIGNED _Alignas(64)
 
 /* The base of the rotary embedding's frequencies. It is smaller than the usual 10,000, because the
  * texts are short. */
@@ -73,6 +67,16 @@ VECTORIZED static void add_weighted_rows(const double *restrict factors,
             y->at[j] += factors[i] * m[i].at[j];
 }
 
+/* Works like add_weighted_rows(), but takes the factors from a column of `x`. */
+VECTORIZED static void add_rows_weighted_by_column(const struct row *restrict x, size_t column,
+                                                   const struct row *restrict m, size_t n,
+                                                   struct row *restrict y)
+{
+    for (size_t i = 0; i < n; i++)
+        for (size_t j = 0; j < WIDTH; j++)
+            y->at[j] += x[i].at[column] * m[i].at[j];
+}
+
 static inline void add_scaled(double factor, const double *restrict x, size_t n, double *restrict y)
 {
     for (size_t i = 0; i < n; i++)
@@ -80,33 +84,31 @@ static inline void add_scaled(double factor, const double *restrict x, size_t n,
 }
 
 /* Computes y = x m for each of the `n` rows. */
-static void matmul(const struct row *x, const struct row *m, uint32_t n, struct row *y)
+VECTORIZED static void matmul(const struct row *x, const struct row *m, uint32_t n, struct row *y)
 {
+    ALIGNED struct row aligned[WIDTH];
+    memcpy(aligned, m, sizeof aligned);
     memset(y, 0, n * sizeof *y);
     for (uint32_t t = 0; t < n; t++)
-        add_weighted_rows(x[t].at, m, WIDTH, &y[t]);
+        add_weighted_rows(x[t].at, aligned, WIDTH, &y[t]);
 }
 
 /* Given the gradient dy of the output, adds the gradient of x to `dx` and that of m to
  * `gradient`. */
-static void matmul_backward(const struct row *x, const struct row *m, uint32_t n,
-                            const struct row *dy, struct row *dx, struct row *gradient)
+VECTORIZED static void matmul_backward(const struct row *x, const struct row *m, uint32_t n,
+                                       const struct row *dy, struct row *dx, struct row *gradient)
 {
-    struct row transposed[WIDTH];
+    ALIGNED struct row transposed[WIDTH];
     for (uint32_t i = 0; i < WIDTH; i++)
         for (uint32_t j = 0; j < WIDTH; j++)
             transposed[j].at[i] = m[i].at[j];
     for (uint32_t t = 0; t < n; t++)
         add_weighted_rows(dy[t].at, transposed, WIDTH, &dx[t]);
-    for (uint32_t i = 0; i < WIDTH; i++) {
-        double column[TEXT_MAX] = {0};
-        for (uint32_t t = 0; t < n; t++)
-            column[t] = x[t].at[i];
-        add_weighted_rows(column, dy, n, &gradient[i]);
-    }
+    for (uint32_t i = 0; i < WIDTH; i++)
+        add_rows_weighted_by_column(x, i, dy, n, &gradient[i]);
 }
 
-static void rms_norm(struct pass *p, uint32_t l)
+VECTORIZED static void rms_norm(struct pass *p, uint32_t l)
 {
     for (uint32_t t = 0; t < p->n; t++) {
         const double *x = p->residual[l][t].at;
@@ -119,8 +121,8 @@ static void rms_norm(struct pass *p, uint32_t l)
     }
 }
 
-static void rms_norm_backward(const struct pass *p, uint32_t l, const struct row *dy,
-                              struct row *dx)
+VECTORIZED static void rms_norm_backward(const struct pass *p, uint32_t l, const struct row *dy,
+                                         struct row *dx)
 {
     for (uint32_t t = 0; t < p->n; t++) {
         const double *y = p->normalized[l][t].at;
@@ -135,8 +137,8 @@ static void rms_norm_backward(const struct pass *p, uint32_t l, const struct row
 
 /* Rotates each pair of components by an angle proportional to its position, so that scores depend
  * only on relative positions. The backward pass uses a direction of -1. */
-static void apply_rotary_embedding(const struct transformer *t, struct row *x, uint32_t n,
-                                   double direction)
+VECTORIZED static void apply_rotary_embedding(const struct transformer *t, struct row *x,
+                                              uint32_t n, double direction)
 {
     uint32_t pairs = WIDTH / t->heads / 2;
     for (uint32_t position = 0; position < n && t->positions; position++)
@@ -153,8 +155,8 @@ static void apply_rotary_embedding(const struct transformer *t, struct row *x, u
 _Static_assert(TEXT_MAX <= WIDTH, "A row must have room for one number per position.");
 
 /* Transposes a head's columns so that the compiler can vectorize loops over the positions. */
-static void transpose_head(const struct row *x, uint32_t n, uint32_t first, uint32_t width,
-                           struct row *transposed)
+VECTORIZED static void transpose_head(const struct row *x, uint32_t n, uint32_t first,
+                                      uint32_t width, struct row *transposed)
 {
     memset(transposed, 0, width * sizeof *transposed);
     for (uint32_t t = 0; t < n; t++)
@@ -164,22 +166,26 @@ static void transpose_head(const struct row *x, uint32_t n, uint32_t first, uint
 
 /* Converts scores to probabilities. It subtracts the largest score first, so that the exponentials
  * cannot overflow. */
-static void softmax(const double *z, double *out, uint32_t n)
+VECTORIZED static void softmax(const double *z, double *out, uint32_t n)
 {
     double largest = z[0], sum = 0;
     for (uint32_t i = 1; i < n; i++)
         largest = z[i] > largest ? z[i] : largest;
     for (uint32_t i = 0; i < n; i++)
-        sum += out[i] = maths_exp(z[i] - largest);
+        out[i] = z[i] - largest;
+    maths_exp_each(out, n);
+    for (uint32_t i = 0; i < n; i++)
+        sum += out[i];
     for (uint32_t i = 0; i < n; i++)
         out[i] /= sum;
 }
 
 /* Computes scaled dot-product attention for head `h` of layer `l`. */
-static void head_forward(const struct transformer *t, struct pass *p, uint32_t l, uint32_t h)
+VECTORIZED static void head_forward(const struct transformer *t, struct pass *p, uint32_t l,
+                                    uint32_t h)
 {
     uint32_t width = WIDTH / t->heads, first = h * width;
-    struct row keys[WIDTH];
+    ALIGNED struct row keys[WIDTH];
     transpose_head(p->key[l], p->n, first, width, keys);
     for (uint32_t from = 0; from < p->n; from++) {
         const double *query = p->query[l][from].at + first;
@@ -196,7 +202,7 @@ static void head_forward(const struct transformer *t, struct pass *p, uint32_t l
     }
 }
 
-static void layer_forward(const struct transformer *t, struct pass *p, uint32_t l)
+VECTORIZED static void layer_forward(const struct transformer *t, struct pass *p, uint32_t l)
 {
     rows added;
     rms_norm(p, l);
@@ -213,8 +219,8 @@ static void layer_forward(const struct transformer *t, struct pass *p, uint32_t 
             p->residual[l + 1][i].at[j] = p->residual[l][i].at[j] + added[i].at[j];
 }
 
-void transformer_forward(const struct transformer *t, const uint32_t *words, uint32_t n,
-                         struct pass *p)
+VECTORIZED void transformer_forward(const struct transformer *t, const uint32_t *words, uint32_t n,
+                                    struct pass *p)
 {
     CHECK(n >= 1 && n <= TEXT_MAX);
     memset(p, 0, sizeof *p);
@@ -244,7 +250,7 @@ VECTORIZED static void head_backward(const struct transformer *t, const struct p
                                      struct row *d_key, struct row *d_value)
 {
     uint32_t width = WIDTH / t->heads, first = h * width;
-    struct row values[WIDTH];
+    ALIGNED struct row values[WIDTH];
     transpose_head(p->value[l], p->n, first, width, values);
     for (uint32_t from = 0; from < p->n; from++) {
         const double *attention = p->attention[l][h][from], *out = d_mixed[from].at + first;
@@ -263,11 +269,11 @@ VECTORIZED static void head_backward(const struct transformer *t, const struct p
     }
 }
 
-static void layer_backward(const struct transformer *t, const struct pass *p, uint32_t l,
-                           struct row *d_residual, struct weights *gradient)
+VECTORIZED static void layer_backward(const struct transformer *t, const struct pass *p, uint32_t l,
+                                      struct row *d_residual, struct weights *gradient)
 {
-    rows d_mixed = {{{0}}}, d_query = {{{0}}}, d_key = {{{0}}}, d_value = {{{0}}},
-         d_normalized = {{{0}}};
+    ALIGNED rows d_mixed = {{{0}}}, d_query = {{{0}}}, d_key = {{{0}}}, d_value = {{{0}}},
+                 d_normalized = {{{0}}};
     uint32_t n = p->n;
     matmul_backward(p->mixed[l], t->weights.layers[l].out, n, d_residual, d_mixed,
                     gradient->layers[l].out);
@@ -285,10 +291,10 @@ static void layer_backward(const struct transformer *t, const struct pass *p, ui
     rms_norm_backward(p, l, d_normalized, d_residual);
 }
 
-void transformer_backward(const struct transformer *t, const struct pass *p, double loss_scale,
-                          struct weights *gradient)
+VECTORIZED void transformer_backward(const struct transformer *t, const struct pass *p,
+                                     double loss_scale, struct weights *gradient)
 {
-    rows d_logits = {{{0}}}, d_normalized = {{{0}}}, d_residual = {{{0}}};
+    ALIGNED rows d_logits = {{{0}}}, d_normalized = {{{0}}}, d_residual = {{{0}}};
     for (uint32_t i = 0; i + 1 < p->n; i++)
         for (uint32_t w = 0; w < WORDS; w++)
             d_logits[i].at[w] = loss_scale * (p->next[i].at[w] - (w == p->words[i + 1] ? 1 : 0));

@@ -99,12 +99,32 @@ static void results_are_bit_identical_on_every_platform(void **state)
         fail_msg("other bits than elsewhere: %016llx", (unsigned long long)hash);
 }
 
+static void exp_of_an_array_has_the_same_bits(void **state)
+{
+    (void)state;
+    enum { LENGTH = 19 };
+    static const double specials[] = {0, -0.0, 709, -709, 710, -740, -800, -INFINITY, NAN};
+    struct random random;
+    random_seed(&random, 1);
+    for (size_t i = 0; i < TRIED / LENGTH; i++) {
+        double got[LENGTH], want[LENGTH];
+        for (size_t k = 0; k < LENGTH; k++)
+            got[k] = random_argument(&functions[i % 2], &random);
+        got[i % LENGTH] = specials[i % (sizeof specials / sizeof *specials)];
+        for (size_t k = 0; k < LENGTH; k++)
+            want[k] = maths_exp(got[k]);
+        maths_exp_each(got, LENGTH);
+        assert_memory_equal(got, want, sizeof got);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(results_are_close_to_the_c_library),
         cmocka_unit_test(edge_cases_return_the_expected_values),
         cmocka_unit_test(results_are_bit_identical_on_every_platform),
+        cmocka_unit_test(exp_of_an_array_has_the_same_bits),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
