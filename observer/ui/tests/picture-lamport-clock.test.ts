@@ -195,13 +195,16 @@ describe('the interactive diagram', () => {
 describe('the label of a delivered message', () => {
     it('separates a wait for the disk from the network delay', () => {
         const [send, receive] = [makeEvent(1, 1, 0, 1), makeEvent(2, 2, 490, 2, '', 1)];
-        expect(delayLabels({ ...send, departedNs: 1e6 }, receive, false)).toEqual(['490\u2009ms later']);
-        const departure = { node: 1, ns: 450e6, event: { body: { case: 'send' } }, message: { stamp: { number: 1n } } };
-        const { events } = lamportClock.apply(
-            { ...lamportClock.initial, events: [send] },
-            departure as unknown as Happening,
-        );
-        expect(events.map((m) => delayLabels(m, receive, false))).toEqual([['disk 450\u2009ms', 'then 40\u2009ms']]);
+        const labelsAfter = (ns: number): string[] => {
+            const departure = { node: 1, ns, event: { body: { case: 'send' } }, message: { stamp: { number: 1n } } };
+            const { events } = lamportClock.apply(
+                { ...lamportClock.initial, events: [send] },
+                departure as unknown as Happening,
+            );
+            return events.flatMap((m) => delayLabels(m, receive, false));
+        };
+        expect(labelsAfter(1e6)).toEqual(['490\u2009ms later']);
+        expect(labelsAfter(450e6)).toEqual(['disk 450\u2009ms', 'then 40\u2009ms']);
     });
 });
 

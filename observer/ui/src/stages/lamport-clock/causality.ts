@@ -13,7 +13,7 @@ export interface ClockEvent {
     // is no such event.
     phoned: number;
     to?: readonly number[]; // The recipients of a send.
-    departedNs?: number; // When a send's message left the process, which may first have had to wait for its disk.
+    departedNs?: number; // When a send's message left the process. It is set only after a noticeable wait for the disk.
     counterBefore: number;
     receivedTimestamp: number; // Zero unless the event is a receive.
     timestamp: number; // The Lamport timestamp.

@@ -39,6 +39,7 @@ export interface LamportClock {
 }
 
 const eventsMax = 400;
+const noticeableWaitNs = 20e6;
 const initial: LamportClock = { processes: {}, nodes: [], epochMs: 0, clockLag: 0, skews: {}, events: [], queues: {} };
 const emptyQueue: Queue = { requests: [], awaiting: [], holdsLock: false };
 const kinds = { [What.DO]: 'note', [What.SEND]: 'send', [What.RECEIVE]: 'receive', [What.CALL]: 'call' } as const;
@@ -70,11 +71,13 @@ function onClockEvent(s: LamportClock, h: Happening, m: Happened): LamportClock 
     return { ...s, clockLag, events: [...s.events.slice(-eventsMax), event] };
 }
 
-/** Records when a message left its process. The message carries the timestamp of its send event. */
+/** Records when a message left its process, if it had to wait. The message carries the timestamp of its send event. */
 function onDeparture(s: LamportClock, h: Happening): LamportClock {
     const timestamp = Number((h.message as Message | undefined)?.stamp?.number);
-    const send = s.events.findLast((m) => m.node === h.node && m.timestamp === timestamp);
-    return send ? { ...s, events: s.events.map((m) => (m === send ? { ...m, departedNs: h.ns } : m)) } : s;
+    const index = s.events.findLastIndex((m) => m.node === h.node && m.timestamp === timestamp);
+    const send = s.events[index];
+    if (!send || h.ns - send.ns < noticeableWaitNs) return s;
+    return { ...s, events: s.events.with(index, { ...send, departedNs: h.ns }) };
 }
 
 /** Whether a process has restarted and had no event since. Only its next event reveals its counter. */

@@ -1,5 +1,6 @@
 // Mirrors the database's hash table, so that the picture can show which keys each page holds.
 import type { Write } from '../../wire/gen/kv_pb';
+import { shorten } from '../shared/labels';
 
 export interface Entry {
     key: string;
@@ -14,9 +15,6 @@ function toPrintable(bytes: Uint8Array, maxLength: number): string {
     const s = text.decode(bytes.subarray(0, maxLength)).replace(/[^\x20-\x7e]/g, '·');
     return bytes.length > maxLength ? `${s}…` : s;
 }
-
-export const shorten = (label: string, max: number): string =>
-    label.length > max ? `${label.slice(0, max - 1)}…` : label;
 
 /** Strips the padding that clients add to their values, so "2.17.xxxx" becomes "2.17". */
 export function valueLabel(value: Uint8Array): string {

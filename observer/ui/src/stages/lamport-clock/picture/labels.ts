@@ -23,8 +23,8 @@ export const eventLabel = (m: ClockEvent): string =>
 
 /** Says how long a message took. A noticeable wait for the sender's disk is listed on its own line. */
 export function delayLabels(send: ClockEvent, receive: ClockEvent, small: boolean): string[] {
-    const departed = send.departedNs ?? send.ns;
-    if (departed - send.ns < 20e6) return [`${roundDuration(receive.ns - send.ns)}${small ? '' : ' later'}`];
+    const departed = send.departedNs;
+    if (departed === undefined) return [`${roundDuration(receive.ns - send.ns)}${small ? '' : ' later'}`];
     return [`disk ${roundDuration(departed - send.ns)}`, `then ${roundDuration(receive.ns - departed)}`];
 }
 

@@ -1,5 +1,6 @@
 <!-- Draws the values that the consumers have read, with one column for each key and one row for each consumer. -->
 <script lang="ts">
+    import { shorten } from '../../shared/labels';
     import type { TableLayout } from '../layout';
     import { laneColor, type TableRow } from '../scene';
 
@@ -10,12 +11,14 @@
         small,
     }: { layout: TableLayout; keys: readonly string[]; rows: readonly TableRow[]; small: boolean } = $props();
     const { x, y, left, cellWidth, rowHeight } = $derived(layout);
-    const shorten = (text: string): string => (text.length > 9 ? `${text.slice(0, 8)}…` : text);
+    const labelMax = 9;
 </script>
 
 <g class="table" font-size={small ? 13 : 16}>
     {#each keys as key, i (key)}
-        <text class="value" x={x + cellWidth * (i + 0.5)} y={y - 7} style:fill={laneColor(i)}>{shorten(key)}</text>
+        <text class="value" x={x + cellWidth * (i + 0.5)} y={y - 7} style:fill={laneColor(i)}
+            >{shorten(key, labelMax)}</text
+        >
     {/each}
     {#each rows as row, r (r)}
         {@const top = y + r * rowHeight}
@@ -30,7 +33,8 @@
                         class="value"
                         x={x + cellWidth * (i + 0.5)}
                         y={middle + (small ? 5 : 6)}
-                        font-size={!small ? 19 : cell.text.length * 7 > cellWidth ? 12 : 15}>{shorten(cell.text)}</text
+                        font-size={!small ? 19 : cell.text.length * 7 > cellWidth ? 12 : 15}
+                        >{shorten(cell.text, labelMax)}</text
                     >
                 </g>
             {/each}

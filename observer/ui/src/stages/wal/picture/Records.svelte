@@ -1,7 +1,7 @@
 <!-- Draws the numbered log records since the last checkpoint, each in the page cache or on the disk. -->
 <script lang="ts">
     import { many } from '../../../model/format';
-    import { shorten } from '../table';
+    import { shorten } from '../../shared/labels';
     import type { Store } from '../wal';
     import { isLost, type Layout } from './layout';
 

@@ -1,4 +1,5 @@
 // Draws a timeline of recent writes: how long each waited for its reply, the fsync calls, and what recovery found.
+import { shorten } from '../../shared/labels';
 import {
     center,
     inset,
@@ -10,7 +11,6 @@ import {
     type Sketch,
     type Tone,
 } from '../../shared/sketch/sketch';
-import { shorten } from '../table';
 import type { LogRecord, Store } from '../wal';
 import { formatLatency } from './layout';
 
