@@ -79,6 +79,30 @@ it('lists the learner’s faults as they are now', async () => {
     own.orrery('end', '--run', run);
 });
 
+it('keeps the text field and the picture in agreement', async () => {
+    const { page, complaints } = await open(browser, laptop, 'light');
+    const [field, dimmed] = [page.getByLabel('Text', { exact: true }), page.locator('.picture-frame > .outdated')];
+    await visitLive(page, own.address, routeOf('attention'));
+    // The sandbox refuses the first text, and the model refuses the second.
+    for (const [text, refusal] of [
+        ['', page.locator('.sandbox-dials [role=alert]')],
+        ['aunt', page.getByText('has no result')],
+    ] as const) {
+        await field.fill(text);
+        await press(page, 'Predict');
+        await refusal.waitFor();
+        await dimmed.waitFor();
+    }
+    await field.fill('my aunt zora made pie so we thank aunt');
+    await press(page, 'Predict');
+    await page.getByRole('heading', { name: /copied “zora”/ }).waitFor();
+    expect(await dimmed.count()).toBe(0);
+    await press(page, 'Append the top word');
+    await expect.poll(() => field.inputValue(), polling).toBe('my aunt zora made pie so we thank aunt zora');
+    expect(complaints).toEqual([]);
+    own.orrery('end', '--run', await runOf(page));
+});
+
 // The suites open a few sandboxes. Running this file by name opens all of them.
 const labs = process.env.ORRERY_SUITE ? defaultLabs : labsOf(own).map(({ name }) => name);
 

@@ -98,6 +98,11 @@
         const stageState = isReady && staged.at(0, true);
         return !isReady || (stageState !== undefined && isReady(stageState));
     });
+    const extendedText = $derived.by(() => {
+        const read = staged.liveView?.extendedText;
+        const stageState = read && staged.at(0, true);
+        return stageState === undefined ? undefined : read?.(stageState);
+    });
     const firstSteps = $derived(actions.filter(({ place }) => untouched && ready && place === Place.FIRST_STEP));
     const numerals = $derived(
         (viewer.showsAttempt ? [] : (incident?.steps ?? []))
@@ -396,7 +401,12 @@
                 faults={attempts.state.faults}
                 onact={runQuietly}
             />{/if}
-        {#if attempts}<Dials {attempts} canAct={session.canAct} nameOf={(node) => session.labelOf(node)} />{/if}
+        {#if attempts}<Dials
+                {attempts}
+                {extendedText}
+                canAct={session.canAct}
+                nameOf={(node) => session.labelOf(node)}
+            />{/if}
         {#if hasChart}
             <Chart
                 {session}

@@ -169,7 +169,7 @@
                 {#each clusterNodes(cluster) as node (node)}{@render nodeButton(node)}{/each}
             </div>
         {:else if liveView && show && scale > 0}
-            <svg {width} {height} aria-hidden="true">
+            <svg {width} {height} class:outdated={scene?.outdated} aria-hidden="true">
                 <g transform="scale({scale})">
                     <liveView.picture
                         state={stageState}
@@ -270,6 +270,9 @@
     .compact-view {
         position: absolute;
         inset: 0;
+    }
+    .outdated {
+        opacity: 0.3;
     }
     .stage-view {
         display: flex;

@@ -6,10 +6,11 @@
 
     interface Props {
         attempts: Attempts;
+        extendedText: string | undefined; // The text dial's value, after a model has added words to it.
         canAct: boolean;
         nameOf: (node: number) => string;
     }
-    let { attempts, canAct, nameOf }: Props = $props();
+    let { attempts, extendedText, canAct, nameOf }: Props = $props();
 
     const id = $props.id();
     const { dials, actions } = $derived(attempts.file);
@@ -24,6 +25,13 @@
     $effect(() => {
         void attemptNumber; // Show me replaces whatever was typed.
         edits = [];
+    });
+    $effect(() => {
+        const value = extendedText;
+        untrack(() => {
+            const i = dials.findIndex(({ text }) => text);
+            if (value !== undefined && i >= 0) [edits[i], attempts.refusal] = [value, ''];
+        });
     });
 
     function choose(i: number, value: string): void {

@@ -24,11 +24,15 @@ import { SandboxState_Phase as Phase, type Sandbox, type SandboxAttempt } from '
 import { LabDoSchema, type LabDo } from '../../wire/gen/session_pb';
 import { replayEndNs, type Viewer } from '../viewer.svelte';
 
-export type Scene = Pick<PictureProps<unknown>, 'attempt' | 'sandbox' | 'beads' | 'onbead'> & { parts: string[] };
+export type Scene = Pick<PictureProps<unknown>, 'attempt' | 'sandbox' | 'beads' | 'onbead'> & {
+    parts: string[];
+    outdated: boolean; // True if the learner's text was refused, so that the picture still shows an earlier one.
+};
 
 /** Presents an attempt as an incident, so that it gets the same account, replay and sequence diagram. */
-function asIncident({ number, headline, shown, fromNs, toNs, conditions }: SandboxAttempt): Incident {
-    const faults = describeConditions(conditions.filter((text) => !isSetting(text)));
+function asIncident(attempt: SandboxAttempt): Incident {
+    const { number, headline, shown, fromNs, toNs } = attempt;
+    const faults = describeFaults(attempt);
     let reached = fromNs;
     const steps = (shown?.told ?? []).map(({ parts, event, atNs, node }, i, all) => ({
         sentence: parts.map(({ text }) => text).join(''),
@@ -112,6 +116,8 @@ export class Attempts {
         const reached = this.told?.slice(0, viewer.step) ?? [];
         return {
             parts: file.show.length > 0 ? [...file.show, ...reached.flatMap(({ show }) => show)] : [],
+            outdated:
+                file.dials.some(({ text }) => text) && Boolean(shown?.failed || (this.looking.live && this.refusal)),
             beads: reached.map(({ event, atNs, node, at }, i): Bead => ({
                 n: i + 1,
                 event: Number(event),

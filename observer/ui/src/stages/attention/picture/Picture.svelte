@@ -1,6 +1,6 @@
 <script module lang="ts">
-    export { modelLiveView as liveView } from '../../shared/sketch/sketch';
     export { parts } from './choose-scene';
+    export { liveView } from './sandbox';
 </script>
 
 <script lang="ts">

@@ -1,20 +1,31 @@
 // Draws one forward pass over the learner's text: the last word's attention, each layer's weights, and the prediction.
+import type { LiveView } from '../../../walk/picture';
 import { fitText } from '../../shared/labels';
 import {
     bottom,
     center,
     formatPercent,
     inset,
+    modelLiveView,
     right,
     sliceColumns,
     sliceRows,
     titleStyle,
 } from '../../shared/sketch/sketch';
 import type { Box, Sketch } from '../../shared/sketch/sketch';
-import { argmax, currentPrediction, isHeadDisabled, predictionWeights, reportedWeights, type Net } from '../attention';
+import { argmax, currentPrediction, isHeadDisabled, predictionWeights, reportedWeights } from '../attention';
+import type { Attention, Net } from '../attention';
 
 const CANDIDATES = 4;
 const CLEAR_KEY_WEIGHT = 0.3; // The captions in the lab file use the same threshold.
+
+export const liveView: LiveView<Attention> = {
+    ...(modelLiveView as LiveView<Attention>),
+    extendedText: ({ nets }) => {
+        const [net] = Object.values(nets);
+        return net?.generated ? net.words.join(net.letters ? '' : ' ') : undefined;
+    },
+};
 
 /** Interprets a word's key, which names the previous word only if layer 1 attended to that word. */
 function describeKey(net: Net, position: number): string[] {
