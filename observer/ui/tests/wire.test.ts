@@ -50,8 +50,7 @@ function wire() {
             sockets.push(socket);
             return socket;
         },
-        token: 'secret',
-        run: () => 'calm-otter',
+        token: 'secret', run: () => 'calm-otter',
         online: (line, why) => lines.push([line, why]),
         told: (answer, id) => told.push([answer, id]),
         after: (ms, then) => waits.push([ms, then]),
@@ -64,18 +63,9 @@ function wire() {
     };
     return { w, sockets, lines, told, waits, open };
 }
-const hailed: Tell['kind'] = {
-    case: 'hailed',
-    value: { $typeName: 'orrery.Hailed', version: '1', runs: [], joined: true, looksOnly: false, simulatesOnly: false },
-};
-const done: Tell['kind'] = {
-    case: 'done',
-    value: { $typeName: 'orrery.Done', sentence: 'ok', ordinal: 0n, notice: '' },
-};
-const refused = (sentence: string): Tell['kind'] => ({
-    case: 'refused',
-    value: { $typeName: 'orrery.Refused', sentence },
-});
+const hailed: Tell['kind'] = { case: 'hailed', value: { $typeName: 'orrery.Hailed', version: '1', runs: [], joined: true, looksOnly: false, simulatesOnly: false } };
+const done: Tell['kind'] = { case: 'done', value: { $typeName: 'orrery.Done', sentence: 'ok', ordinal: 0n, notice: '' } };
+const refused = (sentence: string): Tell['kind'] => ({ case: 'refused', value: { $typeName: 'orrery.Refused', sentence } });
 const status = { case: 'status' as const, value: { $typeName: 'orrery.StatusAsk' as const } };
 
 describe('the wire', () => {
@@ -124,7 +114,7 @@ describe('the wire', () => {
             t.waits.at(-1)?.[1]();
             t.sockets.at(-1)?.drop(1006);
         }
-        expect(t.waits.map((w) => w[0])).toEqual([250, 500, 1000, 2000, 4000, 4000, 4000]);
+        expect(t.waits.map(w => w[0])).toEqual([250, 500, 1000, 2000, 4000, 4000, 4000]);
         t.waits.at(-1)?.[1]();
         t.open().tell(BigInt(t.sockets.at(-1)!.asked[0]!.id), hailed);
         expect(t.lines.at(-1)?.[0]).toBe('open');
@@ -142,14 +132,9 @@ describe('the token', () => {
         expect(splitFragment('#token=abc&lab=wal')).toEqual({ token: 'abc', rest: 'lab=wal' });
         expect(splitFragment('#/lab/wal')).toEqual({ rest: '/lab/wal' });
         const kept = new Map<string, string>();
-        const store = {
-            getItem: (k: string) => kept.get(k) ?? null,
-            setItem: (k: string, v: string) => void kept.set(k, v),
-        } as unknown as Storage;
+        const store = { getItem: (k: string) => kept.get(k) ?? null, setItem: (k: string, v: string) => void kept.set(k, v) } as unknown as Storage;
         let address = '';
-        const history = {
-            replaceState: (_s: unknown, _t: string, url: string) => void (address = url),
-        } as unknown as History;
+        const history = { replaceState: (_s: unknown, _t: string, url: string) => void (address = url) } as unknown as History;
         expect(takeToken({ hash: '#token=abc&/lab/wal', pathname: '/', search: '' }, store, history)).toBe('abc');
         expect(address).toBe('/#/lab/wal');
         expect(takeToken({ hash: '#/lab/wal', pathname: '/', search: '' }, store, history)).toBe('abc');
@@ -158,22 +143,7 @@ describe('the token', () => {
 
 describe('routes', () => {
     it('go there and back', () => {
-        for (const text of [
-            '#/',
-            '#/notebook',
-            '#/fork/calm-otter?at=2.5',
-            '#/fork/calm-otter?at=14.679230987',
-            '#/fork/calm-otter.orr?event=127&act=kill+n2',
-            '#/lab/wal',
-            '#/lab/heartbeat/sim',
-            '#/lab/wal/sim?seed=7',
-            '#/lab/wal?seed=7&instrument',
-            '#/sandbox/kv',
-            '#/sandbox/heartbeat/sim/50',
-            '#/sandbox/heartbeat/3',
-            '#/run/calm-otter',
-        ])
-            expect(routeText(parseRoute(text))).toBe(text);
+        for (const text of ['#/', '#/notebook', '#/fork/calm-otter?at=2.5', '#/fork/calm-otter?at=14.679230987', '#/fork/calm-otter.orr?event=127&act=kill+n2', '#/lab/wal', '#/lab/heartbeat/sim', '#/lab/wal/sim?seed=7', '#/lab/wal?seed=7&instrument', '#/sandbox/kv', '#/sandbox/heartbeat/sim/50', '#/sandbox/heartbeat/3', '#/run/calm-otter']) expect(routeText(parseRoute(text))).toBe(text);
         expect(parseRoute('#lab=wal')).toEqual({ page: 'lab', name: 'wal', simulated: false, nodes: 0 });
         expect(parseRoute('#/lab/../../etc')).toEqual({ page: 'catalogue' });
         expect(parseRoute('')).toEqual({ page: 'catalogue' });
@@ -183,15 +153,14 @@ describe('routes', () => {
 describe('what a run tells', () => {
     it('is read by the descriptors that come with it', () => {
         const schemas = new Schemas();
-        for (const t of tells('heartbeat.tells.gz'))
-            if (t.kind.case === 'entries') t.kind.value.schemas.forEach((s) => schemas.add(s));
+        for (const t of tells('heartbeat.tells.gz')) if (t.kind.case === 'entries') t.kind.value.schemas.forEach(s => schemas.add(s));
         expect(schemas.find('orrery.Start') ?? schemas.find('heartbeat.Settings')).toBeDefined();
         schemas.add(new Uint8Array([1, 2, 3]));
         expect(schemas.read('heartbeat.Beat', new Uint8Array([255]))).toBeUndefined();
         expect(schemas.find('no.Such')).toBeUndefined();
     });
     it('is printed as protobuf text', () => {
-        const h = happenings('heartbeat.tells.gz').find((one) => one.type === 'heartbeat.Opinion')!;
+        const h = happenings('heartbeat.tells.gz').find(one => one.type === 'heartbeat.Opinion')!;
         const text = protoText(OpinionSchema, h.message!);
         expect(text).toMatch(/^peer: \d+\n/);
         expect(text).toMatch(/detector: (PHI_ACCRUAL|ADAPTIVE)/);
@@ -226,74 +195,41 @@ describe('the clock', () => {
 
 describe('words', () => {
     it('have units', () => {
-        expect(
-            [
-                duration(12),
-                duration(1234),
-                duration(149.2e6),
-                duration(9.99e6),
-                duration(1.234e9),
-                duration(-2e6),
-                duration(Infinity),
-            ].map((s) => s.replace('\u2009', ' ')),
-        ).toEqual(['12 ns', '1.23 µs', '149 ms', '9.99 ms', '1.23 s', '−2.00 ms', 'never']);
-        expect([
-            instant(3.6461e9),
-            clock(100),
-            bytes(42).replace('\u2009', ' '),
-            many(1, 'node'),
-            many(2, 'process', 'processes'),
-            list(['n1', 'n2', 'n3']),
-        ]).toEqual(['3.646', '1:40', '42 B', '1 node', '2 processes', 'n1, n2 and n3']);
+        expect([duration(12), duration(1234), duration(149.2e6), duration(9.99e6), duration(1.234e9), duration(-2e6), duration(Infinity)]
+            .map(s => s.replace('\u2009', ' '))).toEqual(['12 ns', '1.23 µs', '149 ms', '9.99 ms', '1.23 s', '−2.00 ms', 'never']);
+        expect([instant(3.6461e9), clock(100), bytes(42).replace('\u2009', ' '), many(1, 'node'), many(2, 'process', 'processes'), list(['n1', 'n2', 'n3'])])
+            .toEqual(['3.646', '1:40', '42 B', '1 node', '2 processes', 'n1, n2 and n3']);
     });
 });
 
 describe('commands', () => {
-    const controls = [
-        { kind: 'kill' },
-        { kind: 'pause' },
-        { kind: 'power' },
-        { kind: 'link', setting: 'loss' },
-        { kind: 'setting', setting: 'phi', min: 1, max: 12 },
-        { kind: 'pace' },
-    ].map((c) => create(ControlSchema, c));
+    const controls = [{ kind: 'kill' }, { kind: 'pause' }, { kind: 'power' }, { kind: 'link', setting: 'loss' }, { kind: 'setting', setting: 'phi', min: 1, max: 12 }, { kind: 'pace' }]
+        .map(c => create(ControlSchema, c));
     it('are what one would type', () => {
         const all = commandsFor(controls, 'n3', 'running');
-        expect(all.map((c) => c.line)).toEqual(['kill n3', 'power n3 --lose all', 'pause n3', 'restart n3', 'heal']);
+        expect(all.map(c => c.line)).toEqual(['kill n3', 'power n3 --lose all', 'pause n3', 'restart n3', 'heal']);
         expect(commandFor('kill', all)?.line).toBe('kill n3');
         expect(commandFor('kill', commandsFor(controls, 'n3', 'killed'))).toBeUndefined();
         expect(commandFor('pause', commandsFor(controls, 'n3', 'paused'))?.line).toBe('resume n3');
     });
     it('turn sliders into lines', () => {
         const all = slidersFor(controls, 'n3', 0.5, { 'set n1 phi': '8', 'set n3 phi': '5' });
-        expect(all.map((s) => s.line('20'))).toEqual(['link all n3 --loss 20%', 'set all phi=20', 'pace 20']);
-        expect(all.map((s) => s.initial)).toEqual([0, 5, 0.5]);
+        expect(all.map(s => s.line('20'))).toEqual(['link all n3 --loss 20%', 'set all phi=20', 'pace 20']);
+        expect(all.map(s => s.initial)).toEqual([0, 5, 0.5]);
     });
 });
 
 describe('what is read of events in passing', () => {
     const entries = ['heartbeat.tells.gz', 'wal.tells.gz', 'ratelimit.tells.gz', 'backpropagation.tells.gz']
-        .flatMap(tells)
-        .flatMap((t) => (t.kind.case === 'entries' ? t.kind.value.entries : []));
+        .flatMap(tells).flatMap(t => (t.kind.case === 'entries' ? t.kind.value.entries : []));
     it('is what the library reads of them', () => {
         expect(entries.length).toBeGreaterThan(3000);
         for (const { event: bytes } of entries) {
             const event = fromBinary(EventSchema, bytes);
-            const carried =
-                event.body.case === 'trace' ||
-                event.body.case === 'view' ||
-                event.body.case === 'send' ||
-                event.body.case === 'receive'
-                    ? event.body.value.body
-                    : undefined;
+            const carried = event.body.case === 'trace' || event.body.case === 'view' || event.body.case === 'send' || event.body.case === 'receive' ? event.body.value.body : undefined;
             expect(readHead(bytes)).toEqual({
-                seq: Number(event.seq),
-                ns: Number(event.monoNs),
-                lamport: Number(event.lamport),
-                instance: event.instance,
-                body: event.body.case,
-                type: event.body.case === 'trace' ? event.body.value.type : 0,
-                carried,
+                seq: Number(event.seq), ns: Number(event.monoNs), lamport: Number(event.lamport), instance: event.instance,
+                body: event.body.case, type: event.body.case === 'trace' ? event.body.value.type : 0, carried,
             });
         }
     });
@@ -301,8 +237,7 @@ describe('what is read of events in passing', () => {
         let flat = 0;
         for (const h of ['heartbeat.tells.gz', 'ratelimit.tells.gz', 'backpropagation.tells.gz'].flatMap(happenings)) {
             const body = h.event.body;
-            const desc =
-                h.type === 'heartbeat.Gap' ? GapSchema : h.type === 'heartbeat.Opinion' ? OpinionSchema : undefined;
+            const desc = h.type === 'heartbeat.Gap' ? GapSchema : h.type === 'heartbeat.Opinion' ? OpinionSchema : undefined;
             if (!desc || body.case !== 'trace') continue;
             flat++;
             expect(h.message).toEqual(fromBinary<DescMessage>(desc, body.value.body));
@@ -316,7 +251,6 @@ describe('what is read of events in passing', () => {
         expect(unpack(GapSchema, strange)).toEqual(fromBinary(GapSchema, strange));
     });
     it('is nothing where the bytes are none', () => {
-        for (const bytes of [[], [8], [8, 1], [0xff], [0xb2, 2, 9, 1], [8, 1, 0xb2, 2, 2, 18, 9]])
-            expect(readHead(new Uint8Array(bytes))).toBeUndefined();
+        for (const bytes of [[], [8], [8, 1], [0xff], [0xb2, 2, 9, 1], [8, 1, 0xb2, 2, 2, 18, 9]]) expect(readHead(new Uint8Array(bytes))).toBeUndefined();
     });
 });
