@@ -2,6 +2,8 @@
  * messages, slow syncs, and recovery from disk. */
 #include "incidents/internal.h"
 
+#include "timeline/sentence.h"
+
 /* Field numbers in event.proto. */
 enum { LINK_PEER = 1, LINK_UP = 2, LINK_REASON = 3, DROP_REASON = 1, DROP_TO = 3 };
 enum { DURABLE_SYNC_NS = 3, RECOVERED_LAST = 9, RECOVERED_EMPTY = 12 };
@@ -133,13 +135,19 @@ static void describe_first_message_on_link(struct tracker *t, const struct entry
     if (!x || x->id != t->latest || !timeline_get(t->timeline, e->cause, &send))
         return;
     uint64_t took_ns = tracker_since(t, send.head.mono_ns);
-    if (e->cause < x->root.ordinal && send.head.mono_ns > link->cut.from_ns &&
-        step_add_event(x, "queued", t->now)->count == 1)
-        step_append(x->steps, "At least one message sent during the fault arrived afterward.");
     node_set sender = node_bit(e->head.peer);
+    if (e->cause < x->root.ordinal && send.head.mono_ns > link->cut.from_ns &&
+        step_add_event(x, "queued", t->now)->count == 1) {
+        struct display_style style;
+        timeline_message_style(t->timeline, &send, &style);
+        step_append(x->steps, "The %s message that %s had sent during the fault arrived afterward.",
+                    style.label, NAMES(t, sender));
+    }
     bool changes_links = x->verb == VERB(HEAL) || x->verb == VERB(LINK) || x->verb == VERB(HOLD);
     bool timed = link->degraded.fault == x->id || (changes_links && link->cut.repair != x->id);
-    if (timed && (step_find(x, "latency") || (link->degraded.active && !link->delay_ns)))
+    /* After a repair, a sandbox puts its usual delay back, so the first message is not typical. */
+    if (timed && (step_find(x, "latency") || (link->degraded.active && !link->delay_ns) ||
+                  (t->in_lab_sandbox && x->kind == KIND(REPAIR))))
         return;
     struct incident_step *s = add_generic_event(t, x, timed ? "latency" : "contact", sender);
     if (!s)

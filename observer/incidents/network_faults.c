@@ -225,12 +225,16 @@ static void apply_link_fault(struct change *c, const Orrery__LinkFault *f, const
                                               : "Link fault";
     x->loses_packets = !f->cut && f->loss > 0;
     describe_link_fault(x->steps, f, actor, path.text, c->t->in_lab_sandbox);
+    /* A repair names what it removed, because the link may have other faults. */
     outlook_set_headline(&x->outlook, "The network %s %s", path.text,
                          f->cut                  ? "was cut"
                          : f->loss > 0           ? "began to lose packets"
                          : slows                 ? "was slowed down"
                          : is_degrading_fault(f) ? "became unreliable"
-                                                 : "was repaired");
+                         : f->has_cut            ? "was reconnected"
+                         : f->has_loss           ? "stopped losing packets"
+                         : f->has_delay_ns       ? "no longer has the added delay"
+                                                 : "had a fault removed");
     if (!f->cut && !is_degrading_fault(f)) {
         x->kind = KIND(REPAIR);
         x->label = "Network repair";
