@@ -91,6 +91,10 @@ class Rules(unittest.TestCase):
             self.assertEqual(["own changes. Rejected: unfinished." in row for row in rows], [True, True, False])
             self.assertIn("Rejected: 7.", rows[2])
 
+    def test_a_fault_that_the_attempt_ends_no_longer_counts(self) -> None:
+        lab, _ = self.variant("do: restart n2", "do: [kill n2, restart n2]")
+        self.assertEqual(["own changes" in row for row in rows_of(lab, "pause n2", "burst", "burst")], [True, False])
+
     def test_a_disturbed_attempt_gets_no_caption_and_meets_no_experiment(self) -> None:
         printed = play(self.variant("explains_faults: true", "")[0], "set n2 window_ms=2500", "burst").stdout
         self.assertIn("with your own changes. Rejected: 10.", printed)

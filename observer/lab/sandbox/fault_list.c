@@ -120,9 +120,9 @@ static void list_link_faults(struct lab_engine *e, enum link_property p)
     for (uint32_t node = 1; node <= l->nodes && surrounded < l->nodes; node++)
         if (surrounds(l, node, p))
             add_link_fault(e,
-                           p == PROPERTY_CUT ? clause_of("%s is isolated", name_of(e, node).text)
-                                             : clause_of("the links of %s are %s",
-                                                         name_of(e, node).text, states[p]),
+                           p == PROPERTY_CUT
+                               ? clause_of("%s is isolated", name_of(e, node).text)
+                               : clause_of("%s's links are %s", name_of(e, node).text, states[p]),
                            link_fault_of(node, 0, p, 0));
     if (single > LINKS_NAMED_MAX)
         add_link_fault(e,

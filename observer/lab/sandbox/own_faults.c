@@ -124,6 +124,20 @@ void own_faults_record(struct own_faults *f, const Orrery__Lab *lab, const Orrer
         record_setting(f, lab, c->set->settings[i]);
 }
 
+bool own_faults_record_superseded(struct own_faults *f, const Orrery__Command *c)
+{
+    size_t n;
+    const uint32_t *nodes = command_nodes(c, &n);
+    unsigned ended = node_change(c).cleared & (OWN_DOWN | OWN_PAUSED);
+    bool any = false;
+    for (uint32_t node = 1; node <= f->links.nodes; node++)
+        if (f->nodes[node] & ended && includes(nodes, n, node)) {
+            apply(&f->nodes[node], (struct change){.cleared = ended});
+            any = true;
+        }
+    return any;
+}
+
 bool own_faults_record_halt(struct own_faults *f, uint32_t node, bool pauses)
 {
     if (node > LAB_NODES_MAX || !(f->nodes[node] & OWN_BREAKPOINT))

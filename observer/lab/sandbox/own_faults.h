@@ -30,6 +30,9 @@ struct own_faults {
 
 void own_faults_init(struct own_faults *f, const Orrery__Lab *lab);
 void own_faults_record(struct own_faults *f, const Orrery__Lab *lab, const Orrery__Command *c);
+/* Forgets the faults that the sandbox's own command has ended, as a kill ends a pause. Returns
+ * whether there were any. */
+bool own_faults_record_superseded(struct own_faults *f, const Orrery__Command *c);
 /* If the breakpoint is the learner's, records that it has paused or killed its node. */
 bool own_faults_record_halt(struct own_faults *f, uint32_t node, bool pauses);
 void own_faults_record_usual_disk(struct own_faults *f, const Orrery__DiskFault *disk);

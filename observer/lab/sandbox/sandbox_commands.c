@@ -207,16 +207,20 @@ static void note_refusal(struct lab_engine *e, const struct entry *entry)
     buf_free(&why);
 }
 
+static void report_faults(struct lab_engine *e, uint64_t ns)
+{
+    sandbox_publish_faults(e);
+    sandbox_note_conditions(e, ns);
+    e->sandbox->changed = e->dirty = true;
+}
+
 static void note_halt(struct lab_engine *e, const struct entry *entry)
 {
     Orrery__Halt *halt =
         orrery__halt__unpack(NULL, entry->head.payload.len, entry->head.payload.base);
     if (halt && own_faults_record_halt(&e->sandbox->faults, entry->node,
-                                       strcmp(halt->action, "pause") == 0)) {
-        sandbox_publish_faults(e);
-        sandbox_note_conditions(e, entry->head.mono_ns);
-        e->sandbox->changed = e->dirty = true;
-    }
+                                       strcmp(halt->action, "pause") == 0))
+        report_faults(e, entry->head.mono_ns);
     orrery__halt__free_unpacked(halt, NULL);
 }
 
@@ -237,6 +241,8 @@ void sandbox_entry(struct lab_engine *e, const struct entry *entry)
         if (s->issued[position % ISSUED_MAX] != position && !o->automatic &&
             o->command->verb_case != VERB(PACE))
             note_own_command(e, o->command, entry->head.mono_ns);
+        else if (own_faults_record_superseded(&s->faults, o->command))
+            report_faults(e, entry->head.mono_ns);
     }
     orrery__operator__free_unpacked(o, NULL);
 }
