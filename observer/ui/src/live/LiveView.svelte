@@ -223,7 +223,7 @@
 {/snippet}
 
 {#snippet heldNotice()}
-    <b class="brass">The picture shows the end of attempt {attempts?.shown?.number}.</b>
+    <b class="brass">The picture shows the end of the attempt.</b>
 {/snippet}
 
 {#snippet recap()}

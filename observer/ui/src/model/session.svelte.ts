@@ -537,7 +537,8 @@ export class Session {
         try {
             const { sentence, notice } = await this.give(line, quiet);
             const titled = title && /^do \S+ (?!ask )/.test(line) ? `You chose “${title}”` : '';
-            if (!quiet) this.say(withRoles(this.sandbox && this.lab, titled || notice || sentence));
+            if (quiet) this.said = undefined; // An earlier notification may describe what this command has undone.
+            else this.say(withRoles(this.sandbox && this.lab, titled || notice || sentence));
         } catch (error) {
             this.say(withRoles(this.sandbox && this.lab, error instanceof Error ? error.message : String(error)), true);
         }

@@ -146,8 +146,8 @@
     }
     .node-cover .step-number {
         position: absolute;
-        top: -6px;
-        left: -2px;
+        top: -10px;
+        left: -8px;
     }
     @media (max-width: 899px) {
         .node-cover,

@@ -1,5 +1,6 @@
 <!-- A sequence diagram. It is styled with attributes instead of classes, so that save.ts can copy it into a file. -->
 <script lang="ts">
+    import { shorten } from '../../stages/shared/labels';
     import type { Frame } from './frame';
     import { fontSize, type Label } from './labels';
     import type { Drawing } from './layout';
@@ -16,8 +17,6 @@
 
     const toSvgPaint = (token: string | undefined): string =>
         !token ? 'none' : token === 'hatch' ? 'url(#down)' : `var(--${token})`;
-    const shorten = (text: string, most: number): string =>
-        text.length > most ? `${text.slice(0, Math.max(0, most - 1))}…` : text;
 </script>
 
 <svg
@@ -55,11 +54,17 @@
                 >{lane.role.length * 5.5 < frame.pitch ? lane.role : ''}</text
             >
         {:else}
+            {@const beside = lane.name.length + lane.role.length <= 15}
             <text x="24" y={at + 5} {fill} font-size="16" font-weight="500" text-anchor="start"
-                >{shorten(lane.name, 12)}<tspan dx="8" fill="var(--ink-3)" font-size="13" font-weight="400"
-                    >{shorten(lane.role, 15 - lane.name.length)}</tspan
-                ></text
+                >{shorten(lane.name, 14)}{#if beside}<tspan dx="8" fill="var(--ink-3)" font-size="13" font-weight="400"
+                        >{lane.role}</tspan
+                    >{/if}</text
             >
+            {#if !beside && frame.pitch >= 30}
+                <text x="24" y={at + 18} fill="var(--ink-3)" font-size="12" text-anchor="start"
+                    >{shorten(lane.role, 18)}</text
+                >
+            {/if}
         {/if}
     {/each}
     {#each drawing.labels as label (label.key)}

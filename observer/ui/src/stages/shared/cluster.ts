@@ -24,7 +24,7 @@ export interface ClusterState {
 
 export interface LinkState {
     cut: boolean; // True if at least one direction is cut.
-    delayNs: number; // This link's extra delay, beyond any delay that was set for all links.
+    delayNs: number; // This link's whole delay, or 0 if it is no longer than the delay of all links.
     loss: number; // The probability of dropping a message.
 }
 
@@ -89,9 +89,10 @@ export const travelTime = (cluster: ClusterState, from: number, to: number): num
 export function linkState(cluster: ClusterState, a: number, b: number): LinkState {
     const worstOfBothDirections = (fault: LinkRule['fault']): number =>
         Math.max(linkFault(cluster, fault, a, b), linkFault(cluster, fault, b, a));
+    const delayNs = worstOfBothDirections('delayNs');
     return {
         cut: isCut(cluster.cuts, a, b),
-        delayNs: Math.max(0, worstOfBothDirections('delayNs') - linkFault(cluster, 'delayNs', 0, 0)),
+        delayNs: delayNs > linkFault(cluster, 'delayNs', 0, 0) ? delayNs : 0,
         loss: worstOfBothDirections('loss'),
     };
 }
@@ -109,8 +110,13 @@ export const isIsolated = (cluster: ClusterState, node: number): boolean =>
  * empty label. */
 export function partitionStatusLabel(cluster: ClusterState, node: number, nameOf: (node: number) => string): string {
     const peers = disconnectedPeers(cluster, node);
-    // A peer with more cut links carries the label for the link between them.
-    const ownCuts = peers.filter((peer) => disconnectedPeers(cluster, peer).length <= peers.length);
+    // A peer with more cut links carries the label for the link between them. Of two equal sides, only the one without
+    // the first node is labeled, so that the labels show who is on which side.
+    const ownCuts = peers.filter((peer) => {
+        const theirs = disconnectedPeers(cluster, peer);
+        if (theirs.length !== peers.length) return theirs.length < peers.length;
+        return peers.length === 1 || Math.min(...peers) <= Math.min(...theirs);
+    });
     if (ownCuts.length === 0) return '';
     if (isIsolated(cluster, node)) return peers.length > 1 ? 'isolated' : 'cut off';
     return ownCuts.length > 1 ? 'partitioned' : `cut off from ${ownCuts.map(nameOf).join()}`;
