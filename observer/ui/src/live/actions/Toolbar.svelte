@@ -94,12 +94,13 @@
     }
     @media (max-width: 899px) {
         .picture-toolbar {
-            gap: 6px;
+            gap: 4px;
             padding: 2px 12px;
         }
         .picture-toolbar :global(.b) {
             height: var(--touch);
-            padding: 0 10px;
+            padding: 0 7px;
+            font-size: 13px;
         }
         .optional,
         .splitting {

@@ -51,6 +51,7 @@
     }
     @media (max-width: 899px) {
         section {
+            max-height: none;
             padding-inline: 16px;
         }
         button {
