@@ -91,6 +91,12 @@ describe('the results of a sandbox', () => {
         const state = withFaults(stateWith([1, 2, 3, 4, 5], 1), faults);
         expect(verdictsOf(state)).toEqual([undefined, undefined, 'worse', undefined, undefined]);
     });
+    it('name each faulty part once', () => {
+        const faults = ["A's links are slow", 'B is down', "A's links are lossy"].map((text) => ({ text }));
+        expect(describeFaults(create(SandboxAttemptSchema, { fromNs: 1, faults }))).toBe(
+            "Throughout this attempt, A's links were slow and lossy and B was down.",
+        );
+    });
     it('say when each fault was in effect', () => {
         const faults = [down('A'), down('B', 0, 10.5e9), down('C', 11.2e9, 12.9e9), down('D', 13e9)];
         expect(describeFaults(create(SandboxAttemptSchema, { fromNs: 10e9, faults }))).toBe(

@@ -32,8 +32,27 @@ export const isSameAttempt = (a: Row, b: Pick<Row, 'number' | 'fromNs'> | undefi
 const pastTense: Record<string, string> = { is: 'was', are: 'were', has: 'had' };
 
 /** An attempt outlives the faults that it names, so "the limiter is paused" becomes "the limiter was paused". */
-const inPastTense = ({ text }: FaultSpan): string =>
+const inPastTense = (text: string): string =>
     text.replace(/ (is|are|has) /, (_, verb: string) => ` ${pastTense[verb] ?? verb} `);
+
+const list = (items: Iterable<string>): string => new Intl.ListFormat('en').format(items);
+
+/** Lists the faults in one clause for each subject and timing, as in "A's links were slow and lossy throughout". */
+function listFaults(faults: readonly FaultSpan[], timing: (fault: FaultSpan) => string): string {
+    const clauses = new Map<string, { subject: string; states: Set<string>; when: string }>();
+    for (const fault of faults) {
+        const [, subject = '', state = fault.text] = /^(.* (?:is|are|has) )(.*)$/.exec(fault.text) ?? [];
+        const when = timing(fault);
+        const clause = clauses.get(subject + when) ?? { subject, states: new Set(), when };
+        clause.states.add(state);
+        clauses.set(subject + when, clause);
+    }
+    return list(
+        [...clauses.values()].map(({ subject, states, when }) =>
+            `${inPastTense(subject)}${list(states)} ${when}`.trim(),
+        ),
+    );
+}
 
 const beganDuring = (attempt: SandboxAttempt, fault: FaultSpan): boolean => fault.fromNs > attempt.fromNs;
 const lastedThroughout = (attempt: SandboxAttempt, fault: FaultSpan): boolean =>
@@ -48,19 +67,19 @@ export function describeFaults(attempt: SandboxAttempt): string {
         if (!fault.toNs) return 'throughout';
         return fault.toNs > attempt.fromNs ? `until ${offset(fault.toNs)}` : 'until just before the start';
     };
-    const clauses = attempt.faults.map((fault) => `${inPastTense(fault)} ${timing(fault)}`);
-    return clauses.length > 0 ? `In this attempt, ${new Intl.ListFormat('en').format(clauses)}.` : '';
+    if (attempt.faults.length === 0) return '';
+    return attempt.faults.every((fault) => lastedThroughout(attempt, fault))
+        ? `Throughout this attempt, ${listFaults(attempt.faults, () => '')}.`
+        : `In this attempt, ${listFaults(attempt.faults, timing)}.`;
 }
 
 function rowOf(attempt: SandboxAttempt): Row {
     const { number, action, fromNs, label, failed, disturbed, cells, faults, settings } = attempt;
-    const clauses = faults.map(
-        (fault) => `${inPastTense(fault)}${lastedThroughout(attempt, fault) ? '' : ' part of the time'}`,
-    );
+    const timing = (fault: FaultSpan): string => (lastedThroughout(attempt, fault) ? '' : 'part of the time');
     return {
         ...{ number, action, fromNs, label, failed, disturbed, cells },
         settings: settings.join(', '),
-        faults: new Intl.ListFormat('en').format(new Set(clauses)) || (disturbed ? 'with your changes' : ''),
+        faults: listFaults(faults, timing) || (disturbed ? 'with your changes' : ''),
         repeatable: !disturbed || (faults.length > 0 && faults.every((fault) => lastedThroughout(attempt, fault))),
     };
 }

@@ -29,7 +29,8 @@
         <tbody>
             {#each rows as row, i (i)}
                 {@const attempt = attempts.state?.attempts.find((other) => isSameAttempt(row, other))}
-                <tr class:selected={isSameAttempt(row, attempts.shown)}>
+                {@const follows = all[all.indexOf(row) - 1] === rows[i - 1]}
+                <tr class:selected={isSameAttempt(row, attempts.shown)} class:gap={i > 0 && !follows}>
                     <th scope="row" title={row.label}>
                         {#if attempts.accountOf(attempt) && !attempts.busy}
                             <button type="button" onclick={() => attempts.open(attempt)}
@@ -38,7 +39,7 @@
                         {:else}<span class="label">{unbroken(row.label)}</span>{/if}
                     </th>
                     {#each row.cells as { text, value, comparable }, k (k)}
-                        {@const change = columns[k] && changeOf(rows, i, k, columns[k])}
+                        {@const change = follows && columns[k] ? changeOf(rows, i, k, columns[k]) : undefined}
                         {@const numeric = comparable && /\d/.test(text)}
                         <td
                             class={change?.verdict}
@@ -116,6 +117,9 @@
     }
     tbody tr:not(.note) {
         border-top: 1px solid var(--line);
+    }
+    tbody tr.gap {
+        border-top: 3px double var(--edge); /* Some rows are hidden here. */
     }
     tbody th {
         padding-right: 4px;
