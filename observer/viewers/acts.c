@@ -169,6 +169,7 @@ void acts_check_timeouts(struct viewers *all)
     for (size_t i = all->n_waiting; i > 0; i--) {
         const struct act_waiting *w = &all->waiting[i - 1];
         if (now - w->since_ns > (w->asks ? answer_patience_ns : patience_ns))
-            complete_command(all, i - 1, w->asks ? "no reply yet" : NULL, w->ordinal, no_reply);
+            complete_command(all, i - 1, w->asks ? "no reply yet after 3 s" : NULL, w->ordinal,
+                             no_reply);
     }
 }
