@@ -121,7 +121,7 @@
     );
 
     // While an account does not fit, a sandbox first folds its introduction, and then hides its oldest results.
-    const rowsByCrowding = $derived(attempts?.shown ? [5, 5, 4, 3, 2] : [5, 5, 3, 1, 0]);
+    const rowsByCrowding = $derived(attempts?.shown ? [5, 5, 4, 3, 2, 1] : [5, 5, 3, 2, 1, 0]);
     let reading = $state<HTMLElement>();
     let crowding = $state(0);
     let viewHeight = $state(0);

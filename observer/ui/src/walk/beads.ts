@@ -30,7 +30,8 @@ export function nearbySpots(frame: Frame, first: Spot, steps: readonly (readonly
     return [at, ...steps.map(([x, y]) => ({ x: at.x + x * size, y: at.y + y * size }))];
 }
 
-/** Puts each marker at its first free candidate position, or at its first candidate if none is free. */
+/** Puts each marker at its first free candidate position, or at its first candidate if none is free. Markers that
+ * wanted the same position end up in reading order. */
 export function placeCaptionMarkers(
     frame: Frame,
     beads: readonly Bead[],
@@ -38,12 +39,20 @@ export function placeCaptionMarkers(
     isFree: (p: Spot) => boolean = () => true,
 ): Anchored[] {
     const placed: Anchored[] = [];
+    const rivals = new Map<string, Anchored[]>();
     for (const bead of beads) {
         const spots = candidateSpots(bead).map((p) => clampToFrame(frame, p));
         const at =
             spots.find((p) => isFree(p) && placed.every((o) => Math.hypot(o.x - p.x, o.y - p.y) >= beadSize(frame))) ??
             spots[0];
-        if (at) placed.push({ ...at, bead });
+        if (!at) continue;
+        const [marker, wanted] = [{ ...at, bead }, JSON.stringify(spots[0])];
+        placed.push(marker);
+        rivals.set(wanted, [...(rivals.get(wanted) ?? []), marker]);
+    }
+    for (const markers of rivals.values()) {
+        const spots = markers.map(({ x, y }) => ({ x, y })).sort((a, b) => a.y - b.y || a.x - b.x);
+        markers.forEach((marker, i) => Object.assign(marker, spots[i]));
     }
     return placed;
 }

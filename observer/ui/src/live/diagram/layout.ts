@@ -57,7 +57,7 @@ function drawAxisBreak({ frame, paths, labels }: Sheet, fold: Scale['folds'][num
         : [timeAxisY(frame), frame.first - 27];
     const text = `${duration(fold.ns)} compressed`;
     labels.add(
-        { key: `fold ${index}`, text, color: 'ink-3', form: 'small' },
+        { key: `fold ${index}`, text, color: 'ink-3', form: 'small', backdrop: 'bg-1' },
         rows.map((row) => frame.point(fold.px, row)),
     );
 }
