@@ -22,7 +22,7 @@ it('keeps its cluster, faults and results until Reset, which keeps only the resu
     await page.getByText('Experiment 2 of 3').waitFor();
     await page.getByRole('slider', { name: 'Capacity' }).fill('12');
     await press(page, 'Send a burst');
-    await page.getByRole('row', { name: /Token bucket, 12 3 better 16 worse/ }).waitFor();
+    await page.getByRole('row', { name: /Token bucket, capacity 12 3 better 16 worse/ }).waitFor();
     await page.locator('svg').getByText('17 accepted').waitFor();
     const [run, results] = [await runOf(page), await rows(page)];
     expect(results).toHaveLength(2);

@@ -96,6 +96,8 @@
     );
     const waitY = (i: number): number => rowY(1.3 + (7.4 * i) / Math.max(12, delayed.length));
     const saved = $derived(passed.filter((ns) => ns - firstAt < togetherNs).length);
+    // Requests that were held up arrive together, and then the capacity limits them instead of the refill rate.
+    const arrivesSteadily = $derived(requests.every((v, i) => v.at - (requests[i - 1] ?? v).at < 3 * planned.gapNs));
     const busiestLabelX = $derived(Math.max(0, Math.min(x(busiest.from) - r * 1.6, width - font * 22.5)));
     const burstY = $derived(rowY(Math.max(3.5, saved - 1.2)));
     const tickNs = $derived(length > 2.5e9 ? Math.ceil(length / 6e9) * 1e9 : length > 1.3e9 ? 5e8 : 2e8);
@@ -228,7 +230,7 @@
             {/if}
             {@const right = x(requests.at(-1)?.at ?? firstAt) + r}
             {@const labelEnd = Math.min(right, x(firstAt + period) - r * 2)}
-            {#if empty && labelEnd - font * 15 > x(firstAt) + r}
+            {#if empty && arrivesSteadily && labelEnd - font * 15 > x(firstAt) + r}
                 <path class="message" d="M{x(empty) - r} {rowY(1) + r * 0.6}v{-r * 0.7}H{right}v{r * 0.7}" />
                 <text class="note" x={labelEnd} y={rowY(1) - font * 0.6} text-anchor="end"
                     >afterward: limited by the refill rate</text
@@ -238,9 +240,12 @@
         {#if slowest}
             <text
                 class="note halo"
-                x={Math.max(x(slowest.out), page.x + font * 12)}
+                x={Math.max(x(slowest.out), page.x + font * 14)}
                 y={waitY(delayed.length - 1) - font * 0.45}
-                text-anchor="end">longest wait: {Number(((slowest.out - slowest.at) / 1e9).toFixed(1))} s</text
+                text-anchor="end"
+                >longest wait{delayed.some((v) => !v.out) ? ' so far' : ''}: {Number(
+                    ((slowest.out - slowest.at) / 1e9).toFixed(1),
+                )} s</text
             >
         {/if}
         {#each columns as { ns, row }, i (i)}<circle class="request" cx={x(ns)} cy={rowY(row)} {r} />{/each}
