@@ -85,6 +85,7 @@ describe('the results of a sandbox', () => {
         expect(verdictsOf(state)).toEqual([undefined, undefined, undefined, undefined, 'worse']);
         expect(verdictsOf(state, { ...lower, better: 'higher' })[4]).toBe('better');
         expect(verdictsOf(state, { ...lower, noise: 600 })[4]).toBeUndefined();
+        expect([500, 600].map((noiseMs) => verdictsOf(state, { ...lower, noiseMs })[4])).toEqual(['worse', undefined]);
     });
     it('are compared under a fault only if it lasted throughout both attempts', () => {
         const faults = [down('A'), down('B'), down('B'), down('B', 5), down('B', 5)];

@@ -118,7 +118,7 @@ export function changeOf(
     if (own.label === above.label && own.settings === above.settings) return undefined;
     const [cell, before] = [own.cells[column], above.cells[column]];
     if (!better || !cell?.comparable || !before?.comparable) return undefined;
-    const tolerance = Math.max(relativeNoise * Math.abs(before.value), noise, noiseMs * 1e6);
+    const tolerance = Math.max(relativeNoise * Math.abs(before.value), noise, noiseMs);
     if (cell.text === before.text || Math.abs(cell.value - before.value) <= tolerance) return undefined;
     const rose = cell.value > before.value;
     return { rose, verdict: rose === (better === 'higher') ? 'better' : 'worse' };
