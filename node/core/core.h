@@ -374,8 +374,9 @@ ProtobufCMessage *out_unpack(struct out *o, const ProtobufCMessageDescriptor *d,
  * a fix that changes events must check `core_config.edition`.
  * Edition 1: one node of a new Raft cluster starts an election at once.
  * Edition 2: bug fixes in gossip, kafka, producer, teller, eventual, and quorum.
- * Edition 3: lost TCP retransmissions, snapshots that free logs, and fixes in twopc and kafka. */
-enum { EDITION = 3 };
+ * Edition 3: lost TCP retransmissions, snapshots that free logs, and fixes in twopc and kafka.
+ * Edition 4: a Kafka broker accepts late replies from the metadata log. */
+enum { EDITION = 4 };
 
 /* What a protocol reads and never writes: a text, a table. */
 struct core_file {

@@ -5,6 +5,7 @@
 #include "base/random.h"
 #include "incidents/narrator.h"
 #include "lab.h"
+#include "subjects/kafka/incidents.h"
 
 enum { SEEDS = 6, ACTIONS_MAX = 3 };
 
@@ -70,6 +71,33 @@ static void the_accounts_hold_for_any_controller(void **state)
             check_story(&stories[i], seed);
 }
 
+/* Every commit needs the slow broker, so each reply comes after its request has timed out. */
+static void a_failover_finishes_although_commits_are_slow(void **state)
+{
+    (void)state;
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        struct scene s;
+        print_message("slow commits, seed %" PRIu64 "\n", seed);
+        begin(&s, (struct cluster_instance){.protocol = "kafka"}, 5,
+              (struct session_options){.seed = seed, .watchable = true});
+        run(&s, 6000);
+        /* The controller must stay in office, because slow votes would stall an election. A sudden
+         * delay would start one. */
+        assert_true(act(&s, "do n1-n4 transfer n5 --instance 2"));
+        for (int delay_ms = 100; delay_ms <= 500; delay_ms += 100) {
+            run(&s, 1000);
+            assert_true(act(&s, PHRASE("link n3 all --delay %dms", delay_ms)));
+        }
+        run(&s, 1000);
+        assert_true(act(&s, "kill n1,n2"));
+        run(&s, 20000);
+        const struct kafka_story *k = s.tracker->state;
+        assert_true(set_has(k->fenced, 1) && set_has(k->fenced, 2));
+        end_run(&s);
+        view_free(&s.view);
+    }
+}
+
 static void no_wait_is_reported_after_everything_is_repaired(void **state)
 {
     static const char *const verbs[] = {"kill",    "restart", "pause", "resume",
@@ -105,6 +133,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_accounts_hold_for_any_controller),
+        cmocka_unit_test(a_failover_finishes_although_commits_are_slow),
         cmocka_unit_test(no_wait_is_reported_after_everything_is_repaired)};
     struct lab lab = {0};
     lab_home(&lab);

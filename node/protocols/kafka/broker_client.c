@@ -52,8 +52,7 @@ void broker_client_handle_response(struct broker *broker, const struct input *in
     while (*at && (*at)->id != in->answer.id)
         at = &(*at)->next;
     if (!*at) {
-        if (in->answer.id == broker->metadata_log.request_id)
-            metadata_log_handle_raft_reply(broker, in->answer.body, out);
+        metadata_log_handle_raft_reply(broker, in, out);
         return;
     }
     struct inflight_request inflight = **at;

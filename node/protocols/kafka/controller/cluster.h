@@ -30,6 +30,8 @@ struct proposal {
 struct metadata_log {
     struct proposal *proposals; /* Pending proposals, oldest first. */
     uint64_t request_id;        /* The ID of the Raft request in flight, or 0 if there is none. */
+    /* The ID of the first request for `request_record` since the last successful reply, or 0. */
+    uint64_t first_request_id;
     /* Selects the Raft node that gets the requests. 0 is this broker's own node, 1 is the next
      * member's, and so on. */
     uint32_t raft_target;
@@ -57,7 +59,7 @@ void metadata_log_handle_committed(struct broker *broker, const Kafka__Placed *c
                                    struct out *out);
 void metadata_log_handle_forwarded(struct broker *broker, node_id from,
                                    const Kafka__Wanted *forwarded, struct out *out);
-void metadata_log_handle_raft_reply(struct broker *broker, struct bytes reply, struct out *out);
+void metadata_log_handle_raft_reply(struct broker *broker, const struct input *in, struct out *out);
 void metadata_log_recover(struct broker *broker, const struct input *in, struct out *out);
 void metadata_log_advance(struct broker *broker, struct out *out);
 nsec metadata_log_deadline(const struct broker *broker);

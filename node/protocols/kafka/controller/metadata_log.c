@@ -239,19 +239,22 @@ static struct bytes record_key(uint64_t number, struct out *out)
     return bytes_of(text, (size_t)len);
 }
 
+static node_id raft_target_node(const struct broker *broker)
+{
+    uint32_t self = 0;
+    while (broker->members[self] != broker->self)
+        self++;
+    return broker->members[(self + broker->metadata_log.raft_target) % broker->n_members];
+}
+
 /* Sends a command to a Raft node, normally the local one. After each timeout, commands go to the
  * next broker's Raft node, because a node that joined the cluster later is not a voter and may not
  * know the Raft leader. */
 static uint64_t send_raft_command(struct broker *broker, const struct bytes *words, size_t count,
                                   struct out *out)
 {
-    uint32_t self = 0;
-    while (broker->members[self] != broker->self)
-        self++;
     broker->metadata_log.request_deadline = broker->now + TIMEOUT_MS * NSEC_PER_MS;
-    return broker_client_send_raft(
-        broker, broker->members[(self + broker->metadata_log.raft_target) % broker->n_members],
-        words, count, out);
+    return broker_client_send_raft(broker, raft_target_node(broker), words, count, out);
 }
 
 static void send_read(struct broker *broker, struct out *out)
@@ -364,14 +367,29 @@ static void handle_append_reply(struct broker *broker, struct bytes existing, st
         replace_records_with_snapshot_pointers(broker, previous_snapshot, log->request_record, out);
 }
 
-void metadata_log_handle_raft_reply(struct broker *broker, struct bytes reply, struct out *out)
+/* A successful reply counts even after its request has timed out. Otherwise, the broker would retry
+ * forever whenever a commit takes longer than the timeout. */
+void metadata_log_handle_raft_reply(struct broker *broker, const struct input *in, struct out *out)
 {
     struct metadata_log *log = &broker->metadata_log;
-    struct bytes existing, remaining = reply;
+    struct bytes existing, reply = in->answer.body, remaining = reply;
+    bool read = reply.len > 0 && reply.base[0] == '*';
+    bool appended = !read && parse_bulk_string(&remaining, &existing);
+    if (in->answer.id != log->request_id) {
+        if (broker->edition < 4 || !(read || appended) || !log->first_request_id ||
+            in->answer.id < log->first_request_id)
+            return;
+        /* Return to the node that replied, because the one that is being tried may be down. */
+        for (uint32_t i = 0; i < broker->n_members && raft_target_node(broker) != in->answer.from;
+             i++)
+            log->raft_target++;
+    }
     log->request_id = 0;
-    if (reply.len > 0 && reply.base[0] == '*')
+    if (read || appended)
+        log->first_request_id = 0;
+    if (read)
         handle_read_reply(broker, reply, out);
-    else if (parse_bulk_string(&remaining, &existing))
+    else if (appended)
         handle_append_reply(broker, existing, out);
     else
         log->retry_at = broker->now + RETRY_BACKOFF_MS * NSEC_PER_MS;
@@ -433,6 +451,8 @@ void metadata_log_advance(struct broker *broker, struct out *out)
     if (log->request_id || broker->now < log->retry_at ||
         !(needs_catch_up(broker) || log->proposals))
         return;
+    if (!log->first_request_id || log->request_record != next_record_number(broker))
+        log->first_request_id = broker->last_request_id + 1;
     log->request_record = next_record_number(broker);
     if (has_raft(broker)) {
         if (needs_catch_up(broker))
