@@ -319,6 +319,13 @@ sandbox:
     - name: write
       label: Write, then read
       setup: {wait_ms: 400} # The previous write reaches every replica.
+      # Only a write that reads the key first replaces the values from before the writer's restart.
+      restore:
+        if: "{siblings} > 0"
+        do: [set n4 read_first=true, do n4 ask SET x edit$attempt, set n4 read_first=false]
+        until: [{event: reply node=n4}]
+        waits_for: the writer to replace the siblings
+        within_ms: 2300
       steps:
         - do: do n4 ask SET x edit$attempt
           until: [{event: quorum.Asked node=n4, as: began, catch: "put = call"}, {event: reply node=n4, as: wrote}]
@@ -334,20 +341,27 @@ sandbox:
         - until:
             - {event: receive Done node=n4 call=$put, after: began, catch: "first_ack = from"}
             - {event: receive Done node=n4 call=$put, after: began, count_from: w, catch: "acker = from"}
+            - {event: durable node=$acker, after: began, as: synced}
           within_ms: 100
           optional: true
         - until:
             - {event: receive Found node=n5 call=$get, after: asked, catch: "first_reply = from"}
-            - {event: receive Found node=n5 call=$get, after: asked, count_from: r, catch: "replier = from"}
+            - {event: receive Found node=n5 call=$get, after: asked, count_from: r, catch: "replier = from", as: heard}
+            - {event: history.Complete node=n5, after: read, as: returned}
           within_ms: 100
           optional: true
       hold: read
       readings:
+        - {as: sent, measure: "count event='quorum.Asked node=n4'"}
         - {as: writes, measure: "count event='reply node=n4'"}
         - {as: reads, measure: "count event='reply node=n5'"}
         - {as: acked, measure: "count event='quorum.Confirmed node=n4 call=$put'", to: wrote}
         - {as: answered, measure: "count event='quorum.Answered node=n5 call=$get'", to: read}
-        - {as: fresh, measure: "count event='quorum.Answered node=n5 call=$get versions.value=edit$attempt'"}
+        - {as: found, measure: "count event='quorum.Answered node=n5 call=$get versions.value=edit$attempt'"}
+        - {as: siblings, measure: "count event='quorum.Answered node=n5 call=$get versions.value=edit$attempt versions.value!=edit$attempt'"}
+        - {as: foreign, measure: "count event='quorum.Answered node=n5 call=$get versions.node!=4'"}
+        - {as: repaired, measure: "count event='quorum.Answered node=n5 call=$get repaired'"}
+        - {as: fresh, measure: "count event='history.Complete node=n5 ops.value=edit$attempt'", from: read, to: returned}
         - {as: stored, measure: "count event='quorum.Stored coordinator=4 call=$put'", to: wrote}
         - {as: replies, measure: "count event='receive Found node=n5 call=$get'", to: read}
         - {as: acks, measure: "count event='receive Done node=n4 call=$put'", to: wrote}
@@ -356,6 +370,7 @@ sandbox:
         - {as: reply_b, measure: "count event='receive Found node=n5 call=$get from=2'", to: read}
         - {as: reply_c, measure: "count event='receive Found node=n5 call=$get from=3'", to: read}
       found:
+        - {if: "{sent} = 0", say: The write was not sent}
         - {if: "{writes} = 0", say: The write did not finish}
         - {if: "{reads} = 0", say: The read did not finish}
         - {if: "{acked} = 0 and {answered} = 0", say: Neither request reached its quorum}
@@ -363,32 +378,40 @@ sandbox:
         - {if: "{acked} = 0", say: The write did not reach its quorum}
         - {if: "{answered} = 0", say: The read did not reach its quorum}
         - {if: "{fresh} = 1", say: The read returned the new version}
+        - {if: "{found} = 1", say: "The read found the new value, but returned an older one"}
         - {if: "{writes} > 1", say: The read returned a different write}
         - The read missed an acknowledged write
       tell:
-        - {at: writer, if: "{writes} = 0", say: "The writer was stopped, or was still busy with an earlier request."}
-        - {at: reader, if: "{reads} = 0", say: "The reader was stopped, or was still busy with an earlier request."}
+        - {at: writer, if: "{sent} = 0", say: "The writer was not running, so it sent nothing to the replicas."}
+        - {of: sent, at: writer, if: "{sent} > 0 and {writes} = 0", say: "The writer sent the write, but was stopped before it could report the outcome."}
         - {of: wrote, at: writer, if: "{acked} = 1 and {ack_a} > 0 and {acker} <= {w}", say: "The writer waited {wrote - began} for {w|acknowledgment|acknowledgments}. {acker} completed the quorum."}
-        - {at: writer, if: "{acked} = 1 and {ack_a} = 0", say: "Replica A did not answer in time, so the writer waited {wrote - began} for {acker}."}
-        - {at: writer, if: "{acked} = 1 and {ack_a} > 0 and {ack_b} = 0 and {acker} = 3", say: "Replica B did not answer in time, so the writer waited {wrote - began} for replica C."}
+        - {at: writer, if: "{acked} = 1 and {ack_a} = 0", say: "Replica A had not answered, so the writer waited {wrote - began} for {acker}."}
+        - {at: writer, if: "{acked} = 1 and {ack_a} > 0 and {ack_b} = 0 and {acker} = 3", say: "Replica B had not answered, so the writer waited {wrote - began} for replica C."}
+        - {at: writer, if: "{acked} = 1 and {synced.sync_ns} > 200 ms", say: "A replica acknowledges a write only once it is on disk, and {acker} took {synced.sync_ns} to flush its disk."}
         - {at: writer, if: "{acked} = 0 and {stored} = 0", say: "The write failed after {wrote - began}, because no replica had stored it."}
         - {at: writer, if: "{acked} = 0 and {stored} > 0 and {acks} = 0", say: "The writer gave up after {wrote - began} with no acknowledgment. Nothing rolls the write back, so it stays on {stored|replica|replicas}."}
         - {at: writer, if: "{acked} = 0 and {acks} = 1", say: "The writer needed {w|acknowledgment|acknowledgments}, but only {first_ack} answered. It gave up after {wrote - began}, and nothing rolls the write back."}
         - {at: writer, if: "{acked} = 0 and {acks} > 1", say: "The writer needed {w|acknowledgment|acknowledgments}, but got only {acks}. It gave up after {wrote - began}, and nothing rolls the write back."}
-        - {of: read, at: reader, if: "{answered} = 1 and {reply_c} > 0 and {replier} > 1", say: "The reader waited {read - asked} for {r|reply|replies}. {replier} completed the quorum."}
-        - {at: reader, if: "{answered} = 1 and {reply_c} > 0 and {reply_b} > 0 and {replier} = 1", say: "The reader waited {read - asked} for {r|reply|replies}. Replica A completed the quorum."}
-        - {at: reader, if: "{answered} = 1 and {reply_c} = 0", say: "Replica C did not answer in time, so the reader waited {read - asked} for {replier}."}
-        - {at: reader, if: "{answered} = 1 and {reply_c} > 0 and {reply_b} = 0 and {replier} = 1", say: "Replica B did not answer in time, so the reader waited {read - asked} for replica A."}
+        - {of: reads, at: reader, if: "{reads} = 0", say: "The reader was not running, so the read got no answer."}
+        - {of: heard, at: reader, if: "{answered} = 1 and {reply_c} > 0 and {replier} > 1", say: "The reader waited {heard - asked} for {r|reply|replies}. {replier} completed the quorum."}
+        - {at: reader, if: "{answered} = 1 and {reply_c} > 0 and {reply_b} > 0 and {replier} = 1", say: "The reader waited {heard - asked} for {r|reply|replies}. Replica A completed the quorum."}
+        - {at: reader, if: "{answered} = 1 and {reply_c} = 0", say: "Replica C had not answered, so the reader waited {heard - asked} for {replier}."}
+        - {at: reader, if: "{answered} = 1 and {reply_c} > 0 and {reply_b} = 0 and {replier} = 1", say: "Replica B had not answered, so the reader waited {heard - asked} for replica A."}
+        - {of: read, at: reader, if: "{repaired} = 1", say: "The replies differed, so the reader spent another {read - heard} on read repair before it answered."}
         - {at: reader, if: "{answered} = 0 and {replies} = 0", say: "The read failed after {read - asked}, because no replica answered."}
-        - {at: reader, if: "{answered} = 0 and {replies} = 1", say: "The read failed after {read - asked}, because it needed {r|reply|replies} and only {first_reply} answered."}
-        - {at: reader, if: "{answered} = 0 and {replies} > 1", say: "The read failed after {read - asked}, because it needed {r|reply|replies} and got only {replies}."}
-        - {at: sizes, if: "{acked} = 1 and {answered} = 1 and {fresh} = 0 and {writes} = 1", say: "The write had not reached the read quorum, so this was a [stale read]. Only R + W > N guarantees an overlap."}
-        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 1 and {r} < 3", say: "The write happened to reach the read quorum in time. Only R + W > N guarantees that."}
-        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 2 and {r} = 1", say: "The write happened to reach the read quorum in time. Only R + W > N guarantees that."}
-        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 2 and {r} = 2", say: "R + W > N, so these [majorities] always overlap. Reads and writes can each tolerate one failed replica."}
-        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 3 and {r} < 3", say: "R + W > N, so the quorums always overlap, but one crashed replica blocks all writes."}
-        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} = 3 and {r} = 3", say: "Two [majorities] would already overlap. Waiting for every replica is slower, and one crash blocks all requests."}
-        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {w} < 3 and {r} = 3", say: "R + W > N, so the quorums always overlap, but one crashed replica blocks all reads."}
+        - {at: reader, if: "{answered} = 0 and {replies} = 1 and {r} > 1", say: "The read failed after {read - asked}, because it needed {r|reply|replies} and only {first_reply} answered."}
+        - {at: reader, if: "{answered} = 0 and {replies} > 1 and {replies} < {r}", say: "The read failed after {read - asked}, because it needed {r|reply|replies} and got only {replies}."}
+        - {at: reader, if: "{answered} = 0 and {replies} >= {r}", say: "The read got {replies|reply|replies}, but could not finish, and failed after {read - asked}."}
+        - {at: reader, if: "{siblings} = 1 and {foreign} = 0", say: "The writer forgot the key's version when it restarted, so its old and new values both survived as siblings. A read returns only one. The writer will replace both before your next attempt."}
+        - {at: reader, if: "{siblings} = 1 and {foreign} = 1", say: "Two writes did not know of each other, so their values survived as siblings. A read returns only one. The writer will replace them before your next attempt."}
+        - {at: reader, if: "{acked} = 0 and {answered} = 1 and {found} = 0", say: "The read returned an old value. A quorum guarantees nothing about a write that was not acknowledged."}
+        - {at: sizes, if: "{acked} = 1 and {answered} = 1 and {found} = 0 and {writes} = 1", say: "The write had not reached the read quorum, so this was a [stale read]. Only R + W > N guarantees an overlap."}
+        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {siblings} = 0 and {w} = 1 and {r} < 3", say: "The write happened to reach the read quorum in time. Only R + W > N guarantees that."}
+        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {siblings} = 0 and {w} = 2 and {r} = 1", say: "The write happened to reach the read quorum in time. Only R + W > N guarantees that."}
+        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {siblings} = 0 and {w} = 2 and {r} = 2", say: "R + W > N, so these [majorities] always overlap. Reads and writes can each tolerate one failed replica."}
+        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {siblings} = 0 and {w} = 3 and {r} < 3", say: "R + W > N, so the quorums always overlap, but one crashed replica blocks all writes."}
+        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {siblings} = 0 and {w} = 3 and {r} = 3", say: "Two [majorities] would already overlap. Waiting for every replica is slower, and one crash blocks all requests."}
+        - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {siblings} = 0 and {w} < 3 and {r} = 3", say: "R + W > N, so the quorums always overlap, but one crashed replica blocks all reads."}
       row: "W = {w}, R = {r}"
   results:
     - {title: Write latency, better: lower, say: [{if: "{acked} = 1", say: "{wrote - began}"}, {if: "{acked} = 0", say: failed}]}
@@ -396,10 +419,11 @@ sandbox:
     - title: Read result
       say:
         - {if: "{fresh} = 1", say: fresh}
+        - {if: "{found} = 1", say: sibling}
         - {if: "{answered} = 1 and {acked} = 1 and {writes} = 1", say: stale}
         - {if: "{answered} = 1 and {acked} = 0", say: old value}
         - {if: "{answered} = 0", say: none}
   experiments:
-    - {goal: Cause a stale read., reached: "{answered} = 1 and {fresh} = 0", show_me: write}
+    - {goal: Cause a stale read., reached: "{answered} = 1 and {found} = 0", show_me: write}
     - {goal: Guarantee a fresh read from a single reply., reached: "{fresh} = 1 and {r} = 1 and {w} = 3", show_me: w=3}
     - {goal: Guarantee a fresh read without ever waiting for all three replicas., reached: "{fresh} = 1 and {w} = 2 and {r} = 2", show_me: w=2 r=2}

@@ -12,8 +12,13 @@ enum { CALLS_MAX = 32, KEYS_MAX = 64, DRAWN_FOR_MS = 3000 };
 struct key {
     uint32_t hash;
     uint64_t version; /* The newest acknowledged version. */
+    uint32_t w;       /* The quorum size that acknowledged it. */
     struct event_ref acknowledged;
-    bool written;
+    uint64_t writer; /* The node and incarnation of the first write, or 0. */
+    bool several_writers;
+    uint64_t latest_write; /* The event that began the write that was sent last. */
+    /* If that write is blind and acknowledged, its writer and counter. Otherwise 0. */
+    uint64_t blind_writer, blind_counter;
 };
 
 struct call {
@@ -24,6 +29,7 @@ struct call {
     uint32_t incarnation;
     uint64_t counter; /* With `incarnation` and the coordinator, this identifies a written value. */
     bool reads, deletes, wrote;
+    bool blind; /* The write knows nothing of the key's other writers. */
     /* The fault or repair that shows this request as an example, and the step that describes it. */
     uint32_t example_in;
     const char *example_step;
@@ -253,9 +259,15 @@ static void on_write_sent(struct tracker *t, const void *trace)
     struct call *c = find_request(t, t->now.node, m->call);
     struct incident *x = c ? incident_get(t, c->incident) : NULL;
     story->replicas = set_of(m->replicas, m->n_replicas);
-    find_or_reset_key_slot(t, m->key)->written = true;
+    struct key *k = find_or_reset_key_slot(t, m->key);
+    uint64_t writer = (uint64_t)t->now.node << 32 | (m->version ? m->version->life : 0);
+    k->writer = k->writer ? k->writer : writer;
+    k->several_writers |= writer != k->writer;
+    k->latest_write = c ? c->asked.ordinal : 0;
+    k->blind_writer = 0;
     if (c && m->version) {
         c->wrote = true;
+        c->blind = k->several_writers && m->writes == m->version->counter;
         c->incarnation = m->version->life;
         c->counter = m->version->counter;
     }
@@ -336,14 +348,20 @@ static void on_write_acknowledged(struct tracker *t, const void *trace)
     /* Remember the key's latest acknowledged version. Use 0 after a deletion, because the version
      * numbers then restart. */
     k->version = !c || c->deletes ? 0 : m->writes;
+    k->w = c ? c->needed : 0;
     k->acknowledged = t->now;
+    if (c && c->blind && k->latest_write == c->asked.ordinal) {
+        k->blind_writer = (uint64_t)t->now.node << 32 | c->incarnation;
+        k->blind_counter = c->counter;
+    }
     if (c)
         add_example_request(t, c, stored);
     if (!x)
         return;
+    /* A blind write counts only its own writer's versions, unlike the picture. */
     step_say(step_add_event(x, "reply", t->now),
-             "Once %s had stored the write, n%u acknowledged it as version v%" PRIu64 ".",
-             NAMES(t, stored), t->now.node, m->writes);
+             "Once %s had stored the write, n%u acknowledged it%s.", NAMES(t, stored), t->now.node,
+             c->blind ? "" : PHRASE(" as version v%" PRIu64, m->writes));
     incident_result(x, STATE(DONE), "%s was acknowledged in %s", x->request.text,
                     DURATION(incident_age(t, x)));
     request_draw_reply(t, x, "OK");
@@ -365,17 +383,33 @@ static void describe_empty_deletion(struct tracker *t, const struct call *c,
     request_draw_reply(t, x, "0");
 }
 
-static void resolve_unknown_outcome(struct tracker *t, const struct call *c,
+/* Returns whether the read found the value of the failed write `c`. */
+static bool resolve_unknown_outcome(struct tracker *t, const struct call *c,
                                     const Quorum__Answered *m)
 {
     struct incident *x = incident_get(t, c->incident);
-    for (size_t i = 0; x && !x->effect && i < m->n_versions; i++)
-        if (m->versions[i]->node == c->asked.node && m->versions[i]->life == c->incarnation &&
-            m->versions[i]->counter == c->counter &&
-            find_or_reset_key_slot(t, m->key)->hash == c->key.hash)
-            step_say(request_resolve(t, x, true),
-                     "n%u later read this value, because a failed write is not rolled back.",
-                     t->now.node);
+    bool found = false;
+    for (size_t i = 0; i < m->n_versions; i++)
+        found |= m->versions[i]->node == c->asked.node && m->versions[i]->life == c->incarnation &&
+                 m->versions[i]->counter == c->counter &&
+                 find_or_reset_key_slot(t, m->key)->hash == c->key.hash;
+    if (found && x && !x->effect)
+        step_say(request_resolve(t, x, true),
+                 "n%u later read this value, because a failed write is not rolled back.",
+                 t->now.node);
+    return found;
+}
+
+/* A blind write's version number is too low to compare, so look for the write itself. */
+static bool misses_blind_write(const struct tracker *t, const struct key *k,
+                               const Quorum__Answered *m)
+{
+    for (size_t i = 0; i < m->n_versions; i++)
+        if (((uint64_t)m->versions[i]->node << 32 | m->versions[i]->life) == k->blind_writer &&
+            m->versions[i]->counter == k->blind_counter)
+            return false;
+    return k->version && k->blind_writer &&
+           find_or_reset_key_slot(t, m->key)->latest_write == k->latest_write;
 }
 
 static void on_read_answered(struct tracker *t, const void *trace)
@@ -384,8 +418,10 @@ static void on_read_answered(struct tracker *t, const void *trace)
     struct call *c = find_request(t, t->now.node, m->call);
     struct incident *x = c ? incident_get(t, c->incident) : NULL;
     node_set answered = set_of(m->nodes, m->n_nodes) | set_of(m->substitutes, m->n_substitutes);
+    bool from_failed_write = false;
     for (size_t i = 0; i < 2; i++)
-        resolve_unknown_outcome(t, &((struct story *)t->state)->in_doubt[i], m);
+        from_failed_write |=
+            resolve_unknown_outcome(t, &((struct story *)t->state)->in_doubt[i], m);
     if (c && c->deletes)
         describe_empty_deletion(t, c, m);
     if (m->for_write)
@@ -395,33 +431,24 @@ static void on_read_answered(struct tracker *t, const void *trace)
                    OUTCOME(SUCCEEDED));
     if (!c)
         return;
-    bool stale = m->writes < c->key.version;
+    bool stale = m->writes < c->key.version || misses_blind_write(t, &c->key, m);
     if (!stale)
         add_example_request(t, c, answered);
-    if (!x && !stale)
-        return;
-    struct phrase value = m->n_versions > 1
-                              ? phrase_count(m->n_versions, "", "concurrent values")
-                              : phrase_of("%s", m->n_versions && !m->versions[0]->deleted
-                                                    ? DATA(m->versions[0]->value)
-                                                    : "no value");
-    /* The picture labels replicas with versions, so name the version as well as the value. */
-    struct phrase result =
-        m->writes ? phrase_of("%s (version v%" PRIu64 ")", value.text, m->writes) : value;
-    if (x) {
-        step_say(step_add_event(x, "reply", t->now), "%s replied%s, and n%u returned %s.",
-                 NAMES(t, answered), m->differ ? " with different versions" : "", t->now.node,
-                 result.text);
-        incident_result(x, STATE(DONE), "%s returned %s in %s", x->request.text, result.text,
-                        DURATION(incident_age(t, x)));
-        request_draw_reply(t, x, value.text);
-    }
+    if (x)
+        quorum_describe_read(t, x, m, answered, from_failed_write);
     if (!stale)
         return;
     struct event_ref write = c->key.acknowledged;
     struct incident *fault = cause_of_no_reply(t, write.node, answered, write.ns),
                     *change = find_quorum_change(t, t->now.node, c->asked.ns);
-    report_stale_read(t, x, change ? change : fault, DATA(m->key), result.text, write.node);
+    report_stale_read(t, x, change ? change : fault, DATA(m->key), quorum_format_result(m).text,
+                      write.node);
+    struct incident_step *s = x ? step_find_for_update(x, "stale") : NULL;
+    if (s && c->key.w + c->needed <= set_size(replica_set(t)))
+        step_append(s,
+                    "That write used W = %u and this read used R = %u, so their quorums did not "
+                    "have to overlap.",
+                    c->key.w, c->needed);
 }
 
 /* Adds a failed request to the fault that caused it, or to a repair that was not enough. */
@@ -484,7 +511,7 @@ static void on_request_failed(struct tracker *t, const void *trace)
     /* With R > 1, a read that has its replies can also fail during read repair. */
     bool missing_key = c->reads && m->n_nodes >= m->needed &&
                        m->n_nodes < replies_for_missing_key(t, node) &&
-                       (m->needed == 1 || !c->key.written);
+                       (m->needed == 1 || !c->key.writer);
     struct clause shortfall = format_shortfall(t, c, m, missing_key);
     const char *unsent =
         !c->wrote && !c->reads

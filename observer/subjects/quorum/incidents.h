@@ -3,6 +3,7 @@
 #define ORRERY_SUBJECTS_QUORUM_INCIDENTS_H
 
 #include "incidents/narrator.h"
+#include "quorum.pb-c.h"
 
 /* Claims which coordinators can reach a quorum, and returns whether all of them can. `in_use` holds
  * the coordinators of the background traffic. */
@@ -11,5 +12,11 @@ bool quorum_claim_availability(const struct tracker *t, const struct incident *x
 /* Says whether `node` can coordinate one operation, and which replicas it can reach. */
 void quorum_claim_coordinator(const struct tracker *t, const struct incident *x, struct outlook *o,
                               node_set replicas, uint32_t node, unsigned operation);
+
+/* Returns what a GET returned, with its version or the number of its siblings. */
+struct phrase quorum_format_result(const Quorum__Answered *m);
+/* Completes the incident `x` of a read, to which the nodes in `answered` replied. */
+void quorum_describe_read(struct tracker *t, struct incident *x, const Quorum__Answered *m,
+                          node_set answered, bool from_failed_write);
 
 #endif

@@ -63,7 +63,7 @@ void quorum_claim_coordinator(const struct tracker *t, const struct incident *x,
           !running ? PHRASE("n%u is not running", node)
           : !present
               ? PHRASE("n%u cannot reach any replica", node)
-              : PHRASE("n%u can reach %s%s (%s)", node, works ? "" : "only ",
+              : PHRASE("n%u can reach %s%s and needs %s", node, works ? "" : "only ",
                        works ? COUNT(set_size(present), "replica", "replicas") : NAMES(t, present),
                        format_sizes(p, operation).text),
           .scope = "");

@@ -45,8 +45,8 @@ export interface Request {
     // The number of the trial (a write followed by a read) that this request belongs to, or 0 for an ordinary request.
     pair: number;
     writes: number; // The version that was written or read, as a count of writes to the key.
-    earlierWrites?: number; // The part of `writes` that a restarted coordinator has forgotten.
-    values: readonly string[];
+    earlierWrites?: number; // The part of `writes` that other writers made, or this coordinator before it restarted.
+    values: readonly string[]; // If a read found siblings, GET returns the first one.
     startedAt: number;
     finishedAt: number; // Zero until the client gets a response.
     failed: boolean;
@@ -311,7 +311,7 @@ function markCountedReplies(
 const completionFields = (r: Request, h: Happening, m: Confirmed | Answered): Partial<Request> => ({
     finishedAt: h.ns,
     event: h.ordinal,
-    writes: Number(m.writes) + (r.earlierWrites ?? 0),
+    writes: r.earlierWrites ? r.writes : Number(m.writes),
     counted: m.nodes,
     substitutes: m.substitutes,
     exchanges: markCountedReplies(r.exchanges, h, m),
@@ -322,11 +322,13 @@ function onWriteSent(s: Quorum, h: Happening, m: Writes): Quorum {
     const key = utf8.decode(m.key);
     const previous = s.requests.findLast((r) => r.write && r.writes > 0 && r.key === key && r.coordinator === h.node);
     const forgot = m.writes === 1n && previous && previous.startedAt < (s.processes[h.node]?.since ?? 0);
+    const own = Number(m.version?.counter ?? m.writes);
+    // A write that read the key first knows how many writes came before its coordinator's own.
     const earlierWrites = forgot
         ? Math.max(0, ...Object.values(s.versions).map((byKey) => byKey[key] ?? 0))
-        : (previous?.earlierWrites ?? 0);
+        : Number(m.writes) - own || (previous?.earlierWrites ?? 0);
     return updateRequest(s, h.node, Number(m.call), () => ({
-        writes: Number(m.writes) + earlierWrites,
+        writes: own + earlierWrites,
         earlierWrites,
         event: h.ordinal,
     }));
@@ -346,7 +348,10 @@ function onReadAnswered(s: Quorum, h: Happening, m: Answered): Quorum {
     const key = utf8.decode(m.key);
     const next = updateRequest(s, h.node, Number(m.call), (r) => ({
         ...completionFields(r, h, m),
-        values: m.versions.filter((v) => !v.deleted).map((v) => utf8.decode(v.value)),
+        values: m.versions
+            .filter((v) => !v.deleted)
+            .toSorted((a, b) => Number(b.counter - a.counter))
+            .map((v) => utf8.decode(v.value)),
     }));
     return m.differ && s.example === '' && isTrialKey(key) ? { ...next, example: key } : next;
 }

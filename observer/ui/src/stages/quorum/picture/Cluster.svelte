@@ -51,7 +51,9 @@
     // A sandbox also hides a write that had ended before the learner's latest action.
     const isObsolete = (r: Request): boolean => !!cluster && r.finishedAt > 0 && r.finishedAt < (attempt?.fromNs ?? 0);
     const current = $derived(write && (!named || write.writes > 1) && !isObsolete(write) ? write : undefined);
-    const shared = $derived(show.has('overlap') && !write?.failed && !read?.failed ? quorumOverlap(write, read) : []);
+    const shared = $derived(
+        show.has('overlap') && !write?.failed && !read?.failed ? quorumOverlap(cluster ? current : write, read) : [],
+    );
     const hasSucceeded = (r: Request | undefined): r is Request => r !== undefined && r.finishedAt > 0 && !r.failed;
     // The nodes that store no replica. Before the first requests, the last two of them are drawn as the coordinators.
     const spare = $derived(s.members.filter((node) => !replicas.includes(node)));
@@ -97,6 +99,11 @@
         if (read && (!read.finishedAt || (cluster && read.failed)))
             return [read.failed ? 'read failed' : waitingLabel(read), `${replyCountLabel(read)} replies`];
         if (!hasSucceeded(read)) return [];
+        if (cluster && read.values.length > 1)
+            return [
+                `${read.values.length} siblings`,
+                fitText(font * 9, font, `returned ${read.values[0]}`, 'returned one'),
+            ];
         return [read.writes ? versionLabel(read.writes) : 'no value', isStale(s, read) ? 'stale read' : 'returned'];
     });
 

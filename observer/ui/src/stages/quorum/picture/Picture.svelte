@@ -29,6 +29,7 @@
 <script lang="ts">
     import './picture.css';
     import type { Bead, PictureProps } from '../../../walk/picture';
+    import { processLabel } from '../../shared/cluster';
     import type { Point } from '../../shared/geometry';
     import Markers from '../../shared/Markers.svelte';
     import { replicaNodes, type Quorum } from '../quorum';
@@ -69,9 +70,14 @@
         const [first, last] = [boxes[0], boxes.at(-1)];
         if (!first || !last) return sizes;
         const corner = (row: number): Point => ({ x: first.x + first.width, y: boxes[row]?.y ?? 0 });
+        // A stopped coordinator has a label above it.
+        const above = (center: Point, node = 0): Point => ({
+            x: center.x,
+            y: center.y - radius - (cluster && processLabel(s.processes[node]) ? 46 : font * 1.2),
+        });
         const spots: Record<string, Point> = {
-            writer: { x: writer.x, y: writer.y - radius - font * 1.2 },
-            reader: { x: reader.x, y: reader.y - radius - font * 1.2 },
+            writer: above(writer, s.members.at(-2)),
+            reader: above(reader, s.members.at(-1)),
             write: { x: sizes.x - font * 6.4, y: first.y - layout.gap * 0.4 - font * 0.9 },
             read: { x: sizes.x + font * 6.4, y: last.y + last.height + layout.gap * 0.4 + font * 0.9 },
             sizes: { x: sizes.x + font * (cluster ? 6.4 : show.has('rule') ? 12.6 : 9.6), y: sizes.y - font * 0.45 },
