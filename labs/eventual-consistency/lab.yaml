@@ -324,7 +324,7 @@ sandbox:
   intro: >-
     Three replicas accept likes independently and exchange their state at regular intervals. Choose how often they
     synchronize and how they merge.
-  hint: Each merge rule has its own total. An arrow is the last message on its link that changed the receiver.
+  hint: Last write wins uses the key “plain”, and the G-counter uses “likes”. Each arrow is a message that changed its receiver.
   groups:
     - protocol: eventual
       count: 3
@@ -385,6 +385,7 @@ sandbox:
         - {as: took, measure: convergence-time key=$key}
         - {as: messages, measure: messages-sent ms=2000}
         - {as: received, measure: "count event='receive Board'"}
+        - {as: flushes, measure: "count event='durable sync_ns>200ms'"}
         - {as: to_a, measure: "count event='receive Board node=n1'"}
         - {as: to_b, measure: "count event='receive Board node=n2'"}
         - {as: to_c, measure: "count event='receive Board node=n3'"}
@@ -394,20 +395,22 @@ sandbox:
         - {if: "{kept} < {accepted}", say: "The replicas converged, but kept only {kept} of {accepted} new likes"}
         - "The replicas accepted {accepted|like|likes}, but did not all converge"
       tell:
-        - {at: n1, if: "{accepted} >= 6", say: "Replica A accepted {a|like|likes}, B accepted {b} and C accepted {c}, without waiting for each other."}
-        - {at: n1, if: "{accepted} < 6", say: "Replica A accepted {a|like|likes}, B accepted {b} and C accepted {c}. A replica accepts likes only while it is running."}
-        - {of: took, at: n3, if: "{key} = 1 and {disturbed} = 0 and {kept} = 1", say: "C had not seen the other likes, but its write had the latest timestamp. Under [last write wins], its total replaced the others."}
+        - {of: accepted, at: n1, if: "{accepted} >= 6", say: "Replica A accepted {a|like|likes}, B accepted {b} and C accepted {c}, without waiting for each other."}
+        - {at: n1, if: "{accepted} < 6", say: "Replica A accepted {a|like|likes}, B accepted {b} and C accepted {c}. A killed replica accepts no likes, and a paused one accepts them when it resumes."}
+        - {of: c, at: n3, if: "{key} = 1 and {disturbed} = 0 and {kept} = 1", say: "C had not seen the other likes, but its write had the latest timestamp. Under [last write wins], its total replaced the others."}
         - {at: n3, if: "{key} = 1 and {disturbed} = 0 and {kept} > 1", say: "C wrote last, so its total won. It included {kept} new likes, because a synchronization had just reached C."}
-        - {at: n3, if: "{key} = 1 and {disturbed} = 1 and {agreeing} = 3", say: "Under [last write wins], the total with the latest timestamp replaced the others."}
-        - {at: n3, if: "{key} = 2 and {agreeing} = 3", say: "The [G-counter] keeps a count per replica and merges by taking each maximum, so no like was overwritten."}
+        - {of: took, at: status, if: "{key} = 1 and {disturbed} = 1 and {agreeing} = 3", say: "Under [last write wins], the total with the latest timestamp replaced the others."}
+        - {at: status, if: "{key} = 2 and {agreeing} = 3", say: "The [G-counter] keeps a count per replica and merges by taking each maximum, so no like was overwritten."}
         - {at: status, if: "{agreeing} = 3 and {disturbed} = 0", say: "The replicas synchronized every {interval} and took {took} to [converge]. Shorter intervals cost more messages."}
-        - {at: status, if: "{agreeing} = 3 and {disturbed} = 1", say: "The replicas took {took} to [converge]. That includes the wait for the next synchronization and any delay from your faults."}
+        - {at: status, if: "{agreeing} = 3 and {disturbed} = 1 and {flushes} = 0", say: "The replicas took {took} to [converge]. That includes the wait for the next synchronization and any delay from your faults."}
+        - {at: status, if: "{agreeing} = 3 and {disturbed} = 1 and {flushes} > 0 and {key} = 2", say: "The replicas took {took} to [converge]. They need every like, and a replica shares a like only after its slow disk has stored it."}
+        - {at: status, if: "{agreeing} = 3 and {disturbed} = 1 and {flushes} > 0 and {key} = 1", say: "The replicas took {took} to [converge]. A slow disk delays a replica's likes, but only the winning total has to arrive."}
         - {of: agreeing, at: n1, if: "{agreeing} = 2 and {to_a} = 0", say: "B and C merged their states, but A received no message."}
         - {at: n2, if: "{agreeing} = 2 and {to_b} = 0", say: "A and C merged their states, but B received no message."}
         - {at: n3, if: "{agreeing} = 2 and {to_c} = 0", say: "A and B merged their states, but C received no message."}
-        - {at: n2, if: "{agreeing} = 2 and {to_a} > 0 and {to_b} > 0 and {to_c} > 0", say: "Two replicas agree, but they have not exchanged every update with the third."}
-        - {at: n2, if: "{agreeing} = 1 and {received} = 0", say: "No message got through, so each new like is known only to the replica that accepted it."}
-        - {at: n2, if: "{agreeing} = 1 and {received} > 0", say: "Too few messages got through for any two replicas to agree on the new likes."}
+        - {at: status, if: "{agreeing} = 2 and {to_a} > 0 and {to_b} > 0 and {to_c} > 0", say: "Two replicas agree, but they have not exchanged every update with the third."}
+        - {at: status, if: "{agreeing} = 1 and {received} = 0", say: "No message got through, so each new like is known only to the replica that accepted it."}
+        - {at: status, if: "{agreeing} = 1 and {received} > 0", say: "Too few messages got through for any two replicas to agree on the new likes."}
         - {at: status, if: "{agreeing} < 3 and {key} = 1", say: "Running replicas retry every {interval}. Once their messages get through, the latest total will overwrite the others."}
         - {at: status, if: "{agreeing} < 3 and {key} = 2", say: "Running replicas retry every {interval}. Once their messages get through, the [G-counter] will include every like."}
   results:

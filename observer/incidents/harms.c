@@ -57,9 +57,12 @@ static void describe_overwrite(struct tracker *t, struct incident *x, const stru
     if (s->count == 1 || (write && !write->background)) {
         s->first = t->now;
         step_say(s,
-                 "%s had acknowledged %s = %s, but a concurrent write from %s overwrote it, "
+                 "%s had acknowledged %s = %s, but a concurrent write from %s overwrote it%s, "
                  "because the later timestamp wins.",
-                 NAME(t, lost->writer), lost->key, lost->value, NAME(t, lost->winner));
+                 NAME(t, lost->writer), lost->key, lost->value, NAME(t, lost->winner),
+                 t->now.node == lost->writer || t->now.node == lost->winner
+                     ? ""
+                     : PHRASE(" on %s", NAME(t, t->now.node)));
         ARROW(t, x, tracker_input(t), .step = "overwritten", .emphasis = EMPHASIS(NEGATIVE));
     }
     if (x == write)

@@ -3,7 +3,7 @@
 
 #include "lab.h"
 
-enum { COMMANDS_MAX = 4 };
+enum { COMMANDS_MAX = 5 };
 
 struct timed_command {
     const char *line;
@@ -41,6 +41,23 @@ static const struct {
      "GET y, which had been waiting on n5, succeeded",
      {{"pause n2,n3", 2000}, {"ask n5 GET y", 300}, {"resume n2", 3000}}},
     {"quorum", "Reads and writes cannot succeed", {{"set all r=3", 500}, {"kill n2", 3000}}},
+    {"quorum",
+     "GET returns only b",
+     {{"set all read_first=false", 100},
+      {"ask n4 SET y a", 500},
+      {"ask n4 SET y b", 500},
+      {"ask n5 SET y c", 500},
+      {"ask n5 GET y", 500}}},
+    {"quorum",
+     "That write used W = 1",
+     {{"set all read_first=false w=1 r=1", 100},
+      {"ask n4 SET y a W 3", 500},
+      {"cut n1,n5/n2,n3,n4", 100},
+      {"ask n5 SET y b", 500},
+      {"ask n4 GET y", 500}}},
+    {"eventual",
+     "n2 merged updates from other replicas.",
+     {{"isolate n3", 100}, {"kill n2", 100}, {"ask n1 INCR y", 500}, {"restart n2", 3000}}},
     {"gossip", "No node has reacted to this fault", {{"link n1 n2 --delay 10ms", 6000}}},
     {"gossip", "n1, n2 and n3 consider n4, n5, n6, n7 and n8 dead", {{"cut n1-n3/n4-n8", 30000}}},
     {"gossip", "n8 consider n2 dead", {{"link all n2 --cut --one-way", 10000}}},

@@ -204,6 +204,10 @@ static void find_overwritten_write(struct tracker *t, const Eventual__Merged *m,
         if (!w || !w->timestamp || w->superseded || !w->acknowledged_ns ||
             old->kind != winner->kind || strcmp(DATA(old->field), DATA(winner->field)) != 0)
             continue;
+        /* The loss is reported at the replica that acknowledged the write, which is about to
+         * receive the winner too, unless it is cut off. */
+        if (w->node != t->now.node && set_has(tracker_reachable(t, t->now.node), w->node))
+            continue;
         w->superseded = true;
         if (strcmp(DATA(old->value), DATA(winner->value)) != 0)
             report_overwrite(t, (struct overwrite){DATA(m->now->key),
@@ -281,8 +285,9 @@ static void on_update_merged(struct tracker *t, const void *trace)
     if (!x)
         return;
     struct incident_step *s = step_add_reaction(x, "merged", t->now);
-    step_say(s, "%s merged the updates that %s had missed.", NAMES(t, s->nodes),
-             agree(s->nodes, "it", "they"));
+    s->about |= node_bit(t->nodes[t->now.node].input_from);
+    step_say(s, "%s merged updates from %s.", NAMES(t, s->nodes),
+             !s->about || (s->nodes & s->about) ? "other replicas" : NAMES(t, s->about));
     ARROW(t, x, tracker_input(t), .step = "merged", .count_repeats = true);
     if (story->incomplete || count_divergent_keys(t))
         return;
@@ -318,6 +323,18 @@ static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node
     on_incident_opened(t, x);
 }
 
+static void describe_missing_write(const struct tracker *t, struct outlook *o)
+{
+    const struct story *story = t->state;
+    for (const struct write *w = story->writes; w < story->writes + story->n_writes; w++)
+        FOR_NODES (node, w->superseded ? 0 : tracker_running(t) & t->members & ~w->informed)
+            if (w->acknowledged_ns && replicas_differ(story, w->key, node, w->node)) {
+                outlook_append(o, "For example, %s lacks a write that %s accepted.", NAME(t, node),
+                               NAME(t, w->node));
+                return;
+            }
+}
+
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     const struct story *story = t->state;
@@ -326,12 +343,15 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
           "each replica answers on its own");
     if (differing && story->repair == x->id && outlook_works(o))
         o->state = STATE(UNFOLDING);
-    if (!story->incomplete && differing)
+    if (!story->incomplete && differing) {
         outlook_append(o, "%s to %s have not reached every running replica yet.",
                        step_find(x, "converged") ? "Newer updates" : "Updates",
                        COUNT(differing, "key", "keys"));
-    else if (!story->incomplete)
+        if (t->in_lab_sandbox)
+            describe_missing_write(t, o);
+    } else if (!story->incomplete) {
         outlook_append(o, "All running replicas hold the same data.");
+    }
     if (t->in_lab_sandbox && x->outages &&
         (x->verb == VERB(PAUSE) || x->verb == VERB(CUT) || x->verb == VERB(LINK)))
         outlook_explain_silence(t, x, o, "the replicas never wait for each other");

@@ -36,7 +36,8 @@
     const fault = $derived(processLabel(s.processes[node]));
     const note = $derived.by(() => {
         if (fault) return { text: fault, tone: 'bad' };
-        if (sinceNs !== undefined) return view === 'register' ? overwrittenNote(s, node, sinceNs) : undefined;
+        if (sinceNs !== undefined)
+            return view === 'register' ? overwrittenNote(s, node, sinceNs, font >= 14) : undefined;
         if (latest) return { text: 'latest timestamp', tone: 'good' };
         return merged ? mergeNote(s, node) : replicaNote(s, view, node);
     });

@@ -121,15 +121,20 @@ export function decisiveMessages(s: Eventual, key: string, fromNs: number): Flig
     return [...new Map(flights.map((f) => [`${f.from} ${f.to}`, f])).values()];
 }
 
-/** Says whether a merge since `fromNs` has replaced the replica's own total with one that is no higher. */
-export function overwrittenNote(s: Eventual, node: number, fromNs: number): Note | undefined {
-    const own = s.merges.findLast(
-        (m) => m.node === node && m.key === keys.register && m.at >= fromNs && m.replaced?.by === node,
-    )?.replaced;
+/** Says whether a merge since `fromNs` has replaced the replica's total with another replica's that is no higher. */
+export function overwrittenNote(s: Eventual, node: number, fromNs: number, withTimestamp: boolean): Note | undefined {
     const winner = s.states[node]?.[keys.register]?.entries[0];
-    return own && winner && winner.by !== node && Number(own.word) >= Number(winner.word)
-        ? { text: `overwritten (was ${own.word})`, tone: 'bad' }
-        : undefined;
+    if (!winner || winner.by === node) return undefined;
+    const [lost] = s.merges
+        .flatMap((m) => (m.node === node && m.key === keys.register && m.at >= fromNs && m.replaced) || [])
+        .filter((old) => old.by !== winner.by && Number(old.word) >= Number(winner.word))
+        .sort((a, b) => Number(b.word) - Number(a.word));
+    if (!lost) return undefined;
+    const timestamp = timestampLabel(s, keys.register, lost, false);
+    return {
+        text: withTimestamp ? `overwritten: ${lost.word} at ${timestamp}` : `overwritten (was ${lost.word})`,
+        tone: 'bad',
+    };
 }
 
 /** Describes how the last message that a replica received changed its count of likes. */
