@@ -70,9 +70,11 @@ static void handle_disk_command(struct tracker *t, const Orrery__DiskFault *disk
                          : disk->full ? "filled"
                          : fails      ? "damaged"
                                       : "slowed down");
-    bool changes = !repairs;
+    /* A sandbox reapplies its usual delay whenever a dial moves, which is not a change. */
+    bool changes = !repairs, repeats = x->hidden && t->latest && !repairs && !fails;
     FOR_NODES (node, nodes) {
         changes |= t->nodes[node].disk.active;
+        repeats &= t->faults.disks[node - 1].slow_ns == disk->slow_ns;
         faults_disk(&t->faults, node, disk);
         const Orrery__DiskFault *now = &t->faults.disks[node - 1];
         if (!repairs)
@@ -80,9 +82,9 @@ static void handle_disk_command(struct tracker *t, const Orrery__DiskFault *disk
         else if (!disk_fails(now) && !now->slow_ns)
             outage_end(t, &t->nodes[node].disk, x);
     }
-    if (changes)
+    if (changes && !repeats)
         action_note_degradation(t, x);
-    else
+    else if (!changes)
         action_report_no_effect(x, "There was nothing to repair.");
 }
 
