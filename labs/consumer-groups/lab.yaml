@@ -370,7 +370,7 @@ sandbox:
       - do: link all all --delay 70ms
     readings:
       - {as: paused, measure: "count event='consumer.Began'", from: cause}
-      - {as: takeover, measure: between a=cause b=resumed}
+      - {as: takeover, measure: between a=joined b=resumed} # Only the first attempt has to look up the coordinator.
       - {as: joins, measure: "count event='kafka.Member client=n3 what=JOINED'"}
       - {as: starts, measure: "count event='consumer.Began node=n3'"}
       - {as: evictions, measure: "count event='kafka.Member what=EXPIRED'"}
@@ -394,20 +394,21 @@ sandbox:
           within_ms: 8000
           optional: true
           waits_for: every member to rejoin the group
+        - {if: "{coordinator} > 0 and {strategy} = 1", until: [{event: consumer.Began, count: 3, after: joined}], within_ms: 3000, optional: true, waits_for: every partition to resume}
         - {until: [{event: consumer.GaveBack, after: joined, as: revoked, catch: "giver = node"}], wait_ms: 500, within_ms: 500, optional: true}
       row: "Add C3: {strategy}"
       found:
-        - {if: "{takeover} > 0 ms and {disturbed} = 0", say: "The rebalance paused {paused|partition|partitions}, and consumer 3 was reading after {takeover}"}
-        - {if: "{takeover} > 0 ms", say: "Consumer 3 started reading after {takeover}"}
+        - {if: "{takeover} > 0 ms and {disturbed} = 0", say: "The rebalance paused {paused|partition|partitions}, and consumer 3 was reading {takeover} after it joined"}
+        - {if: "{takeover} > 0 ms", say: "Consumer 3 started reading {takeover} after it joined"}
         - {if: "{joins} = 0", say: Consumer 3 could not join the group}
         - Consumer 3 did not get a partition in time
       tell:
-        - {of: cause, at: cause, if: "{joins} = 0", say: "You added consumer 3, but the [coordinator] did not admit it within 3 seconds. Both must be running and able to reach each other."}
-        - {of: cause, at: cause, if: "{joins} > 0 and {strategy} = 1", say: "Consumer 3 sent a JoinGroup request, which led to an [eager] rebalance."}
-        - {of: cause, at: cause, if: "{joins} > 0 and {strategy} = 2", say: "Consumer 3 sent a JoinGroup request, which led to a [cooperative] rebalance."}
-        - {of: revoked, at: revoked, if: "{giver} > 0 and {disturbed} = 0 and {strategy} = 1", say: "A [heartbeat] response told the other members to rejoin, so they gave up all their partitions. The first one stopped reading after {revoked - cause}."}
-        - {of: revoked, at: revoked, if: "{giver} > 0 and {disturbed} = 0 and {strategy} = 2", say: "A [heartbeat] response told the other members to rejoin. After {revoked - cause}, {giver} gave up only partition {revoked.partition}."}
-        - {of: revoked, at: revoked, if: "{giver} > 0 and {disturbed} = 1 and {evictions} = 0", say: "After {revoked - cause}, {giver} stopped reading partition {revoked.partition}. The [coordinator] waits for every member to rejoin, so the slowest one sets the pace."}
+        - {of: cause, at: cause, if: "{joins} = 0", say: "You added consumer 3, but the [coordinator] did not admit it within 3 seconds. Joining takes up to three round trips, so both must be running and able to reach each other quickly."}
+        - {of: joined, at: cause, if: "{coordinator} > 0 and {strategy} = 1", say: "The [coordinator] accepted consumer 3's JoinGroup request, which led to an [eager] rebalance."}
+        - {of: joined, at: cause, if: "{coordinator} > 0 and {strategy} = 2", say: "The [coordinator] accepted consumer 3's JoinGroup request, which led to a [cooperative] rebalance."}
+        - {of: revoked, at: revoked, if: "{giver} > 0 and {disturbed} = 0 and {strategy} = 1", say: "A [heartbeat] response told the other members to rejoin, so they gave up all their partitions. The first one stopped reading after {revoked - joined}."}
+        - {of: revoked, at: revoked, if: "{giver} > 0 and {disturbed} = 0 and {strategy} = 2", say: "A [heartbeat] response told the other members to rejoin. After {revoked - joined}, {giver} gave up only partition {revoked.partition}."}
+        - {of: revoked, at: revoked, if: "{giver} > 0 and {disturbed} = 1 and {evictions} = 0", say: "After {revoked - joined}, {giver} stopped reading partition {revoked.partition}. The [coordinator] waits for every member to rejoin, so the slowest one sets the pace."}
         - {of: evicted1, at: coordinator, if: "{evicted1} > 0", say: "The coordinator removed consumer 1, which had not responded in time."}
         - {of: evicted2, at: coordinator, if: "{evicted2} > 0", say: "The coordinator removed consumer 2, which had not responded in time."}
         - {of: evicted3, at: coordinator, if: "{evicted3} > 0", say: "The coordinator removed consumer 3, which had not responded in time."}
@@ -430,7 +431,7 @@ sandbox:
           until: [{event: consumer.Began partition=$orphan, after: removed, as: resumed, catch: "heir = node"}]
           optional: true
           waits_for: the other consumers to rejoin the group
-        - {if: "{heir} > 0 and {strategy} = 1", until: [{event: consumer.Began, count: 3, after: removed}], within_ms: 2000, optional: true}
+        - {if: "{heir} > 0 and {strategy} = 1", until: [{event: consumer.Began, count: 3, after: removed}], within_ms: 3000, optional: true, waits_for: every partition to resume}
         - wait_ms: 500
       readings:
         - {as: paused, measure: "count event='consumer.Began'", from: cause}
@@ -453,11 +454,11 @@ sandbox:
         - {of: evicted1, at: coordinator, if: "{evicted1} > 0", say: "The coordinator removed consumer 1, which had not responded in time."}
         - {of: evicted2, at: coordinator, if: "{evicted2} > 0", say: "The coordinator removed consumer 2, which had not responded in time."}
         - {of: removed, at: lag, if: "{coordinator} > 0 and {heirs} = 0", say: "No other consumer completed the [rebalance] in the next 5 seconds."}
-        - {of: resumed, at: resumed, if: "{heir} > 0 and {paused} > 1", say: "The [rebalance] also paused other partitions. Then {heir} resumed at offset {resumed.offset}, repeating any uncommitted work."}
-        - {of: resumed, at: resumed, if: "{heir} > 0 and {paused} = 1", say: "After the [rebalance], {heir} resumed at offset {resumed.offset}, repeating any uncommitted work."}
+        - {of: resumed, at: resumed, if: "{heir} > 0 and {paused} > 1", say: "The [rebalance] also paused other partitions. Then {heir} resumed at offset {resumed.offset}. Any record that consumer 3 had processed but not committed is processed twice."}
+        - {of: resumed, at: resumed, if: "{heir} > 0 and {paused} = 1", say: "After the [rebalance], {heir} resumed at offset {resumed.offset}. Any record that consumer 3 had processed but not committed is processed twice."}
   results:
-    - {title: Partitions paused, better: lower, say: [{if: "{takeover} > 0 ms and {disturbed} = 0", say: "{paused}"}, {if: "{takeover} > 0 ms and {strategy} = 1", say: all}, {if: "{takeover} > 0 ms and {paused} <= 3", say: "{paused}"}]}
-    - {title: Time to take over, better: lower, say: [{if: "{takeover} > 0 ms", say: "{takeover}"}, no takeover]}
+    - {title: Partitions paused, better: lower, say: [{if: "{takeover} > 0 ms and {disturbed} = 0", say: "{paused}"}, {if: "{takeover} > 0 ms and {strategy} = 1", say: "3"}, {if: "{takeover} > 0 ms and {paused} <= 3", say: "{paused}"}]}
+    - {title: Time to take over, better: lower, noise_ms: 150, say: [{if: "{takeover} > 0 ms", say: "{takeover}"}, none in time]}
   experiments:
     - {goal: Add a consumer to an eager group., reached: "{action} = 1 and {strategy} = 1", show_me: add}
     - {goal: "Add a consumer, but pause only one partition.", reached: "{action} = 1 and {paused} = 1", show_me: add strategy=cooperative-sticky}

@@ -296,8 +296,8 @@ controls:
   - {kind: resume, title: Resume}
 
 sandbox:
-  intro: A producer has sent six records with three keys (hall, porch and attic) to three partitions. Choose how it picks a partition, send more records, and see what that does to speed and order.
-  hint: Each record takes 50 to 250 ms to process.
+  intro: A producer has sent six records with three keys (hall, porch and attic) to three partitions. Each partition has a fixed consumer, so there is no consumer group. Choose how the producer picks a partition, send more records, and see what that does to speed and order.
+  hint: A record takes 50 to 250 ms to process, but any backlog is cleared instantly before an attempt.
   explains_faults: true
   # The request timeouts are longer than a round trip over a slow link.
   groups:
@@ -312,7 +312,7 @@ sandbox:
   show: [topic, group, partitioner, lag, history, order]
   controls:
     - {kind: command, title: Send one record, line: do n2 send 1}
-  prepare: {until: [{event: consumer.Began, count: 3, after: run}, {event: producer.Learned partitions=3, after: run, then: do n2 send 6}, {event: producer.Confirmed}], within_ms: 20000}
+  prepare: {until: [{event: consumer.Began, count: 3, after: run}, {event: producer.Learned partitions=3, after: run, then: do n2 send 6}, {event: consumer.Read, count: 6}], within_ms: 20000}
   dials:
     - {as: partitioner, label: Partitioner, start: round-robin, do: set n2 partitioner=$partitioner, choices: [{label: Hash the key, value: murmur2}, {label: Round-robin, value: round-robin}]}
     # The keys repeat in a fixed pattern, so that attempts are comparable.
@@ -326,8 +326,8 @@ sandbox:
   actions:
     - name: send
       label: Send 18 records
-      setup: # The consumers quickly clear any backlog, so that it does not count toward this attempt.
-        - {do: set n3-n5 record_ms_min=0 record_ms_max=0, wait_ms: 300}
+      setup:
+        - {do: set n3-n5 record_ms_min=0 record_ms_max=0, until: [{event: consumer.Read, catch: "lagging = node"}], wait_ms: 300, within_ms: 300, optional: true}
         - do: set n3-n5 record_ms_min=50 record_ms_max=250
       steps:
         - {if: "{disturbed} = 1", until: [{event: operator, after: run, as: first}]} # The next command may be left out.
@@ -352,29 +352,30 @@ sandbox:
         - {as: unread2, measure: unread partition=2}
       found:
         - {if: "{stored} < 18", say: "The broker had stored {stored} of the 18 records when the attempt ended"}
-        - {if: "{unread} > 0", say: "The consumers have not processed {unread} of the 18 new records"}
+        - {if: "{unread} > 0", say: "The consumers had not processed {unread} of the 18 records when the attempt ended"}
         - {if: "{reordered} > 0", say: "The load was even, but {reordered|key was|keys were} processed out of order"}
         - {if: "{load} = 18", say: One consumer had to process all 18 records}
         - {if: "{load} >= 12", say: "One consumer had to process {load} of the {created} records"}
         - The records for each key were processed in order
       tell:
+        - {of: first, at: group, if: "{lagging} > 0", say: "The lab first sped up the consumers to clear a backlog. Otherwise, that [consumer lag] would have delayed the new records."}
         - {of: first, at: producer, if: "{created} > 0 and {partitioner} = 1", say: "The [partitioner] hashed each [key], so records with the same key got the same partition."}
         - {of: first, at: producer, if: "{created} > 0 and {partitioner} = 2", say: "The [round-robin] partitioner ignored the keys and used the partitions in turn."}
         - {of: first, at: producer, if: "{created} = 0", say: "The producer was not running or could not look up the partitions, so it sent nothing."}
         - {of: first, at: producer, if: "{created} > 0 and {created} < 18", say: "The producer created only {created} of the 18 records during this attempt."}
-        - {of: first, at: broker, if: "{stored} < {created}", say: "The producer keeps trying for up to 10 seconds, unless it crashes. The next attempt restarts it to clear its buffer."}
+        - {of: first, at: broker, if: "{stored} < {created}", say: "An attempt lasts at most 5 seconds, but the producer retries for 10 seconds before it gives up. The next attempt restarts the producer, which discards any unsent records."}
         - {of: first, at: broker, if: "{disturbed} = 1 and {latency} > 200 ms", say: "The producer waited {latency} on average for an acknowledgment."}
         - {of: first, at: consumer-1, if: "{stored} >= 18 and {unread0} > 0", say: "Consumer 1 still had {unread0|new record|new records} to process. No other consumer reads partition 0."}
         - {of: first, at: consumer-2, if: "{stored} >= 18 and {unread1} > 0", say: "Consumer 2 still had {unread1|new record|new records} to process. No other consumer reads partition 1."}
         - {of: first, at: consumer-3, if: "{stored} >= 18 and {unread2} > 0", say: "Consumer 3 still had {unread2|new record|new records} to process. No other consumer reads partition 2."}
         - {of: last, at: consumer, if: "{unread} = 0 and {load} > 0", say: "The last to finish was {slowest}, which fetched and processed {load|record|records} in {time}."}
         - {of: last, at: consumer, if: "{unread} = 0 and {load} >= 12 and {hot} > 50", say: "The key “hall” is a [hot key]. The other consumers could not help, because all of its records were in one partition."}
-        - {of: first, at: order, if: "{stored} > 0 and {partitioner} = 1 and {reordered} = 0", say: "Each key had only one consumer, so its records stayed in order."}
+        - {of: first, at: order, if: "{stored} > 0 and {unread} = 0 and {partitioner} = 1 and {reordered} = 0", say: "Each key had only one consumer, so its records stayed in order."}
         - {of: first, at: order, if: "{stored} > 0 and {unread} = 0 and {partitioner} = 2 and {reordered} = 0", say: "No record overtook another with the same key, but that was luck."}
         - {of: first, at: order, if: "{reordered} > 0 and {partitioner} = 2", say: "Records with the same key went to different consumers, so newer records overtook older ones."}
   results:
-    - {title: Time to finish, better: lower, say: [{if: "{unread} = 0 and {time} > 0 ms", say: "{time}"}, unfinished]}
-    - {title: Keys out of order, better: lower, say: "{reordered}"}
+    - {title: Time to finish, better: lower, noise_ms: 300, say: [{if: "{unread} = 0 and {time} > 0 ms", say: "{time}"}, unfinished]}
+    - {title: Keys out of order, better: lower, say: [{if: "{unread} = 0 and {created} >= 18", say: "{reordered}"}, {if: "{reordered} > 0", say: "at least {reordered}"}, unknown]}
   experiments:
     - {goal: Guarantee that the records for each key stay in order., reached: "{partitioner} = 1 and {reordered} = 0", show_me: partitioner=murmur2}
     - {goal: "Create a hot key, so that one consumer gets at least 15 records.", reached: "{load} >= 15", show_me: hot=100 partitioner=murmur2}

@@ -297,7 +297,9 @@ sandbox:
         - {if: "{offline} < 3", wait_ms: 1000}
         - {if: "{offline} < 2", wait_ms: 1000}
         - {until: [{event: kafka.Record tombstone=true, after: requested, as: deleted, catch: "tombstone = offset"}], within_ms: 100, optional: true}
+        - {if: "{tombstone} >= 0", until: [{event: kafka.Noted offset=$tombstone, after: deleted, as: scanned}], within_ms: 100, optional: true}
         - {if: "{tombstone} >= 0", until: [{event: consumer.Read offset>=$tombstone, after: deleted, as: returned}], within_ms: 500, optional: true}
+        - {if: "{tombstone} >= 0", until: [{event: kafka.Cleaned why=DELETED offset=$tombstone, after: deleted, as: expired}], within_ms: 10, optional: true}
       restore: {do: set n3 paused=false}
       readings:
         - {as: commands, measure: "count event='order node=n2'"}
@@ -305,12 +307,15 @@ sandbox:
         - {as: reads, measure: "count event='consumer.Read offset>=$tombstone'"}
         - {as: seen, measure: "count event='consumer.Read offset=$tombstone'"}
         - {as: freed, measure: "count event='kafka.Cleaned why=DELETED offset=$tombstone'"}
+        - {as: restarts, measure: "count event='start node=n3'"}
+        - {as: soups, measure: "count event='consumer.Read key=soup'"}
       row: "Kept for {retention}, offline for {offline}"
       found:
+        - {if: "{restarts} > 0 and {soups} = 0 and {freed} > 0", say: "The consumer restarted with an empty table, so it did not need the tombstone"}
         - {if: "{reads} = 0 and {freed} > 0", say: The tombstone expired before the consumer could read it}
-        - {if: "{reads} = 0", say: The tombstone is still waiting for the consumer}
+        - {if: "{reads} = 0", say: The consumer had not read the tombstone when the attempt ended}
         - {if: "{seen} = 0 and {disturbed} = 0", say: The consumer missed the deletion and still lists soup}
-        - {if: "{seen} = 0", say: The consumer missed the deletion}
+        - {if: "{seen} = 0", say: The consumer never received the tombstone}
         - {if: "{freed} = 0", say: "The consumer saw the deletion, but the tombstone still takes up space"}
         - {if: "{freed} > 0", say: "The consumer saw the deletion, and the tombstone is gone"}
         - The deletion has not reached the log
@@ -319,14 +324,16 @@ sandbox:
         - {of: requested, at: producer, if: "{commands} > 0 and {written} = 0", say: "You asked the producer to delete soup, but the broker stored no [tombstone] within four seconds. A key is deleted only when that write succeeds."}
         - {of: deleted, at: tombstone, if: "{tombstone} >= 0", say: "The producer wrote a [tombstone] for soup at offset {tombstone}. It can expire {retention} after the [log cleaner] first reaches it."}
         - {of: returned, at: table, if: "{seen} > 0", say: "The consumer read the tombstone after {returned - deleted}, so its table has no soup."}
-        - {of: freed, at: race, if: "{freed} > 0", say: "A later pass of the cleaner removed the tombstone. Removed records leave gaps in the [offsets]."}
+        - {of: freed, at: race, if: "{freed} > 0", say: "The cleaner first reached the tombstone after {scanned - deleted}. A later pass removed it, which left a gap in the [offsets]."}
+        - {of: returned, at: race, if: "{seen} > 0 and {returned - expired} > 0 ms", say: "By then, the broker had already sent the tombstone to the consumer."}
         - {of: deleted, at: race, if: "{freed} = 0", say: "When the attempt ended, the cleaner had not yet removed the tombstone."}
-        - {of: returned, at: mistakes, if: "{reads} > 0 and {seen} = 0", say: "The consumer resumed at offset {returned.offset} after {returned - deleted}, so nothing told it about the deletion."}
-        - {of: returned, at: table, if: "{reads} > 0 and {seen} = 0", say: "A tombstone must stay in the log for longer than any consumer is offline."}
-        - {of: deleted, at: table, if: "{reads} = 0", say: "The consumer was due back after {offline}, but it has not read the tombstone or any later record."}
+        - {of: returned, at: mistakes, if: "{reads} > 0 and {seen} = 0 and {restarts} = 0", say: "When the consumer continued, offset {tombstone} was gone. The broker returned offset {returned.offset} instead, so nothing told the consumer about the deletion."}
+        - {of: freed, at: mistakes, if: "{restarts} > 0 and {soups} = 0 and {freed} > 0", say: "A restarted consumer rebuilds its table from offset 0. The log no longer has any record for soup, so the new table correctly omits it."}
+        - {of: returned, at: table, if: "{reads} > 0 and {seen} = 0 and {restarts} = 0", say: "A tombstone must stay in the log for longer than any consumer is offline."}
+        - {of: deleted, at: table, if: "{reads} = 0", say: "The consumer should have continued after {offline}, but it read no new record before the attempt ended."}
   results:
-    - {title: Deletion, better: higher, value: "{seen}", say: [{if: "{seen} > 0", say: seen}, {if: "{freed} > 0", say: missed}, not seen in time]}
-    - {title: Tombstone, better: higher, value: "{freed}", say: [{if: "{freed} = 0", say: kept}, {if: "{freed} > 0", say: removed}, not written]}
+    - {title: Deletion, better: higher, value: "{seen}", say: [{if: "{seen} > 0", say: seen}, {if: "{restarts} > 0 and {soups} = 0 and {freed} > 0", say: not needed}, {if: "{freed} > 0", say: missed}, not seen in time]}
+    - {title: Tombstone, better: higher, value: "{freed}", say: [{if: "{freed} = 0", say: still stored}, {if: "{freed} > 0", say: removed}, not written]}
   experiments:
     - {goal: Make the consumer miss the deletion., reached: "{seen} = 0", show_me: delete}
     - {goal: Make the consumer see the deletion after 3 seconds offline., reached: "{seen} = 1 and {offline} = 3", show_me: retention=6000}

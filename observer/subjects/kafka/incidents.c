@@ -279,6 +279,23 @@ static void draw_last_request(struct tracker *t, struct incident *x, uint32_t cl
     ARROW(t, x, last, .step = "root");
 }
 
+/* Without this step, a successful repair would suggest that every write has survived. */
+static void recall_abandoned_records(struct tracker *t, struct incident *repair)
+{
+    const struct kafka_story *k = t->state;
+    FOR_NODES (client, t->all & ~t->members) {
+        const struct incident *fault = incident_get(t, k->clients[client].stalled);
+        const struct incident_step *lost = fault ? step_find(fault, "gave up") : NULL;
+        if (!lost || fault->repaired_by != repair->id)
+            continue;
+        struct incident_step *s = step_replace(repair, "gave up earlier", t->now);
+        s->nodes = lost->nodes;
+        s->first.node = client;
+        step_say(s, "%s had already given up on %s during the fault.", NAMES(t, lost->nodes),
+                 COUNT(lost->total, "record", "records"));
+    }
+}
+
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
     struct kafka_story *k = t->state;
@@ -307,6 +324,7 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
     else if (x->kind == KIND(FAULT))
         FOR_NODES (client, t->all & ~t->members)
             draw_last_request(t, x, client);
+    recall_abandoned_records(t, x);
     kafka_track_majority(t, x);
 }
 
@@ -322,6 +340,7 @@ static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node
     k->unregistered |= node_bit(node) & t->members;
     k->brokers[node].registration.pending = false;
     k->controller_resigned |= node == k->controller;
+    recall_abandoned_records(t, x);
     kafka_track_majority(t, x);
 }
 

@@ -58,8 +58,6 @@ static void on_command(struct tracker *t)
     c->queued[slot].incident = x->id;
     c->queued[slot].number = 0;
     x->label = "Produce";
-    step_say(step_add_event(x, "buffered", t->now),
-             "n%u queued the request, because it sends records at a limited rate.", t->now.node);
     incident_result(x, STATE(UNFOLDING), "n%u has not sent the record yet", t->now.node);
 }
 
@@ -377,6 +375,9 @@ void kafka_narrate_gave_up(struct tracker *t, const void *trace)
                 !b              ? "The batch had never been sent."
                 : b->unresolved ? "The producer cannot tell whether the write took effect."
                                 : "Every attempt was rejected, so the write did not take effect.");
+    if (m->n_numbers > 1 && !isupper((unsigned char)*m->why))
+        step_append(step_find_for_update(both[0], "gave up"),
+                    "These records shared a batch, whose timeout started with its oldest record.");
     incident_result(both[0], STATE(FAILED), "n%u gave up on a write after %s", t->now.node,
                     DURATION(incident_age(t, both[0])));
     kafka_resolve_unknown_outcome(t, b);

@@ -74,6 +74,10 @@ static struct incident *cause_of_membership_change(struct tracker *t, const Kafk
     struct incident *x =
         expired ? cause_of_no_reply(t, t->now.node, node_bit(member), tracker_ago(t, m->silent_ns))
                 : incident_get(t, returns && !c->command ? k->overruns : c->command);
+    /* A restarted coordinator starts the session timers before the members have found it again. */
+    if (expired && !x)
+        x = find_reconnecting_repair(t, member, node_bit(t->now.node),
+                                     tracker_ago(t, m->silent_ns + MILLISECONDS(AFTERMATH_MS)));
     if (m->what == KAFKA__MEMBER__WHAT__JOINED) {
         /* A command to join may have had to wait for a repair. */
         struct incident *repair =
@@ -89,6 +93,20 @@ static struct incident *cause_of_membership_change(struct tracker *t, const Kafk
         x->background = !expired;
     }
     return x;
+}
+
+/* A member that has survived an older fault may fail in the rebalance that a newer one started. */
+static void describe_further_removal(struct tracker *t, const struct incident *cause,
+                                     uint32_t member)
+{
+    const struct kafka_story *k = t->state;
+    struct incident *x = incident_get(t, k->rebalance);
+    if (!member || !x || x == cause || !k->rebalancing || x->id != t->latest)
+        return;
+    struct incident_step *s = step_add_reaction(x, "also expired", t->now);
+    s->about |= node_bit(member);
+    step_say(s, "During the rebalance, the coordinator removed %s for not responding in time.",
+             NAMES(t, s->about));
 }
 
 void kafka_narrate_membership_change(struct tracker *t, const void *trace)
@@ -111,6 +129,8 @@ void kafka_narrate_membership_change(struct tracker *t, const void *trace)
     if (c->overran)
         return;
     struct incident *x = cause_of_membership_change(t, m, member, returns);
+    if (expired)
+        describe_further_removal(t, x, member);
     struct incident *request = joined ? incident_get(t, c->joining) : NULL;
     if (request)
         incident_result(request, STATE(DONE), "n%u joined the group after %s", member,
@@ -137,7 +157,7 @@ void kafka_narrate_membership_change(struct tracker *t, const void *trace)
     ARROW(t, x, t->links[member][t->now.node].heard.ordinal, .step = key);
     if (x->kind == KIND(PROTOCOL) && x->id != k->overruns)
         incident_result(x, STATE(DONE), "%s %s the consumer group", who.text,
-                        expired ? "left" : key);
+                        expired ? agree(s->about, "was removed from", "were removed from") : key);
 }
 
 void kafka_narrate_assignment(struct tracker *t, const void *trace)
@@ -217,8 +237,8 @@ void kafka_narrate_consumer_read(struct tracker *t, const void *trace)
         return;
     }
     s->minor = true;
-    step_say(s, "n%u continued reading partition %u and finished processing offset %" PRId64 ".",
-             node, m->partition, m->offset);
+    step_say(s, "n%u continued reading partition %u and processed the %s at offset %" PRId64 ".",
+             node, m->partition, m->tombstone ? "tombstone" : "record", m->offset);
     struct entry response;
     struct display_style style = {0};
     if (timeline_get(t->timeline, link->heard.ordinal, &response))
@@ -279,6 +299,9 @@ static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_
                        : "");
     if (!committed && offset < reached)
         step_append(s, "It had no committed offset to resume from.");
+    if (offset < reached && t->in_lab_sandbox &&
+        tracker_setting(t, set_next(t->members, 0), "cleanup_policy"))
+        step_append(s, "It reads only the records that compaction has kept.");
     ARROW(t, x, tracker_input(t), .step = "resumed");
     if (!x->has_result)
         incident_result(x, STATE(RECOVERED), "n%u resumed reading after %s", t->now.node,

@@ -47,6 +47,16 @@ function takeover(): Script<Ownership> {
     return t;
 }
 
+describe('a partition whose consumer was removed', () => {
+    it('has no consumer once that consumer has given it up', () => {
+        const t = takeover();
+        t.emit(1, MemberSchema, { group, member: 'n3', client: 'n3', what: Member_What.EXPIRED });
+        expect(t.draw(Picture, [], sizes[1])).toContain('stalled');
+        t.emit(3, GaveBackSchema, { offset: 7n });
+        expect(t.draw(Picture, [], sizes[1])).toContain('no consumer');
+    });
+});
+
 describe('a partition whose consumer crashed', () => {
     it('repeats the records between the committed offset and the crash', () => {
         const t = takeover();

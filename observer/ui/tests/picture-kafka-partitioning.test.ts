@@ -48,6 +48,22 @@ describe('the picture of partitioning', () => {
         expect(processingOrder(done, wholeTopicAsBurst(done), 'kitchen').overtaken).toEqual([]);
     });
 
+    it('does not mistake an older record with the same value for a repeat', () => {
+        const t = new KafkaEvents();
+        t.start(1, 'kafka');
+        t.start(4, 'producer', 'house');
+        t.start(5, 'consumer');
+        t.setPartitionCount(1);
+        for (const offset of [0, 1]) {
+            t.produce(10 + 100 * offset, 'kitchen', '1', kitchen, 1);
+            t.append(0, offset, 12 + 100 * offset, 'kitchen', '1');
+        }
+        for (const offset of [0, 1]) t.consume(0, offset, 400 + offset, 'kitchen', '1');
+        const s = buildHistory(t);
+        const { records } = processingOrder(s, { ...wholeTopicAsBurst(s), from: 100 * ms }, 'kitchen');
+        expect(records).toEqual([{ number: 1, late: false }]);
+    });
+
     it('calls a lamp wrong only when all its commands have been applied', () => {
         expect(lampStates(waiting, wholeTopicAsBurst(waiting), ['kitchen'])).toMatchObject([
             { on: false, wrong: false },

@@ -96,6 +96,16 @@ describe('the picture of compaction', () => {
         ]);
     });
 
+    it('marks a cell as wrong only after the consumer has passed its latest record', () => {
+        const log = firstLog(done);
+        const wrong = (passed: number) =>
+            tableCells(done.tables[5] ?? [], logKeys(log), log, false, passed).map((cell) => !!cell.wrong);
+        expect([0, 100].map(wrong)).toEqual([
+            [false, false],
+            [true, true],
+        ]);
+    });
+
     it('leaves the reads of earlier attempts out of a table', () => {
         expect([199, 201].map((from) => withReadsSince(done, from * ms).tables[5]?.length)).toEqual([1, 0]);
     });

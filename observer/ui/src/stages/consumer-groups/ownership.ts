@@ -25,7 +25,8 @@ export interface Tenure {
     start: number; // The offset at which the consumer started.
     position: number; // The next offset to process.
     crashed: boolean;
-    stalled?: boolean; // The period ended although the consumer had neither crashed nor given up the partition.
+    stalled?: boolean; // A fault or a removal from the group ended the period, although the consumer had not crashed.
+    released?: boolean; // The consumer has given up the partition.
 }
 
 export interface Ownership extends Topics {
@@ -76,10 +77,19 @@ function stallOwners(s: Ownership, ns: number, stopped: (tenure: Tenure) => bool
 function onRead(s: Ownership, h: Happening, { partition, offset }: Read): Ownership {
     const position = Number(offset) + 1;
     const last = s.tenures.findLast((t) => t.node === h.node && t.partition === partition);
-    if (!last?.stalled) return updateCurrentOwners(s, h.node, partition, { position });
+    if (!last?.stalled || last.released) return updateCurrentOwners(s, h.node, partition, { position });
     if (!canFetch(s, last)) return { ...s, tenures: s.tenures.map((t) => (t === last ? { ...t, position } : t)) };
     const resumed = { ...last, from: h.ns, to: 0, start: position - 1, position, stalled: false };
     return { ...s, tenures: [...s.tenures, resumed].slice(-HISTORY_LIMIT) };
+}
+
+function onPartitionRevoked(s: Ownership, h: Happening, { partition }: GaveBack): Ownership {
+    const last = s.tenures.findLast((t) => t.node === h.node && t.partition === partition);
+    if (!last || last.released || last.crashed) return s;
+    const member = s.groups.all.find((g) => g.name === last.group)?.members.find((r) => r.client === last.client);
+    const stalled = !!last.stalled || member?.leaveReason === What.EXPIRED;
+    const ended = { ...last, to: last.to || h.ns, stalled, released: true };
+    return { ...s, tenures: s.tenures.map((t) => (t === last ? ended : t)) };
 }
 
 function onClusterChange(before: Ownership, h: Happening): Ownership {
@@ -105,8 +115,7 @@ function apply(before: Ownership, h: Happening): Ownership {
             : s;
     }
     if (h.type === 'consumer.Began') return onPartitionAssigned(s, h, h.message as Began);
-    if (h.type === 'consumer.GaveBack')
-        return updateCurrentOwners(s, h.node, (h.message as GaveBack).partition, { to: h.ns });
+    if (h.type === 'consumer.GaveBack') return onPartitionRevoked(s, h, h.message as GaveBack);
     return h.type === 'consumer.Read' ? onRead(s, h, h.message as Read) : s;
 }
 

@@ -170,24 +170,28 @@ export function latestProduced(s: History, burst: Burst, node: number, key: stri
 
 export interface KeyOrder {
     key: string;
-    records: { number: number; late: boolean }[]; // A record is late if a newer one with its key was processed first.
+    records: { number: number; late: boolean }[]; // A record is late if it or a newer one was already processed.
     overtaken: number[]; // The unprocessed records that a newer one in another partition has overtaken.
 }
 
-/** Returns a record's position among those that were sent with its key in the burst, counting from 1. Its value must
- * be unique. */
-export const numberWithinKey = (s: History, burst: Burst, { key, value }: { key: string; value: string }): number =>
-    s.produced.filter((one) => one.key === key && one.ns >= burst.from).findIndex((one) => one.value === value) + 1;
+/** Returns a stored record's position among those that were sent with its key in the burst, counting from 1, or 0 for
+ * an older record. A restarted producer reuses values, so only what was sent before the append can match. */
+export const numberWithinKey = (s: History, burst: Burst, { key, value, event }: LogRecord): number =>
+    s.produced
+        .filter((one) => one.key === key && one.ns >= burst.from)
+        .findLastIndex((one) => one.value === value && one.event < event) + 1;
 
 export function processingOrder(s: History, burst: Burst, key: string): KeyOrder {
+    const logs = topicPartitions(s, burst.topic).map(logRecords);
     const numbers = s.consumed
         .filter((one) => one.key === key && one.to >= burst.from)
-        .map((one) => numberWithinKey(s, burst, one))
+        .flatMap(({ partition, offset }) => logs[partition]?.findLast((entry) => entry.offset === offset) ?? [])
+        .map((entry) => numberWithinKey(s, burst, entry))
         .filter(Boolean);
     const sent = s.produced.filter((one) => one.key === key && one.ns >= burst.from);
     const overtaken = sent.flatMap(({ partition }, i) =>
         !numbers.includes(i + 1) && numbers.some((n) => n > i && sent[n - 1]?.partition !== partition) ? [i + 1] : [],
     );
-    const records = numbers.map((number, i) => ({ number, late: number < Math.max(...numbers.slice(0, i)) }));
+    const records = numbers.map((number, i) => ({ number, late: number <= Math.max(...numbers.slice(0, i)) }));
     return { key, records, overtaken };
 }

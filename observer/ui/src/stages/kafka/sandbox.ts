@@ -5,7 +5,7 @@ import { formatRoughDuration } from './diagram/shapes';
 
 export interface Connection {
     broken: boolean; // No request can succeed, because the link is cut or one of its ends is not running.
-    label: string; // The link's fault, or '' if it has none.
+    label: string; // The link's faults, separated by commas, or '' if it has none.
     color: string | undefined;
 }
 
@@ -15,9 +15,12 @@ export function connection(cluster: ClusterState | undefined, a: number, b: numb
     if (!cluster || a === b) return { broken: false, label: '', color: undefined };
     const { cut, loss } = linkState(cluster, a, b);
     const delay = Math.max(linkFault(cluster, 'delayNs', a, b), linkFault(cluster, 'delayNs', b, a));
-    const broken = cut || loss >= 1 || [a, b].some((node) => processLabel(cluster.processes[node]) !== '');
+    const stopped = [a, b].some((node) => processLabel(cluster.processes[node]) !== '');
+    const broken = cut || loss >= 1 || stopped;
     const slow = delay > USUAL_DELAY_MAX_NS ? `${formatRoughDuration(delay)} delay` : '';
-    const label = cut ? 'link cut' : loss > 0 ? `${Math.round(100 * loss)}% loss` : slow;
+    const lossy = loss > 0 ? `${Math.round(100 * loss)}% loss` : '';
+    // Beside the mark of a stopped node's link, a delay or loss would look like the cause.
+    const label = cut ? 'link cut' : stopped ? '' : [lossy, slow].filter(Boolean).join(', ');
     return { broken, label, color: broken ? 'var(--fault)' : label ? 'var(--brass)' : undefined };
 }
 

@@ -103,21 +103,23 @@ export function withReadsSince(s: History, fromNs: number): History {
 }
 
 /** Returns the cells of a consumer's key-value table. With `markErrors`, a cell is marked as wrong if it differs from
- * the last record written for its key. */
+ * the last record written for its key. The same goes for a key whose last record is below the offset `passed`. */
 export function tableCells(
     table: readonly TableEntry[],
     keys: readonly string[],
     p: Partition,
     markErrors: boolean,
+    passed = 0,
 ): TableRow['cells'] {
     const written = allWrittenRecords(p);
     return keys.map((key) => {
         const listed = table.find((one) => one.key === key);
         const latest = written.findLast((entry) => entry.key === key);
-        const wrong = markErrors && (listed?.value ?? '') !== (latest?.value ?? '');
+        const checked = markErrors || (latest?.offset ?? Infinity) < passed;
+        const wrong = checked && (listed?.value ?? '') !== (latest?.value ?? '');
         if (listed?.value) return { text: listed.value, wrong };
         if (wrong) return { text: 'missing', wrong };
-        return { text: listed || markErrors ? 'no entry' : '', empty: true };
+        return { text: listed || checked ? 'no entry' : '', empty: true };
     });
 }
 

@@ -103,6 +103,7 @@
                         t.client === slot.client &&
                         (t.to === 0 ||
                             (t.stalled &&
+                                !t.released &&
                                 n === all.length - 1 &&
                                 reader.assignment.some((one) => one.partition === p.index))),
                 )
@@ -124,8 +125,10 @@
     const outline = $derived.by(() => {
         const ys = consumers.filter((c) => isActiveMember(c.reader)).map((c) => c.y);
         if (ys.length === 0) return undefined;
-        const [x, y] = [column - radius - 9, Math.min(...ys) - radius - (small ? 5 : 8)];
-        return { x, y, width: 2 * radius + 18, height: Math.max(...ys) + radius + (small ? 20 : 25) - y };
+        const labeled = !small && consumers.some((c) => connection(cluster, c.node, broker).label);
+        const half = labeled ? 48 : radius + 9;
+        const [x, y] = [column - half, Math.min(...ys) - radius - (small ? 5 : 8)];
+        return { x, y, width: 2 * half, height: Math.max(...ys) + radius + (small ? 20 : 25) - y };
     });
 
     function consumerStatus({ reader, life, owns }: Consumer): string {
@@ -170,7 +173,7 @@
         const idle = consumers.find((c) => c.owns.length === 0);
         return {
             ...Object.fromEntries(consumers.map((c) => [c.node, { x: column - radius, y: c.y - radius }])),
-            coordinator: { x: small ? 144 : 180, y: small ? 18 : 23 },
+            coordinator: { x: (small ? 144 : 180) + (cluster ? 11 : 0), y: small ? 18 : 23 },
             removal: { x: width - 26, y: small ? 39 : 52 },
             lag: first && { x: 12, y: first.y + first.height + 14 },
             group: outline && { x: outline.x + outline.width, y: (consumers[0]?.y ?? 0) + memberPitch / 2 },
@@ -194,7 +197,7 @@
             {...coordinator}
             rx="6"
         />
-        <text class="title" x="13" y={small ? 22 : 29}>Group coordinator</text>
+        <text class="title" x={cluster ? 24 : 13} y={small ? 22 : 29}>Group coordinator</text>
         <text class:accent-text={rebalancing} x={width - 14} y={small ? 22 : 28} text-anchor="end">{heading}</text>
         {#if show.has('heartbeats') && width >= 780}
             <text class="beat" x="210" y="28"
@@ -203,7 +206,7 @@
         {/if}
         {#each consumers as consumer, i (consumer.client)}
             {@const [x, y] = [13 + i * entryWidth, small ? 44 : 57]}
-            {@const silence = clamp(0, sessionTimeoutFraction(consumer), 1)}
+            {@const silence = Math.max(0, sessionTimeoutFraction(consumer))}
             <text class:fault-text={!isActiveMember(consumer.reader)} {x} {y} font-size={small ? 13 : 16}
                 >{consumerLabel(consumer)}: {memberStatusAtCoordinator(consumer.reader, silence)}</text
             >
@@ -214,7 +217,7 @@
                     class:long={silence > LONG_SILENCE}
                     {x}
                     y={y + 8}
-                    width={silence * (entryWidth - 16)}
+                    width={Math.min(1, silence) * (entryWidth - 16)}
                     height="7"
                 />
             {/if}
@@ -245,12 +248,12 @@
         {@const note = consumerStatus(consumer)}
         {@const link = connection(cluster, consumer.node, broker)}
         {@const isolated = cluster && isIsolated(cluster, consumer.node)}
-        {@const notes = [note, isolated ? '' : link.label].filter(Boolean).slice(0, small ? 1 : 2)}
+        {@const notes = [note, ...(isolated ? [] : link.label.split(', '))].filter(Boolean).slice(0, small ? 1 : 2)}
         {#each consumer.owns.flatMap((i) => rows[i] ?? []) as row, i (i)}
             <Wire
                 color={link.color}
                 lost={link.broken}
-                progress={link.broken ? 0.5 : 1}
+                progress={link.broken ? 0.3 : 1}
                 points={[
                     { x: row.right + 2, y: row.y + row.height / 2 },
                     { x: column - radius - 2, y: y + clamp(-9, (row.y + row.height / 2 - y) / 10, 9) },

@@ -134,9 +134,10 @@
             {#each pauses as pause, i (i)}
                 {@const [x, room] = [toX(pause.from), toX(pause.to) - toX(pause.from)]}
                 {@const time = formatRoughDuration(pause.to - pause.from)}
-                {@const seconds = `${((pause.to - pause.from) / 1e9).toFixed(1)} s`}
+                {@const open = periods && pause.unfinished}
+                {@const seconds = `${open ? '≥ ' : ''}${((pause.to - pause.from) / 1e9).toFixed(1)} s`}
                 {@const label =
-                    firstThatFits([`paused for ${showRounds ? seconds : time}`], room - 10) ||
+                    firstThatFits([`paused for ${showRounds ? seconds : time}${open ? ' so far' : ''}`], room - 10) ||
                     firstThatFits([seconds], room)}
                 {@const stacked = label === seconds && bar > 2.6 * fontSize && firstThatFits(['paused'], room) !== ''}
                 {@const lines = stacked ? ['paused', label] : [label]}
@@ -175,6 +176,9 @@
     {/each}
     {#if delay}<text x="4" y={height - 6} font-size="12"
             >We delay each message by {formatRoughDuration(delay)} to lengthen the pauses.</text
+        >{/if}
+    {#if periods && width >= 780}<text x={right - 80} y={height - 6} font-size="12" text-anchor="end"
+            >A pause is red after a fault or a departure, and amber during a rebalance.</text
         >{/if}
     <text x={right} y={height - 6} text-anchor="end">time →</text>
 </Canvas>

@@ -8,6 +8,7 @@ export interface Pause {
     from: number;
     to: number;
     orphaned: boolean; // True if the partition's consumer crashed or left the group, so the pause was unavoidable.
+    unfinished: boolean;
 }
 
 const LEAD_NS = 0.9e9;
@@ -30,7 +31,7 @@ export function findPauses(s: Ownership, tenures: readonly Tenure[], at: number)
         const orphaned = tenure.crashed || !!tenure.stalled || (departureTime(s, tenure.node) ?? Infinity) <= to;
         // Periods overlap if a consumer keeps reading after the coordinator has removed it.
         const from = Math.max(...tenures.slice(0, i + 1).map((t) => t.to || Infinity));
-        return to > from ? [{ from, to, orphaned }] : [];
+        return to > from ? [{ from, to, orphaned, unfinished: i === tenures.length - 1 }] : [];
     });
 }
 

@@ -25,7 +25,8 @@ interface View {
 function positionPointer(tenure: Tenure, lag: number, owner: string): Pointer {
     const pointer = { offset: tenure.position, side: 'above' } as const;
     if (tenure.crashed) return { ...pointer, label: `${owner} stopped here`, tone: 'fault' };
-    if (tenure.stalled) return { ...pointer, label: `${owner} stalled · lag ${lag}`, tone: 'fault' };
+    if (tenure.stalled && !tenure.released)
+        return { ...pointer, label: `${owner} stalled · lag ${lag}`, tone: 'fault' };
     if (tenure.to > 0) return { ...pointer, label: 'no consumer', tone: 'plain' };
     return { ...pointer, label: `${owner} · lag ${lag}` };
 }

@@ -39,6 +39,7 @@
     import type { History } from '../../kafka/history';
     import { scaledFrame } from '../../kafka/partition/frame';
     import { recordCenter, offsetX, keyColor, type RowRecord } from '../../kafka/partition/layout';
+    import { processLabel } from '../../shared/cluster';
     import type { Point } from '../../shared/geometry';
     import { bulbPosition, layoutTopics, layoutSinglePartition, type TopicInput } from '../layout';
     import {
@@ -204,12 +205,13 @@
         if (sandbox && marked && bead.at.startsWith('consumer'))
             return { x: marked.consumer.x - 6, y: marked.consumer.y };
         if (bead.at === 'topic' || bead.at === 'broker')
-            return { x: main.box.x + (frame.small ? 196 : 222), y: main.box.y + 13 };
+            return { x: main.box.x + (frame.small ? 196 : 222) + (sandbox ? 16 : 0), y: main.box.y + 13 };
         if (bead.at === 'unread')
             return {
                 x: offsetX(own.row, own.lane.start + own.lane.entries.length) + 14,
                 y: own.row.y + own.row.height / 2,
             };
+        if (sandbox && bead.at === 'group') return { x: own.consumer.x + own.consumer.width / 2, y: main.box.y - 9 };
         if (bead.at === 'group') return { x: own.consumer.x - 20, y: main.box.y + 12 };
         if (main.alone && bead.at === 'consumer')
             return { x: own.consumer.x - 16, y: own.consumer.y + own.consumer.height / 2 };
@@ -254,6 +256,7 @@
             layout={topic}
             {consumers}
             {broker}
+            brokerFault={processLabel(sandbox && cluster?.processes[broker])}
             links={consumers.map(linkToBroker)}
             title={topicTitle(i)}
             small={frame.small}

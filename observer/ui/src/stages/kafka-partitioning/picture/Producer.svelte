@@ -76,8 +76,9 @@
         >{name}</text
     >
     {#if link.label}<text
-            x={small ? box.x + 44 : middle.x}
-            y={box.y + (small ? 14 : -8)}
+            x={small ? box.x + 8 : middle.x}
+            style:text-anchor={small ? 'start' : undefined}
+            y={box.y + (small ? 14 : -15)}
             font-size="13"
             style:fill={link.color}>{link.label}</text
         >{/if}

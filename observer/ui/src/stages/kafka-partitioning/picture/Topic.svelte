@@ -15,10 +15,12 @@
         showGroup: boolean;
         consumers: readonly number[]; // The node that reads each partition.
         links: readonly Connection[]; // Each consumer's connection to the broker.
-        broker: number;
+        broker: number; // The broker's node in a sandbox, or 0.
+        brokerFault: string;
     }
 
-    let { layout, title, small, showLag, showPace, showFast, showGroup, consumers, links, broker }: Props = $props();
+    let { layout, title, small, showLag, showPace, showFast, showGroup, consumers, links, broker, brokerFault }: Props =
+        $props();
     const OVERLOADED = 4; // A consumer with this much lag is highlighted.
     const box = $derived(layout.box);
 </script>
@@ -31,8 +33,9 @@
     >
 {/if}
 {#if title}
-    <rect class="topic" data-anchor={broker} {...box} rx="6" />
-    <text class="title" x={box.x + 6} y={box.y + 17} font-size={small ? 13 : 15}>{title}</text>
+    <rect class="topic" class:down={brokerFault} data-anchor={broker} {...box} rx="6" />
+    <!-- An incident's marker stands on the broker's corner. -->
+    <text class="title" x={box.x + (broker ? 22 : 6)} y={box.y + 17} font-size={small ? 13 : 15}>{title}</text>
 {/if}
 {#each layout.rows as { lane, row, consumer, wire } (lane.partition)}
     <PartitionRow {row} />
@@ -61,16 +64,17 @@
                   : [name, notes.join(', ')]}
         {@const size = layout.alone ? (small ? 15 : 20) : small || consumer.height < 38 ? 12 : 16}
         {@const link = links[lane.partition]}
-        <g
-            class="consumer"
-            style:color={link?.color}
-            class:hindered
-            class:trouble={showLag && lag >= OVERLOADED}
-            data-lag={lane.lag}
-        >
-            {#if link?.label}<text class="note halo" x={consumer.x - 48} y={row.y - 5} font-size="13">{link.label}</text
+        <g class="consumer" class:hindered class:trouble={showLag && lag >= OVERLOADED} data-lag={lane.lag}>
+            {#if link?.label}<text
+                    class="halo"
+                    x={consumer.x - 24}
+                    y={row.y - 5}
+                    font-size="13"
+                    style:fill={link.color}
+                    style:text-anchor="end">{link.label}</text
                 >{/if}
             {#if !crowded}<path
+                    style:color={link?.color}
                     stroke-dasharray={link?.broken ? '3 5' : undefined}
                     d="M{x} {row.y + row.height}V{wire}H{layout.alone ? middle : consumer.x + 12}V{consumer.y +
                         consumer.height}"
@@ -93,6 +97,10 @@
     .topic {
         fill: var(--bg-2);
         stroke: var(--line-2);
+    }
+    .topic.down {
+        fill: var(--fault-bg);
+        stroke: var(--fault);
     }
     .group {
         fill: none;

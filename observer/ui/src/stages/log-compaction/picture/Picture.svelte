@@ -85,6 +85,7 @@
     const attempt = $derived(sandbox ? undefined : anyAttempt);
     const s = $derived(attempt?.value ? withReadsSince(state, attempt.fromNs) : state);
     const startOffset = $derived(Number(attempt?.value ?? 0));
+    const attemptStartNs = $derived(latestAttemptStart({ attempt: anyAttempt, sandbox }));
     const ONE_RECORD_BYTES = 100; // A segment size so small that each segment holds only one batch.
     const frame = $derived({ ...scaledFrame(width, height), ...(sandbox && { scale: 1, width, height }) });
     const last = $derived(end?.()?.state ?? s);
@@ -249,9 +250,12 @@
     function buildTableRows(p: Partition, policy: string): TableRow[] {
         return visibleConsumers(p).flatMap((node): TableRow[] => {
             const name = attempt ? 'prices found' : consumerName(node);
-            const markErrors =
-                show.has('mistakes') &&
-                (consumerPosition(s, node) === logEndOffset(p) || (!!sandbox && isOffline(node)));
+            if (sandbox) {
+                const rebuilt = s.discarded[node] && (s.members[node]?.since ?? 0) > attemptStartNs;
+                const cells = tableCells(s.tables[node] ?? [], keys, p, false, consumerPosition(s, node));
+                return [{ name, note: rebuilt ? 'rebuilt table' : 'table', cells }];
+            }
+            const markErrors = show.has('mistakes') && consumerPosition(s, node) === logEndOffset(p);
             const count = new Set(s.consumed.filter((read) => read.node === node).map((read) => read.offset)).size;
             const old = s.discarded[node];
             const note = old
@@ -298,17 +302,19 @@
         const { table } = layout;
         const log = layout.logs[bead.at === 'other-topic' || bead.at === 'new-segment' ? 1 : 0];
         if (bead.at === 'table' || bead.at === 'offset-map' || bead.at === 'mistakes') {
+            // Every sentence about the sandbox's table concerns its first key, which each attempt deletes.
+            if (sandbox) return { x: table.x + (bead.at === 'table' ? 4 : table.cellWidth - 14), y: table.y + 2 };
             const wrong = rows.findIndex((row) => row.cells.some((cell) => cell.wrong));
             const column = rows[wrong]?.cells.findIndex((cell) => cell.wrong) ?? 0;
             if (bead.at === 'mistakes' && wrong >= 0)
                 return {
-                    x: table.x + table.cellWidth * (column + 1) - (sandbox ? 14 : 2),
+                    x: table.x + table.cellWidth * (column + 1) - 2,
                     y: table.y + table.rowHeight * wrong + 3,
                 };
             const own = rows.findLastIndex((row) => row.name === consumerName(bead.node));
             if (deletion)
                 return {
-                    x: table.x + table.cellWidth * (keys.indexOf(deletion.key) + 1) - (sandbox ? 14 : 2),
+                    x: table.x + table.cellWidth * (keys.indexOf(deletion.key) + 1) - 2,
                     y: table.y + table.rowHeight * Math.max(0, own) + 2,
                 };
             return {
@@ -379,9 +385,7 @@
     {#if rows.length > 0}<Table layout={layout.table} {keys} {rows} small={frame.small} />{/if}
     {#if sandbox}<NodeChain {stops} {cluster} box={chainBox} gap={frame.width / 6} small={frame.small} /><Race
             {state}
-            tombstone={deletion && deletion.at >= latestAttemptStart({ attempt: anyAttempt, sandbox })
-                ? deletion
-                : undefined}
+            tombstone={deletion && deletion.at >= attemptStartNs ? deletion : undefined}
             {at}
             box={raceBox}
             small={frame.small}
