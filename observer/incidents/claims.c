@@ -201,8 +201,8 @@ static bool state_evidence(const struct tracker *t, struct outlook *o, const str
                          format_subject(t, &part).text);
     }
     if (*list.text && works && doubtful)
-        outlook_append(o, "The latest %s succeeded%s%s.", list.text, c->caveat ? ", but " : "",
-                       c->caveat ? c->caveat : "");
+        outlook_append(o, "%s %s succeeded%s%s.", c->declined ? "Earlier" : "The latest", list.text,
+                       c->caveat ? ", but " : "", c->caveat ? c->caveat : "");
     else if (*list.text && verdict == VERDICT(FAILING))
         outlook_append(o, "Some recent %s have %s.", list.text,
                        slow ? PHRASE("%staken more than %s", failed ? "failed or " : "",

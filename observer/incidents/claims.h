@@ -29,6 +29,7 @@ struct claim {
     const char *doubt; /* A clause that says why WORKS needs evidence even on a healthy network. */
     /* A clause that says why a success does not show that the next request will succeed. */
     const char *caveat;
+    bool declined;     /* The latest request failed on its merits, so it is not evidence. */
     bool tolerable;    /* The system as a whole works even if these requests do not. */
     uint64_t since_ns; /* Requests that began earlier are not evidence. */
 };

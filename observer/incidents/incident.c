@@ -329,6 +329,18 @@ struct incident_band *band_set(struct incident *x, uint32_t node, Orrery__Incide
     return &x->bands[i];
 }
 
+void band_resume(struct incident *x, uint32_t node, Orrery__IncidentBand__Style style, uint64_t ns)
+{
+    size_t i = x ? band_index(x, node, style) : 0;
+    if (!x || i == x->n_bands || !x->bands[i].to_ns)
+        return;
+    if (x->n_bands < INCIDENT_BANDS_MAX / 2)
+        x->bands[x->n_bands++] = x->bands[i];
+    x->bands[i].from_ns = ns;
+    x->bands[i].to_ns = 0;
+    x->changed = true;
+}
+
 void band_end(struct incident *x, uint32_t node, Orrery__IncidentBand__Style style, uint64_t ns)
 {
     size_t i = x ? band_index(x, node, style) : 0;

@@ -154,6 +154,7 @@ struct incident {
     Orrery__IncidentRequest__Outcome outcome;
     Orrery__IncidentRequest__Effect effect;
     struct clause reason; /* Why the request did not succeed. */
+    bool declined;        /* The request failed on its merits, so no repair would help. */
     bool quotes_error;    /* The reason is the text of the node's error reply. */
 
     /* The incident's steps. The array has one extra slot, which absorbs writes to steps beyond the
@@ -222,6 +223,8 @@ void step_append(struct incident_step *s, const char *format, ...) FORMAT(2);
  * band_end() is called or the node goes down. */
 struct incident_band *band_set(struct incident *x, uint32_t node, Orrery__IncidentBand__Style style,
                                uint64_t from_ns, uint64_t to_ns, const char *label);
+/* Starts another period of a band that has ended. The earlier one stays if there is room. */
+void band_resume(struct incident *x, uint32_t node, Orrery__IncidentBand__Style style, uint64_t ns);
 void band_end(struct incident *x, uint32_t node, Orrery__IncidentBand__Style style, uint64_t ns);
 void band_end_everywhere(struct tracker *t, uint32_t node, Orrery__IncidentBand__Style style);
 

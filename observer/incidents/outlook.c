@@ -211,7 +211,7 @@ static struct outlook request_outlook(const struct tracker *t, const struct inci
 {
     const struct incident *latest = incident_get(t, t->latest);
     struct outlook o = past_outlook(x);
-    if (!latest || o.state == STATE(DONE))
+    if (!latest || o.state == STATE(DONE) || x->declined)
         return o;
     struct outlook cluster = latest->outlook;
     compute_outlook(t, latest, &cluster);

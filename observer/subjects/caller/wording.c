@@ -15,4 +15,11 @@ static const struct event_wording events[] = {
     {0},
 };
 
-const struct wording caller_wording = {.events = events};
+static const struct term terms[] = {
+    {"expected nodes and a command, such as: ask n3,n8 SET x 2",
+     "it needs a replica and a GET or SET, with a key and a value of at most 63 bytes each, "
+     "such as: ask n1 SET x 2"},
+    {0},
+};
+
+const struct wording caller_wording = {.events = events, .terms = terms};
