@@ -148,7 +148,7 @@
             holesIn(pieces).length > 0 ? 'Some events were not recorded.' : '',
         ].join(' ');
         if (viewer.showsAttempt)
-            return `${limits} ${crowded ? 'This attempt has too many messages to draw.' : `This attempt only.${arrows.some(({ tone }) => tone === 'faint') ? ' Routine and repeated messages are faint.' : ''}`}`;
+            return `${limits} ${crowded ? 'This attempt has too many messages to draw.' : `These messages were sent during the attempt.${arrows.some(({ tone }) => tone === 'faint') ? ' Routine and repeated messages are faint.' : ''}`}`;
         if (opened && showsAll) return `${limits} Faint lines are other messages.`;
         if (opened?.evidence?.caption) return `${limits} ${opened.evidence.caption}`;
         const repeats = own.some((arrow) => arrow.repeats > 0) ? ', not counting repeats' : '';

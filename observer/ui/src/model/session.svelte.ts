@@ -528,6 +528,8 @@ export class Session {
         await new Promise(done => setTimeout(done, refusedWithinMs));
         const { found: [refused] } = await this.find({ nodes: [], pattern: 'OrderRefused', text: '', from: BigInt(command) }, 1).catch(() => ({ found: [] })); // no protocol here refuses any
         const why = (refused?.message as { why?: string } | undefined)?.why;
+        const explained = this.incidents?.incidents.flatMap(({ steps }) => steps).find(({ event }) => event === refused?.ordinal);
+        if (explained) return explained.sentence;
         return refused && why ? `${this.nameOf(refused.node)} rejected the command: ${why}` : '';
     }
 

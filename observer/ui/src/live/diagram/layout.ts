@@ -1,6 +1,7 @@
 // Lays out a sequence diagram as SVG paths and labels. Important labels are placed first, because a label with no room
 // is dropped.
 import { duration } from '../../model/format';
+import type { Point } from '../../timeline/geometry';
 import { IncidentBand_Style as Style } from '../../wire/gen/incident_pb';
 import { drawArrow, labelArrows, arrowSegment } from './arrows';
 import { drawBand, drawDurationBracket, labelBand } from './bands';
@@ -69,7 +70,9 @@ function placeStepNumbers(
     step: Step,
     number: number,
     current: boolean,
+    reached: Map<number | undefined, number>, // The position of the latest number on each lane.
 ): Label | undefined {
+    const along = ({ x, y }: Point): number => (frame.upright ? y : x);
     const px = scale.place(step.atNs);
     const isNearStep = (ns: number): boolean => Math.abs(scale.place(ns) - px) < 10;
     const arrowInto = (node: number) =>
@@ -108,16 +111,20 @@ function placeStepNumbers(
                 125,
                 150,
             ];
-            return labels.add(
-                {
-                    key: `step ${number} ${i} ${step.atNs}`,
-                    text: String(number),
-                    step: number,
-                    color: 'brass',
-                    form: current ? 'solid' : 'outline',
-                },
-                shifts.flatMap((shift) => sides.map((side) => frame.point(start + shift, lane + side))),
-            );
+            const caption: Caption = {
+                key: `step ${number} ${i} ${step.atNs}`,
+                text: String(number),
+                step: number,
+                color: 'brass',
+                form: current ? 'solid' : 'outline',
+            };
+            const positions = shifts.flatMap((shift) => sides.map((side) => frame.point(start + shift, lane + side)));
+            // A number precedes an earlier one on its lane only if there is no room after that one.
+            const earliest = reached.get(node) ?? -Infinity;
+            const inOrder = positions.filter((position) => along(position) >= earliest);
+            const numeral = labels.add(caption, inOrder) ?? labels.add(caption, positions);
+            if (numeral) reached.set(node, along(numeral));
+            return numeral;
         },
     );
     return numerals.find((numeral) => numeral !== undefined);
@@ -174,8 +181,9 @@ export function layoutSequenceDiagram(
             line(frame.point(0, lane), frame.point(frame.length, lane)),
         );
     for (const band of bands) drawBand(sheet, band);
+    const reached = new Map<number | undefined, number>();
     const numerals = sequence.steps.map((step, i) =>
-        inView(step.atNs) ? placeStepNumbers(sheet, step, i + 1, i + 1 === playhead.step) : undefined,
+        inView(step.atNs) ? placeStepNumbers(sheet, step, i + 1, i + 1 === playhead.step, reached) : undefined,
     );
     for (const segment of segments) drawArrow(sheet, segment);
     if (inView(playhead.ns)) drawPlayhead(sheet, playhead);
