@@ -257,9 +257,9 @@ controls:
 
 sandbox:
   intro: >-
-    Three replicas store Alice and Bob's meeting place in the key x. Choose whether an isolated replica answers or
-    refuses. Here, the CP design uses quorums without a leader.
-  hint: Messages normally take 30 ms. If you add a fault, Alice picks a new place each time, such as “gate4”.
+    Three replicas store Alice and Bob's meeting place in the key x. Choose whether a partitioned replica answers
+    or refuses. Here, the CP design uses quorums without a leader.
+  hint: Messages normally take 30 ms. To prepare an attempt, the lab may restart the replicas or briefly lift the partition.
   explains_faults: true
   strip: show
   groups:
@@ -300,9 +300,9 @@ sandbox:
       choices: [{label: Answer (AP), value: always}, {label: Refuse (CP), value: sure}]
       do: [set n1-n3 mode=$design, restart n1-n3]
     - as: isolated
-      label: Isolate
+      label: Preset partition
       choices:
-        - {label: None, value: 0, do: link all all --no-cut}
+        - {label: "Off", value: 0, do: link all all --no-cut}
         - {label: Replica 1, value: 1, do: ["cut n1/n2,n3", link n2 n3 --no-cut]}
         - {label: Replica 2, value: 2, do: ["cut n2/n1,n3", link n1 n3 --no-cut]}
         - {label: Replica 3, value: 3, do: ["cut n3/n1,n2", link n1 n2 --no-cut]}
@@ -346,6 +346,7 @@ sandbox:
           within_ms: 2300
           optional: true
         - {until: [{event: cap.Asked node=n3, after: sent, as: asked}], within_ms: 100, optional: true}
+        - {if: "{read.outcome} = 0", until: [{event: caller.Told node=n5 number=$request, after: sent, as: answered}], within_ms: 100, optional: true}
       readings:
         - {as: alice, measure: "count event='caller.Told node=n4'"}
         - {as: bob, measure: "count event='caller.Told node=n5'"}
@@ -373,7 +374,7 @@ sandbox:
         - {at: alice, if: "{alice} = 0", say: "Alice's client was not running, so she could not complete a write."}
         - {at: bob, if: "{bob} = 0", say: "Bob's client was not running, so he could not complete a read."}
         - {of: wrote, at: alice, if: "{wrote.outcome} = 0 and {design} = 1", say: "Alice's write of “{wrote.value}” succeeded after {wrote.took_ns}, without waiting for the other replicas."}
-        - {at: alice, if: "{wrote.outcome} = 0 and {design} = 2", say: "Alice's write of “{wrote.value}” succeeded after {wrote.took_ns}, once replica 1 had reached a [quorum]."}
+        - {at: alice, if: "{wrote.outcome} = 0 and {design} = 2", say: "Alice waited {wrote.took_ns} to write “{wrote.value}”, because replica 1 needed two round trips to a [quorum]."}
         - {at: alice, if: "{wrote.outcome} = 1 and {doubtful} = 0", say: "Replica 1 rejected “{wrote.value}”, because it could not reach a [quorum] within 500 ms."}
         - {at: alice, if: "{wrote.outcome} = 1 and {doubtful} > 0", say: "No [quorum] stored “{wrote.value}” in time. Alice got an error, but her write may still take effect."}
         - {at: alice, if: "{wrote.outcome} = 2 and {received} = 0", say: "Alice timed out after {wrote.took_ns}, because replica 1 had not received her write."}
@@ -387,25 +388,27 @@ sandbox:
         - {of: read, at: bob, if: "{read.outcome} = 1", say: "Bob got an error after {read.took_ns}, because replica 3 could not rule out a newer write."}
         - {at: bob, if: "{read.outcome} = 2", say: "Bob timed out after {read.took_ns} without an answer from replica 3. He does not try another replica."}
         - {at: bob, if: "{wrote.outcome} = 0 and {old} = 1 and {writes} = 1", say: "Bob got “{read.value}” after {read.took_ns}, which was a [stale read]."}
-        - {at: bob, if: "{wrote.outcome} > 0 and {old} = 1", say: "Bob could still read, and got the older value “{read.value}” after {read.took_ns}."}
+        - {at: bob, if: "{wrote.outcome} > 0 and {old} = 1 and {disturbed} = 0", say: "Bob read “{read.value}” after {read.took_ns}. It was still the latest value, because the write had failed."}
+        - {at: bob, if: "{wrote.outcome} > 0 and {old} = 1 and {disturbed} = 1", say: "Bob could still read, and got “{read.value}” after {read.took_ns}."}
         - {at: bob, if: "{read.outcome} = 0 and {old} = 0", say: "Bob read “{read.value}” after {read.took_ns}."}
       row:
         - {if: "{disturbed} = 1 and {isolated} = 0 and {design} = 1", say: AP}
         - {if: "{disturbed} = 1 and {isolated} = 0", say: CP}
         - {if: "{design} = 1 and {isolated} = 0", say: "AP, no partition"}
         - {if: "{isolated} = 0", say: "CP, no partition"}
-        - {if: "{design} = 1", say: "AP, {isolated} isolated"}
-        - "CP, {isolated} isolated"
+        - {if: "{design} = 1", say: "AP, {isolated} cut off"}
+        - "CP, {isolated} cut off"
   results:
     # The old value is stale only if the new one was acknowledged.
     - title: Stale reads
       better: lower
       say: [{if: "{wrote.outcome} = 0 and {writes} = 1", say: "{old}"}, {if: "{old} = 0", say: "{old}"}, {if: "{disturbed} = 0", say: "0"}, {if: "{old} = 1 and {writes} < 2", say: old value}]
     - {title: Errors, better: lower, say: "{errors}"}
-    - {title: Bob waited, better: lower, say: "{read.took_ns}"}
+    # The wait for an error is not compared with the wait for a value.
+    - {title: Bob waited, better: lower, noise_ms: 20, say: "{read.took_ns}", value: "{answered.took_ns}"}
   experiments:
     - {goal: Give Bob a stale read., reached: "{wrote.outcome} = 0 and {old} = 1", show_me: isolated=3}
-    - {goal: Prevent the stale read while replica 3 is isolated., reached: "{isolated} = 3 and {old} = 0", show_me: design=sure isolated=3}
-    - goal: Isolate no replica, and try both designs. What does CP cost when nothing is broken?
+    - {goal: Prevent the stale read while replica 3 is cut off., reached: "{isolated} = 3 and {old} = 0", show_me: design=sure isolated=3}
+    - goal: Keep CP, but turn the partition off. Why does Bob still wait longer than he did with AP?
       reached: "{design} = 2 and {isolated} = 0 and {errors} = 0"
       show_me: design=sure

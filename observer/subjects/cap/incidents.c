@@ -43,7 +43,8 @@ struct call {
 };
 
 struct story {
-    node_set in_use; /* The replicas that have received a request. */
+    node_set in_use;       /* The replicas that have received a request. */
+    uint64_t last_request; /* The event in which a lab's client last sent a request. */
     struct key keys[KEYS_MAX];
     struct call calls[NODE_SET_SIZE][CALLS_MAX]; /* The requests of each replica and client. */
 };
@@ -162,6 +163,11 @@ static void track_write(struct tracker *t, struct key *k, const Cap__Kept *m)
     call->version = slot->version;
     slot->incident = call->incident;
     slot->in_doubt = call->in_doubt;
+    struct incident *x = t->in_lab_sandbox ? incident_get(t, call->incident) : NULL;
+    if (x && mode_of(t, node) == CAP__WAY__SURE)
+        step_say(step_add_event(x, "queried", t->now),
+                 "n%u learned the latest version from a majority, so it could pick a newer one.",
+                 node);
 }
 
 static void resolve_unknown_outcome(struct tracker *t, const struct key *k, const struct write *w)
@@ -313,6 +319,7 @@ static void on_request_rejected(struct tracker *t, const void *trace)
 static void on_client_request(struct tracker *t, const void *trace)
 {
     const Caller__Asks *m = trace;
+    ((struct story *)t->state)->last_request = t->now.ordinal;
     if (t->in_lab_sandbox && m->n_replicas == 1)
         calls_of(t, t->now.node)[m->number % CALLS_MAX] = (struct call){
             .number = m->number, .incident = incident_id(current_request_incident(t))};
@@ -332,8 +339,7 @@ static void describe_client_wait(struct tracker *t, const Caller__Told *m)
         incident_result(x, STATE(FAILED), "%s got no answer", NAME(t, t->now.node));
         return;
     }
-    step_say(step_add_event(x, "returned", t->now), "%s got the reply after waiting %s.",
-             NAME(t, t->now.node), DURATION(m->took_ns));
+    step_say(step_add_event(x, "returned", t->now), "%s got the reply.", NAME(t, t->now.node));
     band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns,
              PHRASE("answered in %s", DURATION(m->took_ns)));
     if (m->outcome == CALLER__OUTCOME__ANSWERED)
@@ -397,6 +403,9 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
           PHRASE("%s not running", agree(stopped, "it is", "they are")));
     if (apart & ~consistent)
         outlook_append(o, "A replica that is cut off may serve stale reads.");
+    if (t->in_lab_sandbox && x->kind == KIND(FAULT) && x->outages &&
+        (x->nodes & t->members & ~running) && story->last_request < x->root.ordinal)
+        outlook_explain_silence(t, x, o, "the replicas send no heartbeats");
 }
 
 static const struct trace_handler traces[] = {

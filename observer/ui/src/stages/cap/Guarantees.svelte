@@ -21,8 +21,17 @@
         { name: 'Consistent', letter: 'C', kept: verdicts.consistent },
         { name: 'Available', letter: 'A', kept: verdicts.available },
     ]);
+    const latest = $derived(s.requests.findLast((t) => t.startedAt >= fromNs && t.finishedAt > 0));
+    const scope = $derived(
+        !latest
+            ? 'No recent responses'
+            : latest.replicaStopped && verdicts.available === undefined
+              ? 'CAP exempts stopped nodes'
+              : 'In the responses so far',
+    );
 </script>
 
+{#if beside}<text class="scope" x={left - 8.5 * k} y={top - 6 * k} font-size={12 * k}>{scope}</text>{/if}
 {#each rows as { name, letter, kept }, i (letter)}
     <g
         class="guarantee"
@@ -38,6 +47,9 @@
 {/each}
 
 <style>
+    .scope {
+        fill: var(--ink-3);
+    }
     .guarantee {
         --hue: var(--edge);
     }

@@ -78,6 +78,7 @@ export interface Cap {
     requests: readonly ClientRequest[];
     rejectedAt: Readonly<Record<number, number>>; // When each replica last rejected a request.
     periods: readonly NetworkPeriod[]; // Oldest first.
+    faultsChangedAt: number; // When a link or a disk was last degraded or repaired.
     flights: readonly Flight<MessageDetails>[];
     values: readonly string[]; // The most recently written values, oldest first.
     cuts: Cuts;
@@ -99,6 +100,7 @@ const initial: Cap = {
     requests: [],
     rejectedAt: {},
     periods: [{ at: 0, partitioned: false, held: {} }],
+    faultsChangedAt: 0,
     flights: [],
     values: [],
     cuts: new Set(),
@@ -315,10 +317,15 @@ function recordSentMessages(
     if (!details) return s;
     const since = s.periods.at(-1)?.at ?? 0;
     const version = (node: number): number => s.versions[node]?.[s.key] ?? 0;
+    // Consecutive versions can be too large to differ as floating-point numbers, so the values break a tie.
+    const isUpToDate = (to: number): boolean =>
+        version(to) === version(h.node)
+            ? replicaValue(s, to) === replicaValue(s, h.node)
+            : version(to) > version(h.node);
     // Hide retransmissions. A value is drawn only once, and only if its recipient does not have it yet.
     const isRepeat = (to: number): boolean =>
         details.kind === 'replicate' &&
-        ((version(to) >= version(h.node) && !s.cuts.has(`${h.node}>${to}`)) ||
+        ((isUpToDate(to) && !s.cuts.has(`${h.node}>${to}`)) ||
             s.flights.some(
                 (f) =>
                     f.kind === 'replicate' &&
@@ -373,7 +380,9 @@ function onArrival(s: Cap, h: Happening): Cap {
     return { ...s, quorumChecks, flights: updateFlights(s.flights, h, () => undefined) };
 }
 
-function onOperator(s: Cap, h: Happening, m: BodyOf<'operator'>): Cap {
+function onOperator(before: Cap, h: Happening, m: BodyOf<'operator'>): Cap {
+    const changesFaults = ['link', 'heal', 'hold', 'disk'].includes(m.command?.verb.case ?? '');
+    const s = changesFaults ? { ...before, faultsChangedAt: h.ns } : before;
     const cuts = afterCommand(s.cuts, m.command, Object.keys(s.processes).map(Number));
     if (cuts === s.cuts || (cuts.size === 0 && s.cuts.size === 0)) return s;
     return {

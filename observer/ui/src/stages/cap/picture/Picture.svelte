@@ -129,10 +129,12 @@
             layout: layoutCluster(view.store.members, { ...column, left: margin + i * column.width }),
         }));
     });
-    // Outside an attempt, a crash or a repair also makes the earlier responses obsolete.
-    const processChanges = $derived(sandbox && !attempt?.value ? Object.values(s.processes).map((p) => p.since) : []);
+    // Outside an attempt, any fault or repair makes the earlier responses obsolete.
+    const changes = $derived(
+        sandbox && !attempt?.value ? [s.faultsChangedAt, ...Object.values(s.processes).map((p) => p.since)] : [],
+    );
     const since = $derived(
-        show.has('recent') ? Math.max(s.periods.at(-1)?.at ?? 0, attempt?.fromNs ?? 0, ...processChanges) : 0,
+        show.has('recent') ? Math.max(s.periods.at(-1)?.at ?? 0, attempt?.fromNs ?? 0, ...changes) : 0,
     );
     const known = $derived(end?.()?.state.flights);
 
