@@ -273,6 +273,7 @@ sandbox:
   intro: >-
     Amy pays Bob and Cleo, but Cleo's database has a slow disk and needs half a second to vote. Each account stays locked
     from its update until the decision arrives. Choose how long the coordinator waits for votes.
+  hint: After “Pay and pause”, Orrery resumes Cleo's DB before the next attempt.
   strip: show
   explains_faults: true
   groups:
@@ -316,6 +317,9 @@ sandbox:
       - {as: aborted, measure: "count event='twopc.Decided transaction=$txn outcome=ABORTED'"}
       - {as: late, measure: "count event='twopc.Decided transaction=$txn why=NO_VOTE'"}
       - {as: vetoes, measure: "count event='twopc.Decided transaction=$txn why=VOTED_NO'"}
+      - {as: refusals, measure: "count event='twopc.Voted transaction=$txn vote=NO'"}
+      - {as: promises, measure: "count event='twopc.Voted transaction=$txn vote=YES'"}
+      - {as: delivered, measure: "count event='receive Vote node=1 transaction=$txn'"}
       - {as: unreachable, measure: "count event='twopc.Decided transaction=$txn why=WORK_FAILED'"}
       - {as: presumed, measure: "count event='twopc.Decided transaction=$txn why=NO_RECORD'"}
       - {as: locks, measure: "count event='twopc.Locked node=2 transaction=$txn'"}
@@ -370,7 +374,14 @@ sandbox:
           within_ms: 2000
           optional: true
       row: [{if: "{asked - begun} > 0 ms", say: "Pause, {timeout} timeout"}, "Pay, {timeout} timeout"]
-      restore: {do: resume n4}
+      # Cleo's database catches up first, so that its messages stay out of the next attempt.
+      restore:
+        - do: resume n4
+        - if: "{asked - begun} > 0 ms"
+          until: [{event: twopc.Finished node=4 transaction=$txn, after: begun}]
+          waits_for: Cleo's DB to finish the previous payment
+          within_ms: 1000
+        - wait_ms: 150
     - name: crash
       label: Pay and crash the coordinator
       steps:
@@ -387,7 +398,10 @@ sandbox:
           within_ms: 3000
           optional: true
         - if: "{crashed.node} = 1"
-          until: [{event: send Question node=2, as: inquired}]
+          until:
+            - {event: twopc.Voted transaction=$txn, count: 3, after: begun, as: votes}
+            - {event: twopc.Voted node=2 transaction=$txn vote=YES, after: begun, as: voted}
+            - {event: twopc.Voted transaction=$txn vote=NO, after: begun, as: refusal, catch: "refuser = node"}
           waits_for: Orrery to restart the coordinator
           wait_ms: 3000
           within_ms: 3000
@@ -411,20 +425,23 @@ sandbox:
         - {of: decided, if: "{unreachable} > 0 and {culprit} > 0", say: "The [coordinator] could not update the account in {culprit}, so it decided to [abort]."}
         - {of: decided, if: "{vetoes} > 0 and {culprit} > 0", say: "The [coordinator] got a no vote from {culprit}, so it decided to [abort]."}
         - {of: decided, if: "{late} > 0 and {culprit} > 0", say: "The [coordinator] had no vote from {culprit} after {timeout}, so it decided to [abort]."}
-        - {of: crashed, at: coordinator, if: "{crashed.node} = 1", say: "The [coordinator] crashed after it had asked for the votes."}
-        - {of: inquired, if: "{inquired - crashed} > 0 ms", say: "Amy's database had voted yes, so it was [in doubt]. It asked for the decision {inquired - crashed} after the crash."}
-        - {of: decided, at: record, if: "{presumed} > 0 and {decided - crashed} > 0 ms", say: "We restarted the coordinator. It had no record of the payment, so it answered ABORT. This rule is called presumed abort."}
-        - {of: unlocked, if: "{unlocked - inquired} > 0 ms", say: "Amy's database was in doubt for {unlocked.doubt_ns}. No timeout could help, because only the coordinator may decide."}
+        - {of: crashed, at: coordinator, if: "{crashed.node} = 1 and {delivered} = 0", say: "The [coordinator] asked for votes, but crashed before any arrived. The client lost its connection."}
+        - {of: crashed, at: coordinator, if: "{crashed.node} = 1 and {delivered} > 0", say: "The [coordinator] crashed after it had asked for votes."}
+        - {of: refusal, if: "{refuser} > 0 and {vetoes} = 0", say: "{refuser} voted no, so it could abort on its own."}
+        - {of: votes, at: messages, if: "{votes.transaction} > 0 and {promises} = 3 and {decided - crashed} > 0 ms", say: "All three databases voted yes, so they were [in doubt] and kept their locks."}
+        - {at: messages, if: "{promises} > 0 and {promises} < 3 and {decided - crashed} > 0 ms", say: "Each database that voted yes was [in doubt] and kept its locks."}
+        - {of: decided, at: record, if: "{presumed} > 0 and {decided - crashed} > 0 ms", say: "After its restart, the coordinator was asked for the decision. It had no record of one, so it answered ABORT. This rule is called presumed abort."}
+        - {of: unlocked, if: "{unlocked - voted} > 0 ms and {decided - crashed} > 0 ms and {unlocked - decided} > 0 ms", say: "Amy's database was in doubt for {unlocked - voted} after its vote. No timeout could help, because only the coordinator may decide."}
         - {of: ended, at: coordinator, if: "{committed} = 0 and {aborted} = 0 and {ended.number} > 0", say: "The [coordinator] reached no decision, and the client gave up after {ended.took_ns}."}
       row: [{if: "{crashed.node} = 1", say: "Crash, {timeout} timeout"}, "Pay, {timeout} timeout"]
   results:
     - title: Outcome
-      say: [{if: "{committed} > 0", say: committed}, {if: "{aborted} > 0", say: aborted}, {if: "{transactions} = 0", say: not started}, undecided]
+      say: [{if: "{committed} > 0", say: committed}, {if: "{aborted} > 0 and {refusals} > 0 and {late} = 0", say: "aborted, voted no"}, {if: "{aborted} > 0", say: aborted}, {if: "{transactions} = 0", say: not started}, undecided]
     - title: Amy's lock held
-      say: [{if: "{unlocked.locked_ns} > 0 ms", say: "{unlocked.locked_ns}"}, {if: "{locks} > 0", say: outlasted the attempt}, not taken]
+      say: [{if: "{unlocked.locked_ns} > 0 ms", say: "{unlocked.locked_ns}"}, {if: "{locks} > 0", say: still held at the end}, not taken]
   experiments:
     - {goal: Make a payment abort even though no node fails., reached: "{action} = 1 and {late} > 0", show_me: pay timeout=250}
     - goal: Choose the shortest timeout that lets a normal payment commit, and then pause Cleo's database.
       reached: "{action} = 2 and {timeout} = 1000"
       show_me: hang timeout=1000
-    - {goal: Keep Amy's database in doubt beyond the longest vote timeout., reached: "{unlocked.doubt_ns} > 2700 ms and {action} = 3", show_me: crash timeout=1000}
+    - {goal: Keep Amy's database in doubt beyond the longest vote timeout., reached: "{unlocked - voted} > 2700 ms and {action} = 3", show_me: crash timeout=1000}

@@ -201,24 +201,16 @@ static void on_prepare_started(struct tracker *t, const void *trace)
         ARROW(t, x, tracker_input(t), .step = "prepare", .label = "commit request");
 }
 
-static void describe_no_vote(struct tracker *t, struct incident *x)
-{
-    struct entry e;
-    if (!x || step_find(x, "veto") || !timeline_get(t->timeline, t->now.ordinal, &e))
-        return;
-    step_describe_event(t, step_add_event(x, "veto", t->now), &e);
-}
-
-static void on_voted_no(struct tracker *t, struct transaction *txn)
+static void on_voted_no(struct tracker *t, struct transaction *txn, const Twopc__Voted *m)
 {
     struct story *story = t->state;
     struct incident *x = incident_get(t, story->vetoes[t->now.node]);
     story->vetoes[t->now.node] = 0;
-    describe_no_vote(t, incident_get(t, txn->request));
+    twopc_describe_no_vote(t, incident_get(t, txn->request), m);
     if (!x)
         return;
     txn->veto = x->id;
-    describe_no_vote(t, x);
+    twopc_describe_no_vote(t, x, m);
     incident_result(x, STATE(DONE), "n%u voted no, so T%u could not commit", t->now.node, txn->id);
     outlook_say(&x->outlook, STATE(DONE), "The command applied to this one vote.");
 }
@@ -234,7 +226,7 @@ static void on_voted(struct tracker *t, const void *trace)
     const Twopc__Voted *m = trace;
     struct transaction *txn = find_transaction(t, m->transaction);
     if (txn && m->vote == TWOPC__CHOICE__NO)
-        on_voted_no(t, txn);
+        on_voted_no(t, txn, m);
     struct incident *request = txn ? incident_get(t, txn->request) : NULL;
     struct incident_step *undone = request ? step_find_for_update(request, "rolled back") : NULL;
     if (undone && m->vote == TWOPC__CHOICE__YES && set_has(undone->nodes, t->now.node))
@@ -245,7 +237,7 @@ static void on_voted(struct tracker *t, const void *trace)
         txn->first_vote = t->now;
     txn->voted_yes |= node_bit(t->now.node);
     txn->in_doubt |= node_bit(t->now.node);
-    txn->last_vote_ns = t->now.ns;
+    txn->last_vote_ns = txn->voted_ns[t->now.node] = t->now.ns;
     const uint32_t ids[] = {txn->request, txn->blocked, txn->example_in};
     for (size_t i = 0; i < sizeof ids / sizeof *ids; i++) {
         struct incident *x = incident_get(t, ids[i]);
@@ -447,6 +439,17 @@ static struct incident_step *describe_participant_outcome(struct tracker *t, str
     return s;
 }
 
+/* Returns the earliest yes vote of `nodes`. The node's own `doubt_ns` would not do, because it
+ * includes the time to write the vote and starts again after a restart. */
+static uint64_t doubt_began_ns(const struct transaction *txn, node_set nodes)
+{
+    uint64_t ns = UINT64_MAX;
+    FOR_NODES (node, nodes)
+        if (txn->voted_ns[node] && txn->voted_ns[node] < ns)
+            ns = txn->voted_ns[node];
+    return ns == UINT64_MAX ? txn->first_vote.ns : ns;
+}
+
 static void on_participant_finished(struct tracker *t, const void *trace)
 {
     const Twopc__Finished *m = trace;
@@ -474,16 +477,16 @@ static void on_participant_finished(struct tracker *t, const void *trace)
     if (s && !m->in_doubt)
         step_append(s, "That was safe, because %s had not voted.", agree(s->nodes, "it", "they"));
     if (s && m->in_doubt && x != fault)
-        band_set(x, node, BAND(WAITING), tracker_ago(t, m->doubt_ns), t->now.ns, "in doubt");
+        band_set(x, node, BAND(WAITING), doubt_began_ns(txn, node_bit(node)), t->now.ns,
+                 "in doubt");
     /* One transaction that gets through a faulty link is not a recovery. */
     if (!s || !m->in_doubt || (txn->in_doubt & tracker_reachable(t, txn->coordinator)) ||
         (x->outages && m->why == TWOPC__REASON__TOLD))
         return;
-    /* The event's duration covers only this participant, and only since its latest start. */
-    bool partial = s->count > 1 || t->nodes[node].started_ns > txn->first_vote.ns;
-    incident_result(x, STATE(RECOVERED), "%s %s T%u after %s in doubt", NAMES(t, s->nodes),
+    incident_result(x, STATE(RECOVERED), "%s %s T%u after %s%s in doubt", NAMES(t, s->nodes),
                     m->outcome == TWOPC__OUTCOME__COMMITTED ? "committed" : "rolled back", txn->id,
-                    DURATION(partial ? tracker_since(t, txn->first_vote.ns) : m->doubt_ns));
+                    agree(s->nodes, "", "up to "),
+                    DURATION(tracker_since(t, doubt_began_ns(txn, s->nodes))));
 }
 
 static void on_recovered(struct tracker *t, const void *trace)
@@ -500,6 +503,7 @@ static void on_recovered(struct tracker *t, const void *trace)
             continue;
         txn->in_doubt |= node_bit(node);
         txn->first_vote = txn->voted_yes ? txn->first_vote : t->now;
+        txn->voted_ns[node] = txn->voted_ns[node] ? txn->voted_ns[node] : t->now.ns;
         txn->blocked = txn->blocked ? txn->blocked : t->nodes[node].down.fault;
     }
     if (x && m->n_in_doubt)

@@ -28,6 +28,7 @@ struct transaction {
     uint64_t inquiry;
     uint32_t inquirer;
     uint64_t last_vote_ns;
+    uint64_t voted_ns[NODE_SET_SIZE]; /* When each yes vote had reached the disk. */
     uint64_t active_ns; /* When the coordinator last sent a request for this transaction. */
     node_set participants, voted_yes, in_doubt;
     node_set finished;     /* A vote that waits for a slow disk may be reported after its node has
@@ -52,7 +53,8 @@ struct story {
     /* The first members. An added node gets no accounts, and a removed node takes its own with it.
      */
     node_set servers;
-    uint32_t newest_id;       /* The transaction that the coordinator began last. */
+    uint32_t newest_id; /* The transaction that the coordinator began last. */
+    bool declined;      /* The latest decision was an abort that says nothing about the faults. */
     uint32_t previous_action; /* The incident that the next fault or repair will follow. */
     struct client_story clients[NODE_SET_SIZE];
     /* The text, incident and connection of the user's latest read. */
@@ -96,6 +98,8 @@ struct incident *twopc_just_resumed(const struct tracker *t);
 bool twopc_aborted_by_disconnect(const struct tracker *t, const Twopc__Decided *m);
 void twopc_record_evidence(struct tracker *t, const struct transaction *txn,
                            const Twopc__Decided *m);
+/* Adds the current node's no vote to `x`, unless `x` is NULL or already has one. */
+void twopc_describe_no_vote(struct tracker *t, struct incident *x, const Twopc__Voted *m);
 /* Records that the client of `x` got no answer, whether or not the transaction has been decided. */
 void twopc_report_unknown_outcome(struct incident *x);
 /* Adds the step `key` to `x`, unless `x` is NULL or already has that step. */

@@ -1,6 +1,8 @@
 /* Says what the coordinator decided about a transaction, and why. */
 #include "subjects/twopc/incidents.h"
 
+#include <string.h>
+
 enum { NOTICEABLE_WAIT_MS = 100 };
 
 struct incident *twopc_just_resumed(const struct tracker *t)
@@ -157,6 +159,23 @@ void twopc_describe_decision(struct tracker *t, struct incident *x, const char *
         step_append(s, "T%u had been waiting for a lock that T%u held.", txn->id, txn->lock_holder);
 }
 
+void twopc_describe_no_vote(struct tracker *t, struct incident *x, const Twopc__Voted *m)
+{
+    static const char overdraft[] = " would hold ";
+    const char *balance = strstr(m->why, overdraft);
+    struct entry e;
+    if (!x || step_find(x, "veto") || !timeline_get(t->timeline, t->now.ordinal, &e))
+        return;
+    struct incident_step *s = step_add_event(x, "veto", t->now);
+    x->declined = balance != NULL;
+    if (balance)
+        step_say(s, "n%u voted no on T%u, because the balance of account %.*s would fall to %s.",
+                 t->now.node, m->transaction, (int)(balance - m->why), m->why,
+                 balance + strlen(overdraft));
+    else
+        step_describe_event(t, s, &e);
+}
+
 void twopc_record_evidence(struct tracker *t, const struct transaction *txn,
                            const Twopc__Decided *m)
 {
@@ -168,6 +187,8 @@ void twopc_record_evidence(struct tracker *t, const struct transaction *txn,
                           ? silent
                       : m->why == TWOPC__REASON__IDLE && txn->client ? t->members
                                                                      : 0;
+    if (!txn->decided.ordinal && (tested || !committed))
+        ((struct story *)t->state)->declined = !tested;
     FOR_NODES (node, txn->decided.ordinal ? 0 : tested)
         evidence_record(t, OP(TRANSACTION), node, txn->began.ns, committed);
 }

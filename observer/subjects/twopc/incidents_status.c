@@ -78,7 +78,8 @@ static void describe_availability(const struct tracker *t, const struct incident
     CLAIM(t, x, o, OP(TRANSACTION), VERDICT(WORKS), working,
           working == all ? "the coordinator can reach every participant"
                          : "the coordinator can reach the other participants",
-          .verb = "commit", .scope = working == all ? "" : PHRASE("between %s", NAMES(t, working)));
+          .verb = "commit", .declined = ((const struct story *)t->state)->declined,
+          .scope = working == all ? "" : PHRASE("between %s", NAMES(t, working)));
     if (!clients || !working)
         return;
     outlook_append(o, "%s, because %s.",

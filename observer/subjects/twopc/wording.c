@@ -58,9 +58,8 @@ static const struct event_wording events[] = {
     {"Finished why=SILENCE", "Timeout", SHOWN_NEGATIVE,
      "{node} {outcome} T{transaction} on its own because it heard nothing from the coordinator"},
     {"Finished outcome=COMMITTED", "Commit", 0,
-     "{node} committed T{transaction} and released its locks[ after {doubt_ns} in doubt]"},
-    {"Finished", "Abort", 0,
-     "{node} aborted T{transaction} and released its locks[ after {doubt_ns} in doubt]"},
+     "{node} committed T{transaction} and released its locks"},
+    {"Finished", "Abort", 0, "{node} aborted T{transaction} and released its locks"},
     {"Recovered", "Recovery", 0,
      "{node} restored its state from its log[, with {in_doubt transaction/transactions} in "
      "doubt][, and has {decided decision/decisions} to resend]"},

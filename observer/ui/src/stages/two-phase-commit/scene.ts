@@ -47,8 +47,9 @@ export function currentTxnNumber(s: TwoPhaseState, cluster: Cluster): number {
     return Math.max(work?.transaction ?? 0, ...numbers.filter((n) => n < firstLocalNumber));
 }
 
-/** Focuses on the oldest transaction that is in doubt, or else on the newest one that writes or has aborted. */
-export function focusOnTransaction(s: TwoPhaseState, cluster: Cluster): Cluster {
+/** Focuses on the oldest transaction that is in doubt, or else on the newest one that writes or has aborted. If
+ * nothing is in doubt and nothing has been written since `fromNs`, there is no transaction to show. */
+export function focusOnTransaction(s: TwoPhaseState, cluster: Cluster, fromNs = 0): Cluster {
     // Leave out transactions in which a participant only read. The participant finishes these when it votes, so it has
     // no commit or abort to show.
     const participants = cluster.participants.map((d) => ({
@@ -64,6 +65,8 @@ export function focusOnTransaction(s: TwoPhaseState, cluster: Cluster): Cluster 
     const blocked = participants.filter(isReachable).flatMap((d) => d.transactions.filter(isInDoubt));
     const work = s.flights.findLast((f) => f.writes && f.from === cluster.coordinator?.node);
     const aborted = s.transactions.findLast((t) => t.outcome === 'aborted' && t.cluster === cluster.coordinator?.node);
+    if (fromNs > 0 && blocked.length === 0 && (work?.sent ?? Infinity) < fromNs)
+        return { ...cluster, participants, focus: 0 };
     const focus =
         blocked.length > 0
             ? Math.min(...blocked.map((p) => p.transaction))

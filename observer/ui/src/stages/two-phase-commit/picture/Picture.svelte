@@ -112,7 +112,7 @@
     const awaitingPayment = $derived(!!attempt && !s.flights.some((f) => f.sent > attempt.fromNs));
     const panels = $derived.by(() => {
         if (network) {
-            const cluster = focusOnTransaction(s, clusterContaining(s, selected));
+            const cluster = focusOnTransaction(s, clusterContaining(s, selected), attempt?.value ? attempt.fromNs : 0);
             return [{ cluster, layout: liveViewLayout(width, height, cluster.participants.length) }];
         }
         const clusters = listClusters(s)
