@@ -223,7 +223,7 @@ controls:
 
 sandbox:
   intro: This small transformer knows no English, but it has learned to copy from earlier in a text. End your text with a word from its middle, and watch where the model looks.
-  hint: The model reads your last 24 words, without punctuation, and assigns them to its 32 vocabulary slots.
+  hint: Type up to 120 bytes. The model reads the last 24 words, and only the first 23 bytes of each.
   groups:
     - name: model
       protocol: attention
@@ -260,36 +260,34 @@ sandbox:
       found:
         - {if: "{copy.targets} = 0 and {copy.dropped} > 0", say: "The context window holds no earlier “{look.word}”"}
         - {if: "{copy.targets} = 0", say: "The last word is new, so there is nothing to copy"}
-        - {if: "{disabled} > 0 and {copy.correct} = 1", say: "With one layer disabled, “{guess.word}” is a lucky guess"}
-        - {if: "{disabled} > 0", say: "With one layer disabled, the model failed to copy “{copy.target}”"}
+        - {if: "{disabled} > 0 and {copy.correct} = 1", say: "Even with {disabled} disabled, the model predicted “{guess.word}”"}
+        - {if: "{disabled} > 0", say: "With {disabled} disabled, the model failed to copy “{copy.target}”"}
         - {if: "{copy.correct} = 1 and {copy.targets} > 1", say: "The model copied “{guess.word}”, one of {copy.targets} candidates"}
         - {if: "{copy.correct} = 1 and {copy.distance} = 1", say: "The model repeated “{guess.word}” once more"}
         - {if: "{copy.correct} = 1 and {copy.found} = 1", say: "The model looked back and copied “{guess.word}”"}
-        - {if: "{copy.correct} = 1", say: "The model predicted “{guess.word}”, although another key scored higher"}
+        - {if: "{copy.correct} = 1", say: "The model correctly predicted “{guess.word}”"}
         - "The model failed to copy “{copy.target}”"
       tell:
         - {of: guess, at: query, if: "{copy.dropped} > 0", say: "The context window holds 24 words, so the model dropped {copy.dropped|word|words} from the start."}
         - {of: guess, at: query, if: "{disabled} = 0 and {copy.targets} = 0 and {copy.dropped} = 0", say: "The [query] looks for a word that came after “{look.word}”, but this text has none."}
-        - {of: guess, at: first-layer-cell, if: "{disabled} = 0 and {copy.targets} = 1 and {copy.target_link} >= 0.3 and {copy.distance} = 1", say: "In layer 1, the last word gave {copy.target_link as percent} of its attention to itself and the previous “{look.word}” together."}
-        - {of: guess, at: first-layer-cell, if: "{disabled} = 0 and {copy.targets} = 1 and {copy.target_link} >= 0.3 and {copy.distance} > 1", say: "In layer 1, “{copy.target}” gave {copy.target_link as percent} of its attention to “{look.word}”, so its [key] says “after {look.word}”."}
-        - {of: guess, at: first-layer-cell, if: "{disabled} = 0 and {copy.targets} = 1 and {copy.target_link} < 0.3", say: "In layer 1, “{copy.target}” gave only {copy.target_link as percent} of its attention to “{look.word}”, so its [key] says little about that word."}
+        - {of: guess, at: query, if: "{look.word} >= 20", say: "The model keeps only the first 23 bytes of a word, so it cannot distinguish long words that start alike."}
+        - {of: guess, at: first-layer-cell, if: "{disabled} = 0 and {copy.targets} = 1 and {copy.target_link} >= 0.3", say: "In layer 1, “{copy.target}” gave a total of {copy.target_link as percent} of its attention to “{look.word}” (outlined in green), so we read its [key] as “after {look.word}”."}
+        - {of: guess, at: first-layer-cell, if: "{disabled} = 0 and {copy.targets} = 1 and {copy.target_link} < 0.3", say: "In layer 1, “{copy.target}” gave only {copy.target_link as percent} of its attention to “{look.word}”, so its [key] is not a clear match."}
         - {of: guess, at: query, if: "{disabled} = 0 and {copy.targets} > 1", say: "Earlier, {copy.targets} different words followed “{look.word}”, so their [keys] compete for the attention."}
-        - {of: guess, at: first-layer-cell, if: "{disabled} = 1", say: "Without layer 1, a word's [key] says nothing about the word before it."}
+        - {of: guess, at: first-layer-cell, if: "{disabled} = 1", say: "Without layer 1, a word's [key] depends only on that word and its position."}
         - {of: guess, at: query, if: "{disabled} = 2", say: "Layer 2 normally fetches the word to copy, but its output is now discarded."}
-        - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} = 0", say: "[Softmax] must still assign 100% of the weight, so even a poor match, “{look.most_word}”, got {look.most_share as percent}."}
-        - {of: look, at: softmax, if: "{disabled} = 1", say: "The [query] could not find the right word, and “{look.most_word}” happened to get {look.most_share as percent} of the weight."}
+        - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} = 0", say: "[Softmax] must still assign 100% of the weight, even if no key fits. “{look.most_word}” scored highest and got {look.most_share as percent}."}
+        - {of: look, at: softmax, if: "{disabled} = 1", say: "The [query] therefore cannot search by the previous word. “{look.most_word}” scored highest and got {look.most_share as percent} of the weight."}
         - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} > 0 and {copy.found} = 1", say: "The word “{look.most_word}” scored highest, so [softmax] gave it {look.most_share as percent} of the weight."}
-        - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} > 0 and {copy.found} = 0 and {look.most} = 1 and {copy.winner_link} >= 0.25", say: "The first word can attend only to itself, so it also matched and took {look.most_share as percent} of the weight. Try adding a word at the start."}
-        - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} > 0 and {copy.found} = 0 and {look.most} > 1 and {copy.winner_link} >= 0.25", say: "But word {look.most}, “{look.most_word}”, also attended to “{look.word}” in layer 1, and it took {look.most_share as percent} of the weight."}
-        - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} > 0 and {copy.found} = 0 and {copy.winner_link} < 0.25 and {copy.distance} < 5", say: "But “{look.most_word}” scored higher. Your word repeats at a distance of {copy.distance}, and training used distances of 5 to 12."}
-        - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} > 0 and {copy.found} = 0 and {copy.winner_link} < 0.25 and {copy.distance} > 12", say: "But “{look.most_word}” scored higher. Your word repeats at a distance of {copy.distance}, and training used distances of 5 to 12."}
-        - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} > 0 and {copy.found} = 0 and {copy.winner_link} < 0.25 and {copy.distance} >= 5 and {copy.distance} <= 12", say: "But this small model confuses some keys, and “{look.most_word}” took {look.most_share as percent} of the weight."}
-        - {of: look, at: prediction, if: "{copy.temperature} > 1", say: "A temperature of {copy.temperature} flattens the probabilities, so sampled text would be more random. “{guess.word}” leads with {guess.share as percent}."}
-        - {of: look, at: prediction, if: "{copy.temperature} < 1", say: "A temperature of {copy.temperature} sharpens the probabilities, so sampled text would be more repetitive. “{guess.word}” leads with {guess.share as percent}."}
+        - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} > 0 and {copy.found} = 0 and {look.most} = 1 and {copy.winner_link} >= 0.25", say: "The first word can attend only to itself, so it also attended to “{look.word}”. In layer 2, it took {look.most_share as percent} of the weight. Try adding a word at the start."}
+        - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} > 0 and {copy.found} = 0 and {look.most} > 1 and {copy.winner_link} >= 0.25", say: "Word {look.most}, “{look.most_word}”, also attended to “{look.word}” in layer 1, and it took {look.most_share as percent} of the weight."}
+        - {of: look, at: softmax, if: "{disabled} = 0 and {copy.targets} > 0 and {copy.found} = 0 and {copy.winner_link} < 0.25", say: "Word {look.most}, “{look.most_word}”, does not follow “{look.word}”, but it scored highest in layer 2 and took {look.most_share as percent} of the weight."}
+        - {of: look, at: prediction, if: "{copy.temperature} > 1", say: "A temperature of {copy.temperature} flattens only the final probabilities, so sampled text would be more random. “{guess.word}” leads with {guess.share as percent}."}
+        - {of: look, at: prediction, if: "{copy.temperature} < 1", say: "A temperature of {copy.temperature} sharpens only the final probabilities, so sampled text would be more repetitive. “{guess.word}” leads with {guess.share as percent}."}
         - {of: look, at: prediction, if: "{copy.temperature} = 1 and {copy.targets} = 0", say: "The word “{guess.word}” is therefore only a guess among the model's 32 words."}
         - {of: look, at: prediction, if: "{copy.temperature} = 1 and {copy.correct} = 1 and {copy.targets} > 1", say: "A final softmax gave the candidates {copy.probability as percent} in total, and “{guess.word}” alone got {guess.share as percent}."}
         - {of: look, at: prediction, if: "{copy.temperature} = 1 and {copy.correct} = 1 and {copy.targets} = 1 and {guess.place} < 14", say: "A final softmax over the whole vocabulary gave “{guess.word}” a probability of {guess.share as percent}."}
-        - {of: look, at: prediction, if: "{copy.temperature} = 1 and {copy.correct} = 1 and {copy.targets} = 1 and {guess.place} >= 14", say: "“{guess.word}” got a probability of {guess.share as percent}. That took {guess.matches} scores per layer, and doubling the text would almost quadruple them."}
+        - {of: look, at: prediction, if: "{copy.temperature} = 1 and {copy.correct} = 1 and {copy.targets} = 1 and {guess.place} >= 14", say: "“{guess.word}” got a probability of {guess.share as percent}. That took {guess.matches} scores per layer, almost four times as many as a text half as long would need."}
         - {of: look, at: prediction, if: "{copy.temperature} = 1 and {copy.targets} > 0 and {copy.correct} = 0 and {disabled} < 2", say: "The [value] of the word to copy got {copy.weight as percent} of the weight, and the model predicted “{guess.word}” instead."}
         - {of: look, at: prediction, if: "{copy.temperature} = 1 and {copy.targets} > 0 and {copy.correct} = 0 and {disabled} = 2", say: "Without that output, the model guessed the word “{guess.word}” from its vocabulary."}
   results:

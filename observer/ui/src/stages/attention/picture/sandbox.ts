@@ -17,6 +17,7 @@ import { argmax, currentPrediction, isHeadDisabled, predictionWeights, reportedW
 import type { Attention, Net } from '../attention';
 
 const CANDIDATES = 4;
+const keyLegend = 'The labels summarize the keys.';
 const CLEAR_KEY_WEIGHT = 0.3; // The captions in the lab file use the same threshold.
 
 export const liveView: LiveView<Attention> = {
@@ -30,20 +31,24 @@ export const liveView: LiveView<Attention> = {
 /** Interprets a word's key, which names the previous word only if layer 1 attended to that word. */
 function describeKey(net: Net, position: number): string[] {
     if (position === 0) return ['first', 'word'];
-    const weight = predictionWeights(net, 0, 0, position)[position - 1] ?? 0;
-    return weight >= CLEAR_KEY_WEIGHT ? ['after', net.words[position - 1] ?? ''] : ['unclear'];
+    const previous = net.words[position - 1] ?? '';
+    const weights = predictionWeights(net, 0, 0, position).filter((_, to) => net.words[to] === previous);
+    return weights.reduce((sum, weight) => sum + weight, 0) >= CLEAR_KEY_WEIGHT ? ['after', previous] : ['unclear'];
 }
 
-/** Outlines the cell of layer 1 in which the word to copy attends to the word before it. */
+/** Outlines the cells of layer 1 in which the word to copy attends to an occurrence of the last word. */
 function markKeySource(s: Sketch, net: Net, grid: Box): void {
     const n = net.words.length;
     const pitch = grid.width / n;
     const weights = predictionWeights(net, net.layers - 1, 0, n - 1);
     const row = argmax(weights.map((weight, i) => (net.words[i - 1] === net.words.at(-1) ? weight : -1)));
     if (row < 1 || !currentPrediction(net)?.whole) return s.marker('first-layer-cell', center(grid).x, grid.y + s.font);
-    const cell = { x: grid.x + (row - 1) * pitch, y: grid.y + row * pitch, width: pitch - 1, height: pitch - 1 };
-    s.rect(cell, { tone: 'green', stroke: 2 });
-    s.marker('first-layer-cell', right(cell) + pitch + s.font, center(cell).y);
+    const y = grid.y + row * pitch;
+    net.words.slice(0, net.mask ? row + 1 : n).forEach((word, to) => {
+        if (word === net.words.at(-1))
+            s.rect({ x: grid.x + to * pitch, y, width: pitch - 1, height: pitch - 1 }, { tone: 'green', stroke: 2 });
+    });
+    s.marker('first-layer-cell', grid.x + (row + 1) * pitch + s.font, y + pitch / 2 - Math.max(0, s.font - pitch / 2));
 }
 
 function drawText(s: Sketch, net: Net, box: Box): void {
@@ -68,13 +73,24 @@ function drawText(s: Sketch, net: Net, box: Box): void {
     const words = [...net.words, prediction?.word ?? '?'];
     const lines = Math.ceil(words.length / Math.floor(box.width / (3.6 * f)));
     const hasKeys = prediction?.whole && net.layers > 1 && (!s.small || lines <= 2);
-    const keyHeight = !hasKeys ? 0 : lines > 1 ? 1.4 * f : 2.4 * f;
+    const stacksKeys = lines === 1 || box.height / lines >= 7.2 * f;
+    const keyHeight = !hasKeys ? 0 : stacksKeys ? 2.4 * f : 1.4 * f;
     if (explained)
-        s.text(box.x, box.y + 2.1 * f, 'The label under each word is our interpretation of its key.', {
-            align: 'start',
-            size: 0.85,
-            tone: 'green',
-        });
+        s.text(
+            box.x,
+            box.y + 2.1 * f,
+            fitText(
+                0.62 * box.width,
+                0.85 * f,
+                `${keyLegend} A score also depends on the word and position.`,
+                keyLegend,
+            ),
+            {
+                align: 'start',
+                size: 0.85,
+                tone: 'green',
+            },
+        );
     const columns = Math.ceil(words.length / lines);
     words.forEach((word, i) => {
         const [line, column] = [Math.floor(i / columns), i % columns];
@@ -99,7 +115,7 @@ function drawText(s: Sketch, net: Net, box: Box): void {
         const best = i === argmax(weights);
         s.chip(chip, i < net.read ? label : '', i === last ? 'blue' : best ? 'accent' : 'faint', { size });
         const key = hasKeys ? describeKey(net, i) : [];
-        (lines > 1 && hasKeys ? [key.join(' ')] : key).forEach((text, k) =>
+        (hasKeys && !stacksKeys ? [key.join(' ')] : key).forEach((text, k) =>
             s.text(x, bottom(chip) + (0.9 + k) * f, fitText(chip.width, 0.85 * f, text), {
                 tone: best ? 'accent' : 'green',
                 size: 0.85,
@@ -161,8 +177,8 @@ function drawCandidates(s: Sketch, net: Net, box: Box): void {
     if (missed >= 0) ranked.push(...rest.splice(missed, 1));
     if (rest.length > 0)
         ranked.push({ word: `${rest.length} others`, share: rest.reduce((sum, one) => sum + one.share, 0) });
-    if (!s.small)
-        s.text(right(box), bottom(s.area) - 0.4 * f, 'Spare words fill the vocabulary.', {
+    if (s.width >= 900)
+        s.text(right(box), bottom(s.area) - 0.4 * f, 'The model also knows words you did not type.', {
             align: 'end',
             size: 0.85,
         });
