@@ -256,43 +256,40 @@ sandbox:
         - {if: "{end.overflowed} = 1", say: "Training diverged until a number overflowed"}
         - {if: "{end.mistakes} = 0", say: "The network labels every point correctly"}
         - {if: "{end.mistakes} <= 5", say: "The network mislabels only {end.mistakes|point|points}"}
-        - {if: "{activation} = 2 and {end.flat} >= 0.99", say: "A layer of ReLUs died, so learning stopped"}
-        - {if: "{activation} != 2 and {end.flat} >= 0.8 and {end.rises} >= 10", say: "Large updates saturated the neurons"}
-        - {if: "{end.highest_loss} > 3", say: "The updates were too large, so the loss jumped"}
-        - {if: "{activation} = 4", say: "Without an activation function, the boundary stays straight"}
-        - {if: "{activation} = 3 and {end.fade} < 0.2", say: "Vanishing gradients slowed the first layer"}
-        - {if: "{end.neurons} = 2 and {data} < 3 and {end.final_loss} < 0.6", say: "Two neurons are too few for this shape"}
-        - {if: "{end.rises} >= 40 and {end.batch} <= 4", say: "Small batches made the updates noisy"}
-        - {if: "{end.rises} >= 40", say: "Many updates overshot, so the loss did not settle"}
+        - {if: "{activation} = 2 and {end.flat} >= 1", say: "A layer of ReLUs died, so learning stopped"}
+        - {if: "{activation} = 2 and {end.flat} >= 0.95", say: "Almost all outputs of layer {end.flat_layer} are zero"}
+        - {if: "{activation} != 2 and {end.flat} >= 0.8", say: "The weights grew until layer {end.flat_layer} saturated"}
+        - {if: "{end.highest_loss} > 3", say: "The loss jumped far above its starting value"}
+        - {if: "{activation} = 4", say: "Without an activation function, the network cannot draw a curve"}
+        - {if: "{end.neurons} = 2 and {data} = 2", say: "Two neurons cannot enclose the inner circle"}
+        - {if: "{end.rises} >= 40", say: "The loss jumped up {end.rises} times during training"}
+        - {if: "{activation} = 3 and {end.fade} < 0.2 and {adam} = 0", say: "Vanishing gradients slowed the first layer"}
         - {if: "{end.late_gain} >= 0.03", say: "The network was still learning after 300 updates"}
         - "Training slowed down on a plateau"
       tell:
-        - {of: end, at: peak, if: "{end.highest_loss} > 1000", say: "With a [learning rate] of {rate}, the updates overshot, and the [loss] rose above 1,000."}
-        - {of: end, at: peak, if: "{end.highest_loss} <= 1000 and {end.highest_loss} > 1.2 and {end.batch} > 4", say: "At a [learning rate] of {rate}, {end.rises|update|updates} overshot, raising the [loss] by more than 0.02. It peaked at {end.highest_loss}."}
-        - {of: end, at: peak, if: "{end.highest_loss} <= 1000 and {end.highest_loss} > 1.2 and {end.batch} <= 4", say: "Each update followed the noisy gradient of only {end.batch|point|points}. At this rate, the [loss] peaked at {end.highest_loss}."}
-        - {of: end, at: curve, if: "{end.highest_loss} <= 1.2 and {end.rises} > 0", say: "At a [learning rate] of {rate}, the [loss] went from {end.first_loss} to {end.final_loss}. On the way, {end.rises|update|updates} overshot, raising the loss by more than 0.02."}
-        - {of: end, at: curve, if: "{end.highest_loss} <= 1.2 and {end.rises} = 0 and {rate} < 0.1", say: "A [learning rate] of {rate} keeps the updates small, so the [loss] went from {end.first_loss} to {end.final_loss} without large jumps."}
-        - {of: end, at: curve, if: "{end.highest_loss} <= 1.2 and {end.rises} = 0 and {rate} >= 0.1", say: "At a [learning rate] of {rate}, the [loss] went from {end.first_loss} to {end.final_loss} without large jumps."}
+        - {of: end, at: peak, if: "{end.highest_loss} > 1000", say: "With a [learning rate] of {rate}, the [loss] rose above 1,000."}
+        - {of: end, at: peak, if: "{end.highest_loss} <= 1000 and {end.highest_loss} > 1.2", say: "With a [learning rate] of {rate} and a batch size of {end.batch}, the [loss] peaked at {end.highest_loss} and ended at {end.final_loss}."}
+        - {of: end, at: curve, if: "{end.highest_loss} <= 1.2", say: "With a [learning rate] of {rate} and a batch size of {end.batch}, the [loss] went from {end.first_loss} to {end.final_loss}."}
+        - {of: end, at: jump, if: "{end.highest_loss} <= 1000 and {end.rises} > 0", say: "The curve has {end.rises|upward jump|upward jumps} of more than 0.02. An update can overshoot, or its batch can be unlike the other points."}
         - {of: end, at: gradients, if: "{end.overflowed} = 0 and {activation} = 2 and {end.flat} >= 0.8", say: "In layer {end.flat_layer}, {end.flat as percent} of the outputs are now zero. A ReLU that outputs zero passes no [gradient] back."}
         - {of: end, at: gradients, if: "{end.overflowed} = 0 and {activation} != 2 and {end.flat} >= 0.8", say: "In layer {end.flat_layer}, {end.flat as percent} of the outputs are now saturated. The activation is flat there, so little [gradient] passes."}
-        - {of: end, at: gradients, if: "{end.overflowed} = 0 and {end.flat} < 0.8 and {end.fade} < 0.2 and {activation} = 3", say: "Each sigmoid multiplies the [gradient] by at most 0.25. Over the whole run, layer 1's gradients averaged {end.fade as percent} of the output layer's."}
-        - {of: end, at: gradients, if: "{end.overflowed} = 0 and {end.flat} < 0.8 and {end.fade} < 0.2 and {activation} != 3", say: "Over the whole run, layer 1's [gradients] averaged only {end.fade as percent} of the output layer's."}
-        - {of: end, at: gradients, if: "{end.overflowed} = 0 and {end.flat} < 0.8 and {end.fade} >= 0.2 and {end.fade} < 1", say: "Over the whole run, layer 1's [gradients] averaged {end.fade as percent} of the output layer's."}
-        - {of: end, at: gradients, if: "{end.overflowed} = 0 and {end.flat} < 0.8 and {end.fade} >= 1", say: "Averaged over the whole run, layer 1's [gradients] were at least as large as the output layer's, so they did not vanish."}
-        - {of: end, at: boundary, if: "{end.overflowed} = 1", say: "Larger weights caused larger gradients, until a number overflowed after {end.steps|update|updates}."}
-        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} = 4", say: "Linear layers can only draw a straight line, so the network mislabels {end.mistakes|point|points}."}
-        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} = 0 and {adam} = 0 and {momentum} = 0", say: "At this rate, the updates were large enough for the decision boundary to separate the colors before training ended."}
-        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} = 0 and {adam} = 1", say: "Adam divides each update by the size of recent gradients, so even small gradients moved the decision boundary."}
+        - {of: end, at: average-gradients, if: "{end.overflowed} = 0 and {end.flat} < 0.8 and {end.fade} < 0.2 and {activation} = 3", say: "Each sigmoid multiplies the [gradient] by at most 0.25. Over the whole run, layer 1's gradients averaged {end.fade as percent} of the output layer's."}
+        - {of: end, at: average-gradients, if: "{end.overflowed} = 0 and {end.flat} < 0.8 and {end.fade} < 0.2 and {activation} != 3", say: "Over the whole run, layer 1's [gradients] averaged only {end.fade as percent} of the output layer's."}
+        - {of: end, at: average-gradients, if: "{end.overflowed} = 0 and {end.flat} < 0.8 and {end.fade} >= 0.2 and {end.fade} < 1", say: "Over the whole run, layer 1's [gradients] averaged {end.fade as percent} of the output layer's."}
+        - {of: end, at: average-gradients, if: "{end.overflowed} = 0 and {end.flat} < 0.8 and {end.fade} >= 1", say: "Averaged over the whole run, layer 1's [gradients] were at least as large as the output layer's, so they did not vanish."}
+        - {of: end, at: boundary, if: "{end.overflowed} = 1", say: "A number overflowed after {end.steps|update|updates}, so training stopped. Try a smaller rate."}
+        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} = 4", say: "Linear layers can draw at most a straight line, and no line separates these colors. The network mislabels {end.mistakes|point|points}."}
+        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} = 0 and {adam} = 0 and {momentum} = 0", say: "After 300 updates, the decision boundary separates the two colors."}
+        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} = 0 and {adam} = 1", say: "Adam divides each update by the size of recent gradients, so even small gradients can move the decision boundary."}
         - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} = 0 and {momentum} = 1", say: "Momentum adds up past gradients, so the decision boundary moves faster while they agree."}
-        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} > 0 and {end.flat} >= 0.95 and {adam} = 1", say: "Adam's updates can be as large as the learning rate, so it needs a smaller rate."}
-        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} > 0 and {end.flat} >= 0.95 and {momentum} = 1", say: "Momentum adds up past gradients, which makes the updates larger, so it needs a smaller rate."}
+        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} > 0 and {end.flat} >= 0.95 and {adam} = 1", say: "Adam's updates can be as large as the learning rate, so it usually needs a smaller rate than plain gradient descent."}
+        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} > 0 and {end.flat} >= 0.95 and {momentum} = 1", say: "Momentum adds up past gradients, which makes the updates larger, so it usually needs a smaller rate than plain gradient descent."}
         - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} > 0 and {end.flat} >= 0.95 and {adam} = 0 and {momentum} = 0 and {activation} = 2 and {end.flat} >= 1", say: "No gradient passes through that layer, so it can never recover, and {end.mistakes|point is|points are} still wrong."}
         - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} > 0 and {end.flat} >= 0.95 and {adam} = 0 and {momentum} = 0 and {activation} = 2 and {end.flat} < 1", say: "That layer can barely learn now, and {end.mistakes|point is|points are} still wrong."}
         - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} > 0 and {end.flat} >= 0.95 and {adam} = 0 and {momentum} = 0 and {activation} != 2", say: "That layer can barely learn now, and {end.mistakes|point is|points are} still wrong."}
-        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} > 0 and {end.flat} < 0.95 and {end.late_gain} >= 0.03", say: "Training stopped with {end.mistakes|mistake|mistakes}, but the last 100 updates still improved on the lowest loss by {end.late_gain as percent}."}
-        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} > 0 and {end.flat} < 0.95 and {end.late_gain} < 0.03 and {rate} >= 0.1", say: "The last 100 updates made almost no progress, and {end.mistakes|point is|points are} still wrong."}
-        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} > 0 and {end.flat} < 0.95 and {end.late_gain} < 0.03 and {rate} < 0.1", say: "The last 100 updates made almost no progress, and {end.mistakes|point is|points are} still wrong. Try a higher rate."}
-        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} > 0 and {end.neurons} = 2 and {data} < 3 and {end.flat} < 0.95 and {end.final_loss} < 0.6", say: "Each hidden neuron contributes one straight edge, and this shape needs more than two."}
+        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} > 0 and {end.flat} < 0.95 and {end.late_gain} >= 0.03", say: "Training stopped with {end.mistakes|mistake|mistakes}, but the lowest loss fell by another {end.late_gain as percent} in the last 100 updates."}
+        - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} > 0 and {end.flat} < 0.95 and {end.late_gain} < 0.03", say: "The last 100 updates made almost no progress, and {end.mistakes|point is|points are} still wrong."}
+        - {of: end, at: neurons, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} > 0 and {end.neurons} = 2 and {data} = 2 and {end.flat} < 0.8", say: "A closed boundary needs at least three hidden neurons, however long you train. Try larger layers in Settings."}
   results:
     - {title: Final loss, say: [{if: "{end.overflowed} = 1", say: overflow}, {if: "{end.final_loss} > 1000", say: "over 1,000"}, "{end.final_loss}"]}
     - {title: Mistakes, say: [{if: "{end.overflowed} = 1", say: unknown}, "{end.mistakes}"]}

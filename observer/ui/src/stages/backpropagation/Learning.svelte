@@ -64,7 +64,7 @@
         <svg viewBox={`0 0 ${wide + 34} ${20 + net.health.length * 15}`} role="img" aria-label={`Gradient by layer: ${net.health.map(h => short(h.gradient)).join(', ')}`}>
             {#each decades as d (d)}<path class="axis" d={`M${34 + along(10 ** d) * 150} 2V${net.health.length * 15 + 4}`} /><text x={34 + along(10 ** d) * 150} y={net.health.length * 15 + 15} text-anchor="middle">{short(10 ** d)}</text>{/each}
             {#each net.health as h, i (i)}
-                <text x="0" y={i * 15 + 13}>layer {i + 1}</text>
+                <text x="0" y={i * 15 + 13}>{i + 1 < net.health.length ? `layer ${i + 1}` : 'output'}</text>
                 {#if h.gradient > 0}<path class="bar" d={`M34 ${i * 15 + 9}H${34 + along(h.gradient) * 150}`} /><circle class="dot" cx={34 + along(h.gradient) * 150} cy={i * 15 + 9} r="3.2" />
                 {:else}<text class="none" x="38" y={i * 15 + 13}>0 (not learning)</text>{/if}
                 {#if h.saturated > 0.005}<text x={wide + 34} y={i * 15 + 13} text-anchor="end">{Math.round(100 * h.saturated)}% saturated</text>{/if}

@@ -84,6 +84,8 @@ export interface Net {
     options: string[]; // Labels for the layers, batch size and optimizer with which this run started.
     earlier: TrainingRun[]; // The runs before the weights were last reset, oldest first.
     health: Health[];
+    gradientTotals: number[]; // Each layer's gradient size, summed over the reported steps.
+    reportedSteps: number;
     setLoss: number;
     accuracy: number;
     cut: number;
@@ -100,12 +102,14 @@ export interface Backpropagation {
 
 const initial: Backpropagation = { nets: {} };
 const curveMax = 400;
+const optimizerNames: Record<string, string> = { sgd: 'SGD', adam: 'Adam' };
 
 function blank(node: number): Net {
     return {
         node, sizes: [], activation: 0, data: 0, points: [], labels: [], weights: [], gradient: [], values: [], sums: [], blame: [],
         batch: [], index: -1, label: 0, phase: 0, layer: 0, product: undefined, loss: NaN, lossEvent: 0, step: 0, curve: [],
         first: undefined, newest: undefined, rate: 0, trainedRate: 0, batchSize: '16', optimizer: 'sgd', options: [], earlier: [], health: [],
+        gradientTotals: [], reportedSteps: 0,
         setLoss: NaN, accuracy: NaN, cut: 0, push: undefined, broken: 0, untold: 0, flaws: [], event: 0,
     };
 }
@@ -127,7 +131,7 @@ function onNetwork(n: Net, m: Network): Net {
     return {
         ...blank(n.node), rate: n.rate, flaws: n.flaws, cut: n.cut, sizes: m.sizes, activation: m.activation, data: m.data,
         points: m.points, labels: m.labels, weights: m.weights, batchSize: n.batchSize, optimizer: n.optimizer,
-        options: [`${m.sizes.slice(1, -1).join('+')} neurons`, `batch ${n.batchSize}`, n.optimizer],
+        options: [`${m.sizes.slice(1, -1).join('+')} neurons`, `batch ${n.batchSize}`, optimizerNames[n.optimizer] ?? n.optimizer],
         earlier: n.curve.length > 0 ? [...n.earlier.slice(-2), run] : n.earlier,
     };
 }
@@ -198,6 +202,7 @@ function onStep(n: Net, m: Step, ns: number): Net {
         gradient: m.gradient.length > 0 ? m.gradient : n.gradient,
         values: stream ? [] : n.values, blame: stream ? [] : n.blame, index: stream ? -1 : n.index,
         health: m.layers.map(l => ({ gradient: l.gradient, saturated: l.saturated })),
+        gradientTotals: m.layers.map((l, i) => l.gradient + (n.gradientTotals[i] ?? 0)), reportedSteps: n.reportedSteps + 1,
         first: step === 1 ? newest : n.first, newest, batch: stream ? [] : n.batch,
         setLoss: looked ? m.setLoss : n.setLoss, accuracy: looked ? m.setAccuracy : n.accuracy,
         curve: grow(n.curve, { step, batch: m.loss, set: looked ? m.setLoss : NaN, ns, made: step }),

@@ -29,7 +29,7 @@ export const parts = [
     ['rates', 'slow', 'fast'],
     ['activations', 'steepest', 'flat', 'relu'],
     ['depth', 'bars', 'others', 'tanh'],
-    ['sandbox', 'peak', 'curve', 'gradients'],
+    ['sandbox', 'peak', 'curve', 'jump', 'gradients', 'average-gradients', 'neurons'],
 ].flat();
 
 export function drawScene(s: Sketch, state: Backpropagation, cue: Cue, training = false): Sketch {

@@ -18,6 +18,11 @@ import { edgesOf, lastSum, offsetOf, short } from '../network';
 import { drawDecisionRegions, drawPoints, examplePosition, outputLayer } from './diagrams';
 
 const activationNames = ['tanh', 'sigmoid', 'ReLU', 'no activation'];
+const settingsOf = (run: TrainingRun): string[] => [
+    `rate ${run.rate}`,
+    activationNames[run.activation] ?? '',
+    ...run.options,
+];
 
 /** Returns the part of the network that computes one neuron's weighted sum. */
 export function networkUpTo(net: Net, layer: number, neuron: number): Net {
@@ -48,17 +53,25 @@ function drawNeurons(s: Sketch, net: Net, box: Box): void {
             dashed: weight < 0,
         });
     }
-    const row = bottom(box) + 0.6 * s.font;
-    const hasGradients = net.health.length > 0 && !net.broken;
-    s.marker('gradients', at(0, 0).x, row - 1.5 * s.font);
-    if (hasGradients && !s.small) s.text(at(0, 0).x, row, 'last gradient', { tone: 'accent', size: 0.85 });
+    const drawGradients = (part: string, line: number, title: string, sizes: number[]): void => {
+        const y = bottom(box) + (0.6 + 1.15 * line) * s.font;
+        const style = { tone: 'accent', size: 0.85 } as const;
+        // A small picture has no room for the numbers, so their marker stands below the first layer.
+        if (s.small) return s.marker(part, at(1, 0).x, bottom(box) - 0.3 * s.font);
+        s.marker(part, box.x - 1.05 * s.font, y);
+        if (net.broken || sizes.length === 0) return;
+        s.text(box.x, y, title, { ...style, align: 'start' });
+        if (line === 0) s.text(box.x, y - 1.15 * s.font, 'Gradient', { ...style, align: 'start', bold: true });
+        sizes.forEach((size, i) => s.text(at(i + 1, 0).x, y, `← ${short(size)}`, style));
+    };
+    const latest = net.health.map((layer) => layer.gradient);
+    const averages = net.gradientTotals.map((total) => total / net.reportedSteps);
+    drawGradients('gradients', 0, 'latest', latest);
+    drawGradients('average-gradients', 1, 'average', averages);
     net.sizes.forEach((size, layer) => {
         const { x } = at(layer, 0);
-        const health = net.health[layer - 1];
-        if (hasGradients && health && !s.small)
-            s.text(x, row, `← ${short(health.gradient)}`, { tone: 'accent', size: 0.85 });
         if (layer > 0 && !s.small)
-            s.text(x, box.y - 0.2 * s.font, layer < outputLayer(net) ? `layer ${layer}` : 'output', { size: 0.85 });
+            s.text(x, box.y - 0.35 * s.font, layer < outputLayer(net) ? `layer ${layer}` : 'output', { size: 0.85 });
         for (let neuron = 0; neuron < size; neuron++) {
             const tile = centeredBox(at(layer, neuron), side, side);
             if (layer === 0) s.chip(tile, neuron ? 'y' : 'x', 'blue');
@@ -99,10 +112,13 @@ function drawLosses(s: Sketch, net: Net, box: Box): void {
     const [low, high] = [clamp(-4, Math.floor(Math.min(...powers)), -2), clamp(0, Math.ceil(Math.log10(highest)), 3)];
     const updates = Math.max(300, ...runs.map(({ curve }) => curve.at(-1)?.made ?? 0));
     const nameOf = (run: TrainingRun): string => {
-        const differences = run.options.filter((option) => runs.some((other) => !other.run.options.includes(option)));
-        return [...differences, `rate ${run.rate}`, activationNames[run.activation]].join(', ');
+        const differences = settingsOf(run).filter((one) => runs.some((other) => !settingsOf(other.run).includes(one)));
+        return differences.join(', ') || `rate ${run.rate}`;
     };
-    const margin = Math.min(0.38 * box.width, Math.max(8 * f, ...runs.map(({ run }) => s.textWidth(nameOf(run)))));
+    const margin = Math.min(
+        0.38 * box.width,
+        Math.max(8 * f, ...runs.map(({ run }) => s.textWidth(nameOf(run), { size: 0.85 }) + 14)),
+    );
     const plot = new Plot(s, inset(box, 2.2 * f, margin, 1.5 * f, 3.2 * f), [0, updates], [low, high]);
     const clipped = powers.some((power) => power > high || power < low);
     s.text(center(box).x, box.y + 0.7 * f, `Loss on all points (log scale${clipped ? ', clipped' : ''})`, titleStyle);
@@ -120,7 +136,10 @@ function drawLosses(s: Sketch, net: Net, box: Box): void {
         s.line(points, { tone, stroke: run === current ? 2 : 1.1, opacity: run === current ? 1 : 0.6 });
         const peak = points.reduce((a, b) => (b.y < a.y ? b : a));
         s.marker('peak', peak.x + 1.3 * f, peak.y - 0.6 * f);
-        s.marker('curve', last.x - f, last.y - 1.5 * f);
+        s.marker('curve', last.x - f, last.y - 0.9 * f);
+        const rises = curve.map((p, i) => p.set - (curve[i - 1] ?? p).set);
+        const jump = points[rises.indexOf(Math.max(...rises))] ?? peak;
+        s.marker('jump', jump.x - 0.8 * f, jump.y - 0.8 * f);
         return [{ y: last.y, tone, text: fitText(margin - 6, 0.85 * f, nameOf(run)) }];
     });
     let y = -Infinity;
@@ -146,8 +165,8 @@ export function drawSandbox(s: Sketch, net: Net, training = false): void {
     const [network, plane] = [sliceColumns(upper, 0, 0.42), sliceColumns(upper, 0.46, 1)];
     drawLosses(s, net, sliceRows(s.area, 0.64, 1));
     if (net.points.length === 0) return s.text(s.width / 2, center(upper).y, 'Open Details to see this data set.');
-    s.text(center(network).x, upper.y - 1.1 * f, 'Neurons and weights', titleStyle);
-    drawNeurons(s, net, s.small ? network : inset(network, 0.7 * f, 0, f));
+    s.note('neurons', center(network).x, upper.y - 1.1 * f, 'Neurons and weights', titleStyle);
+    drawNeurons(s, net, s.small ? network : inset(network, 0.7 * f, 0, 2.1 * f));
     drawBoundary(s, net, { ...plane, height: Math.min(plane.height, plane.width) }, training);
     const legend = (box: Box, lines: string[]): void =>
         lines.forEach((line, i) => s.text(center(box).x, bottom(upper) + (1 + 1.2 * i) * f, line, { size: 0.85 }));
