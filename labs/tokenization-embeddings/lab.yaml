@@ -212,7 +212,7 @@ controls:
 
 sandbox:
   intro: A tokenizer merges bytes into the tokens of its vocabulary. Type a short text, and compare how three real vocabularies split it. This tokenizer omits their special tokens, such as the end-of-text marker.
-  hint: Click a token or press Embed to see embeddings. ␣ stands for a space.
+  hint: Type up to 120 bytes. Click a token or press Embed to see embeddings. ␣ stands for a space.
   groups:
     - {protocol: tokenization, count: 1, settings: [list=r50k, every_ms=25, "watch= the"], roles: [{name: the model, label: M}]}
   show: [sandbox]
@@ -261,15 +261,17 @@ sandbox:
       label: Embed
       row: "{vocabulary}, embed “{text}”"
       found:
+        - {if: "{embedded.rare} = 1 and {encoded.count} = 1", say: "Our small model has not learned the exact token “{split.costliest}”"}
         - {if: "{embedded.rare} = {encoded.count}", say: "Our small model has not learned any of these tokens"}
         - "Your text became {encoded.count|vector|vectors} of 48 numbers"
       tell:
-        - {of: encoded, at: ids, say: "Each [token ID] selects an [embedding] in our [word2vec] model, which has read only the King James Bible."}
+        - {of: encoded, at: ids, say: "Each [token ID] selects an [embedding] in a small [word2vec] model, which we train on the King James Bible separately for each vocabulary."}
         - {of: embedded, at: table, if: "{embedded.rare} > 0", say: "Your text has {embedded.rare|token that occurs|tokens that occur} fewer than 20 times in the Bible. Such tokens keep their random initial vectors."}
-        - {of: embedded, at: similarity, if: "{embedded.similarity} >= 0.6 and {embedded.context} > 0", say: "The token “{embedded.example}” is closest to “{embedded.neighbor}”, because both occur near tokens such as “{embedded.context}”."}
-        - {of: embedded, at: similarity, if: "{embedded.similarity} >= 0.6 and {embedded.context} = 0", say: "Training gave “{embedded.example}” and “{embedded.neighbor}” a [cosine similarity] of {embedded.similarity}."}
-        - {of: embedded, at: similarity, if: "{embedded.similarity} < 0.6 and {embedded.rare} < {encoded.count}", say: "“{embedded.example}” is closest to “{embedded.neighbor}”, but a [cosine similarity] below 0.6 is a weak match. Try number words."}
-        - {of: embedded, at: similarity, if: "{embedded.rare} < {encoded.count}", say: "Neighbors share contexts, but not always meanings. Some are fragments of longer words, such as biblical names."}
+        - {of: embedded, at: first-token, if: "{embedded.rare} > 0 and {split.bytes} = {split.characters}", say: "A leading space is part of a token. For example, “␣seven” is common, but “seven” is rare, so your first word may need a space before it."}
+        - {of: embedded, at: example, if: "{embedded.similarity} >= 0.6 and {embedded.context} > 0", say: "The token “{embedded.example}” is closest to “{embedded.neighbor}”. In the Bible, both occur near “{embedded.context}”."}
+        - {of: embedded, at: example, if: "{embedded.similarity} >= 0.6 and {embedded.context} = 0", say: "Training gave “{embedded.example}” and “{embedded.neighbor}” a [cosine similarity] of {embedded.similarity}."}
+        - {of: embedded, at: example, if: "{embedded.similarity} < 0.6 and {embedded.rare} < {encoded.count}", say: "“{embedded.example}” is closest to “{embedded.neighbor}”, but a [cosine similarity] below 0.6 is a weak match. Try a sentence with number words."}
+        - {of: embedded, at: similarity, if: "{embedded.rare} = 0", say: "Training brings tokens together if they occur in similar contexts, even if their meanings differ."}
   results:
     - {title: Tokens, say: "{encoded.count}"}
     - {title: Bytes per token, say: "{split.bytes_per_token}"}

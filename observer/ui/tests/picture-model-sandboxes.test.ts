@@ -70,6 +70,12 @@ describe.each([
         expect(texts.filter((text) => text.startsWith('rate'))).toHaveLength(2);
     });
 
+    it('average the gradients over the current run only', () => {
+        const step = (gradient: number): Message => create(StepSchema, { layers: [{ gradient }, { gradient }] });
+        const net = replay(backpropagation, network, step(9), network, step(0.1), step(0.5)).nets[1]!;
+        expect(labels((s) => drawTraining(s, net)).includes('← 0.30')).toBe(width > 390);
+    });
+
     it.each([2, 24])('fit a text of %i words', (count) => {
         const state = replay(
             attention,
@@ -91,6 +97,13 @@ describe.each([
         const tokens = Array.from(text, (letter) => ({ values: [1], neighbors: [letter], similarities: [1] }));
         const state = replay(tokenization, ...encode(text), create(EmbeddedSchema, { tokens }));
         expect(labels((s) => drawTokens(s, state, 'embed', { token: 'z', targets: [] }))).toContain('“z” 1.00');
+    });
+
+    it('show the embedding that the captions discuss', () => {
+        const text = 'abcdefghijklmnopqrstuvwxyz';
+        const tokens = Array.from(text, (letter) => ({ values: [1], neighbors: [letter], similarities: [1] }));
+        const state = replay(tokenization, ...encode(text), create(EmbeddedSchema, { tokens, example: 'z' }));
+        expect(labels((s) => drawTokens(s, state, 'embed'))).toContain('“z” 1.00');
     });
 
     it('give every token an embedding in the summary', () => {

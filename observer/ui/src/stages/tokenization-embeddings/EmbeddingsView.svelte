@@ -11,7 +11,8 @@
         node,
         act,
     }: { state: Tokenization; width: number; node: string; act: ((line: string) => void) | undefined } = $props();
-    let word = $state('mother');
+    const watched = $derived(s.near?.word.trim() ?? 'mother');
+    let word = $derived(watched);
     let sum = $state(['sons', 'son', 'daughter']);
     const trained = $derived((s.near?.read ?? 0) > 0);
     const formatSimilarities = (words: readonly (readonly [string, number])[]): string =>
@@ -54,11 +55,11 @@
             ><SimilarityMap near={s.near} width={width < 1000 ? width : width - 400} height={400} /></svg
         >
         <table>
-            <thead><tr><th>Training tokens</th><th>Most similar to {s.near.word}</th></tr></thead>
+            <thead><tr><th>Training tokens</th><th>Most similar to “{s.near.word.trim()}”</th></tr></thead>
             <tbody
                 >{#each s.near.snapshots as snapshot (snapshot.read)}<tr
                         ><td class="mono">{grouped(snapshot.read)}</td><td
-                            >{snapshot.words.map(([w]) => w).join(', ')}</td
+                            >{snapshot.words.map(([w]) => `“${w.trim()}”`).join(' ')}</td
                         ></tr
                     >{/each}</tbody
             >

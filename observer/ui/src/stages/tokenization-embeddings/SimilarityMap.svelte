@@ -23,15 +23,19 @@
             };
         }),
     );
+    // The frequent tokens can include the word itself and its labeled neighbors, which are already drawn.
+    const weakest = $derived(Math.min(...named.map((n) => n.similarity)));
     const dots = $derived(
         near.others
+            .filter((similarity) => similarity < weakest)
             .map((similarity, i) => positionOnSimilarityMap(i + 0.5, similarity, width, height))
-            .filter((d) => d.x > 0 && d.x < width && d.y > 20 && d.y < height - 20),
+            .filter((d) => d.x > 0 && d.x < width && d.y > 34 && d.y < height - 20),
     );
 </script>
 
 <text class="qq" y="12" font-size="12">Closer means more similar. The ring marks a cosine of 0.5.</text>
 <text class="qq" y={height - 4} font-size="12">This lab subtracts the average embedding from each vector.</text>
+<text class="qq" y="28" font-size="12">Gray dots are other frequent tokens.</text>
 <circle class="ring" cx={width / 2} cy={height / 2} r={positionOnSimilarityMap(0, 0.5, width, height).x - width / 2} />
 {#each dots as d, i (i)}<circle class="dot" cx={d.x} cy={d.y} r="1.6" />{/each}
 {#each named as n (n.word)}

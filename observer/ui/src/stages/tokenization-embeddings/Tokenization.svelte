@@ -7,7 +7,7 @@
     import type { Tokenization } from './tokenization';
 
     let { state: s, act, probe, target }: StageProps<Tokenization> = $props();
-    const parts = ['Tokenize', 'Learn a vocabulary', 'Embeddings'] as const;
+    const parts = ['Tokenize', 'Vocabulary', 'Embeddings'] as const;
     let part = $state<(typeof parts)[number]>('Tokenize');
     let measured = $state(640);
     const width = $derived(Math.max(300, measured - 24)); // Subtract the padding.
@@ -28,7 +28,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -- it scrolls, so the keyboard must reach it -->
 <section class="tok" aria-label={part} tabindex="0" bind:clientWidth={measured}>
     {#if part === 'Tokenize'}<TokenizeView state={s} {width} {node} act={probe} basic={!act} />
-    {:else if part === 'Learn a vocabulary'}<VocabularyView state={s} {width} {node} {act} />
+    {:else if part === 'Vocabulary'}<VocabularyView state={s} {width} {node} {act} />
     {:else}<EmbeddingsView state={s} {width} {node} {act} />{/if}
 </section>
 

@@ -50,6 +50,7 @@ export interface Encoding {
     tokens: readonly string[];
     vocabulary?: string;
     embeddings?: readonly TokenEmbedding[]; // One for each token, once the model has looked them up.
+    example?: string; // The token that the captions discuss, with its spaces made visible.
     event: number;
 }
 
@@ -400,8 +401,10 @@ function onMessage(s: Tokenization, message: Message, event: number): Tokenizati
             return updateEncoding(s, (message as Merge).row, (r) => applyMerge(r, message as Merge, event));
         case 'tokenization.Encoded':
             return onEncoded(s, message as Encoded, event);
-        case 'tokenization.Embedded':
-            return updateEncoding(s, 1, (r) => ({ ...r, embeddings: (message as Embedded).tokens }));
+        case 'tokenization.Embedded': {
+            const { tokens, example } = message as Embedded;
+            return updateEncoding(s, 1, (r) => ({ ...r, embeddings: tokens, example }));
+        }
         case 'tokenization.Vector':
             return onVector(s, message as Vector, event);
         case 'tokenization.Pull':

@@ -30,7 +30,7 @@ export const parts = [
     ['skip-gram', 'score', 'negatives'],
     ['updates', 'first-word', 'second-word'],
     ['angle', 'formula'],
-    ['sandbox'],
+    ['sandbox', 'example', 'first-token'],
 ].flat();
 
 export function drawScene(s: Sketch, state: Tokenization, action = '', selection?: TokenSelection): Sketch {

@@ -79,7 +79,7 @@ function drawMerges(s: Sketch, text: Encoding, area: Box, selection?: TokenSelec
         for (const child of node.children) draw(child, node);
     };
     for (const root of text.roots) draw(root);
-    const legend = 'The merges that were learned first apply first. Final tokens are gold.';
+    const legend = `${step >= 40 ? 'Green numbers give the order of the merges' : 'The merges that were learned first apply first'}. Final tokens are gold.`;
     const hexadecimal = /[\x80-\xff]/.test(text.text) ? ' Blue bytes are parts of a character.' : '';
     if (s.width >= 800)
         s.text(area.x, bottom(area) - 0.2 * s.font, legend + hexadecimal, { align: 'start', size: 0.85 });
@@ -144,7 +144,9 @@ function drawEmbeddingRows(s: Sketch, text: Encoding, area: Box, selected?: stri
         .map((embedding, i) => ({ ...embedding, token: text.tokens[i] ?? '' }))
         .filter(({ token }, i) => text.tokens.indexOf(token) === i);
     const room = Math.max(1, Math.floor((area.height - 3.6 * f) / ((s.small ? 2.8 : 1.7) * f)));
-    const first = Math.max(0, all.findIndex(({ token }) => token === selected) + 1 - room);
+    const example = all.findIndex(({ token }) => token.replaceAll(' ', '␣') === text.example);
+    const clicked = all.findIndex(({ token }) => token === selected);
+    const first = Math.max(0, (clicked < 0 ? example : clicked) + 1 - room);
     const shown = all.slice(first, first + room);
     const box = inset(
         drawHeading(
@@ -164,12 +166,14 @@ function drawEmbeddingRows(s: Sketch, text: Encoding, area: Box, selected?: stri
     const pitch = Math.min(4 * f, box.height / shown.length);
     if (s.small) s.marker('similarity', right(box) - 12, area.y + 0.7 * f);
     else drawHeading(s, 'similarity', sliceColumns(area, 0.6, 1), 'Nearest tokens, by cosine similarity');
+    s.marker('example', right(box) - 2.6 * f, area.y + 0.7 * f); // Its row may be out of view.
     shown.forEach(({ token, occurrences, values, rare, neighbors, similarities }, i) => {
         const row = { ...box, y: box.y + i * pitch, height: (s.small ? 0.45 : 0.7) * pitch };
         s.text(row.x, center(row).y, fitText(6.5 * f, f, tokenLabel(token)), {
             align: 'start',
             tone: 'ink',
         });
+        if (first + i === example) s.marker('example', s.small ? row.x + 6 * f : row.x - f, center(row).y);
         if (token === selected) s.rect(inset(row, -3, -6, s.small ? -row.height : -3), { tone: 'accent' });
         if (!s.small && !rare)
             s.text(row.x + 0.58 * row.width, center(row).y, `seen ${occurrences.toLocaleString('en-US')}×`, {
@@ -215,6 +219,7 @@ export function drawSandbox(
     if (text.ids.length === 0) return;
     const box = lookup ? sliceRows(s.area, 0, 0.3) : sliceRows(s.area, 0.54, 1);
     let y = drawTokenLines(s, text, drawHeading(s, 'ids', box, describe(text)), true, selection) + f;
+    s.marker('first-token', s.small ? right(box) - 12 : box.x - f, box.y + (s.small ? 0.7 : 2.9) * f);
     if (text.embeddings) return drawEmbeddingRows(s, text, inset(s.area, y - s.area.y, 0, 0), selection?.token);
     if (lookup)
         return s.text(
