@@ -45,7 +45,7 @@
         <span class="description"
             >{description
                 .split(', ')
-                .filter((part) => !name.includes(part))
+                .filter((part) => !name.includes(part.replace(/s$/, '')))
                 .join(', ')}</span
         >
     {:else if badge}
