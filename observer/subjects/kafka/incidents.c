@@ -127,8 +127,10 @@ static void describe_isr_removal(struct tracker *t, uint32_t broker, int32_t par
                              DURATION(MILLISECONDS(
                                  tracker_setting(t, t->now.node, "replica_lag_time_max_ms"))))
                     : "");
-    if (!lagged)
+    if (!lagged) {
+        s->nodes = s->about; /* Any broker may be the first to report the change. */
         return;
+    }
     k->brokers[broker].absent_ns = x->root.ns;
     ARROW(t, x, k->requests[broker][t->now.node], .step = s->key);
     incident_result(x, STATE(RECOVERED), "%s fell out of sync after %s", NAMES(t, s->about),

@@ -242,6 +242,8 @@ static void describe_expired_session(struct tracker *t, struct incident *x, stru
              x->kind == KIND(FAULT) ? "got" : "had received", NAMES(t, s->about),
              DURATION(kafka_session_timeout(t)), b->fencing.pending ? "proposed marking" : "marked",
              agree(s->about, NAMES(t, s->about), "them"));
+    if (t->in_lab_sandbox && k->controller && monitor != k->controller)
+        step_append(s, "In real Kafka, only the controller does this.");
     if (x->kind != KIND(REPAIR) && !(s->about & ~tracker_running(t)))
         step_append(s, "%s %s still running.", NAMES(t, s->about), agree(s->about, "was", "were"));
     if (x->kind == KIND(REPAIR) && b->fencing.sent.ordinal < x->root.ordinal)

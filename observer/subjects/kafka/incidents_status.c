@@ -217,12 +217,22 @@ static bool has_slow_broker_link(const struct tracker *t)
     return false;
 }
 
+static bool session_has_expired(const struct tracker *t, node_set brokers)
+{
+    const struct kafka_story *k = t->state;
+    FOR_NODES (broker, brokers)
+        if (tracker_since(t, k->heartbeats[broker][k->monitor].ns) > kafka_session_timeout(t))
+            return true;
+    return false;
+}
+
 static void describe_pending_failover(const struct tracker *t, const struct health *h,
                                       struct outlook *o)
 {
     const struct kafka_story *k = t->state;
     node_set awaited = h->leaderless.brokers | h->stalled.brokers;
     node_set silent = awaited & h->silent & ~k->fenced, starting = awaited & k->unregistered;
+    const char *slow = has_slow_broker_link(t) ? " Slow links can delay this." : "";
     if (starting && !silent)
         outlook_append(o, "%s %s not registered with the cluster yet.", NAMES(t, starting),
                        agree(starting, "has", "have"));
@@ -231,9 +241,15 @@ static void describe_pending_failover(const struct tracker *t, const struct heal
                        has_slow_broker_link(t) ? ", which is difficult while votes are late or lost"
                                                : "");
     else if (silent & kafka_awaiting_fencing(t))
-        outlook_append(
-            o, "The proposal to mark %s offline has not taken effect yet.%s", NAMES(t, silent),
-            has_slow_broker_link(t) ? " Slow links can make it time out repeatedly." : "");
+        outlook_append(o, "The proposal to mark %s offline has not taken effect yet.%s",
+                       NAMES(t, silent), slow);
+    else if (silent && set_has(h->silent, k->monitor))
+        outlook_append(o,
+                       "n%u was tracking heartbeats, so another broker must first take over "
+                       "that job.%s",
+                       k->monitor, slow);
+    else if (silent && session_has_expired(t, silent))
+        outlook_append(o, "The brokers still have to mark %s offline.%s", NAMES(t, silent), slow);
     else if (silent)
         outlook_append(
             o, "The brokers still have to mark %s offline, which requires %s without a heartbeat.",
@@ -445,6 +461,9 @@ static void describe_missing_reaction(const struct tracker *t, const struct inci
         outlook_append(
             o, "%s exchange no records, because neither uses a partition that the other leads.",
             NAMES(t, ends));
+    /* A shorter delay needs no reaction, and a lab's sandbox does not report its latency. */
+    if (t->in_lab_sandbox && x->kind == KIND(REPAIR) && ends)
+        return;
     if ((x->outages && !t->in_lab_sandbox) || !step_find(x, "latency"))
         outlook_explain_silence(t, x, o,
                                 ends && !(ends & t->members) ? "clients talk only to brokers"
