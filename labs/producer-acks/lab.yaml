@@ -323,6 +323,7 @@ sandbox:
       - {as: accepted, measure: "count event='kafka.Record key=k$attempt'"}
       - {as: copies, measure: "count event='kafka.Appended topic=notes follower=true'"}
       - {as: rejections, measure: "count event='kafka.Refused name=NOT_ENOUGH_REPLICAS'"}
+      - {as: elections, measure: "count event='kafka.Led topic=notes epoch>$epoch leader>0'"}
       - {as: kept, measure: "count event='kafka.Appended topic=notes node=n$survivor offset>=$base'"}
   actions:
     - name: leader
@@ -369,16 +370,17 @@ sandbox:
         - {of: sent, at: isr, if: "{rejections} > 0", say: "The [ISR] was smaller than min.insync.replicas, so the leader answered NOT_ENOUGH_REPLICAS."}
         - {of: sent, at: producer, if: "{commands} > 0 and {accepted} < 3 and {rejections} = 0", say: "After 3.6 s, {accepted} of the 3 records had reached a [leader]."}
         - {of: sent, at: producer, if: "{commands} > 0 and {accepted} < 3 and {acks} = 0", say: "With acks=0, the producer expects no reply, so a record can be lost without an error."}
-        - {of: sent, at: producer, if: "{accepted} < 3", say: "The writes did not complete, so we did not crash the leader."}
-        - {of: sent, at: producer, if: "{accepted} >= 3 and {acks} > 0 and {acknowledged} < 3", say: "The leader stored the records, but not every [acknowledgment] arrived in time, so we did not crash it."}
+        - {of: sent, at: producer, if: "{accepted} < 3", say: "The writes did not complete, so the crash was canceled."}
+        - {of: sent, at: producer, if: "{accepted} >= 3 and {acks} > 0 and {acknowledged} < 3", say: "The leader stored the records, but not every [acknowledgment] arrived within 3.6 s, so the crash was canceled."}
         - {of: sent, at: isr, if: "{accepted} >= 3 and {acks} > 1 and {acknowledged} < 3", say: "With acks=all, a write waits for every [in-sync replica], even a slow or unreachable one."}
         - {of: sent, at: producer, if: "{accepted} >= 3 and {acks} = 0", say: "The producer discarded its copies without waiting for an [acknowledgment]."}
         - {of: sent, at: producer, if: "{acknowledged} >= 3 and {acks} = 1", say: "The leader replied without waiting for the [followers]. A write took {latency} on average."}
         - {of: sent, at: producer, if: "{acknowledged} >= 3 and {acks} > 1", say: "The leader waited until every [in-sync replica] had fetched the record and confirmed it in another Fetch request. A write took {latency} on average."}
-        - {of: crashed, if: "{crashed - sent} >= 0 ms", say: "Then {victim} crashed. Only an in-sync replica can replace it."}
-        - {of: crashed, at: controller, if: "{crashed - sent} >= 0 ms and {disturbed} = 1", say: "All five brokers form the controller quorum in this lab, so replacing a leader requires three of them."}
-        - {of: elected, at: controller, if: "{elected - crashed} >= 0 ms", say: "The old leader's heartbeats stopped, so the [controller] elected broker {survivor} after {elected - crashed}."}
-        - {of: crashed, at: controller, if: "{elected - crashed} < 0 ms", say: "The [controller] had already elected broker {survivor}, but {victim} did not know that when it accepted the records."}
+        - {of: crashed, if: "{crashed - sent} >= 0 ms and {acks} > 1", say: "Then {victim} crashed. Only an in-sync replica can replace it."}
+        - {of: crashed, if: "{crashed - sent} >= 0 ms and {acks} < 2", say: "Then {victim} crashed. Only an [in-sync replica] can replace it, but a follower counts as in sync even if it lags briefly."}
+        - {of: crashed, at: controller, if: "{crashed - sent} >= 0 ms and {elections} = 0", say: "All five brokers form the controller quorum in this lab, so replacing a leader requires three of them."}
+        - {of: elected, at: controller, if: "{elected - crashed} >= 0 ms", say: "The old leader's heartbeats stopped, so the [controller] quorum elected broker {survivor} after {elected - crashed}."}
+        - {of: crashed, at: controller, if: "{elected - crashed} < 0 ms", say: "The [controller] quorum had already elected broker {survivor}, but {victim} did not know that when it accepted the records."}
         - {of: elected, at: watermark, if: "{kept} >= 3", say: "The new leader had every record."}
         - {of: elected, at: watermark, if: "{kept} = 0", say: "The new leader had none of the records, and the producer had no copies to resend."}
         - {of: elected, at: watermark, if: "{kept} > 0 and {kept} < 3", say: "The new leader had fetched {kept} of the records, and the producer had no copies to resend."}
@@ -420,7 +422,8 @@ sandbox:
         - A follower returned and fetched records
       tell:
         - {of: sent, at: producer, if: "{commands} = 0", say: "The producer was not running, so it sent nothing."}
-        - {of: shrunk, at: controller, if: "{reporter} > 0", say: "The [controller] got no heartbeats from the crashed [followers] for a second, so the [ISR] shrank."}
+        - {of: shrunk, if: "{reporter} > 0 and {disturbed} = 0", say: "Broker {survivor} was the leader, so you crashed the other two replicas."}
+        - {of: shrunk, at: isr, if: "{reporter} > 0", say: "The [ISR] shrank, because it drops any [follower] that sends no heartbeats for a second."}
         - {of: sent, at: watermark, if: "{rejections} > 0", say: "You required two in-sync replicas, so the leader answered NOT_ENOUGH_REPLICAS."}
         - {of: sent, at: producer, if: "{rejections} > 0 and {accepted} = 0", say: "Such writes fail until a follower rejoins the ISR. The producer reports an error after retrying for 3.5 s, so nothing is lost silently."}
         - {of: sent, at: producer, if: "{rejections} = 0 and {accepted} = 0", say: "None of the records had reached a working [leader] when the attempt ended. Replacing a leader takes an in-sync replica and three of the five brokers in the controller quorum."}

@@ -10,10 +10,17 @@
     import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
     import RecordBox from '../../kafka/partition/RecordBox.svelte';
     import { connection } from '../../kafka/sandbox';
-    import { processLabel, type ClusterState } from '../../shared/cluster';
+    import { linkFault, linkState, processLabel, type ClusterState } from '../../shared/cluster';
     import { clamp } from '../../shared/geometry';
     import { describeDelays, type Acks } from '../acks';
-    import { latestBurst, replicaRecords, replicaNodes, producerStatus, reconstructWriteTiming } from '../writes';
+    import {
+        latestBurst,
+        replicaRecords,
+        replicaNodes,
+        producerStatus,
+        reconstructWriteTiming,
+        type Write,
+    } from '../writes';
     import { produceRequestPath, fetchRequestPath, fetchResponsePath, layoutCluster, isrOutlines } from './layout';
 
     interface Props {
@@ -104,9 +111,17 @@
     );
     const leader = $derived(brokerBox(recipient));
     const producerLink = $derived(connection(cluster, producerNode, recipient ?? 0));
+    const rejected = $derived(
+        s.rejections.some((r) => r.name === 'NOT_ENOUGH_REPLICAS' && record && r.ns >= record.ns),
+    );
+    // No broker has stored the record, and it is not on its way to the current leader either.
+    const abandoned = $derived(
+        cluster && record && !write?.leader && (record.broker !== recipient || (record.failedAt > 0 && !rejected)),
+    );
     // A write's arrows are hidden once the leader that handled it has crashed or been replaced.
     const wired = $derived(
-        !isDown(recipient) &&
+        !abandoned &&
+            !isDown(recipient) &&
             !producerLink.broken &&
             (write?.leader ?? (record?.ackedAt ? 0 : recipient)) === recipient,
     );
@@ -119,9 +134,6 @@
         ) ?? [],
     );
     const port = $derived(producer.y + Math.min(78, (layout.brokers[0]?.height ?? 0) / 2));
-    const rejected = $derived(
-        s.rejections.some((r) => r.name === 'NOT_ENOUGH_REPLICAS' && record && r.ns >= record.ns),
-    );
     const dropped = $derived(write?.dropped !== undefined && write.dropped <= at);
     const produced = $derived.by(() => {
         if (!write || rejected) return 1;
@@ -158,6 +170,12 @@
     const confirmations = $derived(
         record?.acks === -1 ? fetches.filter((copy) => (copy.appended ?? Infinity) < at) : [],
     );
+    // A fault can hold up one follower's request, but the others still arrive after their own links' delays.
+    function confirmedAt({ node, appended = at }: Write['fetches'][number]): number | undefined {
+        const to = recipient ?? 0;
+        if (!cluster || linkState(cluster, node, to).loss > 0) return write?.replied;
+        return appended + linkFault(cluster, 'delayNs', node, to);
+    }
     const spots = $derived.by((): MarkerPositions => {
         const corners = brokers.map(({ node, box }) => [node, { x: box.x + 2, y: box.y + 2 }] as const);
         const stale = brokers.find(({ row }) => row.slots.some((slot) => slot.record?.state === 'lost'));
@@ -254,6 +272,7 @@
             class="accent-text halo"
             x={outline.x + outline.width - 26}
             y={outline.y + (small ? 1 : cluster ? -6 : 3)}
+            font-size={cluster && !small ? 13 : undefined}
             text-anchor="end"
             >{i > 0
                 ? 'also in the ISR'
@@ -285,10 +304,10 @@
             <PartitionRow {row} />
             {#if link.label}<text
                     class="halo"
-                    x={box.x + box.width - 16}
-                    y={box.y + box.height - 7}
-                    text-anchor="end"
-                    style:fill={link.color}>to the leader: {link.label}</text
+                    x={box.x + (small ? 8 : 14)}
+                    y={box.y + box.height + 3}
+                    font-size={small ? 12 : 13}
+                    style:fill={link.color}>{small ? '' : 'to the leader: '}{link.label}</text
                 >{/if}
             {#if !row.slots.some((slot) => slot.record) && !show.has('acks')}
                 <text x={(row.left + row.right) / 2} y={middle + 4} text-anchor="middle">replica of the partition</text>
@@ -337,7 +356,7 @@
         {#each confirmations as copy (copy.node)}
             <Wire
                 points={fetchRequestPath(layout, leader, brokerBox(copy.node) ?? leader)}
-                progress={travelProgress(copy.appended ?? at, write.replied, at)}
+                progress={travelProgress(copy.appended ?? at, confirmedAt(copy), at)}
             />
         {/each}
         {#if fetches.length > 0}
