@@ -332,7 +332,7 @@ controls:
 
 sandbox:
   intro: A worker reads an order, writes a bill and saves its offset. Choose a processing guarantee and a crash point, and then count the bills.
-  hint: Each order resets the counts and restarts the producer and the worker.
+  hint: Each order restarts the producer and the worker, unless you stopped them.
   explains_faults: true
   # The request timeouts are longer than a round trip over a slow link.
   groups:
@@ -371,8 +371,8 @@ sandbox:
           optional: true
           waits_for: the worker to look up its offset
         - do: link all all --delay 30ms
-        - {if: "{connected} > 0 and {crash} = 2", do: break n3 --at worker.Sent}
-        - {if: "{connected} > 0 and {crash} = 3", do: break n3 --at worker.Wrote}
+        - {if: "{crash} = 2", do: break n3 --at worker.Sent}
+        - {if: "{crash} = 3", do: break n3 --at worker.Wrote}
       # Each wait is skipped unless the order has come that far.
       steps:
         - {if: "{disturbed} = 1", until: [{event: wake, as: placed}], within_ms: 3600, waits_for: any node to run} # The next command may be left out.
@@ -382,13 +382,19 @@ sandbox:
           optional: true
           waits_for: the broker to store the order
         - {if: "{position} >= 0", until: [{event: worker.Took, after: placed, as: took, catch: "reader = node"}], within_ms: 2500, optional: true, waits_for: the worker to read the order}
-        - {if: "{reader} > 0 and {crash} > 1", until: [{event: exit node=n3, after: took, as: crashed}], within_ms: 4000, optional: true, waits_for: the worker to reach the crash point}
-        - {if: "{crashed - took} >= 0 ms", do: restart n3, until: [{event: worker.Began, as: resumed, catch: "restart_offset = offset"}], within_ms: 7000, optional: true, waits_for: the restarted worker to look up its offset}
+        - {if: "{reader} > 0 and {crash} > 1", until: [{event: exit node=n3, after: took, as: crashed}], within_ms: 9000, optional: true, waits_for: the worker to reach the crash point}
+        # Nothing would restart the worker after a later crash.
+        - {if: "{crash} > 1 and {disturbed} = 1", do: break n3 --clear}
+        - {if: "{crash} > 1 and {disturbed} = 1", until: [{event: exit node=n3, after: placed, as: crashed}], within_ms: 200, optional: true}
+        - {if: "{crashed - placed} >= 0 ms", do: restart n3, until: [{event: worker.Began, as: resumed, catch: "restart_offset = offset"}], within_ms: 7000, optional: true, waits_for: the restarted worker to look up its offset}
         - {if: "{reader} > 0", until: [{event: kafka.Bookmark offset>$position, after: took}], within_ms: 7000, optional: true, waits_for: the worker to commit its offset}
         - {if: "{reader} > 0", until: [{event: consumer.Read key=0/$position, after: took, as: billed}], within_ms: 1500, optional: true, waits_for: a bill to reach the consumer}
         - {if: "{reader} > 0 and {disturbed} = 1", wait_ms: 800}
-        - {if: "{connected} > 0 and {crash} > 1 and {disturbed} = 1", do: break n3 --clear}
         - wait_ms: 300
+        # A slow worker may have resumed after the wait for that had ended.
+        - {if: "{crashed - placed} >= 0 ms", until: [{event: worker.Began, after: crashed, as: resumed, catch: "restart_offset = offset"}], within_ms: 1, optional: true}
+        - {if: "{position} >= 0 and {placed - started} >= 0 ms", until: [{event: worker.Took offsets<$position, after: started, catch: "unfinished = offsets.0"}], within_ms: 1, optional: true}
+        - {if: "{disturbed} = 1", until: [{event: wake, as: ended}], within_ms: 600, optional: true}
       readings:
         - {as: commands, measure: "count event='order node=n2'"}
         - {as: orders, measure: "count event='kafka.Record topic=orders'"}
@@ -397,14 +403,16 @@ sandbox:
         - {as: failures, measure: "count event='worker.Failed'"}
         - {as: written, measure: "count event='kafka.Record topic=bills key=0/$position'"}
         - {as: written_first, measure: "count event='kafka.Record topic=bills key=0/$position'", to: crashes}
+        - {as: reads_first, measure: "count event='worker.Took offsets=$position'", to: crashes}
         - {as: commits, measure: "count event='kafka.Bookmark offset>$position'"}
         - {as: aborts, measure: "count event='kafka.Marker topic=bills committed=false'"}
         - {as: bills, measure: "count event='consumer.Read key=0/$position'"}
       row:
         - {if: "{orders} = 0", say: "{guarantee}, order not stored"}
         - {if: "{reads} = 0", say: "{guarantee}, order not read"}
-        - {if: "{crashes} = 0", say: "{guarantee}"}
         - {if: "{crash} = 1", say: "{guarantee}"}
+        - {if: "{crashes} = 0", say: "{guarantee}, crash canceled"}
+        - {if: "{reads_first} = 0", say: "{guarantee}, crash before reading"}
         - {if: "{crash} = 2", say: "{guarantee}, crash before billing"}
         - "{guarantee}, crash after billing"
       found:
@@ -421,22 +429,33 @@ sandbox:
         - {of: placed, at: producer, if: "{commands} = 0", say: "The producer was not running, so it sent nothing."}
         - {of: placed, at: producer, if: "{commands} > 0 and {orders} = 0", say: "No Produce request succeeded within 3 seconds, so the worker had nothing to bill."}
         - {of: orders, at: orders, if: "{position} >= 0 and {disturbed} = 1", say: "The broker stored the order at offset {position}."}
+        - {of: placed, at: worker, if: "{unfinished} >= 0", say: "The worker first went back to order {unfinished}, which an earlier attempt had left unfinished."}
+        - {of: placed, at: worker, if: "{failures} > 0 and {disturbed} = 1", say: "During the attempt, {failures} of the worker's requests failed or timed out."}
         - {of: orders, at: first-run, if: "{reads} = 0", say: "The worker has not fetched the order. It stays in the log, so the worker can still bill it later."}
+        - {of: placed, at: second-run, if: "{reads} > 0 and {crashes} = 0 and {crash} > 1", say: "The worker did not reach the crash point in time, so the crash was canceled."}
         - {of: took, at: first-run, if: "{reader} > 0 and {crashes} = 0 and {written} > 0 and {commits} > 0 and {guarantee} < 3", say: "The bill and the offset were separate writes, but no crash came between them."}
         - {of: took, at: first-run, if: "{reader} > 0 and {crashes} = 0 and {commits} > 0 and {guarantee} = 3", say: "The worker wrote the bill and the offset in one [transaction], which takes extra round trips."}
-        - {of: crashes, at: first-run, if: "{crashes} > 0 and {written_first} = 0", say: "The worker crashed before the broker had the bill."}
+        - {of: crashes, at: first-run, if: "{crashes} > 0 and {reads_first} = 0", say: "The worker crashed before it had read this order."}
+        - {of: crashes, at: first-run, if: "{crashes} > 0 and {reads_first} > 0 and {written_first} = 0", say: "The worker crashed before the broker had the bill."}
         - {of: crashes, at: first-run, if: "{crashes} > 0 and {written_first} > 0", say: "The worker crashed after the broker had stored the bill."}
         - {of: aborts, at: log, if: "{aborts} > 0 and {crashes} > 0", say: "The broker recognized the restarted worker's [transactional ID] and [aborted] the open [transaction]."}
         - {of: resumed, at: second-run, if: "{restart_offset} > {position}", say: "The worker had already saved its offset, so it skipped the order after the restart."}
         - {of: resumed, at: second-run, if: "{restart_offset} <= {position} and {reads} > 1", say: "The [committed offset] had not moved, so the worker read the order again."}
-        - {of: placed, at: first-run, if: "{failures} > 0 and {disturbed} = 1", say: "The worker saw {failures|request|requests} fail or time out."}
-        - {of: placed, at: orders, if: "{reads} > 0 and {commits} = 0", say: "The offset is not committed, so a restarted worker would read the order again."}
+        - {of: placed, at: offset, if: "{reads} > 0 and {commits} = 0", say: "The offset was not committed when the attempt ended, so a restart could make the worker read the order again."}
         - {of: placed, at: committed, if: "{reads} > 0 and {bills} = 0", say: "The consumer has received no bill for this order."}
         - {of: bills, at: committed, if: "{bills} > 0 and {bills} = {written}", say: "The consumer received {bills|bill|bills} for this order."}
         - {of: bills, at: committed, if: "{bills} > 0 and {bills} < {written}", say: "The [read_committed] consumer received only {bills} of the {written} bills in the log."}
-        - {of: bills, at: committed, if: "{bills} > 0 and {guarantee} = 3", say: "The consumer had to wait for the COMMIT marker, so the bill arrived {billed - placed} after the order."}
+        - {of: bills, at: stable, if: "{bills} > 0 and {guarantee} = 3", say: "The consumer could not read the bill until the broker had written the COMMIT marker."}
   results:
-    - {title: Bills received, say: [{if: "{bills} > 0", say: "{bills}"}, {if: "{written} = 0 and {restart_offset} > {position}", say: "{bills}"}, none in time]}
+    - title: Bills received
+      value: "{bills}"
+      say:
+        - {if: "{bills} > 0 and {commits} = 0", say: "at least {bills}"}
+        - {if: "{bills} > 0 and {bills} < {written} and {guarantee} < 3", say: "at least {bills}"}
+        - {if: "{bills} > 0", say: "{bills}"}
+        - {if: "{written} = 0 and {restart_offset} > {position}", say: "{bills}"}
+        - {if: "{ended - placed} > 0 ms", say: "none within {ended - placed}"}
+        - none so far
     - {title: Time to first bill, say: [{if: "{bills} > 0", say: "{billed - placed}"}]}
   experiments:
     - {goal: Crash the worker so that the order is billed twice., reached: "{bills} = 2", show_me: crash=after}

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { availableScenarios } from '../src/stages/exactly-once/fault-scenarios';
 import Picture, { parts } from '../src/stages/exactly-once/picture/Picture.svelte';
+import { stepsDuring } from '../src/stages/exactly-once/picture/work-periods';
 import { pipeline, topicRecords, type Pipeline } from '../src/stages/exactly-once/pipeline';
 import { ConfirmedSchema, MarkerSchema, Transaction_State, TransactionSchema } from '../src/wire/gen/kafka_pb';
 import { ChoseSchema, SentSchema } from '../src/wire/gen/producer_pb';
@@ -93,6 +94,19 @@ it('draws only the steps and bills of the current attempt', () => {
     expect(draw(0)).toMatch(/>crash<.*cake bill/s);
     expect(draw(0)).not.toContain('billed');
     expect(draw((t.now + 1) * ms)).not.toMatch(/data-done="true"|>crash<|cake bill/);
+});
+
+it("omits other orders from a sandbox's attempt, and a crash after its work was done", () => {
+    const t = startCluster();
+    for (const order of [0n, 1n]) {
+        t.emit(3, TookSchema, { offsets: [order] });
+        t.emit(3, MarkedSchema, { offset: order + 1n });
+    }
+    const period = { title: '', guarantee: 'at-least-once', node: 3, fromNs: 0, toNs: Infinity };
+    const ended = { order: 1, endedNs: t.now * ms };
+    t.kill(3);
+    expect(stepsDuring(t.state, { ...period, attempt: ended })).toEqual(['read', 'save']);
+    expect(stepsDuring(t.state, { ...period, attempt: { ...ended, order: 2 } })).toEqual(['crash']);
 });
 
 it('crosses out a saved offset once its transaction is aborted', () => {

@@ -23,7 +23,8 @@ export interface Pipeline extends Topics {
     started: Readonly<Record<number, number>>; // When each node last started, in nanoseconds.
     // The offset of the record that each worker read last, and when it was read. A restart clears the worker's entry.
     working: Readonly<Record<number, { offset: number; ns: number } | undefined>>;
-    steps: readonly { node: number; ns: number; step: WorkerStep }[]; // The workers' latest steps, oldest first.
+    // The workers' latest steps, oldest first. `order` is the offset of the record that the worker had read last.
+    steps: readonly { node: number; ns: number; step: WorkerStep; order: number | undefined }[];
     setups: readonly number[]; // When a sandbox restarted a node, before or during an attempt.
     offsetLog: readonly RowRecord[]; // The consumer offsets written in transactions, with the COMMIT and ABORT markers.
     transaction: Transaction_State; // The state of the latest transaction, as the coordinator reported it.
@@ -97,7 +98,9 @@ function findStep(s: Pipeline, h: Happening): [node: number | undefined, step: W
 
 function recordStep(s: Pipeline, h: Happening): Pipeline {
     const [node, step] = findStep(s, h);
-    return node && step ? { ...s, steps: [...s.steps, { node, ns: h.ns, step }].slice(-STEPS_MAX) } : s;
+    if (!node || !step) return s;
+    const order = step === 'read' && h.message ? Number((h.message as Took).offsets[0]) : s.working[node]?.offset;
+    return { ...s, steps: [...s.steps, { node, ns: h.ns, step, order }].slice(-STEPS_MAX) };
 }
 
 function apply(before: Pipeline, h: Happening): Pipeline {

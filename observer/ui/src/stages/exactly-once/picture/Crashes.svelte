@@ -6,9 +6,9 @@
     import { layoutRow, type RowRecord } from '../../kafka/partition/layout';
     import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
     import { logRecords, topicPartitions } from '../../kafka/topics';
-    import { topicRecords, type Pipeline } from '../pipeline';
+    import { committedOffset, topicRecords, type Pipeline } from '../pipeline';
     import { withTransactionNote } from './labels';
-    import { plannedSteps, type WorkPeriod } from './work-periods';
+    import { plannedSteps, stepsDuring, type WorkPeriod } from './work-periods';
 
     interface Props {
         state: Pipeline;
@@ -26,7 +26,7 @@
     const line = $derived(((periods.length > 1 ? height / 2 : Math.min(height, 300)) - 18) / 4);
     const cell = $derived(line - (small ? 14 : 21));
 
-    function newBills({ node, fromNs, toNs }: WorkPeriod): RowRecord[] {
+    function newBills({ node, fromNs, toNs, attempt }: WorkPeriod): (RowRecord & { order: number })[] {
         const topic = s.members[node]?.results ?? '';
         const entries = topicPartitions(s, topic).flatMap(logRecords);
         const [first = Infinity, end = Infinity] = [fromNs, toNs].map(
@@ -34,24 +34,27 @@
         );
         return topicRecords(s, topic)
             .filter((record) => record.offset >= first && record.offset < end)
-            .map((record) =>
-                withTransactionNote(record.kind ? record : { ...record, value: `${record.value ?? ''} bill` }),
-            );
+            .map((record) => {
+                // A bill's key is the partition and offset of its order.
+                const order = Number(entries.find((entry) => entry.offset === record.offset)?.key.split('/')[1]);
+                const value = attempt ? `bill ${small ? '' : 'for order '}${order}` : `${record.value ?? ''} bill`;
+                return { ...withTransactionNote(record.kind ? record : { ...record, value }), order };
+            });
     }
 
     const workers = $derived(
         periods.map((worker, i) => {
-            const { node, fromNs, toNs } = worker;
-            const steps = s.steps
-                .filter((one) => one.node === node && one.ns >= fromNs && one.ns <= toNs)
-                .map((one) => one.step);
+            const { node, attempt } = worker;
+            const steps = stepsDuring(s, worker);
             const crash = steps.indexOf('crash');
             const runs = crash < 0 ? [steps, []] : [steps.slice(0, crash + 1), steps.slice(crash + 1)];
             const bills = newBills(worker);
+            const own = bills.filter(({ order }) => !attempt || order === attempt.order);
             // An earlier order's bill can arrive late, so only a duplicate counts as a second bill.
-            const billed = bills.some(({ state }) => state === 'duplicate')
-                ? 2
-                : Number(bills.some(({ kind, state }) => !kind && !state));
+            const duplicates = own.filter(({ state }) => state === 'duplicate').length;
+            const billed = duplicates > 0 ? duplicates + 1 : Number(own.some(({ kind, state }) => !kind && !state));
+            // The worker can bill the order again until its offset is committed.
+            const final = !attempt || committedOffset(s, node) > attempt.order;
             const top = (i * height) / 2;
             const end = (bills[0]?.offset ?? 0) + 4;
             const row = layoutRow(bills, {
@@ -69,8 +72,9 @@
                 top,
                 runs,
                 billed,
+                final,
                 row,
-                aborted: bills[0]?.state === 'aborted',
+                aborted: own[0]?.state === 'aborted',
             };
         }),
     );
@@ -78,6 +82,7 @@
         'first-run': { x: left - 16, y: line + cell / 2 },
         'second-run': { x: left - 16, y: 2 * line + cell / 2 },
         log: { x: left - 16, y: 3 * line + (small ? cell + 6 : cell / 2) },
+        stable: { x: left + 4 * pitch + (small ? -6 : 16), y: 3 * line + (small ? cell + 6 : cell / 2) },
         worker: { x: small ? 164 : 204, y: line / 2 },
         transaction: { x: small ? 144 : 180, y: (height + line) / 2 },
     });
@@ -85,11 +90,15 @@
 
 <Canvas {frame} {spots} {beads} {onbead}>
     {#if periods.length > 1}<path class="rule" d="M0 {height / 2}H{width}" />{/if}
-    {#each workers as { title, plan, top, runs, billed, row, aborted } (title)}
+    {#each workers as { title, plan, top, runs, billed, final, row, aborted } (title)}
         <text class="title" x="4" y={top + line / 2 + 5}>{title}</text>
         {#if billed > 0}
-            <text class={billed > 1 ? 'fault-text' : 'ok-text'} x={row.right} y={top + line / 2 + 5} text-anchor="end"
-                >billed {billed > 1 ? 'twice' : 'once'}</text
+            <text
+                class={billed > 1 ? 'fault-text' : final ? 'ok-text' : 'accent-text'}
+                x={row.right}
+                y={top + line / 2 + 5}
+                text-anchor="end"
+                >billed {['once', 'twice'][billed - 1] ?? `${billed} times`}{final ? '' : ' so far'}</text
             >
         {:else if runs[0]?.includes('save') && runs[1]?.includes('resume') && plan.at(-1) === 'write'}
             <text class="fault-text" x={row.right} y={top + line / 2 + 5} text-anchor="end">never billed</text>

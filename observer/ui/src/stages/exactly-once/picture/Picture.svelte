@@ -52,7 +52,7 @@
         cluster,
         onbead,
     }: PictureProps<Pipeline> = $props();
-    const ROUTE_PARTS = ['producer', 'orders', 'committed'];
+    const ROUTE_PARTS = ['producer', 'orders', 'offset', 'worker', 'committed'];
     const frame = $derived(canvasFrame(width, height));
     const { small } = $derived(frame);
     const last = $derived(end?.()?.state ?? state);
