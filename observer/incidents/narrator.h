@@ -175,6 +175,8 @@ struct tracker {
 
     /* The remaining members are internal to the tracker. Narrators must not use them. */
     const struct narrator *narrator;
+    node_set started, listed; /* The nodes that have started, and the members' peers. */
+    node_set bridges;         /* Peers that connect members which do not know each other. */
     bool has_role_names;
     bool actor_unknown; /* The events do not tell a script's commands from the user's. */
     bool automatic;     /* The current command is neither the user's nor a step of an attempt. */

@@ -104,11 +104,19 @@ static void assign_trace_handlers(struct tracker *t, uint32_t node)
 static void choose_narrator(struct tracker *t, const Orrery__Start *start)
 {
     const struct subject *subject = subject_find(start->instances[0]->protocol);
-    if (!subject || !subject->narrator || t->mixed)
+    bool narrated = subject && subject->narrator;
+    t->started |= node_bit(t->now.node);
+    if (t->mixed || !(narrated || set_has(t->bridges, t->now.node)))
         return;
     node_set peers = set_of(start->members, start->n_members);
     const struct narrator *before = t->narrator;
-    t->mixed = t->state && (subject->narrator != before || (peers && !(peers & t->members)));
+    /* Real processes start in any order. Two nodes that know only a third one belong to the same
+     * cluster, unless the third one turns out to be a client. */
+    bool apart = peers && !(peers & t->members);
+    node_set bridges = apart ? peers & t->listed & ~t->started : 0;
+    t->bridges |= bridges;
+    t->listed |= peers;
+    t->mixed = t->state && (!narrated || subject->narrator != before || (apart && !bridges));
     t->narrator = t->mixed ? &no_narrator : subject->narrator;
     t->members = t->mixed ? 0 : t->members | node_bit(t->now.node);
     t->scripted |= t->narrator->injects_faults;
