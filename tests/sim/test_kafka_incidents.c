@@ -41,6 +41,10 @@ static const struct story {
     {{{"kill n3", 6000}, {"isolate n3", 500}, {"heal", 500}}, "because n3 is not running", "again"},
     /* The user's record is not confused with the producer's other batches. */
     {{{"link n4 n2 --cut", 4000}, {"do n4 send hall 1", 3000}}, "partition 1", "wrote"},
+    /* A rejected command was never queued. */
+    {{{"do n4 send hall on porch", 100}}, "rejected the command", "queued"},
+    /* A repair does not hide the records that the producer has abandoned. */
+    {{{"isolate n4", 14000}, {"heal", 3000}}, "n4 had already given up on", "No node"},
 };
 
 static void check_story(const struct story *story, uint64_t seed)

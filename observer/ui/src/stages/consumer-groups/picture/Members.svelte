@@ -201,7 +201,7 @@
         <text class:accent-text={rebalancing} x={width - 14} y={small ? 22 : 28} text-anchor="end">{heading}</text>
         {#if show.has('heartbeats') && width >= 780}
             <text class="beat" x="210" y="28"
-                >{cluster && width >= 960 ? 'This is the broker. ' : ''}Bars show the time since the last heartbeat.</text
+                >{cluster && width >= 920 ? 'This is the broker. ' : ''}Bars show the time since the last heartbeat.</text
             >
         {/if}
         {#each consumers as consumer, i (consumer.client)}
