@@ -191,9 +191,8 @@ static void describe_new_leader(struct tracker *t, struct incident *x, const Kaf
     if (s->total >> m->partition & 1)
         s = step_replace(x, s->key, t->now);
     s->about |= node_bit(m->leader);
-    /* Add the new partition leader to the step's nodes, because the current event may come from
-     * another broker. */
-    s->nodes |= node_bit(m->leader);
+    if (m->leader)
+        s->nodes = s->about; /* The current event may come from another broker. */
     s->total |= UINT64_C(1) << m->partition;
     s->major = true;
     struct phrase partitions = kafka_format_partitions(s->total);

@@ -208,12 +208,16 @@ static void describe_lost_majority(const struct tracker *t, const struct inciden
         outlook_append(o, "%s had already been marked offline.", NAMES(t, k->fenced & ~x->nodes));
 }
 
+/* A sandbox's usual delays do not count. */
 static bool has_slow_broker_link(const struct tracker *t)
 {
     FOR_NODES (from, t->members)
-        FOR_NODES (to, t->members & tracker_reachable(t, from))
-            if (t->links[from][to].degraded.active && t->links[from][to].degraded.delay_ns)
+        FOR_NODES (to, t->members & tracker_reachable(t, from)) {
+            const struct outage *o = &t->links[from][to].degraded;
+            const struct incident *fault = incident_get(t, o->fault);
+            if (o->active && o->delay_ns && !(fault && fault->hidden))
                 return true;
+        }
     return false;
 }
 
@@ -462,7 +466,7 @@ static void describe_missing_reaction(const struct tracker *t, const struct inci
             o, "%s exchange no records, because neither uses a partition that the other leads.",
             NAMES(t, ends));
     /* A shorter delay needs no reaction, and a lab's sandbox does not report its latency. */
-    if (t->in_lab_sandbox && x->kind == KIND(REPAIR) && ends)
+    if (t->in_lab_sandbox && x->kind == KIND(REPAIR) && (ends || !stopped))
         return;
     if ((x->outages && !t->in_lab_sandbox) || !step_find(x, "latency"))
         outlook_explain_silence(t, x, o,
