@@ -400,6 +400,7 @@ sandbox:
         - if: "{crashed.node} = 1"
           until:
             - {event: twopc.Voted transaction=$txn, count: 3, after: begun, as: votes}
+            - {event: twopc.Voted transaction=$txn vote=YES, after: begun, as: promise}
             - {event: twopc.Voted node=2 transaction=$txn vote=YES, after: begun, as: voted}
             - {event: twopc.Voted transaction=$txn vote=NO, after: begun, as: refusal, catch: "refuser = node"}
           waits_for: Orrery to restart the coordinator
@@ -428,8 +429,8 @@ sandbox:
         - {of: crashed, at: coordinator, if: "{crashed.node} = 1 and {delivered} = 0", say: "The [coordinator] asked for votes, but crashed before any arrived. The client lost its connection."}
         - {of: crashed, at: coordinator, if: "{crashed.node} = 1 and {delivered} > 0", say: "The [coordinator] crashed after it had asked for votes."}
         - {of: refusal, if: "{refuser} > 0 and {vetoes} = 0", say: "{refuser} voted no, so it could abort on its own."}
-        - {of: votes, at: messages, if: "{votes.transaction} > 0 and {promises} = 3 and {decided - crashed} > 0 ms", say: "All three databases voted yes, so they were [in doubt] and kept their locks."}
-        - {at: messages, if: "{promises} > 0 and {promises} < 3 and {decided - crashed} > 0 ms", say: "Each database that voted yes was [in doubt] and kept its locks."}
+        - {of: votes, if: "{votes.transaction} > 0 and {promises} = 3 and {decided - crashed} > 0 ms", say: "All three databases voted yes, so they were [in doubt] and kept their locks."}
+        - {of: promise, if: "{promise.transaction} > 0 and {promises} < 3 and {decided - crashed} > 0 ms", say: "Each database that voted yes was [in doubt] and kept its locks."}
         - {of: decided, at: record, if: "{presumed} > 0 and {decided - crashed} > 0 ms", say: "After its restart, the coordinator was asked for the decision. It had no record of one, so it answered ABORT. This rule is called presumed abort."}
         - {of: unlocked, if: "{unlocked - voted} > 0 ms and {decided - crashed} > 0 ms and {unlocked - decided} > 0 ms", say: "Amy's database was in doubt for {unlocked - voted} after its vote. No timeout could help, because only the coordinator may decide."}
         - {of: ended, at: coordinator, if: "{committed} = 0 and {aborted} = 0 and {ended.number} > 0", say: "The [coordinator] reached no decision, and the client gave up after {ended.took_ns}."}
@@ -438,7 +439,7 @@ sandbox:
     - title: Outcome
       say: [{if: "{committed} > 0", say: committed}, {if: "{aborted} > 0 and {refusals} > 0 and {late} = 0", say: "aborted, voted no"}, {if: "{aborted} > 0", say: aborted}, {if: "{transactions} = 0", say: not started}, undecided]
     - title: Amy's lock held
-      say: [{if: "{unlocked.locked_ns} > 0 ms", say: "{unlocked.locked_ns}"}, {if: "{locks} > 0", say: still held at the end}, not taken]
+      say: [{if: "{unlocked.locked_ns} > 0 ms", say: "{unlocked.locked_ns}"}, {if: "{locks} > 0", say: still held}, not taken]
   experiments:
     - {goal: Make a payment abort even though no node fails., reached: "{action} = 1 and {late} > 0", show_me: pay timeout=250}
     - goal: Choose the shortest timeout that lets a normal payment commit, and then pause Cleo's database.

@@ -55,8 +55,8 @@ static void describe_votes(struct tracker *t, struct incident *x, const struct t
     struct incident_step *s = step_replace(x, "votes", txn->first_vote);
     s->nodes = txn->voted_yes;
     s->last_ns = txn->last_vote_ns;
-    step_say(s, "%s voted yes, which is a promise not to abort on %s own.", NAMES(t, s->nodes),
-             agree(s->nodes, "its", "their"));
+    step_say(s, "%s voted yes, which is a promise not to abort on %s own.",
+             subject_of(t, s->nodes).text, agree(s->nodes, "its", "their"));
 }
 
 static void draw_vote(struct tracker *t, struct incident *x, uint64_t event, const Twopc__Vote *m)
@@ -427,7 +427,7 @@ static struct incident_step *describe_participant_outcome(struct tracker *t, str
     s->reaction = true;
     if (committed)
         (void)step_assert(s, FACT(COMMITTED), s->nodes);
-    step_say(s, "%s %s%s T%u%s and released %s locks.", NAMES(t, s->nodes),
+    step_say(s, "%s %s%s T%u%s and released %s locks.", subject_of(t, s->nodes).text,
              x->kind == KIND(REPAIR) && m->why == TWOPC__REASON__TOLD ? "received the decision, "
                                                                       : "",
              committed ? "committed" : "rolled back", m->transaction,
@@ -483,10 +483,10 @@ static void on_participant_finished(struct tracker *t, const void *trace)
     if (!s || !m->in_doubt || (txn->in_doubt & tracker_reachable(t, txn->coordinator)) ||
         (x->outages && m->why == TWOPC__REASON__TOLD))
         return;
-    incident_result(x, STATE(RECOVERED), "%s %s T%u after %s%s in doubt", NAMES(t, s->nodes),
-                    m->outcome == TWOPC__OUTCOME__COMMITTED ? "committed" : "rolled back", txn->id,
-                    agree(s->nodes, "", "up to "),
-                    DURATION(tracker_since(t, doubt_began_ns(txn, s->nodes))));
+    incident_result(
+        x, STATE(RECOVERED), "%s %s T%u after %s%s in doubt", subject_of(t, s->nodes).text,
+        m->outcome == TWOPC__OUTCOME__COMMITTED ? "committed" : "rolled back", txn->id,
+        agree(s->nodes, "", "up to "), DURATION(tracker_since(t, doubt_began_ns(txn, s->nodes))));
 }
 
 static void on_recovered(struct tracker *t, const void *trace)
@@ -534,18 +534,20 @@ static void on_decision_request(struct tracker *t, struct transaction *txn)
     if (!x || !x->outages || !select_as_example(t, x, txn))
         return;
     struct incident_step *s = step_add_reaction(x, "in doubt", t->now);
-    step_say(s, "%s %s in doubt, and asked n%u for the decision %s%s.", NAMES(t, s->nodes),
-             agree(s->nodes, "was", "were"), txn->coordinator, TIMES(s->count),
-             agree(s->nodes, "", " in all"));
+    step_say(s, "%s %s in doubt, and asked n%u for the decision %s%s.",
+             subject_of(t, s->nodes).text, agree(s->nodes, "was", "were"), txn->coordinator,
+             TIMES(s->count), agree(s->nodes, "", " in all"));
+    /* A decision from before the fault is stated once, with the fault. */
+    bool early = txn->decided.ordinal < x->root.ordinal;
     if (txn->decided.ordinal && txn->decided.ordinal < s->first.ordinal &&
-        txn->example_in != x->id && !step_find(x, "decided"))
-        step_append(s, "n%u had already decided to %s.", txn->coordinator,
+        txn->example_in != x->id && !step_find(x, "decided") && (!early || s->count == 1))
+        step_append(early ? x->steps : s, "n%u had already decided to %s.", txn->coordinator,
                     txn->outcome == TWOPC__OUTCOME__COMMITTED ? "commit" : "abort");
     ARROW(t, x, t->now.ordinal, .step = "in doubt", .count_repeats = true);
     band_set(x, 0, BAND(MEASURE), txn->first_vote.ns, 0, "in doubt");
     if (!x->delays || !step_find(x, "aborted"))
         incident_result(
-            x, STATE(DETECTED), "%s %s T%u", NAMES(t, s->nodes),
+            x, STATE(DETECTED), "%s %s T%u", subject_of(t, s->nodes).text,
             x->delays ? "had to ask for the decision on"
                       : agree(s->nodes, "was left in doubt about", "were left in doubt about"),
             txn->id);

@@ -72,6 +72,14 @@ static inline uint32_t coordinator_of(const struct tracker *t)
     return set_next(((const struct story *)t->state)->servers, 0);
 }
 
+/* Names participants at the start of a sentence. The lab's three long names would fill the page. */
+static inline struct phrase subject_of(const struct tracker *t, node_set participants)
+{
+    return phrase_of("%s", t->in_lab_sandbox && set_size(participants) == 3
+                               ? "All three databases"
+                               : NAMES(t, participants));
+}
+
 /* The nodes whose communication with the coordinator a fault or repair has changed. */
 struct scope {
     node_set affected;

@@ -109,8 +109,8 @@ static void describe_doubt(const struct tracker *t, const struct incident *x, st
     waiting &= ~t->paused;
     if (stuck) {
         outlook_append(o, "%s %s in doubt and must keep %s accounts locked until n%u %s.",
-                       NAMES(t, stuck), agree(stuck, "is", "are"), agree(stuck, "its", "their"),
-                       coordinator,
+                       subject_of(t, stuck).text, agree(stuck, "is", "are"),
+                       agree(stuck, "its", "their"), coordinator,
                        running               ? "is reachable again"
                        : !(stuck & ~cut_off) ? "returns and the network heals"
                                              : "returns");
@@ -118,7 +118,8 @@ static void describe_doubt(const struct tracker *t, const struct incident *x, st
             outlook_append(o, "%s must also wait for the network to heal.",
                            NAMES(t, stuck & cut_off));
         if (stuck & own)
-            outlook_set_headline(o, "%s can neither commit nor abort", NAMES(t, stuck & own));
+            outlook_set_headline(o, "%s can neither commit nor abort",
+                                 subject_of(t, stuck & own).text);
     } else if (waiting && !x->delays) {
         outlook_append(o, "%s %s still waiting for the decision.", NAMES(t, waiting),
                        agree(waiting, "is", "are"));

@@ -96,6 +96,8 @@
 
     const logHeading = (shown: number): string =>
         fitText(84, 11, shown ? `Log for ${transactionName(shown)}` : 'Log', 'Log');
+    // Without a transaction to show, the logs may still hold the records of earlier ones.
+    const idleLog = $derived(network && !number ? 'nothing new' : undefined);
 
     function decisionLabel(coordinator: Database): string {
         if (sealed && crashed(coordinator.node)) return 'contents unknown';
@@ -155,7 +157,7 @@
             {layout}
             {box}
             {node}
-            emptyLog={network && number && transaction?.outcome !== 'aborted' ? 'no decision' : undefined}
+            emptyLog={network && number && transaction?.outcome !== 'aborted' ? 'no decision' : idleLog}
             title={nameOf ? `${nameOf(node)}, coordinator` : 'Coordinator'}
             crashed={crashed(node)}
             log={decisionLabel(cluster.coordinator)}
@@ -234,6 +236,7 @@
             logTitle={layout.wide ? logHeading(part?.transaction ?? number) : undefined}
             crashed={status === 'crashed'}
             inDoubt={status === 'in doubt'}
+            emptyLog={idleLog}
             log={d.standalone ? undefined : logRecordLabel(d, part, box)}
         />
         {#each accounts as account, row (account.key)}
