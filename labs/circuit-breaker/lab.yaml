@@ -328,11 +328,13 @@ sandbox:
         waits_for: purchases to succeed
       steps:
         - {do: pause n5, until: [{event: operator command.pause.nodes>0, as: hung}]}
+        - wait_ms: 1000
         - until:
-            - {event: breaker.TurnedAway node=n2 kind=LOOK outcome=NO_SEAT, as: full}
-            - {event: breaker.Turned state=OPEN, after: start, as: opened}
-          wait_ms: 2000
-          within_ms: 2000
+            - {event: breaker.Asked kind=LOOK, as: midway}
+            - {event: breaker.TurnedAway node=n2 kind=LOOK outcome=NO_SEAT, after: hung, as: full}
+            - {event: breaker.Turned state=OPEN, after: hung, as: opened}
+          wait_ms: 1000
+          within_ms: 1000
           optional: true
         - do: resume n5
           until: # One success is not a recovery, because a half-open breaker may open again.
@@ -345,6 +347,8 @@ sandbox:
       readings:
         - {as: requests, measure: "count event='breaker.Ended'"}
         - {as: views, measure: "count event='breaker.Ended kind=LOOK outcome!=ANSWERED'"}
+        - {as: later_views, measure: "count event='breaker.Ended kind=LOOK outcome!=ANSWERED'", from: midway}
+        - {as: early_views, measure: "count event='breaker.TurnedAway kind=LOOK outcome=NO_SEAT'", from: hung, to: opened}
         - {as: shed, measure: "count event='breaker.TurnedAway kind=LOOK outcome=NO_SEAT'"}
         - {as: purchases, measure: "count event='breaker.Ended kind=BUY outcome!=ANSWERED'"}
         - {as: timeouts, measure: "count event='breaker.Ended kind=BUY outcome=LATE'"}
@@ -352,7 +356,6 @@ sandbox:
         - {as: at_orders, measure: "count event='breaker.Seated node=n3'"}
         - {as: at_inventory, measure: "count event='breaker.Seated node=n4'"}
         - {as: resumes, measure: "count event='operator command.resume.nodes=5'"}
-        - {as: all_calls, measure: "count event='send Call node=n4'"}
         - {as: calls, measure: "count event='send Call node=n4'", to: resumed}
         - {as: trips, measure: "count event='breaker.Turned state=OPEN'"}
         - {as: stopped, measure: "count event='breaker.Stopped'"}
@@ -374,6 +377,7 @@ sandbox:
         - {at: purchases, if: "{disturbed} = 1 and {timeouts} > 0", say: "The client gave up on {timeouts|purchase|purchases} after the [timeout]."}
         - {at: page-views, if: "{views} > 0 and {shed} = 0", say: "Page views need only the frontend, but the client did not hear from it in time."}
         - {of: full, at: page-views, if: "{disturbed} = 0 and {trips} = 0 and {full.number} > 0", say: "Page views need no database, but after {full - hung} they found the frontend's [thread pool] full. This is a [cascading failure]."}
+        - {of: full, at: page-views, if: "{disturbed} = 0 and {trips} > 0 and {early_views} > 0", say: "Before the breaker opened, the frontend's [thread pool] filled up and rejected {early_views|page view|page views}. That number varies by chance."}
         - {at: page-views, if: "{disturbed} = 1 and {shed} > 0", say: "The frontend's [thread pool] filled up, so it rejected {shed|page view|page views}."}
         - {at: frontend, if: "{walled} > 0", say: "The bulkhead limits how many frontend threads can wait for the next service, so it rejected {walled|purchase|purchases}."}
         - {at: page-views, if: "{requests} > 0 and {views} = 0 and {stopped} = 0 and {timeouts} > 0", say: "Every page view found a free thread in the frontend, so the failure did not spread."}
@@ -381,22 +385,24 @@ sandbox:
         - {of: opened, at: purchases, if: "{disturbed} = 0 and {trips} = 1 and {opened - hung} > 0", say: "Timeouts opened the breaker after {opened - hung}. Purchases could then [fail fast] instead of holding threads."}
         - {of: opened, at: purchases, if: "{disturbed} = 0 and {trips} > 1 and {opened - hung} > 0", say: "The breaker opened after {opened - hung}. It opened again when a trial call failed in the [half-open] state."}
         - {at: purchases, if: "{disturbed} = 1 and {stopped} > 0", say: "The breaker rejected {stopped|purchase|purchases} without calling the database."}
-        - {of: recovered, at: recovery, if: "{steady.number} > 0 and {rejected} = 0", say: "Purchases worked again {recovered - resumed} after the database resumed."}
-        - {of: recovered, at: recovery, if: "{steady.number} > 0 and {rejected} = 0 and {trips} > 0 and {trials} = 0", say: "A trial call was already waiting in the database, and its success closed the breaker."}
-        - {of: recovered, at: recovery, if: "{steady.number} > 0 and {rejected} = 0 and {trips} > 0 and {trials} > 0", say: "The cooldown was over by the next purchase, so that purchase became the trial call."}
+        - {of: recovered, at: recovery, if: "{steady.number} > 0 and {rejected} = 0 and {trips} = 0", say: "Purchases worked again {recovered - resumed} after the database resumed."}
+        - {of: recovered, at: recovery, if: "{steady.number} > 0 and {rejected} = 0 and {trips} > 0 and {trials} = 0", say: "A trial call was already waiting in the database, so recovery took only {recovered - resumed}."}
+        - {of: recovered, at: recovery, if: "{steady.number} > 0 and {rejected} = 0 and {trips} > 0 and {trials} > 0", say: "After the database resumed, the next purchase became the trial call. Recovery took {recovered - resumed}."}
         - {of: recovered, at: recovery, if: "{steady.number} > 0 and {rejected} > 0", say: "After the database resumed, the breaker rejected {rejected|purchase|purchases} before a trial call succeeded. Recovery took {recovered - resumed}."}
-        - {at: recovery, if: "{requests} > 0 and {resumes} > 0 and {bought} < 4", say: "The database resumed, but purchases had not recovered when the attempt ended."}
+        - {at: purchases, if: "{requests} > 0 and {resumes} > 0 and {bought} < 4", say: "The database resumed, but purchases had not recovered when the attempt ended."}
         - {at: database, if: "{resumes} = 0", say: "You stopped the database yourself, so purchases will fail until you repair it."}
       row: [{if: "{breaker} = 1", say: No breaker}, "{cooldown} cooldown"]
   results:
-    - {title: Failed views, better: lower, say: "{views}"}
-    - {title: Calls while hung, better: lower, say: [{if: "{resumes} > 0", say: "{calls}"}, "{all_calls}"]}
+    # No breaker can act until calls have timed out, so the failures in the first second differ only by chance.
+    - {title: Failed views after 1 s, better: lower, noise: 2, say: "{later_views}"}
+    - {title: Calls while hung, better: lower, noise: 1, say: [{if: "{resumes} > 0", say: "{calls}"}]}
     - title: Recovery time
       value: "{recovered - resumed}"
       say: # Shorter times differ only by chance.
         - {if: "{steady.number} > 0 and {recovered - resumed} < 200 ms", say: "< 0.2 s"}
         - {if: "{steady.number} > 0", say: "{recovered - resumed}"}
         - not yet
+      noise_ms: 300
       better: lower
   experiments:
     - {goal: Cause a cascading failure without a breaker., reached: "{breaker} = 1 and {views} > 0", show_me: hang}

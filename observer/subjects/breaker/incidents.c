@@ -6,6 +6,8 @@
 #include "incidents/narrator.h"
 
 enum { RECENT_MS = 3000, DEPTH_MAX = 4, COMMANDS_MAX = 8, OUTAGE_PURCHASES = 10 };
+/* A purchase that is sent this close to the end of a cooldown may become the trial call. */
+enum { COOLDOWN_MARGIN_MS = 200 };
 
 struct service {
     uint32_t callee;
@@ -15,7 +17,9 @@ struct service {
     uint32_t hindered_by; /* The changed setting that explains its latest slow or failed call. */
     uint32_t failed_purchases; /* How many purchases in a row have failed through this frontend. */
     uint64_t unguarded_ns; /* When the service last sent a call while breakers were turned off. */
+    uint64_t cooldown_ns, open_until_ns; /* The length and the end of the latest cooldown. */
     Breaker__State state;
+    bool guarded; /* The service's breaker has recorded a call since it was last turned on. */
 };
 
 struct story {
@@ -82,23 +86,53 @@ static void on_event(struct tracker *t, const struct entry *e)
     if (e->head.body != BODY(SEND) || e->head.kind != BREAKER__MESSAGE__KIND_CALL)
         return;
     s->callee = set_next(send_recipients(e), 0);
-    if (tracker_setting(t, e->node, "breaker") == BREAKER__PLACE__NOWHERE)
+    if (tracker_setting(t, e->node, "breaker") == BREAKER__PLACE__NOWHERE) {
         s->unguarded_ns = t->now.ns;
+        s->guarded = false;
+    }
     if (e->node == set_next(t->members, 0))
         ((struct story *)t->state)->edges |= send_recipients(e);
+}
+
+/* Returns the delay that no round trip can escape. Jitter and reordering let some messages arrive
+ * early. */
+static uint64_t shortest_round_trip_ns(const struct tracker *t, uint32_t caller, uint32_t callee)
+{
+    const struct tracked_link *out = &t->links[caller][callee], *back = &t->links[callee][caller];
+    return (out->jitter_ns || out->reorders ? 0 : out->delay_ns) +
+           (back->jitter_ns || back->reorders ? 0 : back->delay_ns);
+}
+
+static uint64_t timeout_ns(const struct tracker *t)
+{
+    return MILLISECONDS(tracker_setting(t, set_next(t->members, 0), "timeout_ms"));
 }
 
 static bool link_exceeds_timeout(const struct tracker *t, uint32_t caller, uint32_t callee)
 {
     return set_has(tracker_reachable(t, caller), callee) &&
-           t->links[caller][callee].delay_ns + t->links[callee][caller].delay_ns >
-               MILLISECONDS(tracker_setting(t, set_next(t->members, 0), "timeout_ms"));
+           shortest_round_trip_ns(t, caller, callee) > timeout_ns(t);
+}
+
+static void describe_full_bulkhead(struct tracker *t)
+{
+    struct incident *x = cause_of_setting(t, t->now.node, "max_concurrent_calls");
+    if (!x || x->id != t->latest)
+        return;
+    struct incident_step *s = step_add_event(x, "bulkhead", t->now);
+    step_say(s, "%s rejected %s, because %s was already full of calls waiting for a response.",
+             NAMES(t, s->nodes), COUNT(s->count, "purchase", "purchases"),
+             agree(s->nodes, "its bulkhead", "each one's bulkhead"));
+    if (!x->has_result)
+        incident_result(x, STATE(DONE), "n%u's bulkhead began to reject purchases", t->now.node);
 }
 
 static void on_call_finished(struct tracker *t, const void *trace)
 {
     const Breaker__Left *m = trace;
     uint32_t callee = ((struct story *)t->state)->services[t->now.node].callee;
+    if (m->outcome == BREAKER__OUTCOME__NO_SEAT && m->by == t->now.node)
+        describe_full_bulkhead(t);
     if (m->outcome != BREAKER__OUTCOME__FAILED && m->outcome != BREAKER__OUTCOME__LATE)
         return;
     struct incident *x =
@@ -106,6 +140,11 @@ static void on_call_finished(struct tracker *t, const void *trace)
     x = x ? find_downstream_fault(t, t->now.node, tracker_ago(t, m->held_ns)) : NULL;
     if (!x && callee && !((struct story *)t->state)->services[callee].callee)
         x = find_downstream_change(t, t->now.node, tracker_ago(t, m->held_ns));
+    if (x && !m->held_ns && step_find(x, "timed out") && !step_find(x, "fail fast") &&
+        m->by == t->now.node)
+        step_say(step_add_event(x, "fail fast", t->now),
+                 "Without a connection, n%u's calls failed immediately and held no threads.",
+                 t->now.node);
     if (!x || (step_find(x, "failed") && set_has(step_find(x, "failed")->nodes, t->now.node)))
         return;
     struct incident_step *s = step_add_event(x, "failed", t->now);
@@ -146,6 +185,7 @@ static void on_window_counts(struct tracker *t, const void *trace)
 {
     const Breaker__Counted *m = trace;
     struct service *s = &((struct story *)t->state)->services[t->now.node];
+    s->guarded = true;
     s->calls = m->calls;
     s->failures = m->failures;
     s->slow_calls = m->slow_calls;
@@ -192,6 +232,8 @@ static void on_breaker_transition(struct tracker *t, const void *trace)
         x = latest;
     Breaker__State before = service->state;
     service->state = m->state;
+    service->open_until_ns = m->state == BREAKER__STATE__OPEN ? m->until_ns : 0;
+    service->cooldown_ns = m->until_ns > t->now.ns ? m->until_ns - t->now.ns : 0;
     if (m->why == BREAKER__WHY__ORDERED) {
         service->tripped = 0;
     } else if (m->state == BREAKER__STATE__OPEN && before == BREAKER__STATE__CLOSED) {
@@ -266,52 +308,109 @@ static void on_request_finished(struct tracker *t, const void *trace)
     incident_result(x, succeeded ? STATE(DONE) : STATE(FAILED), "%s", result.text);
 }
 
+/* What a purchase meets on its way from one frontend to the database. */
+struct route {
+    uint32_t unreachable; /* The first service that its caller cannot reach, or 0. */
+    node_set open;        /* The services before that one whose breakers are open. */
+    node_set idle;        /* The running services from that one on that have breakers. */
+    uint64_t round_trip_ns;
+    bool errors;
+};
+
+static struct route follow_route(const struct tracker *t, uint32_t edge)
+{
+    const struct story *story = t->state;
+    struct route r = {.round_trip_ns = shortest_round_trip_ns(t, set_next(t->members, 0), edge)};
+    for (uint32_t node = edge, depth = 0; node && depth < DEPTH_MAX; depth++) {
+        const struct service *s = &story->services[node];
+        bool has_breaker = tracker_setting(t, node, "breaker") != BREAKER__PLACE__NOWHERE;
+        bool open = s->state == BREAKER__STATE__OPEN || s->state == BREAKER__STATE__FORCED_OPEN;
+        if (has_breaker && open && !r.unreachable)
+            r.open |= node_bit(node);
+        if (has_breaker && s->guarded && r.unreachable)
+            r.idle |= node_bit(node) & tracker_running(t);
+        r.errors |= !s->callee && tracker_setting(t, node, "database_errors");
+        if (s->callee && !r.unreachable && !set_has(tracker_reachable(t, node), s->callee))
+            r.unreachable = s->callee;
+        r.round_trip_ns += s->callee ? shortest_round_trip_ns(t, node, s->callee) : 0;
+        node = s->callee;
+    }
+    return r;
+}
+
+/* Returns a service whose breaker will certainly reject the next purchase, or 0. */
+static uint32_t find_cooling_breaker(const struct tracker *t, node_set open)
+{
+    const struct story *story = t->state;
+    FOR_NODES (node, open)
+        if (story->services[node].open_until_ns > t->now.ns + MILLISECONDS(COOLDOWN_MARGIN_MS))
+            return node;
+    return 0;
+}
+
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     const struct story *story = t->state;
-    node_set edges = story->edges & tracker_reachable(t, set_next(t->members, 0));
-    node_set broken = 0, unreachable = 0, open = 0;
+    uint32_t client = set_next(t->members, 0), cooling = 0;
+    node_set reached = story->edges & tracker_reachable(t, client), edges = 0;
+    node_set broken = 0, slow = 0, rejecting = 0, unreachable = 0, open = 0, idle = 0;
     bool errors = false;
-    FOR_NODES (edge, edges)
-        for (uint32_t node = edge, depth = 0; node && depth < DEPTH_MAX; depth++) {
-            const struct service *s = &story->services[node];
-            open |= s->state == BREAKER__STATE__OPEN || s->state == BREAKER__STATE__FORCED_OPEN
-                        ? node_bit(node)
-                        : 0;
-            errors |= !s->callee && tracker_setting(t, node, "database_errors");
-            if (s->callee && !set_has(tracker_reachable(t, node), s->callee)) {
-                broken |= node_bit(edge);
-                unreachable |= node_bit(s->callee);
-                break;
-            }
-            node = s->callee;
+    FOR_NODES (edge, reached)
+        edges |= link_exceeds_timeout(t, client, edge) ? 0 : node_bit(edge);
+    FOR_NODES (edge, edges) {
+        struct route r = follow_route(t, edge);
+        if (r.unreachable) {
+            broken |= node_bit(edge);
+        } else if (r.round_trip_ns > timeout_ns(t)) {
+            slow |= node_bit(edge);
+        } else if (!cooling && (cooling = find_cooling_breaker(t, r.open))) {
+            rejecting = node_bit(edge);
         }
+        unreachable |= node_bit(r.unreachable);
+        open |= r.open;
+        idle |= r.idle;
+        errors |= r.errors;
+    }
+    node_set usable = edges & ~(broken | slow | rejecting);
+    struct clause too_slow =
+        clause_of("a round trip takes longer than the %s timeout", DURATION(timeout_ns(t)));
     outlook_say(o, state_when_working(x), "%s",
                 story->edges ? "" : "No request has been sent yet.");
-    CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(BLOCKED), story->edges & ~edges,
-          set_has(tracker_running(t), set_next(t->members, 0))
-              ? "the client cannot reach the frontend"
-              : "the client is not running",
+    CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(BLOCKED), story->edges & ~reached,
+          set_has(tracker_running(t), client) ? "the client cannot reach the frontend"
+                                              : "the client is not running",
+          .noun = "request");
+    CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(BLOCKED), reached & ~edges, too_slow.text,
           .noun = "request");
     CLAIM(t, x, o, OP(WRITE), VERDICT(BLOCKED), broken,
           CLAUSE("%s %s unreachable", NAMES(t, unreachable), agree(unreachable, "is", "are")),
           .noun = "purchase");
-    CLAIM(t, x, o, OP(WRITE), VERDICT(WORKS), edges & ~broken,
+    CLAIM(t, x, o, OP(WRITE), VERDICT(BLOCKED), slow, too_slow.text, .noun = "purchase");
+    if (cooling) /* This is not a claim, because it ends without a repair. */
+        outlook_append(o,
+                       "The open breaker on %s rejects every purchase until its %s cooldown ends.",
+                       NAME(t, cooling), DURATION(story->services[cooling].cooldown_ns));
+    CLAIM(t, x, o, OP(WRITE), VERDICT(WORKS), usable,
           "every service that a purchase needs is reachable", .noun = "purchase",
           .doubt = errors            ? "a database is set to return errors"
                    : open && !broken ? "a circuit breaker is open"
                                      : NULL);
-    FOR_NODES (edge, edges & ~broken)
+    FOR_NODES (edge, usable)
         if (story->services[edge].failed_purchases >= OUTAGE_PURCHASES)
             outlook_append(o, "None of the last %d purchases%s succeeded.", OUTAGE_PURCHASES,
                            set_size(story->edges) > 1 ? PHRASE(" through n%u", edge) : "");
     CLAIM(t, x, o, OP(READ), VERDICT(WORKS), edges, "a page view needs only the frontend",
           .noun = "page view",
-          .doubt = broken ? "waiting purchases can fill its thread pool" : NULL);
-    if (open)
+          .doubt = broken | slow ? "waiting purchases can fill its thread pool" : NULL);
+    if (open & ~node_bit(cooling))
         outlook_append(
             o, "The open breaker on %s rejects calls immediately, which keeps threads free.",
-            NAMES(t, open));
+            NAMES(t, open & ~node_bit(cooling)));
+    if (idle)
+        outlook_append(o, "No purchase reaches the breaker on %s, which reacts only to calls.",
+                       NAMES(t, idle));
+    if (cooling)
+        o->state = STATE(BLOCKED);
 }
 
 static const struct trace_handler traces[] = {

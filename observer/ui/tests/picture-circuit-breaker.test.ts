@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { apply, breaker, viewsMax } from '../src/stages/circuit-breaker/breaker';
 import { chainLayout, layoutThreads } from '../src/stages/circuit-breaker/picture/layout';
 import { pictureScale } from '../src/stages/shared/scale';
-import { Kind, Outcome, State, type Ended } from '../src/wire/gen/breaker_pb';
+import { Kind, Outcome, State, type Ended, type Left } from '../src/wire/gen/breaker_pb';
 import { happenings } from './recorded';
 
 describe.each([
@@ -51,6 +51,19 @@ it('records calls to the database only since the latest outage began', () => {
     const marks = state.stats.flatMap((ends) => ends.marks);
     expect(marks.some((mark) => mark.kind === 'call')).toBe(true);
     expect(marks.every((mark) => mark.at >= state.outageAt)).toBe(true);
+});
+
+it('charts a database call that timed out as failed', () => {
+    let state = breaker.initial;
+    let timeouts = 0;
+    for (const h of happenings('breaker.tells.gz')) {
+        state = apply(state, h);
+        const left = h.node === 4 && h.message?.$typeName === 'breaker.Left' ? (h.message as Left) : undefined;
+        if (left?.outcome !== Outcome.LATE) continue;
+        timeouts++;
+        expect(state.samples.findLast((one) => one.number === Number(left.number))?.failed).toBe(true);
+    }
+    expect(timeouts).toBeGreaterThan(0);
 });
 
 it('counts page views from the moment that a closed breaker opens', () => {

@@ -105,9 +105,11 @@ export interface Mark {
     at: number;
 }
 
-/** A finished request or a database call in the first chain, with the conditions at that time. */
+/** A finished request, a database call or a breaker's change of state in the first chain, with the conditions at that
+ * time. */
 export interface Sample {
-    row: 'page-views' | 'purchases' | 'database-calls';
+    row: 'page-views' | 'purchases' | 'database-calls' | 'breaker';
+    number?: number; // The request that a database call belongs to.
     at: number;
     failed: boolean;
     outage: boolean; // True if the database was not running.
@@ -146,7 +148,7 @@ const shedMax = 12;
 const rejectionsMax = 4;
 const secondsMax = 40;
 const marksMax = 200;
-const samplesMax = 300;
+const samplesMax = 400;
 const flightsMax = 300;
 export const slowMs = 100; // A database with at least this latency is labeled as slow.
 const flightTimeoutNs = 2e9; // A message is forgotten if it has not arrived within this time.
@@ -190,7 +192,7 @@ function addTimelineMark(s: Chains, chain: number, mark: Mark): Chains {
     };
 }
 
-function addSample(s: Chains, node: number, sample: Pick<Sample, 'row' | 'at' | 'failed'>): Chains {
+function addSample(s: Chains, node: number, sample: Omit<Sample, 'outage' | 'breaker'>): Chains {
     if (chainIndex(node) !== 0) return s;
     const [, , inventory, database] = chainServices(s, 0);
     const outage = database?.life === 'paused' || isDead(database?.life);
@@ -213,9 +215,18 @@ function onSlotAcquired(s: Chains, h: Happening, n: Service, m: Seated): Chains 
     return updateService(s, h.node, { activeCalls: { ...n.activeCalls, [m.seat]: one }, calls: n.calls + 1 });
 }
 
+/* A call that fails for lack of a connection is never sent, so it has no sample yet. */
+function markFailedDatabaseCall(s: Chains, h: Happening, n: Service, m: Left): Chains {
+    if (!isDatabase(h.node + 1) || chainIndex(h.node) !== 0 || m.outcome === Outcome.ANSWERED) return s;
+    const since = n.activeCalls[m.seat]?.since ?? h.ns;
+    const sent = s.samples.findLast((one) => one.number === Number(m.number) && one.at >= since);
+    if (sent) return { ...s, samples: s.samples.map((one) => (one === sent ? { ...one, failed: true } : one)) };
+    return m.outcome === Outcome.FAILED ? addSample(s, h.node, { row: 'database-calls', at: h.ns, failed: true }) : s;
+}
+
 function onSlotReleased(s: Chains, h: Happening, n: Service, m: Left): Chains {
     const holdTimes = m.kind === Kind.BUY ? [...n.holdTimes.slice(-2), Number(m.heldNs)] : n.holdTimes;
-    return updateService(s, h.node, {
+    return updateService(markFailedDatabaseCall(s, h, n, m), h.node, {
         holdTimes,
         activeCalls: Object.fromEntries(Object.entries(n.activeCalls).filter(([seat]) => Number(seat) !== m.seat)),
     });
@@ -375,7 +386,7 @@ function onSend(s: Chains, h: Happening, send: BodyOf<'send'>): Chains {
     };
     return call && send.to.some(isDatabase)
         ? addTimelineMark(
-              addSample(next, h.node, { row: 'database-calls', at: h.ns, failed: false }),
+              addSample(next, h.node, { row: 'database-calls', number: Number(call.number), at: h.ns, failed: false }),
               chainIndex(h.node),
               { kind: 'call', at: h.ns },
           )
@@ -455,7 +466,8 @@ function onTrace(s: Chains, h: Happening, n: Service): Chains {
             return onOutcomeRecorded(s, h, n.circuit ?? addedCircuit(h, n), message as Counted);
         case 'breaker.Turned': {
             const marked = markTransition(s, h, message as Turned);
-            return n.circuit ? onCircuitTransition(marked, h, n.circuit, message as Turned) : marked;
+            const turned = n.circuit ? onCircuitTransition(marked, h, n.circuit, message as Turned) : marked;
+            return addSample(turned, h.node, { row: 'breaker', at: h.ns, failed: false });
         }
         default:
             return s;

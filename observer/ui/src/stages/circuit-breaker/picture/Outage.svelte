@@ -20,16 +20,17 @@
 
     const minSpanNs = 4.2e9;
     const sampleLastsNs = 2e8; // A longer gap means that the client had stopped.
+    const minBandPx = 3; // A breaker is half-open for only an instant if its trial call is refused.
     const rows = ['page-views', 'purchases', 'database-calls'];
     const bands = [
-        { label: 'database outage', tone: 'var(--ink-2)', row: 2, holds: (one: Sample) => one.outage },
+        { label: 'outage', tone: 'var(--ink-2)', row: 2, holds: (one: Sample) => one.outage },
         { label: 'breaker open', tone: 'var(--fault)', row: 1, holds: (one: Sample) => one.breaker === State.OPEN },
         { label: 'half-open', tone: 'var(--brass)', row: 1, holds: (one: Sample) => one.breaker === State.HALF_OPEN },
     ];
 
     const start = $derived(fromNs ?? at - minSpanNs);
     const span = $derived(Math.max(minSpanNs, at - start));
-    const shown = $derived(samples.filter((one) => one.at >= start).sort((a, b) => a.at - b.at));
+    const shown = $derived(samples.filter((one) => one.at >= start && one.at <= at).sort((a, b) => a.at - b.at));
     const pitch = $derived((box.h - font * 1.2) / rows.length);
     const r = $derived(Math.min(4.5, box.w / 150));
     const x = (ns: number): number => Math.round(box.x + (box.w * (ns - start)) / span);
@@ -37,11 +38,11 @@
 
     const bandPath = ({ row, holds }: (typeof bands)[number]): string =>
         shown
-            .map((one, i) =>
-                holds(one)
-                    ? `M${x(one.at)} ${y(row)}H${x(Math.min(shown[i + 1]?.at ?? at, one.at + sampleLastsNs))}`
-                    : '',
-            )
+            .map((one, i) => {
+                if (!holds(one)) return '';
+                const end = x(Math.min(shown[i + 1]?.at ?? at, one.at + sampleLastsNs));
+                return `M${x(one.at)} ${y(row)}H${Math.max(end, x(one.at) + minBandPx)}`;
+            })
             .join('');
     const marksPath = (row: number, failed: boolean): string =>
         shown
@@ -54,14 +55,14 @@
             .join('');
     const spotOf = (bead: Bead): Point =>
         bead.at === 'recovery'
-            ? { x: Math.min(Math.max(x(at), box.x + font * 19), box.x + box.w - 4), y: y(1) + font * 1.7 }
+            ? { x: x(bead.ns), y: y(1) + font * 1.7 }
             : { x: box.x - 22, y: y(rows.indexOf(bead.at)) };
 </script>
 
 {#each bands as band, i (i)}
     {@const d = bandPath(band)}
     {#if d}
-        {@const left = box.x + font * (i === 2 ? 16.5 : 8.5)}
+        {@const left = box.x + font * (i === 2 ? 15.5 : 7.5)}
         <path {d} stroke={band.tone} stroke-width={font * 1.5} opacity="0.25" />
         <rect
             x={left}
@@ -80,7 +81,7 @@
     <path class={row === 0 ? 'view' : 'purchase'} d={marksPath(row, false)} />
     <path class="cross" style:stroke-width={r / 2.2} d={marksPath(row, true)} />
 {/each}
-<text x={box.x + font * 8.5} y={y(0) - font * 1.2} font-size={font - 1}><tspan class="bad">×</tspan> failed</text>
+<text x={box.x + font * 7.5} y={y(0) - font * 1.2} font-size={font - 1}><tspan class="bad">×</tspan> failed</text>
 {#each [0, 1, 2, 3, 4] as second (second)}
     <text
         class="soft"

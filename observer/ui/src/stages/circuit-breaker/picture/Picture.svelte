@@ -241,9 +241,15 @@
         {#if own && halved}<SlidingWindow
                 circuit={own}
                 box={{ ...strip, x: strip.x + strip.w * 0.55, w: strip.w * 0.45 }}
+                showsThreshold={!!sandbox}
                 {font}
             />{/if}
-        {#if own && !halved && chains.length === 1}<SlidingWindow circuit={own} box={strip} {font} />
+        {#if own && !halved && chains.length === 1}<SlidingWindow
+                circuit={own}
+                box={strip}
+                {font}
+                showsThreshold={!!sandbox}
+            />
         {:else if show.has('views')}
             {@const views = recentPageViews(chain)}
             {@const failed = views.filter((ok) => !ok).length}

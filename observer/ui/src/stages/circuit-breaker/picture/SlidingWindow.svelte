@@ -4,11 +4,23 @@
     import type { Circuit, CallResult } from '../breaker';
     import Results from './Results.svelte';
 
-    let { circuit, box, font }: { circuit: Circuit; box: Box; font: number } = $props();
+    interface Props {
+        circuit: Circuit;
+        box: Box;
+        font: number;
+        showsThreshold?: boolean;
+    }
+    let { circuit, box, font, showsThreshold = false }: Props = $props();
 
     const size = $derived(circuit.trials ? circuit.permitted : circuit.window);
     const failed = $derived(circuit.results.filter((r) => !r.good).length);
     const slow = $derived(circuit.results.filter((r) => r.slow).length);
+    const label = $derived.by(() => {
+        if (circuit.trials) return `latest trial ${size === 1 ? 'call' : 'calls'}`;
+        return showsThreshold
+            ? `last ${size} calls (opens at ${circuit.failureThreshold}%)`
+            : `last ${size} database calls`;
+    });
     const cellKind = (r: CallResult | undefined): 'empty' | 'failed' | 'slow' | 'ok' =>
         !r ? 'empty' : !r.good ? 'failed' : r.slow ? 'slow' : 'ok';
 </script>
@@ -16,7 +28,7 @@
 <Results
     {box}
     {font}
-    label={circuit.trials ? `latest trial ${size === 1 ? 'call' : 'calls'}` : `last ${size} database calls`}
+    {label}
     alarming={failed + slow > 0}
     verdict={circuit.results.length === 0
         ? 'no results yet'
