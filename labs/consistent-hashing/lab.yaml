@@ -276,14 +276,15 @@ controls:
 
 sandbox:
   intro: Five servers share 400 keys. Remove a server, and watch how many keys move and where they go. Server C rejoins before each attempt.
-  hint: Click a server to remove it or add it back. Server A coordinates these changes.
+  hint: Server A coordinates every change. Use a server's menu to remove it or add it back.
   explains_faults: true
   groups:
     - name: servers
       protocol: hashing
       count: 5
       roles: [{name: server A}, {name: server B}, {name: server C}, {name: server D}, {name: server E}]
-      settings: [algorithm=remainder, virtual_nodes=1]
+      # A round trip on a slow link takes 1 s. Requests must wait longer, and so must a handoff (five retry intervals).
+      settings: [algorithm=remainder, virtual_nodes=1, again_ms=300, timeout_ms=1500]
   invariants:
     - {text: No key is lost, checker: hashing, invariant: lost}
   controls:
@@ -310,16 +311,25 @@ sandbox:
       setup: {do: do n3 join, wait_ms: 500}
       steps:
         - do: do n3 leave
-          until: [{event: hashing.Follows left=3 node=n1, as: removed, catch: "version = ring.number"}]
-          within_ms: 2000
+          until:
+            - {event: order node=n3, as: asked}
+            - {event: hashing.Follows left=3 node=n1, after: start, as: removed, catch: "version = ring.number"}
+          within_ms: 5000
           optional: true
           waits_for: server A to announce the change
         - if: "{version} > 0"
-          until: [{event: hashing.Settled number=$version, count: 5, after: removed, as: settled}]
-          within_ms: 4000
+          until:
+            - {event: hashing.Settled number=$version, count: 5, after: removed, as: settled}
+            - {event: hashing.Kept why=MOVED from=3, after: removed, catch: "heir = node"}
+          within_ms: 8000
           optional: true
           waits_for: every server to finish the handoff
       readings:
+        - {as: received, measure: "count event='order node=n3'"}
+        - {as: member, measure: member of=n3}
+        - {as: earlier, measure: "count event='hashing.Settled node=n1'", to: removed}
+        - {as: reminders, measure: "count event='send Ring node=n1 before.points>0'"}
+        - {as: unrelated, measure: "count event='hashing.Kept why=MOVED from!=3'", from: removed}
         - {as: announced, measure: "count event='hashing.Follows left=3 node=n1'"}
         - {as: adopted, measure: "count event='hashing.Follows ring.number=$version'"}
         - {as: finished, measure: "count event='hashing.Settled number=$version'"}
@@ -330,27 +340,35 @@ sandbox:
         - {as: emptiest, measure: emptiest}
         - {as: entries, measure: ring-entries}
       found:
-        - {if: "{announced} = 0", say: The cluster did not change}
-        - {if: "{finished} = 0", say: The handoff did not finish within 4 s}
+        - {if: "{announced} = 0 and {member} = 0", say: "Server C could not rejoin, so there was nothing to remove"}
+        - {if: "{announced} = 0", say: Server C was still a member when the attempt ended}
+        - {if: "{finished} = 0", say: The handoff was unfinished when the attempt ended}
+        - {if: "{algorithm} = 1 and {earlier} > 0", say: "The delayed change moved {moved} keys"}
         - {if: "{algorithm} = 1", say: "Removing one server moved {moved} keys"}
+        - {if: "{unrelated} > 0", say: "{moved} keys moved, because another change took effect at the same time"}
         - {if: "{servers} < 4", say: "Only C's {moved} keys moved"}
         - {if: "{fullest} > 115", say: "Only C's {moved} keys moved, but one server holds {fullest}"}
         - "Only C's {moved} keys moved, and no server is overloaded"
       tell:
-        - {at: departed, if: "{announced} = 0", say: "Server A, the coordinator, did not announce server C's departure within 2 s."}
-        - {at: coordinator, if: "{announced} = 0", say: "No change of membership or algorithm takes effect until server A is running and reachable, and any earlier handoff has ended."}
+        - {at: departed, if: "{received} = 0", say: "Server C was not running, so it could not ask to join or leave."}
+        - {at: departed, if: "{received} > 0 and {announced} = 0 and {member} = 0", say: "Server C asked to rejoin before this attempt, but server A, the coordinator, had not added it back."}
+        - {at: departed, if: "{received} > 0 and {announced} = 0 and {member} = 1", say: "Server C asked to leave, but server A, the coordinator, had not announced the change."}
+        - {at: coordinator, if: "{received} > 0 and {announced} = 0 and {reminders} = 0", say: "No change of membership or algorithm takes effect unless server A is running and reachable."}
+        - {at: coordinator, if: "{received} > 0 and {announced} = 0 and {reminders} > 0", say: "Server A makes one change at a time, and an earlier handoff was unfinished. Even C's rejoin needs a handoff, which waits for every server."}
         - {of: removed, at: departed, if: "{adopted} > 0 and {algorithm} = 1", say: "You removed server C, so [hash mod N] now divides by a smaller N."}
         - {of: removed, at: departed, if: "{adopted} > 0 and {algorithm} = 2 and {points} = 1", say: "You removed server C, which had one position on the [hash ring]."}
         - {of: removed, at: departed, if: "{adopted} > 0 and {algorithm} = 2 and {points} > 1", say: "You removed server C and its {points} [virtual nodes]. How many keys they held is a matter of chance."}
-        - {at: coordinator, if: "{adopted} > 0 and {adopted} < 5", say: "Server A, the coordinator, announced the change, but only {adopted} of the 5 servers adopted it."}
-        - {at: moves, if: "{finished} = 0", say: "The handoff ends only when every server has fetched its new keys and told server A. After 4 s, the servers had moved {moved|key|keys}."}
-        - {at: moves, if: "{finished} > 0 and {finished} < 5", say: "The handoff ended, but only {finished} of the 5 servers had learned that after 4 s."}
+        - {at: coordinator, if: "{adopted} > 0 and {earlier} > 0", say: "An earlier handoff had to end first, so server A announced the change only after {removed - asked}."}
+        - {at: coordinator, if: "{adopted} > 0 and {adopted} < 5", say: "Server A, the coordinator, announced the change, but only {adopted} of the 5 servers had adopted it."}
+        - {at: moves, if: "{finished} = 0", say: "The handoff ends only when every server has fetched its new keys and told server A. When the attempt ended, {moved|key|keys} had moved."}
+        - {at: moves, if: "{finished} > 0 and {finished} < 5", say: "The handoff ended, but only {finished} of the 5 servers had learned that when the attempt ended."}
         - {of: settled, at: moves, if: "{finished} >= 5 and {algorithm} = 1", say: "A key moved whenever its new remainder selected a different server, even if the key was not on C."}
-        - {of: settled, at: moves, if: "{finished} >= 5 and {algorithm} = 2 and {heirs} = 1", say: "All of C's keys went to one [successor], the next server clockwise."}
+        - {of: settled, at: moves, if: "{finished} >= 5 and {algorithm} = 2 and {heirs} = 1 and {points} > 1", say: "All of C's keys went to {heir}."}
+        - {of: settled, at: moves, if: "{finished} >= 5 and {algorithm} = 2 and {heirs} = 1 and {points} = 1", say: "All of C's keys went to its [successor], {heir}, which is the next server clockwise."}
         - {of: settled, at: moves, if: "{finished} >= 5 and {algorithm} = 2 and {heirs} > 1", say: "Each virtual node has its own [successor], so C's keys were spread over {heirs} servers."}
         - {of: settled, at: bars, if: "{finished} >= 5", say: "The fullest server now holds {fullest} keys, and the emptiest holds {emptiest}."}
         - {of: settled, at: moves, if: "{finished} >= 5 and {disturbed} = 0 and {algorithm} = 2 and {points} > 1", say: "The cost is memory, because every server stores all {entries} ring entries, one per virtual node."}
-        - {of: settled, at: moves, if: "{finished} >= 5 and {disturbed} = 1", say: "The handoff took {settled - removed}, because it waits for the slowest server."}
+        - {of: settled, at: moves, if: "{finished} >= 5 and {disturbed} = 1", say: "The removal took {settled - asked} in all, because a handoff waits for the slowest server."}
       row:
         - {if: "{algorithm} = 1 and {finished} >= 5 and {servers} < 4", say: "Hash mod N, {servers|server|servers} left"}
         - {if: "{finished} >= 5 and {servers} < 4", say: "Ring, {points|virtual node|virtual nodes}, {servers|server|servers} left"}
@@ -359,15 +377,17 @@ sandbox:
       restore:
         - if: "{finished} > 0"
           do: do n3 join
-          until:
-            - {event: hashing.Follows joined=3, after: removed, catch: "rejoined = ring.number"}
-            - {event: hashing.Settled number=$rejoined, count: 5}
-          within_ms: 3000
+          until: [{event: hashing.Follows joined=3, after: removed, as: back, catch: "rejoined = ring.number"}]
+          within_ms: 2000
           waits_for: server C to rejoin
+        - if: "{rejoined} > 0"
+          until: [{event: hashing.Settled number=$rejoined, count: 5, after: back}]
+          within_ms: 6000
+          waits_for: server C to get its keys back
         - {if: "{disturbed} = 0 and {finished} = 0", do: do n3 join, wait_ms: 2000, waits_for: the repaired servers to catch up}
         - {if: "{disturbed} = 0 and {announced} = 0", do: do n3 join, wait_ms: 2000, waits_for: the repaired servers to catch up}
   results:
-    - {title: Keys moved, better: lower, say: [{if: "{finished} > 0", say: "{moved}"}, {if: "{announced} > 0", say: "{moved} in 4 s"}, no change]}
+    - {title: Keys moved, better: lower, noise: 20, say: [{if: "{finished} > 0", say: "{moved}"}, {if: "{announced} > 0", say: "at least {moved}"}, no change]}
     - {title: Fullest server, better: lower, say: [{if: "{finished} >= 5", say: "{fullest}"}]}
     - {title: Ring entries, better: lower, say: [{if: "{finished} > 0", say: "{entries}"}]}
   experiments:

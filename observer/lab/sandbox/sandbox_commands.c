@@ -3,6 +3,7 @@
 
 #include "cluster/command.h"
 #include "incidents/phrase.h"
+#include "registry/wording.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -200,7 +201,10 @@ static void note_refusal(struct lab_engine *e, const struct entry *entry)
     char clean[300];
     if (kind && strcmp(kind, ".OrderRefused") == 0 &&
         measure_text(e->options.timeline, entry, "why", &why)) {
-        text_clean(clean, sizeof clean, bytes_str((const char *)why.base));
+        const Orrery__Instance *instance = timeline_instance(e->options.timeline, entry);
+        text_clean(clean, sizeof clean,
+                   bytes_str(wording_display_term(instance ? instance->protocol : NULL,
+                                                  (const char *)why.base)));
         (void)snprintf(e->sandbox->failure, sizeof e->sandbox->failure,
                        "The request was refused: %s.", clean);
     }

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-enum { CALLS_MAX = 16 };
+enum { CALLS_MAX = 16, STARTUP_MS = 2000 };
 
 struct call {
     uint64_t number;
@@ -33,6 +33,13 @@ static uint64_t count_keys(const struct tracker *t, node_set nodes)
     return sum;
 }
 
+/* Returns the latest action if it is a repair that came after `x`, and otherwise NULL. */
+static struct incident *find_repair_after(const struct tracker *t, const struct incident *x)
+{
+    struct incident *repair = incident_get(t, t->latest);
+    return repair && repair->kind == KIND(REPAIR) && repair->id > incident_id(x) ? repair : NULL;
+}
+
 static void on_ring_adopted(struct tracker *t, const void *trace)
 {
     const Hashing__Ring *m = ((const Hashing__Follows *)trace)->ring;
@@ -44,6 +51,9 @@ static void on_ring_adopted(struct tracker *t, const void *trace)
     uint32_t *command_id = &story->wishes[set_next(joined | left, 0)];
     struct incident *x = incident_get(t, *command_id);
     bool had_replicas = story->copies > 1 || story->migration;
+    const struct incident *repair = find_repair_after(t, x);
+    bool restarted = repair && repair->id == t->nodes[t->now.node].down.repair &&
+                     incident_age(t, repair) < MILLISECONDS(STARTUP_MS);
     *command_id = 0;
     story->keys_before = count_keys(t, story->ring);
     story->version = m->number;
@@ -56,14 +66,13 @@ static void on_ring_adopted(struct tracker *t, const void *trace)
     story->migration = incident_id(x);
     if (!x)
         return;
-    step_say(step_replace(x, "ring", t->now), "n%u announced version %u of the %s%s.", t->now.node,
-             m->number,
-             m->now->way != HASHING__WAY__REMAINDER ? "ring"
-             : joined | left                        ? "membership"
-                                                    : "placement, which uses hash mod N",
+    step_say(step_replace(x, "ring", t->now), "n%u%s announced version %u of the key placement%s.",
+             t->now.node, restarted ? " was restarted and then" : "", m->number,
              left     ? PHRASE(", without %s", NAMES(t, left))
              : joined ? PHRASE(", which includes %s", NAMES(t, joined))
-                      : "");
+             : m->now->way == HASHING__WAY__REMAINDER ? ", which uses hash mod N"
+             : m->now->way == HASHING__WAY__RING      ? ", which uses a hash ring"
+                                                      : "");
     incident_result(x, STATE(UNFOLDING), "The handoff of keys to their new owners is unfinished");
     uint64_t lost = had_replicas ? 0 : count_keys(t, left & ~t->all);
     if (!lost)
@@ -76,14 +85,8 @@ static void on_ring_adopted(struct tracker *t, const void *trace)
                            COUNT(s->total, "key", "keys"));
 }
 
-static void on_keys_stored(struct tracker *t, const void *trace)
+static void describe_moved_keys(struct tracker *t, struct incident *x, const Hashing__Kept *m)
 {
-    const Hashing__Kept *m = trace;
-    struct story *story = t->state;
-    struct incident *x = m->why == HASHING__WHY__MOVED ? incident_get(t, story->migration) : NULL;
-    story->keys[t->now.node] = m->keys;
-    if (!x)
-        return;
     struct incident_step *s = step_add_event(x, "moved", t->now);
     s->about |= node_bit(m->from);
     s->total += m->n_held;
@@ -95,6 +98,18 @@ static void on_keys_stored(struct tracker *t, const void *trace)
                  NAMES(t, s->about));
     ARROW(t, x, t->links[m->from % NODE_SET_SIZE][t->now.node].heard.ordinal, .step = "moved",
           .count_repeats = true);
+}
+
+static void on_keys_stored(struct tracker *t, const void *trace)
+{
+    const Hashing__Kept *m = trace;
+    struct story *story = t->state;
+    struct incident *x = m->why == HASHING__WHY__MOVED ? incident_get(t, story->migration) : NULL;
+    story->keys[t->now.node] = m->keys;
+    if (x)
+        describe_moved_keys(t, x, m);
+    if (x && find_repair_after(t, x))
+        describe_moved_keys(t, find_repair_after(t, x), m);
 }
 
 static void on_keys_dropped(struct tracker *t, const void *trace)
@@ -117,11 +132,26 @@ static void on_migration_finished(struct tracker *t, const void *trace)
                     moved ? moved->total : 0, story->keys_before,
                     story->copies > 1 ? "key replicas" : "keys", DURATION(incident_age(t, x)));
     story->migration = 0;
-    struct incident *repair = incident_get(t, t->latest);
-    if (repair && repair->kind == KIND(REPAIR) && repair->id > x->id)
+    struct incident *repair = find_repair_after(t, x);
+    if (repair)
         step_say(step_add_reaction(repair, "handoff", t->now),
                  "The pending handoff finished. It moved %s in all.",
                  COUNT(moved ? moved->total : 0, "key", "keys"));
+}
+
+static void describe_link_to_owner(struct tracker *t, struct incident_step *s, uint32_t owner)
+{
+    uint32_t node = t->now.node;
+    if (!node_bit(owner) || owner == node || !set_has(tracker_running(t), owner))
+        return;
+    const struct tracked_link *out = &t->links[node][owner], *back = &t->links[owner][node];
+    if (out->cut.active)
+        step_append(s, "The network was partitioned, so the request could not get through.");
+    else if (back->cut.active)
+        step_append(s, "The network was partitioned, so no reply could get back.");
+    else if (out->delay_ns + back->delay_ns)
+        step_append(s, "The slow link between them adds %s to a round trip.",
+                    DURATION(out->delay_ns + back->delay_ns));
 }
 
 static void on_key_lookup(struct tracker *t, const void *trace)
@@ -131,12 +161,16 @@ static void on_key_lookup(struct tracker *t, const void *trace)
     if (x && x->operations)
         ((struct story *)t->state)->calls[t->now.node][m->call % CALLS_MAX] =
             (struct call){m->call, x->id};
-    if (x && x->has_result && m->n_owners && !step_find(x, "owner"))
-        step_say(step_add_event(x, "owner", t->now), "The hash of key %s belongs to %s%s.",
-                 DATA(m->key), NAMES(t, set_of(m->owners, m->n_owners)),
-                 set_has(set_of(m->owners, m->n_owners), t->now.node)
-                     ? ""
-                     : PHRASE(", so n%u had to forward the request", t->now.node));
+    if (!x || !x->has_result || !m->n_owners || step_find(x, "owner"))
+        return;
+    struct incident_step *s = step_add_event(x, "owner", t->now);
+    node_set owners = set_of(m->owners, m->n_owners);
+    step_say(s, "The hash of key %s belongs to %s%s.", DATA(m->key), NAMES(t, owners),
+             set_has(owners, t->now.node)
+                 ? ""
+                 : PHRASE(", so n%u had to forward the request", t->now.node));
+    if (m->n_owners == 1)
+        describe_link_to_owner(t, s, m->owners[0]);
 }
 
 static bool request_has_incident(const struct tracker *t)
@@ -168,6 +202,8 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
         story->wishes[0] = x->id;
     FOR_NODES (node, moves ? x->nodes : 0)
         story->wishes[node] = x->id;
+    if (moves && x->verb == VERB(DO) && x->by_user && t->in_lab_sandbox)
+        step_say(x->steps, "You asked %s to %s the cluster.", NAMES(t, x->nodes), x->order.text);
     x->own_steps = moves || x->verb == VERB(ADD);
 }
 

@@ -154,28 +154,45 @@ static void measure_min_key_count(struct taking *t)
     measure_extreme_load(t, false);
 }
 
+/* Returns the first event that reports the newest ring, or NULL. The caller frees it. */
+static Hashing__Follows *find_newest_ring(const struct taking *t)
+{
+    Hashing__Follows *newest = NULL;
+    struct entry e;
+    for (uint64_t at = timeline_oldest(t->source->timeline); taking_step(t, &at, &e);) {
+        Hashing__Follows *m = (Hashing__Follows *)unpack_trace_if_type(
+            t, &e, "hashing.Follows", &hashing__follows__descriptor);
+        bool newer =
+            m && m->ring && m->ring->now && m->ring->number > (newest ? newest->ring->number : 0);
+        hashing__follows__free_unpacked(newer ? newest : m, NULL);
+        newest = newer ? m : newest;
+    }
+    return newest;
+}
+
 /* Counts the entries of the table that a lookup searches, according to the newest ring. */
 static void measure_ring_entries(struct taking *t)
 {
-    uint32_t version = 0, entries = 0;
-    struct entry e;
-    for (uint64_t at = timeline_oldest(t->source->timeline); taking_step(t, &at, &e);) {
-        ProtobufCMessage *m =
-            unpack_trace_if_type(t, &e, "hashing.Follows", &hashing__follows__descriptor);
-        const Hashing__Ring *ring = m ? ((const Hashing__Follows *)m)->ring : NULL;
-        if (ring && ring->now && ring->number > version) {
-            const Hashing__Layout *layout = ring->now;
-            bool has_ring =
-                layout->way == HASHING__WAY__RING || layout->way == HASHING__WAY__BOUNDED;
-            version = ring->number;
-            entries = 0;
-            for (size_t i = 0; has_ring && i < layout->n_weights; i++)
-                entries += layout->points * layout->weights[i];
-        }
-        if (m)
-            protobuf_c_message_free_unpacked(m, NULL);
-    }
+    Hashing__Follows *m = find_newest_ring(t);
+    const Hashing__Layout *layout = m ? m->ring->now : NULL;
+    bool has_ring =
+        layout && (layout->way == HASHING__WAY__RING || layout->way == HASHING__WAY__BOUNDED);
+    uint32_t entries = 0;
+    for (size_t i = 0; has_ring && i < layout->n_weights; i++)
+        entries += layout->points * layout->weights[i];
     taking_is(t, entries, "the ring has %u virtual nodes", entries);
+    hashing__follows__free_unpacked(m, NULL);
+}
+
+static void measure_membership(struct taking *t)
+{
+    Hashing__Follows *m = find_newest_ring(t);
+    uint32_t node = taking_node(t->args[0]);
+    bool member = false;
+    for (size_t i = 0; m && i < m->ring->now->n_nodes; i++)
+        member |= m->ring->now->nodes[i] == node;
+    taking_is(t, member, "n%u is %sa member", node, member ? "" : "not ");
+    hashing__follows__free_unpacked(m, NULL);
 }
 
 /* --- Reads --- */
@@ -257,6 +274,12 @@ const struct measure hashing_measures[] = {
      measure_ring_entries,
      OF_THE_LIFE,
      "the number of virtual nodes on the ring, or 0 if the algorithm has no ring"},
+    {"member",
+     "",
+     {{"of", 'n', true, NULL}},
+     measure_membership,
+     OF_THE_LIFE,
+     "1 if the node is a member of the cluster, and otherwise 0"},
     {"reads",
      "",
      {{"nodes", 'l', false, NULL}},

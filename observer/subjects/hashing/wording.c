@@ -3,10 +3,13 @@
 static const struct event_wording events[] = {
     {"Follows !ring.number", "Ring change", 0,
      "{node} is waiting for the first version of the ring"},
+    {"Follows ring.now.way=REMAINDER", "Placement change", 0,
+     "{node} switched to version {ring.number} of the key placement, which uses hash mod N with "
+     "{ring.now.nodes node/nodes}"},
     {"Follows", "Ring change", 0,
      "{node} switched to version {ring.number} of the ring, which has {ring.now.nodes node/nodes}"},
     {"Settled", "Migration complete", 0,
-     "{node} stores {keys key/keys} now that the migration to ring version {number} is complete"},
+     "{node} stores {keys key/keys} now that the migration to version {number} is complete"},
     {"Kept why=MOVED", "Keys moved", 0, "{node} took over {held key/keys} from {from as node}"},
     {"Kept why=COPIED", "Keys replicated", 0,
      "{node} replicated {held key/keys} from {from as node}"},
@@ -29,7 +32,7 @@ static const struct event_wording events[] = {
 };
 
 static const struct message_wording messages[] = {
-    {"Ring", "Ring update", CATEGORY_CONTROL, 0, " (version {number})"},
+    {"Ring", "Placement update", CATEGORY_CONTROL, 0, " (version {number})"},
     {"Here", "Node status", CATEGORY_CONTROL, SHOWN_REPLY, NULL},
     {"Pull", "Handoff request", CATEGORY_REQUEST, 0, NULL},
     {"Part", "Key handoff", CATEGORY_DATA, 0, " with {values key/keys}"},
@@ -49,6 +52,10 @@ static const struct term terms[] = {
     {"Verb.GET", "read"},
     {"Verb.SET", "write"},
     {"Verb.DEL", "delete"},
+    /* The node's error messages mention a ring even under an algorithm that has none. */
+    {"it is on the ring already", "it is already a member, or has already asked to join"},
+    {"it is not on the ring", "it is not a member, or has already asked to leave"},
+    {"it is the last one on the ring", "the last member cannot leave"},
     {0},
 };
 

@@ -41,11 +41,14 @@
     const moved = $derived(isSetup ? 0 : countMoves(cluster).moved);
     const isStopped = (node: number): boolean => processLabel(s.nodes[node]) !== '';
     const cutOffFrom = (node: number): number[] => (network ? disconnectedPeers(network, node) : []);
-    // During a partition, availability depends on where a request enters, so we show the best-connected server's view.
+    // During a partition, availability depends on where a request enters. We show the view of the server that received
+    // the latest read, or else of the best-connected server.
     const entry = $derived(
-        cluster.members
-            .filter((node) => !isStopped(node))
-            .sort((a, b) => cutOffFrom(a).length - cutOffFrom(b).length)[0] ?? 0,
+        read && !isStopped(read.node)
+            ? read.node
+            : (cluster.members
+                  .filter((node) => !isStopped(node))
+                  .sort((a, b) => cutOffFrom(a).length - cutOffFrom(b).length)[0] ?? 0),
     );
     const cutOff = $derived(cutOffFrom(entry));
     const isDown = (node: number): boolean => isStopped(node) || cutOff.includes(node);
@@ -100,7 +103,7 @@
                 : { x: summary.x, y: summary.y + font * 3.8 };
         const fullest = rows.findIndex(({ count }) => count === Math.max(...loads.values()));
         const row = { coordinator: 0, departed: departingRow }[bead.at] ?? fullest;
-        return narrow ? { x: width - 12, y: rowY(row) + 12 } : { x: left - 2 * r - 14, y: rowY(row) - r * 0.8 };
+        return { x: left - 2 * r - 14, y: rowY(row) - r * 0.8 };
     }
 
     /** Returns the delay that all of a server's links have in common. */
