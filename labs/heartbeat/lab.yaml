@@ -294,7 +294,8 @@ controls:
 sandbox:
   intro: >-
     Three servers exchange heartbeats with a monitor every 100 ms. Choose a timeout that detects a crash quickly but
-    tolerates a short pause. Server C restarts when you change a setting or try again.
+    tolerates a short pause. A server that stays suspected for 6 s is declared dead. Server C restarts when you change a
+    setting or try again.
   strip: show
   explains_faults: true
   # Each server knows only the monitor, as in the picture.
@@ -322,7 +323,7 @@ sandbox:
     - name: crash
       label: Crash C and pause B
       setup:
-        until: [{event: heartbeat.Gap node=n1 peer=4, count: 4}]
+        until: [{event: heartbeat.Gap node=n1 peer=4, as: alive}, {event: heartbeat.Gap node=n1 peer=4, count: 3}]
         waits_for: heartbeats from server C
         within_ms: 2000
         optional: true
@@ -336,13 +337,19 @@ sandbox:
         - do: resume n3
         - until:
             - {event: heartbeat.Gap node=n1 peer=3 gap_ns>300ms, after: began, as: resumed}
-            - {event: heartbeat.Opinion node=n1 peer=4 detector=fixed suspected=true, after: crash, as: detected}
+            - {event: heartbeat.Opinion node=n1 peer=4 detector=fixed suspected=true, after: crash, as: detected, catch: "last = last_beat"}
           waits_for: the monitor to suspect C and to hear from B
           within_ms: 2600
           optional: true
-        - until: [{event: heartbeat.Opinion node=n1 peer=3 detector=fixed suspected=true, after: began, as: doubted}]
+        - until:
+            - {event: send node=1, as: watching}
+            - {event: heartbeat.Opinion node=n1 peer=3 detector=fixed suspected=true, after: began, as: doubted}
           wait_ms: 200
           within_ms: 200
+          optional: true
+        - if: "{alive.peer} = 4 and {last} > 0"
+          until: [{event: send Beat node=4 number>$last, after: alive, as: unheard}]
+          within_ms: 20
           optional: true
       readings:
         - {as: mistakes, measure: "count event='heartbeat.Opinion node=n1 peer=3 detector=fixed suspected=true'"}
@@ -364,19 +371,20 @@ sandbox:
         - {at: n4, if: "{crashes} = 0", say: "There was no new crash to detect. Repair server C to measure the [detection time]."}
         - {of: crash, at: n4, if: "{crash.node} = 4 and {returns} > 0", say: "Server C crashed and server B paused, so both stopped sending heartbeats."}
         - {of: crash, at: n4, if: "{crash.node} = 4 and {returns} = 0", say: "Server C crashed, so its heartbeats stopped."}
-        - {of: detected, at: crash, if: "{doubted - detected} > 0 ms", say: "The monitor suspected C after {detected.silent_ns} without a [heartbeat]. The [detection time], counted from the crash, was {detected - crash}."}
+        - {of: detected, at: crash, if: "{doubted - detected} > 0 ms", say: "The monitor suspected C {detected.silent_ns} after the last [heartbeat] arrived. The [detection time] starts at the crash instead, and was {detected - crash}."}
         - {of: doubted, at: n3, if: "{doubted.peer} = 3", say: "The monitor's [timeout] expired after {doubted.silent_ns} without a heartbeat from B, so it suspected B."}
-        - {of: resumed, at: n3, if: "{mistakes} = 0 and {resumed.gap_ns} <= {timeout}", say: "B was silent for {resumed.gap_ns}, which is within the [timeout], so the monitor did not suspect B."}
-        - {of: detected, at: crash, if: "{mistakes} = 0 and {detected.peer} = 4", say: "The monitor suspected C after {detected.silent_ns} without a [heartbeat]. The [detection time], counted from the crash, was {detected - crash}."}
-        - {of: detected, at: crash, if: "{detected - doubted} >= 0 ms", say: "The monitor suspected C after {detected.silent_ns} without a [heartbeat]. The [detection time], counted from the crash, was {detected - crash}."}
+        - {of: resumed, at: n3, if: "{mistakes} = 0 and {resumed.gap_ns} <= {timeout}", say: "B was silent for {resumed.gap_ns}, counted from its last heartbeat before the pause. That is within the [timeout], so B was not suspected."}
+        - {of: detected, at: crash, if: "{mistakes} = 0 and {detected.peer} = 4", say: "The monitor suspected C {detected.silent_ns} after the last [heartbeat] arrived. The [detection time] starts at the crash instead, and was {detected - crash}."}
+        - {of: detected, at: crash, if: "{detected - doubted} >= 0 ms", say: "The monitor suspected C {detected.silent_ns} after the last [heartbeat] arrived. The [detection time] starts at the crash instead, and was {detected - crash}."}
         - {of: resumed, at: n3, if: "{resumed - doubted} >= 0 ms", say: "A heartbeat from B arrived after a gap of {resumed.gap_ns}, so suspecting B was a [false positive]."}
         - {of: resumed, at: n3, if: "{mistakes} = 0 and {cleared} > 0 and {resumed.gap_ns} > {timeout}", say: "The monitor already suspected B before the pause, and trusted it again when a heartbeat arrived."}
         - {of: detected, at: n4, if: "{disturbed} = 1 and {detected - crash} > {detected.silent_ns}", say: "A heartbeat from C was still in transit at the crash, which delayed the detection."}
+        - {of: detected, at: n4, if: "{disturbed} = 1 and {crash - unheard} > 150 ms", say: "A heartbeat that C sent {crash - unheard} before the crash never arrived. When Orrery kills a real process, its messages in transit are lost, so a slow link does not delay the detection."}
         - {at: monitor, if: "{crashes} > 0 and {monitoring} = 0", say: "Only the monitor watches the servers, so no crash is detected until you repair it."}
-        - {of: crash, at: monitor, if: "{crash.node} = 4 and {alarms} = 0 and {heard} = 0 and {monitoring} > 0", say: "The monitor received no heartbeat from any server, so the crash changed nothing that it could see."}
-        - {of: crash, at: monitor, if: "{crash.node} = 4 and {alarms} = 0 and {heard} > 0", say: "The monitor raised no new suspicion. It notices a crash only if heartbeats were arriving and then stop."}
-        - {at: n3, if: "{crashes} > 0 and {from_b} = 0 and {heard} > 0", say: "No heartbeat from B reached the monitor, which cannot tell a crash from a pause or a broken link."}
-        - {at: n2, if: "{crashes} > 0 and {others} > 0", say: "Heartbeats from A were missing too, which caused {others|more suspicion|more suspicions}."}
+        - {of: watching, at: monitor, if: "{crash.node} = 4 and {alarms} = 0 and {heard} = 0 and {watching.size} > 0", say: "The monitor received no heartbeat from any server, so the crash changed nothing that it could see."}
+        - {at: monitor, if: "{crash.node} = 4 and {alarms} = 0 and {heard} > 0", say: "The monitor raised no new suspicion about C. If a server's heartbeats are already missing, its crash changes nothing that the monitor can see."}
+        - {at: n3, if: "{crashes} > 0 and {from_b} = 0 and {heard} > 0", say: "The monitor received no heartbeat from B. It cannot tell a crash from a pause or a broken link."}
+        - {at: n2, if: "{crashes} > 0 and {others} > 0", say: "The monitor also missed heartbeats from A, which caused {others|suspicion|suspicions}."}
       row: "{timeout}, {pause} pause"
       restore: {do: [resume n3, restart n4]}
   results:

@@ -212,7 +212,8 @@ static void put_bands(struct builder *b)
         Orrery__IncidentBand *m = new_submessage(b, &orrery__incident_band__descriptor);
         bool widens = band->to_ns && (band->style == BAND(MEASURE) || band->style == BAND(WAITING));
         bool inherited = band->from_ns < b->x->root.ns &&
-                         (band->style == BAND(DOWN) || band->style == BAND(PAUSED));
+                         (band->style == BAND(DOWN) || band->style == BAND(PAUSED) ||
+                          band->style == BAND(SUSPECTING));
         m->node = band->node;
         m->from_ns = inherited ? (double)band->from_ns : extend_time_span(b, band->from_ns);
         m->to_ns = widens ? extend_time_span(b, band->to_ns) : (double)band->to_ns;

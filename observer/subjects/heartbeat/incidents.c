@@ -273,6 +273,27 @@ static void write_trust_sentence(struct tracker *t, const struct incident *x,
                        "equally late.");
 }
 
+/* Draws the period in which the current node suspected all the peers that it can hear again. */
+static void show_repaired_suspicions(struct tracker *t, struct incident *repair, uint32_t trusted)
+{
+    uint32_t node = t->now.node;
+    const struct belief *beliefs = ((struct story *)t->state)->beliefs[node];
+    const struct incident_step *drawn = step_find(repair, "suspicions drawn");
+    if (drawn && set_has(drawn->nodes, node))
+        return;
+    (void)step_add_event(repair, "suspicions drawn", t->now);
+    node_set peers = node_bit(trusted);
+    uint64_t since_ns = beliefs[trusted].suspected_ns;
+    FOR_NODES (peer, tracker_running(t) & ~t->nodes[node].cut_from) {
+        if (beliefs[peer].state < SUSPECTED)
+            continue;
+        peers |= node_bit(peer);
+        since_ns = beliefs[peer].suspected_ns > since_ns ? beliefs[peer].suspected_ns : since_ns;
+    }
+    band_set(repair, node, BAND(SUSPECTING), since_ns, t->now.ns,
+             PHRASE("suspects %s", NAMES(t, peers)));
+}
+
 static void on_peer_trusted(struct tracker *t, uint32_t peer, const struct belief *b)
 {
     struct incident *cause = incident_get(t, b->incident);
@@ -292,15 +313,22 @@ static void on_peer_trusted(struct tracker *t, uint32_t peer, const struct belie
     write_trust_sentence(t, x, s, peer);
     if (s->count <= DRAWN_MAX)
         ARROW(t, x, tracker_input(t), .step = key, .label = "heartbeat");
+    /* A real process applies the link's delay itself, so a pause stops its messages in transit. */
+    const struct incident_arrow *drawn = x->n_arrows ? &x->arrows[x->n_arrows - 1] : NULL;
+    if (drawn && drawn->sent.node == peer && x->id == t->nodes[peer].paused.repair &&
+        drawn->sent.ns < t->nodes[peer].paused.from_ns &&
+        tracker_since(t, drawn->sent.ns) > 2 * t->links[peer][t->now.node].delay_ns)
+        step_append(s, "That heartbeat was sent before the pause, which held it up.");
     if (x->kind == KIND(PROTOCOL))
         x->outlook.state = STATE(RECOVERED);
+    if (x == repair)
+        show_repaired_suspicions(t, x, peer);
     if (x != repair || (reverse && step_find(x, "trusted")))
         return;
     incident_result(x, STATE(RECOVERED), "%s %s trusted again after %s", NAMES(t, s->about),
                     agree(s->about, "was", "were"), DURATION(incident_age(t, x)));
     band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns,
              PHRASE("trusted after %s", DURATION(incident_age(t, x))));
-    band_set(x, t->now.node, BAND(SUSPECTING), x->root.ns, t->now.ns, PHRASE("suspects n%u", peer));
 }
 
 static void on_first_heartbeat(struct tracker *t, uint32_t peer)
@@ -474,7 +502,8 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
                         : "one or more of ",
                     NAMES(t, c.dead & ~running));
     else if (!all_peers_correctly_trusted(&all))
-        outlook_say(o, settled, "Some heartbeats are missing because of another fault.");
+        outlook_say(o, settled, "Heartbeats from %s are missing because of another fault.",
+                    NAMES(t, all.silent | all.suspects | all.dead | all.mistaken));
     else
         outlook_say(o, settled, "No node is suspected now.");
     append_unheard_peers(t, x, o);

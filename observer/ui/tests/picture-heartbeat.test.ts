@@ -10,6 +10,7 @@ import {
     hypotheticalPrimary,
     suspicionReportTime,
     suspicionPeriods,
+    sandboxSuspicions,
     faultLabel,
 } from '../src/stages/heartbeat/picture/lanes';
 import Picture, { parts } from '../src/stages/heartbeat/picture/Picture.svelte';
@@ -108,6 +109,17 @@ it('measures the gap that two lost heartbeats leave as three intervals', () => {
         beliefs: { 1: { 3: { ...belief, heard: [beat(100, 0), beat(200, 0), beat(501, 2), beat(600, 0)] } } },
     };
     expect(findLossGap(lossy, lane, 650 * ms)).toEqual({ from: 200 * ms, to: 501 * ms, length: 300 * ms });
+});
+
+it('draws a suspicion from before an attempt at the time that the monitor reported', () => {
+    const belief = state.beliefs[1]?.[3];
+    if (!belief) throw new Error('The recording has no heartbeats from n3.');
+    const heard = [100, 9000].map((ns) => ({ at: ns * ms, missed: 0, event: 0, mean: 0, deviation: 0 }));
+    const verdicts = [{ at: 2100 * ms, event: 0, detector: 0, suspected: true, silent: 0 }];
+    const restarted: Heartbeats = { ...state, beliefs: { 1: { 3: { ...belief, heard, verdicts, suspectedBy: 0 } } } };
+    expect(sandboxSuspicions(restarted, lane, 9500 * ms, 9300 * ms)).toEqual([
+        { from: 2100 * ms, to: 9000 * ms, lastBeat: 100 * ms, over: true },
+    ]);
 });
 
 it('reads a setting whose name is written with a hyphen', () => {

@@ -9,6 +9,7 @@
     import { droppedOn, monitor, rulesOf, type Heartbeats } from '../heartbeat';
     import { linkState, processLabel } from '../../shared/cluster';
     import { clamp } from '../../shared/geometry';
+    import { fitText, roundDuration } from '../../shared/labels';
     import Link from '../../shared/Link.svelte';
     import {
         earlierCrashPeriod,
@@ -22,6 +23,7 @@
         visiblePeriod,
         suspicionReportTime,
         sandboxPeriod,
+        sandboxSuspicions,
         pinnedPeriod,
         silentPeriods,
         suspicionPeriods,
@@ -30,7 +32,7 @@
         type Period,
         type Row,
     } from './lanes';
-    import { isDeclaredDead } from './suspicions';
+    import { isDeclaredDead, suspectedPeers } from './suspicions';
 
     let {
         state: s,
@@ -71,12 +73,16 @@
                     last.at,
                 ),
     );
+    // A monitor that is killed or paused observes nothing, so its lanes end where it stopped.
+    const monitorFault = $derived(sandbox ? processLabel(cluster?.processes[monitor]) : '');
+    const observedUntil = $derived(monitorFault ? Math.min(at, cluster?.processes[monitor]?.since ?? at) : at);
     const textWidth = (text: string): number => text.length * font * 0.5;
     const capitalize = (text: string): string =>
         /^n\d/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
 
     function panelTitle({ watcher, kind }: Panel): string {
         const { timeout, phi } = rulesOf(s, watcher);
+        if (monitorFault) return `Monitor, ${monitorFault}`;
         if (show.has('both-detectors'))
             return kind === 0 ? `Fixed timeout of ${formatDuration(timeout)}` : `Phi accrual with threshold ${phi}`;
         if (attempt?.value === '' && !sandbox) return 'Your monitor';
@@ -104,32 +110,32 @@
         const { interval, timeout } = rulesOf(s, row.watcher);
         const dead = isDead(truth?.life);
         const earlier = asking ? undefined : earlierCrashPeriod(isRule ? s : last.state, show, row, sharedPeriod);
-        const pinned = sandbox && pinnedPeriod(belief, timeout, sharedPeriod);
+        const pinned = sandbox && !monitorFault ? pinnedPeriod(belief, timeout, sharedPeriod) : undefined;
         const period = earlier ?? pinned ?? sharedPeriod;
         const x = (ns: number): number =>
             left + (right - left) * clamp(0, (ns - period.from) / (period.to - period.from), 1);
         const inView = (p: Period): boolean => p.to > period.from && p.from < period.to;
         // The time up to which this server's lane is drawn. If the lane replays an earlier crash, use the corresponding
         // time in that earlier period.
-        const upTo = earlier && !isRule ? at + earlier.from - sharedPeriod.from : at;
-        const suspicions = suspicionPeriods(s, row, upTo).filter(
+        const upTo = earlier && !isRule ? at + earlier.from - sharedPeriod.from : observedUntil;
+        // An earlier suspicion may have been about a real crash, so it is drawn but is not called a false positive.
+        const countsFrom = Math.max(attempt?.fromNs ?? 0, attempt?.value ? 0 : (truth?.since ?? 0));
+        const all = sandbox ? sandboxSuspicions(s, row, upTo, countsFrom) : suspicionPeriods(s, row, upTo);
+        const suspicions = all.filter(
             (one) =>
                 inView(one) &&
-                // An earlier gap may have had another timeout, or may have been a real crash.
-                (!sandbox ||
-                    !one.over ||
-                    one.from > Math.max(attempt?.fromNs ?? 0, attempt?.value ? 0 : (truth?.since ?? 0))) &&
+                (!sandbox || !one.over || one.from > countsFrom) &&
                 (!earlier || upTo >= one.lastBeat + timeout) &&
                 (dead || !zooms || one.from > s.degradedAt),
         );
-        const open = (earlier ? suspicions : suspicionPeriods(s, row, at)).find((one) => !one.over);
+        const open = (earlier ? suspicions : all).find((one) => !one.over);
         const detectedAt = open ? suspicionReportTime(belief, row.kind, open) : at;
         const gap = show.has('losses') && !dead && !asking ? findLossGap(s, row, at) : undefined;
         const counts = (zooms || !!gap?.length) && !dead;
         const isAttempt = show.has('own-monitor') || !!attempt?.value;
         const wasMistaken = isAttempt && !(sandbox && open) && suspicions.some((one) => one.over);
         const overdue = !!belief?.heardAt && (dead || at - belief.heardAt > 1.8 * interval);
-        const timed = show.has('silence') && (gap ? !isRule : !counts) && !asking && row.kind === 0;
+        const timed = show.has('silence') && (gap ? !isRule : !counts) && !asking && row.kind === 0 && !monitorFault;
         const silences = show.has('silence') ? silentPeriods(belief, upTo, interval).filter(inView) : [];
         // Keep a finished pause and its timeout on screen, so that the reader can compare their lengths.
         const pausesFrom = Math.max(period.from, sandbox ? (attempt?.fromNs ?? 0) - 2 * interval : 0);
@@ -150,7 +156,8 @@
         const mistakes = suspicions.length;
 
         let status = open ? 'suspected' : belief?.heardAt && !earlier ? 'presumed alive' : '';
-        if (counts || wasMistaken) status = `${mistakes} false positive${mistakes === 1 ? '' : 's'}`;
+        if (monitorFault) status = 'not monitored';
+        else if (counts || wasMistaken) status = `${mistakes} false positive${mistakes === 1 ? '' : 's'}`;
         else if (sandbox && isDeclaredDead(belief)) status = 'now declared dead';
         else if (sandbox && !open && !belief?.heardAt) status = 'no heartbeat yet';
         else if (isRule) status = open && truth ? `detected after ${formatDuration(detectedAt - truth.since)}` : '';
@@ -171,6 +178,7 @@
             ...row,
             x,
             suspicions,
+            bars: sandbox ? all.filter(inView) : suspicions,
             status,
             counts,
             measure,
@@ -185,12 +193,10 @@
                     : earlier
                       ? "'s crash, replayed"
                       : pinned
-                        ? small
-                            ? ', earlier'
-                            : ', earlier, when its heartbeats stopped'
+                        ? `, ${small ? '' : 'when its heartbeats stopped '}${roundDuration(at - (belief?.heardAt ?? 0))} ago`
                         : ''),
             barLabel: sandbox && !pinned && isDeclaredDead(belief) ? 'no heartbeats' : 'suspected',
-            alarmed: counts || wasMistaken ? mistakes > 0 : !!open && !isRule,
+            alarmed: !!monitorFault || (counts || wasMistaken ? mistakes > 0 : !!open && !isRule),
             beats: (belief?.heard ?? []).filter(
                 (beat) => beat.at > period.from && beat.at < period.to && (!earlier || beat.at <= upTo),
             ),
@@ -262,7 +268,7 @@
             const belief = s.beliefs[lane.watcher]?.[lane.peer];
             return belief?.heard.some(isMarkerEvent) || belief?.verdicts.some(isMarkerEvent);
         });
-        if (bead.at === 'crash') return lanes.find((lane) => lane.crashedAt !== undefined);
+        if (bead.at === 'crash') return (sandbox && own) ?? lanes.find((lane) => lane.crashedAt !== undefined);
         const silent = lanes.findLast((lane) => lane.peer === last.state.race?.node);
         const named = ['silence', 'belief', 'detection', 'suspicion'].includes(bead.at);
         return (named ? (silent ?? lanes.at(-1)) : own) ?? lanes.find((lane) => lane.peer === bead.node) ?? lanes[0];
@@ -313,13 +319,21 @@
 
 <g font-size={font} class:small>
     {#each layout.panels as panel, i (i)}
-        <rect class="panel" x={box.left} y={panel.top} width={box.right - box.left} height={panel.height} rx="8" />
+        <rect
+            class="panel"
+            class:stopped={monitorFault}
+            x={box.left}
+            y={panel.top}
+            width={box.right - box.left}
+            height={panel.height}
+            rx="8"
+        />
         {#if sandbox}<rect
                 data-anchor={monitor}
                 x={box.left}
                 y={panel.top}
-                width={Math.min(320, right - left)}
-                height="30"
+                width={Math.min(230, right - left)}
+                height="34"
                 fill="none"
             />{/if}
         <text class="title" x={left} y={panel.top + (small ? 19 : sandbox ? 24 : 35)} font-size={font * 1.15}
@@ -380,10 +394,12 @@
                     height={2 * half}
                 />
             {/each}
-            {#each lane.suspicions as suspicion (suspicion.from)}
+            {#each lane.bars as suspicion (suspicion.from)}
                 {@const [from, to] = [lane.x(suspicion.from), lane.x(suspicion.to)]}
                 {@const text =
-                    suspicion.over && to - from > textWidth('false positive') + (small ? 0 : 8)
+                    suspicion.over &&
+                    lane.suspicions.includes(suspicion) &&
+                    to - from > textWidth('false positive') + (small ? 0 : 8)
                         ? 'false positive'
                         : lane.barLabel}
                 {@const more = zooms ? 6 : 0}
@@ -480,13 +496,19 @@
     {#each layout.servers as { peer, y } (peer)}
         {@const isRival = show.has('two-primaries') && peer === former && !isDead(s.truth[peer]?.life)}
         {@const trouble = cluster ? processLabel(cluster.processes[peer]) : faultLabel(s, peer)}
+        {@const opinion =
+            monitorFault && suspectedPeers(s, peer).includes(monitor)
+                ? fitText(2 * disc.x, font, 'suspects the monitor', 'suspects it')
+                : ''}
+        <!-- A partition's label goes below the server, and a step's number goes at its top left. -->
+        {@const isAbove = !!cluster?.cuts.size}
         <Disc x={disc.x} {y} r={disc.r} node={peer} name={nameOf(peer)} life={s.truth[peer]?.life} />
         {#if roomy}
             <text
                 class="trouble"
-                x={disc.x}
-                y={cluster?.cuts.size ? y - disc.r - 6 : y + disc.r + font * 1.15}
-                text-anchor="middle">{trouble}</text
+                x={isAbove ? disc.x - disc.r + 14 : disc.x}
+                y={isAbove ? y - disc.r - 6 : y + disc.r + font * 1.15}
+                text-anchor={isAbove ? 'start' : 'middle'}>{trouble || opinion}</text
             >
             {#if peer === primary || isRival}
                 {@const reach = textWidth('primary') / 2 + font * 0.45}
@@ -518,6 +540,10 @@
         fill: var(--bg-2);
         stroke: var(--edge);
         stroke-width: 1.5;
+    }
+    .panel.stopped {
+        stroke: var(--fault);
+        stroke-dasharray: 6 4;
     }
     g .title {
         fill: var(--ink);

@@ -4,7 +4,7 @@
     import type { LiveView } from '../../../walk/picture';
     import { nodeName } from '../../../model/format';
     import { crowdLimit, crowdMinHeight } from '../../shared/oval';
-    import { monitor, smallCluster, type Heartbeats } from '../heartbeat';
+    import { smallCluster, type Heartbeats } from '../heartbeat';
     import { suspicionLabels } from './suspicions';
 
     export const parts = [
@@ -47,23 +47,16 @@
 
 <script lang="ts">
     import type { PictureProps } from '../../../walk/picture';
-    import { processLabel } from '../../shared/cluster';
     import Cluster from './Cluster.svelte';
     import Crowd from './Crowd.svelte';
     import Gaps from './Gaps.svelte';
     import Lanes from './Lanes.svelte';
 
     const props: PictureProps<Heartbeats> = $props();
-    // The lanes show only the monitor's view, which is not enough once the monitor stops.
-    const needsAllViews = $derived(
-        !!props.sandbox && !!props.cluster && processLabel(props.cluster.processes[monitor]) !== '',
-    );
-    const show = $derived(needsAllViews ? new Set(['cluster', 'last-heard']) : props.show);
     const View = $derived(
-        Object.entries({ gaps: Gaps, cluster: Cluster, crowd: Crowd }).find(([part]) => show.has(part))?.[1] ?? Lanes,
+        Object.entries({ gaps: Gaps, cluster: Cluster, crowd: Crowd }).find(([part]) => props.show.has(part))?.[1] ??
+            Lanes,
     );
 </script>
 
-<svg class="picture heartbeat" width={props.width} height={props.height} aria-hidden="true"
-    ><View {...props} {show} /></svg
->
+<svg class="picture heartbeat" width={props.width} height={props.height} aria-hidden="true"><View {...props} /></svg>

@@ -195,6 +195,29 @@ export function suspicionPeriods(
     return [...past, { from, to: at, lastBeat: belief.heardAt, over: false }];
 }
 
+/** Returns the suspicions in a sandbox. There the timeout can change and the monitor can stop, so reported times take
+ * precedence over inferred ones. A finished suspicion is inferred only if it began after `since`. */
+export function sandboxSuspicions(
+    s: Heartbeats,
+    row: Detector & { peer: number },
+    at: number,
+    since: number,
+): Suspicion[] {
+    const { heard = [], verdicts = [] } = s.beliefs[row.watcher]?.[row.peer] ?? {};
+    const reported = verdicts
+        .filter(({ detector }) => detector === row.kind)
+        .flatMap(({ at: from, suspected }, i, own): Suspicion[] => {
+            if (!suspected) return [];
+            const to = Math.min(own[i + 1]?.at ?? Infinity, heard.find((beat) => beat.at > from)?.at ?? Infinity);
+            const lastBeat = heard.findLast((beat) => beat.at < from)?.at ?? 0;
+            return [{ from, to: Math.min(to, at), lastBeat, over: to < Infinity }];
+        });
+    const inferred = suspicionPeriods(s, row, at).filter(
+        (one) => (!one.over || one.from > since) && !reported.some(({ lastBeat }) => lastBeat === one.lastBeat),
+    );
+    return [...reported, ...inferred].sort((a, b) => a.from - b.from);
+}
+
 /**
  * Returns when the monitor reported a suspicion. Captions quote this time, which is slightly later than the deadline.
  */
