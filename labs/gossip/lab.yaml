@@ -323,13 +323,13 @@ sandbox:
         - {of: ended, at: round, if: "{sent} = 0", say: "The source sent nothing. A node gossips only while it runs and believes that a peer is alive."}
         - {of: ended, at: round, if: "{sent} > 0 and {sync} = 0 and {arrived} = {sent}", say: "The nodes sent {sent|message|messages}, of which {useful} reached a new node. A duplicate does not spread the update."}
         - {of: ended, at: round, if: "{sync} = 0 and {arrived} < {sent}", say: "The nodes sent {sent|message|messages}, of which {arrived} arrived and {useful} reached a new node."}
-        - {of: ended, at: round, if: "{sent} > 0 and {sync} > 0", say: "The nodes sent {sent|gossip message|gossip messages}. [Anti-entropy] added {syncs} sync messages, in which peers compared their state."}
-        - {of: ended, at: round, if: "{missed} > 0 and {blocked} > 0", say: "No message could cross the network partition."}
+        - {of: ended, at: round, if: "{sent} > 0 and {sync} > 0", say: "The nodes sent {sent|gossip message|gossip messages}, of which {arrived} arrived. [Anti-entropy] added {syncs} sync messages, in which peers compared their state."}
+        - {of: ended, at: round, if: "{missed} > 0 and {blocked} > 0", say: "No message can cross a cut link or a network partition until you repair it."}
         - {of: ended, at: stale, if: "{missed} > 0 and {sent} > 0 and {sync} = 0", say: "Gossip stops once the informed nodes have used up their messages. [Anti-entropy] would keep updating stale nodes."}
-        - {of: ended, at: stale, if: "{missed} > 0 and {sync} > 0", say: "The attempt stopped waiting here, but anti-entropy keeps running and updates every stale node that it can reach."}
+        - {of: ended, at: stale, if: "{missed} > 0 and {sync} > 0", say: "Anti-entropy keeps running after the attempt, but it can update a stale node only if that node is reachable."}
         - {of: ended, at: legend, if: "{missed} = 0 and {sync} = 0 and {arrived} < {sent}", say: "Each node needs only one copy, so [redundancy] made up for the missing messages."}
         - {of: ended, at: legend, if: "{missed} = 0 and {sync} = 0 and {arrived} = {sent}", say: "Peers are chosen at random, so repeat the attempt to see whether this setting is reliable."}
-        - {of: ended, at: round, if: "{update} > 0 and {loss} > 0 and {disturbed} = 1", say: "The sandbox turns failure detection off while it adds loss, so the nodes could also pick unreachable peers."}
+        - {of: ended, at: round, if: "{update} > 0 and {useful} < 15 and {loss} > 0 and {disturbed} = 1", say: "The sandbox turns failure detection off while it adds loss, so a node would also pick a peer that is down or cut off."}
       row: [{if: "{sync} > 0", say: "{limit} per node, {loss} loss, anti-entropy"}, "{limit} per node, {loss} loss"]
       restore: {do: [link all all --loss 0%, set all membership=true in_step=false]}
   results:

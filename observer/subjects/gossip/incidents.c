@@ -226,7 +226,8 @@ static void describe_first_suspicion(struct tracker *t, struct incident *x,
             ? "The indirect probes brought no reply in time"
             : PHRASE("A probe that had begun %s earlier went unanswered", DURATION(m->waited_ns)),
         node, m->about);
-    incident_result(x, STATE(DETECTED), "n%u suspected n%u %s", node, m->about,
+    incident_result(x, STATE(DETECTED), "n%u %ssuspected n%u %s", node,
+                    x->delays && set_has(tracker_running(t), m->about) ? "wrongly " : "", m->about,
                     x->kind == KIND(PROTOCOL) ? "although it was running"
                                               : PHRASE("after %s", DURATION(incident_age(t, x))));
 }
@@ -299,10 +300,9 @@ static void describe_other_false_death(struct tracker *t, struct incident *x, ui
 {
     struct incident_step *s =
         add_false_death(t, x, is_cut_off(x, t->now.node) ? "others not dead" : "not dead", member);
-    step_say(s, "%s wrongly declared %s dead.", NAMES(t, s->nodes),
-             set_size(s->nodes) == 1 || set_size(s->about) == 1
-                 ? NAMES(t, s->about)
-                 : COUNT(set_size(s->about), "", "nodes"));
+    step_say(s, "%s%s wrongly declared %s dead.",
+             set_size(s->nodes) > 1 && set_size(s->about) > 1 ? "Between them, " : "",
+             NAMES(t, s->nodes), NAMES(t, s->about));
 }
 
 static void on_member_dead(struct tracker *t, struct incident *x, const Gossip__Belief *m,
@@ -398,8 +398,8 @@ static void on_member_alive(struct tracker *t, uint32_t member, const struct bel
                  followed || s->count == 1 ? "%s marked %s as alive again."
                                            : "By this time, %s had marked %s as alive again.",
                  NAMES(t, s->nodes), NAMES(t, s->about));
-    else
-        step_say(s, "By this time, %s had been marked as alive again.", NAMES(t, s->about));
+    else /* The headline names these nodes, together with the one that the steps follow. */
+        step_say(s, "%s", "");
     if (s->count <= (followed ? DRAWN_MAX : PAIRS_MAX))
         ARROW(t, x, tracker_input(t), .step = s->key, .label = PHRASE("n%u is alive", member));
     /* A node that returns later must not change a recovery time that has been reported. */
@@ -554,10 +554,8 @@ static void on_self_announcement(struct tracker *t, const void *trace)
     struct incident_step *s = step_add_event(x, key, t->now);
     s->about |= node_bit(node);
     if (s->count > PAIRS_MAX) {
-        step_say(
-            s,
-            "%s each learned that a peer had suspected it or marked it as dead, and refuted this.",
-            NAMES(t, s->nodes));
+        step_say(s, "%s %srefuted reports that they were suspected or dead.", NAMES(t, s->nodes),
+                 step_find(x, "refuted") ? "also " : "");
         return;
     }
     ARROW(t, x, tracker_input(t), .step = key,
@@ -565,10 +563,13 @@ static void on_self_announcement(struct tracker *t, const void *trace)
     if (s->count > 1)
         step_append(s, "n%u refuted a similar report from n%u.", node, m->told_by);
     else
-        step_say(s, "n%u learned that n%u had %s, and refuted this%s.", node, m->told_by,
-                 dead ? "marked it as dead" : "suspected it",
-                 followed ? PHRASE(" by raising its incarnation number to %u", m->incarnation)
-                          : "");
+        step_say(
+            s, "n%u learned that n%u had %s, and refuted this%s.", node, m->told_by,
+            dead ? "marked it as dead" : "suspected it",
+            followed
+                ? PHRASE(" by raising its incarnation number to %u, which overrides older reports",
+                         m->incarnation)
+                : "");
 }
 
 static void on_incident_opened(struct tracker *t, struct incident *x)

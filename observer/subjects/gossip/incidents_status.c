@@ -157,6 +157,10 @@ void gossip_describe_status(const struct tracker *t, const struct incident *x, s
              lost = gossip_lost_members(t, x);
     bool detects = tracker_setting(t, set_next(running, 0), "membership") != 0;
     uint32_t listed = 0;
+    /* A suspicion that a slow or lossy link causes is a mistake, so it is no detection. */
+    Orrery__Incident__State settled = x->delays && x->outages && step_find(x, "suspicions")
+                                          ? STATE(DEGRADED)
+                                          : state_when_working(x);
     if (!detects)
         outlook_say(
             o, state_when_working(x),
@@ -172,11 +176,9 @@ void gossip_describe_status(const struct tracker *t, const struct incident *x, s
                     x->delays ? "a late or lost reply looks like a crash"
                               : "some membership lists are wrong");
     else if (gossip_believers(t, running, running, GOSSIP__RANK__SUSPECTED, GOSSIP__RANK__DEAD))
-        outlook_say(o, state_when_working(x),
-                    "Gossip continues among the nodes that are connected.");
+        outlook_say(o, settled, "Gossip continues among the nodes that are connected.");
     else
-        outlook_say(o, state_when_working(x),
-                    "Gossip continues, and no running node is suspected now.");
+        outlook_say(o, settled, "Gossip continues, and no running node is suspected now.");
     append_isolation(t, o, alone & ~(o->state == STATE(BLOCKED) ? x->nodes : lost));
     node_set stopped = x->kind == KIND(REPAIR) ? t->members & ~running : 0;
     if (stopped)

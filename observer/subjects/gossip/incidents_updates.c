@@ -94,7 +94,9 @@ void gossip_on_rumor_published(struct tracker *t, const void *trace)
         return;
     x->label = "Update";
     x->request =
-        phrase_of("\"%s\"", phrase_untrusted(bytes_of(m->text.data, m->text.len), 24).text);
+        m->text.len
+            ? phrase_of("\"%s\"", phrase_untrusted(bytes_of(m->text.data, m->text.len), 24).text)
+            : phrase_of("(empty)");
     step_say(x->steps, "%s published the update %s.", NAMES(t, x->nodes), x->request.text);
     incident_result(x, STATE(DONE), "%s published the update %s", NAMES(t, x->nodes),
                     x->request.text);
@@ -109,21 +111,30 @@ void gossip_on_rumor_published(struct tracker *t, const void *trace)
     describe_update(t, x, t->now.node);
 }
 
-/* Tells how a restarted node obtained an update that was published before its restart. */
+/* Tells how nodes obtained the newest update that was published before the latest repair. */
 static void describe_catch_up(struct tracker *t, const struct incident *update, uint32_t from)
 {
     uint32_t node = t->now.node;
-    struct incident *x = incident_get(t, t->nodes[node].down.repair);
+    struct incident *x = incident_get(t, t->latest);
     const struct incident_step *known = x ? step_find(x, "caught up") : NULL;
-    if (!x || x->id != t->latest || x->id < update->id || x->nodes != node_bit(node) ||
-        (known && known->total > update->id))
+    if (!x || x->kind != KIND(REPAIR) || x->id < update->id || (known && known->total > update->id))
         return;
-    struct incident_step *s = step_replace(x, "caught up", t->now);
+    bool restarted = x->id == t->nodes[node].down.repair && x->nodes == node_bit(node);
+    if (x->verb == VERB(RESTART) && !restarted)
+        return;
+    struct incident_step *s = known && known->total == update->id
+                                  ? step_add_event(x, "caught up", t->now)
+                                  : step_replace(x, "caught up", t->now);
     s->total = update->id;
-    step_say(s,
-             "n%u received the update %s from n%u. A starting node syncs its state with a peer and "
-             "gossips what it learns.",
-             node, update->request.text, from);
+    s->major = true;
+    if (restarted)
+        step_say(
+            s,
+            "n%u received the update %s from n%u. A starting node syncs its state with a peer and "
+            "gossips what it learns.",
+            node, update->request.text, from);
+    else
+        step_say(s, "%s caught up on the update %s.", NAMES(t, s->nodes), update->request.text);
 }
 
 void gossip_on_rumor_received(struct tracker *t, const void *trace)

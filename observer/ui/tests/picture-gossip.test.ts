@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { exchangesSince, isAntiEntropy, type Packet } from '../src/stages/gossip/packets';
 import type { Rumor } from '../src/stages/gossip/gossip';
-import { expectedRounds, informedByRound } from '../src/stages/gossip/picture/rounds';
+import { expectedRounds, informedByRound, sandboxCurve } from '../src/stages/gossip/picture/rounds';
 import { cellCenter, layoutRing, layoutTable, partialArc } from '../src/stages/gossip/layout';
 
 const nodes = Array.from({ length: 16 }, (_, i) => i + 1);
@@ -111,6 +111,10 @@ describe('the chart', () => {
     });
     it('stays flat while the update reaches no further node', () => {
         expect(informedByRound(update, 5, 560 * ms, 100 * ms)).toEqual([1, 2, 4, 4, 4]);
+    });
+    it('keeps a finished attempt as it was when a restarted node receives the update again', () => {
+        const relearned = { ...update, deliveries: { ...heard, 2: { ...delivery(9000), firstAt: 250 * ms } } };
+        expect(sandboxCurve(relearned, 4, 900 * ms, 100 * ms)).toEqual([1, 2, 4]);
     });
     it('expects as many rounds as the figure measures for 100 and 1,000 nodes', () => {
         expect([100, 1000].map(expectedRounds)).toEqual([12, 18]);

@@ -39,11 +39,12 @@ export interface Member extends Process {
     announcement: { incarnation: number; at: number; event: number }; // The latest status that the node announced about itself.
 }
 
-/** How and when a node first received a rumor. */
+/** How and when a node received a rumor. */
 export interface Delivery {
     from: number; // The peer that sent the rumor, or 0 if this node published it.
     hops: number;
     repaired?: boolean; // The rumor arrived through anti-entropy.
+    firstAt?: number; // Set if the node had the rumor before a restart. It is when the node first received it.
     at: number;
     event: number;
 }
@@ -60,7 +61,7 @@ export interface Rumor {
     bytes: number; // The total size of the messages that carried the rumor, including their other contents.
     duplicates: number; // The number of times that the rumor reached a node that already had it.
     duplicateRoutes: { from: number; to: number }[]; // The latest of those messages, which outlive their packets.
-    lost: { from: number; to: number; at: number }[];
+    lost: { from: number; to: number; at: number; antiEntropy: boolean }[];
 }
 
 export interface Traffic {
@@ -214,7 +215,7 @@ function onReceive(s: Gossip, h: Happening): Gossip {
 function onLost(s: Gossip, h: Happening, to: number): Gossip {
     const packet = s.packets.findLast((c) => c.send === h.cause && c.to === to);
     if (!packet) return s;
-    const lost = { from: packet.from, to, at: h.ns };
+    const lost = { from: packet.from, to, at: h.ns, antiEntropy: isAntiEntropy(s.packets, packet) };
     return {
         ...s,
         packets: updatePacket(
@@ -269,7 +270,9 @@ function onRumorPublished(s: Gossip, h: Happening, t: Told): Gossip {
 function onRumorReceived(s: Gossip, h: Happening, t: Heard): Gossip {
     const key = rumorKey(t);
     const carrier = s.packets.findLast((c) => c.from === t.from && c.to === h.node && c.arrived > 0 && !c.lost);
+    const before = s.rumors.find((p) => p.key === key)?.deliveries[h.node];
     const delivery: Delivery = {
+        ...(before && { firstAt: before.firstAt ?? before.at }),
         from: t.from,
         hops: t.hops,
         repaired: carrier !== undefined && isAntiEntropy(s.packets, carrier),

@@ -87,10 +87,12 @@ export interface Arc {
     angle: number; // The direction of the arrowhead, in degrees.
 }
 
+type Ring = Pick<Layout, 'center' | 'r' | 'small'>;
+
 const interpolate = (a: Spot, b: Spot, t: number): Spot => ({ x: a.x + (b.x - a.x) * t, y: a.y + (b.y - a.y) * t });
 
 /* Returns the control point of a quadratic curve that bends toward the center of the ring. */
-function controlPoint(layout: Layout, a: Spot, b: Spot): Spot {
+function controlPoint(layout: Ring, a: Spot, b: Spot): Spot {
     const middle = interpolate(a, b, 0.5);
     // Shift the curve sideways, so that arcs in opposite directions do not overlap.
     const aside = { x: -(b.y - a.y) * 0.08, y: (b.x - a.x) * 0.08 };
@@ -102,7 +104,7 @@ const moveToward = (a: Spot, b: Spot, px: number): Spot =>
     interpolate(a, b, Math.min(0.5, px / Math.max(1, Math.hypot(b.x - a.x, b.y - a.y))));
 
 /** Returns the part of the arc between two nodes that a message has traveled. `share` is its progress, from 0 to 1. */
-export function partialArc(layout: Layout, from: Spot, to: Spot, share: number): Arc {
+export function partialArc(layout: Ring, from: Spot, to: Spot, share: number): Arc {
     const gap = layout.r + (layout.small ? 2 : 4);
     const c = controlPoint(layout, from, to);
     const a = moveToward(from, c, gap);

@@ -22,6 +22,7 @@
     import { crowdRadius, layoutCrowd, layoutOval, rowCount } from '../../shared/oval';
     import SideLabel from '../../shared/SideLabel.svelte';
     import { memberList, type Gossip } from '../gossip';
+    import { partialArc } from '../layout';
     import { latestNews, membershipLabels, slowLinksLabel, type Knowledge } from './news';
 
     let {
@@ -99,13 +100,24 @@
         {believers} of {audience} nodes
     </text>
     {#each informed.filter(({ from }) => places.has(from)) as { node, from } (node)}
-        {@const line = lineBetween(from, node)}
-        {@const labeled =
-            members.length <= meshMax &&
-            node === informed.at(-1)?.node &&
-            textWidth(news.text, 14) + 50 < distance(line.from, line.to)}
-        <Message {...line} progress={1} color={news.color} label={labeled ? news.text : ''} filled />
+        {#if members.length <= meshMax}
+            {@const line = lineBetween(from, node)}
+            {@const labeled =
+                node === informed.at(-1)?.node && textWidth(news.text, 14) + 50 < distance(line.from, line.to)}
+            <Message {...line} progress={1} color={news.color} label={labeled ? news.text : ''} filled />
+        {:else}
+            <!-- A straight arrow would pass behind the nodes in between, and would seem to come from one of them. -->
+            {@const { path, x, y, angle } = partialArc(
+                { center, r, small: narrow },
+                places.get(from) ?? center,
+                places.get(node) ?? center,
+                1,
+            )}
+            <path d={path} fill="none" stroke={news.color} stroke-width="2.2" />
+            <path d="M1 0L-11 -6V6Z" transform="translate({x} {y}) rotate({angle})" fill={news.color} />
+        {/if}
     {/each}
+    {#if sandbox && !narrow}<text x="14" y={height - 8} font-size="13">Each blue dot is a message.</text>{/if}
 {:else if sandbox}
     <text x={center.x} y="16" font-size={narrow ? 13 : 15} text-anchor="middle"
         >Failure detector: each blue dot is a message.</text

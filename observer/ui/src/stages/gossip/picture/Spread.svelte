@@ -14,7 +14,7 @@
     import { memberList, type Gossip } from '../gossip';
     import { layoutRing, partialArc } from '../layout';
     import { slowLinksLabel } from './news';
-    import { expectedRounds, informedByRound, roundAt } from './rounds';
+    import { expectedRounds, informedByRound, roundAt, sandboxCurve } from './rounds';
 
     let {
         state: s,
@@ -54,8 +54,6 @@
     );
     const source = $derived(update?.origin ?? 1);
     const down = $derived(nodes.filter((node) => !update?.deliveries[node] && isDead(s.nodes[node]?.life)).length);
-    // In a sandbox, the curve of an update that has died out ends soon after its last delivery.
-    const plottedUntil = $derived(sandbox && update ? lastDeliveryAt + 10 * interval : Infinity);
     const informed = $derived(Object.keys(update?.deliveries ?? {}).length);
     const round = $derived(update ? roundAt(update, at, interval) : 0);
 
@@ -102,7 +100,9 @@
             : [],
     );
     const drops = $derived(
-        sandbox && update ? update.lost.flatMap(({ from, to }) => arrowBetween(from, to, 0.3) ?? []) : [],
+        sandbox && update
+            ? update.lost.filter((one) => !one.antiEntropy).flatMap(({ from, to }) => arrowBetween(from, to, 0.3) ?? [])
+            : [],
     );
     // The recent anti-entropy comparisons, including those that found nothing to repair.
     const comparisons = $derived(
@@ -148,23 +148,21 @@
             const one = s.rumors.find((rumor) => rumor.at >= fromNs && rumor.at <= toNs);
             if (!one) return [];
             // The curve ends with its attempt, so that it agrees with the table of results.
-            const deliveries = Object.fromEntries(Object.entries(one.deliveries).filter(([, { at }]) => at <= toNs));
-            const counts = informedByRound({ ...one, deliveries }, nodes.length, toNs, interval);
-            return [
-                { color: colors[2 * (number % 2)], counts, repairedFrom: Infinity, label: `${label} (#${number})` },
-            ];
+            const counts = sandboxCurve(one, nodes.length, toNs, interval);
+            return [{ color: colors[2 * (number % 2)], counts, repairedFrom: Infinity, label }];
         }),
     );
     const ownCurves = $derived(
         shown.flatMap((i) => {
             const one = i === focus ? update : s.rumors[i];
             if (!one) return [];
-            const counts = informedByRound(one, nodes.length, Math.min(at, plottedUntil), interval);
+            const counts = (sandbox ? sandboxCurve : informedByRound)(one, nodes.length, at, interval);
             const reached = counts.at(-1) ?? 0;
 
             const repairs = Object.values(one.deliveries).filter((delivery) => delivery.repaired);
-            // Anti-entropy starts only after the update has stalled, so the rounds would not measure its speed.
-            const result = reached === nodes.length && repairs.length === 0 ? `${counts.length - 1} rounds` : '';
+            // The walkthrough starts anti-entropy only after the update has stalled, so its rounds would mean nothing.
+            const result =
+                reached === nodes.length && (sandbox || repairs.length === 0) ? `${counts.length - 1} rounds` : '';
             const repairedFrom = sandbox
                 ? Infinity
                 : Math.min(...repairs.map((delivery) => roundAt(one, delivery.at, interval))) - 1;
@@ -193,9 +191,7 @@
         const lengths = shown
             .map((i) => final.state.rumors[i])
             .map((one) =>
-                one && !asking
-                    ? informedByRound(one, nodes.length, Math.min(final.at, plottedUntil), interval).length
-                    : 0,
+                one && !asking && !sandbox ? informedByRound(one, nodes.length, final.at, interval).length : 0,
             );
         const head = small ? area.height + font : area.top + font * 1.6;
         const lines = shown.length + earlierCurves.length + Number(show.has('alone'));
@@ -205,7 +201,7 @@
             right: width - (small ? 14 : 30),
             top: head + font * (small ? lines * 1.25 + 0.4 : lines * 1.5 + 2.4),
             bottom: small ? height - font * 1.7 : area.top + area.height - font * 3,
-            rounds: Math.max(16, ...lengths, ...earlierCurves.map(({ counts }) => counts.length)),
+            rounds: Math.max(16, ...lengths, ...(sandbox ? curves : []).map(({ counts }) => counts.length)),
         };
     });
     const x = (k: number): number =>

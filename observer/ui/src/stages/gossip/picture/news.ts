@@ -66,7 +66,7 @@ function newsAboutUpdate(update: Rumor, nameOf: NameOf): News {
         };
     }
     return {
-        text: `update “${update.text}”`,
+        text: update.text ? `update “${update.text}”` : 'update (empty)',
         about: 0,
         color: 'var(--k-data)',
         at: update.at,
@@ -87,7 +87,12 @@ function memberStatusLabels(record: MemberRecord | undefined, name: string): str
     ];
 }
 
-function newsAboutMember(members: readonly Member[], subject: Member, nameOf: NameOf): News | undefined {
+function newsAboutMember(
+    members: readonly Member[],
+    subject: Member,
+    nameOf: NameOf,
+    action: ExplainedAction | undefined,
+): News | undefined {
     const name = nameOf(subject.node);
     const faultAt = processLabel(subject) ? subject.since : 0;
     const records = members
@@ -122,8 +127,8 @@ function newsAboutMember(members: readonly Member[], subject: Member, nameOf: Na
         about: subject.node,
         color: `var(--k-${hue})`,
         at: Math.max(at, faultAt),
-        // Measure delays from the time of the fault, as the explanation beside the picture does.
-        origin: faultAt || Infinity,
+        // Measure delays from the command, as the explanation beside the picture does. The process exits a little later.
+        origin: faultAt && action?.nodes.includes(subject.node) ? action.atNs : Infinity,
         describeKnowledge,
     };
 }
@@ -144,7 +149,7 @@ export function latestNews(
     );
     const partitioned = members.some((member) => partitionStatusLabel(cluster, member.node, nameOf));
     const newsAbout = (subjects: Member[]): News[] =>
-        subjects.flatMap((member) => newsAboutMember(members, member, nameOf) ?? []);
+        subjects.flatMap((member) => newsAboutMember(members, member, nameOf, action) ?? []);
     const newest = (all: News[]): News | undefined =>
         all
             .filter(({ at }) => at >= (action?.atNs ?? 0))
