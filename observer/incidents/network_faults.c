@@ -7,6 +7,7 @@ struct change {
     node_set repaired;    /* The nodes at either end of a repaired link. */
     node_set reconnected; /* The nodes at either end of a repaired link that had been cut. */
     node_set relieved;    /* The nodes that were the targets of the repaired faults. */
+    bool delay_changed;
 };
 
 static void update_outage(struct change *c, uint32_t from, uint32_t to, struct outage *o,
@@ -73,6 +74,7 @@ static void update_link(struct change *c, uint32_t from, uint32_t to, const Orre
     l->severed = f->has_cut ? f->cut : l->severed;
     l->loses_all = f->has_loss ? f->loss >= 1 : l->loses_all;
     l->loses_most = f->has_loss ? f->loss >= 0.5 : l->loses_most;
+    c->delay_changed |= f->has_delay_ns && f->delay_ns != l->delay_ns;
     l->delay_ns = f->has_delay_ns ? f->delay_ns : l->delay_ns;
     l->jitter_ns = f->has_jitter_ns ? f->jitter_ns : l->jitter_ns;
     l->loses = f->has_loss ? f->loss > 0 : l->loses;
@@ -276,6 +278,14 @@ static void apply_heal(struct change *c, const Orrery__Heal *m, const char *acto
     outlook_set_headline(&x->outlook, "The %s %s healed", what.text, nodes ? "were" : "was");
 }
 
+/* A sandbox reapplies its usual delays whenever a dial moves. The requests that succeeded before
+ * then are still evidence. */
+static bool repeats_usual_delay(const struct change *c, const Orrery__LinkFault *f)
+{
+    return c->x->hidden && c->t->latest && !c->delay_changed && !f->has_cut && !f->has_loss &&
+           !f->has_jitter_ns && !f->has_duplicate && !f->has_reorder && !f->has_bandwidth;
+}
+
 void handle_network_command(struct tracker *t, const Orrery__Command *command, const char *actor)
 {
     struct incident *x = action_open_incident(t, KIND(FAULT), "", 0);
@@ -292,6 +302,8 @@ void handle_network_command(struct tracker *t, const Orrery__Command *command, c
     x->steps[0].nodes = x->nodes & c.relieved ? x->nodes & c.relieved : x->nodes;
     FOR_NODES (node, c.reconnected)
         band_end_everywhere(t, node, BAND(CUT_OFF));
+    if (x->verb == VERB(LINK) && repeats_usual_delay(&c, command->link))
+        return;
     if (x->verb == VERB(LINK) && !command->link->cut && !c.reconnected)
         action_note_degradation(t, x);
     else if (x->outages || c.repaired || x->verb == VERB(LINK))

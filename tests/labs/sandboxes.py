@@ -134,6 +134,10 @@ class Rules(unittest.TestCase):
         self.assertIn("Transactions can commit", incidents("two-phase-commit", "pay timeout=1000", *repair))
         self.assertIn("the disk of Cleo's DB is slow", incidents("two-phase-commit", "pay timeout=250", *repair))
 
+    def test_a_reapplied_delay_does_not_discard_the_evidence_of_requests(self) -> None:
+        lines = ["disk n1 --slow 500ms", "do n2 ask GET likes", "like", "like"]
+        self.assertRegex(incidents("eventual-consistency", *lines), "The latest reads.* succeeded")
+
     def test_a_refused_request_ends_the_attempt(self) -> None:
         lab, _ = self.variant("do n1 burst 10", "do n1 burst many")
         self.assertIn("No result. The request was refused", rows_of(lab, "burst")[0])
@@ -179,11 +183,14 @@ class Rules(unittest.TestCase):
         cases = [
             ("cap", ["link n1 n3 --cut", "kill n2", "write", "write"], "“park” after .* stale read"),
             ("quorum", ["kill n2", "link n4 n1 --cut", "w=2 r=2"], "The write failed, but the read returned it"),
-            ("quorum", ["link n1 all --delay 500ms", "w=2 r=2"], "Replica A did not answer in time, so the writer"),
+            ("quorum", ["link n1 all --delay 500ms", "w=2 r=2"], "Replica A had not answered, so the writer"),
             ("quorum", ["kill n2", "cut n1,n4/n3,n5", "w=2 r=2"], "(?s)only replica A answered.*only replica C answered"),
             ("quorum", ["kill n2", "w=3 r=1"], "Replica C completed the quorum"),
             ("eventual-consistency", ["isolate n1", "kill n3", "like"], "No message got through"),
             ("quorum", ["write", "restart n4", "write"], "Attempt 2.*Read result: stale"),
+            ("quorum", ["w=3", "restart n4", "w=2 r=2", "w=2 r=2"], "(?s)an older one.*Attempt 3.*result: fresh"),
+            ("quorum", ["set all read_repair=true", "w=2 r=2"], r"waited 20\d ms for 2 replies[^>]*on read repair"),
+            ("quorum", ["kill n4", "write"], "The write was not sent"),
             ("eventual-consistency", ["pause n1", "key=likes"], "B and C merged their states, but A received no"),
             ("eventual-consistency", ["link n1 n2 --delay 500ms", "key=likes interval=500"], "6 of 6.*in 2 s: 24"),
             ("lamport-clock", ["isolate n3", "order"], "Shipping had not received it"),
