@@ -19,7 +19,7 @@
 #define FORMAT(at)     __attribute__((format(printf, (at), (at) + 1)))
 
 enum {
-    INCIDENT_STEPS_MAX = 17,  /* The maximum number of steps that an incident stores. */
+    INCIDENT_STEPS_MAX = 25,  /* The maximum number of steps that an incident stores. */
     INCIDENT_HARMS_MAX = 3,   /* This many of those slots are reserved for harmful effects. */
     INCIDENT_STEPS_SHOWN = 6, /* Only this many of the most important steps are sent to viewers. */
     INCIDENT_BANDS_MAX = 32,
