@@ -410,7 +410,7 @@ sandbox:
   intro: >-
     Five servers keep one log, and a follower starts an election when it stops hearing from the leader. Choose how long
     the followers wait. Before the next attempt, we restart the killed server and wait for a leader.
-  hint: Click a server to send it a write or a read.
+  hint: Click a server to send it a write or a read. Changing a setting restarts the server that the last attempt killed.
   strip: show
   groups:
     - name: nodes
@@ -468,11 +468,11 @@ sandbox:
         within_ms: 2500
         waits_for: the restarted server to catch up
   results:
-    - {title: Failover time, better: lower, say: [{if: "{leaders} = 0", say: over 3.5 s}, "{elected - killed}"]}
+    - {title: Failover time, better: lower, noise_ms: 300, say: [{if: "{leaders} = 0", say: over 3.5 s}, "{elected - killed}"]}
     - {title: Elections started, better: lower, say: [{if: "{leaders} = 0", say: "{candidacies} in 3.5 s"}, "{candidacies}"]}
   experiments:
     - {goal: "Kill the leader, and watch the election.", reached: "{leaders} > 0", show_me: failover}
-    - goal: Replace the leader within 900 ms.
+    - goal: Replace the leader within 900 ms. Short timeouts detect the crash sooner, and a fast network avoids split votes.
       reached: "{elected - killed} < 900 ms"
       show_me: "timeouts='election_ms_min=200 election_ms_max=400' delay=2ms"
     - goal: Cause a split vote, so that the first election fails.

@@ -273,7 +273,8 @@ static void failed_campaigns_are_split_when_a_majority_returns(void **state)
     (void)after(&s, "isolate n3", 3000);
     (void)after(&s, "resume n1", 3000);
     for (size_t i = 0; i < s.view.incidents->n_incidents; i++)
-        split |= step_with(s.view.incidents->incidents[i], "Later, n3 could not collect") != NULL;
+        split |=
+            step_with(s.view.incidents->incidents[i], "Later, n3 campaigned, could not") != NULL;
     assert_true(split);
     end_run(&s);
     view_free(&s.view);

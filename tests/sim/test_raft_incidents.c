@@ -26,10 +26,11 @@ static const struct {
     {{"isolate n2", "heal"}, 2000, 2000, "n2 had raised its term"},
     {{"kill n1", "restart n1"}, 100, 2000, "won the election for term"},
     {{"link n1 n2 --delay 500ms", "heal"}, 500, 2000, "n1 stepped down as the leader"},
-    {{"kill n1,n2,n3", "kill n4"}, 2000, 2000, "n5 could not collect a majority"},
+    {{"kill n1,n2,n3", "kill n4"}, 2000, 2000, "n5 campaigned, could not collect"},
     {{"pause n1", "resume n1"}, 100, 1000, "heard from the leader after"},
     {{"isolate n4", "do n4 campaign"}, 1000, 1000, "n4 did not win"},
     {{"link n1 all --delay 60ms", "ask n1 SET x 1"}, 500, 1000, "reply over a slow link"},
+    {{"link n1 all --delay 60ms", "ask n1 GET x"}, 500, 1000, "over a slow or lossy link"},
     {{"kill n3,n4,n5", "ask n1 SET x 1", "restart n3"}, 100, 3000, "committed the pending write"},
     {{"ask n1 SET x 1"}, 0, 1000, "first appended a session entry"},
     {{"isolate n2", "ask n2 SET x 1", "ask n1 SET x 2"}, 1000, 1000, "n1 appended the write"},
@@ -50,6 +51,8 @@ static void reactions_and_their_absence_are_explained(void **state)
         const Orrery__Incident *x = focus_of(s.view.incidents);
         if (!mentions(x, cases[i].text))
             fail_msg("seed %d: '%s' does not say '%s'", SEED, x->headline, cases[i].text);
+        for (size_t k = 0; strstr(x->headline, "GET") && k < x->n_messages; k++)
+            assert_string_not_equal(x->messages[k]->label, "stored");
         end_run(&s);
         view_free(&s.view);
     }

@@ -7,11 +7,6 @@
 
 enum { TIMER_LATENESS_MS = 50 }; /* A real timer may fire this long after it is due. */
 
-static struct incident *newer_incident(struct incident *a, struct incident *b)
-{
-    return incident_id(b) > incident_id(a) ? b : a;
-}
-
 /* Adds an arrow for a RequestVote or Vote message to the incident. */
 static void draw_vote_message(struct tracker *t, struct incident *x, uint64_t event,
                               const Raft__Message *m, const char *step, bool faint)
@@ -125,7 +120,7 @@ static void describe_repeated_timeout(struct tracker *t, struct incident *x, boo
                                   ? step_replace(x, "stranded later", t->now)
                                   : step_add_event(x, key, t->now);
     s->minor = true;
-    step_say(s, "%s%s could not collect a majority, and %s.",
+    step_say(s, "%s%s campaigned, could not collect a majority, and %s.",
              step_find(x, "stranded later") ? "Later, " : "", NAMES(t, s->nodes),
              s->count > set_size(s->nodes) ? "kept starting new elections" : "tried again");
 }
@@ -203,6 +198,7 @@ static void on_timeout(struct tracker *t, const void *trace)
         return;
     }
     struct incident *x = find_or_open_timeout_incident(t, tracker_ago(t, m->waited_ns));
+    const struct incident_step *first = step_find(x, "timeout");
     bool repeats = server->campaign == x->id;
     bool stranded = count_reachable_voters(t, node) < majority_size(t);
     if (!repeats)
@@ -220,10 +216,11 @@ static void on_timeout(struct tracker *t, const void *trace)
         describe_repeated_timeout(t, x, stranded);
     } else if (repeats && !step_find(x, "elected")) {
         struct incident_step *s = step_add_event(x, "retry", t->now);
-        step_say(s, "No candidate collected a majority in time, so %s %s.", NAMES(t, s->nodes),
+        step_say(s, "%s did not collect a majority in time, and %s.", NAMES(t, s->nodes),
                  s->count > set_size(s->nodes) ? "kept trying" : "tried again");
         describe_split_vote(t, x);
-    } else if (!step_find(x, "elected") && (x->id != r->election || !r->had_majority)) {
+    } else if (!step_find(x, "elected") && (x->id != r->election || !r->had_majority) &&
+               !(first && set_has(first->nodes, node))) {
         struct incident_step *s = step_add_event(x, "others", t->now);
         s->minor = true;
         step_say(s, "%s timed out and campaigned too.", NAMES(t, s->nodes));
@@ -282,7 +279,8 @@ static void describe_denied_vote(struct tracker *t, const void *trace)
     if (step_find(x, key) && step_find(x, key)->about != node_bit(m->candidate))
         return;
     struct incident_step *s = step_add_event(x, key, t->now);
-    s->minor = !decisive;
+    const struct incident_step *victory = step_find(x, "elected");
+    s->minor = !decisive || (victory && victory->first.ordinal < s->first.ordinal);
     s->about = node_bit(m->candidate);
     s->total += r->servers[t->now.node].term == m->term;
     if (behind || loyal)
@@ -303,8 +301,15 @@ static void describe_competing_candidates(struct tracker *t, struct incident *x,
             x->arrows[i].step = "timeout";
             x->arrows[i].emphasis = EMPHASIS(FAINT);
         }
+    struct incident_step *retry = step_find_for_update(x, "retry");
+    if (won_at_once && retry) {
+        retry->minor = true;
+        step_say(retry, "%s also campaigned, but timed out without a majority.",
+                 NAMES(t, retry->nodes));
+    }
     if (!won_at_once && r->servers[winner].timed_out.ordinal > x->root.ordinal) {
-        bool retried = step_find(x, "retry") != NULL;
+        /* A rival's retry says nothing about the term that the winner has won. */
+        bool retried = retry && term > r->term + 1;
         struct incident_step *others = step_find_for_update(x, "others");
         if (others && others->first.ordinal == r->servers[winner].timed_out.ordinal)
             others->sentence[0] = 0;
@@ -362,13 +367,18 @@ static void describe_victory(struct tracker *t, struct incident *x, const Raft__
     }
     describe_competing_candidates(t, x, m->term);
     struct incident_step *s = step_add_reaction(x, "elected", t->now);
+    s->major = true;
     if (others && r->servers[winner].timed_out.ordinal < x->root.ordinal)
         step_say(s, "%s voted for n%u, whose campaign for term %" PRIu64 " had begun earlier.",
                  NAMES(t, others), winner, m->term);
     else if (others)
-        step_say(s, "%s voted for n%u.", NAMES(t, others), winner);
-    step_append(s, "%sn%u had a majority and became the leader.",
-                others != granted ? "Counting its own vote, " : "", winner);
+        step_say(s, "%s voted for n%u%s.", NAMES(t, others), winner,
+                 r->leader && m->term > r->term + 1 ? PHRASE(" in term %" PRIu64, m->term) : "");
+    step_append(s, "%sn%u had a majority and became the leader%s.",
+                others != granted ? "Counting its own vote, " : "", winner,
+                t->in_lab_sandbox && set_size(granted) < count_reachable_voters(t, winner)
+                    ? " without waiting for more votes"
+                    : "");
     if (!r->leader)
         incident_result(x, STATE(DONE), "n%u won the first election in %s", winner, took.text);
     else
@@ -432,110 +442,6 @@ static void on_elected(struct tracker *t, const void *trace)
     r->elected = incident_id(x);
     r->election = r->tolerated = r->servers[winner].rejoins = 0;
     r->absent = t->members & ~tracker_reachable(t, winner);
-}
-
-/* Returns the term of the message that made a leader step down, or 0 if it is unknown. */
-static uint64_t received_term(struct tracker *t, const Raft__SteppedDown *m)
-{
-    struct entry input;
-    const Raft__Message *received = NULL;
-    if (m->from && t->nodes[t->now.node].input_from == m->from &&
-        timeline_get(t->timeline, tracker_input(t), &input))
-        received = tracker_unpack_message(t, &raft__message__descriptor, &input);
-    switch (received ? received->kind_case : RAFT__MESSAGE__KIND__NOT_SET) {
-    case RAFT__MESSAGE__KIND_REQUEST_VOTE:
-        return received->request_vote->term;
-    case RAFT__MESSAGE__KIND_VOTE:
-        return received->vote->term;
-    case RAFT__MESSAGE__KIND_APPEND_ENTRIES:
-        return received->append_entries->term;
-    case RAFT__MESSAGE__KIND_APPENDED:
-        return received->appended->term;
-    default:
-        return 0;
-    }
-}
-
-/* Draws the first message that the leader sent to each unreachable follower after the fault. */
-static void draw_unanswered_heartbeats(struct tracker *t, struct incident *x)
-{
-    node_set silent = voting_members(t) & ~tracker_reachable(t, t->now.node);
-    struct past_send s = past_sends_begin(t, x->root.ns, &raft__message__descriptor);
-    while (silent && past_sends_next(t, &s))
-        if (s.event.node == t->now.node && (s.to & silent)) {
-            ARROW(t, x, s.event.ordinal, .step = "stepped down", .only = silent);
-            silent &= ~s.to;
-        }
-}
-
-static void describe_step_down(struct tracker *t, struct incident *x, const Raft__SteppedDown *m)
-{
-    const struct raft_story *r = t->state;
-    struct incident_step *s = step_add_reaction(x, "stepped down", t->now);
-    bool lonely = m->why == RAFT__RESIGNATION__NO_QUORUM;
-    uint64_t term = received_term(t, m);
-    step_say(s, "n%u %s, so it stepped down as the leader.", t->now.node,
-             lonely ? "had not heard from a majority for a whole election timeout"
-             : m->why != RAFT__RESIGNATION__HIGHER_TERM ? "was no longer a voter"
-             : term > m->term
-                 ? PHRASE("learned of a higher term, %" PRIu64 ", from n%u", term, m->from)
-                 : PHRASE("learned of a higher term from n%u", m->from));
-    if (term > r->term && node_bit(m->from) && r->servers[m->from].term >= term &&
-        !step_find(x, "timeout"))
-        step_append(s, "n%u had raised its term with every election that it started.", m->from);
-    if (lonely)
-        draw_unanswered_heartbeats(t, x);
-    else
-        ARROW(t, x, tracker_input(t), .step = "stepped down");
-}
-
-static void on_stepped_down(struct tracker *t, const void *trace)
-{
-    const Raft__SteppedDown *m = trace;
-    struct raft_story *r = t->state;
-    uint32_t node = t->now.node;
-    bool lonely = m->why == RAFT__RESIGNATION__NO_QUORUM;
-    const struct raft_server_story *from = &r->servers[node_bit(m->from) ? m->from : 0];
-    struct incident *x = incident_get(t, r->servers[node].rejoins);
-    if (m->why == RAFT__RESIGNATION__NOT_A_MEMBER)
-        x = incident_get(t, r->reconfiguration);
-    if (!x && lonely)
-        x = cause_of_no_reply(t, node, voting_members(t),
-                              tracker_ago(t, r->servers[node].timeout_ns));
-    if (!x && !lonely)
-        x = incident_get(t, from->rejoins    ? from->rejoins
-                            : from->campaign ? from->campaign
-                                             : r->election);
-    /* The leader heard of the higher term secondhand, so look for the candidate that started that
-     * term. */
-    if (!x && !lonely)
-        FOR_NODES (candidate, t->members)
-            x = r->servers[candidate].term > m->term
-                    ? incident_get(t, r->servers[candidate].campaign)
-                    : x;
-    if (!lonely)
-        x = newer_incident(x, incident_get(t, r->election         ? r->election
-                                              : node != r->leader ? r->elected
-                                                                  : 0));
-    r->leading &= ~node_bit(node);
-    band_end_everywhere(t, node, BAND(LEADING));
-    if (node == r->leader && !r->election)
-        r->election = incident_id(x);
-    if (!x)
-        return;
-    if (!step_find(x, "stepped down"))
-        describe_step_down(t, x, m);
-    struct incident *latest = incident_get(t, t->latest);
-    if (node == r->leader && latest && latest->id > x->id)
-        step_say(step_replace(latest, "deposed meanwhile", t->now),
-                 "n%u stepped down as the leader, because it %s.", node,
-                 lonely                                     ? "no longer heard from a majority"
-                 : m->why == RAFT__RESIGNATION__HIGHER_TERM ? "learned of a higher term"
-                                                            : "was no longer a voter");
-    const struct incident_step *victory = step_find(x, "elected");
-    if (victory && victory->first.node == node && !step_find(x, "reelected"))
-        outlook_set_headline(&x->outlook, "n%u became the leader after %s, but later stepped down",
-                             node, DURATION(victory->first.ns - x->root.ns));
 }
 
 static void on_leader_heard(struct tracker *t, uint32_t node)
@@ -671,7 +577,7 @@ static const struct trace_handler traces[] = {
     {&raft__candidacy__descriptor, on_candidacy, NULL},
     {&raft__ballot__descriptor, describe_denied_vote, NULL},
     {&raft__elected__descriptor, on_elected, NULL},
-    {&raft__stepped_down__descriptor, on_stepped_down, NULL},
+    {&raft__stepped_down__descriptor, raft_narrate_step_down, NULL},
     {&raft__membership__descriptor, raft_narrate_membership, NULL},
     {&raft__committed__descriptor, raft_narrate_commit, wants_commit_events},
     {&raft__compacted__descriptor, raft_narrate_snapshot, NULL},

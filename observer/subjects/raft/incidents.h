@@ -66,6 +66,11 @@ struct raft_story {
     size_t n_requests;
 };
 
+static inline struct incident *newer_incident(struct incident *a, struct incident *b)
+{
+    return incident_id(b) > incident_id(a) ? b : a;
+}
+
 static inline node_set voting_members(const struct tracker *t)
 {
     const struct raft_story *r = t->state;
@@ -115,6 +120,7 @@ void raft_record_timely_heartbeat(struct tracker *t, uint32_t sender);
 /* Returns the nodes whose link to or from `node` is degraded, apart from a sandbox's usual delay.
  */
 node_set raft_degraded_peers(const struct tracker *t, uint32_t node);
+void raft_narrate_step_down(struct tracker *t, const void *trace);
 void raft_narrate_request(struct tracker *t, struct incident *x);
 void raft_follow_requests(struct tracker *t, const struct entry *e);
 void raft_explain_failure(struct tracker *t, struct incident *x);

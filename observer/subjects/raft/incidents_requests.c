@@ -298,9 +298,15 @@ static void draw_read(struct tracker *t, struct incident *x, const struct raft_r
                (node == q->node || node == q->reached) &&
                tracker_setting(t, node, "reads") == RAFT__READS__READ_INDEX) {
         const struct incident_step *round = step_find(x, "confirm");
+        node_set prompt =
+            tracker_reachable(t, node) & ~(raft_degraded_peers(t, node) & ~node_bit(node));
+        bool slow = count_reachable_voters(t, node) >= majority_size(t) &&
+                    set_size(prompt & voting_members(t)) < majority_size(t);
         if (!round)
             step_say(step_add_event(x, "confirm", t->now),
-                     "n%u sent heartbeats to confirm that it was still the leader.", node);
+                     "n%u sent heartbeats, because a majority had to confirm that it was still the "
+                     "leader.%s",
+                     node, slow ? " That required a reply over a slow or lossy link." : "");
         if (!round || tracker_input(t) < round->first.ordinal)
             ARROW(t, x, t->now.ordinal, .step = "confirm");
     }
@@ -316,8 +322,8 @@ static void draw_message(struct tracker *t, const struct raft_request_story *q,
         draw_read(t, x, q, m, to);
     if (m->kind_case == RAFT__MESSAGE__KIND_APPENDED && !m->appended->refused &&
         t->nodes[t->now.node].serving == x->id)
-        ARROW(t, x, t->now.ordinal, .step = "resolved", .label = "stored",
-              .emphasis = EMPHASIS(POSITIVE));
+        ARROW(t, x, t->now.ordinal, .step = x->reads ? "reply" : "resolved",
+              .label = x->reads ? "confirmed" : "stored", .emphasis = EMPHASIS(POSITIVE));
     if (m->kind_case != RAFT__MESSAGE__KIND_APPEND_ENTRIES)
         return;
     for (const struct raft_entry_story *e = q->entries; e < q->entries + q->n_entries; e++)

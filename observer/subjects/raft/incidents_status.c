@@ -187,7 +187,8 @@ static void describe_pending_election(const struct tracker *t, const struct inci
                        "Only %s can reach a majority, and a winner also needs an up-to-date log.",
                        NAMES(t, electable));
     if (x->delays)
-        outlook_append(o, "A candidate fails if its votes take longer than its election timeout.");
+        outlook_append(o, "If the votes take longer than its election timeout, a candidate starts "
+                          "over in a higher term.");
 }
 
 void raft_describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)

@@ -1,10 +1,11 @@
 // Derives the picture's labels and arrows from the state of the cluster.
+import { many } from '../../../model/format';
 import { isAlive } from '../../../model/processes';
 import { Refusal } from '../../../wire/gen/raft_pb';
 import { processLabel } from '../../shared/cluster';
 import { isCut } from '../../shared/links';
 import type { ClientRequest } from '../client-requests';
-import { isGranted, type Campaign } from '../campaign';
+import { isGranted, needOf, type Campaign } from '../campaign';
 import { isWrite, noOp } from '../entry';
 import type { Flight } from '../flights';
 import { cellAt, type Cell } from '../log';
@@ -88,6 +89,12 @@ export function roleName(m: Member): string {
     return m.role === leader ? 'leader' : m.role === follower ? 'follower' : 'candidate';
 }
 
+/** A candidate's own vote counts only once it is on disk. */
+function campaignProgress(c: Campaign): string {
+    const votes = countVotes(c);
+    return votes === 0 ? 'saving its own vote' : `${many(votes, 'vote')}, needs ${needOf(c.voters)}`;
+}
+
 /** Returns alternative labels for a server's role and its part in the current election, longest first. */
 export function roleLabels(s: Raft, m: Member, at: number, nameOf: (node: number) => string): string[] {
     if (s.reported) return reportedLabels(m, Math.max(...memberList(s).map(({ led }) => led)), nameOf);
@@ -103,7 +110,7 @@ export function roleLabels(s: Raft, m: Member, at: number, nameOf: (node: number
     const own =
         m.role === follower || m.role === preCandidate ? undefined : election.find((c) => c.candidate === m.node);
     // A winner stops counting at a majority, although more servers may have voted for it.
-    if (own && m.role !== leader) return [`${role}, with ${countVotes(own)} of ${own.voters.length} votes`, role];
+    if (own && m.role !== leader) return [`${role}, ${campaignProgress(own)}`, role];
     if (m.role !== follower || election.length === 0 || !m.votedFor) return [role];
     return [`${role}, voted for ${m.votedFor === m.node ? 'itself' : nameOf(m.votedFor)}`, role];
 }
