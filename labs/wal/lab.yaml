@@ -310,8 +310,8 @@ controls:
 
 sandbox:
   intro: >-
-    Each attempt resets x, y and z, logs nine writes and then stops the database. Choose when it calls fsync, and see
-    which writes it recovers.
+    Each attempt restarts the database, resets x, y and z, sends nine writes and then causes a failure. Choose when the
+    database calls fsync, and see which writes it recovers.
   hint: We slowed fsync, which takes about 1 ms on an SSD. Changing “Call fsync” restarts a running database.
   explains_faults: true
   show: [log, lost, waits]
@@ -341,14 +341,15 @@ sandbox:
         until:
           - {event: kv.RecoveryDone, then: [do n1 ask MSET x 0 y 0 z 0, do n1 checkpoint]}
           - {event: kv.Checkpoint done=true}
-          - {event: durable log=wal, then: [set n1 sync=$sync, restart n1]}
-          - {event: kv.RecoveryDone, as: ready}
+          - {event: durable log=wal, as: reset}
         within_ms: 6000
         optional: true
-        waits_for: the database to reset x, y and z
-      - do: [set n1 sync=$sync, disk n1 --slow $fsync]
+        waits_for: the database to restart and reset x, y and z
+      - do: set n1 sync=$sync # The chosen policy must return even if the reset did not finish.
+      - {do: restart n1, until: [{event: kv.RecoveryDone, as: ready}], within_ms: 3000, optional: true, waits_for: the database to restart}
+      - do: disk n1 --slow $fsync
     steps:
-      - if: "{ready.keys} > 0"
+      - if: "{reset.lsn} > 0 and {ready.keys} > 0"
         do: [do n1 ask SET x 1, do n1 ask SET y 1, do n1 ask SET z 1, do n1 ask SET x 2, do n1 ask SET y 2, do n1 ask SET z 2, do n1 ask SET x 3, do n1 ask SET y 3, do n1 ask SET z 3]
         until:
           - {event: append log=wal type=1, as: first}
@@ -369,18 +370,21 @@ sandbox:
       - {as: recoveries, measure: "count event='kv.RecoveryDone'"}
       - {as: lost, measure: lost on=n1}
     row:
+      - {if: "{disturbed} = 1 and {action} = 1 and {failed.boot} > 0", say: "{sync}, power cut"}
+      - {if: "{disturbed} = 1 and {failed.boot} > 0", say: "{sync}, crash"}
       - {if: "{disturbed} = 1", say: "{sync}"}
       - {if: "{action} = 1", say: "{sync}, {fsync}, power cut"}
       - "{sync}, {fsync}, crash"
     found:
-      - {if: "{logged} = 0", say: The database could not accept any writes}
+      - {if: "{logged} = 0", say: The attempt could not start}
       - {if: "{recoveries} > 0 and {lost} > 0", say: "The database lost {lost|acknowledged write|acknowledged writes}"}
       - {if: "{recoveries} = 1 and {time} >= 0 and {lost} = 0", say: "The nine writes took {time}, and all of them survived"}
       - "The database acknowledged {acknowledged} of 9 writes"
     tell:
-      - {at: pool, if: "{logged} = 0", say: "The database needs a running process and a working disk, and it has no replica that could take over."}
+      - {at: pool, if: "{logged} = 0", say: "An attempt begins by restarting the database and resetting x, y and z. That setup did not finish, so the nine writes were never sent."}
       - {at: waits, if: "{logged} > 0 and {acknowledged} < 9", say: "The database appended {logged|record|records} and acknowledged {acknowledged}. The client cannot tell whether the other writes took effect."}
-      - {of: last, at: waits, if: "{sync} = 1 and {time} >= 0", say: "The nine writes arrived together, but each needed its own [fsync]. One call took {synced.sync_ns}, and the last write waited {time}."}
+      - {of: last, at: waits, if: "{sync} = 1 and {time} >= 0 and {disturbed} = 0", say: "The nine writes arrived together, but each needed its own [fsync]. One call took {synced.sync_ns}, and the last write waited {time}."}
+      - {of: last, at: waits, if: "{sync} = 1 and {time} >= 0 and {disturbed} = 1", say: "Each write needed its own [fsync], and the first call took {synced.sync_ns}. The total of {time} includes any delay that you caused."}
       - {of: last, at: waits, if: "{sync} = 2 and {time} >= 0 and {syncs} = 1", say: "The nine writes shared one [fsync], which took {synced.sync_ns}. This is called group commit."}
       - {of: last, at: waits, if: "{sync} = 2 and {time} >= 0 and {syncs} > 1", say: "Writes that arrived during an [fsync] shared the next one, so {syncs} calls were enough. This is called group commit."}
       - {of: last, at: waits, if: "{sync} = 3 and {time} >= 0", say: "The database replied without calling [fsync], and the nine writes took {time}."}
@@ -395,7 +399,7 @@ sandbox:
     - {name: power, label: "Write, then cut power"}
     - {name: crash, label: "Write, then crash"}
   results:
-    - {title: Time for nine writes, better: lower, say: [{if: "{time} >= 0", say: "{time}"}, unfinished]}
+    - {title: Time for nine writes, better: lower, noise_ms: 40, say: [{if: "{time} >= 0", say: "{time}"}, {if: "{logged} = 0", say: not sent}, unfinished]}
     - {title: Writes lost, better: lower, say: [{if: "{recoveries} > 0", say: "{lost}"}]}
   experiments:
     - {goal: Cut the power without losing a write., reached: "{action} = 1 and {lost} = 0", show_me: power}

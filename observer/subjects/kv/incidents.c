@@ -51,6 +51,8 @@ static void on_append(struct tracker *t, struct log_story *log, struct bytes app
     if (never_syncs(t, t->now.node) && !t->in_task)
         step_append(s,
                     "It never calls fsync, so it does not wait for the record to reach the disk.");
+    else if (t->in_lab_sandbox)
+        step_append(s, "The reply had to wait for fsync.");
 }
 
 static void on_durable(struct tracker *t, struct log_story *log, uint64_t lsn)
@@ -141,6 +143,20 @@ static uint64_t count_writes(const struct log_story *log, uint64_t after, uint64
     return records > others ? records - others : 0;
 }
 
+/* Says why recovery found records that were never synced, or why it was slow. */
+static void explain_recovery(const struct tracker *t, const struct incident *x,
+                             struct incident_step *s)
+{
+    const struct tracked_node *n = &t->nodes[t->now.node];
+    const struct incident *fault = incident_get(t, n->down.fault);
+    if (!never_syncs(t, t->now.node)) {
+        if (n->disk.active && n->disk.delay_ns && incident_age(t, x) >= n->disk.delay_ns)
+            step_append(s, "Recovery also had to wait for fsync.");
+    } else if (fault && (fault->verb == VERB(KILL) || fault->verb == VERB(RESTART))) {
+        step_append(s, "A process crash leaves unsynced records in the page cache.");
+    }
+}
+
 static void on_recovered(struct tracker *t, const void *trace)
 {
     const Kv__RecoveryDone *m = trace;
@@ -176,6 +192,8 @@ static void on_recovered(struct tracker *t, const void *trace)
             step_append(s, "The record of the latest checkpoint did not survive.");
         else if (log.appended && log.durable >= log.appended && !m->malformed && !t->in_task)
             step_append(s, "The log was complete.");
+        if (t->in_lab_sandbox)
+            explain_recovery(t, x, s);
         incident_result(x, STATE(RECOVERED), "n%u recovered %s in %s", node,
                         COUNT(m->keys, "key", "keys"), DURATION(incident_age(t, x)));
     }

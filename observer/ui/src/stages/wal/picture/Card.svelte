@@ -1,6 +1,8 @@
 <!-- Draws a database page or a log record as a card. The card slides when its position changes, so the user can watch a
      record move from memory to disk. -->
 <script lang="ts">
+    import { textWidth } from '../../shared/geometry';
+    import { fitText } from '../../shared/labels';
     import type { Entry } from '../table';
     import type { Box } from './layout';
 
@@ -18,9 +20,7 @@
 
     const text = $derived(entry ? `${entry.key} = ${entry.value}` : '');
     const size = $derived(Math.max(12, Math.min(font * 1.7, box.height * 0.6, (box.width * 1.85) / text.length)));
-    const fitted = $derived(
-        text.length * size * 0.5 > box.width ? `${text.slice(0, Math.floor(box.width / size / 0.6) - 1)}…` : text,
-    );
+    const fitted = $derived(textWidth(text, size) > 1.05 * box.width ? fitText(box.width - 8, size, text) : text);
 </script>
 
 <g class={`card ${tone}`} style:transform={`translate(${box.x}px, ${box.y}px)`}>

@@ -129,7 +129,9 @@
         {powerless
             ? 'Memory: power failure'
             : down
-              ? 'Memory: process crash'
+              ? wholeLog && store.life === 'starting'
+                  ? 'Memory: the database is restarting'
+                  : 'Memory: process crash'
               : recovered
                 ? 'Memory, after the power failure and recovery'
                 : 'Memory'}

@@ -27,7 +27,7 @@
     import Markers from '../../shared/Markers.svelte';
     import Drawing from '../../shared/sketch/Drawing.svelte';
     import { Sketch } from '../../shared/sketch/sketch';
-    import type { Wal } from '../wal';
+    import type { Store, Wal } from '../wal';
     import Batches from './Batches.svelte';
     import Checksums from './Checksums.svelte';
     import Cost from './Cost.svelte';
@@ -84,6 +84,12 @@
             : { x: width - 34, y: (layout.memory.y + layout.memory.height + layout.disk.y) / 2, r: 16 },
     );
 
+    /** The last attempt's writes stay in the chart until the learner sends another write. */
+    function chartStart(store: Store): number {
+        const start = attemptStart({ attempt, sandbox });
+        return attempt?.value || store.records.some((r) => r.change && r.born >= start) ? start : 0;
+    }
+
     function halfPanelBox(index: number, top = 0): Box {
         const w = (area.width - font * 0.8) / 2;
         return { x: area.x + index * (area.width - w), y: area.y + top, width: w, height: area.height - top };
@@ -135,7 +141,7 @@
         {@const sketch = drawWrites(
             new Sketch(width - inset / 2, fullHeight - height, show),
             stores[0],
-            attemptStart({ attempt, sandbox }),
+            chartStart(stores[0]),
             at,
         )}
         <g transform="translate({inset / 4} {height})"

@@ -13,8 +13,12 @@
     // A record waits inside the process until it is written, so a crash can lose it without touching the page cache.
     const all = $derived(appended.filter((r) => r.floor === 'kernel' || r.floor === 'disk'));
     const unwritten = $derived(appended.filter((r) => !all.includes(r)));
-    const drawn = $derived(all.slice(-2 * columns));
-    const durable = $derived(all.filter((r) => r.floor === 'disk' && !isLost(r)).length);
+    const capacity = 2 * columns;
+    const onDisk = $derived(all.filter((r) => r.floor === 'disk'));
+    const bands = $derived([onDisk, all.filter((r) => r.floor !== 'disk')].map((band) => band.slice(-capacity)));
+    // While all records fit in one band, each keeps its slot, so that fsync moves it straight down.
+    const drawn = $derived((all.length > capacity ? bands : [all]).flatMap((band) => [...band.entries()]));
+    const durable = $derived(onDisk.filter((r) => !isLost(r)).length);
     const lost = $derived(all.filter(isLost).length);
     const pitch = $derived({
         x: log.width / columns,
@@ -39,11 +43,9 @@
     <text class:safe={durable > 0} y={disk.y + font * 1.4}
         >{many(durable, 'durable record')}{store.cachedCheckpoint ? '' : ' since the checkpoint'}</text
     >
-    {#if all.length > drawn.length && wide}<text y={disk.label}
-            >and {many(all.length - drawn.length, 'older record')}</text
-        >{/if}
+    {#if onDisk.length > capacity && wide}<text y={disk.label}>The newest {capacity} are shown.</text>{/if}
 </g>
-{#each drawn as record, i (record.lsn)}
+{#each drawn as [i, record] (record.lsn)}
     {@const synced = record.floor === 'disk'}
     {@const x = log.x + (i % columns) * pitch.x}
     {@const y = (synced ? disk : memory).cards + Math.floor(i / columns) * pitch.y}

@@ -15,10 +15,11 @@ import type { LogRecord, Store } from '../wal';
 import { formatLatency } from './layout';
 
 const ROWS = 9;
-const MIN_SPAN_NS = 1.4e9;
+const MIN_SPAN_NS = 2.8e9;
 
 function outcome(record: LogRecord): [string, Tone] {
-    if (record.fate === 'lost') return record.heard ? ['lost', 'fault'] : ['discarded', 'soft'];
+    const destroyed = record.fate === 'doubtful' && record.taken.length > 0;
+    if (record.fate === 'lost' || destroyed) return record.heard ? ['lost', 'fault'] : ['discarded', 'soft'];
     if (record.fate === 'doubtful') return ['unsynced', 'orange'];
     if (record.survived) return ['recovered', 'green'];
     return record.fate === 'durable' ? ['durable', 'green'] : ['unsynced', 'orange'];
