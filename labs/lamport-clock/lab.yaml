@@ -260,43 +260,44 @@ sandbox:
           - {event: lamport.Happened node=n3 word=shipped round=$order, as: shipped}
           - {event: lamport.Happened node=n1 word=shipped round=$order, as: done}
         waits_for: the order to return to the store
-        within_ms: 3500
+        within_ms: 4000
         optional: true
       readings:
         - {as: wall, measure: falls by=wall}
         - {as: logical, measure: falls by=number}
         - {as: placed, measure: "count event='lamport.Happened node=n1 word=ordered'"}
         - {as: events, measure: "count event='lamport.Happened round=$order'"}
-        - {as: dropped, measure: "count event='drop reason=DROP_NO_LINK'"}
+        - {as: dropped, measure: "count event='drop'"}
+        - {as: invoices, measure: "count event='drop from=2 to=1'"} # An order never takes this link.
       found:
         - {if: "{placed} = 0", say: The store could not place the order}
+        - {if: "{events} < 5 and {dropped} > {invoices}", say: "A message was lost, so the item will never ship"}
         - {if: "{events} < 3", say: The order has not been paid for}
         - {if: "{events} < 5", say: "The order was paid for, but has not shipped"}
         - {if: "{events} = 5", say: "The item shipped, but the store does not know"}
         - {if: "{shipped.clock_ns} < {paid.clock_ns}", say: "By the wall clocks, the item shipped before it was paid for"}
         - {if: "{paid.clock_ns} < {ordered.clock_ns}", say: "By the wall clocks, the payment came before the order"}
-        - {if: "{wall} > 0", say: "The log is in order, but a message seemed to arrive before it was sent"}
+        - {if: "{wall} > 0", say: "By the wall clocks, a message arrived before it was sent"}
         - Both logs put the causes first
       tell:
-        - {if: "{placed} = 0", say: "The store was not running, so it sent no order. Every order starts there."}
-        - {of: ordered, if: "{events} = 1", say: "The store sent the order with timestamp {ordered.number}, but Billing had not received it after 3.5 s."}
+        - {at: store, if: "{placed} = 0", say: "The store was not running, so it sent no order. Every order starts there."}
+        - {of: ordered, if: "{events} = 1", say: "The store sent the order with timestamp {ordered.number}, but Billing had not received it after 4 s."}
         - {of: billed, if: "{events} > 1", say: "The order reached Billing after {billed - ordered}, and Billing's counter became max({billed.own},\u00a0{billed.heard})\u00a0+\u00a01\u00a0=\u00a0{billed.number}."}
-        - {if: "{events} = 2", say: "Billing had not recorded the payment when the 3.5 s wait ended."}
-        - {of: paid, if: "{events} = 3", say: "Billing sent “paid” with timestamp {paid.number}, but Shipping had not received it when the 3.5 s wait ended."}
-        - {of: packed, if: "{events} = 4", say: "Shipping received “paid”, but had not shipped the item when the 3.5 s wait ended."}
-        - {of: shipped, if: "{events} = 5", say: "Shipping sent “shipped”, but the store had not received it when the 3.5 s wait ended."}
-        - {of: ordered, if: "{events} < 6 and {dropped} > 0", say: "The connection was down, so the message was dropped. These services never resend a lost order."}
-        - {at: lamport-log, if: "{events} < 6 and {dropped} = 0", say: "A [Lamport clock] cannot detect a missing message. The order continues only if its message gets through."}
-        - {of: done, at: wall-log, if: "{events} = 6 and {billed.clock_ns} < {ordered.clock_ns}", say: "The [clock skew] exceeded the delay, so “ordered” seemed to reach Billing before it was sent."}
-        - {at: wall-log, if: "{events} = 6 and {packed.clock_ns} < {paid.clock_ns}", say: "The [clock skew] exceeded the delay, so “paid” seemed to reach Shipping before it was sent."}
-        - {of: done, if: "{events} = 6 and {done.clock_ns} < {shipped.clock_ns}", say: "The [clock skew] exceeded the delay, so “shipped” seemed to reach the store before it was sent."}
+        - {of: billed, if: "{events} = 2", say: "Billing had not recorded the payment when the 4 s wait ended."}
+        - {of: paid, if: "{events} = 3", say: "Billing sent “paid” with timestamp {paid.number}, but Shipping had not received it when the 4 s wait ended."}
+        - {of: packed, if: "{events} = 4", say: "Shipping received “paid”, but had not shipped the item when the 4 s wait ended."}
+        - {of: shipped, if: "{events} = 5", say: "Shipping sent “shipped”, but the store had not received it when the 4 s wait ended."}
+        - {at: lamport-log, if: "{placed} > 0 and {events} < 6 and {dropped} > {invoices}", say: "The sender dropped the message when its connection failed, and will not resend it. A [Lamport clock] cannot detect the loss."}
+        - {at: lamport-log, if: "{placed} > 0 and {events} < 6 and {dropped} = {invoices}", say: "No message had been dropped, so the order may still continue. A [Lamport clock] cannot tell a late message from a lost one."}
+        - {of: done, at: wall-log, if: "{events} = 6 and {billed.clock_ns} < {ordered.clock_ns}", say: "The [clock skew] exceeded the delay of {billed - ordered}, so “ordered” seemed to reach Billing before it was sent."}
+        - {at: wall-log, if: "{events} = 6 and {packed.clock_ns} < {paid.clock_ns}", say: "The [clock skew] exceeded the delay of {packed - paid}, so “paid” seemed to reach Shipping before it was sent."}
+        - {of: done, if: "{events} = 6 and {done.clock_ns} < {shipped.clock_ns}", say: "The [clock skew] exceeded the delay of {done - shipped}, so “shipped” seemed to reach the store before it was sent."}
         - {at: wall-log, if: "{events} = 6 and {wall} = 0", say: "[Clock skew] misorders a message only if the sender's clock leads the receiver's by more than the delay. That did not happen here."}
-        - {at: lamport-log, if: "{events} = 6", check: "{logical} = 0", say: "The [Lamport clock] ignores skew. Its timestamps rose from {ordered.number} to {paid.number} to {shipped.number}."}
-      row: [{if: "{disturbed} = 1", say: With your faults}, "{skew}, {delay}"]
+        - {at: lamport-log, if: "{events} = 6", check: "{logical} = 0", say: "The [Lamport clock] never reads the wall clock. Its timestamps rose from {ordered.number} to {paid.number} to {shipped.number}."}
   results:
-    - {title: Misordered by wall clock, better: lower, say: "{wall}"}
-    - {title: Misordered by Lamport, better: lower, say: "{logical}"}
-    - {title: Time to complete, better: lower, say: [{if: "{events} = 6", say: "{done - ordered}"}, {if: "{placed} = 0", say: not placed}, over 3.5 s]}
+    - {title: Messages misordered by wall clock, better: lower, say: "{wall}"}
+    - {title: Messages misordered by Lamport, better: lower, say: "{logical}"}
+    - {title: Time to complete, better: lower, noise_ms: 30, say: [{if: "{events} = 6", say: "{done - ordered}"}, {if: "{placed} = 0", say: not placed}, {if: "{dropped} > {invoices}", say: never}, over 4 s]}
   experiments:
     - {goal: Make the item seem to ship before it is paid for., reached: "{shipped.clock_ns} < {paid.clock_ns}", show_me: skew=1000ms}
     - {goal: Make the payment seem to come before the order., reached: "{paid.clock_ns} < {ordered.clock_ns}", show_me: skew=-1000ms}

@@ -2,8 +2,11 @@
  * it or a book order. */
 #include "subjects/lamport/lamport.h"
 
+#include "base/wire.h"
 #include "incidents/narrator.h"
 #include "lamport.pb-c.h"
+
+#include <string.h>
 
 struct process {
     /* `request` is the incident ID of this process's lock request. `blocked` is the incident ID of
@@ -14,6 +17,7 @@ struct process {
 };
 
 enum { SENT_MAX = 32 };
+enum { VIEW_BODY = 1 }; /* A field number in orrery.View. */
 
 struct sent_message {
     uint64_t ordinal;
@@ -31,7 +35,8 @@ struct story {
     } orders[NODE_SET_SIZE];
     struct sent_message sent[SENT_MAX]; /* A ring buffer of the latest messages. */
     uint32_t n_sent;
-    uint32_t store; /* The process that placed the latest order. */
+    uint64_t counters[NODE_SET_SIZE]; /* The timestamp of each process's latest event. */
+    uint32_t store;                   /* The process that placed the latest order. */
     bool uses_lock;
 };
 
@@ -167,6 +172,7 @@ static void describe_timestamp(struct tracker *t, const void *trace)
 {
     const Lamport__Happened *m = trace;
     struct incident *x = m->round ? NULL : current_request_incident(t);
+    ((struct story *)t->state)->counters[t->now.node] = m->number;
     if (!x || set_size(x->nodes) > 1)
         return;
     if (m->what == LAMPORT__WHAT__RECEIVE) {
@@ -177,6 +183,9 @@ static void describe_timestamp(struct tracker *t, const void *trace)
         incident_result(x, STATE(DONE), "n%u received the message \"%.40s\"", t->now.node, m->word);
         return;
     }
+    if (x->by_user && strcmp(x->order.text, m->n_to ? "send" : "note") == 0)
+        step_say(x->steps, "You told n%u to %s \"%.40s\".", t->now.node,
+                 m->n_to ? "send the message" : "record the local event", m->word);
     step_say(step_add_event(x, "stamped", t->now),
              "n%u advanced its counter from %" PRIu64 " to %" PRIu64 " and sent %s.", t->now.node,
              m->own, m->number,
@@ -187,6 +196,24 @@ static void describe_timestamp(struct tracker *t, const void *trace)
     else
         incident_result(x, STATE(DONE), "n%u recorded \"%.40s\" with timestamp %" PRIu64,
                         t->now.node, m->word, m->number);
+}
+
+/* The first state that a restarted process reports contains the counter that it has recovered. */
+static void describe_recovered_counter(struct tracker *t, const struct entry *e)
+{
+    struct story *story = t->state;
+    struct incident *x = incident_get(t, t->nodes[e->node].down.repair);
+    if (!explains_orders(t) || !x || x->verb != VERB(RESTART) || step_find(x, "counter"))
+        return;
+    const Lamport__NodeView *m =
+        tracker_unpack(t, &lamport__node_view__descriptor, wire_bytes(e->head.payload, VIEW_BODY));
+    if (!m || !m->stamp || m->stamp->number <= story->counters[e->node])
+        return;
+    step_say(step_add_event(x, "counter", t->now),
+             "n%u's counter jumped from %" PRIu64 " to %" PRIu64
+             ", an upper bound that it had saved on disk, so no timestamp is reused.",
+             e->node, story->counters[e->node], m->stamp->number);
+    story->counters[e->node] = m->stamp->number;
 }
 
 /* Reports the loss of a message that one of the user's commands caused. */
@@ -259,6 +286,7 @@ static void on_event(struct tracker *t, const struct entry *e)
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
     struct story *story = t->state;
+    x->own_steps |= explains_orders(t) && x->verb == VERB(RESTART);
     node_set holder = story->holding & x->nodes & ~tracker_running(t);
     if (holder && x->kind == KIND(FAULT))
         step_append(x->steps, "%s held the lock.", NAMES(t, holder));
@@ -284,9 +312,8 @@ static void describe_order_status(const struct tracker *t, const struct incident
     CLAIM(t, x, o, OP(REQUEST), *obstacle.text ? VERDICT(BLOCKED) : VERDICT(WORKS), node_bit(store),
           *obstacle.text ? obstacle.text : "each service can reach the next one",
           .noun = "new order", .verb = "be completed", .scope = "");
-    if (x->verb == VERB(RESTART))
-        outlook_append(o, "A restarted counter jumps to an upper bound that was saved on disk, so "
-                          "no timestamp is reused.");
+    if (x->loses_packets && x->delays)
+        outlook_append(o, "TCP retransmits the lost packets, which delays the messages.");
     else if (x->verb == VERB(DISK))
         outlook_append(o, "A service writes to its disk only now and then, to save an upper bound "
                           "for its timestamps, so most orders do not wait.");
@@ -343,6 +370,7 @@ const struct narrator lamport_narrator = {
     .modeled_settings =
         (const char *const[]){"inside_ms", "work_ms", "ahead_ms_max", "adds", "talk_ms", NULL},
     .event = on_event,
+    .view = describe_recovered_counter,
     .opened = on_incident_opened,
     .outlook = describe_status,
 };

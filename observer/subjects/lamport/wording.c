@@ -36,6 +36,12 @@ static const struct term terms[] = {
     {"it is inside", "it already holds the lock"},
     {"it is not inside", "it does not hold the lock"},
     {"it has asked, and waits", "it is already waiting for the lock"},
+    {"note takes one word, for example: note price",
+     "note takes one word of at most 32 bytes, for example: note price"},
+    {"send takes the receivers and a word, for example: send n2 hello",
+     "send takes the receivers and a word of at most 32 bytes, for example: send n2 hello"},
+    {"call takes the calling node and a word, for example: call n1 price",
+     "call takes the calling node and a word of at most 32 bytes, for example: call n1 price"},
     {0},
 };
 

@@ -132,6 +132,19 @@ describe('the diagram of the walkthrough', () => {
         });
         expect(row?.cards.filter((card) => card.strong).map((card) => card.detail)).toEqual(['ID 2', 'ID 3']);
     });
+    it('fails a sorted log if an unlisted receive event precedes its send', () => {
+        const marks = round.map((m) => ({ ...m, skew: m.node === 3 ? 2e9 : 0 }));
+        const show = new Set(['wall-log', 'lamport-log', 'concurrent-pair']);
+        const rows = buildRows({
+            state: lamportClock.initial,
+            marks,
+            show,
+            focus: undefined,
+            nameOf: String,
+            asking: false,
+        });
+        expect(rows.map((row) => row.verdict?.ok)).toEqual([false, true]);
+    });
     it('contrasts a chain with two concurrent events', () => {
         const state = { ...lamportClock.initial, nodes: [1, 2, 3] };
         const [row] = buildRows({

@@ -12,7 +12,7 @@ import {
     type NodeView,
     type Queue as QueueEvent,
 } from '../../wire/gen/lamport_pb';
-import type { ClockEvent } from './causality';
+import { counterAt, type ClockEvent } from './causality';
 
 export interface LockRequest {
     node: number;
@@ -34,6 +34,7 @@ export interface LamportClock {
     skews: Readonly<Record<number, number>>; // Each clock's injected skew in nanoseconds, or NaN if the clock drifts.
     events: readonly ClockEvent[]; // Oldest first.
     queues: Readonly<Record<number, Queue>>;
+    reported?: Readonly<Record<number, number>>; // The counter in each process's latest report of its state.
     // If true, events are drawn at equal distances, because real delays can range from microseconds to minutes.
     evenlySpaced?: boolean;
 }
@@ -80,11 +81,9 @@ function onDeparture(s: LamportClock, h: Happening): LamportClock {
     return { ...s, events: s.events.with(index, { ...send, departedNs: h.ns }) };
 }
 
-/** Whether a process has restarted and had no event since. Only its next event reveals its counter. */
-export function isCounterUnknown(s: LamportClock, node: number): boolean {
-    const process = s.processes[node];
-    return !!process && process.boot > 1 && !s.events.some((m) => m.node === node && m.ns >= process.since);
-}
+/** A restart raises a process's counter without an event, so only its reported state shows the new value. */
+export const currentCounter = (s: LamportClock, node: number, at: number): number =>
+    Math.max(counterAt(s.events, node, at), s.reported?.[node] ?? 0);
 
 function onOperator(s: LamportClock, h: Happening, operator: Operator): LamportClock {
     const verb = operator.command?.verb;
@@ -122,7 +121,8 @@ function onTrace(s: LamportClock, h: Happening): LamportClock {
             return updateQueue(s, h.node, { holdsLock: false });
         case 'lamport.NodeView': {
             const m = h.message as NodeView;
-            return updateQueue(s, h.node, {
+            const reported = { ...s.reported, [h.node]: Number(m.stamp?.number ?? 0) };
+            return updateQueue({ ...s, reported }, h.node, {
                 requests: decodeRequests(m.queue?.queue ?? []),
                 awaiting: m.queue?.lacks ?? [],
                 holdsLock: m.inside,

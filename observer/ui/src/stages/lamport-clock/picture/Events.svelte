@@ -76,9 +76,10 @@
         (s.events.findLast((other) => other.node === m.node && other.id < m.id)?.timestamp ?? Infinity);
 
     function eventLabels(m: ClockEvent): string[] {
-        const time = show.has('clocks') ? [wallTimeLabel(m, s.epochMs)] : [];
-        if (m.kind !== 'receive') return isLockReply(m) && small ? [] : [eventLabel(m), ...time];
         const room = diagram.width / (marks.length * font);
+        const omitted = cluster && room < 6.5 ? 'hh:'.length : 0;
+        const time = show.has('clocks') ? [wallTimeLabel(m, s.epochMs).slice(omitted)] : [];
+        if (m.kind !== 'receive') return isLockReply(m) && small ? [] : [eventLabel(m), ...time];
         if (cluster && room < 7.5) return room < 5.3 ? [] : time;
         const isLatest = m === marks.findLast((other) => other.kind === 'receive');
         return show.has('sums') || (show.has('last-sum') && isLatest)

@@ -20,6 +20,7 @@
             'compare-notes',
             'queues',
         ], // The rows of cards below the diagram.
+        'store', // A caption can point at the store's name.
         'no-cards', // Gives the whole height to the diagram.
     ] as const;
 
@@ -29,8 +30,7 @@
     export const liveView: LiveView<LamportClock> = {
         parts: (s, width) =>
             s.nodes.length > 6 ? undefined : ['timestamps', ...(showsQueues(s, width) ? ['queues'] : [])],
-        describe: (s, node) =>
-            isCounterUnknown(s, node) ? 'restarted' : `counter ${counterAt(s.events, node, Infinity)}`,
+        describe: (s, node) => `counter ${currentCounter(s, node, Infinity)}`,
         taskButtons: (s, from) => [
             { label: `Local event at n${from}`, line: `do n${from} note price` },
             ...s.nodes
@@ -46,7 +46,7 @@
     import type { Bead, PictureProps } from '../../../walk/picture';
     import Disc from '../../../walk/Disc.svelte';
     import { isNarrow, pointBetween } from '../../shared/geometry';
-    import { isCounterUnknown, type LamportClock } from '../lamport-clock';
+    import { currentCounter, type LamportClock } from '../lamport-clock';
     import { findCausalChain, counterAt, causalRelation } from '../causality';
     import { layoutDiagram, type Box } from './diagram';
     import Events from './Events.svelte';
@@ -84,8 +84,9 @@
                     all.findLastIndex((m) => m.word === word && m.kind !== 'receive'),
                 ),
             );
-        if (sandbox && attempt?.value) return all.filter((m) => m.ns >= attempt.fromNs).slice(-10);
-        if (show.has('last-order')) return sinceLast('ordered').slice(-10);
+        const room = sandbox && isNarrow(width) ? 7 : 10;
+        if (sandbox && attempt?.value) return all.filter((m) => m.ns >= attempt.fromNs).slice(-room);
+        if (show.has('last-order')) return sinceLast('ordered').slice(-room);
         if (show.has('last-backup')) return sinceLast('backup');
         return show.has('since-release')
             ? all.slice(all.findLastIndex((m) => m.word === 'leaves') + 1)
@@ -131,15 +132,25 @@
         return { ...panel, y: panel.y + row * high + (panel.height - count * high) / 2, height: high };
     }
 
-    function laneSubtitle(node: number): string {
+    function skewLabel(node: number): string {
         const skew = s.skews[node] ?? 0;
+        return skew ? `${small ? '' : 'clock '}${Math.abs(skew) / 1e9} s ${skew > 0 ? 'fast' : 'slow'}` : '';
+    }
+
+    function laneSubtitle(node: number): string {
         if (show.has('vectors')) return '';
         if (show.has('total-order')) return `ID ${node}`;
-        if (show.has('skew') && (skew || small || !sandbox))
-            return skew ? `${small ? '' : 'clock '}${Math.abs(skew) / 1e9} s ${skew > 0 ? 'fast' : 'slow'}` : '';
-        if (cluster && isCounterUnknown(s, node)) return '';
-        return show.has('timestamps') ? `counter ${counterAt(s.events, node, at)}` : '';
+        if (show.has('skew') && !sandbox) return skewLabel(node);
+        const counter = cluster ? currentCounter(s, node, at) : counterAt(s.events, node, at);
+        return show.has('timestamps') ? `counter ${counter}` : '';
     }
+
+    const nameBox = (lane: number): Box => ({
+        x: small ? 2 : 18,
+        y: lane - font * 1.5,
+        width: left - (small ? 4 : 14),
+        height: font * 3.2,
+    });
 
     const isAtEvent = (bead: Bead): boolean => bead.at === '';
 
@@ -153,6 +164,7 @@
             height: box.height + 2 * by,
         });
         const spot = diagram.spots.get(bead.event);
+        if (bead.at === 'store') return nameBox(diagram.lanes.get(s.nodes[0] ?? 0) ?? 0);
         const lane = diagram.lanes.get(s.nodes.find((node) => s.skews[node]) ?? bead.node) ?? 0;
         if (bead.at === 'skew')
             return { x: small ? 2 : 20, y: lane - font * 1.5, width: left - (small ? 6 : 24), height: font * 3.2 };
@@ -178,14 +190,13 @@
             <path class="lane" d={`M${left} ${y}H${width - panel.x}`} />
             {#if sandbox}<rect
                     data-anchor={node}
-                    x={small ? 2 : 18}
-                    y={y - font * 1.5}
-                    width={left - (small ? 4 : 14)}
-                    height={font * 3.2}
+                    {...nameBox(y)}
                     rx="6"
                     fill="var(--bg-2)"
                     stroke="currentColor"
-                />{/if}
+                /><text class="service" x={small ? 14 : 34} y={y - font * 1.75} font-size={small ? 12 : 17}
+                    >{skewLabel(node)}</text
+                >{/if}
             {#if generic && cluster}
                 <Disc x={left / 2} {y} r={17} {node} name={nameOf(node)} life={cluster.processes[node]?.life} />
             {:else}

@@ -1,5 +1,6 @@
 <!-- A titled row of cards below the diagram, such as a sorted log or a queue. -->
 <script lang="ts">
+    import { textWidth } from '../../shared/geometry';
     import type { Box } from './diagram';
     import type { CardRow } from './rows';
 
@@ -10,13 +11,20 @@
     const pitch = $derived(Math.min((box.height - head - (small ? 3 : 0)) / lines, small ? 48 : 88));
     const step = $derived((box.width + 6) / row.columns);
     const height = $derived(pitch - (small ? 4 : 12));
+
+    /** A crowded log has room only for each timestamp's number. */
+    const fitDetail = (detail: string): string =>
+        row.columns > 4 && textWidth(detail, font) > step ? detail.replace(/^timestamp /, '') : detail;
 </script>
 
 <g transform={`translate(${box.x} ${box.y})`} font-size={font}>
     <text y={font}>{row.title}</text>
     {#if row.verdict}
+        {@const { text, reason } = row.verdict}
+        {@const explains = reason && textWidth(`${row.title} ${text} ${reason}`, font) < box.width}
         <text class="outcome" class:ok={row.verdict.ok} x={box.width} y={font}
-            >{row.verdict.ok ? '✓' : '✗'} {row.verdict.text}</text
+            >{row.verdict.ok ? '✓' : '✗'}
+            {explains ? `${text}: ${reason}` : text}</text
         >
     {/if}
     {#each row.cards as card, i (i)}
@@ -28,7 +36,8 @@
         >
             <rect width={step - 6} {height} rx="5" />
             <text class="text" x={step / 2 - 3} y={height / 2 + font * (card.detail ? -0.18 : 0.36)}>{card.text}</text>
-            {#if card.detail}<text class="detail" x={step / 2 - 3} y={height / 2 + font * 0.95}>{card.detail}</text
+            {#if card.detail}<text class="detail" x={step / 2 - 3} y={height / 2 + font * 0.95}
+                    >{fitDetail(card.detail)}</text
                 >{/if}
         </g>
     {/each}

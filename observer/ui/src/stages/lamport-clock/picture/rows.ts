@@ -5,6 +5,7 @@ import {
     localClockTime,
     findCausalViolation,
     causalRelation,
+    messagePairs,
     sortEvents,
     type ClockEvent,
 } from '../causality';
@@ -19,7 +20,7 @@ export interface Card {
 
 export interface CardRow {
     title: string;
-    verdict?: { text: string; ok: boolean };
+    verdict?: { text: string; ok: boolean; reason?: string }; // The reason is shown if there is room.
     cards: Card[];
     columns: number;
 }
@@ -54,11 +55,16 @@ function sortedLogRow(
     const early = log.find((m, i) => log.slice(i).some((later) => later.ns < m.ns));
     const late = early && log.slice(log.indexOf(early)).find((m) => m.ns < early.ns);
     if (show.has('concurrent-pair') && log.length >= 3) {
-        const text =
-            early && late
-                ? `${eventLabel(early)} and ${eventLabel(late)} are concurrent`
-                : 'these entries are in order';
-        return { ...row, verdict: { text, ok: true } };
+        // The log does not list receive events, so its cards can be in order although a message is not.
+        const [send] = messagePairs(marks).find(([sent, received]) => key(received) < key(sent)) ?? [];
+        if (send) return { ...row, verdict: { text: `“${eventLabel(send)}” arrives before it is sent`, ok: false } };
+        if (!early || !late) return { ...row, verdict: { text: 'these entries are in order', ok: true } };
+        const text = `${eventLabel(early)} and ${eventLabel(late)} are concurrent`;
+        return {
+            ...row,
+            cards: cards.map((card, i) => ({ ...card, strong: log[i] === early || log[i] === late })),
+            verdict: { text, ok: true, reason: 'no chain of messages links them' },
+        };
     }
     return log.length >= 3 && log.every((m) => m.kind === 'send')
         ? { ...row, verdict: { text: 'causes come first', ok: true } }
