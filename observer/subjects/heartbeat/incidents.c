@@ -253,6 +253,16 @@ static void on_peer_dead(struct tracker *t, uint32_t peer, const struct belief *
                                agree(s->about, "was", "were"), although.text);
 }
 
+/* A real process applies a link's delay itself, so a pause also stops its messages in transit. */
+static bool input_was_held_by_pause(struct tracker *t, uint32_t sender)
+{
+    struct entry e;
+    return timeline_get(t->timeline, tracker_input(t), &e) &&
+           timeline_get(t->timeline, e.cause, &e) && e.node == sender &&
+           e.head.mono_ns < t->nodes[sender].paused.from_ns &&
+           tracker_since(t, e.head.mono_ns) > 2 * t->links[sender][t->now.node].delay_ns;
+}
+
 static void write_trust_sentence(struct tracker *t, const struct incident *x,
                                  struct incident_step *s, uint32_t peer)
 {
@@ -267,6 +277,8 @@ static void write_trust_sentence(struct tracker *t, const struct incident *x,
     if (x->verb == VERB(RESUME) && (s->about & ~tracker_running(t)))
         step_append(s, "The heartbeats from %s were old ones that had been waiting in a queue.",
                     NAMES(t, s->about & ~tracker_running(t)));
+    else if (x->verb == VERB(RESUME) && x->nodes == s->about && input_was_held_by_pause(t, peer))
+        step_append(s, "The pause had held up a heartbeat that was already on its way.");
     else if (l->visible.active && l->visible.fault == x->id && l->delay_ns && !t->in_task &&
              !(l->jitter_ns || l->loses || l->throttles || l->holds || l->reorders))
         step_append(s, "A constant delay causes only one gap, because later heartbeats are all "
@@ -313,12 +325,6 @@ static void on_peer_trusted(struct tracker *t, uint32_t peer, const struct belie
     write_trust_sentence(t, x, s, peer);
     if (s->count <= DRAWN_MAX)
         ARROW(t, x, tracker_input(t), .step = key, .label = "heartbeat");
-    /* A real process applies the link's delay itself, so a pause stops its messages in transit. */
-    const struct incident_arrow *drawn = x->n_arrows ? &x->arrows[x->n_arrows - 1] : NULL;
-    if (drawn && drawn->sent.node == peer && x->id == t->nodes[peer].paused.repair &&
-        drawn->sent.ns < t->nodes[peer].paused.from_ns &&
-        tracker_since(t, drawn->sent.ns) > 2 * t->links[peer][t->now.node].delay_ns)
-        step_append(s, "That heartbeat was sent before the pause, which held it up.");
     if (x->kind == KIND(PROTOCOL))
         x->outlook.state = STATE(RECOVERED);
     if (x == repair)

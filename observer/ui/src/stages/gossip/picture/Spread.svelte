@@ -6,7 +6,7 @@
     import { placeCaptionMarkers, nearbySpots } from '../../../walk/beads';
     import Numeral from '../../../walk/Numeral.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
-    import { processLabel } from '../../shared/cluster';
+    import { partitionStatusLabel, processLabel } from '../../shared/cluster';
     import { clamp, isNarrow, textWidth, type Point } from '../../shared/geometry';
     import Trials from '../../shared/Trials.svelte';
     import { trialResults } from '../../shared/trials';
@@ -395,7 +395,7 @@
                     {#if label}<text
                             class="halo"
                             x={place.x}
-                            y={place.y + ring.r + 14}
+                            y={place.y + ring.r + (cluster && partitionStatusLabel(cluster, node, nameOf) ? 27 : 14)}
                             font-size="12"
                             text-anchor="middle">{label}</text
                         >{/if}
