@@ -43,10 +43,10 @@ def rows_of(lab: str, *lines: str) -> list[str]:
     return re.findall(r"^> Attempt .*", run.stdout, re.M)
 
 
-def incidents(lab: str, *lines: str) -> str:
+def incidents(lab: str, *lines: str, options: tuple[str, ...] = ()) -> str:
     recording = str(Path(tempfile.mkdtemp()) / "run.orr")
     orrery("run", lab, "--chapter", "sandbox", "--sim", "--headless", "--record", recording, *(f"--try={line}" for line in lines))
-    return orrery("incidents", recording).stdout
+    return orrery("incidents", recording, *options).stdout
 
 
 def play_at_random(lab: str) -> None:
@@ -138,6 +138,24 @@ class Rules(unittest.TestCase):
         lines = ["disk n1 --slow 500ms", "do n2 ask GET likes", "like", "like"]
         self.assertRegex(incidents("eventual-consistency", *lines), "The latest reads.* succeeded")
 
+    def test_a_partition_that_the_setup_puts_back_is_drawn_again(self) -> None:
+        lifted, _ = self.variant("do: restart n2", "do: [restart n2, heal, cut n1/n2]")
+        before, _, after = Path(lifted).read_text().rpartition("do: do n1 burst 10")
+        Path(lifted).write_text(f"{before}do: [heal, cut n1/n2, do n1 burst 10]{after}")
+        listed = json.loads(incidents(lifted, "burst", "burst", options=("--json",)))["incidents"]
+        periods = [[band for band in one.get("bands", []) if band["style"] == "CUT_OFF"] for one in listed]
+        self.assertEqual(next(len(bands) for bands in periods if bands), 2)
+
+    def test_an_example_command_keeps_its_node_ids(self) -> None:
+        self.assertIn('63 bytes each, such as "ask n1 SET x 2"', incidents("cap", f"do n4 ask n1 SET x {'a' * 64}", "write"))
+
+    def test_a_no_vote_ends_a_run_of_successes(self) -> None:
+        told = incidents("two-phase-commit", "disk n1 --slow 300ms", "pay", "do n2 veto", "pay")
+        self.assertIn("Earlier transactions succeeded", told)
+
+    def test_doubt_is_counted_from_the_vote(self) -> None:
+        self.assertRegex(play("two-phase-commit", "disk n2 --slow 1500ms", "crash").stdout, r"in doubt for 2\.\d s")
+
     def test_a_refused_request_ends_the_attempt(self) -> None:
         lab, _ = self.variant("do n1 burst 10", "do n1 burst many")
         self.assertIn("No result. The request was refused", rows_of(lab, "burst")[0])
@@ -160,19 +178,22 @@ class Rules(unittest.TestCase):
                 f"text='x {'a b ' * 12}x'": "dropped 2 words",
                 "text='one two three go go'": "repeated “go” once more",
                 "text='she said “hello” to me and I said — hello'": "copied “to”",
+                "text='a 我们感谢你们大家好 b 我们感谢你们大人们'": "only the first 23 bytes",
+                "text='so we thank aunt' disabled=1": "cannot search by the previous word",
             },
             "backpropagation": {
-                "rate=10": "saturated the neurons",
+                "rate=10": "saturated",
                 "activation=relu": "ReLUs died",
                 "activation=linear": "overflowed after 9 updates",
                 "rate=0.05 activation=sigmoid": "Vanishing gradients",
-                "rate=2 activation=tanh": "33 updates overshot",
+                "rate=2 activation=tanh": "33 upward jumps",
                 "rate=10 activation=relu": "can never recover",
             },
             "tokenization-embeddings": {
                 "tokenize": "“␣ustedes” needs 3 tokens",
                 "text='你好🦩 café'": "3 characters are still split",
                 "text=1234567 vocabulary=cl100k": "up to three digits",
+                "embed text=seven vocabulary=r50k": "A leading space is part of a token",
             },
         }
         for lab, cases in causes.items():
