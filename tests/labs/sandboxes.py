@@ -115,6 +115,14 @@ class Rules(unittest.TestCase):
         self.assertNotIn("This fault was repaired", told)
         self.assertNotIn("You restarted", incidents("wal", "power"))
 
+    def test_nodes_that_start_before_their_only_peer_are_one_cluster(self) -> None:
+        text = (LABS / "heartbeat/lab.yaml").read_text()
+        monitor = text[text.rindex("    - name: monitor\n"):text.rindex("    - {name: a,")]
+        before, _, after = text.replace(monitor, "").rpartition("  controls:")
+        path = Path(tempfile.mkdtemp()) / "lab.yaml"
+        path.write_text(re.sub(r"^(chapters|tasks):.*", "", f"{before}{monitor}  controls:{after}", flags=re.M))
+        self.assertIn("suspected", incidents(str(path), "crash"))
+
     def test_only_an_attempts_faults_are_attributed_to_the_learner(self) -> None:
         lab, _ = self.variant("do: do n1 burst 10", "do: [pause n2, resume n2, link all all --loss 0%, do n1 burst 10]")
         told = incidents(lab, "burst")

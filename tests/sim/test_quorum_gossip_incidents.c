@@ -1,4 +1,5 @@
-/* Checks the accounts of overlapping faults and repairs in the quorum and gossip sandboxes. */
+/* Checks the accounts of overlapping faults and repairs in the quorum, gossip and heartbeat
+ * sandboxes. */
 #include "sim/narrated_sandbox.h"
 
 #include "lab.h"
@@ -72,6 +73,11 @@ static const struct {
     {"gossip", "n2 is still paused", {{"pause n2", 500}, {"isolate n2", 500}, {"heal", 500}}},
     {"gossip", "learned that it had restarted", {{"restart n3", 4000}}},
     {"gossip", "n3, which is partitioned", {{"isolate n3", 500}, {"do n1 tell news", 3000}}},
+    {"gossip", "Between them, n1, n2 and n3 wrongly declared n4", {{"cut n1-n3/n4-n8", 20000}}},
+    {"gossip", "The update (empty) reached", {{"do n2 tell", 3000}}},
+    {"gossip",
+     "n4, n5, n6, n7 and n8 caught up on the update",
+     {{"cut n1-n3/n4-n8", 20000}, {"do n1 tell news", 3000}, {"heal", 20000}}},
 };
 
 static void each_account_states_its_key_fact(void **state)
@@ -124,12 +130,33 @@ static void the_steps_of_a_fault_follow_one_suspicion(void **state)
     }
 }
 
+static void a_repair_shows_when_the_suspicion_began(void **state)
+{
+    static const struct timed_command commands[COMMANDS_MAX] = {{"kill n2", 4000},
+                                                                {"restart n2", 1000}};
+    struct scene s;
+    size_t bands = 0;
+    (void)state;
+    const Orrery__Incident *x = play(&s, "heartbeat", 1, commands);
+    for (size_t i = 0; i < x->n_bands; i++) {
+        const Orrery__IncidentBand *band = x->bands[i];
+        if (band->style != ORRERY__INCIDENT_BAND__STYLE__SUSPECTING || band->node == 2)
+            continue;
+        bands++;
+        assert_true(band->from_ns < x->at_ns - 2e9);
+        assert_true(band->from_ns < x->from_ns); /* The band does not stretch the diagram. */
+    }
+    assert_true(bands > 0);
+    view_free(&s.view);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_account_states_its_key_fact),
         cmocka_unit_test(an_example_write_is_drawn_with_its_version_read),
         cmocka_unit_test(the_steps_of_a_fault_follow_one_suspicion),
+        cmocka_unit_test(a_repair_shows_when_the_suspicion_began),
     };
     struct lab lab = {0};
     lab_home(&lab);
