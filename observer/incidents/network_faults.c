@@ -123,6 +123,16 @@ static struct phrase format_link(const struct tracker *t, uint32_t from, uint32_
                      one_way ? "to" : "and", format_endpoint(t, to).text);
 }
 
+/* Draws the learner's partition again after a sandbox's setup has put it back. */
+static void resume_partition_bands(struct tracker *t, node_set nodes, node_set others)
+{
+    FOR_NODES (node, nodes) {
+        struct incident *fault = incident_get(t, t->links[node][set_next(others, 0)].cut.fault);
+        if (fault && fault->nodes == nodes)
+            band_resume(fault, node, BAND(CUT_OFF), t->now.ns);
+    }
+}
+
 /* Describes cutting the links between `a` and `b`, where an empty `b` means the clients. This is
  * labeled a partition only if no live node still connects the two sides. */
 static void describe_partition(struct change *c, node_set a, node_set b, bool one_way,
@@ -166,6 +176,8 @@ static void describe_partition(struct change *c, node_set a, node_set b, bool on
     FOR_NODES (node, splits && x->outages ? x->nodes : 0)
         if (x->n_bands < INCIDENT_BANDS_MAX / 2)
             band_set(x, node, BAND(CUT_OFF), t->now.ns, 0, "");
+    if (splits && x->hidden)
+        resume_partition_bands(t, x->nodes, (a | b) & ~x->nodes);
 }
 
 static void apply_partition(struct change *c, const Orrery__Cut *m, const char *actor)

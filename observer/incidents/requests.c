@@ -344,6 +344,17 @@ static struct tracked_request *find_request_of_node(struct tracker *t, node_set 
     return NULL;
 }
 
+/* A node rejects a malformed request without an Invoke event, so only its command is listed. */
+static void describe_invalid_request(struct tracker *t, const char *error)
+{
+    struct incident *x = current_request_incident(t);
+    if (!x || !x->asks || x->has_result)
+        return;
+    struct incident_step *s = step_add_event(x, "reply", t->now);
+    step_say(s, "%s answered with the error \"%s\".", NAMES(t, s->nodes), error);
+    incident_result(x, STATE(FAILED), "%s rejected \"%s\"", NAMES(t, s->nodes), x->request.text);
+}
+
 /* An error reply ends a request. Its outcome is unknown unless a Complete event reports it. */
 void requests_on_reply(struct tracker *t, const struct entry *e)
 {
@@ -357,13 +368,16 @@ void requests_on_reply(struct tracker *t, const struct entry *e)
     struct tracked_request *r =
         to_node ? find_request_of_node(t, send_recipients(e), wire_number(reply, HISTORY_REQUEST))
                 : find_request(t, reply, false);
+    struct phrase error = phrase_untrusted(bytes_of(text.base + 1, text.len - 3), 90);
+    if (!r && !to_node)
+        describe_invalid_request(t, error.text);
     struct incident *x = r ? close_request(t, r, OUTCOME(UNKNOWN)) : NULL;
     if (!x || x->outcome == OUTCOME(SUCCEEDED))
         return;
     if (to_node)
         ARROW(t, x, e->ordinal, .step = "reply", .label = "error", .emphasis = EMPHASIS(NEGATIVE));
     if (!*x->reason.text) {
-        request_explain(x, phrase_untrusted(bytes_of(text.base + 1, text.len - 3), 90).text);
+        request_explain(x, error.text);
         x->quotes_error = true;
     }
     request_fail(t, x, x->outcome, NULL);
@@ -409,6 +423,14 @@ void requests_fail_pending(struct tracker *t, uint32_t node)
     }
 }
 
+/* Returns the colon before the example command that ends `reason`, or NULL. */
+static const char *find_example(const char *reason)
+{
+    const char *words = strstr(reason, "such as: ");
+    words = words ? words : strstr(reason, "for example: ");
+    return words ? strchr(words, ':') : NULL;
+}
+
 void requests_on_command_rejected(struct tracker *t, const struct entry *e)
 {
     const struct tracked_node *n = &t->nodes[e->node];
@@ -420,8 +442,14 @@ void requests_on_command_rejected(struct tracker *t, const struct entry *e)
     const Orrery__Instance *instance = timeline_instance(t->timeline, e);
     char stored[INCIDENT_SENTENCE_SIZE];
     (void)snprintf(stored, sizeof stored, "%.*s", (int)why.len, (const char *)why.base);
-    step_say(s, "%s rejected the command: %s.", NAMES(t, s->nodes),
-             wording_display_term(instance ? instance->protocol : NULL, stored));
+    const char *reason = wording_display_term(instance ? instance->protocol : NULL, stored);
+    const char *example = find_example(reason);
+    /* Within quotation marks, the example keeps the node IDs that a command needs. */
+    if (example)
+        step_say(s, "%s rejected the command: %.*s \"%s\".", NAMES(t, s->nodes),
+                 (int)(example - reason), reason, example + strlen(": "));
+    else
+        step_say(s, "%s rejected the command: %s.", NAMES(t, s->nodes), reason);
     incident_result(x, STATE(FAILED), "%s rejected \"%s\"", NAMES(t, s->nodes), x->request.text);
 }
 

@@ -99,6 +99,16 @@ describe('a diagram', () => {
         },
     );
 
+    it('keeps the numbers of simultaneous steps in order', () => {
+        const steps = [500, 501, 502, 503, 504].map((at) => ({ atNs: at * ms, nodes: [2], mark: '', offset: '' }));
+        const frame = layoutLaneFrame({ width: 1040, height: 190, upright: false }, nodes);
+        const bands = [{ node: 2, fromNs: 0, toNs: 0, label: '', style: Style.OPERATION, faint: false }];
+        const sequence = { ...sequenceOf([]), steps, bands };
+        const { labels } = layoutSequenceDiagram(sequence, frame, linearScale(sequence, frame.length), playhead);
+        const places = labels.filter(({ step }) => step).map(({ x }) => x);
+        expect(places).toEqual(places.toSorted((a, b) => a - b));
+    });
+
     it('folds the two longest silences and lets undelayed messages slope', () => {
         const arrows = [0, 100, 600, 650, 999].map((sent) => arrow(1, 2, sent, sent === 650 ? 0.001 : 0.05));
         const scale = idleCompressingScale(sequenceOf(arrows), 800);
@@ -156,6 +166,12 @@ it('marks the first use of each glossary term and leaves the text unchanged', ()
         ['election timeout', 'term'],
         ['R + W'],
     ]);
+});
+
+it('does not mark a glossary word that is used with another meaning', () => {
+    const terms = ['closed', 'partition'].map((name) => create(TermSchema, { name }));
+    const sentences = ['A closed a connection during the network partition.', 'The breaker closed.'];
+    expect(markTerms(sentences, terms).map((one) => one.flatMap((part) => part.term || []))).toEqual([[], ['closed']]);
 });
 
 it('marks only the messages that are stuck on a cut link', () => {
