@@ -154,6 +154,12 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
           .expected = "one dirty page");
     STORY("breaker", {0}, {{"link n2 n3 --delay 20ms", 1000}, {"pause n5", 3000}}, "paused n5",
           "n2 ran out of threads");
+    STORY("hashing", {0}, {{"do n1 ask GET", 500}}, "ask GET", "n1 rejected", "wrong number");
+    STORY("hashing", {"way=remainder"},
+          {{"do n3 leave", 1000}, {"do n3 join", 1000}, {"do n2 join", 500}}, "\"join\" to n2",
+          "n2 rejected", "already a member");
+    STORY("breaker", {0}, {{"link n4 n5 --delay 2s", 4000}}, "delay",
+          .expected = "cannot succeed, because a round trip");
     STORY("breaker", {0}, {{"do n1 buy 1", 50}, {"do n1 look 1", 3000}}, "buy 1", "The purchase");
     STORY("quorum", {0}, {{"ask n4 DEL y", 1000}}, "DEL y", "found nothing to delete");
     STORY("cap", {"mode=primary"}, {{"kill n3", 500}, {"ask n1 SET y 1", 2000}}, "SET y 1",
