@@ -8,7 +8,6 @@ enum { SETTLING_MS = 3000 };
 enum { CONVINCING_SUCCESSES = 3 };
 /* A typical client has given up by this time. */
 enum { TOO_SLOW_MS = 5000 };
-enum { SETUP_DELAY_MS_MAX = 400 };
 
 void evidence_record(struct tracker *t, unsigned operations, uint32_t node, uint64_t started_ns,
                      bool succeeded)

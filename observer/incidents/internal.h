@@ -33,6 +33,9 @@ struct phrase settings_find_doubt(const struct tracker *t);
 uint64_t settings_shortest_timeout_ns(const struct tracker *t);
 void settings_forget(struct tracker *t);
 
+/* A sandbox's own delays up to this length cannot make a request fail. */
+enum { SETUP_DELAY_MS_MAX = 400 };
+
 /* The functions below are defined in arrows.c. */
 /* Records that a message was received or dropped. Returns the incident ID of the request that the
  * message belongs to, or 0. */

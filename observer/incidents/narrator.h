@@ -102,6 +102,7 @@ struct tracked_link {
     struct outage visible; /* `degraded`, as the last command outside a sandbox's setup left it. */
     uint32_t visible_cut;  /* Likewise, the ID of the incident that cut the link, or 0. */
     bool severed, loses_all, loses_most, loses, throttles, duplicates, reorders, holds;
+    bool delayed_by_fault; /* In a sandbox, `delay_ns` is otherwise its usual delay. */
 };
 
 struct tracked_node {

@@ -51,7 +51,10 @@ static void update_link_degradation(struct change *c, uint32_t from, uint32_t to
     struct tracked_link *l = &c->t->links[from][to];
     uint64_t delay =
         l->loses || l->throttles || l->holds ? UINT64_MAX : l->delay_ns + 3 * l->jitter_ns;
-    bool degraded = delay || l->duplicates || l->reorders;
+    /* The repair of a fault leaves a sandbox's usual delay in place. */
+    bool is_usual = c->t->in_lab_sandbox && !worsens && !c->x->hidden && !l->delayed_by_fault &&
+                    delay == l->delay_ns && delay <= MILLISECONDS(SETUP_DELAY_MS_MAX);
+    bool degraded = (delay && !is_usual) || l->duplicates || l->reorders;
     bool is_same = degraded && l->visible.active && l->visible.delay_ns == delay;
     if (!(is_same && restore_outage(c, &l->degraded, l->visible.fault)) && (worsens || !degraded))
         update_outage(c, from, to, &l->degraded, degraded);
@@ -76,6 +79,8 @@ static void update_link(struct change *c, uint32_t from, uint32_t to, const Orre
     l->loses_most = f->has_loss ? f->loss >= 0.5 : l->loses_most;
     c->delay_changed |= f->has_delay_ns && f->delay_ns != l->delay_ns;
     l->delay_ns = f->has_delay_ns ? f->delay_ns : l->delay_ns;
+    if (f->has_delay_ns && !c->x->hidden)
+        l->delayed_by_fault = f->delay_ns > 0;
     l->jitter_ns = f->has_jitter_ns ? f->jitter_ns : l->jitter_ns;
     l->loses = f->has_loss ? f->loss > 0 : l->loses;
     l->duplicates = f->has_duplicate ? f->duplicate > 0 : l->duplicates;

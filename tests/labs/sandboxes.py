@@ -164,6 +164,13 @@ class Rules(unittest.TestCase):
     def test_doubt_is_counted_from_the_vote(self) -> None:
         self.assertRegex(play("two-phase-commit", "disk n2 --slow 1500ms", "crash").stdout, r"in doubt for 2\.\d s")
 
+    def test_a_repair_ends_a_fault_although_the_usual_delay_remains(self) -> None:
+        lab, _ = self.variant("  dials:", "  prepare: {do: link all all --delay 30ms}\n  dials:")
+        for fault, repair in (("--loss 20%", "--loss 0%"), ("--jitter 50ms", "--jitter 0")):
+            lines = (f"link n1 n2 {fault}", "burst", f"link n1 n2 {repair}", "burst")
+            self.assertIn("This fault was repaired", incidents(lab, *lines))
+            self.assertNotIn("This fault was repaired", incidents(lab, "link n1 n2 --delay 200ms", *lines))
+
     def test_a_refused_request_ends_the_attempt(self) -> None:
         lab, _ = self.variant("do n1 burst 10", "do n1 burst many")
         self.assertIn("No result. The request was refused", rows_of(lab, "burst")[0])
