@@ -109,6 +109,12 @@ describe('a diagram', () => {
         expect(places).toEqual(places.toSorted((a, b) => a - b));
     });
 
+    it('draws no fold in a silence that takes up most of the axis', () => {
+        const steps = [{ atNs: 10 * ms, nodes: [2], mark: '', offset: '' }];
+        const sequence = { ...sequenceOf([]), steps, fromNs: 0, toNs: 450 * ms };
+        expect(idleCompressingScale(sequence, 800).folds).toEqual([]);
+    });
+
     it('folds the two longest silences and lets undelayed messages slope', () => {
         const arrows = [0, 100, 600, 650, 999].map((sent) => arrow(1, 2, sent, sent === 650 ? 0.001 : 0.05));
         const scale = idleCompressingScale(sequenceOf(arrows), 800);

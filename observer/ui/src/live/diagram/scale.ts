@@ -96,10 +96,12 @@ export function idleCompressingScale(sequence: Sequence, length: number): Scale 
     );
 
     const place = (ns: number): number => interpolate(times, places, ns);
+    // A period that takes up most of the axis is not compressed in any way that the reader could see.
+    const breaks = folded.filter(({ end, ns }) => place(end) - place(end - ns) < 0.6 * length);
     return {
         place,
         timeAt: (px) => interpolate(places, times, px),
-        folds: folded.map((gap) => ({ px: place(gap.end - gap.ns * 0.75), ns: gap.ns })),
+        folds: breaks.map((gap) => ({ px: place(gap.end - gap.ns * 0.75), ns: gap.ns })),
         ticks: steps.filter((step) => step.offset).map((step) => ({ ns: step.atNs, label: step.offset })),
     };
 }
