@@ -405,7 +405,7 @@ sandbox:
       say: [{if: "{wrote.outcome} = 0 and {writes} = 1", say: "{old}"}, {if: "{old} = 0", say: "{old}"}, {if: "{disturbed} = 0", say: "0"}, {if: "{old} = 1 and {writes} < 2", say: old value}]
     - {title: Errors, better: lower, say: "{errors}"}
     # The wait for an error is not compared with the wait for a value.
-    - {title: Bob waited, better: lower, noise_ms: 20, say: "{read.took_ns}", value: "{answered.took_ns}"}
+    - {title: Bob waited, better: lower, noise: 20, say: "{read.took_ns}", value: "{answered.took_ns}"}
   experiments:
     - {goal: Give Bob a stale read., reached: "{wrote.outcome} = 0 and {old} = 1", show_me: isolated=3}
     - {goal: Prevent the stale read while replica 3 is cut off., reached: "{isolated} = 3 and {old} = 0", show_me: design=sure isolated=3}

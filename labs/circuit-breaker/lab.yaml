@@ -402,7 +402,7 @@ sandbox:
         - {if: "{steady.number} > 0 and {recovered - resumed} < 200 ms", say: "< 0.2 s"}
         - {if: "{steady.number} > 0", say: "{recovered - resumed}"}
         - not yet
-      noise_ms: 300
+      noise: 300
       better: lower
   experiments:
     - {goal: Cause a cascading failure without a breaker., reached: "{breaker} = 1 and {views} > 0", show_me: hang}

@@ -458,7 +458,7 @@ sandbox:
         - {of: resumed, at: resumed, if: "{heir} > 0 and {paused} = 1", say: "After the [rebalance], {heir} resumed at offset {resumed.offset}. Any record that consumer 3 had processed but not committed is processed twice."}
   results:
     - {title: Partitions paused, better: lower, say: [{if: "{takeover} > 0 ms and {disturbed} = 0", say: "{paused}"}, {if: "{takeover} > 0 ms and {strategy} = 1", say: "3"}, {if: "{takeover} > 0 ms and {paused} <= 3", say: "{paused}"}]}
-    - {title: Time to take over, better: lower, noise_ms: 300, say: [{if: "{takeover} > 0 ms", say: "{takeover}"}, none in time]}
+    - {title: Time to take over, better: lower, noise: 300, say: [{if: "{takeover} > 0 ms", say: "{takeover}"}, none in time]}
   experiments:
     - {goal: Add a consumer to an eager group., reached: "{action} = 1 and {strategy} = 1", show_me: add}
     - {goal: "Add a consumer, but pause only one partition.", reached: "{action} = 1 and {paused} = 1", show_me: add strategy=cooperative-sticky}

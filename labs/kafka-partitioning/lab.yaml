@@ -374,7 +374,7 @@ sandbox:
         - {of: first, at: order, if: "{stored} > 0 and {unread} = 0 and {partitioner} = 2 and {reordered} = 0", say: "No record overtook another with the same key, but that was luck."}
         - {of: first, at: order, if: "{reordered} > 0 and {partitioner} = 2", say: "Records with the same key went to different consumers, so newer records overtook older ones."}
   results:
-    - {title: Time to finish, better: lower, noise_ms: 300, say: [{if: "{unread} = 0 and {time} > 0 ms", say: "{time}"}, unfinished]}
+    - {title: Time to finish, better: lower, noise: 300, say: [{if: "{unread} = 0 and {time} > 0 ms", say: "{time}"}, unfinished]}
     - {title: Keys out of order, better: lower, say: [{if: "{unread} = 0 and {created} >= 18", say: "{reordered}"}, {if: "{reordered} > 0", say: "at least {reordered}"}, unknown]}
   experiments:
     - {goal: Guarantee that the records for each key stay in order., reached: "{partitioner} = 1 and {reordered} = 0", show_me: partitioner=murmur2}

@@ -297,7 +297,7 @@ sandbox:
   results:
     - {title: Messages misordered by wall clock, better: lower, say: "{wall}"}
     - {title: Messages misordered by Lamport, better: lower, say: "{logical}"}
-    - {title: Time to complete, better: lower, noise_ms: 30, say: [{if: "{events} = 6", say: "{done - ordered}"}, {if: "{placed} = 0", say: not placed}, {if: "{dropped} > {invoices}", say: never}, over 4 s]}
+    - {title: Time to complete, better: lower, noise: 30, say: [{if: "{events} = 6", say: "{done - ordered}"}, {if: "{placed} = 0", say: not placed}, {if: "{dropped} > {invoices}", say: never}, over 4 s]}
   experiments:
     - {goal: Make the item seem to ship before it is paid for., reached: "{shipped.clock_ns} < {paid.clock_ns}", show_me: skew=1000ms}
     - {goal: Make the payment seem to come before the order., reached: "{paid.clock_ns} < {ordered.clock_ns}", show_me: skew=-1000ms}

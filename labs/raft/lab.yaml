@@ -468,7 +468,7 @@ sandbox:
         within_ms: 2500
         waits_for: the restarted server to catch up
   results:
-    - {title: Failover time, better: lower, noise_ms: 300, say: [{if: "{leaders} = 0", say: over 3.5 s}, "{elected - killed}"]}
+    - {title: Failover time, better: lower, noise: 300, say: [{if: "{leaders} = 0", say: over 3.5 s}, "{elected - killed}"]}
     - {title: Elections started, better: lower, say: [{if: "{leaders} = 0", say: "{candidacies} in 3.5 s"}, "{candidacies}"]}
   experiments:
     - {goal: "Kill the leader, and watch the election.", reached: "{leaders} > 0", show_me: failover}

@@ -399,7 +399,7 @@ sandbox:
     - {name: power, label: "Write, then cut power"}
     - {name: crash, label: "Write, then crash"}
   results:
-    - {title: Time for nine writes, better: lower, noise_ms: 40, say: [{if: "{time} >= 0", say: "{time}"}, {if: "{logged} = 0", say: not sent}, unfinished]}
+    - {title: Time for nine writes, better: lower, noise: 40, say: [{if: "{time} >= 0", say: "{time}"}, {if: "{logged} = 0", say: not sent}, unfinished]}
     - {title: Writes lost, better: lower, say: [{if: "{recoveries} > 0", say: "{lost}"}]}
   experiments:
     - {goal: Cut the power without losing a write., reached: "{action} = 1 and {lost} = 0", show_me: power}

@@ -61,7 +61,7 @@ describe('the results of a sandbox', () => {
             })),
         });
 
-    const lower = { better: 'lower', noise: 0, noiseMs: 0 };
+    const lower = { better: 'lower', noise: 0 };
     const verdictsOf = (state: SandboxState, column = lower) => {
         const { rows } = mergeResults(noResults, state);
         return rows.map((_, i) => changeOf(rows, i, 0, column)?.verdict);
@@ -84,8 +84,7 @@ describe('the results of a sandbox', () => {
         const state = stateWith([7, -1, 300, 310, 900], 1);
         expect(verdictsOf(state)).toEqual([undefined, undefined, undefined, undefined, 'worse']);
         expect(verdictsOf(state, { ...lower, better: 'higher' })[4]).toBe('better');
-        expect(verdictsOf(state, { ...lower, noise: 600 })[4]).toBeUndefined();
-        expect([500, 600].map((noiseMs) => verdictsOf(state, { ...lower, noiseMs })[4])).toEqual(['worse', undefined]);
+        expect([500, 600].map((noise) => verdictsOf(state, { ...lower, noise })[4])).toEqual(['worse', undefined]);
     });
     it('are compared under a fault only if it lasted throughout both attempts', () => {
         const faults = [down('A'), down('B'), down('B'), down('B', 5), down('B', 5)];

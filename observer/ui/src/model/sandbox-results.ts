@@ -110,7 +110,7 @@ export function changeOf(
     rows: readonly Row[],
     row: number,
     column: number,
-    { better, noise, noiseMs }: Pick<ResultColumn, 'better' | 'noise' | 'noiseMs'>,
+    { better, noise }: Pick<ResultColumn, 'better' | 'noise'>,
 ): Change | undefined {
     const [own, above] = [rows[row], rows[row - 1]];
     if (!own?.repeatable || !above?.repeatable || own.action !== above.action || own.faults !== above.faults)
@@ -118,7 +118,7 @@ export function changeOf(
     if (own.label === above.label && own.settings === above.settings) return undefined;
     const [cell, before] = [own.cells[column], above.cells[column]];
     if (!better || !cell?.comparable || !before?.comparable) return undefined;
-    const tolerance = Math.max(relativeNoise * Math.abs(before.value), noise, noiseMs);
+    const tolerance = Math.max(relativeNoise * Math.abs(before.value), noise);
     if (cell.text === before.text || Math.abs(cell.value - before.value) <= tolerance) return undefined;
     const rose = cell.value > before.value;
     return { rose, verdict: rose === (better === 'higher') ? 'better' : 'worse' };
