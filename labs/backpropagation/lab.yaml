@@ -256,7 +256,7 @@ sandbox:
         - {if: "{end.overflowed} = 1", say: "Training diverged until a number overflowed"}
         - {if: "{end.mistakes} = 0", say: "The network labels every point correctly"}
         - {if: "{end.mistakes} <= 5", say: "The network mislabels only {end.mistakes|point|points}"}
-        - {if: "{activation} = 2 and {end.flat} >= 1", say: "A layer of ReLUs died, so learning stopped"}
+        - {if: "{activation} = 2 and {end.flat} >= 1", say: "Every ReLU in one layer died, so learning stopped"}
         - {if: "{activation} = 2 and {end.flat} >= 0.95", say: "Almost all outputs of layer {end.flat_layer} are zero"}
         - {if: "{activation} != 2 and {end.flat} >= 0.8", say: "The weights grew until layer {end.flat_layer} saturated"}
         - {if: "{end.highest_loss} > 3", say: "The loss jumped far above its starting value"}
@@ -270,7 +270,7 @@ sandbox:
         - {of: end, at: peak, if: "{end.highest_loss} > 1000", say: "With a [learning rate] of {rate}, the [loss] rose above 1,000."}
         - {of: end, at: peak, if: "{end.highest_loss} <= 1000 and {end.highest_loss} > 1.2", say: "With a [learning rate] of {rate} and a batch size of {end.batch}, the [loss] peaked at {end.highest_loss} and ended at {end.final_loss}."}
         - {of: end, at: curve, if: "{end.highest_loss} <= 1.2", say: "With a [learning rate] of {rate} and a batch size of {end.batch}, the [loss] went from {end.first_loss} to {end.final_loss}."}
-        - {of: end, at: jump, if: "{end.highest_loss} <= 1000 and {end.rises} > 0", say: "The curve has {end.rises|upward jump|upward jumps} of more than 0.02. An update can overshoot, or its batch can be unlike the other points."}
+        - {of: end, at: jump, if: "{end.highest_loss} <= 1000 and {end.rises} > 0", say: "The curve has {end.rises|upward jump|upward jumps} of more than 0.02. An update can overshoot, or its batch may not be representative of the data."}
         - {of: end, at: gradients, if: "{end.overflowed} = 0 and {activation} = 2 and {end.flat} >= 0.8", say: "In layer {end.flat_layer}, {end.flat as percent} of the outputs are now zero. A ReLU that outputs zero passes no [gradient] back."}
         - {of: end, at: gradients, if: "{end.overflowed} = 0 and {activation} != 2 and {end.flat} >= 0.8", say: "In layer {end.flat_layer}, {end.flat as percent} of the outputs are now saturated. The activation is flat there, so little [gradient] passes."}
         - {of: end, at: average-gradients, if: "{end.overflowed} = 0 and {end.flat} < 0.8 and {end.fade} < 0.2 and {activation} = 3", say: "Each sigmoid multiplies the [gradient] by at most 0.25. Over the whole run, layer 1's gradients averaged {end.fade as percent} of the output layer's."}

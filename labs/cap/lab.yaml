@@ -257,9 +257,9 @@ controls:
 
 sandbox:
   intro: >-
-    Three replicas store Alice and Bob's meeting place in the key x. Choose whether a partitioned replica answers
+    Three replicas store Alice and Bob's meeting place under the key x. Choose whether a partitioned replica answers
     or refuses. Here, the CP design uses quorums without a leader.
-  hint: Messages normally take 30 ms. To prepare an attempt, the lab may restart the replicas or briefly lift the partition.
+  hint: Messages normally take 30 ms. To prepare an attempt, the lab may restart the replicas or briefly heal the partition.
   explains_faults: true
   strip: show
   groups:
@@ -389,7 +389,7 @@ sandbox:
         - {at: bob, if: "{read.outcome} = 2", say: "Bob timed out after {read.took_ns} without an answer from replica 3. He does not try another replica."}
         - {at: bob, if: "{wrote.outcome} = 0 and {old} = 1 and {writes} = 1", say: "Bob got “{read.value}” after {read.took_ns}, which was a [stale read]."}
         - {at: bob, if: "{wrote.outcome} > 0 and {old} = 1 and {disturbed} = 0", say: "Bob read “{read.value}” after {read.took_ns}. It was still the latest value, because the write had failed."}
-        - {at: bob, if: "{wrote.outcome} > 0 and {old} = 1 and {disturbed} = 1", say: "Bob could still read, and got “{read.value}” after {read.took_ns}."}
+        - {at: bob, if: "{wrote.outcome} > 0 and {old} = 1 and {disturbed} = 1", say: "Bob's read still succeeded and returned “{read.value}” after {read.took_ns}."}
         - {at: bob, if: "{read.outcome} = 0 and {old} = 0", say: "Bob read “{read.value}” after {read.took_ns}."}
       row:
         - {if: "{disturbed} = 1 and {isolated} = 0 and {design} = 1", say: AP}

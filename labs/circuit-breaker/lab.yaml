@@ -377,7 +377,7 @@ sandbox:
         - {at: purchases, if: "{disturbed} = 1 and {timeouts} > 0", say: "The client gave up on {timeouts|purchase|purchases} after the [timeout]."}
         - {at: page-views, if: "{views} > 0 and {shed} = 0", say: "Page views need only the frontend, but the client did not hear from it in time."}
         - {of: full, at: page-views, if: "{disturbed} = 0 and {trips} = 0 and {full.number} > 0", say: "Page views need no database, but after {full - hung} they found the frontend's [thread pool] full. This is a [cascading failure]."}
-        - {of: full, at: page-views, if: "{disturbed} = 0 and {trips} > 0 and {early_views} > 0", say: "Before the breaker opened, the frontend's [thread pool] filled up and rejected {early_views|page view|page views}. That number varies by chance."}
+        - {of: full, at: page-views, if: "{disturbed} = 0 and {trips} > 0 and {early_views} > 0", say: "Before the breaker opened, the frontend's [thread pool] filled up and rejected {early_views|page view|page views}. That number varies from run to run."}
         - {at: page-views, if: "{disturbed} = 1 and {shed} > 0", say: "The frontend's [thread pool] filled up, so it rejected {shed|page view|page views}."}
         - {at: frontend, if: "{walled} > 0", say: "The bulkhead limits how many frontend threads can wait for the next service, so it rejected {walled|purchase|purchases}."}
         - {at: page-views, if: "{requests} > 0 and {views} = 0 and {stopped} = 0 and {timeouts} > 0", say: "Every page view found a free thread in the frontend, so the failure did not spread."}

@@ -342,7 +342,7 @@ sandbox:
       found:
         - {if: "{announced} = 0 and {member} = 0", say: "Server C could not rejoin, so there was nothing to remove"}
         - {if: "{announced} = 0", say: Server C was still a member when the attempt ended}
-        - {if: "{finished} = 0", say: The handoff was unfinished when the attempt ended}
+        - {if: "{finished} = 0", say: The handoff had not finished when the attempt ended}
         - {if: "{algorithm} = 1 and {earlier} > 0", say: "The delayed change moved {moved} keys"}
         - {if: "{algorithm} = 1", say: "Removing one server moved {moved} keys"}
         - {if: "{unrelated} > 0", say: "{moved} keys moved, because another change took effect at the same time"}
@@ -354,14 +354,14 @@ sandbox:
         - {at: departed, if: "{received} > 0 and {announced} = 0 and {member} = 0", say: "Server C asked to rejoin before this attempt, but server A, the coordinator, had not added it back."}
         - {at: departed, if: "{received} > 0 and {announced} = 0 and {member} = 1", say: "Server C asked to leave, but server A, the coordinator, had not announced the change."}
         - {at: coordinator, if: "{received} > 0 and {announced} = 0 and {reminders} = 0", say: "No change of membership or algorithm takes effect unless server A is running and reachable."}
-        - {at: coordinator, if: "{received} > 0 and {announced} = 0 and {reminders} > 0", say: "Server A makes one change at a time, and an earlier handoff was unfinished. Even C's rejoin needs a handoff, which waits for every server."}
+        - {at: coordinator, if: "{received} > 0 and {announced} = 0 and {reminders} > 0", say: "Server A makes one change at a time, and an earlier handoff had not finished. Even adding C back requires a handoff, which waits for every server."}
         - {of: removed, at: departed, if: "{adopted} > 0 and {algorithm} = 1", say: "You removed server C, so [hash mod N] now divides by a smaller N."}
         - {of: removed, at: departed, if: "{adopted} > 0 and {algorithm} = 2 and {points} = 1", say: "You removed server C, which had one position on the [hash ring]."}
         - {of: removed, at: departed, if: "{adopted} > 0 and {algorithm} = 2 and {points} > 1", say: "You removed server C and its {points} [virtual nodes]. How many keys they held is a matter of chance."}
-        - {at: coordinator, if: "{adopted} > 0 and {earlier} > 0", say: "An earlier handoff had to end first, so server A announced the change only after {removed - asked}."}
+        - {at: coordinator, if: "{adopted} > 0 and {earlier} > 0", say: "An earlier handoff had to finish first, so server A announced the change only after {removed - asked}."}
         - {at: coordinator, if: "{adopted} > 0 and {adopted} < 5", say: "Server A, the coordinator, announced the change, but only {adopted} of the 5 servers had adopted it."}
         - {at: moves, if: "{finished} = 0", say: "The handoff ends only when every server has fetched its new keys and told server A. When the attempt ended, {moved|key|keys} had moved."}
-        - {at: moves, if: "{finished} > 0 and {finished} < 5", say: "The handoff ended, but only {finished} of the 5 servers had learned that when the attempt ended."}
+        - {at: moves, if: "{finished} > 0 and {finished} < 5", say: "The handoff finished, but only {finished} of the 5 servers knew that by the end of the attempt."}
         - {of: settled, at: moves, if: "{finished} >= 5 and {algorithm} = 1", say: "A key moved whenever its new remainder selected a different server, even if the key was not on C."}
         - {of: settled, at: moves, if: "{finished} >= 5 and {algorithm} = 2 and {heirs} = 1 and {points} > 1", say: "All of C's keys went to {heir}."}
         - {of: settled, at: moves, if: "{finished} >= 5 and {algorithm} = 2 and {heirs} = 1 and {points} = 1", say: "All of C's keys went to its [successor], {heir}, which is the next server clockwise."}

@@ -403,7 +403,7 @@ sandbox:
         - {if: "{joins} = 0", say: Consumer 3 could not join the group}
         - Consumer 3 did not get a partition in time
       tell:
-        - {of: cause, at: cause, if: "{joins} = 0", say: "You added consumer 3, but the [coordinator] did not admit it within 3 seconds. Joining takes up to three round trips, so both must be running and able to reach each other quickly."}
+        - {of: cause, at: cause, if: "{joins} = 0", say: "You added consumer 3, but the [coordinator] did not admit it within 3 seconds. Joining takes up to three round trips, so both nodes must be running and have a fast connection."}
         - {of: joined, at: cause, if: "{coordinator} > 0 and {strategy} = 1", say: "The [coordinator] accepted consumer 3's JoinGroup request, which led to an [eager] rebalance."}
         - {of: joined, at: cause, if: "{coordinator} > 0 and {strategy} = 2", say: "The [coordinator] accepted consumer 3's JoinGroup request, which led to a [cooperative] rebalance."}
         - {of: revoked, at: revoked, if: "{giver} > 0 and {disturbed} = 0 and {strategy} = 1", say: "A [heartbeat] response told the other members to rejoin, so they gave up all their partitions. The first one stopped reading after {revoked - joined}."}
@@ -458,7 +458,7 @@ sandbox:
         - {of: resumed, at: resumed, if: "{heir} > 0 and {paused} = 1", say: "After the [rebalance], {heir} resumed at offset {resumed.offset}. Any record that consumer 3 had processed but not committed is processed twice."}
   results:
     - {title: Partitions paused, better: lower, say: [{if: "{takeover} > 0 ms and {disturbed} = 0", say: "{paused}"}, {if: "{takeover} > 0 ms and {strategy} = 1", say: "3"}, {if: "{takeover} > 0 ms and {paused} <= 3", say: "{paused}"}]}
-    - {title: Time to take over, better: lower, noise: 300, say: [{if: "{takeover} > 0 ms", say: "{takeover}"}, none in time]}
+    - {title: Time to take over, better: lower, noise: 300, say: [{if: "{takeover} > 0 ms", say: "{takeover}"}, not in time]}
   experiments:
     - {goal: Add a consumer to an eager group., reached: "{action} = 1 and {strategy} = 1", show_me: add}
     - {goal: "Add a consumer, but pause only one partition.", reached: "{action} = 1 and {paused} = 1", show_me: add strategy=cooperative-sticky}

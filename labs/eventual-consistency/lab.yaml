@@ -324,7 +324,7 @@ sandbox:
   intro: >-
     Three replicas accept likes independently and exchange their state at regular intervals. Choose how often they
     synchronize and how they merge.
-  hint: Last write wins uses the key “plain”, and the G-counter uses “likes”. Each arrow is a message that changed its receiver.
+  hint: Last write wins uses the key “plain”, and the G-counter uses “likes”. Each arrow is a message that changed the receiver's state.
   groups:
     - protocol: eventual
       count: 3
@@ -400,10 +400,10 @@ sandbox:
         - {of: c, at: n3, if: "{key} = 1 and {disturbed} = 0 and {kept} = 1", say: "C had not seen the other likes, but its write had the latest timestamp. Under [last write wins], its total replaced the others."}
         - {at: n3, if: "{key} = 1 and {disturbed} = 0 and {kept} > 1", say: "C wrote last, so its total won. It included {kept} new likes, because a synchronization had just reached C."}
         - {of: took, at: status, if: "{key} = 1 and {disturbed} = 1 and {agreeing} = 3", say: "Under [last write wins], the total with the latest timestamp replaced the others."}
-        - {at: status, if: "{key} = 2 and {agreeing} = 3", say: "The [G-counter] keeps a count per replica and merges by taking each maximum, so no like was overwritten."}
+        - {at: status, if: "{key} = 2 and {agreeing} = 3", say: "The [G-counter] keeps one count per replica and merges by taking the maximum of each, so no like was overwritten."}
         - {at: status, if: "{agreeing} = 3 and {disturbed} = 0", say: "The replicas synchronized every {interval} and took {took} to [converge]. Shorter intervals cost more messages."}
         - {at: status, if: "{agreeing} = 3 and {disturbed} = 1 and {flushes} = 0", say: "The replicas took {took} to [converge]. That includes the wait for the next synchronization and any delay from your faults."}
-        - {at: status, if: "{agreeing} = 3 and {disturbed} = 1 and {flushes} > 0 and {key} = 2", say: "The replicas took {took} to [converge]. They need every like, and a replica shares a like only after its slow disk has stored it."}
+        - {at: status, if: "{agreeing} = 3 and {disturbed} = 1 and {flushes} > 0 and {key} = 2", say: "The replicas took {took} to [converge]. Every like must reach every replica, but a like is sent only after the slow disk has stored it."}
         - {at: status, if: "{agreeing} = 3 and {disturbed} = 1 and {flushes} > 0 and {key} = 1", say: "The replicas took {took} to [converge]. A slow disk delays a replica's likes, but only the winning total has to arrive."}
         - {of: agreeing, at: n1, if: "{agreeing} = 2 and {to_a} = 0", say: "B and C merged their states, but A received no message."}
         - {at: n2, if: "{agreeing} = 2 and {to_b} = 0", say: "A and C merged their states, but B received no message."}

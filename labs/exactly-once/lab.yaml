@@ -332,7 +332,7 @@ controls:
 
 sandbox:
   intro: A worker reads an order, writes a bill and saves its offset. Choose a processing guarantee and a crash point, and then count the bills.
-  hint: Each order restarts the producer and the worker, unless you stopped them.
+  hint: Placing an order restarts the producer and the worker, unless you stopped them.
   explains_faults: true
   # The request timeouts are longer than a round trip over a slow link.
   groups:
@@ -391,7 +391,7 @@ sandbox:
         - {if: "{reader} > 0", until: [{event: consumer.Read key=0/$position, after: took, as: billed}], within_ms: 1500, optional: true, waits_for: a bill to reach the consumer}
         - {if: "{reader} > 0 and {disturbed} = 1", wait_ms: 800}
         - wait_ms: 300
-        # A slow worker may have resumed after the wait for that had ended.
+        # A slow worker may have resumed after the earlier wait timed out.
         - {if: "{crashed - placed} >= 0 ms", until: [{event: worker.Began, after: crashed, as: resumed, catch: "restart_offset = offset"}], within_ms: 1, optional: true}
         - {if: "{position} >= 0 and {placed - started} >= 0 ms", until: [{event: worker.Took offsets<$position, after: started, catch: "unfinished = offsets.0"}], within_ms: 1, optional: true}
         - {if: "{disturbed} = 1", until: [{event: wake, as: ended}], within_ms: 600, optional: true}
@@ -436,12 +436,12 @@ sandbox:
         - {of: took, at: first-run, if: "{reader} > 0 and {crashes} = 0 and {written} > 0 and {commits} > 0 and {guarantee} < 3", say: "The bill and the offset were separate writes, but no crash came between them."}
         - {of: took, at: first-run, if: "{reader} > 0 and {crashes} = 0 and {commits} > 0 and {guarantee} = 3", say: "The worker wrote the bill and the offset in one [transaction], which takes extra round trips."}
         - {of: crashes, at: first-run, if: "{crashes} > 0 and {reads_first} = 0", say: "The worker crashed before it had read this order."}
-        - {of: crashes, at: first-run, if: "{crashes} > 0 and {reads_first} > 0 and {written_first} = 0", say: "The worker crashed before the broker had the bill."}
+        - {of: crashes, at: first-run, if: "{crashes} > 0 and {reads_first} > 0 and {written_first} = 0", say: "The worker crashed before the broker had stored the bill."}
         - {of: crashes, at: first-run, if: "{crashes} > 0 and {written_first} > 0", say: "The worker crashed after the broker had stored the bill."}
         - {of: aborts, at: log, if: "{aborts} > 0 and {crashes} > 0", say: "The broker recognized the restarted worker's [transactional ID] and [aborted] the open [transaction]."}
         - {of: resumed, at: second-run, if: "{restart_offset} > {position}", say: "The worker had already saved its offset, so it skipped the order after the restart."}
         - {of: resumed, at: second-run, if: "{restart_offset} <= {position} and {reads} > 1", say: "The [committed offset] had not moved, so the worker read the order again."}
-        - {of: placed, at: offset, if: "{reads} > 0 and {commits} = 0", say: "The offset was not committed when the attempt ended, so a restart could make the worker read the order again."}
+        - {of: placed, at: offset, if: "{reads} > 0 and {commits} = 0", say: "The offset had not been committed when the attempt ended, so a restart could make the worker read the order again."}
         - {of: placed, at: committed, if: "{reads} > 0 and {bills} = 0", say: "The consumer has received no bill for this order."}
         - {of: bills, at: committed, if: "{bills} > 0 and {bills} = {written}", say: "The consumer received {bills|bill|bills} for this order."}
         - {of: bills, at: committed, if: "{bills} > 0 and {bills} < {written}", say: "The [read_committed] consumer received only {bills} of the {written} bills in the log."}

@@ -329,7 +329,7 @@ sandbox:
         - {of: ended, at: stale, if: "{missed} > 0 and {sync} > 0", say: "Anti-entropy keeps running after the attempt, but it can update a stale node only if that node is reachable."}
         - {of: ended, at: legend, if: "{missed} = 0 and {sync} = 0 and {arrived} < {sent}", say: "Each node needs only one copy, so [redundancy] made up for the missing messages."}
         - {of: ended, at: legend, if: "{missed} = 0 and {sync} = 0 and {arrived} = {sent}", say: "Peers are chosen at random, so repeat the attempt to see whether this setting is reliable."}
-        - {of: ended, at: round, if: "{update} > 0 and {useful} < 15 and {loss} > 0 and {disturbed} = 1", say: "The sandbox turns failure detection off while it adds loss, so a node would also pick a peer that is down or cut off."}
+        - {of: ended, at: round, if: "{update} > 0 and {useful} < 15 and {loss} > 0 and {disturbed} = 1", say: "The sandbox disables failure detection while it simulates packet loss, so a node may pick a peer that is down or cut off."}
       row: [{if: "{sync} > 0", say: "{limit} per node, {loss} loss, anti-entropy"}, "{limit} per node, {loss} loss"]
       restore: {do: [link all all --loss 0%, set all membership=true in_step=false]}
   results:

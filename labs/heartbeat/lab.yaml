@@ -371,11 +371,11 @@ sandbox:
         - {at: n4, if: "{crashes} = 0", say: "There was no new crash to detect. Repair server C to measure the [detection time]."}
         - {of: crash, at: n4, if: "{crash.node} = 4 and {returns} > 0", say: "Server C crashed and server B paused, so both stopped sending heartbeats."}
         - {of: crash, at: n4, if: "{crash.node} = 4 and {returns} = 0", say: "Server C crashed, so its heartbeats stopped."}
-        - {of: detected, at: crash, if: "{doubted - detected} > 0 ms", say: "The monitor suspected C {detected.silent_ns} after the last [heartbeat] arrived. The [detection time] starts at the crash instead, and was {detected - crash}."}
+        - {of: detected, at: crash, if: "{doubted - detected} > 0 ms", say: "The monitor suspected C {detected.silent_ns} after the last [heartbeat] arrived. The [detection time], which is measured from the crash, was {detected - crash}."}
         - {of: doubted, at: n3, if: "{doubted.peer} = 3", say: "The monitor's [timeout] expired after {doubted.silent_ns} without a heartbeat from B, so it suspected B."}
-        - {of: resumed, at: n3, if: "{mistakes} = 0 and {resumed.gap_ns} <= {timeout}", say: "B was silent for {resumed.gap_ns}, counted from its last heartbeat before the pause. That is within the [timeout], so B was not suspected."}
-        - {of: detected, at: crash, if: "{mistakes} = 0 and {detected.peer} = 4", say: "The monitor suspected C {detected.silent_ns} after the last [heartbeat] arrived. The [detection time] starts at the crash instead, and was {detected - crash}."}
-        - {of: detected, at: crash, if: "{detected - doubted} >= 0 ms", say: "The monitor suspected C {detected.silent_ns} after the last [heartbeat] arrived. The [detection time] starts at the crash instead, and was {detected - crash}."}
+        - {of: resumed, at: n3, if: "{mistakes} = 0 and {resumed.gap_ns} <= {timeout}", say: "B was silent for {resumed.gap_ns}, measured from its last heartbeat before the pause. That is within the [timeout], so B was not suspected."}
+        - {of: detected, at: crash, if: "{mistakes} = 0 and {detected.peer} = 4", say: "The monitor suspected C {detected.silent_ns} after the last [heartbeat] arrived. The [detection time], which is measured from the crash, was {detected - crash}."}
+        - {of: detected, at: crash, if: "{detected - doubted} >= 0 ms", say: "The monitor suspected C {detected.silent_ns} after the last [heartbeat] arrived. The [detection time], which is measured from the crash, was {detected - crash}."}
         - {of: resumed, at: n3, if: "{resumed - doubted} >= 0 ms", say: "A heartbeat from B arrived after a gap of {resumed.gap_ns}, so suspecting B was a [false positive]."}
         - {of: resumed, at: n3, if: "{mistakes} = 0 and {cleared} > 0 and {resumed.gap_ns} > {timeout}", say: "The monitor already suspected B before the pause, and trusted it again when a heartbeat arrived."}
         - {of: detected, at: n4, if: "{disturbed} = 1 and {detected - crash} > {detected.silent_ns}", say: "A heartbeat from C was still in transit at the crash, which delayed the detection."}
@@ -384,7 +384,7 @@ sandbox:
         - {of: watching, at: monitor, if: "{crash.node} = 4 and {alarms} = 0 and {heard} = 0 and {watching.size} > 0", say: "The monitor received no heartbeat from any server, so the crash changed nothing that it could see."}
         - {at: monitor, if: "{crash.node} = 4 and {alarms} = 0 and {heard} > 0", say: "The monitor raised no new suspicion about C. If a server's heartbeats are already missing, its crash changes nothing that the monitor can see."}
         - {at: n3, if: "{crashes} > 0 and {from_b} = 0 and {heard} > 0", say: "The monitor received no heartbeat from B. It cannot tell a crash from a pause or a broken link."}
-        - {at: n2, if: "{crashes} > 0 and {others} > 0", say: "The monitor also missed heartbeats from A, which caused {others|suspicion|suspicions}."}
+        - {at: n2, if: "{crashes} > 0 and {others} > 0", say: "The monitor also missed heartbeats from A, so it suspected A {others|time|times}."}
       row: "{timeout}, {pause} pause"
       restore: {do: [resume n3, restart n4]}
   results:

@@ -288,7 +288,7 @@ sandbox:
         - {of: packed, if: "{events} = 4", say: "Shipping received “paid”, but had not shipped the item when the 4 s wait ended."}
         - {of: shipped, if: "{events} = 5", say: "Shipping sent “shipped”, but the store had not received it when the 4 s wait ended."}
         - {at: lamport-log, if: "{placed} > 0 and {events} < 6 and {dropped} > {invoices}", say: "The sender dropped the message when its connection failed, and will not resend it. A [Lamport clock] cannot detect the loss."}
-        - {at: lamport-log, if: "{placed} > 0 and {events} < 6 and {dropped} = {invoices}", say: "No message had been dropped, so the order may still continue. A [Lamport clock] cannot tell a late message from a lost one."}
+        - {at: lamport-log, if: "{placed} > 0 and {events} < 6 and {dropped} = {invoices}", say: "No message had been dropped, so the order may still go through. A [Lamport clock] cannot tell a late message from a lost one."}
         - {of: done, at: wall-log, if: "{events} = 6 and {billed.clock_ns} < {ordered.clock_ns}", say: "The [clock skew] exceeded the delay of {billed - ordered}, so “ordered” seemed to reach Billing before it was sent."}
         - {at: wall-log, if: "{events} = 6 and {packed.clock_ns} < {paid.clock_ns}", say: "The [clock skew] exceeded the delay of {packed - paid}, so “paid” seemed to reach Shipping before it was sent."}
         - {of: done, if: "{events} = 6 and {done.clock_ns} < {shipped.clock_ns}", say: "The [clock skew] exceeded the delay of {done - shipped}, so “shipped” seemed to reach the store before it was sent."}
@@ -296,7 +296,7 @@ sandbox:
         - {at: lamport-log, if: "{events} = 6", check: "{logical} = 0", say: "The [Lamport clock] never reads the wall clock. Its timestamps rose from {ordered.number} to {paid.number} to {shipped.number}."}
   results:
     - {title: Messages misordered by wall clock, better: lower, say: "{wall}"}
-    - {title: Messages misordered by Lamport, better: lower, say: "{logical}"}
+    - {title: Messages misordered by Lamport clock, better: lower, say: "{logical}"}
     - {title: Time to complete, better: lower, noise: 30, say: [{if: "{events} = 6", say: "{done - ordered}"}, {if: "{placed} = 0", say: not placed}, {if: "{dropped} > {invoices}", say: never}, over 4 s]}
   experiments:
     - {goal: Make the item seem to ship before it is paid for., reached: "{shipped.clock_ns} < {paid.clock_ns}", show_me: skew=1000ms}

@@ -327,10 +327,10 @@ sandbox:
         - {of: freed, at: race, if: "{freed} > 0", say: "The cleaner first reached the tombstone after {scanned - deleted}. A later pass removed it, which left a gap in the [offsets]."}
         - {of: returned, at: race, if: "{seen} > 0 and {returned - expired} > 0 ms", say: "By then, the broker had already sent the tombstone to the consumer."}
         - {of: deleted, at: race, if: "{freed} = 0", say: "When the attempt ended, the cleaner had not yet removed the tombstone."}
-        - {of: returned, at: mistakes, if: "{reads} > 0 and {seen} = 0 and {restarts} = 0", say: "When the consumer continued, offset {tombstone} was gone. The broker returned offset {returned.offset} instead, so nothing told the consumer about the deletion."}
+        - {of: returned, at: mistakes, if: "{reads} > 0 and {seen} = 0 and {restarts} = 0", say: "When the consumer resumed, offset {tombstone} was gone. The broker returned offset {returned.offset} instead, so nothing told the consumer about the deletion."}
         - {of: freed, at: mistakes, if: "{restarts} > 0 and {soups} = 0 and {freed} > 0", say: "A restarted consumer rebuilds its table from offset 0. The log no longer has any record for soup, so the new table correctly omits it."}
         - {of: returned, at: table, if: "{reads} > 0 and {seen} = 0 and {restarts} = 0", say: "A tombstone must stay in the log for longer than any consumer is offline."}
-        - {of: deleted, at: table, if: "{reads} = 0", say: "The consumer should have continued after {offline}, but it read no new record before the attempt ended."}
+        - {of: deleted, at: table, if: "{reads} = 0", say: "The consumer should have resumed after {offline}, but it read no new records before the attempt ended."}
   results:
     - {title: Deletion, better: higher, value: "{seen}", say: [{if: "{seen} > 0", say: seen}, {if: "{restarts} > 0 and {soups} = 0 and {freed} > 0", say: not needed}, {if: "{freed} > 0", say: missed}, not seen in time]}
     - {title: Tombstone, better: higher, value: "{freed}", say: [{if: "{freed} = 0", say: still stored}, {if: "{freed} > 0", say: removed}, not written]}

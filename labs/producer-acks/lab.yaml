@@ -423,7 +423,7 @@ sandbox:
       tell:
         - {of: sent, at: producer, if: "{commands} = 0", say: "The producer was not running, so it sent nothing."}
         - {of: shrunk, if: "{reporter} > 0 and {disturbed} = 0", say: "Broker {survivor} was the leader, so you crashed the other two replicas."}
-        - {of: shrunk, at: isr, if: "{reporter} > 0", say: "The [ISR] shrank, because it drops any [follower] that sends no heartbeats for a second."}
+        - {of: shrunk, at: isr, if: "{reporter} > 0", say: "The [ISR] shrank, because a [follower] is removed after one second without a heartbeat."}
         - {of: sent, at: watermark, if: "{rejections} > 0", say: "You required two in-sync replicas, so the leader answered NOT_ENOUGH_REPLICAS."}
         - {of: sent, at: producer, if: "{rejections} > 0 and {accepted} = 0", say: "Such writes fail until a follower rejoins the ISR. The producer reports an error after retrying for 3.5 s, so nothing is lost silently."}
         - {of: sent, at: producer, if: "{rejections} = 0 and {accepted} = 0", say: "None of the records had reached a working [leader] when the attempt ended. Replacing a leader takes an in-sync replica and three of the five brokers in the controller quorum."}

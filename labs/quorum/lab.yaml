@@ -319,7 +319,7 @@ sandbox:
     - name: write
       label: Write, then read
       setup: {wait_ms: 400} # The previous write reaches every replica.
-      # Only a write that reads the key first replaces the values from before the writer's restart.
+      # To replace the values from before its restart, the writer must read the key first.
       restore:
         if: "{siblings} > 0"
         do: [set n4 read_first=true, do n4 ask SET x edit$attempt, set n4 read_first=false]
@@ -401,9 +401,9 @@ sandbox:
         - {at: reader, if: "{answered} = 0 and {replies} = 0", say: "The read failed after {read - asked}, because no replica answered."}
         - {at: reader, if: "{answered} = 0 and {replies} = 1 and {r} > 1", say: "The read failed after {read - asked}, because it needed {r|reply|replies} and only {first_reply} answered."}
         - {at: reader, if: "{answered} = 0 and {replies} > 1 and {replies} < {r}", say: "The read failed after {read - asked}, because it needed {r|reply|replies} and got only {replies}."}
-        - {at: reader, if: "{answered} = 0 and {replies} >= {r}", say: "The read got {replies|reply|replies}, but could not finish, and failed after {read - asked}."}
+        - {at: reader, if: "{answered} = 0 and {replies} >= {r}", say: "The read got {replies|reply|replies} but could not finish, so it failed after {read - asked}."}
         - {at: reader, if: "{siblings} = 1 and {foreign} = 0", say: "The writer forgot the key's version when it restarted, so its old and new values both survived as siblings. A read returns only one. The writer will replace both before your next attempt."}
-        - {at: reader, if: "{siblings} = 1 and {foreign} = 1", say: "Two writes did not know of each other, so their values survived as siblings. A read returns only one. The writer will replace them before your next attempt."}
+        - {at: reader, if: "{siblings} = 1 and {foreign} = 1", say: "Two writes were concurrent, so their values survived as siblings. A read returns only one. The writer will replace them before your next attempt."}
         - {at: reader, if: "{acked} = 0 and {answered} = 1 and {found} = 0", say: "The read returned an old value. A quorum guarantees nothing about a write that was not acknowledged."}
         - {at: sizes, if: "{acked} = 1 and {answered} = 1 and {found} = 0 and {writes} = 1", say: "The write had not reached the read quorum, so this was a [stale read]. Only R + W > N guarantees an overlap."}
         - {at: sizes, if: "{acked} = 1 and {fresh} = 1 and {siblings} = 0 and {w} = 1 and {r} < 3", say: "The write happened to reach the read quorum in time. Only R + W > N guarantees that."}

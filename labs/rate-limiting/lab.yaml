@@ -346,7 +346,7 @@ sandbox:
       found:
         - {if: "{sent} = 0", say: The client sent no requests}
         - {if: "{checked} = 0", say: No request reached the server}
-        - {if: "{answered} < {sent}", say: "The client had {answered} of {sent|response|responses} when the attempt ended"}
+        - {if: "{answered} < {sent}", say: "The client had received {answered} of {sent|response|responses} when the attempt ended"}
         - {if: "{algorithm} = 2 and {disturbed} = 0 and {rejected} = 0", say: "The flow was even, but requests waited up to {wait}"}
         - {if: "{algorithm} = 2 and {disturbed} = 0", say: "The flow was even, but the limiter rejected {rejected|request|requests}"}
         - {if: "{peak} > 1 and {first.rule.period_ns} = 1 s", say: "The server got {peak} requests in one second"}
@@ -355,12 +355,12 @@ sandbox:
         - {at: client, if: "{sent} = 0", say: "The client was not running, so the limiter had nothing to check."}
         - {at: client, if: "{sent} > 0 and {sent} < 20", say: "The client stopped after {sent} of its 20 requests."}
         - {of: first, at: link, if: "{disturbed} = 1 and {first - began} > 80 ms", say: "The limiter got its first request {first - began} after the client began to send."}
-        - {of: burst, at: link, if: "{disturbed} = 1 and {burst - first} > 200 ms", say: "Part of the burst was held up, so the limiter checked its tenth request {burst - first} after its first."}
+        - {of: burst, at: link, if: "{disturbed} = 1 and {burst - first} > 200 ms", say: "Part of the burst was held up, so the limiter checked the tenth request {burst - first} after the first."}
         - {of: burst, at: burst, if: "{algorithm} = 1 and {checked} >= 10 and {passed} = 10", say: "Each of the 10 requests in the [burst] found a token."}
         - {of: burst, at: burst, if: "{algorithm} = 1 and {checked} >= 10 and {passed} < 10", say: "The [burst] found only {passed|token|tokens} for its 10 requests."}
         - {of: burst, at: burst, if: "{algorithm} = 2 and {checked} >= 10 and {passed} >= 0", say: "The [leaky bucket] forwarded {passed|request|requests} immediately and queued {queued} more from the [burst]."}
         - {of: burst, at: burst, if: "{algorithm} = 3 and {checked} >= 10 and {passed} >= 0", say: "The [sliding window log] accepted {passed} of the 10 requests in the [burst]."}
-        - {of: last, at: rejected, if: "{algorithm} = 1 and {last - burst} < 400 ms and {rejected} > {overflow}", say: "The later requests piled up, so the limiter checked them almost at once. It rejected {rejected} in all."}
+        - {of: last, at: rejected, if: "{algorithm} = 1 and {last - burst} < 400 ms and {rejected} > {overflow}", say: "The later requests piled up, so the limiter checked them almost simultaneously. It rejected {rejected} in all."}
         - {of: last, at: rejected, if: "{algorithm} = 1 and {last - burst} >= 400 ms and {rejected} > {overflow}", say: "Later requests arrived faster than the [refill rate], so the limiter rejected {rejected} in all."}
         - {of: last, at: rejected, if: "{algorithm} = 1 and {last.number} > 0 and {rejected} > 0 and {rejected} = {overflow}", say: "The limiter rejected {rejected|request|requests} of the burst, but the [refill rate] kept up with the later ones."}
         - {of: last, at: bucket, if: "{algorithm} = 1 and {last.number} > 0 and {rejected} = 0", say: "Every later request also found a token, so none was rejected."}
@@ -371,7 +371,7 @@ sandbox:
         - {at: bucket, if: "{crashes} > 0 and {released} < {delayed}", say: "The limiter went down after {crash} and lost its queue. It released only {released} of {delayed|queued request|queued requests}."}
         - {at: bucket, if: "{crashes} = 0 and {released} < {delayed}", say: "The limiter had released only {released} of {delayed|queued request|queued requests} when the attempt ended."}
         - {at: link, if: "{checked} < {sent} and {dropped} > 0", say: "The limiter received {checked} of {sent|request|requests}. The client could not reach it, and does not retry."}
-        - {at: link, if: "{checked} < {sent} and {dropped} = 0", say: "The limiter had read {checked} of {sent|request|requests} when the attempt ended. An unread request gets a response only if the limiter reads it later."}
+        - {at: link, if: "{checked} < {sent} and {dropped} = 0", say: "The limiter had read {checked} of {sent|request|requests} when the attempt ended. The rest will get a response only if the limiter reads them later."}
         - {at: client, if: "{silence} > 0", say: "The client gave up on the silent connection after {silence}."}
         - {at: client, if: "{answered} < {replied}", say: "The limiter sent {replied|response|responses}, but the client received {answered}."}
         - {at: bucket, if: "{sent} > 0 and {checked} = 0", say: "Every request must pass through the limiter, so it is a single point of failure."}

@@ -271,7 +271,7 @@ sandbox:
         - {of: embedded, at: example, if: "{embedded.similarity} >= 0.6 and {embedded.context} > 0", say: "The token “{embedded.example}” is closest to “{embedded.neighbor}”. In the Bible, both occur near “{embedded.context}”."}
         - {of: embedded, at: example, if: "{embedded.similarity} >= 0.6 and {embedded.context} = 0", say: "Training gave “{embedded.example}” and “{embedded.neighbor}” a [cosine similarity] of {embedded.similarity}."}
         - {of: embedded, at: example, if: "{embedded.similarity} < 0.6 and {embedded.rare} < {encoded.count}", say: "“{embedded.example}” is closest to “{embedded.neighbor}”, but a [cosine similarity] below 0.6 is a weak match. Try a sentence with number words."}
-        - {of: embedded, at: similarity, if: "{embedded.rare} = 0", say: "Training brings tokens together if they occur in similar contexts, even if their meanings differ."}
+        - {of: embedded, at: similarity, if: "{embedded.rare} = 0", say: "Training gives tokens similar vectors when they occur in similar contexts, even if their meanings differ."}
   results:
     - {title: Tokens, say: "{encoded.count}"}
     - {title: Bytes per token, say: "{split.bytes_per_token}"}

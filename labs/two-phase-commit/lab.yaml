@@ -431,13 +431,13 @@ sandbox:
         - {of: refusal, if: "{refuser} > 0 and {vetoes} = 0", say: "{refuser} voted no, so it could abort on its own."}
         - {of: votes, if: "{votes.transaction} > 0 and {promises} = 3 and {decided - crashed} > 0 ms", say: "All three databases voted yes, so they were [in doubt] and kept their locks."}
         - {of: promise, if: "{promise.transaction} > 0 and {promises} < 3 and {decided - crashed} > 0 ms", say: "Each database that voted yes was [in doubt] and kept its locks."}
-        - {of: decided, at: record, if: "{presumed} > 0 and {decided - crashed} > 0 ms", say: "After its restart, the coordinator was asked for the decision. It had no record of one, so it answered ABORT. This rule is called presumed abort."}
-        - {of: unlocked, if: "{unlocked - voted} > 0 ms and {decided - crashed} > 0 ms and {unlocked - decided} > 0 ms", say: "Amy's database was in doubt for {unlocked - voted} after its vote. No timeout could help, because only the coordinator may decide."}
+        - {of: decided, at: record, if: "{presumed} > 0 and {decided - crashed} > 0 ms", say: "After it restarted, the coordinator was asked for the decision. It had no record of one, so it answered ABORT. This rule is called presumed abort."}
+        - {of: unlocked, if: "{unlocked - voted} > 0 ms and {decided - crashed} > 0 ms and {unlocked - decided} > 0 ms", say: "Amy's database was in doubt for {unlocked - voted} after its vote. No timeout could help, because only the coordinator can make the decision."}
         - {of: ended, at: coordinator, if: "{committed} = 0 and {aborted} = 0 and {ended.number} > 0", say: "The [coordinator] reached no decision, and the client gave up after {ended.took_ns}."}
       row: [{if: "{crashed.node} = 1", say: "Crash, {timeout} timeout"}, "Pay, {timeout} timeout"]
   results:
     - title: Outcome
-      say: [{if: "{committed} > 0", say: committed}, {if: "{aborted} > 0 and {refusals} > 0 and {late} = 0", say: "aborted, voted no"}, {if: "{aborted} > 0", say: aborted}, {if: "{transactions} = 0", say: not started}, undecided]
+      say: [{if: "{committed} > 0", say: committed}, {if: "{aborted} > 0 and {refusals} > 0 and {late} = 0", say: "aborted by a no vote"}, {if: "{aborted} > 0", say: aborted}, {if: "{transactions} = 0", say: not started}, undecided]
     - title: Amy's lock held
       say: [{if: "{unlocked.locked_ns} > 0 ms", say: "{unlocked.locked_ns}"}, {if: "{locks} > 0", say: still held}, not taken]
   experiments:

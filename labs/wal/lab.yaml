@@ -345,7 +345,7 @@ sandbox:
         within_ms: 6000
         optional: true
         waits_for: the database to restart and reset x, y and z
-      - do: set n1 sync=$sync # The chosen policy must return even if the reset did not finish.
+      - do: set n1 sync=$sync # Restore the chosen policy even if the reset did not finish.
       - {do: restart n1, until: [{event: kv.RecoveryDone, as: ready}], within_ms: 3000, optional: true, waits_for: the database to restart}
       - do: disk n1 --slow $fsync
     steps:

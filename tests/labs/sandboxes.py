@@ -198,7 +198,7 @@ class Rules(unittest.TestCase):
             },
             "backpropagation": {
                 "rate=10": "saturated",
-                "activation=relu": "ReLUs died",
+                "activation=relu": "Every ReLU in one layer died",
                 "activation=linear": "overflowed after 9 updates",
                 "rate=0.05 activation=sigmoid": "Vanishing gradients",
                 "rate=2 activation=tanh": "33 upward jumps",
