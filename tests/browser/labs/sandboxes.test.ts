@@ -97,6 +97,10 @@ it('keeps the text field and the picture in agreement', async () => {
     await press(page, 'Predict');
     await page.getByRole('heading', { name: /copied “zora”/ }).waitFor();
     expect(await dimmed.count()).toBe(0);
+    await press(page, 'Layer 1');
+    await dimmed.waitFor();
+    await press(page, 'None');
+    await dimmed.waitFor({ state: 'detached' });
     await press(page, 'Append the top word');
     await expect.poll(() => field.inputValue(), polling).toBe('my aunt zora made pie so we thank aunt zora');
     expect(complaints).toEqual([]);

@@ -26,7 +26,7 @@ import { replayEndNs, type Viewer } from '../viewer.svelte';
 
 export type Scene = Pick<PictureProps<unknown>, 'attempt' | 'sandbox' | 'beads' | 'onbead'> & {
     parts: string[];
-    outdated: boolean; // True if the learner's text was refused, so that the picture still shows an earlier one.
+    outdated: boolean; // True if the picture shows an earlier text, or one that was processed with other settings.
 };
 
 /** Presents an attempt as an incident, so that it gets the same account, replay and sequence diagram. */
@@ -109,6 +109,12 @@ export class Attempts {
     /** The sentences of the open account, if the lab wrote them. */
     readonly told = $derived.by(() => (this.viewer.showsAttempt ? (this.shown?.shown?.told ?? []) : undefined));
 
+    private readonly hasUntriedSettings = $derived.by(() => {
+        const { attempts = [], dials = [], commandNs = 0, sinceNs = 0 } = this.state ?? {};
+        const tried = attempts.at(-1)?.dials ?? this.file.dials.map(({ start, choices }) => start || choices[0]?.value);
+        return !this.shown && commandNs < sinceNs && dials.some((value, i) => value !== tried[i]);
+    });
+
     readonly scene = $derived.by((): Scene => {
         const { shown, state, viewer, file } = this;
         const named = (values: readonly string[] = []): Record<string, string> =>
@@ -117,7 +123,8 @@ export class Attempts {
         return {
             parts: file.show.length > 0 ? [...file.show, ...reached.flatMap(({ show }) => show)] : [],
             outdated:
-                file.dials.some(({ text }) => text) && Boolean(shown?.failed || (this.looking.live && this.refusal)),
+                file.dials.some(({ text }) => text) &&
+                Boolean(shown?.failed || (this.looking.live && (this.refusal || this.hasUntriedSettings))),
             beads: reached.map(({ event, atNs, node, at }, i): Bead => ({
                 n: i + 1,
                 event: Number(event),
