@@ -87,9 +87,10 @@ static bool has_custom_timing(const Orrery__Instance *instance)
     for (size_t i = 0; subject && subject->preset && i < instance->n_settings; i++) {
         const Orrery__KeyValue *given = instance->settings[i];
         bool custom = strstr(given->key, "_ms") || strstr(given->key, "-ms");
+        const char *standard = setting_standard(instance->protocol, given->key);
         for (size_t k = 0; k < PRESET_LIST_MAX && subject->preset->settings[k]; k++)
             custom &= strcmp(subject->preset->settings[k],
-                             PHRASE("%s=%s", given->key, given->value)) != 0;
+                             PHRASE("%s=%s", standard ? standard : given->key, given->value)) != 0;
         if (custom)
             return true;
     }
