@@ -29,6 +29,8 @@ static const struct story {
      "n3 is still offline",
      "must first elect"},
     {{{"kill n3", 6000}, {"kill n1", 6000}, {"restart n3", 9000}}, "moved to n2", "proposed"},
+    /* A broker that is elected while it is down does not take over. */
+    {{{"kill n1,n2,n3", 3000}, {"restart n2,n3", 7000}}, "registered with", "n1 took over"},
     /* A restarted leader cannot serve requests until it has registered. */
     {{{"kill n1", 50}, {"restart n1", 50}}, "n1 has not registered", "every partition has"},
     /* Only the brokers that lead a partition are said to do so. */

@@ -32,6 +32,9 @@ static const struct {
     {{"do n1 veto"}, "n1 does not vote", "will vote no"},
     {{"disk n1 --slow 300ms", "do n6 pay a b=1"}, "write the decision to its slow disk"},
     {{"ask n1 GET a"}, "GET a returned"},
+    {{"break n2 --at 'twopc.Voted'", "restart n2"}, "found its yes vote", "ms in doubt"},
+    {{"set n1 idle_ms=20"}, "A transaction from n5 aborted", "that needed"},
+    {{"disk n1 --slow 2s"}, "the disk of n1 is slow", "so it resent"},
 };
 
 static void check_case(size_t index, uint64_t seed)

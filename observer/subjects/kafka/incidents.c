@@ -179,8 +179,8 @@ static void update_isr(struct tracker *t, struct partition_story *p, node_set in
         describe_isr_return(t, broker, partition);
 }
 
-static void describe_new_leader(struct tracker *t, struct incident *x, const Kafka__Led *m,
-                                uint32_t former)
+static void describe_new_leader(struct tracker *t, struct incident *x, struct partition_story *p,
+                                const Kafka__Led *m)
 {
     struct incident_step *s = step_add_reaction(x,
                                                 !m->leader ? "leaderless"
@@ -191,25 +191,38 @@ static void describe_new_leader(struct tracker *t, struct incident *x, const Kaf
     if (s->total >> m->partition & 1)
         s = step_replace(x, s->key, t->now);
     s->about |= node_bit(m->leader);
-    if (m->leader)
-        s->nodes = s->about; /* The current event may come from another broker. */
+    p->handover = s->key;
     s->total |= UINT64_C(1) << m->partition;
     s->major = true;
-    struct phrase partitions = kafka_format_partitions(s->total);
     if (!m->leader) {
-        step_say(s, "No in-sync replica was left to lead %s.", partitions.text);
+        step_say(s, "No in-sync replica was left to lead %s.", PARTITIONS(s->total));
         return;
     }
-    step_say(s, "The leadership of %s moved to %s, which %s %s.", partitions.text,
+    step_say(s, "The leadership of %s moved to %s, which %s %s.", PARTITIONS(s->total),
              NAMES(t, s->about), agree(s->about, "was", "were"),
              m->clean ? "in sync" : "not in sync and may lack acknowledged records");
-    if (t->nodes[former].down.repair == x->id && !step_find(x, "fenced"))
+    if (t->nodes[p->leader].down.repair == x->id && !step_find(x, "fenced"))
         step_append(s, "A broker gives up its leadership when it restarts.");
-    incident_result(x, STATE(RECOVERED), "%s took over %s after %s", NAMES(t, s->about),
-                    partitions.text, DURATION(incident_age(t, x)));
-    uint64_t led = kafka_partitions_led_by(t->state, node_bit(m->leader)) | UINT64_C(1)
-                                                                                << m->partition;
-    band_set(x, m->leader, BAND(LEADING), t->now.ns, 0, PHRASE("leads %s", PARTITIONS(led)));
+}
+
+/* Another broker may report the election first, and the winner may even be down. */
+static void describe_takeover(struct tracker *t, struct partition_story *p)
+{
+    const struct kafka_story *k = t->state;
+    struct incident *x = incident_get(t, p->failover);
+    struct incident_step *s = x && p->handover ? step_find_for_update(x, p->handover) : NULL;
+    p->handover = NULL;
+    if (!s || !set_has(s->about, p->leader))
+        return;
+    if (!set_has(s->about, s->first.node))
+        s->first = t->now;
+    s->nodes = s->about;
+    node_set leaders = s->about & tracker_running(t);
+    incident_result(x, STATE(RECOVERED), "%s took over %s after %s", NAMES(t, leaders),
+                    PARTITIONS(s->total & kafka_partitions_led_by(k, leaders)),
+                    DURATION(incident_age(t, x)));
+    band_set(x, p->leader, BAND(LEADING), t->now.ns, 0,
+             PHRASE("leads %s", PARTITIONS(kafka_partitions_led_by(k, node_bit(p->leader)))));
     band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns,
              PHRASE("new leader after %s", DURATION(incident_age(t, x))));
 }
@@ -234,7 +247,7 @@ static void update_leader(struct tracker *t, struct partition_story *p, const Ka
         band_end(incident_get(t, p->failover), p->leader, BAND(LEADING), t->now.ns);
         p->failover = incident_id(x);
         if (x)
-            describe_new_leader(t, x, m, p->leader);
+            describe_new_leader(t, x, p, m);
     }
     p->leader = m->leader;
     p->epoch = m->epoch;
@@ -250,6 +263,8 @@ static void on_partition_leader(struct tracker *t, const void *trace)
     p->claimants =
         (p->claimants & ~node_bit(t->now.node)) | (node_bit(m->leader) & node_bit(t->now.node));
     update_leader(t, p, m);
+    if (t->now.node == p->leader && m->epoch == p->epoch)
+        describe_takeover(t, p);
     if (t->now.node == m->leader && m->epoch == p->epoch && !t->events_missing_ns)
         kafka_check_leader_log(t, p, p->ends[m->leader] > m->start ? p->ends[m->leader] : m->start);
 }

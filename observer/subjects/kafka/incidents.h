@@ -29,8 +29,9 @@ struct partition_story {
     uint32_t leader;
     int32_t epoch;
     node_set in_sync, replicas;
-    node_set claimants; /* The brokers that consider themselves the leader. */
-    uint32_t failover;  /* The incident in which the partition last lost or changed its leader. */
+    node_set claimants;   /* The brokers that consider themselves the leader. */
+    uint32_t failover;    /* The incident in which the partition last lost or changed its leader. */
+    const char *handover; /* That incident's step, until the new leader learns of its election. */
 };
 
 /* A metadata record that a broker has tried to append. */

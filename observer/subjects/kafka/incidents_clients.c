@@ -301,17 +301,14 @@ void kafka_narrate_failed(struct tracker *t, const void *trace)
         step_say(s, "The request failed %s, most recently %s.", TIMES(s->total),
                  rejected ? PHRASE("with the error %s", m->why) : "because no response arrived");
     x = rejected ? NULL : cause_of_no_reply(t, t->now.node, node_bit(b->broker), b->sent.ns);
-    bool indirect = !x;
+    bool indirect = !x, too_few = strstr(m->why, "NOT_ENOUGH_REPLICAS") != NULL;
     /* If no fault separates the producer from the leader, look for one between the leader and its
      * followers. */
     if (!x && m->partition < NARRATED_PARTITIONS &&
         (rejected || !current_client(t)->skips_followers)) {
         const struct partition_story *p = &k->partitions[m->partition];
-        x = cause_of_no_reply(t, b->broker,
-                              strstr(m->why, "NOT_ENOUGH_REPLICAS") ? p->replicas : p->in_sync,
-                              b->sent.ns);
+        x = cause_of_no_reply(t, b->broker, too_few ? p->replicas : p->in_sync, b->sent.ns);
     }
-    bool too_few = strstr(m->why, "NOT_ENOUGH_REPLICAS") != NULL;
     struct incident *change = too_few ? cause_of_setting(t, b->broker, "min_insync_replicas")
                               : x || rejected
                                   ? NULL

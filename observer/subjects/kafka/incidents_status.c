@@ -45,11 +45,11 @@ static node_set find_silent_brokers(const struct tracker *t)
 static void survey_producers(const struct tracker *t, struct health *h)
 {
     const struct kafka_story *k = t->state;
-    node_set producers = 0, reached = 0;
+    node_set reached = 0;
     FOR_NODES (node, tracker_running(t) & ~t->members) {
         if (!k->clients[node].produces)
             continue;
-        producers |= node_bit(node);
+        h->producers |= node_bit(node);
         reached |= tracker_reachable(t, node);
         h->hasty |= k->clients[node].skips_followers ? node_bit(node) : 0;
         for (int i = 0; k->clients[node].skips_followers && i < NARRATED_PARTITIONS; i++)
@@ -62,9 +62,8 @@ static void survey_producers(const struct tracker *t, struct health *h)
         h->stranded |=
             (uint64_t)(set_size(p->in_sync) == 1 && (p->in_sync & p->claimants & reached)) << i;
     }
-    h->producers = producers;
-    h->leader_suffices = producers && h->hasty == producers;
-    h->unreached = producers ? kafka_partitions_led_by(k, t->members & ~reached) : 0;
+    h->leader_suffices = h->producers && h->hasty == h->producers;
+    h->unreached = h->producers ? kafka_partitions_led_by(k, t->members & ~reached) : 0;
 }
 
 static struct health assess_partitions(const struct tracker *t)
@@ -221,15 +220,6 @@ static bool has_slow_broker_link(const struct tracker *t)
     return false;
 }
 
-static bool session_has_expired(const struct tracker *t, node_set brokers)
-{
-    const struct kafka_story *k = t->state;
-    FOR_NODES (broker, brokers)
-        if (tracker_since(t, k->heartbeats[broker][k->monitor].ns) > kafka_session_timeout(t))
-            return true;
-    return false;
-}
-
 static void describe_pending_failover(const struct tracker *t, const struct health *h,
                                       struct outlook *o)
 {
@@ -252,15 +242,12 @@ static void describe_pending_failover(const struct tracker *t, const struct heal
                        "n%u was tracking heartbeats, so another broker must first take over "
                        "that job.%s",
                        k->monitor, slow);
-    else if (silent && session_has_expired(t, silent))
-        outlook_append(o, "The brokers still have to mark %s offline.%s", NAMES(t, silent), slow);
     else if (silent)
-        outlook_append(
-            o, "The brokers still have to mark %s offline, which requires %s without a heartbeat.",
-            NAMES(t, silent), DURATION(kafka_session_timeout(t)));
+        outlook_append(o, "The brokers mark %s offline only after %s without a heartbeat.%s",
+                       NAMES(t, silent), DURATION(kafka_session_timeout(t)), slow);
     else if (h->stalled.brokers & ~k->fenced)
         outlook_append(o,
-                       "Heartbeats can still reach n%u, so this happens only after the follower "
+                       "Heartbeats can still reach n%u, so a follower is removed only after it "
                        "has lagged for at least %s.",
                        k->monitor,
                        DURATION(MILLISECONDS(tracker_setting(t, set_next(t->members, 0),
@@ -392,7 +379,9 @@ static void describe_outsiders(const struct tracker *t, struct outlook *o)
     if (cut_off)
         outlook_append(o, "%s cannot reach the coordinator to rejoin.", NAMES(t, cut_off));
     if (slow)
-        outlook_append(o, "For %s, one round trip to the coordinator uses up the session timeout.",
+        outlook_append(o,
+                       "For %s, a round trip to the coordinator takes at least as long as the "
+                       "session timeout.",
                        NAMES(t, slow));
 }
 
@@ -451,7 +440,6 @@ static bool fetches_or_writes(const struct tracker *t, uint32_t node, uint32_t b
 static void describe_missing_reaction(const struct tracker *t, const struct incident *x,
                                       struct outlook *o)
 {
-
     node_set stopped = 0, ends = 0;
     bool carries_records = false;
     FOR_NODES (node, t->all)

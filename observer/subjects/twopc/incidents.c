@@ -227,10 +227,6 @@ static void on_voted(struct tracker *t, const void *trace)
     struct transaction *txn = find_transaction(t, m->transaction);
     if (txn && m->vote == TWOPC__CHOICE__NO)
         on_voted_no(t, txn, m);
-    struct incident *request = txn ? incident_get(t, txn->request) : NULL;
-    struct incident_step *undone = request ? step_find_for_update(request, "rolled back") : NULL;
-    if (undone && m->vote == TWOPC__CHOICE__YES && set_has(undone->nodes, t->now.node))
-        step_append(undone, "n%u was still writing its vote to disk.", t->now.node);
     if (!txn || m->vote != TWOPC__CHOICE__YES || set_has(txn->finished, t->now.node))
         return;
     if (!txn->voted_yes)
@@ -369,9 +365,9 @@ static void attribute_abort_to_fault(struct tracker *t, struct transaction *txn,
     }
     describe_abort(t, x, txn, m);
     if (!x->has_result || x->delays || x->outlook.state == STATE(RECOVERED))
-        incident_result(x, STATE(DETECTED), "A transaction that needed %s aborted %s after the %s",
-                        NAMES(t, silent), DURATION(incident_age(t, x)),
-                        x->kind == KIND(CHANGE) ? "change" : "fault");
+        incident_result(x, STATE(DETECTED), "A transaction %s %s aborted %s after the %s",
+                        client_left ? "from" : "that needed", NAMES(t, silent),
+                        DURATION(incident_age(t, x)), x->kind == KIND(CHANGE) ? "change" : "fault");
 }
 
 static void on_decided(struct tracker *t, const void *trace)
@@ -503,7 +499,8 @@ static void on_recovered(struct tracker *t, const void *trace)
             continue;
         txn->in_doubt |= node_bit(node);
         txn->first_vote = txn->voted_yes ? txn->first_vote : t->now;
-        txn->voted_ns[node] = txn->voted_ns[node] ? txn->voted_ns[node] : t->now.ns;
+        if (!txn->voted_ns[node]) /* The node went down before it could report its vote. */
+            txn->voted_ns[node] = t->nodes[node].down.from_ns;
         txn->blocked = txn->blocked ? txn->blocked : t->nodes[node].down.fault;
     }
     if (x && m->n_in_doubt)

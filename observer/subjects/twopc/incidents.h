@@ -120,7 +120,7 @@ struct incident *twopc_cause_of_disconnect(const struct tracker *t, node_set pee
 /* Returns the latest action if it reconnected one of `peers` with the coordinator, or NULL. */
 struct incident *twopc_latest_repair(const struct tracker *t, node_set peers);
 void twopc_on_connection_changed(struct tracker *t, const struct entry *e);
-/* Describes a message that was sent before its recipient resumed or restarted. */
+/* Describes a message that was sent before its recipient resumed. */
 void twopc_describe_backlog(struct tracker *t, const struct entry *receive);
 /* Describes a Commit or Abort message if it repeats an earlier one. */
 void twopc_describe_retransmission(struct tracker *t, struct transaction *txn,

@@ -118,12 +118,6 @@ void twopc_on_client_ended(struct tracker *t, const void *trace)
                        disconnected ? twopc_cause_of_disconnect(t, coordinator)
                                     : cause_of_no_reply(t, node, coordinator, request.ns),
                        request, disconnected);
-    struct incident *repair = twopc_latest_repair(t, node_bit(node));
-    if (repair && !disconnected && request.ordinal < repair->root.ordinal) {
-        struct incident_step *s = step_add_event(repair, "old request", t->now);
-        s->minor = repair->own_steps;
-        step_say(s, "%s timed out on a request from before the repair.", NAMES(t, s->nodes));
-    }
 }
 
 bool twopc_user_has_connected(const struct tracker *t)

@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-enum { NOTICEABLE_WAIT_MS = 100 };
-
 struct incident *twopc_just_resumed(const struct tracker *t)
 {
     const struct outage *pause = &t->nodes[t->now.node].paused;
@@ -52,10 +50,6 @@ static struct phrase format_decision_reason(const struct tracker *t, const struc
     case TWOPC__REASON__NO_VOTE:
         return phrase_of("did not get a vote from %s within %s", nodes.text, waited.text);
     case TWOPC__REASON__WORK_FAILED:
-        if (twopc_aborted_by_disconnect(t, m) &&
-            set_has(txn->disconnected & ~story->refused[t->now.node], m->nodes[0]) &&
-            tracker_since(t, txn->active_ns) > MILLISECONDS(NOTICEABLE_WAIT_MS))
-            return phrase_of("could not reconnect to %s within %s", nodes.text, waited.text);
         if (twopc_aborted_by_disconnect(t, m))
             return set_has(txn->disconnected | story->refused[t->now.node], m->nodes[0])
                        ? phrase_of("had no connection to %s", nodes.text)

@@ -63,17 +63,13 @@ void twopc_on_connection_changed(struct tracker *t, const struct entry *e)
 void twopc_describe_backlog(struct tracker *t, const struct entry *receive)
 {
     const struct tracked_node *n = &t->nodes[receive->node];
-    bool resumed = n->paused.repair == t->latest;
-    struct incident *x = resumed || n->down.repair == t->latest ? incident_get(t, t->latest) : NULL;
-    if (!x || (!resumed && x->own_steps) || !n->input_from || !receive->cause ||
-        receive->cause > x->root.ordinal)
+    struct incident *x = n->paused.repair == t->latest ? incident_get(t, t->latest) : NULL;
+    if (!x || !n->input_from || !receive->cause || receive->cause > x->root.ordinal)
         return;
     struct incident_step *s = step_add_event(x, "backlog", t->now);
     s->about |= node_bit(n->input_from);
-    s->minor = !resumed;
-    step_say(s, "%s caught up on %s that %s had sent before the %s.", NAMES(t, s->nodes),
-             COUNT(s->count, "message", "messages"), NAMES(t, s->about),
-             resumed ? "pause ended" : "restart");
+    step_say(s, "%s caught up on %s that %s had sent before the pause ended.", NAMES(t, s->nodes),
+             COUNT(s->count, "message", "messages"), NAMES(t, s->about));
     if (s->count <= BACKLOG_ARROWS_MAX)
         ARROW(t, x, receive->ordinal, .step = "backlog");
 }
@@ -94,8 +90,8 @@ void twopc_describe_retransmission(struct tracker *t, struct transaction *txn,
     s->total = txn->id;
     s->about |= to;
     s->minor = x->own_steps;
-    step_say(s, "n%u had no acknowledgment from %s, so it resent its decision to %s T%u.",
-             send->node, NAMES(t, s->about),
-             txn->outcome == TWOPC__OUTCOME__COMMITTED ? "commit" : "abort", txn->id);
+    step_say(s, "n%u resent its decision to %s T%u, which %s had not acknowledged.", send->node,
+             txn->outcome == TWOPC__OUTCOME__COMMITTED ? "commit" : "abort", txn->id,
+             NAMES(t, s->about));
     ARROW(t, x, send->ordinal, .step = "resent", .count_repeats = s->count > set_size(s->about));
 }
