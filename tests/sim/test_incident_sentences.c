@@ -37,7 +37,7 @@ static const struct {
      {"link n1 n2 --delay 2s"},
      {"wrongly suspected", "trusted each other again", "only one gap"}},
     {"heartbeat", {"pause n2"}, {"a false positive, because n2 had not crashed"}},
-    {"gossip", {"kill n2", "do n3 tell news", "restart n2"}, {"n2 received the update"}},
+    {"gossip", {"kill n2", "do n3 tell news", "restart n2"}, {"n2 caught up on the update"}},
     {"heartbeat", {"link n1 n2 --delay 500ms", "kill n2"}, {"heard from n2 for the last time"}},
     {"gossip", {"pause n2", "kill n2"}, {"already considered n2 dead"}},
     {"gossip", {"kill n1", "link n1 n5 --cut"}, {"tolerated", "n1 was already down"}},

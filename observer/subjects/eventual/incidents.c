@@ -146,9 +146,8 @@ static void on_local_write(struct tracker *t, const void *trace)
     struct incident *request = current_request_incident(t);
     if (request)
         step_say(step_add_event(request, "unreachable", t->now),
-                 "%s applied the write without being able to reach %s, which will miss it until "
-                 "a message gets through.",
-                 NAME(t, t->now.node), NAMES(t, absent));
+                 "%s applied the write without being able to reach %s.", NAME(t, t->now.node),
+                 NAMES(t, absent));
     struct incident_step *s = step_add_event(
         x, set_has(x->nodes, t->now.node) ? "wrote inside" : "wrote outside", t->now);
     s->about = s->count == 1 ? absent : s->about & absent;
@@ -304,9 +303,30 @@ static void on_update_merged(struct tracker *t, const void *trace)
     story->repair = 0;
 }
 
+/* A removed replica takes its unsent updates with it. A paused peer may still have them queued. */
+static void find_writes_lost_by_removal(struct tracker *t, struct incident *x)
+{
+    struct story *story = t->state;
+    for (struct write *w = story->writes; w < story->writes + story->n_writes; w++) {
+        bool lost = w->acknowledged_ns && !w->superseded && !(w->informed & t->members);
+        FOR_NODES (node, t->members)
+            lost &= !set_has(t->paused, node) && replicas_differ(story, w->key, node, w->node);
+        if (!lost)
+            continue;
+        w->superseded = true;
+        struct incident_step *s = step_add_harm(t, x, "lost writes", FACT(LOST), node_bit(w->node));
+        step_say(s, "%s had acknowledged a write that no remaining replica had received.",
+                 NAMES(t, s->subjects));
+        incident_harm_headline(x, s, "Removing %s lost at least one acknowledged write",
+                               NAMES(t, x->nodes));
+    }
+}
+
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
     struct story *story = t->state;
+    if (x->verb == VERB(REMOVE))
+        find_writes_lost_by_removal(t, x);
     if (x->reads)
         track_read(t, x);
     if (x->kind == KIND(REQUEST))
@@ -341,12 +361,15 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     uint32_t differing = count_divergent_keys(t);
     CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(WORKS), tracker_running(t) & t->members,
           "each replica answers on its own");
+    /* Without anti-entropy, nothing guarantees that a missed update will arrive. */
+    bool converges = tracker_setting(t, set_next(t->members & ~t->down, 0), "board_ms") != 0;
     if (differing && story->repair == x->id && outlook_works(o))
-        o->state = STATE(UNFOLDING);
+        o->state = converges ? STATE(UNFOLDING) : STATE(DEGRADED);
     if (!story->incomplete && differing) {
-        outlook_append(o, "%s to %s have not reached every running replica yet.",
+        outlook_append(o, "%s to %s have not reached every running replica%s.",
                        step_find(x, "converged") ? "Newer updates" : "Updates",
-                       COUNT(differing, "key", "keys"));
+                       COUNT(differing, "key", "keys"),
+                       converges ? " yet" : ", and anti-entropy is off");
         if (t->in_lab_sandbox)
             describe_missing_write(t, o);
     } else if (!story->incomplete) {

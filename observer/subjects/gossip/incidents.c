@@ -8,9 +8,7 @@
 
 #include <string.h>
 
-enum {
-    PAIRS_MAX = 3
-}; /* A step names at most this many pairs of nodes, and summarizes if there are more. */
+enum { SUMMARY_DRAWN_MAX = 3 }; /* The arrows of a step that is not about the followed member. */
 
 /* Returns whether `node` is on the smaller side of the partition `x`. The steps describe a
  * partition as the larger side sees it. */
@@ -120,14 +118,9 @@ static void on_helper_asked(struct tracker *t, const Gossip__PingRequest *m, nod
         story->probing &= ~node_bit(node);
         if (x)
             (void)step_add_reaction(x, "timeout", t->now);
-        bool open = x && !step_find(x, "followed") && !is_cut_off(x, node);
-        if (open && !step_find(x, "probe")) {
+        if (x && !step_find(x, "followed") && !step_find(x, "probe") && !is_cut_off(x, node)) {
             p->incident = x->id;
             story->probing |= node_bit(node);
-        } else if (open && step_find(x, "outcome")) {
-            struct incident_step *s = step_add_event(x, "other probes", t->now);
-            step_say(s, "Later, %s needed %s.", NAMES(t, s->nodes),
-                     COUNT(s->count, "more indirect probe", "more indirect probes"));
         }
     }
     p->helpers |= helper;
@@ -152,14 +145,6 @@ static void on_ack_received(struct tracker *t, const Gossip__Ack *m)
              m->about ? PHRASE("n%u got a reply and passed it on", t->nodes[node].input_from)
                       : "The reply arrived after all",
              node, p->target);
-    struct incident *repair = incident_get(t, x->repaired_by);
-    if (repair) {
-        step_say(
-            step_replace(repair, "in time", t->now),
-            "n%u had been probing n%u and got a reply just in time, so it did not suspect n%u.",
-            node, p->target, p->target);
-        ARROW(t, repair, t->now.ordinal, .step = "in time");
-    }
     if (!x->has_result)
         incident_result(x, STATE(TOLERATED), "%s showed that n%u was alive",
                         m->about ? "An indirect probe" : "A late reply", p->target);
@@ -197,8 +182,7 @@ static void on_event(struct tracker *t, const struct entry *e)
  * suspicion. */
 static void remove_examples(struct incident *x)
 {
-    static const char *const keys[] = {"probe",   "outcome", "other probes",
-                                       "latency", "lost",    "undelivered"};
+    static const char *const keys[] = {"probe", "outcome", "latency", "lost", "undelivered"};
     for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
         step_remove(x, keys[i]);
     x->n_arrows = 0;
@@ -246,9 +230,7 @@ static void on_probe_failed(struct tracker *t, const void *trace)
     x = x ? x : incident_open(t, KIND(PROTOCOL), "False suspicion");
     story->beliefs[node][m->about].incident = x->id;
     (void)step_add_event(x, "suspicions", t->now);
-    if (is_cut_off(x, node))
-        (void)step_add_event(x, "suspected others", t->now);
-    else if (!step_find(x, "followed"))
+    if (!is_cut_off(x, node) && !step_find(x, "followed"))
         describe_first_suspicion(t, x, m);
 }
 
@@ -345,11 +327,8 @@ static void on_member_dead(struct tracker *t, struct incident *x, const Gossip__
     } else if (set_has(lost, m->about) && !hearsay && !step_mentions(x, "also dead", m->about)) {
         struct incident_step *s = step_add_event(x, "also dead", t->now);
         s->about |= node_bit(m->about);
-        if (s->count <= PAIRS_MAX)
-            step_append(s, "%s n%u declared n%u dead.", s->count == 1 ? "Separately," : "Then",
-                        node, m->about);
-        else
-            step_say(s, "Separately, %s were declared dead.", NAMES(t, s->about));
+        step_say(s, "Separately, %s %s declared dead.", NAMES(t, s->about),
+                 agree(s->about, "was", "were"));
     }
     if (followed) {
         band_end(x, node, BAND(WAITING), t->now.ns);
@@ -400,7 +379,7 @@ static void on_member_alive(struct tracker *t, uint32_t member, const struct bel
                  NAMES(t, s->nodes), NAMES(t, s->about));
     else /* The headline names these nodes, together with the one that the steps follow. */
         step_say(s, "%s", "");
-    if (s->count <= (followed ? DRAWN_MAX : PAIRS_MAX))
+    if (s->count <= (followed ? DRAWN_MAX : SUMMARY_DRAWN_MAX))
         ARROW(t, x, tracker_input(t), .step = s->key, .label = PHRASE("n%u is alive", member));
     /* A node that returns later must not change a recovery time that has been reported. */
     if (x->outages || (x->id != t->latest && x->outlook.state == STATE(RECOVERED)))
@@ -553,15 +532,12 @@ static void on_self_announcement(struct tracker *t, const void *trace)
         return;
     struct incident_step *s = step_add_event(x, key, t->now);
     s->about |= node_bit(node);
-    if (s->count > PAIRS_MAX) {
-        step_say(s, "%s %srefuted reports that they were suspected or dead.", NAMES(t, s->nodes),
-                 step_find(x, "refuted") ? "also " : "");
-        return;
-    }
-    ARROW(t, x, tracker_input(t), .step = key,
-          .label = PHRASE("n%u is %s", node, dead ? "dead" : "suspected"));
+    if (s->count <= SUMMARY_DRAWN_MAX)
+        ARROW(t, x, tracker_input(t), .step = key,
+              .label = PHRASE("n%u is %s", node, dead ? "dead" : "suspected"));
     if (s->count > 1)
-        step_append(s, "n%u refuted a similar report from n%u.", node, m->told_by);
+        step_say(s, "%s %srefuted reports that they were suspected or dead.", NAMES(t, s->nodes),
+                 !followed && step_find(x, "refuted") ? "also " : "");
     else
         step_say(
             s, "n%u learned that n%u had %s, and refuted this%s.", node, m->told_by,
@@ -584,12 +560,7 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
     node_set certain = gossip_believers(t, ~lost, lost, GOSSIP__RANK__DEAD, GOSSIP__RANK__DEAD);
     node_set suspicious =
         gossip_believers(t, ~lost, lost, GOSSIP__RANK__SUSPECTED, GOSSIP__RANK__SUSPECTED);
-    if (certain && !gossip_unaware_of_death(t, lost))
-        step_append(
-            x->steps,
-            "The other running nodes already considered %s dead, so they noticed nothing new.",
-            NAMES(t, lost));
-    else if (certain && set_size(lost) == 1)
+    if (certain && set_size(lost) == 1)
         step_append(x->steps, "%s already considered %s dead.", NAMES(t, certain), NAMES(t, lost));
     if (suspicious && set_size(lost) == 1)
         step_append(x->steps, "%s already suspected %s.", NAMES(t, suspicious), NAMES(t, lost));

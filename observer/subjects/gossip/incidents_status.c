@@ -92,14 +92,18 @@ static void describe_detection(const struct tracker *t, node_set lost, struct ou
     FOR_NODES (member, lost)
         pending |= gossip_unaware_of_death(t, node_bit(member)) & connected ? node_bit(member) : 0;
     node_set unaware = gossip_unaware_of_death(t, pending) & connected;
+    /* No node probes a member that has left, so its failure is never detected. */
+    Orrery__Incident__State settled =
+        gossip_believers(t, rest, lost, GOSSIP__RANK__DEAD, GOSSIP__RANK__DEAD) ? STATE(DETECTED)
+                                                                                : STATE(TOLERATED);
     if (!pending && set_size(rest) < 2)
-        outlook_say(o, STATE(DETECTED), "%s",
+        outlook_say(o, settled, "%s",
                     rest ? PHRASE("%s has no peer left to gossip with.", NAMES(t, rest)) : "");
     else if (!pending && set_size(alive) > 1)
-        outlook_say(o, STATE(DETECTED), "Each side keeps gossiping on its own.");
+        outlook_say(o, settled, "Each side keeps gossiping on its own.");
     else if (!pending)
-        outlook_say(o, STATE(DETECTED), "The remaining nodes keep gossiping without %s%s.",
-                    NAMES(t, lost), alive == lost ? ", although it is still running" : "");
+        outlook_say(o, settled, "The remaining nodes keep gossiping without %s%s.", NAMES(t, lost),
+                    alive == lost ? ", although it is still running" : "");
     else if (!gossip_believers(t, connected, pending, GOSSIP__RANK__SUSPECTED, GOSSIP__RANK__DEAD))
         outlook_say(o, STATE(UNFOLDING),
                     "Gossip continues. The other nodes will not suspect %s until a probe fails.",
@@ -121,22 +125,14 @@ static void describe_detection(const struct tracker *t, node_set lost, struct ou
 /* Says whether the nodes have reacted, in the cases that the steps do not cover. */
 static void append_reaction(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
-    const struct incident_step *all = step_find(x, "suspicions"),
-                               *inside = step_find(x, "suspected others");
-    if (inside && x->splits)
-        outlook_append(o, "%s began to suspect peers after %s.",
-                       NAMES(t, node_bit(inside->first.node)),
-                       DURATION(inside->first.ns - x->root.ns));
-    else if (all && !gossip_lost_members(t, x))
+    const struct incident_step *all = step_find(x, "suspicions");
+    if (all && !x->splits)
         outlook_append(o, "This %s has caused %s so far%s.",
                        x->kind == KIND(CHANGE) ? "change" : "fault",
                        COUNT(all->count, "false suspicion", "false suspicions"),
                        all->count > 1 ? ", and the numbered steps follow the first one" : "");
-    else if (x->outages && !gossip_lost_members(t, x))
+    else if (!all && x->outages)
         outlook_explain_silence(t, x, o, "it has not made any probe time out");
-    else if (x->kind == KIND(REPAIR) && !x->has_result && !step_find(x, "followed") &&
-             !step_find(x, "restart known"))
-        outlook_append(o, "This repair has not cleared any suspicion so far.");
 }
 
 static void append_isolation(const struct tracker *t, struct outlook *o, node_set alone)
@@ -186,7 +182,7 @@ void gossip_describe_status(const struct tracker *t, const struct incident *x, s
                        !(stopped & t->down)  ? "paused"
                        : stopped & t->paused ? "not running"
                                              : "down");
-    if (detects && x->id == t->latest)
+    if (detects && !lost && x->id == t->latest)
         append_reaction(t, x, o);
     if (x->kind == KIND(REPAIR))
         gossip_append_pending_update(t, x, o);

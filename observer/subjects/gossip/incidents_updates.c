@@ -112,7 +112,7 @@ void gossip_on_rumor_published(struct tracker *t, const void *trace)
 }
 
 /* Tells how nodes obtained the newest update that was published before the latest repair. */
-static void describe_catch_up(struct tracker *t, const struct incident *update, uint32_t from)
+static void describe_catch_up(struct tracker *t, const struct incident *update)
 {
     uint32_t node = t->now.node;
     struct incident *x = incident_get(t, t->latest);
@@ -127,14 +127,7 @@ static void describe_catch_up(struct tracker *t, const struct incident *update, 
                                   : step_replace(x, "caught up", t->now);
     s->total = update->id;
     s->major = true;
-    if (restarted)
-        step_say(
-            s,
-            "n%u received the update %s from n%u. A starting node syncs its state with a peer and "
-            "gossips what it learns.",
-            node, update->request.text, from);
-    else
-        step_say(s, "%s caught up on the update %s.", NAMES(t, s->nodes), update->request.text);
+    step_say(s, "%s caught up on the update %s.", NAMES(t, s->nodes), update->request.text);
 }
 
 void gossip_on_rumor_received(struct tracker *t, const void *trace)
@@ -146,13 +139,12 @@ void gossip_on_rumor_received(struct tracker *t, const void *trace)
         if (u->origin == m->origin && u->generation == m->generation && u->number == m->number)
             x = incident_get(t, u->incident);
     if (x)
-        describe_catch_up(t, x, m->from);
+        describe_catch_up(t, x);
     if (!x || set_has(x->steps[0].about | x->nodes, t->now.node))
         return;
     const char *key = m->hops <= 1 ? "direct" : "indirect";
     struct incident_step *s = step_add_event(x, key, t->now);
     node_set informed = x->steps[0].about |= x->nodes | node_bit(t->now.node);
-    node_set missing = t->members & ~informed;
     x->outlives_node = true;
     s->total = m->hops > s->total ? m->hops : s->total;
     if (m->hops <= 1)
@@ -164,7 +156,8 @@ void gossip_on_rumor_received(struct tracker *t, const void *trace)
     ARROW(t, x, tracker_input(t), .step = key, .label = x->request.text);
     band_set(x, t->now.node, BAND(INFORMED), t->now.ns, 0, "");
     incident_result(x, STATE(DONE), "The update %s reached %u of %u nodes in %s", x->request.text,
-                    set_size(informed), set_size(informed | missing), DURATION(incident_age(t, x)));
+                    set_size(informed), set_size(informed | t->members),
+                    DURATION(incident_age(t, x)));
     describe_missing_nodes(t, &x->outlook, informed);
 }
 

@@ -106,13 +106,13 @@ static void show_last_heartbeat(struct tracker *t, struct incident *x, uint32_t 
     s->minor = true;
     /* Over a slow or lossy link, the last heartbeat to arrive may not be the last one sent. */
     s->total |= !x->delays && t->links[peer][t->now.node].visible.active;
+    const char *when = x->delays || x->kind != KIND(FAULT) ? " before the gap" : "";
     if (set_size(s->about) == 1 && s->total)
         step_say(s, "%s heard from n%u for the last time.", NAMES(t, s->nodes), peer);
     else if (set_size(s->about) == 1)
-        step_say(s, "n%u's last heartbeat%s reached %s.", peer, x->delays ? " before the gap" : "",
-                 NAMES(t, s->nodes));
+        step_say(s, "n%u's last heartbeat%s reached %s.", peer, when, NAMES(t, s->nodes));
     else
-        step_say(s, "The last heartbeats from %s arrived.", NAMES(t, s->about));
+        step_say(s, "The last heartbeats from %s arrived%s.", NAMES(t, s->about), when);
     if (s->count <= DRAWN_MAX)
         ARROW(t, x, heard.ordinal, .step = "last heartbeat", .label = "last heartbeat");
 }
@@ -125,12 +125,13 @@ static void write_suspicion_sentence(struct tracker *t, struct incident_step *s,
      * detector, each node has its own timeout. */
     s->total = s->count == 1 || s->total == b->timeout_ns ? b->timeout_ns : 0;
     s->total = t->in_task ? 0 : s->total;
+    bool mutual = (s->nodes & s->about) != 0;
     if (b->connection_closed)
         step_say(s, "%s saw the TCP connection close, so %s suspected %s at once.",
-                 NAMES(t, s->nodes), they, NAMES(t, s->about));
+                 NAMES(t, s->nodes), they, mutual ? "a peer" : step_format_peers(t, s).text);
     else
         step_say(s, "%s heard nothing from %s for a whole timeout%s, so %s suspected %s.",
-                 NAMES(t, s->nodes), step_format_peers(t, s).text,
+                 NAMES(t, s->nodes), mutual ? "some peers" : step_format_peers(t, s).text,
                  s->total ? PHRASE(" of %s", DURATION(s->total)) : "", they,
                  set_size(s->about) == 1 ? NAMES(t, s->about) : "them");
 }
@@ -142,7 +143,8 @@ static void describe_first_suspicion(struct tracker *t, struct incident *x, uint
     /* An isolated node also suspects its peers. Report that in a separate step. */
     bool reverse =
         x->kind == KIND(FAULT) && set_has(x->nodes, t->now.node) && !set_has(x->nodes, peer);
-    bool heard = t->links[peer][t->now.node].heard.ns == since_ns;
+    bool heard = t->links[peer][t->now.node].heard.ns == since_ns &&
+                 (!b->connection_closed || x->kind == KIND(FAULT));
     struct incident_step *s =
         step_assert(step_add_reaction(x, reverse ? "suspected others" : "suspected", t->now),
                     FACT(SUSPECTED), node_bit(peer));
@@ -201,21 +203,16 @@ static void on_peer_suspected(struct tracker *t, uint32_t peer, struct belief *b
     uint64_t window_ns = early ? tracker_ago(t, b->timeout_ns) : since_ns;
     struct incident *x =
         cause_of_silence(t, peer, t->now.node, b->connection_closed ? t->now.ns : window_ns);
-    if (b->connection_closed && t->nodes[peer].down.fault)
-        x = incident_get(t, t->nodes[peer].down.fault);
+    const struct outage *down = &t->nodes[peer].down;
+    if (b->connection_closed && (down->active || down->to_ns > heard_ns))
+        x = incident_get(t, down->fault);
     if (early && n->clock.fault && n->clock.from_ns >= since_ns)
         x = incident_get(t, n->clock.fault);
     struct incident *change = !x || x->delays ? find_detector_change(t, peer) : NULL;
     x = incident_id(change) > incident_id(x) ? change : x;
     bool woke = x && x->id == n->paused.fault && incident_get(t, n->paused.repair);
     x = woke ? incident_get(t, n->paused.repair) : x ? x : get_false_suspicion_incident(t);
-    if (heard_ns < n->started_ns && step_find(x, "suspected")) {
-        struct incident_step *s = step_add_event(x, "unheard", t->now);
-        s->about |= node_bit(peer);
-        s->minor = true;
-        step_say(s, "%s started later, never heard from %s, and became suspicious too.",
-                 NAMES(t, s->nodes), step_format_peers(t, s).text);
-    } else if (b->incident == x->id || (!woke && step_find(x, "trusted"))) {
+    if (b->incident == x->id || (!woke && step_find(x, "trusted"))) {
         struct incident_step *s = step_add_reaction(x, "again", t->now);
         step_say(s, "After that, %s suspected a peer %s.", NAMES(t, s->nodes),
                  COUNT(s->count, "more time", "more times"));
@@ -403,11 +400,6 @@ static bool fault_affects_heartbeats(const struct tracker *t, const struct incid
     return false;
 }
 
-static bool all_peers_correctly_trusted(const struct census *c)
-{
-    return !(c->unaware | c->suspects | c->dead | c->mistaken);
-}
-
 /* Summarizes which peers the running nodes trust or suspect. If `fault` is not NULL, only the pairs
  * of nodes whose heartbeats it affects are included. */
 static struct census summarize_beliefs(const struct tracker *t, const struct incident *fault)
@@ -477,7 +469,11 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
                                                                     : STATE(DETECTED);
     node_set cut_off = c.dead & running & (x->splits ? x->nodes : running);
     uint64_t left_ns = c.declared_ns > t->now.ns ? c.declared_ns - t->now.ns : 0;
-    if (c.unaware)
+    if (c.unaware &&
+        tracker_setting(t, set_next(c.unaware, 0), "detector") == HEARTBEAT__DETECTOR__LINK)
+        outlook_say(o, STATE(DEGRADED),
+                    "The link detector ignores missing heartbeats until a connection closes.");
+    else if (c.unaware)
         outlook_say(o, STATE(UNFOLDING), "%s %s waiting for the next heartbeat from %s.",
                     NAMES(t, c.unaware), agree(c.unaware, "is", "are"),
                     c.unaware & c.silent ? "across the partition" : NAMES(t, c.silent));
@@ -507,9 +503,12 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
                         ? ""
                         : "one or more of ",
                     NAMES(t, c.dead & ~running));
-    else if (!all_peers_correctly_trusted(&all))
+    else if (all.silent | all.suspects | all.dead)
         outlook_say(o, settled, "Heartbeats from %s are missing because of another fault.",
-                    NAMES(t, all.silent | all.suspects | all.dead | all.mistaken));
+                    NAMES(t, all.silent | all.suspects | all.dead));
+    else if (all.mistaken)
+        outlook_say(o, settled, "%s %s running, but still suspected.", NAMES(t, all.mistaken),
+                    agree(all.mistaken, "is", "are"));
     else
         outlook_say(o, settled, "No node is suspected now.");
     append_unheard_peers(t, x, o);
@@ -532,7 +531,7 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
                        : x->verb != VERB(LINK) && x->verb != VERB(RESTART) && x->verb != VERB(ADD);
     struct census c = summarize_beliefs(t, x);
     if ((x->verb == VERB(KILL) || x->verb == VERB(PAUSE)) && !c.unaware &&
-        !all_peers_correctly_trusted(&c))
+        (c.suspects | c.dead | c.mistaken))
         step_append(x->steps, "The others had already stopped trusting %s.",
                     agree(x->nodes, "it", "them"));
     else if (x->verb == VERB(KILL) && over_udp && tracker_running(t))
