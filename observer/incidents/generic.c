@@ -77,7 +77,7 @@ static void describe_lost_connection(struct tracker *t, const struct entry *e)
         step_say(s, "%s saw %s to %s close.", NAMES(t, s->nodes),
                  s->count == 1 ? "its connection"
                                : agree(s->nodes, "its connections", "their connections"),
-                 NAMES(t, s->about));
+                 s->nodes & s->about ? step_format_peers(t, s).text : NAMES(t, s->about));
     else
         step_say(s, "%s closed %s after a timeout.", NAMES(t, s->nodes),
                  s->count == 1         ? PHRASE("a connection to %s", NAMES(t, s->about))

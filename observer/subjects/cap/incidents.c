@@ -20,9 +20,9 @@ struct write {
     struct version version;
     uint64_t made_ns;
     uint32_t incident, acknowledged_by;
-    node_set holders;
-    bool superseded; /* A later write knew of this one, or its loss has been reported. */
-    bool in_doubt;   /* The client got an error. */
+    node_set holders, stored; /* `stored` leaves out the holders whose disks were faulty. */
+    bool superseded;          /* A later write knew of this one, or its loss has been reported. */
+    bool in_doubt;            /* The client got an error. */
     struct phrase value;
 };
 
@@ -175,7 +175,7 @@ static void resolve_unknown_outcome(struct tracker *t, const struct key *k, cons
     struct incident *x = w->in_doubt ? incident_get(t, w->incident) : NULL;
     bool by_primary = mode_of(t, t->now.node) == CAP__WAY__PRIMARY;
     if (x && !x->effect && !is_older(w->version, k->newest) &&
-        (by_primary ? set_size(w->holders) > 1 : 2 * set_size(w->holders) > set_size(t->members)))
+        (by_primary ? set_size(w->stored) > 1 : 2 * set_size(w->stored) > set_size(t->members)))
         step_say(request_resolve(t, x, true), "The write took effect, because %s.",
                  by_primary ? "the primary had stored and replicated it"
                             : "a majority had stored it");
@@ -185,9 +185,16 @@ static void describe_stored_write(struct tracker *t, const struct key *k, struct
 {
     struct incident *x = incident_get(t, w->incident);
     bool late = x && step_find(x, "reply");
-    struct incident_step *s = x ? step_add_event(x, late ? "stored late" : "stored", t->now) : NULL;
+    /* The event precedes the sync, which a faulty disk may never complete. */
+    bool faulty = t->nodes[t->now.node].disk.active;
+    const char *key = faulty ? "unsynced" : late ? "stored late" : "stored";
+    struct incident_step *s = x ? step_add_event(x, key, t->now) : NULL;
     w->holders |= node_bit(t->now.node);
-    if (s)
+    w->stored |= faulty ? 0 : node_bit(t->now.node);
+    if (s && faulty)
+        step_say(s, "%s received the value, but had to write it to a faulty disk.",
+                 NAMES(t, s->nodes));
+    else if (s)
         step_say(s, "%s stored the value%s.", NAMES(t, s->nodes), late ? " after that reply" : "");
     resolve_unknown_outcome(t, k, w);
     x = find_reconnecting_repair(t, t->now.node, node_bit(w->version.writer), w->made_ns + 1);

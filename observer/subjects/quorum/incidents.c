@@ -17,8 +17,8 @@ struct key {
     uint64_t writer; /* The node and incarnation of the first write, or 0. */
     bool several_writers;
     uint64_t latest_write; /* The event that began the write that was sent last. */
-    /* If that write is blind and acknowledged, its writer and counter. Otherwise 0. */
-    uint64_t blind_writer, blind_counter;
+    /* The writer and counter of that write once it has been acknowledged. Otherwise 0. */
+    uint64_t latest_writer, latest_counter;
 };
 
 struct call {
@@ -160,21 +160,10 @@ static void describe_queued_write(struct tracker *t, const struct entry *receive
                     DURATION(s->first.ns > x->root.ns ? s->first.ns - x->root.ns : 0));
 }
 
-/* Records whether the latest fault has been in the way of any message. */
-static void note_affected_message(struct tracker *t, const struct entry *send)
-{
-    struct incident *x = incident_get(t, t->latest);
-    if (x && x->outages && !step_find(x, "affected") &&
-        cause_of_no_reply(t, send->node, send_recipients(send), t->now.ns) == x)
-        (void)step_add_event(x, "affected", t->now);
-}
-
 static void on_event(struct tracker *t, const struct entry *e)
 {
     if (e->head.body == BODY(RECEIVE) && e->head.kind == QUORUM__MESSAGE__KIND_STORE)
         describe_queued_write(t, e);
-    if (e->head.body == BODY(SEND))
-        note_affected_message(t, e);
     if (e->head.body != BODY(SEND) || t->now.ns > ((struct story *)t->state)->drawn_until_ns)
         return;
     const Quorum__Message *m = tracker_unpack_message(t, &quorum__message__descriptor, e);
@@ -192,26 +181,18 @@ static void on_event(struct tracker *t, const struct entry *e)
     draw_message(t, incident_get(t, c->example_in), c, m, e->ordinal, c->example_step);
 }
 
-/* A sandbox sends its background requests only to running nodes, so their coordinator changes when
- * a node stops or returns. */
+/* A sandbox sends its background requests only to running nodes. */
 static void track_background_coordinator(struct tracker *t, const struct incident *request,
-                                         bool reads)
+                                         uint32_t *coordinator)
 {
-    struct story *story = t->state;
-    uint32_t *coordinator = reads ? &story->reader : &story->writer, before = *coordinator;
     struct incident *x = incident_get(t, t->latest);
-    *coordinator = t->now.node;
-    if (!x || !request->asks || t->scripted || !before || before == t->now.node ||
-        !(x->nodes & (node_bit(before) | node_bit(t->now.node))))
-        return;
-    struct incident_step *s = step_add_event(x, "moved", t->now);
-    if (s->count == 1)
+    if (x && request->asks && !t->scripted && *coordinator != t->now.node &&
+        set_has(x->nodes, *coordinator) && !step_find(x, "moved"))
         step_say(
-            s,
+            step_add_event(x, "moved", t->now),
             "Any node can coordinate a request, so Orrery moved its background %s from n%u to n%u.",
-            reads ? "reads" : "writes", before, t->now.node);
-    else if (s->count == 2)
-        step_append(s, "The %s moved to n%u.", reads ? "reads" : "writes", t->now.node);
+            request->reads ? "reads" : "writes", *coordinator, t->now.node);
+    *coordinator = t->now.node;
 }
 
 static void on_request_started(struct tracker *t, const void *trace)
@@ -230,7 +211,7 @@ static void on_request_started(struct tracker *t, const void *trace)
     *(c->reads ? &story->readers : &story->writers) |= node_bit(t->now.node);
     if (t->nodes[t->now.node].paused.to_ns > c->key.acknowledged.ns &&
         c->key.acknowledged.ns > request_sent_ns(t))
-        c->key.version = 0;
+        c->key.version = c->key.latest_writer = 0;
     if (!x)
         return;
     story->drawn_until_ns = t->now.ns + MILLISECONDS(DRAWN_FOR_MS);
@@ -249,7 +230,7 @@ static void on_request_started(struct tracker *t, const void *trace)
                        " replies.",
                        replies_for_missing_key(t, t->now.node));
     if (x->background)
-        track_background_coordinator(t, x, c->reads);
+        track_background_coordinator(t, x, c->reads ? &story->reader : &story->writer);
 }
 
 static void on_write_sent(struct tracker *t, const void *trace)
@@ -264,7 +245,7 @@ static void on_write_sent(struct tracker *t, const void *trace)
     k->writer = k->writer ? k->writer : writer;
     k->several_writers |= writer != k->writer;
     k->latest_write = c ? c->asked.ordinal : 0;
-    k->blind_writer = 0;
+    k->latest_writer = 0;
     if (c && m->version) {
         c->wrote = true;
         c->blind = k->several_writers && m->writes == m->version->counter;
@@ -350,9 +331,9 @@ static void on_write_acknowledged(struct tracker *t, const void *trace)
     k->version = !c || c->deletes ? 0 : m->writes;
     k->w = c ? c->needed : 0;
     k->acknowledged = t->now;
-    if (c && c->blind && k->latest_write == c->asked.ordinal) {
-        k->blind_writer = (uint64_t)t->now.node << 32 | c->incarnation;
-        k->blind_counter = c->counter;
+    if (c && c->wrote && k->latest_write == c->asked.ordinal) {
+        k->latest_writer = (uint64_t)t->now.node << 32 | c->incarnation;
+        k->latest_counter = c->counter;
     }
     if (c)
         add_example_request(t, c, stored);
@@ -400,15 +381,20 @@ static bool resolve_unknown_outcome(struct tracker *t, const struct call *c,
     return found;
 }
 
-/* A blind write's version number is too low to compare, so look for the write itself. */
-static bool misses_blind_write(const struct tracker *t, const struct key *k,
-                               const Quorum__Answered *m)
+/* Version numbers do not order concurrent writes or deletions, so look for the write itself. A
+ * deletion leaves no trace once its tombstone has expired, so only a value contradicts it. */
+static bool misses_latest_write(const struct tracker *t, const struct key *k,
+                                const Quorum__Answered *m)
 {
-    for (size_t i = 0; i < m->n_versions; i++)
-        if (((uint64_t)m->versions[i]->node << 32 | m->versions[i]->life) == k->blind_writer &&
-            m->versions[i]->counter == k->blind_counter)
+    bool has_value = false;
+    for (size_t i = 0; i < m->n_versions; i++) {
+        const Quorum__Version *v = m->versions[i];
+        if (((uint64_t)v->node << 32 | v->life) == k->latest_writer &&
+            v->counter == k->latest_counter)
             return false;
-    return k->version && k->blind_writer &&
+        has_value |= !v->deleted;
+    }
+    return k->latest_writer && (k->version || has_value) &&
            find_or_reset_key_slot(t, m->key)->latest_write == k->latest_write;
 }
 
@@ -431,7 +417,7 @@ static void on_read_answered(struct tracker *t, const void *trace)
                    OUTCOME(SUCCEEDED));
     if (!c)
         return;
-    bool stale = m->writes < c->key.version || misses_blind_write(t, &c->key, m);
+    bool stale = m->writes < c->key.version || misses_latest_write(t, &c->key, m);
     if (!stale)
         add_example_request(t, c, answered);
     if (x)
@@ -557,10 +543,10 @@ static void describe_hint_or_repair(struct tracker *t, struct incident *x, const
                      ? " A hint is a copy of a write, to be delivered later."
                      : "");
     else
-        step_say(s,
-                 "A read by %s found an old version on %s, so the newer version was sent there. "
-                 "This is read repair.",
-                 NAMES(t, s->about), NAMES(t, s->nodes));
+        step_say(
+            s,
+            "A read by %s found a write missing on %s, so it was sent there. This is read repair.",
+            NAMES(t, s->about), NAMES(t, s->nodes));
 }
 
 static void on_stored(struct tracker *t, const void *trace)
@@ -644,12 +630,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
                                            node_bit(story->reader) | node_bit(story->writer));
     if (x->verb != VERB(RESTART) && x->verb != VERB(DISK) && x->verb != VERB(CLOCK) &&
         (x->outages || !step_find(x, "latency")))
-        outlook_explain_silence(
-            t, x, o,
-            !x->outages ? NULL
-            : step_find(x, "affected")
-                ? "a coordinator reacts only when a reply is overdue"
-                : "it has held up no message, and these nodes send no heartbeats");
+        outlook_explain_silence(t, x, o, x->outages ? "these nodes send no heartbeats" : NULL);
     uint32_t next = set_next(replicas & tracker_running(t), 0);
     if (works && x->verb == VERB(KILL) && next)
         outlook_suggest(o, PHRASE("Kill n%u as well", next), PHRASE("kill n%u", next));

@@ -76,12 +76,10 @@ static void describe_catch_up(struct tracker *t, struct incident *x,
     }
     step_say(s, "%s followed n%u, the leader of term %" PRIu64 ", and %s.", NAMES(t, s->nodes),
              r->leader, r->term,
-             step_find(x, "snapshot") ? "caught up with its log"
-             : s->total == 0          ? "already had every committed entry"
-             : s->count > 1           ? "caught up with its log"
-                                      : PHRASE("copied %s from it",
-                                               COUNT(s->total, "missing entry", "missing entries")));
-
+             step_find(x, "snapshot") || (s->total && s->count > 1) ? "caught up with its log"
+             : s->total
+                 ? PHRASE("copied %s from it", COUNT(s->total, "missing entry", "missing entries"))
+                 : "already had every committed entry");
     incident_result(x, x->kind == KIND(CHANGE) ? STATE(DONE) : STATE(RECOVERED), "%s %s after %s",
                     NAMES(t, s->nodes),
                     s->total               ? "caught up"
@@ -96,13 +94,7 @@ static void update_catch_up_progress(struct tracker *t, const struct entry *e, s
 {
     struct raft_story *r = t->state;
     struct raft_server_story *server = &r->servers[e->node];
-    if (e->head.body == BODY(RECEIVE)) {
-        if (x->verb == VERB(RESUME) && set_has(x->nodes, e->node) && e->cause &&
-            e->cause < x->root.ordinal && !step_find(x, "backlog")) {
-            (void)step_add_event(x, "backlog", t->now);
-            step_append(x->steps, "The messages sent during the pause were waiting to be read.");
-        }
-    } else if (e->head.body == BODY(APPEND)) {
+    if (e->head.body == BODY(APPEND)) {
         const Orrery__Append *m = tracker_unpack(t, &orrery__append__descriptor, e->head.payload);
         if (m && m->log == RAFT_LOG_ENTRIES && server->appended++ == 0)
             ARROW(t, x, tracker_input(t), .step = "caught up");

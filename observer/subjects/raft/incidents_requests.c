@@ -12,8 +12,6 @@ enum { REQUEST_BODY = 4, COMMAND_CALLS = 4, CALL_FRAME = 1 };
     for (struct raft_request_story * (q) = (r)->requests; (q) < (r)->requests + (r)->n_requests;   \
          (q)++)
 
-static const char session_purpose[] = "which keeps a retried write from being applied twice";
-
 static uint32_t checksum_of(struct bytes frame)
 {
     return frame.len ? crc32c(0, frame.base, frame.len) : 0;
@@ -152,7 +150,10 @@ static void describe_new_session(struct tracker *t, const char *action)
             continue;
         struct incident_step *s = step_add_event(x, "session", t->now);
         s->minor = true;
-        step_say(s, "n%u first %s a session entry, %s.", q->node, action, session_purpose);
+        step_say(
+            s,
+            "n%u first %s a session entry, which keeps a retried write from being applied twice.",
+            q->node, action);
         ARROW(t, x, t->now.ordinal, .step = "session", .label = "open session");
     }
 }
