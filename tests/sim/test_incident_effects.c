@@ -120,6 +120,19 @@ static void a_stale_read_sets_the_headline(void **state)
           "n3 served a stale read");
     STORY("quorum", {"r=1", "w=1"}, {{"isolate n1", 3000}, {"ask n1 GET x", 500}}, "isolated",
           "stale read");
+    STORY("quorum", {"r=1", "w=1"},
+          {{"ask n1 SET y 1", 1000},
+           {"isolate n3", 100},
+           {"ask n1 DEL y", 1000},
+           {"ask n3 GET y", 500}},
+          "GET y", "which was stale");
+    STORY("quorum", {"r=1", "w=1"},
+          {{"ask n1 SET y 0", 1000},
+           {"cut n1,n2/others", 100},
+           {"ask n1 SET y 1", 500},
+           {"ask n3 SET y 2", 500},
+           {"ask n1 GET y", 500}},
+          "GET y", "which was stale");
 }
 
 static void a_false_death_sets_the_headline(void **state)
@@ -167,6 +180,10 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
     STORY("cap", {"mode=primary"},
           {{"pause n3", 500}, {"ask n1 SET y 1", 2000}, {"resume n3", 1000}}, "SET y 1",
           "took effect");
+    STORY("cap", {0}, {{"disk n1,n2,n3 --full", 100}, {"ask n4 SET y 1", 2000}}, "SET y 1",
+          "no known outcome", "to a faulty disk", "a majority had stored");
+    STORY("quorum", {0}, {{"disk n2,n3,n4 --full", 100}, {"ask n1 SET x 1", 4000}}, "filled",
+          .forbidden = "connections to n2, n3 and n4");
     STORY("quorum", {"w=3"}, {{"kill n3", 500}, {"ask n4 SET y 1", 3000}, {"ask n5 GET y", 1000}},
           "SET y 1", "took effect");
     STORY("lamport", {0}, {{"do n1 order", 100}, {"do n2 order", 3000}}, "\"order\" to n2",
