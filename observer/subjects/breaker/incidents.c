@@ -5,7 +5,7 @@
 #include "breaker.pb-c.h"
 #include "incidents/narrator.h"
 
-enum { RECENT_MS = 3000, DEPTH_MAX = 4, COMMANDS_MAX = 8, OUTAGE_PURCHASES = 10 };
+enum { RECENT_MS = 3000, DEPTH_MAX = 4, COMMANDS_MAX = 8 };
 /* A purchase that is sent this close to the end of a cooldown may become the trial call. */
 enum { COOLDOWN_MARGIN_MS = 200 };
 
@@ -13,9 +13,8 @@ struct service {
     uint32_t callee;
     /* The numbers of calls, failed calls and slow calls in the circuit breaker's sliding window. */
     uint32_t calls, failures, slow_calls;
-    uint32_t tripped;     /* The incident in which the service's breaker opened. */
-    uint32_t hindered_by; /* The changed setting that explains its latest slow or failed call. */
-    uint32_t failed_purchases; /* How many purchases in a row have failed through this frontend. */
+    uint32_t tripped;      /* The incident in which the service's breaker opened. */
+    uint32_t hindered_by;  /* The changed setting that explains its latest slow or failed call. */
     uint64_t unguarded_ns; /* When the service last sent a call while breakers were turned off. */
     uint64_t cooldown_ns, open_until_ns; /* The length and the end of the latest cooldown. */
     Breaker__State state;
@@ -108,12 +107,6 @@ static uint64_t timeout_ns(const struct tracker *t)
     return MILLISECONDS(tracker_setting(t, set_next(t->members, 0), "timeout_ms"));
 }
 
-static bool link_exceeds_timeout(const struct tracker *t, uint32_t caller, uint32_t callee)
-{
-    return set_has(tracker_reachable(t, caller), callee) &&
-           shortest_round_trip_ns(t, caller, callee) > timeout_ns(t);
-}
-
 static void describe_full_bulkhead(struct tracker *t)
 {
     struct incident *x = cause_of_setting(t, t->now.node, "max_concurrent_calls");
@@ -140,20 +133,13 @@ static void on_call_finished(struct tracker *t, const void *trace)
     x = x ? find_downstream_fault(t, t->now.node, tracker_ago(t, m->held_ns)) : NULL;
     if (!x && callee && !((struct story *)t->state)->services[callee].callee)
         x = find_downstream_change(t, t->now.node, tracker_ago(t, m->held_ns));
-    if (x && !m->held_ns && step_find(x, "timed out") && !step_find(x, "fail fast") &&
-        m->by == t->now.node)
-        step_say(step_add_event(x, "fail fast", t->now),
-                 "Without a connection, n%u's calls failed immediately and held no threads.",
-                 t->now.node);
     if (!x || (step_find(x, "failed") && set_has(step_find(x, "failed")->nodes, t->now.node)))
         return;
     struct incident_step *s = step_add_event(x, "failed", t->now);
     s->about |= node_bit(callee);
+    s->total += m->outcome == BREAKER__OUTCOME__LATE;
     step_say(s, "Calls from %s to %s %s.", NAMES(t, s->nodes), NAMES(t, s->about),
-             m->outcome != BREAKER__OUTCOME__LATE ? "failed"
-             : link_exceeds_timeout(t, t->now.node, callee)
-                 ? "timed out, because a round trip now takes longer than the timeout"
-                 : "timed out");
+             s->total < s->count ? "failed" : "timed out");
     band_set(x, t->now.node, BAND(WAITING), tracker_ago(t, m->held_ns), t->now.ns,
              PHRASE("waiting for n%u", callee));
 }
@@ -261,7 +247,8 @@ static void on_request_started(struct tracker *t, const void *trace)
 {
     struct story *story = t->state;
     struct incident *x = current_request_incident(t);
-    if (!x || x->has_result)
+    /* The root step counts the command's requests, and only the first one is followed. */
+    if (!x || x->steps->total++)
         return;
     size_t slot = story->n_commands++ % COMMANDS_MAX;
     story->commands[slot].incident = x->id;
@@ -284,9 +271,6 @@ static void on_request_finished(struct tracker *t, const void *trace)
         if (story->commands[i].number == m->number &&
             story->commands[i].boot == t->nodes[t->now.node].boot)
             x = incident_get(t, story->commands[i].incident);
-    if (!views && node_bit(m->edge))
-        story->services[m->edge].failed_purchases =
-            succeeded ? 0 : story->services[m->edge].failed_purchases + 1;
     /* Every chain gets the request, and a failure in either one sets the headline. */
     bool failed_before = x && x->outlook.state == STATE(FAILED);
     request_record(t, failed_before ? NULL : x, views ? OP(READ) : OP(WRITE), m->edge,
@@ -296,9 +280,9 @@ static void on_request_finished(struct tracker *t, const void *trace)
                                                                     : OUTCOME(FAILED));
     if (!x || (unsigned)m->outcome > BREAKER__OUTCOME__STOPPED || step_find(x, "second chain"))
         return;
-    struct phrase result =
-        phrase_of("The %s through n%u %s after %s", views ? "page view" : "purchase", m->edge,
-                  outcomes[m->outcome], DURATION(m->took_ns));
+    struct phrase result = phrase_of(
+        "The %s%s through n%u %s after %s", x->steps->total > 1 ? "first " : "",
+        views ? "page view" : "purchase", m->edge, outcomes[m->outcome], DURATION(m->took_ns));
     step_say(
         step_add_event(x, step_find(x, "first chain") ? "second chain" : "first chain", t->now),
         "%s.", result.text);
@@ -312,6 +296,7 @@ static void on_request_finished(struct tracker *t, const void *trace)
 struct route {
     uint32_t unreachable; /* The first service that its caller cannot reach, or 0. */
     node_set open;        /* The services before that one whose breakers are open. */
+    node_set rejecting;   /* Those of them that will certainly reject the next purchase. */
     node_set idle;        /* The running services from that one on that have breakers. */
     uint64_t round_trip_ns;
     bool errors;
@@ -327,6 +312,9 @@ static struct route follow_route(const struct tracker *t, uint32_t edge)
         bool open = s->state == BREAKER__STATE__OPEN || s->state == BREAKER__STATE__FORCED_OPEN;
         if (has_breaker && open && !r.unreachable)
             r.open |= node_bit(node);
+        if (s->state == BREAKER__STATE__FORCED_OPEN ||
+            s->open_until_ns > t->now.ns + MILLISECONDS(COOLDOWN_MARGIN_MS))
+            r.rejecting |= r.open & node_bit(node);
         if (has_breaker && s->guarded && r.unreachable)
             r.idle |= node_bit(node) & tracker_running(t);
         r.errors |= !s->callee && tracker_setting(t, node, "database_errors");
@@ -338,40 +326,29 @@ static struct route follow_route(const struct tracker *t, uint32_t edge)
     return r;
 }
 
-/* Returns a service whose breaker will certainly reject the next purchase, or 0. */
-static uint32_t find_cooling_breaker(const struct tracker *t, node_set open)
-{
-    const struct story *story = t->state;
-    FOR_NODES (node, open)
-        if (story->services[node].open_until_ns > t->now.ns + MILLISECONDS(COOLDOWN_MARGIN_MS))
-            return node;
-    return 0;
-}
-
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     const struct story *story = t->state;
-    uint32_t client = set_next(t->members, 0), cooling = 0;
+    uint32_t client = set_next(t->members, 0);
     node_set reached = story->edges & tracker_reachable(t, client), edges = 0;
-    node_set broken = 0, slow = 0, rejecting = 0, unreachable = 0, open = 0, idle = 0;
-    bool errors = false;
+    node_set broken = 0, slow = 0, usable = 0, unreachable = 0, rejecting = 0, idle = 0;
+    bool errors = false, open = false;
     FOR_NODES (edge, reached)
-        edges |= link_exceeds_timeout(t, client, edge) ? 0 : node_bit(edge);
+        edges |= shortest_round_trip_ns(t, client, edge) > timeout_ns(t) ? 0 : node_bit(edge);
     FOR_NODES (edge, edges) {
         struct route r = follow_route(t, edge);
-        if (r.unreachable) {
+        if (r.unreachable)
             broken |= node_bit(edge);
-        } else if (r.round_trip_ns > timeout_ns(t)) {
+        else if (r.round_trip_ns > timeout_ns(t))
             slow |= node_bit(edge);
-        } else if (!cooling && (cooling = find_cooling_breaker(t, r.open))) {
-            rejecting = node_bit(edge);
-        }
+        else if (!r.rejecting)
+            usable |= node_bit(edge);
         unreachable |= node_bit(r.unreachable);
-        open |= r.open;
+        open |= r.open && set_has(usable, edge);
+        rejecting |= r.rejecting;
         idle |= r.idle;
         errors |= r.errors;
     }
-    node_set usable = edges & ~(broken | slow | rejecting);
     struct clause too_slow =
         clause_of("a round trip takes longer than the %s timeout", DURATION(timeout_ns(t)));
     outlook_say(o, state_when_working(x), "%s",
@@ -386,30 +363,26 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
           CLAUSE("%s %s unreachable", NAMES(t, unreachable), agree(unreachable, "is", "are")),
           .noun = "purchase");
     CLAIM(t, x, o, OP(WRITE), VERDICT(BLOCKED), slow, too_slow.text, .noun = "purchase");
-    if (cooling) /* This is not a claim, because it ends without a repair. */
-        outlook_append(o,
-                       "The open breaker on %s rejects every purchase until its %s cooldown ends.",
-                       NAME(t, cooling), DURATION(story->services[cooling].cooldown_ns));
+    const struct service *breaker = &story->services[set_next(rejecting, 0)];
+    if (rejecting) /* This is not a claim, because it ends without a repair. */
+        outlook_append(o, "The open %s on %s %s every call immediately%s.",
+                       agree(rejecting, "breaker", "breakers"), NAMES(t, rejecting),
+                       agree(rejecting, "rejects", "reject"),
+                       set_size(rejecting) == 1 && breaker->open_until_ns
+                           ? PHRASE(" until its %s cooldown ends", DURATION(breaker->cooldown_ns))
+                           : "");
     CLAIM(t, x, o, OP(WRITE), VERDICT(WORKS), usable,
           "every service that a purchase needs is reachable", .noun = "purchase",
-          .doubt = errors            ? "a database is set to return errors"
-                   : open && !broken ? "a circuit breaker is open"
-                                     : NULL);
-    FOR_NODES (edge, usable)
-        if (story->services[edge].failed_purchases >= OUTAGE_PURCHASES)
-            outlook_append(o, "None of the last %d purchases%s succeeded.", OUTAGE_PURCHASES,
-                           set_size(story->edges) > 1 ? PHRASE(" through n%u", edge) : "");
+          .doubt = errors ? "a database is set to return errors"
+                   : open ? "a circuit breaker is open"
+                          : NULL);
     CLAIM(t, x, o, OP(READ), VERDICT(WORKS), edges, "a page view needs only the frontend",
           .noun = "page view",
           .doubt = broken | slow ? "waiting purchases can fill its thread pool" : NULL);
-    if (open & ~node_bit(cooling))
-        outlook_append(
-            o, "The open breaker on %s rejects calls immediately, which keeps threads free.",
-            NAMES(t, open & ~node_bit(cooling)));
     if (idle)
         outlook_append(o, "No purchase reaches the breaker on %s, which reacts only to calls.",
                        NAMES(t, idle));
-    if (cooling)
+    if (edges & ~usable)
         o->state = STATE(BLOCKED);
 }
 

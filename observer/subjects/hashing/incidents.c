@@ -7,14 +7,21 @@
 
 #include <string.h>
 
-enum { CALLS_MAX = 16, STARTUP_MS = 2000 };
+enum { CALLS_MAX = 16, KEY_SLOTS = 16384, PROBED_SLOTS = 8 };
 
 struct call {
     uint64_t number;
     uint32_t incident;
 };
 
+struct key {
+    uint32_t hash;
+    node_set holders; /* The slot is free if this is empty. */
+};
+
 struct story {
+    struct key known[KEY_SLOTS];
+    bool overflowed; /* Some keys did not fit into `known`. */
     struct call calls[NODE_SET_SIZE][CALLS_MAX];
     uint32_t version, copies, coordinator;
     node_set ring, previous_ring;
@@ -22,6 +29,7 @@ struct story {
     /* For each node, the incident ID of the command that told it to join or leave. */
     uint32_t wishes[NODE_SET_SIZE];
     uint32_t migration; /* The incident of the ring change that is in progress. */
+    uint32_t removal;   /* The incident of the latest `remove` command. */
     uint64_t keys_before;
 };
 
@@ -31,6 +39,42 @@ static uint64_t count_keys(const struct tracker *t, node_set nodes)
     FOR_NODES (node, nodes)
         sum += ((const struct story *)t->state)->keys[node];
     return sum;
+}
+
+/* Adds `gained` to the holders of each key, and removes `lost` from them. */
+static void update_holders(struct story *story, Hashing__Held *const *keys, size_t n,
+                           node_set gained, node_set lost)
+{
+    for (size_t i = 0; i < n; i++) {
+        uint32_t hash = keys[i]->place;
+        struct key *slot = NULL;
+        for (uint32_t probe = 0; probe < PROBED_SLOTS && !(slot && slot->hash == hash); probe++) {
+            struct key *key = &story->known[(hash + probe) % KEY_SLOTS];
+            slot = key->hash == hash || (!slot && !key->holders) ? key : slot;
+        }
+        story->overflowed |= !slot;
+        if (slot)
+            *slot = (struct key){hash, (slot->holders | gained) & ~lost};
+    }
+}
+
+/* Call this only between handoffs, when no key is on its way from a removed node. */
+static void report_lost_keys(struct tracker *t)
+{
+    struct story *story = t->state;
+    struct incident *x = incident_get(t, story->removal);
+    for (struct key *key = story->known; x && key < story->known + KEY_SLOTS; key++) {
+        node_set holders = key->holders;
+        key->holders &= t->all;
+        if (!holders || key->holders)
+            continue;
+        struct incident_step *s = step_add_harm(t, x, "lost keys", FACT(LOST), holders);
+        struct phrase lost =
+            phrase_of("%s%s", story->overflowed ? "at least " : "", COUNT(s->count, "key", "keys"));
+        step_say(s, "%s existed only on %s. The leave command migrates a node's keys first.",
+                 clause_capitalized(lost.text).text, NAMES(t, s->subjects));
+        incident_harm_headline(x, s, "Removing %s lost %s", NAMES(t, s->subjects), lost.text);
+    }
 }
 
 /* Returns the latest action if it is a repair that came after `x`, and otherwise NULL. */
@@ -50,12 +94,9 @@ static void on_ring_adopted(struct tracker *t, const void *trace)
              left = story->ring & ~ring;
     uint32_t *command_id = &story->wishes[set_next(joined | left, 0)];
     struct incident *x = incident_get(t, *command_id);
-    bool had_replicas = story->copies > 1 || story->migration;
-    const struct incident *repair = find_repair_after(t, x);
-    bool restarted = repair && repair->id == t->nodes[t->now.node].down.repair &&
-                     incident_age(t, repair) < MILLISECONDS(STARTUP_MS);
     *command_id = 0;
-    story->keys_before = count_keys(t, story->ring);
+    if (!x || !step_find(x, "ring")) /* One command can cause several versions. */
+        story->keys_before = count_keys(t, story->ring);
     story->version = m->number;
     story->copies = m->now->copies;
     story->coordinator = m->keeper;
@@ -66,23 +107,14 @@ static void on_ring_adopted(struct tracker *t, const void *trace)
     story->migration = incident_id(x);
     if (!x)
         return;
-    step_say(step_replace(x, "ring", t->now), "n%u%s announced version %u of the key placement%s.",
-             t->now.node, restarted ? " was restarted and then" : "", m->number,
+    step_say(step_replace(x, "ring", t->now), "n%u announced version %u of the key placement%s.",
+             t->now.node, m->number,
              left     ? PHRASE(", without %s", NAMES(t, left))
              : joined ? PHRASE(", which includes %s", NAMES(t, joined))
-             : m->now->way == HASHING__WAY__REMAINDER ? ", which uses hash mod N"
-             : m->now->way == HASHING__WAY__RING      ? ", which uses a hash ring"
-                                                      : "");
+                      : "");
     incident_result(x, STATE(UNFOLDING), "The handoff of keys to their new owners is unfinished");
-    uint64_t lost = had_replicas ? 0 : count_keys(t, left & ~t->all);
-    if (!lost)
-        return;
-    struct incident_step *s = step_add_harm(t, x, "lost keys", FACT(LOST), left & ~t->all);
-    s->total += lost;
-    step_say(s, "No other node had the %s on %s. The leave command migrates a node's keys first.",
-             COUNT(s->total, "key", "keys"), NAMES(t, s->subjects));
-    incident_harm_headline(x, s, "Removing %s lost %s", NAMES(t, s->subjects),
-                           COUNT(s->total, "key", "keys"));
+    x->outlives_node = true;
+    report_lost_keys(t);
 }
 
 static void describe_moved_keys(struct tracker *t, struct incident *x, const Hashing__Kept *m)
@@ -90,12 +122,13 @@ static void describe_moved_keys(struct tracker *t, struct incident *x, const Has
     struct incident_step *s = step_add_event(x, "moved", t->now);
     s->about |= node_bit(m->from);
     s->total += m->n_held;
+    struct phrase keys = ((const struct story *)t->state)->copies > 1
+                             ? phrase_count(s->total, "key replica", "key replicas")
+                             : phrase_count(s->total, "key", "keys");
     if (s->nodes & s->about)
-        step_say(s, "%s exchanged %s.", NAMES(t, s->nodes | s->about),
-                 COUNT(s->total, "key", "keys"));
+        step_say(s, "%s exchanged %s.", NAMES(t, s->nodes | s->about), keys.text);
     else
-        step_say(s, "%s took over %s from %s.", NAMES(t, s->nodes), COUNT(s->total, "key", "keys"),
-                 NAMES(t, s->about));
+        step_say(s, "%s took over %s from %s.", NAMES(t, s->nodes), keys.text, NAMES(t, s->about));
     ARROW(t, x, t->links[m->from % NODE_SET_SIZE][t->now.node].heard.ordinal, .step = "moved",
           .count_repeats = true);
 }
@@ -106,6 +139,7 @@ static void on_keys_stored(struct tracker *t, const void *trace)
     struct story *story = t->state;
     struct incident *x = m->why == HASHING__WHY__MOVED ? incident_get(t, story->migration) : NULL;
     story->keys[t->now.node] = m->keys;
+    update_holders(story, m->held, m->n_held, node_bit(t->now.node), 0);
     if (x)
         describe_moved_keys(t, x, m);
     if (x && find_repair_after(t, x))
@@ -114,7 +148,10 @@ static void on_keys_stored(struct tracker *t, const void *trace)
 
 static void on_keys_dropped(struct tracker *t, const void *trace)
 {
-    ((struct story *)t->state)->keys[t->now.node] = ((const Hashing__Dropped *)trace)->keys;
+    const Hashing__Dropped *m = trace;
+    struct story *story = t->state;
+    story->keys[t->now.node] = m->keys;
+    update_holders(story, m->held, m->n_held, 0, m->deleted ? t->members : node_bit(t->now.node));
 }
 
 static void on_migration_finished(struct tracker *t, const void *trace)
@@ -132,26 +169,10 @@ static void on_migration_finished(struct tracker *t, const void *trace)
                     moved ? moved->total : 0, story->keys_before,
                     story->copies > 1 ? "key replicas" : "keys", DURATION(incident_age(t, x)));
     story->migration = 0;
+    report_lost_keys(t);
     struct incident *repair = find_repair_after(t, x);
     if (repair)
-        step_say(step_add_reaction(repair, "handoff", t->now),
-                 "The pending handoff finished. It moved %s in all.",
-                 COUNT(moved ? moved->total : 0, "key", "keys"));
-}
-
-static void describe_link_to_owner(struct tracker *t, struct incident_step *s, uint32_t owner)
-{
-    uint32_t node = t->now.node;
-    if (!node_bit(owner) || owner == node || !set_has(tracker_running(t), owner))
-        return;
-    const struct tracked_link *out = &t->links[node][owner], *back = &t->links[owner][node];
-    if (out->cut.active)
-        step_append(s, "The network was partitioned, so the request could not get through.");
-    else if (back->cut.active)
-        step_append(s, "The network was partitioned, so no reply could get back.");
-    else if (out->delay_ns + back->delay_ns)
-        step_append(s, "The slow link between them adds %s to a round trip.",
-                    DURATION(out->delay_ns + back->delay_ns));
+        step_say(step_add_reaction(repair, "handoff", t->now), "The pending handoff finished.");
 }
 
 static void on_key_lookup(struct tracker *t, const void *trace)
@@ -169,8 +190,6 @@ static void on_key_lookup(struct tracker *t, const void *trace)
              set_has(owners, t->now.node)
                  ? ""
                  : PHRASE(", so n%u had to forward the request", t->now.node));
-    if (m->n_owners == 1)
-        describe_link_to_owner(t, s, m->owners[0]);
 }
 
 static bool request_has_incident(const struct tracker *t)
@@ -198,6 +217,8 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
     bool moves = x->verb == VERB(REMOVE) ||
                  (x->verb == VERB(DO) &&
                   (strcmp(x->order.text, "join") == 0 || strcmp(x->order.text, "leave") == 0));
+    if (x->verb == VERB(REMOVE))
+        story->removal = x->id;
     if (x->verb == VERB(SET))
         story->wishes[0] = x->id;
     FOR_NODES (node, moves ? x->nodes : 0)
@@ -251,7 +272,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     CLAIM(t, x, o, operations, VERDICT(BLOCKED), alike, "the network between them is partitioned",
           .scope = CLAUSE("that %s must forward to %s", NAMES(t, alike), NAMES(t, beyond)),
           .partitions = (uint64_t)beyond);
-    if (stopped && !hindered)
+    if (stopped && !hindered && story->copies == 1)
         outlook_append(o, "%s %s %s.", NAMES(t, stopped), agree(stopped, "stores", "store"),
                        COUNT(count_keys(t, stopped), "key", "keys"));
     if (hindered & ~alike)
@@ -261,7 +282,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(WORKS), running, "every owner is reachable",
           .caveat = "other keys have other owners",
           .doubt = story->migration ? "some keys are still moving" : NULL);
-    if (story->migration)
+    if (story->migration && (x->id == story->migration || !step_find(x, "settled")))
         o->state = STATE(UNFOLDING);
 }
 

@@ -28,6 +28,7 @@ struct sent_message {
 struct story {
     struct process processes[NODE_SET_SIZE];
     node_set waiting, holding;
+    bool until_released; /* The lock was last acquired without a time limit. */
     /* The latest book order that each process was told to place. */
     struct {
         uint32_t incident, round;
@@ -130,6 +131,7 @@ static void on_lock_acquired(struct tracker *t, const void *trace)
                     *repair = find_reconnecting_repair(t, node, t->members, p->asked.ns + 1);
     story->waiting &= ~node_bit(node);
     story->holding |= node_bit(node);
+    story->until_released = !tracker_setting(t, node, "inside_ms");
     request_record(t, request, OP(LOCK), node, p->asked.ns, OUTCOME(SUCCEEDED));
     band_end_everywhere(t, node, BAND(WAITING));
     if (request)
@@ -216,15 +218,16 @@ static void describe_recovered_counter(struct tracker *t, const struct entry *e)
     story->counters[e->node] = m->stamp->number;
 }
 
-/* Reports the loss of a message that one of the user's commands caused. */
-static void track_message_loss(struct tracker *t, const struct entry *e)
+static void watch_for_loss(struct story *story, const struct entry *send, const struct incident *x)
 {
-    struct story *story = t->state;
-    if (e->head.body == BODY(SEND))
-        story->sent[story->n_sent++ % SENT_MAX] =
-            (struct sent_message){e->ordinal, e->node, incident_id(current_request_incident(t))};
-    if (e->head.body != BODY(DROP))
-        return;
+    story->sent[story->n_sent++ % SENT_MAX] =
+        (struct sent_message){send->ordinal, send->node, incident_id(x)};
+}
+
+/* Reports the loss of a message that one of the user's commands caused. */
+static void describe_loss(struct tracker *t, const struct entry *e)
+{
+    const struct story *story = t->state;
     for (const struct sent_message *m = story->sent; m < story->sent + SENT_MAX; m++) {
         struct incident *x = m->ordinal == e->cause ? incident_get(t, m->incident) : NULL;
         if (!x)
@@ -252,8 +255,11 @@ static void on_event(struct tracker *t, const struct entry *e)
 {
     static const char *const stages[] = {"ordered", "paid", "shipped"};
     struct story *story = t->state;
-    if (explains_orders(t))
-        track_message_loss(t, e);
+    if (e->head.body == BODY(DROP))
+        describe_loss(t, e);
+    if (e->head.body == BODY(SEND) && e->head.kind == LAMPORT__MESSAGE__KIND_WORD &&
+        explains_orders(t))
+        watch_for_loss(story, e, current_request_incident(t));
     if ((e->head.body != BODY(SEND) && e->head.body != BODY(RECEIVE)) ||
         e->head.kind != LAMPORT__MESSAGE__KIND_ORDER)
         return;
@@ -279,7 +285,10 @@ static void on_event(struct tracker *t, const struct entry *e)
     step_say(step_add_event(x, stage, t->now), "n%u sent \"%s\" to %s with timestamp %" PRIu64 ".",
              e->node, stage, NAMES(t, send_recipients(e)), m->stamp->number);
     ARROW(t, x, e->ordinal, .step = stage);
-    incident_result(x, STATE(DONE), "The item was %s with timestamp %" PRIu64,
+    watch_for_loss(story, e, x);
+    x->outlives_node = true;
+    incident_result(x, m->order->step == 3 ? STATE(DONE) : STATE(UNFOLDING),
+                    "The item was %s with timestamp %" PRIu64,
                     m->order->step == 2 ? "paid for" : stage, m->stamp->number);
 }
 
@@ -312,9 +321,7 @@ static void describe_order_status(const struct tracker *t, const struct incident
     CLAIM(t, x, o, OP(REQUEST), *obstacle.text ? VERDICT(BLOCKED) : VERDICT(WORKS), node_bit(store),
           *obstacle.text ? obstacle.text : "each service can reach the next one",
           .noun = "new order", .verb = "be completed", .scope = "");
-    if (x->loses_packets && x->delays)
-        outlook_append(o, "TCP retransmits the lost packets, which delays the messages.");
-    else if (x->verb == VERB(DISK))
+    if (x->verb == VERB(DISK))
         outlook_append(o, "A service writes to its disk only now and then, to save an upper bound "
                           "for its timestamps, so most orders do not wait.");
     else if (x->kind == KIND(REPAIR) && x->blocked_before)
@@ -329,17 +336,17 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
         return;
     }
     node_set running = tracker_running(t) & t->members, hindered = 0;
-    FOR_NODES (node, running)
-        hindered |= t->members & ~tracker_reachable(t, node) ? node_bit(node) : 0;
     bool faulty_disk = false;
-    FOR_NODES (node, running)
+    FOR_NODES (node, running) {
+        hindered |= t->members & ~tracker_reachable(t, node) ? node_bit(node) : 0;
         faulty_disk |= t->nodes[node].disk.active;
+    }
     uint32_t holder = set_next(story->holding, 0);
     if (hindered)
         CLAIM(t, x, o, OP(LOCK), VERDICT(BLOCKED), hindered,
               "a request needs a reply from every process", .noun = "new lock request",
               .verb = "be granted");
-    else if (holder && !tracker_setting(t, holder, "inside_ms"))
+    else if (holder && story->until_released)
         CLAIM(t, x, o, OP(LOCK), VERDICT(WAITING), running,
               PHRASE("n%u releases the lock", holder));
     else

@@ -1,6 +1,7 @@
 /* Explains to the user how each rate limiting algorithm handled a burst of requests. */
 #include "subjects/limiter/limiter.h"
 
+#include "base/wire.h"
 #include "incidents/narrator.h"
 #include "limiter.pb-c.h"
 
@@ -8,6 +9,7 @@ enum { ALGORITHMS = 5, OUTCOMES = 3, BURSTS_MAX = 4 };
 /* The traffic generator reports no timeouts, so an answer is evidence only if it came no earlier
  * than this before the latest request. */
 enum { EVIDENCE_MS = 4000 };
+enum { DROP_TO = 3 };        /* A field number in event.proto. */
 enum { STEADY_GAP_MS = 50 }; /* Requests that are this far apart are not called a burst. */
 
 static const char *const algorithms[ALGORITHMS] = {"token bucket", "leaky bucket", "fixed window",
@@ -26,6 +28,7 @@ struct story {
      * incident. */
     uint32_t command;
     uint64_t evidence_since_ns;
+    uint64_t unanswered_ns; /* When a gateway last asked the owner of a counter in vain. */
 };
 
 static void on_burst(struct tracker *t, const void *trace)
@@ -42,19 +45,15 @@ static void on_burst(struct tracker *t, const void *trace)
                        .first = m->first};
     if (!x)
         return;
-    if (m->requests == 1) {
-        x->label = "Request";
-        step_say(step_replace(x, "root", t->now), "n%u sent one request.", t->now.node);
-        incident_result(x, STATE(UNFOLDING), "n%u sent one request", t->now.node);
-        return;
-    }
-    bool steady = m->gap_ns >= MILLISECONDS(STEADY_GAP_MS);
+    bool single = m->requests == 1, steady = m->gap_ns >= MILLISECONDS(STEADY_GAP_MS);
     struct phrase count = phrase_count(m->requests, "request", "requests");
-    struct phrase sent = steady ? phrase_of("%s, one every %s", count.text, DURATION(m->gap_ns))
-                                : phrase_of("a burst of %s", count.text);
-    x->label = steady ? "Requests" : "Burst";
+    struct phrase sent = single   ? count
+                         : steady ? phrase_of("%s, one every %s", count.text, DURATION(m->gap_ns))
+                                  : phrase_of("a burst of %s", count.text);
+    x->label = single ? "Request" : steady ? "Requests" : "Burst";
+    x->outlives_node = single || !steady;
     step_say(step_replace(x, "root", t->now), "n%u sent %s%s.", t->now.node, sent.text,
-             m->boundary_ns ? ", across a window boundary" : "");
+             m->boundary_ns ? ", near a window boundary" : "");
     incident_result(x, STATE(UNFOLDING), "n%u sent %s", t->now.node, sent.text);
 }
 
@@ -83,6 +82,8 @@ static void on_counter_owner_timeout(struct tracker *t, const Limiter__Decision 
     const char *verb = m->outcome == LIMITER__OUTCOME__REFUSED ? "rejected" : "admitted";
     struct incident *change = cause_of_setting(t, t->now.node, x ? "fail_open" : "ask_timeout_ms");
     x = incident_id(change) > incident_id(x) ? change : x;
+    ((struct story *)t->state)->unanswered_ns =
+        tracker_ago(t, MILLISECONDS(tracker_setting(t, t->now.node, "ask_timeout_ms")));
     struct incident_step *s = x ? step_add_reaction(x, verb, t->now) : NULL;
     if (s)
         step_say(s,
@@ -177,13 +178,11 @@ static void on_decision(struct tracker *t, const void *trace)
              s->total ? COUNT(s->total, "of them", "of them") : "none");
 }
 
-/* With several gateways, another one may still check the request. */
 static void on_drop(struct tracker *t, const struct entry *drop)
 {
     const struct story *story = t->state;
     struct entry send;
-    if (set_size(t->members) != 2 || !timeline_get(t->timeline, drop->cause, &send) ||
-        send.head.body != BODY(SEND))
+    if (!timeline_get(t->timeline, drop->cause, &send) || send.head.body != BODY(SEND))
         return;
     const Limiter__Message *m = tracker_unpack_message(t, &limiter__message__descriptor, &send);
     if (!m || m->kind_case != LIMITER__MESSAGE__KIND_REQUEST)
@@ -193,10 +192,16 @@ static void on_drop(struct tracker *t, const struct entry *drop)
         if (!x || m->request->number - b->first >= b->size || b->boot != send.boot)
             continue;
         struct incident_step *s = step_add_event(x, "dropped", t->now);
-        step_say(s, "n%u could not deliver %s, and it does not retry.", send.node,
-                 COUNT(s->count, "request", "requests"));
-        incident_result(x, STATE(FAILED), "%s never received %s", NAMES(t, send_recipients(&send)),
-                        b->size == 1 ? "the request" : COUNT(s->count, "request", "requests"));
+        s->about |= node_bit(wire_number(drop->head.payload, DROP_TO));
+        struct phrase lost = b->size == 1 ? phrase_of("the request")
+                             : set_size(s->about) > 1
+                                 ? phrase_of("some requests")
+                                 : phrase_count(s->count, "request", "requests");
+        step_say(s, "n%u could not deliver %s to %s, and it does not retry.", send.node, lost.text,
+                 NAMES(t, s->about));
+        if (!(send_recipients(&send) & ~s->about))
+            incident_result(x, STATE(FAILED), "%s never received %s", NAMES(t, s->about),
+                            lost.text);
     }
 }
 
@@ -219,42 +224,29 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
         ((struct story *)t->state)->command = x->id;
 }
 
-static struct phrase describe_obstacle(const struct tracker *t, uint32_t source, node_set gateways)
-{
-    if (!set_has(tracker_running(t), source))
-        return phrase_of("%s is not running", NAME(t, source));
-    return phrase_of("%s %s", agree(gateways, "it is", "they are"),
-                     !(gateways & ~t->down)           ? "down"
-                     : !(gateways & ~t->paused)       ? "paused"
-                     : gateways & ~tracker_running(t) ? "unreachable"
-                                                      : PHRASE("cut off from %s", NAME(t, source)));
-}
-
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
+    const struct story *story = t->state;
     uint32_t source = set_next(t->members, 0);
-    node_set gateways = t->members & ~node_bit(source), sharing = 0, apart = 0;
+    node_set gateways = t->members & ~node_bit(source);
     node_set reached = gateways & tracker_reachable(t, source);
-    FOR_NODES (node, gateways)
-        if (tracker_setting(t, node, "share") == LIMITER__SHARE__EXACT &&
-            node >= tracker_setting(t, node, "shared_from"))
-            sharing |= node_bit(node);
-    FOR_NODES (node, sharing & reached)
-        apart |= sharing & ~tracker_reachable(t, node) ? node_bit(node) : 0;
     o->state = state_when_working(x);
     CLAIM(t, x, o, OP(REQUEST), VERDICT(BLOCKED), gateways & ~reached,
-          describe_obstacle(t, source, gateways & ~reached).text, .verb = "be answered",
-          .tolerable = reached != 0, .scope = PHRASE("to %s", NAMES(t, gateways & ~reached)));
-    CLAIM(t, x, o, OP(REQUEST), VERDICT(WORKS), reached,
-          CLAUSE("%s can reach %s", NAME(t, source), NAMES(t, reached)), .noun = "round trip",
-          .scope = PHRASE("to %s", NAMES(t, reached)),
-          .since_ns = ((const struct story *)t->state)->evidence_since_ns);
-    if (apart)
-        outlook_append(
-            o, "A gateway that cannot reach the owner of the shared counter %s every request.",
-            tracker_setting(t, set_next(apart, 0), "fail_open") ? "admits" : "rejects");
-    if (apart && outlook_works(o))
+          set_has(tracker_running(t), source)
+              ? agree(gateways & ~reached, "it is unreachable", "they are unreachable")
+              : PHRASE("%s is not running", NAME(t, source)),
+          .verb = "be answered", .tolerable = reached != 0,
+          .scope = PHRASE("to %s", NAMES(t, gateways & ~reached)));
+    CLAIM(
+        t, x, o, OP(REQUEST), VERDICT(WORKS), reached,
+        CLAUSE("%s can reach %s", NAME(t, source),
+               reached == gateways && set_size(reached) > 1 ? "every gateway" : NAMES(t, reached)),
+        .noun = "round trip", .scope = PHRASE("to %s", NAMES(t, reached)),
+        .since_ns = story->evidence_since_ns);
+    if (latest_action_if_before(t, story->unanswered_ns) && outlook_works(o)) {
+        outlook_append(o, "Some requests were decided without the owner of the shared counter.");
         o->state = STATE(DEGRADED);
+    }
 }
 
 static const struct trace_handler traces[] = {
@@ -273,4 +265,5 @@ const struct narrator limiter_narrator = {
     .opened = on_incident_opened,
     .outlook = describe_status,
     .own_arrows = true,
+    .roles_are_names = true,
 };
