@@ -87,6 +87,10 @@ static void a_lost_write_sets_the_headline(void **state)
            {"restart n1", 500}},
           "cut the power", "lost one acknowledged write");
     STORY("hashing", {0}, {{"remove n3", 3000}}, "removed", "Removing n3 lost");
+    STORY("hashing", {"copies=2"}, {{"remove n2,n3", 4000}}, "removed", "Removing n2 and n3 lost");
+    STORY("hashing", {0}, {{"do n3 leave", 150}, {"remove n3", 4000}}, "removed", "lost two keys");
+    STORY("eventual", {0}, {{"isolate n2", 200}, {"ask n2 SET y b", 500}, {"remove n2", 500}},
+          "removed", "Removing n2 lost");
 }
 
 static void a_safe_run_reports_no_harm(void **state)
@@ -106,6 +110,8 @@ static void a_safe_run_reports_no_harm(void **state)
            {"resume n3", 100}},
           "GET y", .harmless = true);
     STORY("hashing", {"copies=2"}, {{"remove n3", 3000}}, "removed", .harmless = true);
+    STORY("eventual", {0}, {{"ask n2 SET y b", 500}, {"remove n2", 500}}, "removed",
+          .harmless = true);
     STORY("kafka", {0}, {{"pause n1", 3000}, {"resume n1", 3000}}, "paused", .harmless = true);
     STORY("heartbeat", {0}, {{"kill n2", 6000}}, "killed", .harmless = true);
 }
@@ -160,6 +166,10 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
           .expected = "pending handoff finished");
     STORY("limiter", {"shape=silent"}, {{"cut n1/n2", 20}, {"do n1 burst 1", 5000}},
           "sent one request", "never received the request", .nodes = 2);
+    STORY("limiter", {0}, {{"isolate n1", 20}, {"do n1 burst 14", 5000}}, "burst",
+          "never received");
+    STORY("lamport", {0}, {{"kill n1", 500}, {"do n2 order", 2000}}, "\"order\" to n2", "was lost");
+    STORY("breaker", {0}, {{"do n1 buy 3", 3000}}, "buy 3", "The first purchase");
     STORY("limiter", {"shape=silent"},
           {{"pause n2", 20}, {"do n1 burst 20", 500}, {"resume n2", 500}}, "resumed n2",
           .expected = "20 requests that had been waiting", .nodes = 2);
@@ -199,14 +209,34 @@ static void sentences_use_the_settings_in_effect(void **state)
           .expected = "N - W + 1 = 3 replies");
     STORY("heartbeat", {"watch=ring"}, {{"kill n2,n3,n4", 6000}}, "killed",
           .expected = "No running node suspects n2", .forbidden = "n1", .nodes = 6);
+    STORY("heartbeat", {"watch=ring"}, {{"add", 3000}, {"remove n2", 9000}}, "removed",
+          .expected = "running, but still suspected", .nodes = 6);
+    STORY("heartbeat", {"transport=tcp", "detector=link"}, {{"pause n2", 5000}}, "paused",
+          .expected = "ignores missing heartbeats");
+    STORY("heartbeat", {"transport=tcp", "detector=link"},
+          {{"kill n2", 1000}, {"restart n2", 3000}, {"isolate n2", 8000}, {"heal", 3000}}, "killed",
+          .forbidden = "more times");
+    STORY("gossip", {0}, {{"do n3 leave", 5000}, {"kill n3", 5000}}, "killed",
+          .expected = "tolerated");
+    STORY("eventual", {"board_ms=0"},
+          {{"kill n3", 100}, {"ask n1 SET y 1", 500}, {"restart n3", 2000}}, "restarted",
+          .expected = "anti-entropy is off");
     STORY("kafka", {"default_replication_factor=2", "unclean_leader_election_enable=true"},
           {{"kill n2", 5000}, {"kill n1", 3000}}, "killed n1",
           .expected = "only n1 and n2 may become the leader", .nodes = 5);
+    STORY("kafka", {"producer.acks=0"}, {{"kill n1", 4000}}, "killed n1",
+          .forbidden = "timeouts differ");
 }
 
 static void a_changed_setting_is_linked_to_its_result(void **state)
 {
     (void)state;
+    STORY("lamport", {"inside_ms=0"}, {{"do n1 request", 1000}, {"set all inside_ms=300", 2000}},
+          "=300", .expected = "must wait until n1 releases");
+    STORY("breaker", {0}, {{"do n8 breaker forced-open", 500}, {"kill n5", 2000}}, "killed",
+          .forbidden = "through n6 can succeed");
+    STORY("limiter", {0}, {{"link n7 n8 --delay 600ms", 3000}}, "delayed", .expected = "degraded",
+          .nodes = 8);
     STORY("breaker", {0}, {{"set all database_errors=100", 8000}}, "errors=100", "breaker opened");
     STORY("breaker", {0},
           {{"set all database_errors=100", 8000}, {"set all database_errors=0", 12000}}, "errors=0",
