@@ -85,7 +85,7 @@ const struct verb verbs[] = {
       FLAGGED("--eio", "eio", UNIT_FLAG, NULL,
               "Make writes and syncs fail with an I/O error (EIO)"),
       FLAGGED("--fail-sync", "sync_fails", UNIT_FLAG, NULL,
-              "Make one sync fail, discarding the data that it would have written"),
+              "Make syncs fail, discarding the data that they would have written"),
       FLAGGED("--slow", "slow_ns", UNIT_DURATION, "DURATION", "Delay each sync by this duration"),
       FLAGGED("--well", "well", UNIT_FLAG, NULL, "Remove all disk faults")},
      true,

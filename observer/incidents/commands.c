@@ -60,7 +60,7 @@ static void handle_disk_command(struct tracker *t, const Orrery__DiskFault *disk
     if (repairs || disk->full)
         step_say(x->steps, "%s %s the %s.", actor, repairs ? "repaired" : "filled", disks.text);
     else if (fails)
-        step_say(x->steps, "%s made %s fail on the %s.", actor, disk->eio ? "writes" : "a sync",
+        step_say(x->steps, "%s made %s fail on the %s.", actor, disk->eio ? "writes" : "syncs",
                  disks.text);
     else
         step_say(x->steps, "%s added %s to every sync on the %s.", actor, DURATION(disk->slow_ns),
@@ -102,8 +102,8 @@ static void handle_clock_command(struct tracker *t, const Orrery__ClockFault *cl
         step_say(x->steps, "%s removed the %s from the %s.", actor,
                  clock->has_skew_ns ? "skew" : "drift", clocks.text);
     else if (skew)
-        step_say(x->steps, "%s set the %s %s by %s.", actor, clocks.text,
-                 clock->skew_ns < 0 ? "back" : "ahead", DURATION(skew));
+        step_say(x->steps, "%s set the %s to %s %s the true time.", actor, clocks.text,
+                 DURATION(skew), clock->skew_ns < 0 ? "behind" : "ahead of");
     else
         step_say(x->steps, "%s made the %s run %s by %g parts per million.", actor, clocks.text,
                  clock->drift_ppm < 0 ? "slow" : "fast", fabs(clock->drift_ppm));
