@@ -86,7 +86,7 @@ static struct key_model *find_or_add_key(struct hashing_check *c, uint32_t node,
 }
 
 /* Checks that a key did not move needlessly. A key may move to an existing member only if a node
- * that held the key has left. */
+ * that held the key has left, or if one of its previous owners was removed before receiving it. */
 static void check_minimal_movement(struct hashing_check *c, const struct entry *e,
                                    const struct key_model *k, const Hashing__Held *held)
 {
@@ -95,10 +95,12 @@ static void check_minimal_movement(struct hashing_check *c, const struct entry *
         return;
     struct finding *f = check_find(c->check, "hashing", "moves");
     f->judged++;
-    if ((hashing_node_bit(c, e->node) & n->before) && !(k->had & n->before & ~n->now))
+    nodes left = n->before & ~n->now;
+    bool lacks_replica = (k->had & left) || (left && count_nodes(k->had & n->before) < n->copies);
+    if ((hashing_node_bit(c, e->node) & n->before) && !lacks_replica)
         finding_refute(f, &e->ordinal, 1,
-                       "%.*s moved to n%u, although neither that node nor the key's previous owner "
-                       "joined or left",
+                       "the key %.*s moved to n%u, although neither that node nor the key's "
+                       "previous owner joined or left",
                        (int)(held->key.len < 40 ? held->key.len : 40), (const char *)held->key.data,
                        e->node);
 }
