@@ -16,6 +16,7 @@ struct story {
     const char *root, *headline, *expected, *forbidden;
     uint32_t nodes;
     bool harmless;       /* No incident of the whole run may report harm. */
+    bool valid;          /* No check of the whole run may fail. */
     bool false_positive; /* As an exception, a running node may be declared dead. */
 };
 
@@ -39,6 +40,7 @@ static void check_story(const struct story *story)
         const Orrery__Incident *x = s.view.incidents->incidents[i];
         assert_false(story->harmless && x->state == ORRERY__INCIDENT__STATE__HARMED &&
                      !(story->false_positive && strcmp(x->state_label, "false positive") == 0));
+        assert_false(story->valid && strstr(x->headline, "The check"));
         for (size_t k = 0; k < x->n_steps; k++)
             if ((k == 0 || !*x->steps[k]->offset) && strstr(x->steps[k]->sentence, story->root))
                 s.view.incidents->focus = x->id;
@@ -87,7 +89,8 @@ static void a_lost_write_sets_the_headline(void **state)
            {"restart n1", 500}},
           "cut the power", "lost one acknowledged write");
     STORY("hashing", {0}, {{"remove n3", 3000}}, "removed", "Removing n3 lost");
-    STORY("hashing", {"copies=2"}, {{"remove n2,n3", 4000}}, "removed", "Removing n2 and n3 lost");
+    STORY("hashing", {"copies=2"}, {{"remove n2,n3", 4000}}, "removed", "Removing n2 and n3 lost",
+          .valid = true);
     STORY("hashing", {0}, {{"do n3 leave", 150}, {"remove n3", 4000}}, "removed", "lost two keys");
     STORY("eventual", {0}, {{"isolate n2", 200}, {"ask n2 SET y b", 500}, {"remove n2", 500}},
           "removed", "Removing n2 lost");
@@ -122,6 +125,13 @@ static void a_stale_read_sets_the_headline(void **state)
     STORY("cap", {"mode=primary"},
           {{"isolate n1", 100}, {"ask n2 SET y 1", 500}, {"ask n1 GET y", 500}}, "GET y",
           "which was stale");
+    STORY("cap", {0},
+          {{"set n1 mode=always", 100},
+           {"isolate n1", 100},
+           {"restart n1", 500},
+           {"ask n1 SET y 1", 500},
+           {"ask n2 GET y", 1000}},
+          "GET y", "which was stale");
     STORY("eventual", {0}, {{"isolate n3", 3000}, {"ask n3 GET likes", 500}}, "isolated",
           "n3 served a stale read");
     STORY("quorum", {"r=1", "w=1"}, {{"isolate n1", 3000}, {"ask n1 GET x", 500}}, "isolated",
@@ -139,6 +149,15 @@ static void a_stale_read_sets_the_headline(void **state)
            {"ask n3 SET y 2", 500},
            {"ask n1 GET y", 500}},
           "GET y", "which was stale");
+}
+
+static void a_fault_ends_with_its_node(void **state)
+{
+    (void)state;
+    STORY("hashing", {0}, {{"kill n2", 2000}, {"remove n2", 2000}}, "killed", .expected = "ended",
+          .forbidden = "still in effect");
+    STORY("eventual", {0}, {{"kill n2", 500}, {"disk n2 --full", 500}, {"restart n2", 2000}},
+          "restarted", "but then shut down", "ended");
 }
 
 static void a_false_death_sets_the_headline(void **state)
@@ -160,6 +179,12 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
           "of 3 requests");
     STORY("limiter", {"shape=silent", "gap_ms=100"}, {{"do n1 burst 3", 2000}}, "one every 100 ms",
           .nodes = 2);
+    STORY("limiter", {"gap_ms=200"}, {{"do n1 burst 14", 2000}, {"pause n4", 4000}}, "one every",
+          "accepted 10 to 14 of 14", "The token bucket on n2 admitted 14 and rejected 0");
+    STORY("limiter", {"gap_ms=100"}, {{"do n1 burst 20", 450}, {"kill n1", 1000}}, "only five",
+          "4 of 5 requests");
+    STORY("hashing", {"first=2"}, {{"do n4 join", 100}, {"do n3 join", 3000}}, "\"join\" to n3",
+          "of 24 keys");
     STORY("hashing", {0}, {{"cut n2/others", 20}, {"do n3 leave", 3000}}, "leave",
           .expected = "handoff of keys is waiting for n2");
     STORY("hashing", {0}, {{"pause n2", 20}, {"do n3 leave", 3000}, {"resume n2", 3000}}, "resumed",
@@ -169,6 +194,8 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
     STORY("limiter", {0}, {{"isolate n1", 20}, {"do n1 burst 14", 5000}}, "burst",
           "never received");
     STORY("lamport", {0}, {{"kill n1", 500}, {"do n2 order", 2000}}, "\"order\" to n2", "was lost");
+    STORY("breaker", {"breaker=everywhere"}, {{"kill n5", 6000}}, "killed",
+          .expected = "breakers on n2, n3 and n4 opened again");
     STORY("breaker", {0}, {{"do n1 buy 3", 3000}}, "buy 3", "The first purchase");
     STORY("limiter", {"shape=silent"},
           {{"pause n2", 20}, {"do n1 burst 20", 500}, {"resume n2", 500}}, "resumed n2",
@@ -184,6 +211,9 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
     STORY("breaker", {0}, {{"link n4 n5 --delay 2s", 4000}}, "delay",
           .expected = "cannot succeed, because a round trip");
     STORY("breaker", {0}, {{"do n1 buy 1", 50}, {"do n1 look 1", 3000}}, "buy 1", "The purchase");
+    STORY("kv", {0}, {{"ask n1 SET x 1 NX", 100}}, "SET x 1", "failed", .forbidden = "error");
+    STORY("cap", {"mode=always"}, {{"link n1 n3 --cut --one-way", 100}, {"ask n3 SET y 2", 500}},
+          "SET y 2", .forbidden = "partition kept");
     STORY("quorum", {0}, {{"ask n4 DEL y", 1000}}, "DEL y", "found nothing to delete");
     STORY("cap", {"mode=primary"}, {{"kill n3", 500}, {"ask n1 SET y 1", 2000}}, "SET y 1",
           "no known outcome", "the primary did not respond within 800 ms");
@@ -207,6 +237,8 @@ static void sentences_use_the_settings_in_effect(void **state)
     (void)state;
     STORY("quorum", {"r=1", "w=1"}, {{"isolate n1", 1000}, {"ask n2 GET y", 3000}}, "GET y",
           .expected = "N - W + 1 = 3 replies");
+    STORY("cap", {"mode=primary"}, {{"set n3 primary=1", 100}, {"restart n3", 500}}, "restarted",
+          .expected = "replicas disagree", .forbidden = "Writes can succeed");
     STORY("heartbeat", {"watch=ring"}, {{"kill n2,n3,n4", 6000}}, "killed",
           .expected = "No running node suspects n2", .forbidden = "n1", .nodes = 6);
     STORY("heartbeat", {"watch=ring"}, {{"add", 3000}, {"remove n2", 9000}}, "removed",
@@ -216,6 +248,8 @@ static void sentences_use_the_settings_in_effect(void **state)
     STORY("heartbeat", {"transport=tcp", "detector=link"},
           {{"kill n2", 1000}, {"restart n2", 3000}, {"isolate n2", 8000}, {"heal", 3000}}, "killed",
           .forbidden = "more times");
+    STORY("hashing", {0}, {{"set n2 way=jump", 1000}, {"kill n3", 500}}, "=jump", "only from n1");
+    STORY("limiter", {0}, {{"set n2 algorithm=fixed-window", 2000}}, "algorithm=", "affects only");
     STORY("gossip", {0}, {{"do n3 leave", 5000}, {"kill n3", 5000}}, "killed",
           .expected = "tolerated");
     STORY("eventual", {"board_ms=0"},
@@ -263,6 +297,7 @@ int main(void)
         cmocka_unit_test(a_lost_write_sets_the_headline),
         cmocka_unit_test(a_safe_run_reports_no_harm),
         cmocka_unit_test(a_stale_read_sets_the_headline),
+        cmocka_unit_test(a_fault_ends_with_its_node),
         cmocka_unit_test(a_false_death_sets_the_headline),
         cmocka_unit_test(a_request_gets_its_own_steps_and_ends),
         cmocka_unit_test(sentences_use_the_settings_in_effect),

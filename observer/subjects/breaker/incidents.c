@@ -226,10 +226,8 @@ static void on_breaker_transition(struct tracker *t, const void *trace)
         describe_breaker_opened(t, service);
     } else if (x && m->state == BREAKER__STATE__OPEN) {
         struct incident_step *s = step_add_event(x, "reopened", t->now);
-        step_say(s,
-                 "%s let trial calls through in the half-open state %s, but had to open the "
-                 "breaker again.",
-                 NAMES(t, s->nodes), TIMES(s->count));
+        step_say(s, "The half-open %s on %s opened again.", agree(s->nodes, "breaker", "breakers"),
+                 NAMES(t, s->nodes));
     } else if (x && m->state == BREAKER__STATE__CLOSED) {
         step_say(step_replace(x, "closed", t->now), "n%u's half-open breaker closed, because %s.",
                  node,

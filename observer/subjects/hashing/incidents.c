@@ -25,19 +25,17 @@ struct story {
     struct call calls[NODE_SET_SIZE][CALLS_MAX];
     uint32_t version, copies, coordinator;
     node_set ring, previous_ring;
-    uint32_t keys[NODE_SET_SIZE];
     /* For each node, the incident ID of the command that told it to join or leave. */
     uint32_t wishes[NODE_SET_SIZE];
     uint32_t migration; /* The incident of the ring change that is in progress. */
     uint32_t removal;   /* The incident of the latest `remove` command. */
-    uint64_t keys_before;
 };
 
-static uint64_t count_keys(const struct tracker *t, node_set nodes)
+static uint32_t count_keys(const struct story *story)
 {
-    uint64_t sum = 0;
-    FOR_NODES (node, nodes)
-        sum += ((const struct story *)t->state)->keys[node];
+    uint32_t sum = 0;
+    for (size_t i = 0; i < KEY_SLOTS; i++)
+        sum += story->known[i].holders != 0;
     return sum;
 }
 
@@ -95,14 +93,12 @@ static void on_ring_adopted(struct tracker *t, const void *trace)
     uint32_t *command_id = &story->wishes[set_next(joined | left, 0)];
     struct incident *x = incident_get(t, *command_id);
     *command_id = 0;
-    if (!x || !step_find(x, "ring")) /* One command can cause several versions. */
-        story->keys_before = count_keys(t, story->ring);
     story->version = m->number;
     story->copies = m->now->copies;
     story->coordinator = m->keeper;
     story->previous_ring = story->ring;
     story->ring = ring;
-    if (!x && story->keys_before)
+    if (!x && count_keys(story))
         x = incident_open(t, KIND(PROTOCOL), "Rebalancing");
     story->migration = incident_id(x);
     if (!x)
@@ -138,7 +134,6 @@ static void on_keys_stored(struct tracker *t, const void *trace)
     const Hashing__Kept *m = trace;
     struct story *story = t->state;
     struct incident *x = m->why == HASHING__WHY__MOVED ? incident_get(t, story->migration) : NULL;
-    story->keys[t->now.node] = m->keys;
     update_holders(story, m->held, m->n_held, node_bit(t->now.node), 0);
     if (x)
         describe_moved_keys(t, x, m);
@@ -149,9 +144,8 @@ static void on_keys_stored(struct tracker *t, const void *trace)
 static void on_keys_dropped(struct tracker *t, const void *trace)
 {
     const Hashing__Dropped *m = trace;
-    struct story *story = t->state;
-    story->keys[t->now.node] = m->keys;
-    update_holders(story, m->held, m->n_held, 0, m->deleted ? t->members : node_bit(t->now.node));
+    update_holders(t->state, m->held, m->n_held, 0,
+                   m->deleted ? t->members : node_bit(t->now.node));
 }
 
 static void on_migration_finished(struct tracker *t, const void *trace)
@@ -159,14 +153,15 @@ static void on_migration_finished(struct tracker *t, const void *trace)
     const Hashing__Settled *m = trace;
     struct story *story = t->state;
     struct incident *x = m->number == story->version ? incident_get(t, story->migration) : NULL;
-    story->keys[t->now.node] = m->keys;
     if (!x)
         return;
     const struct incident_step *moved = step_find(x, "moved");
     step_say(step_replace(x, "settled", t->now), "n%u learned that the handoff was complete.",
              t->now.node);
-    incident_result(x, STATE(DONE), "The change moved %" PRIu64 " of %" PRIu64 " %s in %s",
-                    moved ? moved->total : 0, story->keys_before,
+    uint32_t on_ring = set_size(story->ring);
+    uint32_t stored = count_keys(story) * (story->copies < on_ring ? story->copies : on_ring);
+    incident_result(x, STATE(DONE), "The change moved %" PRIu64 "%s %s in %s",
+                    moved ? moved->total : 0, story->overflowed ? "" : PHRASE(" of %u", stored),
                     story->copies > 1 ? "key replicas" : "keys", DURATION(incident_age(t, x)));
     story->migration = 0;
     report_lost_keys(t);
@@ -236,11 +231,18 @@ static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node
 }
 
 /* A handoff ends when the coordinator has heard from every node of the old and the new ring. */
-static void describe_blocked_changes(const struct tracker *t, struct outlook *o)
+static void describe_blocked_changes(const struct tracker *t, const struct incident *x,
+                                     struct outlook *o)
 {
+    static const char *const cluster_settings[] = {"way", "points", "copies", "load", NULL};
     const struct story *story = t->state;
     if (!set_has(t->all, story->coordinator))
         return;
+    for (const char *const *key = cluster_settings; *key; key++)
+        if (!set_has(x->nodes, story->coordinator) &&
+            cause_of_setting(t, set_next(x->nodes, 0), *key) == x)
+            outlook_set_headline(o, "The cluster takes this setting only from n%u, the coordinator",
+                                 story->coordinator);
     bool running = set_has(tracker_running(t), story->coordinator);
     node_set awaited = (story->ring | story->previous_ring) & t->all &
                        ~(running ? tracker_reachable(t, story->coordinator) : tracker_running(t));
@@ -264,7 +266,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
         hindered |= missing ? node_bit(node) : 0;
         alike |= missing && missing == beyond ? node_bit(node) : 0;
     }
-    describe_blocked_changes(t, o);
+    describe_blocked_changes(t, x, o);
     CLAIM(t, x, o, operations, VERDICT(BLOCKED), stopped ? running : 0,
           story->copies > 1 ? "a stopped node still owns its keys"
                             : "a stopped node still owns its keys, and they have no other replica",
@@ -272,9 +274,6 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     CLAIM(t, x, o, operations, VERDICT(BLOCKED), alike, "the network between them is partitioned",
           .scope = CLAUSE("that %s must forward to %s", NAMES(t, alike), NAMES(t, beyond)),
           .partitions = (uint64_t)beyond);
-    if (stopped && !hindered && story->copies == 1)
-        outlook_append(o, "%s %s %s.", NAMES(t, stopped), agree(stopped, "stores", "store"),
-                       COUNT(count_keys(t, stopped), "key", "keys"));
     if (hindered & ~alike)
         outlook_append(o, "Any other request that must cross the partition also fails.");
     if (stopped || hindered)

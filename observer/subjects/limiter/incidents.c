@@ -11,19 +11,25 @@ enum { ALGORITHMS = 5, OUTCOMES = 3, BURSTS_MAX = 4 };
 enum { EVIDENCE_MS = 4000 };
 enum { DROP_TO = 3 };        /* A field number in event.proto. */
 enum { STEADY_GAP_MS = 50 }; /* Requests that are this far apart are not called a burst. */
+/* A burst's start time can be this late on real processes, so its requests can seem early. */
+enum { START_LAG_MS = 10 };
+enum { NUMBERS_TRACKED = 16384 };
 
 static const char *const algorithms[ALGORITHMS] = {"token bucket", "leaky bucket", "fixed window",
                                                    "sliding log", "sliding window counter"};
 
 struct burst {
     uint32_t incident, size, source, boot;
-    uint64_t first;
+    uint32_t sent;
+    uint64_t first, last, start_ns, gap_ns; /* `first` and `last` are request numbers. */
     uint32_t counts[ALGORITHMS][OUTCOMES];
 };
 
 struct story {
     struct burst bursts[BURSTS_MAX];
     size_t n_bursts;
+    /* For each recent request number, the index of its burst, or BURSTS_MAX for steady traffic. */
+    uint8_t burst_of[NUMBERS_TRACKED];
     /* The incident ID of the user's latest command. A burst that starts later is added to this
      * incident. */
     uint32_t command;
@@ -42,7 +48,9 @@ static void on_burst(struct tracker *t, const void *trace)
                        .boot = t->nodes[t->now.node].boot,
                        .incident = incident_id(x),
                        .size = m->requests,
-                       .first = m->first};
+                       .first = m->first,
+                       .start_ns = t->now.ns,
+                       .gap_ns = m->gap_ns};
     if (!x)
         return;
     bool single = m->requests == 1, steady = m->gap_ns >= MILLISECONDS(STEADY_GAP_MS);
@@ -57,6 +65,49 @@ static void on_burst(struct tracker *t, const void *trace)
     incident_result(x, STATE(UNFOLDING), "n%u sent %s", t->now.node, sent.text);
 }
 
+/* Steady traffic takes its numbers from the same sequence, so only the schedule tells which
+ * requests belong to a burst. Of two requests that are due together, the steady one goes first. */
+static void assign_to_burst(struct tracker *t, const struct entry *send)
+{
+    struct story *story = t->state;
+    const Limiter__Message *m = tracker_unpack_message(t, &limiter__message__descriptor, send);
+    if (!m || m->kind_case != LIMITER__MESSAGE__KIND_REQUEST)
+        return;
+    uint64_t number = m->request->number;
+    struct burst *due = NULL, *early = NULL;
+    for (struct burst *b = story->bursts; b < story->bursts + BURSTS_MAX; b++) {
+        uint64_t next_ns = b->start_ns + b->sent * b->gap_ns;
+        if (b->source != send->node || b->boot != send->boot)
+            continue;
+        if (b->sent < b->size && t->now.ns + MILLISECONDS(START_LAG_MS) >= next_ns)
+            due = !due || number == b->first ? b : due;
+        else if (b->sent > 1 && b->gap_ns > MILLISECONDS(START_LAG_MS) &&
+                 t->now.ns + b->gap_ns <= next_ns)
+            early = b;
+    }
+    if (due)
+        due->sent++;
+    else if ((due = early))
+        story->burst_of[early->last % NUMBERS_TRACKED] = BURSTS_MAX;
+    if (due)
+        due->last = number;
+    story->burst_of[number % NUMBERS_TRACKED] = due ? (uint8_t)(due - story->bursts) : BURSTS_MAX;
+}
+
+static struct burst *find_burst(const struct tracker *t, uint64_t number)
+{
+    struct story *story = t->state;
+    for (struct burst *b = story->bursts; b < story->bursts + BURSTS_MAX; b++) {
+        /* A summary recording has no send events, so assume that the numbers are consecutive. */
+        bool belongs = b->sent ? number >= b->first && number <= b->last &&
+                                     story->burst_of[number % NUMBERS_TRACKED] == b - story->bursts
+                               : number - b->first < b->size;
+        if (belongs && b->boot == t->nodes[b->source].boot)
+            return b;
+    }
+    return NULL;
+}
+
 static void summarize_burst(const struct tracker *t, struct incident *x, const struct burst *b)
 {
     uint32_t fewest = UINT32_MAX, most = 0;
@@ -68,6 +119,8 @@ static void summarize_burst(const struct tracker *t, struct incident *x, const s
         fewest = accepted < fewest ? accepted : fewest;
         most = accepted > most ? accepted : most;
     }
+    if (fewest > most)
+        return;
     if (b->size == 1 && fewest == most)
         incident_result(x, STATE(DONE), "The request was %s", most ? "accepted" : "rejected");
     else
@@ -156,21 +209,23 @@ static void note_backlog(struct tracker *t, struct incident *x, const Limiter__D
 static void on_decision(struct tracker *t, const void *trace)
 {
     const Limiter__Decision *m = trace;
-    struct story *story = t->state;
     bool checked = m->reason != LIMITER__REASON__OWNER_SILENT;
 
     if (!checked)
         on_counter_owner_timeout(t, m);
     if (m->client || (unsigned)m->algorithm >= ALGORITHMS || (unsigned)m->outcome >= OUTCOMES)
         return;
-    for (struct burst *b = story->bursts; b < story->bursts + BURSTS_MAX; b++)
-        if (m->number - b->first < b->size && b->boot == t->nodes[b->source].boot)
-            add_to_burst(t, b, m);
+    if (find_burst(t, m->number))
+        add_to_burst(t, find_burst(t, m->number), m);
     struct incident *x = incident_get(t, t->latest);
     note_backlog(t, x, m);
     if (!checked || !x || x->verb != VERB(SET) ||
         !(x->nodes & (node_bit(t->now.node) | node_bit(t->nodes[t->now.node].input_from))))
         return;
+    if (cause_of_setting(t, t->now.node, "algorithm") == x &&
+        tracker_setting(t, t->now.node, "algorithm") != (uint64_t)m->algorithm)
+        incident_result(x, STATE(DONE),
+                        "The algorithm setting affects only unshared limits with role=gateway");
     struct incident_step *s = step_add_event(x, "decisions", t->now);
     s->total += m->outcome == LIMITER__OUTCOME__REFUSED;
     step_say(s, "After the change, %s checked %s and rejected %s.", NAMES(t, s->nodes),
@@ -180,29 +235,25 @@ static void on_decision(struct tracker *t, const void *trace)
 
 static void on_drop(struct tracker *t, const struct entry *drop)
 {
-    const struct story *story = t->state;
     struct entry send;
     if (!timeline_get(t->timeline, drop->cause, &send) || send.head.body != BODY(SEND))
         return;
     const Limiter__Message *m = tracker_unpack_message(t, &limiter__message__descriptor, &send);
     if (!m || m->kind_case != LIMITER__MESSAGE__KIND_REQUEST)
         return;
-    for (const struct burst *b = story->bursts; b < story->bursts + BURSTS_MAX; b++) {
-        struct incident *x = incident_get(t, b->incident);
-        if (!x || m->request->number - b->first >= b->size || b->boot != send.boot)
-            continue;
-        struct incident_step *s = step_add_event(x, "dropped", t->now);
-        s->about |= node_bit(wire_number(drop->head.payload, DROP_TO));
-        struct phrase lost = b->size == 1 ? phrase_of("the request")
-                             : set_size(s->about) > 1
-                                 ? phrase_of("some requests")
-                                 : phrase_count(s->count, "request", "requests");
-        step_say(s, "n%u could not deliver %s to %s, and it does not retry.", send.node, lost.text,
-                 NAMES(t, s->about));
-        if (!(send_recipients(&send) & ~s->about))
-            incident_result(x, STATE(FAILED), "%s never received %s", NAMES(t, s->about),
-                            lost.text);
-    }
+    const struct burst *b = find_burst(t, m->request->number);
+    struct incident *x = b && b->boot == send.boot ? incident_get(t, b->incident) : NULL;
+    if (!x)
+        return;
+    struct incident_step *s = step_add_event(x, "dropped", t->now);
+    s->about |= node_bit(wire_number(drop->head.payload, DROP_TO));
+    struct phrase lost = b->size == 1             ? phrase_of("the request")
+                         : set_size(s->about) > 1 ? phrase_of("some requests")
+                                                  : phrase_count(s->count, "request", "requests");
+    step_say(s, "n%u could not deliver %s to %s, and it does not retry.", send.node, lost.text,
+             NAMES(t, s->about));
+    if (!(send_recipients(&send) & ~s->about))
+        incident_result(x, STATE(FAILED), "%s never received %s", NAMES(t, s->about), lost.text);
 }
 
 static void on_event(struct tracker *t, const struct entry *e)
@@ -210,8 +261,10 @@ static void on_event(struct tracker *t, const struct entry *e)
     struct entry answer;
     if (e->head.body == BODY(DROP))
         on_drop(t, e);
-    if (e->head.body == BODY(SEND) && e->head.kind == LIMITER__MESSAGE__KIND_REQUEST)
+    if (e->head.body == BODY(SEND) && e->head.kind == LIMITER__MESSAGE__KIND_REQUEST) {
         ((struct story *)t->state)->evidence_since_ns = tracker_ago(t, MILLISECONDS(EVIDENCE_MS));
+        assign_to_burst(t, e);
+    }
     if (t->latest && e->head.body == BODY(RECEIVE) &&
         e->head.kind == LIMITER__MESSAGE__KIND_ANSWER &&
         timeline_get(t->timeline, e->cause, &answer))
@@ -220,8 +273,18 @@ static void on_event(struct tracker *t, const struct entry *e)
 
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
+    struct story *story = t->state;
     if (x->verb == VERB(DO))
-        ((struct story *)t->state)->command = x->id;
+        story->command = x->id;
+    for (struct burst *b = story->bursts; b < story->bursts + BURSTS_MAX; b++) {
+        struct incident *burst = incident_get(t, b->incident);
+        if (!burst || !b->sent || b->sent == b->size || !set_has(t->down, b->source))
+            continue;
+        b->size = b->sent;
+        step_say(burst->steps, "n%u sent only %s of the burst before it went down.", b->source,
+                 COUNT(b->sent, "request", "requests"));
+        summarize_burst(t, burst, b);
+    }
 }
 
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
