@@ -8,7 +8,8 @@
 
 bool incident_is_current(const struct tracker *t, const struct incident *x)
 {
-    return x->id == t->latest || (x->outages > 0 && x->verb != VERB(REMOVE));
+    bool removed = x->nodes && !(x->nodes & t->all);
+    return x->id == t->latest || (x->outages > 0 && !removed);
 }
 
 bool incident_is_request_after_action(const struct tracker *t, const struct incident *x)

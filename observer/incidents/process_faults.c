@@ -157,6 +157,12 @@ static void record_unexpected_exit(struct tracker *t, const Orrery__Exit *exit)
         /* After other actions, the shutdown needs its own incident in order to be displayed. */
         bool follows = x && (x->id == t->nodes[exit->node].disk.fault || step_find(x, "exit"));
         x = follows ? x : action_open_incident(t, KIND(FAULT), "Disk error", node);
+        struct incident *restart = incident_get(t, t->nodes[exit->node].down.repair);
+        if (restart && restart->id == t->latest && !follows) {
+            restart->last_outlook.state = STATE(ENDED);
+            outlook_set_headline(&restart->last_outlook, "%s was restarted, but then shut down",
+                                 NAMES(t, node));
+        }
         x->verb = VERB(DISK);
         x->nodes |= node;
         struct incident_step *s = step_add_reaction(x, "exit", t->now);
