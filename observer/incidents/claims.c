@@ -86,13 +86,6 @@ static struct phrase find_degradation(const struct tracker *t)
                      agree(disks, "is", "are"), slow ? "slow" : "faulty");
 }
 
-/* Returns why the protocol's rules cannot show that a request will succeed, or an empty phrase. */
-static struct phrase find_doubt(const struct tracker *t)
-{
-    struct phrase doubt = find_degradation(t);
-    return *doubt.text ? doubt : settings_find_doubt(t);
-}
-
 /* WORKS takes `needed` successes in a row. With 0, the protocol's rules are enough. */
 static Orrery__IncidentClaim__Verdict weigh_evidence(const struct evidence *e, uint64_t since_ns,
                                                      unsigned needed)
@@ -238,7 +231,10 @@ static struct risks find_risks(const struct tracker *t)
 
 static void test_claim(const struct tracker *t, struct outlook *o, struct claim c)
 {
-    struct phrase doubt = c.doubt && *c.doubt ? phrase_of("%s", c.doubt) : find_doubt(t);
+    struct phrase cause = c.doubt && *c.doubt ? phrase_of("%s", c.doubt) : find_degradation(t);
+    struct phrase setting = settings_find_doubt(t);
+    struct clause doubt =
+        clause_of("%s%s%s", cause.text, *cause.text && *setting.text ? " and " : "", setting.text);
     bool doubtful = *doubt.text, failing = false;
     c.since_ns = c.since_ns > t->latest_ns ? c.since_ns : t->latest_ns;
     for (unsigned op = 0; op < OPERATION_COUNT && !doubtful; op++)
