@@ -43,7 +43,18 @@ static const struct story {
     {{{"kill n3", 6000}, {"isolate n3", 500}, {"heal", 500}}, "because n3 is not running", "again"},
     /* The user's record is not confused with the producer's other batches. */
     {{{"link n4 n2 --cut", 4000}, {"do n4 send hall 1", 3000}}, "partition 1", "wrote"},
+    /* A topic's own setting overrides that of the brokers. */
+    {{{"do n1 config lamps min.insync.replicas=3", 2000}, {"kill n3", 2500}},
+     "its own min.insync.replicas",
+     "can succeed"},
+    /* Retention removes records that a consumer has not read. */
+    {{{"do n1 config lamps retention.ms=2000 segment.bytes=200", 1000},
+      {"set n6 paused=true", 12000},
+      {"set n6 paused=false", 3000}},
+     "although processing had stopped",
+     "exactly where"},
     /* A rejected command was never queued. */
+    {{{"kill n2", 6000}, {"do n1 partitions lamps 4", 1000}}, "rejected the command", ".."},
     {{{"do n4 send hall on porch", 100}}, "rejected the command", "queued"},
     /* A repair does not hide the records that the producer has abandoned. */
     {{{"isolate n4", 14000}, {"heal", 3000}}, "n4 had already given up on", "No node"},

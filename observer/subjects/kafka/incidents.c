@@ -82,6 +82,8 @@ static void on_event(struct tracker *t, const struct entry *e)
 {
     struct kafka_story *k = t->state;
     k->has_external_clients |= e->head.body == BODY(REQUEST) && e->head.instance == 1;
+    const struct incident *x = e->head.body == BODY(ORDER) ? current_request_incident(t) : NULL;
+    k->configured |= x && strstr(x->request.text, PHRASE("config %s min.insync", k->topic.text));
     kafka_narrate_client_event(t, e);
     if (k->awaits_contact && e->head.body == BODY(RECEIVE))
         describe_first_contact(t, e);

@@ -90,6 +90,7 @@ struct kafka_client_story {
 /* The narrator's state. It tracks partitions only for the first topic that is not internal. */
 struct kafka_story {
     struct phrase topic;
+    bool configured; /* A command may have overridden min_insync_replicas for this topic. */
     struct partition_story partitions[NARRATED_PARTITIONS];
     struct kafka_client_story clients[NODE_SET_SIZE];
     int64_t group_processed[NARRATED_PARTITIONS];

@@ -277,6 +277,8 @@ static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_
     if (partition >= NARRATED_PARTITIONS || offset < 0)
         return;
     int64_t reached = *processed_offset_slot(t, partition);
+    if (offset > reached && !c->uses_group && (!x || x->id < t->latest))
+        x = reached ? cause_of_setting(t, t->now.node, "paused") : NULL;
     if (offset > reached) /* Records are skipped only once. */
         *processed_offset_slot(t, partition) = offset;
     if (!x || current_request_incident(t) || x->id < t->latest)

@@ -93,7 +93,7 @@ static struct health assess_partitions(const struct tracker *t)
             add_problem(&h.stuck, i, leader);
         else
             add_problem(&h.stalled, i, missing);
-        if (!h.leader_suffices &&
+        if (!h.leader_suffices && !k->configured &&
             set_size(p->in_sync) < tracker_setting(t, p->leader, "min_insync_replicas"))
             add_problem(&h.thin, i, leader);
         add_problem(&h.lagging, i, p->replicas & ~p->in_sync & present);
@@ -176,7 +176,8 @@ static bool claim_partitions(const struct tracker *t, const struct incident *x,
         WRITES(WORKS, UINT64_MAX,
                healthy ? "every partition has a leader"
                        : CLAUSE("%s %s a leader", PARTITIONS(left),
-                                left & (left - 1) ? "each have" : "has"));
+                                left & (left - 1) ? "each have" : "has"),
+               .doubt = k->configured ? "the topic may have its own min.insync.replicas" : NULL);
 #undef WRITES
     if (h->exposed.brokers)
         outlook_append(o,
@@ -385,8 +386,10 @@ static void describe_outsiders(const struct tracker *t, struct outlook *o)
                        NAMES(t, slow));
 }
 
-/* In a lab's sandbox, the cluster works only if records are both produced and consumed. */
-static void describe_consumption(const struct tracker *t, struct outlook *o)
+/* In a lab's sandbox, the cluster works only if records are both produced and consumed. Elsewhere,
+ * this reports only a consumer group that has lost its last member. */
+static void describe_consumption(const struct tracker *t, const struct incident *x,
+                                 struct outlook *o)
 {
     const struct kafka_story *k = t->state;
     node_set group = 0, active = 0, silent = 0, readers = 0, idle = 0, lost = 0;
@@ -407,6 +410,8 @@ static void describe_consumption(const struct tracker *t, struct outlook *o)
             *(tracker_setting(t, node, "paused") ? &idle : &readers) |= self;
         }
     }
+    if (!t->in_lab_sandbox && (active || silent || !(x->nodes & group) || !unread))
+        return;
     if (group && unread) {
         outlook_append(o, "The group cannot read %s%s.",
                        unread == all ? "any partition" : PARTITIONS(unread),
@@ -425,7 +430,8 @@ static void describe_consumption(const struct tracker *t, struct outlook *o)
     } else if (readers) {
         outlook_append(o, "%s can reach the broker to fetch records.", NAMES(t, readers));
     }
-    describe_outsiders(t, o);
+    if (t->in_lab_sandbox)
+        describe_outsiders(t, o);
     if ((lost || idle) && outlook_works(o))
         o->state = STATE(DEGRADED);
 }
@@ -481,8 +487,7 @@ void kafka_describe_status(const struct tracker *t, const struct incident *x, st
             describe_hindered_clients(t, o);
     }
     describe_lost_clients(t, x, o);
-    if (t->in_lab_sandbox)
-        describe_consumption(t, o);
+    describe_consumption(t, x, o);
     if (x->id == k->overruns && outlook_works(o)) {
         o->state = STATE(DEGRADED);
         outlook_append(o, "Each slow record makes the consumer group rebalance again.");

@@ -176,7 +176,8 @@ void twopc_record_evidence(struct tracker *t, const struct transaction *txn,
     node_set silent = set_of(m->nodes, m->n_nodes) & ~node_bit(t->nodes[t->now.node].input_from);
     bool committed = m->outcome == TWOPC__OUTCOME__COMMITTED;
     /* A no vote, a deadlock or a rollback does not show that a participant is unavailable. */
-    node_set tested = committed && set_size(txn->voted_yes) >= 2 ? txn->voted_yes
+    bool voted = committed || m->why == TWOPC__REASON__KEPT;
+    node_set tested = voted && set_size(txn->voted_yes) >= 2 ? txn->voted_yes
                       : m->why == TWOPC__REASON__NO_VOTE || m->why == TWOPC__REASON__WORK_FAILED
                           ? silent
                       : m->why == TWOPC__REASON__IDLE && txn->client ? t->members

@@ -79,6 +79,7 @@ static void describe_availability(const struct tracker *t, const struct incident
           working == all ? "the coordinator can reach every participant"
                          : "the coordinator can reach the other participants",
           .verb = "commit", .declined = ((const struct story *)t->state)->declined,
+          .doubt = uses_raft(t) && working != all ? "the Raft group is missing a member" : NULL,
           .scope = working == all ? "" : PHRASE("between %s", NAMES(t, working)));
     if (!clients || !working)
         return;
@@ -178,17 +179,7 @@ void twopc_describe_status(const struct tracker *t, const struct incident *x, st
     }
     describe_availability(t, x, o);
     describe_doubt(t, x, o);
-    if (x->id != t->latest)
-        return;
-    const char *why = why_unnoticed(t, x), *action = x->kind == KIND(FAULT)    ? "fault"
-                                                     : x->kind == KIND(REPAIR) ? "repair"
-                                                                               : "change";
-    uint64_t committed = t->requests.succeeded - x->requests_before.succeeded;
-    uint64_t aborted = t->requests.failed - x->requests_before.failed;
+    const char *why = x->id == t->latest ? why_unnoticed(t, x) : NULL;
     if (why)
         outlook_explain_silence(t, x, o, why);
-    if (o->state != STATE(BLOCKED) && (committed || aborted))
-        outlook_append(o, "Since the %s, the coordinator has committed %s and aborted %s.", action,
-                       COUNT(committed, "transaction", "transactions"),
-                       aborted ? COUNT(aborted, "transaction", "transactions") : "none");
 }
