@@ -107,6 +107,26 @@ static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node
     memset(calls_of(t, node), 0, CALLS_MAX * sizeof(struct call));
 }
 
+/* A replica that is removed while it is cut off takes its unsent writes with it. */
+static void find_writes_lost_by_removal(struct tracker *t, struct incident *x)
+{
+    const struct key *keys = ((struct story *)t->state)->keys;
+    for (const struct key *k = keys; x->verb == VERB(REMOVE) && k < keys + KEYS_MAX; k++) {
+        uint32_t writer = k->acknowledged.acknowledged_by;
+        bool lost = set_has(x->nodes, writer);
+        FOR_NODES (node, t->members)
+            lost &= is_older(k->held[node], k->acknowledged.version) && !set_has(t->paused, node) &&
+                    set_has(t->nodes[writer].cut_to, node);
+        if (!lost)
+            continue;
+        struct incident_step *s = step_add_harm(t, x, "lost writes", FACT(LOST), node_bit(writer));
+        step_say(s, "%s had acknowledged a write that no remaining replica had received.",
+                 NAMES(t, s->subjects));
+        incident_harm_headline(x, s, "Removing %s lost at least one acknowledged write",
+                               NAMES(t, x->nodes));
+    }
+}
+
 static void on_request_started(struct tracker *t, const void *trace)
 {
     const Cap__Asked *m = trace;
@@ -118,7 +138,10 @@ static void on_request_started(struct tracker *t, const void *trace)
                        .key = k->hash,
                        .value = hash_of(m->value),
                        .unwritten = m->saves};
-    if (m->saves || mode_of(t, t->now.node) == CAP__WAY__SURE)
+    /* A majority may lack a write that a replica in another mode has acknowledged. */
+    uint32_t writer = k->acknowledged.acknowledged_by;
+    if (m->saves || !writer ||
+        (mode_of(t, t->now.node) == CAP__WAY__SURE && mode_of(t, writer) == CAP__WAY__SURE))
         return;
     c->version = k->held[t->now.node];
     const struct write *held = find_write(k, c->version), *latest = &k->acknowledged;
@@ -236,7 +259,7 @@ static void describe_divergence(struct tracker *t, struct key *k, const struct w
 {
     uint32_t node = t->now.node;
     struct incident *x = incident_get(t, w->incident);
-    node_set apart = tracker_running(t) & t->members & ~tracker_reachable(t, node);
+    node_set apart = tracker_running(t) & t->members & t->nodes[node].cut_to;
     if (!x || !apart || mode_of(t, node) != CAP__WAY__ALWAYS)
         return;
     struct incident_step *s = step_add_event(x, "diverged", t->now);
@@ -375,7 +398,7 @@ static void on_client_finished(struct tracker *t, const void *trace)
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     node_set running = tracker_running(t) & t->members, consistent = 0, backups = 0, blocked = 0,
-             apart = 0;
+             apart = 0, primaries = 0;
     const unsigned both = OP(READ) | OP(WRITE);
     const struct story *story = t->state;
     /* A lab's clients do not fail over, so a stopped replica blocks the clients that use it. */
@@ -387,20 +410,24 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
             blocked |= 2 * set_size(present) <= set_size(t->members) ? node_bit(node) : 0;
         } else if (mode_of(t, node) == CAP__WAY__PRIMARY) {
             backups |= node_bit(node);
+            primaries |= node_bit(primary_of(t, node));
             blocked |= set_has(present, primary_of(t, node)) ? 0 : node_bit(node);
         }
         apart |= running & ~present;
     }
-    uint32_t primary = primary_of(t, set_next(backups, 0));
+    uint32_t primary = set_next(primaries, 0);
+    node_set agreed = set_size(primaries) == 1 ? backups : 0;
     CLAIM(t, x, o, both, VERDICT(BLOCKED), consistent & blocked,
           "a replica that cannot reach a majority must reject requests to stay consistent");
     CLAIM(t, x, o, both, VERDICT(WORKS), consistent & ~blocked,
           "a majority of the replicas is reachable",
           .scope = stopped ? PHRASE("through %s", NAMES(t, consistent & ~blocked)) : NULL);
-    CLAIM(t, x, o, OP(WRITE), VERDICT(BLOCKED), backups & blocked,
+    CLAIM(t, x, o, OP(WRITE), VERDICT(BLOCKED), agreed & blocked,
           PHRASE("the primary, n%u, is unreachable", primary));
-    CLAIM(t, x, o, OP(WRITE), VERDICT(WORKS), backups & ~blocked,
+    CLAIM(t, x, o, OP(WRITE), VERDICT(WORKS), agreed & ~blocked,
           PHRASE("the primary, n%u, is reachable", primary));
+    CLAIM(t, x, o, OP(WRITE), VERDICT(WORKS), backups & ~agreed, "writes go to the primary",
+          .doubt = "the replicas disagree about which node that is");
     CLAIM(t, x, o, OP(READ), VERDICT(WORKS), backups, "each replica answers reads on its own");
     CLAIM(t, x, o, both, VERDICT(WORKS), running & ~consistent & ~backups,
           "each replica answers on its own",
@@ -429,6 +456,7 @@ const struct narrator cap_narrator = {
     .state_size = sizeof(struct story),
     .traces = traces,
     .modeled_settings = (const char *const[]){"way", "primary", "every_ms", "saves", NULL},
+    .opened = find_writes_lost_by_removal,
     .spawned = on_node_spawned,
     .outlook = describe_status,
 };

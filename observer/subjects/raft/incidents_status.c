@@ -208,7 +208,7 @@ void raft_describe_status(const struct tracker *t, const struct incident *x, str
                    : CLAUSE("they need %u of the %u voters, and the largest connected group has %s",
                             majority_size(t), set_size(voting_members(t)),
                             group ? PHRASE("only %u", group) : "none"));
-        if (!x->has_result)
+        if (!x->has_result && r->reconfiguration < x->id)
             outlook_set_headline(o, "%s, %s", x->outlook.headline,
                                  x->id == r->election      ? "which left no majority"
                                  : x->kind == KIND(REPAIR) ? "but there was still no majority"
