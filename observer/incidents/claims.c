@@ -232,7 +232,7 @@ static struct risks find_risks(const struct tracker *t)
 static void test_claim(const struct tracker *t, struct outlook *o, struct claim c)
 {
     struct phrase cause = c.doubt && *c.doubt ? phrase_of("%s", c.doubt) : find_degradation(t);
-    struct phrase setting = settings_find_doubt(t);
+    struct phrase setting = c.doubt && *c.doubt ? (struct phrase){""} : settings_find_doubt(t);
     struct clause doubt =
         clause_of("%s%s%s", cause.text, *cause.text && *setting.text ? " and " : "", setting.text);
     bool doubtful = *doubt.text, failing = false;
