@@ -120,6 +120,7 @@ struct tracked_node {
     uint32_t pending;         /* The number of client requests that the node has not answered. */
     uint64_t client;          /* The connection of the node's latest client request. */
     uint64_t last_queued_ask; /* The number of the user's latest request during a pause, or 0. */
+    uint64_t last_do_ask;     /* The number of the latest request that a `do` command has made. */
     uint64_t started_ns, recovered_records;
     struct outage down, paused, disk, clock;
     node_set cut_from, cut_to; /* The peers whose links to or from this node are cut. */
@@ -133,6 +134,7 @@ struct tracked_request {
     uint32_t sender; /* The client's node, or 0 for an external client. */
     uint64_t client, number, started_ns;
     bool pending, reads;
+    bool ends_with_reply; /* No Complete event will follow the reply. */
     bool
         infallible; /* The data cannot make this request fail, so a failure means unavailability. */
 };
@@ -291,6 +293,12 @@ struct incident *find_reconnecting_repair(const struct tracker *t, uint32_t node
 
 /* Opens an incident for a client request, or returns NULL if there are too many to list. */
 struct incident *request_open_incident(struct tracker *t, const char *label);
+/* Follows a Redis request for which the current node emits no Invoke event, until its reply. The
+ * client is 0 for `do NODE ask`, whose requests need no `number`. Returns the incident, or NULL. */
+struct incident *request_follow(struct tracker *t, uint64_t client, uint64_t number,
+                                const char *text, unsigned operations);
+/* Formats the value in a Reply event, as in "7", "no value" or "[a, b]". */
+struct phrase request_format_reply(const struct entry *e);
 /* request_describe_start() describes the arrival of a request such as "SET x 7", and
  * request_draw_reply() draws the reply. */
 void request_describe_start(struct tracker *t, struct incident *x, const char *text, bool reads);

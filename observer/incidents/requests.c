@@ -3,6 +3,7 @@
 #include "incidents/internal.h"
 
 #include "cluster/cluster.h"
+#include "codec/resp.h"
 #include "history.pb-c.h"
 #include "registry/wording.h"
 
@@ -14,7 +15,7 @@
 enum { HISTORY_CLIENT = 1, HISTORY_REQUEST = 2, HISTORY_OUTCOME = 3, INVOKE_OPS = 3, OP_NAME = 1 };
 enum { REFUSED_WHY = 1, REPLY_BODY = 4, SEND_ASK = 5, QUESTION_BODY = 5 };
 enum { REQUEST_CLIENT = 1, REQUEST_NUMBER = 2 };
-enum { PROBED_SLOTS = 4 };
+enum { PROBED_SLOTS = 4, ELEMENTS_SHOWN = 6 };
 enum { LISTED_EVERY_MS = 200, LISTED_BURST = 10, COMMAND_STEPS_MAX = 4 };
 
 /* Limits the rate of request incidents with a leaky bucket. Skipped requests fill the bucket too,
@@ -146,9 +147,10 @@ void request_fail(struct tracker *t, struct incident *x, Orrery__IncidentRequest
     s->major = true;
     if (x->quotes_error)
         step_say(s, "%s answered with the error \"%s\".", NAMES(t, s->nodes), x->reason.text);
-    else
-        step_say(s, "%s answered with an error%s%s.", NAMES(t, s->nodes),
-                 *x->reason.text ? ", because " : "", x->reason.text);
+    else if (*x->reason.text)
+        step_say(s, "%s answered with an error, because %s.", NAMES(t, s->nodes), x->reason.text);
+    else /* The reply need not be an error, as when the condition of SET NX does not hold. */
+        step_say(s, "The request did not succeed on %s.", NAMES(t, s->nodes));
     if (x->outcome == OUTCOME(UNKNOWN))
         step_append(s, "The client cannot tell whether the write took effect.");
     set_failure_headline(t, x);
@@ -226,12 +228,11 @@ static void classify_request(struct tracked_request *r, struct bytes invoke)
     }
 }
 
-/* Returns the slot of the current node's request that `body` identifies. If there is none, this
- * returns NULL, or with `create` the least valuable slot. */
-static struct tracked_request *find_request(struct tracker *t, struct bytes body, bool create)
+/* Returns the slot of one of the current node's requests. If there is none, this returns NULL, or
+ * with `create` the least valuable slot. */
+static struct tracked_request *find_slot(struct tracker *t, uint64_t client, uint64_t number,
+                                         bool create)
 {
-    uint64_t client = wire_number(body, HISTORY_CLIENT),
-             number = wire_number(body, HISTORY_REQUEST);
     struct tracked_request *spare = NULL;
     for (uint64_t i = 0; i < PROBED_SLOTS; i++) {
         struct tracked_request *r =
@@ -246,6 +247,12 @@ static struct tracked_request *find_request(struct tracker *t, struct bytes body
         return NULL;
     *spare = (struct tracked_request){.node = t->now.node, .client = client, .number = number};
     return spare;
+}
+
+static struct tracked_request *find_request(struct tracker *t, struct bytes body)
+{
+    return find_slot(t, wire_number(body, HISTORY_CLIENT), wire_number(body, HISTORY_REQUEST),
+                     false);
 }
 
 /* Counts a request once, although both its reply and its Complete event end it. */
@@ -271,17 +278,42 @@ static struct incident *close_request(struct tracker *t, struct tracked_request 
     return x;
 }
 
-void requests_on_invoke(struct tracker *t, const struct entry *e)
+static struct tracked_request *open_request(struct tracker *t, uint64_t client, uint64_t number)
 {
-    t->nodes[t->now.node].pending++;
+    struct tracked_node *n = &t->nodes[t->now.node];
+    n->pending++;
+    n->last_do_ask = client ? n->last_do_ask : number;
     t->pending_requests++;
-    struct incident *x = request_open_incident(t, "Request");
-    struct bytes body = trace_body(e->head.payload);
-    struct tracked_request *r = find_request(t, body, true);
-    r->incident = incident_id(x);
-    r->sender = t->nodes[e->node].input_from;
+    struct tracked_request *r = find_slot(t, client, number, true);
+    r->incident = incident_id(request_open_incident(t, "Request"));
+    r->sender = n->input_from;
     r->started_ns = t->now.ns;
     r->pending = true;
+    return r;
+}
+
+struct incident *request_follow(struct tracker *t, uint64_t client, uint64_t number,
+                                const char *text, unsigned operations)
+{
+    struct tracked_request *r =
+        open_request(t, client, client ? number : t->nodes[t->now.node].last_do_ask + 1);
+    r->ends_with_reply = true;
+    r->reads = operations != OP(WRITE);
+    r->started_ns = operations ? r->started_ns : 0; /* A PING is no evidence that reads work. */
+    struct incident *x = incident_get(t, r->incident);
+    if (x)
+        request_describe_start(t, x, text, r->reads);
+    if (x && !operations)
+        x->label = "Request";
+    return x;
+}
+
+void requests_on_invoke(struct tracker *t, const struct entry *e)
+{
+    struct bytes body = trace_body(e->head.payload);
+    struct tracked_request *r =
+        open_request(t, wire_number(body, HISTORY_CLIENT), wire_number(body, HISTORY_REQUEST));
+    struct incident *x = incident_get(t, r->incident);
     classify_request(r, body);
     const History__Invoke *m = x ? tracker_unpack(t, &history__invoke__descriptor, body) : NULL;
     if (!m)
@@ -325,7 +357,7 @@ void requests_on_complete(struct tracker *t, struct bytes body)
                                                    ? OUTCOME(FAILED)
                                                    : OUTCOME(UNKNOWN);
     struct tracked_request untracked = {.node = t->now.node, .pending = true};
-    struct tracked_request *r = find_request(t, body, false);
+    struct tracked_request *r = find_request(t, body);
     struct incident *x = close_request(t, r ? r : &untracked, outcome);
     const History__Complete *m = x ? tracker_unpack(t, &history__complete__descriptor, body) : NULL;
     if (m && outcome == OUTCOME(SUCCEEDED))
@@ -355,6 +387,53 @@ static void describe_invalid_request(struct tracker *t, const char *error)
     incident_result(x, STATE(FAILED), "%s rejected \"%s\"", NAMES(t, s->nodes), x->request.text);
 }
 
+struct phrase request_format_reply(const struct entry *e)
+{
+    struct bytes b = wire_bytes(e->head.payload, REPLY_BODY), parts[ELEMENTS_SHOWN];
+    const uint8_t *end = b.len ? memchr(b.base, '\r', b.len) : NULL;
+    if (!end || end == b.base)
+        return phrase_of("a result");
+    size_t line = (size_t)(end - b.base);
+    if (b.base[0] == '_' || (b.base[0] == '$' && b.base[1] == '-'))
+        return phrase_of("no value");
+    if (b.base[0] == '+' || b.base[0] == ':')
+        return phrase_untrusted(bytes_of(b.base + 1, line - 1), 24);
+    if (b.base[0] == '$' && b.len >= line + 4)
+        return phrase_quote_if_ambiguous(
+            phrase_untrusted(bytes_of(end + 2, b.len - line - 4), 24).text);
+    int n = resp_parse(b, parts, ELEMENTS_SHOWN);
+    if (n <= 0)
+        return phrase_of("%s", n ? "a list" : "no elements");
+    struct phrase p = {""};
+    for (int i = 0; i < n; i++)
+        p = phrase_of("%s%s%s", p.text, i ? ", " : "", phrase_untrusted(parts[i], 10).text);
+    return phrase_quote_if_ambiguous(PHRASE("[%s]", p.text));
+}
+
+static void complete_with_reply(struct tracker *t, struct tracked_request *r, const struct entry *e)
+{
+    bool recorded = wire_bytes(e->head.payload, REPLY_BODY).len > 0;
+    r->started_ns = recorded ? r->started_ns : 0;
+    struct incident *x = close_request(t, r, recorded ? OUTCOME(SUCCEEDED) : OUTCOME(UNKNOWN));
+    if (!x)
+        return;
+    if (!recorded) {
+        request_explain(x, "replies are recorded only at the event level `full`");
+        step_say(step_add_event(x, "reply", t->now), "%s replied, but %s.", NAME(t, t->now.node),
+                 x->reason.text);
+        incident_result(x, STATE(ENDED), "%s was answered", x->request.text);
+        request_draw_reply(t, x, "reply");
+        return;
+    }
+    struct phrase answer = request_format_reply(e);
+    step_say(step_add_event(x, "reply", t->now), "%s %sreturned %s.", NAME(t, t->now.node),
+             x->reads ? "" : "acknowledged the write and ", answer.text);
+    incident_result(x, STATE(DONE), "%s %s in %s", x->request.text,
+                    x->reads ? PHRASE("returned %s", answer.text) : "was acknowledged",
+                    DURATION(incident_age(t, x)));
+    request_draw_reply(t, x, answer.text);
+}
+
 /* An error reply ends a request. Its outcome is unknown unless a Complete event reports it. */
 void requests_on_reply(struct tracker *t, const struct entry *e)
 {
@@ -363,15 +442,23 @@ void requests_on_reply(struct tracker *t, const struct entry *e)
     bool to_node = e->head.body == BODY(SEND);
     struct bytes reply = to_node ? wire_bytes(e->head.payload, SEND_ASK) : e->head.payload;
     struct bytes text = wire_bytes(reply, to_node ? QUESTION_BODY : REPLY_BODY);
-    if (text.len < sizeof "-\r\n" || text.base[0] != '-')
+    struct tracked_request *r = to_node ? NULL : find_request(t, reply);
+    /* Only its reply shows that a request of a `series` command has used up a number. */
+    uint64_t *last = &t->nodes[t->now.node].last_do_ask;
+    if (!r && !wire_number(reply, HISTORY_CLIENT) && wire_number(reply, HISTORY_REQUEST) > *last)
+        *last = wire_number(reply, HISTORY_REQUEST);
+    if (text.len < sizeof "-\r\n" || text.base[0] != '-') {
+        if (r && r->ends_with_reply && r->pending)
+            complete_with_reply(t, r, e);
         return;
-    struct tracked_request *r =
-        to_node ? find_request_of_node(t, send_recipients(e), wire_number(reply, HISTORY_REQUEST))
-                : find_request(t, reply, false);
+    }
+    if (to_node)
+        r = find_request_of_node(t, send_recipients(e), wire_number(reply, HISTORY_REQUEST));
     struct phrase error = phrase_untrusted(bytes_of(text.base + 1, text.len - 3), 90);
     if (!r && !to_node)
         describe_invalid_request(t, error.text);
-    struct incident *x = r ? close_request(t, r, OUTCOME(UNKNOWN)) : NULL;
+    struct incident *x =
+        r ? close_request(t, r, r->ends_with_reply ? OUTCOME(FAILED) : OUTCOME(UNKNOWN)) : NULL;
     if (!x || x->outcome == OUTCOME(SUCCEEDED))
         return;
     if (to_node)
@@ -449,7 +536,8 @@ void requests_on_command_rejected(struct tracker *t, const struct entry *e)
         step_say(s, "%s rejected the command: %.*s \"%s\".", NAMES(t, s->nodes),
                  (int)(example - reason), reason, example + strlen(": "));
     else
-        step_say(s, "%s rejected the command: %s.", NAMES(t, s->nodes), reason);
+        step_say(s, "%s rejected the command: %s%s", NAMES(t, s->nodes), reason,
+                 *reason && reason[strlen(reason) - 1] == '.' ? "" : ".");
     incident_result(x, STATE(FAILED), "%s rejected \"%s\"", NAMES(t, s->nodes), x->request.text);
 }
 

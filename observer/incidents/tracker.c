@@ -137,6 +137,7 @@ static void register_incarnation(struct tracker *t, const struct entry *e)
     n->boot = e->boot;
     n->has_view = false;
     n->serving = n->syncing = 0;
+    n->last_do_ask = 0;
     commands_drop_before_start(t);
     if (!start || !start->n_instances)
         return;

@@ -94,6 +94,9 @@ static void a_lost_write_sets_the_headline(void **state)
     STORY("hashing", {0}, {{"do n3 leave", 150}, {"remove n3", 4000}}, "removed", "lost two keys");
     STORY("eventual", {0}, {{"isolate n2", 200}, {"ask n2 SET y b", 500}, {"remove n2", 500}},
           "removed", "Removing n2 lost");
+    STORY("cap", {"mode=always"},
+          {{"isolate n2", 200}, {"ask n2 SET y b", 500}, {"remove n2", 500}}, "removed",
+          "Removing n2 lost");
 }
 
 static void a_safe_run_reports_no_harm(void **state)
@@ -112,6 +115,21 @@ static void a_safe_run_reports_no_harm(void **state)
            {"ask n1 SET y 1", 100},
            {"resume n3", 100}},
           "GET y", .harmless = true);
+    STORY("eventual", {"clock=lamport"},
+          {{"isolate n3", 100},
+           {"ask n1 SET x a", 10},
+           {"ask n1 SET x b", 10},
+           {"ask n3 SET x c", 10},
+           {"ask n3 GET x", 10}},
+          "GET x", "returned c", .harmless = true);
+    STORY("eventual", {0},
+          {{"ask n1 SADD s a", 500},
+           {"isolate n3", 100},
+           {"ask n1 SADD s a", 100},
+           {"ask n3 SMEMBERS s", 100},
+           {"ask n1 SADD s b", 100},
+           {"ask n3 SISMEMBER s a", 100}},
+          "SISMEMBER s a", "returned 1", .harmless = true);
     STORY("hashing", {"copies=2"}, {{"remove n3", 3000}}, "removed", .harmless = true);
     STORY("eventual", {0}, {{"ask n2 SET y b", 500}, {"remove n2", 500}}, "removed",
           .harmless = true);
@@ -134,6 +152,18 @@ static void a_stale_read_sets_the_headline(void **state)
           "GET y", "which was stale");
     STORY("eventual", {0}, {{"isolate n3", 3000}, {"ask n3 GET likes", 500}}, "isolated",
           "n3 served a stale read");
+    STORY("eventual", {0},
+          {{"ask n1 SADD s a", 500},
+           {"isolate n3", 100},
+           {"ask n1 SADD s b", 500},
+           {"ask n3 SMEMBERS s", 500}},
+          "SMEMBERS s", "returned [a], which was stale");
+    STORY("eventual", {0},
+          {{"ask n1 SADD s a", 500},
+           {"isolate n3", 100},
+           {"do n1 ask SREM s a", 500},
+           {"do n3 ask SISMEMBER s a", 500}},
+          "SISMEMBER s a", "returned 1, which was stale");
     STORY("quorum", {"r=1", "w=1"}, {{"isolate n1", 3000}, {"ask n1 GET x", 500}}, "isolated",
           "stale read");
     STORY("quorum", {"r=1", "w=1"},
@@ -175,6 +205,20 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
     (void)state;
     STORY("eventual", {0}, {{"ask n2 INCR likes", 10}, {"ask n1 SET x a", 1000}}, "SET x a",
           .expected = "The update reached n2 and n3.");
+    STORY("eventual", {0}, {{"do n1 ask SADD s a", 1000}}, "SADD s a", "was acknowledged",
+          "The update reached n2 and n3.");
+    STORY("eventual", {0}, {{"ask n1 SADD likes a", 500}}, "SADD likes a", "failed", "WRONGTYPE");
+    STORY("eventual", {0}, {{"disk n1 --full", 10}, {"ask n1 SADD s a", 500}}, "SADD s a",
+          "got no answer", "cannot tell");
+    STORY("eventual", {0}, {{"cut n1/n2 --one-way", 10}, {"ask n2 SET x a", 500}}, "SET x a",
+          .forbidden = "without being able");
+    STORY("gossip", {0}, {{"kill n1,n2,n3", 500}}, "killed", .expected = "n4 has no peer left",
+          .nodes = 4);
+    STORY("heartbeat", {0}, {{"pause all", 5000}, {"resume n1", 5000}}, "resumed", "too early");
+    STORY("heartbeat", {0}, {{"pause all", 5000}, {"resume n1", 5000}}, "paused",
+          .forbidden = "recovered later");
+    STORY("heartbeat", {0}, {{"set n1 dead_after_ms=9000", 100}, {"kill n2", 6000}}, "killed",
+          .expected = "n1 will declare n2 dead");
     STORY("limiter", {0}, {{"do n1 burst 14", 20}, {"do n1 burst 3", 2000}}, "burst of three",
           "of 3 requests");
     STORY("limiter", {"shape=silent", "gap_ms=100"}, {{"do n1 burst 3", 2000}}, "one every 100 ms",
@@ -237,6 +281,8 @@ static void sentences_use_the_settings_in_effect(void **state)
     (void)state;
     STORY("quorum", {"r=1", "w=1"}, {{"isolate n1", 1000}, {"ask n2 GET y", 3000}}, "GET y",
           .expected = "N - W + 1 = 3 replies");
+    STORY("raft", {0}, {{"kill n3", 1000}, {"do n1 members n1 n3", 3000}}, "killed",
+          .forbidden = "left no majority", .nodes = 3);
     STORY("cap", {"mode=primary"}, {{"set n3 primary=1", 100}, {"restart n3", 500}}, "restarted",
           .expected = "replicas disagree", .forbidden = "Writes can succeed");
     STORY("heartbeat", {"watch=ring"}, {{"kill n2,n3,n4", 6000}}, "killed",

@@ -3,12 +3,26 @@
 #include "subjects/eventual/eventual.h"
 
 #include "base/crc32c.h"
+#include "base/wire.h"
+#include "cluster/cluster.h"
+#include "codec/resp.h"
 #include "eventual.pb-c.h"
 #include "incidents/harms.h"
 
+#include <ctype.h>
 #include <string.h>
 
-enum { KEYS_MAX = 64, WRITES_MAX = 48, READS_MAX = 16 };
+enum { KEYS_MAX = 64, WRITES_MAX = 48, READS_MAX = 16, ELEMENTS_MAX = 8, WORDS_MAX = 64 };
+enum { PLACES_LISTED = 64 }; /* An event lists at most this many entries of a key. */
+enum { REQUEST_CLIENT = 1, REQUEST_NUMBER = 2, REQUEST_BODY = 4 }; /* Protobuf field numbers. */
+
+/* The part of a key that a read returns. For some reads, no event shows what the replica held. */
+enum scope { WHOLE_KEY, ONE_ELEMENT, ELEMENT_COUNT, UNREPORTED };
+
+/* Hashes of a set's member, a map's field or a whole register, and of its value (0 if absent). */
+struct element {
+    uint32_t name, value;
+};
 
 struct key {
     uint32_t hash;
@@ -26,12 +40,21 @@ struct write {
     node_set informed;
     uint64_t acknowledged_ns;
     bool superseded; /* A later write knew of this one, or its loss has been reported. */
+    bool counts;     /* The write changed a counter, which has no elements. */
+    struct element elements[ELEMENTS_MAX];
+    size_t n_elements;
 };
 
-/* A read that has not been answered, and the latest acknowledged write that its replica lacked. */
+/* A read that has not been answered. */
 struct read {
-    uint32_t incident, node, key;
-    struct write missed;
+    uint32_t incident, node, key, element;
+    enum scope scope;
+    bool scalar;     /* The request is a GET. */
+    uint64_t missed; /* A bit for each slot with an acknowledged write that the replica lacked. */
+    /* If the read is stale, these describe the latest write that would have changed its result. */
+    uint32_t writer;
+    uint64_t written_ns;
+    struct phrase key_text, value; /* The value is empty for a collection, whose reply is quoted. */
 };
 
 struct story {
@@ -46,9 +69,40 @@ struct story {
     uint32_t repair;
 };
 
+static uint32_t hash_text(const void *text, size_t length)
+{
+    return length ? crc32c(0, text, length) : 0;
+}
+
 static uint32_t hash_key(const Eventual__Holds *holds)
 {
-    return holds->key.len ? crc32c(0, holds->key.data, holds->key.len) : 0;
+    return hash_text(holds->key.data, holds->key.len);
+}
+
+static struct element element_of(const Eventual__Place *p)
+{
+    uint32_t value = hash_text(p->value.data, p->value.len);
+    bool named = p->kind == EVENTUAL__KIND__LATEST || p->kind == EVENTUAL__KIND__MAP;
+    return (struct element){named ? hash_text(p->field.data, p->field.len) : value,
+                            p->deleted ? 0 : value | 1U << 31};
+}
+
+static const struct element *find_element(const struct write *w, uint32_t name)
+{
+    for (size_t i = 0; i < w->n_elements; i++)
+        if (w->elements[i].name == name)
+            return &w->elements[i];
+    return NULL;
+}
+
+static void record_elements(struct write *w, const Eventual__Changed *m)
+{
+    for (size_t i = 0; !w->counts && i < m->n_added + m->n_taken; i++) {
+        bool added = i < m->n_added;
+        struct element e = element_of(added ? m->added[i] : m->taken[i - m->n_added]);
+        if (w->n_elements < ELEMENTS_MAX && !find_element(w, e.name))
+            w->elements[w->n_elements++] = (struct element){e.name, added ? e.value : 0};
+    }
 }
 
 static struct write *find_write(const struct tracker *t, uint32_t node, uint32_t incarnation,
@@ -67,9 +121,12 @@ static struct write *find_spare_write(const struct tracker *t)
 {
     struct story *story = t->state;
     struct write *spare = NULL, *oldest = story->writes;
+    uint64_t missed = 0;
+    for (const struct read *r = story->reads; r < story->reads + READS_MAX; r++)
+        missed |= r->incident ? r->missed : 0;
     for (struct write *w = story->writes; w < story->writes + story->n_writes; w++) {
         bool safe = w->superseded || !w->timestamp;
-        if (safe && !(t->members & ~w->informed))
+        if (safe && !(t->members & ~w->informed) && !(missed >> (w - story->writes) & 1))
             return w;
         spare = safe && (!spare || w->made_ns < spare->made_ns) ? w : spare;
         oldest = w->made_ns < oldest->made_ns ? w : oldest;
@@ -131,15 +188,18 @@ static void on_local_write(struct tracker *t, const void *trace)
     }
     bool timed = m->n_added && (m->added[0]->kind == EVENTUAL__KIND__LATEST ||
                                 m->added[0]->kind == EVENTUAL__KIND__MAP);
-    *find_spare_write(t) = (struct write){.node = t->now.node,
-                                          .incarnation = m->dot->life,
-                                          .count = m->dot->count,
-                                          .key = hash_key(m->now),
-                                          .incident = incident_id(current_request_incident(t)),
-                                          .made_ns = t->now.ns,
-                                          .timestamp = timed ? m->added[0]->time : 0,
-                                          .informed = node_bit(t->now.node)};
-    node_set absent = t->latest ? t->members & ~tracker_reachable(t, t->now.node) : 0;
+    struct write *w = find_spare_write(t);
+    *w = (struct write){.node = t->now.node,
+                        .incarnation = m->dot->life,
+                        .count = m->dot->count,
+                        .key = hash_key(m->now),
+                        .incident = incident_id(current_request_incident(t)),
+                        .made_ns = t->now.ns,
+                        .timestamp = timed ? m->added[0]->time : 0,
+                        .informed = node_bit(t->now.node),
+                        .counts = m->counts && m->now->kind != EVENTUAL__KIND__LATEST};
+    record_elements(w, m);
+    node_set absent = t->members & (~tracker_running(t) | t->nodes[t->now.node].cut_to);
     struct incident *x = cause_of_no_reply(t, t->now.node, absent, t->now.ns);
     if (!x)
         return;
@@ -209,9 +269,12 @@ static void find_overwritten_write(struct tracker *t, const Eventual__Merged *m,
             continue;
         w->superseded = true;
         if (strcmp(DATA(old->value), DATA(winner->value)) != 0)
-            report_overwrite(t, (struct overwrite){DATA(m->now->key),
-                                                   old->deleted ? "(deleted)" : DATA(old->value),
-                                                   w->incident, w->node, w->made_ns, winner->node});
+            report_overwrite(
+                t, (struct overwrite){old->field.len
+                                          ? PHRASE("%s[%s]", DATA(m->now->key), DATA(old->field))
+                                          : DATA(m->now->key),
+                                      old->deleted ? "(deleted)" : DATA(old->value), w->incident,
+                                      w->node, w->made_ns, winner->node});
     }
 }
 
@@ -224,47 +287,151 @@ static bool replicas_differ(const struct story *story, uint32_t key, uint32_t a,
 }
 
 /* A reply can wait for the disk, so staleness is decided when the read arrives. */
-static void track_read(struct tracker *t, const struct incident *x)
+static void track_read(struct tracker *t, struct read r)
 {
     struct story *story = t->state;
-    const char *name = strchr(x->request.text, ' ');
-    if (!name)
-        return;
-    struct read *r = &story->reads[story->n_reads++ % READS_MAX];
-    *r = (struct read){
-        .incident = x->id, .node = t->now.node, .key = crc32c(0, name + 1, strlen(name + 1))};
+    r.node = t->now.node;
     for (const struct write *w = story->writes; w < story->writes + story->n_writes; w++)
-        if (w->key == r->key && w->acknowledged_ns && !set_has(w->informed, r->node) &&
-            w->made_ns > r->missed.made_ns && replicas_differ(story, r->key, r->node, w->node) &&
+        if (w->key == r.key && w->acknowledged_ns && !set_has(w->informed, r.node) &&
+            replicas_differ(story, r.key, r.node, w->node) &&
             w->acknowledged_ns < request_sent_ns(t))
-            r->missed = *w;
+            r.missed |= UINT64_C(1) << (w - story->writes);
+    story->reads[story->n_reads++ % READS_MAX] = r;
 }
 
-/* Only counters and registers are checked, because a read of a set or a map may not concern the
- * element that is missing. */
-static void on_read_answered(struct tracker *t, const void *trace)
+/* Returns whether the read contradicts what `w` did to the element `e`. It does not if a later
+ * write explains its result. "Later" refers to real time, which timestamps may not follow. */
+static bool read_contradicts(const struct story *story, const struct read *r,
+                             const Eventual__Holds *now, const struct write *w, struct element e)
+{
+    uint32_t held = 0;
+    for (size_t i = 0; i < now->n_places && !held; i++)
+        held = element_of(now->places[i]).name == e.name ? element_of(now->places[i]).value : 0;
+    if (held == e.value || (!held && now->n_places >= PLACES_LISTED) ||
+        (r->scope == ONE_ELEMENT && r->element != e.name) ||
+        (r->scope == ELEMENT_COUNT && held && e.value))
+        return false;
+    for (const struct write *v = story->writes; v < story->writes + story->n_writes; v++) {
+        const struct element *later = v->key == w->key ? find_element(v, e.name) : NULL;
+        if (later && v->made_ns > w->made_ns && later->value == held)
+            return false;
+    }
+    return true;
+}
+
+static void on_key_read(struct tracker *t, const void *trace)
 {
     const Eventual__Told *m = trace;
-    const Eventual__Holds *now = m->now;
     struct story *story = t->state;
-    for (size_t i = 0; now && i < READS_MAX; i++) {
+    for (size_t i = 0; m->now && i < READS_MAX; i++) {
         struct read *r = &story->reads[(story->n_reads + i) % READS_MAX];
         struct incident *x = r->node == t->now.node ? incident_get(t, r->incident) : NULL;
-        if (!x || x->outcome != OUTCOME(PENDING) || r->key != hash_key(now))
+        if (!x || x->outcome != OUTCOME(PENDING) || r->key != hash_key(m->now))
             continue;
-        const struct write *w = &r->missed;
-        bool outdated = now->kind == EVENTUAL__KIND__LATEST
-                            ? !now->n_places || now->places[0]->time < w->timestamp
-                            : now->absent || now->kind == EVENTUAL__KIND__COUNTER;
-        r->incident = 0;
-        if (w->node && outdated && !m->waited_ns)
-            report_stale_read(
-                t, x, cause_of_silence(t, w->node, r->node, w->made_ns), DATA(now->key),
-                now->absent                           ? "no value"
-                : now->kind == EVENTUAL__KIND__LATEST ? DATA(now->value)
-                                                      : PHRASE("%" PRId64, now->number),
-                w->node);
+        for (size_t k = 0; k < story->n_writes && !m->waited_ns; k++) {
+            const struct write *w = &story->writes[k];
+            if (!(r->missed >> k & 1) || w->made_ns > x->root.ns || w->made_ns < r->written_ns)
+                continue;
+            bool stale = w->counts && (m->now->absent || (r->scope == WHOLE_KEY &&
+                                                          m->now->kind == EVENTUAL__KIND__COUNTER));
+            for (size_t n = 0; n < w->n_elements; n++)
+                stale |= read_contradicts(story, r, m->now, w, w->elements[n]);
+            r->writer = stale ? w->node : r->writer;
+            r->written_ns = stale ? w->made_ns : r->written_ns;
+        }
+        r->key_text = phrase_of("%s", DATA(m->now->key));
+        if (r->scalar && (m->now->absent || m->now->kind == EVENTUAL__KIND__LATEST ||
+                          m->now->kind == EVENTUAL__KIND__COUNTER))
+            r->value = m->now->absent ? phrase_of("no value")
+                       : m->now->kind == EVENTUAL__KIND__LATEST
+                           ? phrase_of("%s", DATA(m->now->value))
+                           : phrase_of("%" PRId64, m->now->number);
+        r->incident = r->writer ? r->incident : 0;
         return;
+    }
+}
+
+/* The reply follows the event that showed the read to be stale, and has the value to quote. */
+static void on_reply(struct tracker *t, const struct entry *e)
+{
+    struct story *story = t->state;
+    for (struct read *r = story->reads; r < story->reads + READS_MAX; r++) {
+        if (!r->writer || r->node != t->now.node)
+            continue;
+        report_stale_read(t, incident_get(t, r->incident),
+                          cause_of_silence(t, r->writer, r->node, r->written_ns), r->key_text.text,
+                          *r->value.text ? r->value.text : request_format_reply(e).text, r->writer);
+        *r = (struct read){0};
+    }
+}
+
+static const struct command {
+    const char *name;
+    size_t recorded_words; /* With this many words, the replica emits an Invoke event. */
+    bool writes;
+    enum scope scope;
+} commands[] = {
+    {"get", 2, false, WHOLE_KEY},         {"set", 3, true, WHOLE_KEY},
+    {"del", 2, true, WHOLE_KEY},          {"incr", 2, true, WHOLE_KEY},
+    {"decr", 2, true, WHOLE_KEY},         {"incrby", 3, true, WHOLE_KEY},
+    {"decrby", 3, true, WHOLE_KEY},       {"sadd", 0, true, WHOLE_KEY},
+    {"srem", 0, true, WHOLE_KEY},         {"hset", 0, true, WHOLE_KEY},
+    {"hdel", 0, true, WHOLE_KEY},         {"smembers", 0, false, WHOLE_KEY},
+    {"hgetall", 0, false, WHOLE_KEY},     {"siblings", 0, false, WHOLE_KEY},
+    {"sismember", 0, false, ONE_ELEMENT}, {"hget", 0, false, ONE_ELEMENT},
+    {"scard", 0, false, ELEMENT_COUNT},   {"hlen", 0, false, ELEMENT_COUNT},
+    {"exists", 0, false, UNREPORTED},     {"type", 0, false, UNREPORTED},
+};
+
+/* The history records only requests for counters and registers, so the others are followed here. */
+static void on_request(struct tracker *t, uint64_t client, uint64_t number,
+                       const struct bytes *words, size_t n)
+{
+    const struct command *c = NULL;
+    for (size_t i = 0; !c && i < sizeof commands / sizeof *commands; i++)
+        c = resp_word_is(words[0], commands[i].name) ? &commands[i] : NULL;
+    /* Client libraries send commands such as HELLO on their own, which would clutter the list. */
+    if (c ? n == c->recorded_words || (n > 3 && strcmp(c->name, "set") == 0)
+          : client && client < CLIENT_YOURS)
+        return;
+    struct phrase text = phrase_untrusted(words[0], 12);
+    for (char *letter = text.text; *letter; letter++)
+        *letter = (char)toupper((unsigned char)*letter);
+    for (size_t i = 1; i < n && i < 5; i++)
+        text = phrase_of("%s %s", text.text,
+                         i == 4 && n > 5
+                             ? "..."
+                             : phrase_quote_if_ambiguous(phrase_untrusted(words[i], 14).text).text);
+    struct incident *x = request_follow(t, client, number, text.text,
+                                        !c          ? 0
+                                        : c->writes ? OP(WRITE)
+                                                    : OP(READ));
+    if (x && c && !c->writes && c->scope != UNREPORTED && n == (c->scope == ONE_ELEMENT ? 3U : 2U))
+        track_read(t, (struct read){.incident = x->id,
+                                    .key = hash_text(words[1].base, words[1].len),
+                                    .element = hash_text(words[n - 1].base, words[n - 1].len),
+                                    .scope = c->scope});
+}
+
+static void on_event(struct tracker *t, const struct entry *e)
+{
+    struct bytes words[WORDS_MAX], body = e->head.payload;
+    if (!set_has(t->members, e->node))
+        return;
+    if (e->head.body == BODY(REPLY)) {
+        on_reply(t, e);
+    } else if (e->head.body == BODY(REQUEST)) {
+        int n = resp_parse(wire_bytes(body, REQUEST_BODY), words, WORDS_MAX);
+        if (n > 0)
+            on_request(t, wire_number(body, REQUEST_CLIENT), wire_number(body, REQUEST_NUMBER),
+                       words, (size_t)n);
+    } else if (e->head.body == BODY(ORDER)) {
+        const Orrery__Order *m = tracker_unpack(t, &orrery__order__descriptor, body);
+        size_t n = 0;
+        for (; m && strcmp(m->verb, "ask") == 0 && n < m->n_words && n < WORDS_MAX; n++)
+            words[n] = bytes_str(m->words[n]);
+        if (n)
+            on_request(t, 0, 0, words, n);
     }
 }
 
@@ -327,8 +494,11 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
     struct story *story = t->state;
     if (x->verb == VERB(REMOVE))
         find_writes_lost_by_removal(t, x);
-    if (x->reads)
-        track_read(t, x);
+    const char *key = x->reads ? strchr(x->request.text, ' ') : NULL;
+    if (key)
+        track_read(t, (struct read){.incident = x->id,
+                                    .scalar = true,
+                                    .key = hash_text(key + 1, strlen(key + 1))});
     if (x->kind == KIND(REQUEST))
         return;
     story->repair =
@@ -362,7 +532,9 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(WORKS), tracker_running(t) & t->members,
           "each replica answers on its own");
     /* Without anti-entropy, nothing guarantees that a missed update will arrive. */
-    bool converges = tracker_setting(t, set_next(t->members & ~t->down, 0), "board_ms") != 0;
+    bool converges = false;
+    FOR_NODES (node, t->members & ~t->down)
+        converges |= tracker_setting(t, node, "board_ms") != 0;
     if (differing && story->repair == x->id && outlook_works(o))
         o->state = converges ? STATE(UNFOLDING) : STATE(DEGRADED);
     if (!story->incomplete && differing) {
@@ -386,7 +558,7 @@ static const struct trace_handler traces[] = {
     {&eventual__merged__descriptor, on_update_merged, NULL},
     {&eventual__confirmed__descriptor, on_write_acknowledged, NULL},
     {&eventual__heard__descriptor, on_dots_seen, NULL},
-    {&eventual__told__descriptor, on_read_answered, NULL},
+    {&eventual__told__descriptor, on_key_read, NULL},
     {0},
 };
 
@@ -394,6 +566,7 @@ const struct narrator eventual_narrator = {
     .state_size = sizeof(struct story),
     .traces = traces,
     .modeled_settings = (const char *const[]){"changes", "board_ms", "exchange", "clock", NULL},
+    .event = on_event,
     .opened = on_incident_opened,
     .spawned = on_node_spawned,
     .outlook = describe_status,

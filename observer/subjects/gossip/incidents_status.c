@@ -96,8 +96,8 @@ static void describe_detection(const struct tracker *t, node_set lost, struct ou
     Orrery__Incident__State settled =
         gossip_believers(t, rest, lost, GOSSIP__RANK__DEAD, GOSSIP__RANK__DEAD) ? STATE(DETECTED)
                                                                                 : STATE(TOLERATED);
-    if (!pending && set_size(rest) < 2)
-        outlook_say(o, settled, "%s",
+    if (set_size(rest) < 2)
+        outlook_say(o, pending ? STATE(UNFOLDING) : settled, "%s",
                     rest ? PHRASE("%s has no peer left to gossip with.", NAMES(t, rest)) : "");
     else if (!pending && set_size(alive) > 1)
         outlook_say(o, settled, "Each side keeps gossiping on its own.");

@@ -49,10 +49,7 @@ static void describe_missing_nodes(const struct tracker *t, struct outlook *o, n
         return;
     outlook_append(o, "%s %s %s.", missing == connected ? "The update" : "It also", not_reached(t),
                    NAMES(t, connected));
-    if (has_anti_entropy(t))
-        outlook_append(o,
-                       "If gossip misses a node, a periodic state sync delivers the update later.");
-    else
+    if (!has_anti_entropy(t))
         outlook_append(o, "Anti-entropy is off, so a node that gossip misses stays stale unless a "
                           "restart triggers a state sync.");
 }
@@ -68,7 +65,7 @@ static void describe_update(const struct tracker *t, struct incident *x, uint32_
     else if (!set_has(t->members & ~t->down, origin))
         outlook_say(&x->outlook, STATE(FAILED),
                     "The update had reached no other node when n%u stopped.", origin);
-    else if (tracker_reachable(t, origin) == node_bit(origin))
+    else if (reachable_by_gossip(t, node_bit(origin)) == node_bit(origin))
         outlook_say(&x->outlook, STATE(BLOCKED),
                     "The update has reached no other node, because n%u cannot exchange messages "
                     "with any of them.",

@@ -326,10 +326,11 @@ static void on_peer_trusted(struct tracker *t, uint32_t peer, const struct belie
         x->outlook.state = STATE(RECOVERED);
     if (x == repair)
         show_repaired_suspicions(t, x, peer);
-    if (x != repair || (reverse && step_find(x, "trusted")))
+    node_set back = s->about & tracker_running(t); /* An old heartbeat is no recovery. */
+    if (x != repair || !back || (reverse && step_find(x, "trusted")))
         return;
-    incident_result(x, STATE(RECOVERED), "%s %s trusted again after %s", NAMES(t, s->about),
-                    agree(s->about, "was", "were"), DURATION(incident_age(t, x)));
+    incident_result(x, STATE(RECOVERED), "%s %s trusted again after %s", NAMES(t, back),
+                    agree(back, "was", "were"), DURATION(incident_age(t, x)));
     band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns,
              PHRASE("trusted after %s", DURATION(incident_age(t, x))));
 }
@@ -487,7 +488,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     else if (c.suspects)
         outlook_say(o, x->has_result && x->outages ? STATE(UNFOLDING) : settled,
                     "%s dead in %s unless a heartbeat arrives.",
-                    set_size(c.suspects) == 1
+                    set_size(c.suspects) == 1 && !(c.suspects & c.dead)
                         ? PHRASE("%s will be declared", NAMES(t, c.suspects))
                         : PHRASE("n%u will declare n%u", c.declarer, c.declared),
                     DURATION(left_ns));
