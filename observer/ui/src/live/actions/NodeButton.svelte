@@ -155,5 +155,16 @@
             min-width: var(--touch);
             min-height: var(--touch);
         }
+        /* Nodes almost touch each other and the edge of the screen, so the number stays within its node's width. */
+        .node-cover .step-number {
+            left: 4px;
+            width: 20px;
+            font-size: 13px;
+            line-height: 18px;
+        }
+        .round .step-number {
+            top: -4px;
+            left: -4px;
+        }
     }
 </style>

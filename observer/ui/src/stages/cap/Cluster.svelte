@@ -2,7 +2,7 @@
      messages. -->
 <script lang="ts">
     import { isDead } from '../../model/processes';
-    import { linkState, type ClusterState } from '../shared/cluster';
+    import { linkState, partitionStatusLabel, processLabel, type ClusterState } from '../shared/cluster';
     import { progress, type Trip } from '../shared/flights';
     import { distance, pointBetween, textWidth } from '../shared/geometry';
     import { fitText } from '../shared/labels';
@@ -68,6 +68,9 @@
         return !!link && (link.cut || link.delayNs > 0 || link.loss > 0);
     }
 
+    const hasBadge = (node: number): boolean =>
+        !!cluster && !!(processLabel(cluster.processes[node]) || partitionStatusLabel(cluster, node, nameOf));
+
     function displayedRequest(client: number): ClientRequest | undefined {
         if (since === 0) return lastRequest(s, store, client, writesOnly);
         return s.requests.findLast(
@@ -105,13 +108,15 @@
                 isTight && all.slice(i + 1).some((f) => f.label === flight.label && f.from === flight.from);
             // Omit the label of a lost query in a narrow column, because it would cover the arrow.
             const hidesArrow = flight.lost && flight.kind === 'query' && layout.width < 300;
+            // A replica's fault badge hangs below it, where the label of a vertical arrow would be.
+            const isCovered = a.x === b.x && hasBadge(a.y < b.y ? flight.from : flight.to);
             return [
                 {
                     flight,
                     line,
                     stalled,
                     color,
-                    label: fits && !isDuplicate && !hidesArrow ? fitText(120, 12, flight.label) : '',
+                    label: fits && !isDuplicate && !hidesArrow && !isCovered ? fitText(120, 12, flight.label) : '',
                 },
             ];
         }),
@@ -168,12 +173,17 @@
         {@const replica = layout.replicas.get(server)}
         {#if replica && isDegraded(client, server)}
             {@const line = linkBetween({ ...box, x: replica.x }, replica)}
+            {@const isRight = replica.x > layout.x}
             <Link
                 a={client}
                 b={server}
                 {...line}
                 {cluster}
-                labelAt={{ x: replica.x - 70, y: (line.from.y + line.to.y) / 2 }}
+                labelAt={{
+                    x: replica.x + (isRight ? -40 : 40),
+                    y: (line.from.y + line.to.y) / 2,
+                    anchor: isRight ? 'end' : 'start',
+                }}
             />
         {:else if replica}<path class="link" d={`M${replica.x} ${box.y}V${replica.y}`} />{/if}
         <g class="client" class:failed={result?.bad}>

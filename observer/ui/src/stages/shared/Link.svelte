@@ -1,8 +1,8 @@
 <!-- Draws the network link between two nodes, and shows whether it is cut, delayed or losing messages. -->
 <script lang="ts">
-    import { roundDuration } from './labels';
     import { linkState, type ClusterState } from './cluster';
-    import { pointBetween, type Point } from './geometry';
+    import { distance, pointBetween, type Point } from './geometry';
+    import { linkLabel, linkLabelSize, type LabelPlace } from './link-labels';
     import { faultMarkShare } from './links';
 
     interface Props {
@@ -12,33 +12,34 @@
         to: Point;
         cluster: ClusterState | undefined;
         faint?: boolean;
-        labelAt?: Point | undefined; // By default, the delay and the loss are written on the link.
+        labeled?: boolean;
+        labelAt?: LabelPlace | undefined; // By default, the label runs along the link, clear of its messages.
     }
 
-    let { a, b, from, to, cluster, faint = false, labelAt }: Props = $props();
+    let { a, b, from, to, cluster, faint = false, labeled = true, labelAt }: Props = $props();
     const link = $derived(cluster && linkState(cluster, a, b));
     const mark = $derived(pointBetween(from, to, faultMarkShare));
-    const label = $derived(
-        [link?.delayNs && `+${roundDuration(link.delayNs)}`, link?.loss && `${Math.round(link.loss * 100)}% loss`]
-            .filter(Boolean)
-            .join(', '),
-    );
+    const label = $derived(link && labeled ? linkLabel(link, labelAt ? labelAt.room : distance(from, to) - 20) : '');
+    const transform = $derived.by(() => {
+        if (labelAt) return `translate(${labelAt.x} ${labelAt.y + 4})`;
+        const { x, y } = pointBetween(from, to, 0.5);
+        const degrees = (Math.atan((to.y - from.y) / (to.x - from.x)) * 180) / Math.PI;
+        return `translate(${x} ${y}) rotate(${degrees}) translate(0 17)`;
+    });
 </script>
 
 <path
     class="link"
     class:faint
     class:cut={link?.cut}
-    class:slow={label}
+    class:slow={link?.delayNs || link?.loss}
     data-link={`${a} ${b}`}
     d={`M${from.x} ${from.y}L${to.x} ${to.y}`}
 />
 {#if link?.cut}
     <path class="break" d={`M${mark.x - 6} ${mark.y + 6}l6 -12m0 12l6 -12`} />
 {:else if label}
-    <text class="halo" x={(labelAt ?? mark).x} y={(labelAt ?? mark).y + 4} font-size="12" text-anchor="middle"
-        >{label}</text
-    >
+    <text class="halo" {transform} font-size={linkLabelSize} text-anchor={labelAt?.anchor ?? 'middle'}>{label}</text>
 {/if}
 
 <style>

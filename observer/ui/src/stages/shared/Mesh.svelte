@@ -1,7 +1,8 @@
-<!-- Draws a network link between every pair of nodes. -->
+<!-- Draws a network link between every pair of nodes on a ring. -->
 <script lang="ts">
     import type { ClusterState } from './cluster';
     import { lineBetweenDiscs, type Point } from './geometry';
+    import { ringLinks } from './link-labels';
     import Link from './Link.svelte';
 
     interface Props {
@@ -9,13 +10,20 @@
         radius: number;
         cluster: ClusterState | undefined;
         faint?: boolean;
+        hidesLabel?: (a: number, b: number) => boolean; // `a` is the lower-numbered node.
     }
 
-    let { places, radius, cluster, faint = false }: Props = $props();
+    let { places, radius, cluster, faint = false, hidesLabel }: Props = $props();
 </script>
 
-{#each places as [a, from] (a)}
-    {#each places as [b, to] (b)}
-        {#if a < b}<Link {a} {b} {...lineBetweenDiscs(from, radius, to, radius)} {cluster} {faint} />{/if}
-    {/each}
+{#each ringLinks([...places.keys()], cluster) as { a, b, labeled } (`${a} ${b}`)}
+    {@const [from, to] = [places.get(a), places.get(b)]}
+    {#if from && to}<Link
+            {a}
+            {b}
+            labeled={labeled && !hidesLabel?.(a, b)}
+            {...lineBetweenDiscs(from, radius, to, radius)}
+            {cluster}
+            {faint}
+        />{/if}
 {/each}

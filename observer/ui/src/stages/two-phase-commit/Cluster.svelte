@@ -9,7 +9,7 @@
     import Message from '../shared/Message.svelte';
     import Card from './Card.svelte';
     import type { Database, ParticipantTxn } from './database';
-    import { bottom, centerX, linkEndpoints, logHeight, type Box, type Layout } from './layout';
+    import { bottom, centerX, linkEndpoints, linkLabelPlace, logHeight, type Box, type Layout } from './layout';
     import {
         currentTxnNumber,
         currentTransaction,
@@ -219,7 +219,8 @@
                 from={top}
                 to={foot}
                 cluster={network}
-                labelAt={{ x: foot.x + (foot.x < top.x - 1 ? -36 : 36), y: foot.y - 10 }}
+                labeled={!!layout.wide}
+                labelAt={linkLabelPlace(layout, i)}
             />
         {:else if !quiet && (cluster.coordinator || !nameOf)}
             <path

@@ -1,5 +1,6 @@
 // Positions the nodes of one cluster, with the coordinator on top and the participants in a row below it.
 import { clamp, type Point } from '../shared/geometry';
+import type { LabelPlace } from '../shared/link-labels';
 
 export interface Box extends Point {
     width: number;
@@ -78,5 +79,17 @@ export function linkEndpoints(layout: Layout, index: number): { top: Point; foot
             y: bottom(coordinator) + 3,
         },
         foot: { x: centerX(card), y: card.y - 3 },
+    };
+}
+
+/** Places the label of that link above the participant's card, on the side that the link leans away from. */
+export function linkLabelPlace(layout: Layout, index: number): LabelPlace {
+    const { top, foot } = linkEndpoints(layout, index);
+    const isLeft = foot.x < top.x - 1;
+    return {
+        x: foot.x + (isLeft ? -9 : 9),
+        y: foot.y - 10,
+        anchor: isLeft ? 'end' : 'start',
+        room: (layout.participants[index]?.width ?? 0) / 2 + 8,
     };
 }

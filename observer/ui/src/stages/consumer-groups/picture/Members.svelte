@@ -55,7 +55,8 @@
     const column = $derived(width - (small ? 60 : 120));
     const rowEnd = $derived(column - (small ? 50 : 116));
     const labelWidth = $derived(small ? 22 : 82);
-    const slots = $derived(Math.max(4, Math.min(14, Math.floor((rowEnd - labelWidth - 4) / 19))));
+    // A running cluster soon has two-digit offsets, and a flag's pole must fit between them.
+    const slots = $derived(clamp(4, Math.floor((rowEnd - labelWidth - 4) / (cluster ? 23 : 19)), 14));
     const rows = $derived(
         s.partitions.map((p, i) => {
             const { records, ...marks } = buildProgressRow(s, p, {

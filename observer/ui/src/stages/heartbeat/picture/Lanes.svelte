@@ -357,7 +357,7 @@
             from={start}
             to={stop}
             {cluster}
-            labelAt={{ x: (start.x + stop.x) / 2, y: lane.y + 16 }}
+            labelAt={{ x: (start.x + stop.x) / 2, y: lane.y + 16, room: stop.x - start.x }}
         />
         {#if flight?.lost}
             <path class="lost" d={`M${flight.spot.x - 6} ${flight.spot.y - 6}l12 12m0 -12l-12 12`} />

@@ -65,7 +65,8 @@
         {@const size = layout.alone ? (small ? 15 : 20) : small || consumer.height < 38 ? 12 : 16}
         {@const link = links[lane.partition]}
         <g class="consumer" class:hindered class:trouble={showLag && lag >= OVERLOADED} data-lag={lane.lag}>
-            {#if link?.label}<text
+            <!-- A phone has no room between the rows, so only the line's color shows the link's faults. -->
+            {#if link?.label && !small}<text
                     class="halo"
                     x={consumer.x - 24}
                     y={row.y - 5}

@@ -19,7 +19,7 @@
         quorumOverlap,
         latestWrite,
     } from '../scene';
-    import { frameAroundRows, quorumFrames, type Box, type Layout } from './layout';
+    import { frameAroundRows, linkLabelPlace, quorumFrames, type Box, type Layout } from './layout';
 
     interface Props {
         state: Quorum;
@@ -281,14 +281,10 @@
             {@const { from, to } = linkEndpoints(side, box)}
             {@const request = side === 'write' ? current : read}
             {@const replica = replicas[i] ?? 0}
-            {@const labelAt = {
-                x: to.x + Math.sign(from.x - to.x) * (font + 28),
-                y: to.y + (to.y > from.y + 1 ? 1 : -1) * (font + 7),
-            }}
             {#if cluster && coordinators[side]}<Link
                     a={coordinators[side]}
                     b={replica}
-                    {labelAt}
+                    labelAt={linkLabelPlace(layout, from, to)}
                     {from}
                     {to}
                     {cluster}

@@ -1,6 +1,7 @@
 // Lays out the quorum picture. The replicas form a column between the writer and the reader, so that a quorum can be
 // drawn as a frame around adjacent replicas.
 import { clamp, isNarrow, type Point } from '../../shared/geometry';
+import type { LabelPlace } from '../../shared/link-labels';
 
 export interface Box extends Point {
     width: number;
@@ -62,6 +63,17 @@ export function quorumFrames(layout: Layout, rows: readonly number[], side: 'wri
     const firsts = rows.filter((row) => !rows.includes(row - 1)).sort((a, b) => a - b);
     const lasts = rows.filter((row) => !rows.includes(row + 1)).sort((a, b) => a - b);
     return firsts.flatMap((first, i) => frameAroundRows(layout, [first, lasts[i] ?? first], side) ?? []);
+}
+
+/** Places the label of the link from a coordinator to a replica outside the quorum frames and clear of the messages. */
+export function linkLabelPlace({ font }: Layout, from: Point, to: Point): LabelPlace {
+    const gap = font * 1.1 + 3;
+    return {
+        x: to.x + Math.sign(from.x - to.x) * gap,
+        y: to.y + (to.y > from.y + 1 ? font + 12 : -font - 6),
+        anchor: from.x < to.x ? 'end' : 'start',
+        room: Math.abs(from.x - to.x) - 12,
+    };
 }
 
 export interface Table {

@@ -39,7 +39,6 @@
     import { isNarrow, pointBetween, type Point } from '../../shared/geometry';
     import { fitText } from '../../shared/labels';
     import { isCut } from '../../shared/links';
-    import Mesh from '../../shared/Mesh.svelte';
     import { cellAt } from '../log';
     import { windowOf } from '../matrix';
     import Traffic from './Traffic.svelte';
@@ -220,7 +219,6 @@
                 >{/if}
         {/if}
         {#if cluster}
-            <Mesh places={layout.places} radius={rim} {cluster} faint />
             <Traffic state={s} {at} {layout} {cluster} />
         {:else}
             <Arrows {arrows} {layout} />

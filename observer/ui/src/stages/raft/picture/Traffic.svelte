@@ -1,10 +1,11 @@
-<!-- Draws every message that is in flight. Heartbeats are drawn as dots. Votes stay visible briefly after they arrive,
-     so that the user can count them. -->
+<!-- Draws the links and every message that is in flight. Heartbeats are drawn as dots. Votes stay visible briefly after
+     they arrive, so that the user can count them. -->
 <script lang="ts">
     import { isDead } from '../../../model/processes';
     import { travelTime, type ClusterState } from '../../shared/cluster';
     import { distance, lineBetweenDiscs, pointBetween, textWidth } from '../../shared/geometry';
     import { isCut } from '../../shared/links';
+    import Mesh from '../../shared/Mesh.svelte';
     import Message from '../../shared/Message.svelte';
     import { progress, type Flight } from '../flights';
     import type { Raft } from '../raft';
@@ -50,8 +51,11 @@
                 .map((one) => [[one.flight.from, one.flight.to].sort((a, b) => (one.cut ? 0 : a - b)).join(), one]),
         ),
     );
+    // A link's label gives way to a message's label. A phone has room only for the messages.
+    const hidesLabel = (a: number, b: number): boolean => layout.small || arrows.has(`${a},${b}`);
 </script>
 
+<Mesh places={layout.places} radius={layout.rim} {cluster} {hidesLabel} faint />
 {#each visible.filter(({ routine }) => routine) as { flight, from, to, share }, i (i)}
     {@const { x, y } = pointBetween(from, to, share)}
     <circle cx={x} cy={y} r={flight.reply ? 2.5 : 4.5} fill="var(--k-data)" opacity={flight.reply ? 0.5 : 0.9} />

@@ -39,7 +39,7 @@
             return database.transactions.some(isInDoubt) ? 'participant, in doubt' : 'participant';
         },
         aboveDetails: true,
-        minHeight: () => 250,
+        minHeight: (_, width) => (isNarrow(width) ? 270 : 250),
         labelsProcesses: true,
     };
 </script>
@@ -194,14 +194,31 @@
         }
         return box === layout.coordinator ? { x: right - 16 * k, y: box.y + 16 * k } : { x: right, y: box.y + 38 * k };
     }
+
+    /** Returns the free places inside a participant's card. In a sandbox, the cards may almost touch, and the messages
+     * take the space above them. */
+    function spotsInCard(bead: Bead): Point[] | undefined {
+        const panel = sandbox && !/record|coordinator|messages/.test(bead.at) ? panels[0] : undefined;
+        const box = panel?.layout.participants[panel.cluster.participants.findIndex((d) => d.node === bead.node)];
+        if (!panel || !box) return undefined;
+        const inset = narrow ? 12 : 16;
+        const [upper, lower] = panel.layout.wide ? [43, 69] : [38, 80];
+        const spot = (x: number, y: number): Point => ({ x: box.x + x, y: box.y + y * panel.layout.scale });
+        // The upper left place belongs to the lock.
+        return [spot(box.width - inset, upper), spot(box.width - inset, lower), spot(inset, lower)];
+    }
     const frame = $derived({ small: narrow, width, height });
     const markers = $derived(
-        placeCaptionMarkers(frame, beads, (bead) =>
-            nearbySpots(frame, markerPosition(bead), [
-                [0, 1],
-                [0, -1],
-                [0, 2],
-            ]),
+        placeCaptionMarkers(
+            frame,
+            beads,
+            (bead) =>
+                spotsInCard(bead) ??
+                nearbySpots(frame, markerPosition(bead), [
+                    [0, 1],
+                    [0, -1],
+                    [0, 2],
+                ]),
         ),
     );
 </script>
