@@ -83,3 +83,12 @@ void report_overwrite(struct tracker *t, struct overwrite lost)
         &lost);
     describe_overwrite(t, incident_get(t, lost.incident), &lost);
 }
+
+void report_loss_by_removal(struct tracker *t, struct incident *x, uint32_t writer)
+{
+    struct incident_step *s = step_add_harm(t, x, "lost writes", FACT(LOST), node_bit(writer));
+    step_say(s, "%s had acknowledged a write that no remaining replica had received.",
+             NAMES(t, s->subjects));
+    incident_harm_headline(x, s, "Removing %s lost at least one acknowledged write",
+                           NAMES(t, x->nodes));
+}

@@ -23,4 +23,7 @@ struct overwrite {
 /* Reports that last-write-wins has discarded an acknowledged write on the current node. */
 void report_overwrite(struct tracker *t, struct overwrite lost);
 
+/* Reports that the removal `x` took the last copy of a write that `writer` had acknowledged. */
+void report_loss_by_removal(struct tracker *t, struct incident *x, uint32_t writer);
+
 #endif

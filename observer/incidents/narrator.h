@@ -134,6 +134,7 @@ struct tracked_request {
     uint32_t sender; /* The client's node, or 0 for an external client. */
     uint64_t client, number, started_ns;
     bool pending, reads;
+    bool answered_nil;
     bool ends_with_reply; /* No Complete event will follow the reply. */
     bool
         infallible; /* The data cannot make this request fail, so a failure means unavailability. */
@@ -307,6 +308,9 @@ void request_draw_reply(struct tracker *t, struct incident *x, const char *answe
  * Pass no operations if the outcome says nothing about availability. `x` may be NULL. */
 void request_record(struct tracker *t, struct incident *x, unsigned operations, uint32_t node,
                     uint64_t started_ns, Orrery__IncidentRequest__Outcome outcome);
+/* Splits a client's request or a `do NODE ask` command into words. Returns their number, which is 0
+ * for any other event. */
+size_t request_parse(struct tracker *t, const struct entry *e, struct bytes *words, uint32_t max);
 /* Stores why a request did not succeed, as a clause that can follow "because". `x` may be NULL. */
 void request_explain(struct incident *x, const char *reason);
 /* Describes the current node's error reply. `x` and `reason` may be NULL. */

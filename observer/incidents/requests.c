@@ -14,8 +14,8 @@
 /* Protobuf field numbers. */
 enum { HISTORY_CLIENT = 1, HISTORY_REQUEST = 2, HISTORY_OUTCOME = 3, INVOKE_OPS = 3, OP_NAME = 1 };
 enum { REFUSED_WHY = 1, REPLY_BODY = 4, SEND_ASK = 5, QUESTION_BODY = 5 };
-enum { REQUEST_CLIENT = 1, REQUEST_NUMBER = 2 };
-enum { PROBED_SLOTS = 4, ELEMENTS_SHOWN = 6 };
+enum { REQUEST_CLIENT = 1, REQUEST_NUMBER = 2, REQUEST_BODY = 4 };
+enum { PROBED_SLOTS = 4, ELEMENTS_SHOWN = 6, SET_WORDS_MAX = 8 };
 enum { LISTED_EVERY_MS = 200, LISTED_BURST = 10, COMMAND_STEPS_MAX = 4 };
 
 /* Limits the rate of request incidents with a leaky bucket. Skipped requests fill the bucket too,
@@ -196,7 +196,38 @@ struct incident *current_request_incident(const struct tracker *t)
     return incident_get(t, t->nodes[t->now.node].serving);
 }
 
-static struct phrase format_request(const History__Invoke *m)
+size_t request_parse(struct tracker *t, const struct entry *e, struct bytes *words, uint32_t max)
+{
+    if (e->head.body == BODY(REQUEST)) {
+        int n = resp_parse(wire_bytes(e->head.payload, REQUEST_BODY), words, max);
+        return n > 0 ? (size_t)n : 0;
+    }
+    const Orrery__Order *m = e->head.body == BODY(ORDER)
+                                 ? tracker_unpack(t, &orrery__order__descriptor, e->head.payload)
+                                 : NULL;
+    size_t n = 0;
+    for (; m && strcmp(m->verb, "ask") == 0 && n < m->n_words && n < max; n++)
+        words[n] = bytes_str(m->words[n]);
+    return n;
+}
+
+/* The history omits the options of SET, such as NX, so they are taken from the request itself. */
+static struct phrase append_set_options(struct tracker *t, const History__Op *op, struct phrase p)
+{
+    struct entry input;
+    struct bytes words[SET_WORDS_MAX];
+    size_t n = strcmp(op->f, "set") == 0 && timeline_get(t->timeline, tracker_input(t), &input)
+                   ? request_parse(t, &input, words, SET_WORDS_MAX)
+                   : 0;
+    for (size_t i = 3; i < n && resp_word_is(words[0], "set") &&
+                       bytes_equal(words[1], bytes_of(op->key.data, op->key.len));
+         i++)
+        p = phrase_of("%s %s", p.text,
+                      phrase_quote_if_ambiguous(phrase_untrusted(words[i], 14).text).text);
+    return p;
+}
+
+static struct phrase format_request(struct tracker *t, const History__Invoke *m)
 {
     if (m->n_ops != 1)
         return phrase_of("a batch of %s", COUNT(m->n_ops, "operation", "operations"));
@@ -208,7 +239,8 @@ static struct phrase format_request(const History__Invoke *m)
         p = phrase_of("%s %s", p.text, DATA(op->key));
     if (strcmp(op->f, "incr") == 0 && op->number != 1)
         return phrase_of("INCRBY %s %" PRId64, DATA(op->key), op->number);
-    return op->value.len ? phrase_of("%s %s", p.text, DATA(op->value)) : p;
+    return op->value.len ? append_set_options(t, op, phrase_of("%s %s", p.text, DATA(op->value)))
+                         : p;
 }
 
 static void classify_request(struct tracked_request *r, struct bytes invoke)
@@ -318,7 +350,7 @@ void requests_on_invoke(struct tracker *t, const struct entry *e)
     const History__Invoke *m = x ? tracker_unpack(t, &history__invoke__descriptor, body) : NULL;
     if (!m)
         return;
-    request_describe_start(t, x, format_request(m).text, r->reads);
+    request_describe_start(t, x, format_request(t, m).text, r->reads);
     if (t->narrator->opened)
         t->narrator->opened(t, x);
 }
@@ -364,6 +396,8 @@ void requests_on_complete(struct tracker *t, struct bytes body)
         describe_reply(t, x, m);
     else
         request_fail(t, x, outcome, NULL);
+    if (x && r && r->answered_nil && outcome == OUTCOME(FAILED))
+        request_draw_reply(t, x, "no value");
 }
 
 /* A message to a client's node does not name the connection, so it is matched by its recipient. */
@@ -387,6 +421,11 @@ static void describe_invalid_request(struct tracker *t, const char *error)
     incident_result(x, STATE(FAILED), "%s rejected \"%s\"", NAMES(t, s->nodes), x->request.text);
 }
 
+static bool is_nil(struct bytes reply)
+{
+    return reply.len > 1 && (reply.base[0] == '_' || memcmp(reply.base, "$-", 2) == 0);
+}
+
 struct phrase request_format_reply(const struct entry *e)
 {
     struct bytes b = wire_bytes(e->head.payload, REPLY_BODY), parts[ELEMENTS_SHOWN];
@@ -394,7 +433,7 @@ struct phrase request_format_reply(const struct entry *e)
     if (!end || end == b.base)
         return phrase_of("a result");
     size_t line = (size_t)(end - b.base);
-    if (b.base[0] == '_' || (b.base[0] == '$' && b.base[1] == '-'))
+    if (is_nil(b))
         return phrase_of("no value");
     if (b.base[0] == '+' || b.base[0] == ':')
         return phrase_untrusted(bytes_of(b.base + 1, line - 1), 24);
@@ -448,6 +487,8 @@ void requests_on_reply(struct tracker *t, const struct entry *e)
     if (!r && !wire_number(reply, HISTORY_CLIENT) && wire_number(reply, HISTORY_REQUEST) > *last)
         *last = wire_number(reply, HISTORY_REQUEST);
     if (text.len < sizeof "-\r\n" || text.base[0] != '-') {
+        if (r)
+            r->answered_nil = is_nil(text);
         if (r && r->ends_with_reply && r->pending)
             complete_with_reply(t, r, e);
         return;

@@ -14,6 +14,7 @@ struct story {
     } actions[ACTIONS_MAX];
     /* The opening step of the incident to check mentions `root`. The other texts are optional. */
     const char *root, *headline, *expected, *forbidden;
+    const char *reply; /* The label of the last arrow. */
     uint32_t nodes;
     bool harmless;       /* No incident of the whole run may report harm. */
     bool valid;          /* No check of the whole run may fail. */
@@ -50,6 +51,9 @@ static void check_story(const struct story *story)
         fail_msg("the headline is '%s'", x->headline);
     if (story->expected)
         assert_displayed(&s.view, story->expected);
+    if (story->reply)
+        assert_string_equal(x->n_messages ? x->messages[x->n_messages - 1]->label : "",
+                            story->reply);
     assert_false(story->forbidden && mentions(x, story->forbidden));
     view_free(&s.view);
 }
@@ -97,6 +101,12 @@ static void a_lost_write_sets_the_headline(void **state)
     STORY("cap", {"mode=always"},
           {{"isolate n2", 200}, {"ask n2 SET y b", 500}, {"remove n2", 500}}, "removed",
           "Removing n2 lost");
+    STORY("quorum", {"sloppy=true"},
+          {{"cut n1,n2,n3/others", 10}, {"ask n4 SET y 1", 1500}, {"remove n4,n5", 500}}, "removed",
+          "Removing n4 and n5 lost");
+    STORY("quorum", {"sloppy=true"},
+          {{"kill n1,n2,n3", 10}, {"ask n4 SET y 1", 1500}, {"remove n4", 10}, {"remove n5", 500}},
+          "removed n5", "Removing n5 lost");
 }
 
 static void a_safe_run_reports_no_harm(void **state)
@@ -133,6 +143,15 @@ static void a_safe_run_reports_no_harm(void **state)
     STORY("hashing", {"copies=2"}, {{"remove n3", 3000}}, "removed", .harmless = true);
     STORY("eventual", {0}, {{"ask n2 SET y b", 500}, {"remove n2", 500}}, "removed",
           .harmless = true);
+    STORY("quorum", {"sloppy=true"},
+          {{"cut n1,n2,n3/others", 10}, {"ask n4 SET y 1", 1500}, {"remove n4", 500}}, "removed",
+          .forbidden = "had acknowledged a write");
+    STORY("quorum", {"sloppy=true"},
+          {{"cut n1,n2,n3/others", 10},
+           {"ask n4 SET y 1", 1500},
+           {"heal", 4000},
+           {"remove n4,n5", 500}},
+          "removed", .forbidden = "had acknowledged a write");
     STORY("kafka", {0}, {{"pause n1", 3000}, {"resume n1", 3000}}, "paused", .harmless = true);
     STORY("heartbeat", {0}, {{"kill n2", 6000}}, "killed", .harmless = true);
 }
@@ -255,7 +274,15 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
     STORY("breaker", {0}, {{"link n4 n5 --delay 2s", 4000}}, "delay",
           .expected = "cannot succeed, because a round trip");
     STORY("breaker", {0}, {{"do n1 buy 1", 50}, {"do n1 look 1", 3000}}, "buy 1", "The purchase");
-    STORY("kv", {0}, {{"ask n1 SET x 1 NX", 100}}, "SET x 1", "failed", .forbidden = "error");
+    STORY("kv", {0}, {{"ask n1 SET x 1 NX", 100}}, "SET x 1 NX", "failed", .forbidden = "error",
+          .reply = "no value");
+    STORY("eventual", {0}, {{"ask n1 SET x b NX", 100}}, "SET x b NX", "failed", .reply = "error");
+    STORY("eventual", {0}, {{"do n1 ask SET x b NX", 100}}, "SET x b NX", "SET x b NX failed");
+    STORY("raft", {0}, {{"kill n3", 3000}, {"do n2 transfer n3", 4000}}, "transfer n3",
+          "transfer failed", "because n3 was down");
+    STORY("raft", {0}, {{"kill n3", 3000}, {"do n2 transfer n3", 100}, {"kill n1", 4000}},
+          "transfer n3", "transfer failed", "because it went down");
+    STORY("raft", {0}, {{"do n1 transfer n3", 4000}}, "transfer n3", "n3 became the leader");
     STORY("cap", {"mode=always"}, {{"link n1 n3 --cut --one-way", 100}, {"ask n3 SET y 2", 500}},
           "SET y 2", .forbidden = "partition kept");
     STORY("quorum", {0}, {{"ask n4 DEL y", 1000}}, "DEL y", "found nothing to delete");

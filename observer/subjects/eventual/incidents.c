@@ -14,7 +14,7 @@
 
 enum { KEYS_MAX = 64, WRITES_MAX = 48, READS_MAX = 16, ELEMENTS_MAX = 8, WORDS_MAX = 64 };
 enum { PLACES_LISTED = 64 }; /* An event lists at most this many entries of a key. */
-enum { REQUEST_CLIENT = 1, REQUEST_NUMBER = 2, REQUEST_BODY = 4 }; /* Protobuf field numbers. */
+enum { REQUEST_CLIENT = 1, REQUEST_NUMBER = 2 }; /* Protobuf field numbers. */
 
 /* The part of a key that a read returns. For some reads, no event shows what the replica held. */
 enum scope { WHOLE_KEY, ONE_ELEMENT, ELEMENT_COUNT, UNREPORTED };
@@ -418,21 +418,14 @@ static void on_event(struct tracker *t, const struct entry *e)
     struct bytes words[WORDS_MAX], body = e->head.payload;
     if (!set_has(t->members, e->node))
         return;
-    if (e->head.body == BODY(REPLY)) {
+    size_t n = request_parse(t, e, words, WORDS_MAX);
+    if (e->head.body == BODY(REPLY))
         on_reply(t, e);
-    } else if (e->head.body == BODY(REQUEST)) {
-        int n = resp_parse(wire_bytes(body, REQUEST_BODY), words, WORDS_MAX);
-        if (n > 0)
-            on_request(t, wire_number(body, REQUEST_CLIENT), wire_number(body, REQUEST_NUMBER),
-                       words, (size_t)n);
-    } else if (e->head.body == BODY(ORDER)) {
-        const Orrery__Order *m = tracker_unpack(t, &orrery__order__descriptor, body);
-        size_t n = 0;
-        for (; m && strcmp(m->verb, "ask") == 0 && n < m->n_words && n < WORDS_MAX; n++)
-            words[n] = bytes_str(m->words[n]);
-        if (n)
-            on_request(t, 0, 0, words, n);
-    }
+    else if (n && e->head.body == BODY(REQUEST))
+        on_request(t, wire_number(body, REQUEST_CLIENT), wire_number(body, REQUEST_NUMBER), words,
+                   n);
+    else if (n)
+        on_request(t, 0, 0, words, n);
 }
 
 static void on_update_merged(struct tracker *t, const void *trace)
@@ -481,11 +474,7 @@ static void find_writes_lost_by_removal(struct tracker *t, struct incident *x)
         if (!lost)
             continue;
         w->superseded = true;
-        struct incident_step *s = step_add_harm(t, x, "lost writes", FACT(LOST), node_bit(w->node));
-        step_say(s, "%s had acknowledged a write that no remaining replica had received.",
-                 NAMES(t, s->subjects));
-        incident_harm_headline(x, s, "Removing %s lost at least one acknowledged write",
-                               NAMES(t, x->nodes));
+        report_loss_by_removal(t, x, w->node);
     }
 }
 

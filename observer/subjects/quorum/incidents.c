@@ -14,7 +14,8 @@ struct key {
     uint64_t version; /* The newest acknowledged version. */
     uint32_t w;       /* The quorum size that acknowledged it. */
     struct event_ref acknowledged;
-    uint64_t writer; /* The node and incarnation of the first write, or 0. */
+    uint64_t began_ns; /* When that write began, or 0 once its loss has been reported. */
+    uint64_t writer;   /* The node and incarnation of the first write, or 0. */
     bool several_writers;
     uint64_t latest_write; /* The event that began the write that was sent last. */
     /* The writer and counter of that write once it has been acknowledged. Otherwise 0. */
@@ -38,7 +39,7 @@ struct call {
 struct story {
     struct call calls[NODE_SET_SIZE][CALLS_MAX];
     struct key keys[KEYS_MAX];
-    node_set replicas;
+    node_set replicas, removed;
     uint32_t reader, writer;   /* The coordinators of the latest background read and write. */
     node_set readers, writers; /* The coordinators of all requests so far. */
     /* The latest writes with an unknown outcome: the user's, and a background one. */
@@ -331,6 +332,7 @@ static void on_write_acknowledged(struct tracker *t, const void *trace)
     k->version = !c || c->deletes ? 0 : m->writes;
     k->w = c ? c->needed : 0;
     k->acknowledged = t->now;
+    k->began_ns = c ? c->asked.ns : 0;
     if (c && c->wrote && k->latest_write == c->asked.ordinal) {
         k->latest_writer = (uint64_t)t->now.node << 32 | c->incarnation;
         k->latest_counter = c->counter;
@@ -636,8 +638,22 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
         outlook_suggest(o, PHRASE("Kill n%u as well", next), PHRASE("kill n%u", next));
 }
 
+static void find_writes_lost_by_removal(struct tracker *t, struct incident *x)
+{
+    struct story *story = t->state;
+    story->removed |= x->nodes;
+    for (struct key *k = story->keys; k < story->keys + KEYS_MAX; k++)
+        if (k->began_ns && set_has(story->removed, k->acknowledged.node) &&
+            quorum_were_cut_off(t, story->removed, k->began_ns)) {
+            k->began_ns = 0;
+            report_loss_by_removal(t, x, k->acknowledged.node);
+        }
+}
+
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
+    if (x->verb == VERB(REMOVE))
+        find_writes_lost_by_removal(t, x);
     if (x->verb == VERB(SET))
         ((struct story *)t->state)->replicas = 0;
     if (!t->in_lab_sandbox && x->kind == KIND(FAULT) && x->steps[0].mark &&

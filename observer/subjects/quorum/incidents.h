@@ -12,6 +12,9 @@ bool quorum_claim_availability(const struct tracker *t, const struct incident *x
 /* Says whether `node` can coordinate one operation, and which replicas it can reach. */
 void quorum_claim_coordinator(const struct tracker *t, const struct incident *x, struct outlook *o,
                               node_set replicas, uint32_t node, unsigned operation);
+/* Returns whether it is certain that nothing that the `removed` nodes sent since `since_ns` has
+ * reached a remaining node, or still can. */
+bool quorum_were_cut_off(const struct tracker *t, node_set removed, uint64_t since_ns);
 
 /* Returns what a GET returned, with its version or the number of its siblings. */
 struct phrase quorum_format_result(const Quorum__Answered *m);

@@ -122,3 +122,23 @@ bool quorum_claim_availability(const struct tracker *t, const struct incident *x
     append_node_state(t, o, isolated, "isolated");
     return false;
 }
+
+static bool outage_covers(const struct outage *o, uint64_t from_ns, uint64_t to_ns)
+{
+    return o->from_ns <= from_ns && (o->active || o->to_ns > to_ns);
+}
+
+bool quorum_were_cut_off(const struct tracker *t, node_set removed, uint64_t since_ns)
+{
+    FOR_NODES (from, removed) {
+        uint64_t stopped_ns = t->nodes[from].down.from_ns;
+        FOR_NODES (to, stopped_ns < since_ns ? 0 : t->members) {
+            const struct tracked_link *link = &t->links[from][to];
+            if (!outage_covers(&t->nodes[to].down, since_ns, stopped_ns) &&
+                (!outage_covers(&link->cut, since_ns, stopped_ns) || link->holds ||
+                 link->loses_all || link->heard.ns >= since_ns))
+                return false;
+        }
+    }
+    return true;
+}

@@ -509,6 +509,7 @@ static void update_after_action(struct tracker *t, struct incident *x)
     node_set present = tracker_reachable(t, r->leader);
     const struct incident *election = incident_get(t, r->election);
     r->leading &= ~t->down;
+    raft_check_transfer(t);
     if (leader_has_quorum(t))
         r->election = 0;
     else if ((!r->election && r->leader) || has_majority != r->had_majority ||
@@ -578,6 +579,7 @@ static const struct trace_handler traces[] = {
     {&raft__ballot__descriptor, describe_denied_vote, NULL},
     {&raft__elected__descriptor, on_elected, NULL},
     {&raft__stepped_down__descriptor, raft_narrate_step_down, NULL},
+    {&raft__transfer__descriptor, raft_narrate_transfer, NULL},
     {&raft__membership__descriptor, raft_narrate_membership, NULL},
     {&raft__committed__descriptor, raft_narrate_commit, wants_commit_events},
     {&raft__compacted__descriptor, raft_narrate_snapshot, NULL},

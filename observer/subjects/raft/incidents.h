@@ -48,7 +48,9 @@ struct raft_story {
     node_set voters, learners;
     node_set outgoing;        /* The previous voters, during joint consensus. */
     uint32_t reconfiguration; /* The incident of the latest `members` command. */
-    node_set leading;         /* Nodes that believe that they are the leader. */
+    uint32_t transfer;        /* The incident of the latest leadership transfer. */
+    uint32_t transfer_from;
+    node_set leading; /* Nodes that believe that they are the leader. */
     node_set absent;  /* Nodes that the leader could not reach after the latest fault or repair. */
     node_set unaware; /* Nodes that have not heard from the new leader. */
     /* The node that won the election with the highest term, even if it has failed since. */
@@ -121,6 +123,9 @@ void raft_record_timely_heartbeat(struct tracker *t, uint32_t sender);
  */
 node_set raft_degraded_peers(const struct tracker *t, uint32_t node);
 void raft_narrate_step_down(struct tracker *t, const void *trace);
+void raft_narrate_transfer(struct tracker *t, const void *trace);
+/* No event ends a transfer whose leader steps down or goes down, so call this after either. */
+void raft_check_transfer(struct tracker *t);
 void raft_narrate_request(struct tracker *t, struct incident *x);
 void raft_follow_requests(struct tracker *t, const struct entry *e);
 void raft_explain_failure(struct tracker *t, struct incident *x);

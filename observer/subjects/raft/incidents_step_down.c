@@ -1,4 +1,4 @@
-/* Explains why a Raft leader stepped down. */
+/* Explains why a Raft leader stepped down, or failed to transfer the leadership. */
 #include "subjects/raft/incidents.h"
 
 /* Returns the term of the message that made a leader step down, or 0 if it is unknown. */
@@ -86,6 +86,7 @@ void raft_narrate_step_down(struct tracker *t, const void *trace)
                                               : node != r->leader ? r->elected
                                                                   : 0));
     r->leading &= ~node_bit(node);
+    raft_check_transfer(t);
     band_end_everywhere(t, node, BAND(LEADING));
     if (node == r->leader && !r->election)
         r->election = incident_id(x);
@@ -107,4 +108,55 @@ void raft_narrate_step_down(struct tracker *t, const void *trace)
     if (had_won)
         outlook_set_headline(&x->outlook, "n%u became the leader after %s, but later stepped down",
                              node, DURATION(victory->first.ns - x->root.ns));
+}
+
+static void fail_transfer(struct tracker *t, const char *reason)
+{
+    struct raft_story *r = t->state;
+    struct incident *x = incident_get(t, r->transfer);
+    r->transfer = 0;
+    if (!x || x->outlook.state != STATE(UNFOLDING))
+        return;
+    struct incident_step *s = step_replace(x, "abandoned", t->now);
+    s->nodes = node_bit(r->transfer_from);
+    step_say(s, "n%u did not complete the transfer, because %s.", r->transfer_from, reason);
+    incident_result(x, STATE(FAILED), "The leadership transfer failed after %s",
+                    DURATION(incident_age(t, x)));
+}
+
+void raft_check_transfer(struct tracker *t)
+{
+    const struct raft_story *r = t->state;
+    const struct incident *x = incident_get(t, r->transfer);
+    /* Once the target campaigns, the election decides the outcome. */
+    if (x && !set_has(r->leading, r->transfer_from) && !step_find(x, "timeout"))
+        fail_transfer(t, set_has(t->down, r->transfer_from) ? "it went down"
+                                                            : "it had to step down first");
+}
+
+void raft_narrate_transfer(struct tracker *t, const void *trace)
+{
+    const Raft__Transfer *m = trace;
+    struct raft_story *r = t->state;
+    struct incident *x = current_request_incident(t);
+    if (!m->begun) {
+        if (t->now.node == r->transfer_from)
+            fail_transfer(t, PHRASE("n%u %s", m->to,
+                                    set_has(t->down, m->to) ? "was down"
+                                    : set_has(configured_nodes(t), m->to)
+                                        ? "did not take over within an election timeout"
+                                        : "had left the Raft group"));
+        return;
+    }
+    if (incident_id(x) != r->transfer && t->now.node == r->transfer_from)
+        fail_transfer(t, "a newer transfer replaced it");
+    if (!x || x->verb != VERB(DO))
+        return;
+    r->transfer = x->id;
+    r->transfer_from = t->now.node;
+    x->outlives_node = true;
+    struct incident_step *s = step_replace(x, "transfer", t->now);
+    s->minor = true;
+    step_say(s, "n%u began to transfer the leadership to n%u.", t->now.node, m->to);
+    incident_result(x, STATE(UNFOLDING), "n%u has not taken over from n%u yet", m->to, t->now.node);
 }
