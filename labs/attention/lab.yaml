@@ -237,6 +237,7 @@ sandbox:
   prepare: {until: [{event: attention.Guess step=420, after: run}], within_ms: 60000}
   dials:
     - as: text
+      input: true
       label: Text
       start: my aunt zora made pie so we thank aunt
       text: {max_length: 120, examples: [so we thank aunt, uno dos tres cuatro uno dos]}
@@ -291,7 +292,7 @@ sandbox:
         - {of: look, at: prediction, if: "{copy.temperature} = 1 and {copy.targets} > 0 and {copy.correct} = 0 and {disabled} < 2", say: "The [value] of the word to copy got {copy.weight as percent} of the weight, and the model predicted “{guess.word}” instead."}
         - {of: look, at: prediction, if: "{copy.temperature} = 1 and {copy.targets} > 0 and {copy.correct} = 0 and {disabled} = 2", say: "Without that output, the model guessed the word “{guess.word}” from its vocabulary."}
   results:
-    - {title: Probability of a correct word, value: "{copy.probability}", say: [{if: "{copy.targets} = 0", say: no match}, "{copy.probability as percent}"]}
+    - {title: Probability of a correct word, value: "{copy.probability}", say: [{if: "{copy.targets} = 0", say: no match}, "{copy.probability as percent}"], better: higher}
     - {title: Query-key scores per layer, say: "{guess.matches}"}
   experiments:
     - {goal: End the text with a word that the model cannot find earlier., reached: "{copy.targets} = 0", show_me: "text='so we thank aunt'"}

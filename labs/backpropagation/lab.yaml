@@ -236,6 +236,7 @@ sandbox:
       label: Activation
       choices: [{label: tanh, value: tanh}, {label: ReLU, value: relu}, {label: Sigmoid, value: sigmoid}, {label: None, value: linear}]
     - as: data
+      input: true
       label: Data
       do: set n1 data=$data
       choices: [{label: Moons, value: moons}, {label: Circles, value: circles}, {label: XOR, value: xor}]
@@ -291,8 +292,8 @@ sandbox:
         - {of: end, at: boundary, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} > 0 and {end.flat} < 0.95 and {end.late_gain} < 0.03", say: "The last 100 updates made almost no progress, and {end.mistakes|point is|points are} still wrong."}
         - {of: end, at: neurons, if: "{end.overflowed} = 0 and {activation} < 4 and {end.mistakes} > 0 and {end.neurons} = 2 and {data} = 2 and {end.flat} < 0.8", say: "A closed boundary needs at least three hidden neurons, however long you train. Try larger layers in Settings."}
   results:
-    - {title: Final loss, say: [{if: "{end.overflowed} = 1", say: overflow}, {if: "{end.final_loss} > 1000", say: "over 1,000"}, "{end.final_loss}"]}
-    - {title: Mistakes, say: [{if: "{end.overflowed} = 1", say: unknown}, "{end.mistakes}"]}
+    - {title: Final loss, say: [{if: "{end.overflowed} = 1", say: overflow}, {if: "{end.final_loss} > 1000", say: "over 1,000"}, "{end.final_loss}"], better: lower}
+    - {title: Mistakes, say: [{if: "{end.overflowed} = 1", say: unknown}, "{end.mistakes}"], better: lower}
   experiments:
     - {goal: Find a learning rate at which every point is labeled correctly., reached: "{end.mistakes} = 0", show_me: rate=0.5}
     - {goal: Raise the learning rate until the loss jumps above 3., reached: "{end.highest_loss} > 3", show_me: rate=10}

@@ -355,6 +355,7 @@ sandbox:
       start: at-least-once
       choices: [{label: At most once, value: at-most-once}, {label: At least once, value: at-least-once}, {label: Exactly once, value: exactly-once}]
     - as: crash
+      input: true
       label: Crash
       choices: [{label: Never, value: never}, {label: Before billing, value: before}, {label: After billing, value: after}]
   actions:
@@ -456,7 +457,7 @@ sandbox:
         - {if: "{written} = 0 and {restart_offset} > {position}", say: "{bills}"}
         - {if: "{ended - placed} > 0 ms", say: "none within {ended - placed}"}
         - none so far
-    - {title: Time to first bill, say: [{if: "{bills} > 0", say: "{billed - placed}"}]}
+    - {title: Time to first bill, say: [{if: "{bills} > 0", say: "{billed - placed}"}], better: lower, noise: 100}
   experiments:
     - {goal: Crash the worker so that the order is billed twice., reached: "{bills} = 2", show_me: crash=after}
     - {goal: Crash the worker so that the order is never billed., reached: "{bills} = 0 and {restart_offset} > {position}", show_me: guarantee=at-most-once crash=before}

@@ -219,6 +219,7 @@ sandbox:
   prepare: {do: do n1 encode hola a todos ustedes, until: [{event: tokenization.Encoded}], within_ms: 60000}
   dials:
     - as: text
+      input: true
       label: Text
       start: hola a todos ustedes
       text: {max_length: 120, examples: [My father had three sons, こんにちは 👍]}
@@ -273,9 +274,9 @@ sandbox:
         - {of: embedded, at: example, if: "{embedded.similarity} < 0.6 and {embedded.rare} < {encoded.count}", say: "“{embedded.example}” is closest to “{embedded.neighbor}”, but a [cosine similarity] below 0.6 is a weak match. Try a sentence with number words."}
         - {of: embedded, at: similarity, if: "{embedded.rare} = 0", say: "Training gives tokens similar vectors when they occur in similar contexts, even if their meanings differ."}
   results:
-    - {title: Tokens, say: "{encoded.count}"}
+    - {title: Tokens, say: "{encoded.count}", better: lower}
     - {title: Bytes per token, say: "{split.bytes_per_token}"}
-    - {title: Vocabulary size, value: "{loaded.pieces}", say: [{if: "{vocabulary} = 1", say: "about 50,000"}, {if: "{vocabulary} = 2", say: "about 100,000"}, "about 200,000"]}
+    - {title: Vocabulary size, value: "{loaded.pieces}", say: [{if: "{vocabulary} = 1", say: "about 50,000"}, {if: "{vocabulary} = 2", say: "about 100,000"}, "about 200,000"], better: lower}
   experiments:
     - {goal: "GPT-2 needs 8 tokens for “hola a todos ustedes”. Find a vocabulary that needs only 4.", reached: "{vocabulary} > 1 and {text} >= 20 and {encoded.count} <= 4", show_me: tokenize vocabulary=o200k}
     - {goal: Find a text of 20 bytes or more that even GPT-2 encodes in at most 4 tokens. Which language works?, reached: "{vocabulary} = 1 and {text} >= 20 and {encoded.count} <= 4", show_me: "tokenize text='thanks for your help'"}

@@ -437,8 +437,12 @@ sandbox:
       row: [{if: "{crashed.node} = 1", say: "Crash, {timeout} timeout"}, "Pay, {timeout} timeout"]
   results:
     - title: Outcome
+      value: "{committed}"
+      better: higher
       say: [{if: "{committed} > 0", say: committed}, {if: "{aborted} > 0 and {refusals} > 0 and {late} = 0", say: "aborted by a no vote"}, {if: "{aborted} > 0", say: aborted}, {if: "{transactions} = 0", say: not started}, undecided]
     - title: Amy's lock held
+      better: lower
+      noise: 100
       say: [{if: "{unlocked.locked_ns} > 0 ms", say: "{unlocked.locked_ns}"}, {if: "{locks} > 0", say: still held}, not taken]
   experiments:
     - {goal: Make a payment abort even though no node fails., reached: "{action} = 1 and {late} > 0", show_me: pay timeout=250}

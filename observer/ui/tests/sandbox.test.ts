@@ -5,7 +5,13 @@ import { commandsFor, slidersFor, type SliderSpec } from '../src/model/commands'
 import { learnLine } from '../src/model/faults';
 import { sandboxControls } from '../src/model/sandbox';
 import { changeOf, describeFaults, firstAndLatest, mergeResults, noResults } from '../src/model/sandbox-results';
-import { LabSchema, SandboxAttemptSchema, SandboxStateSchema, type SandboxState } from '../src/wire/gen/lab_pb';
+import {
+    DialSchema,
+    LabSchema,
+    SandboxAttemptSchema,
+    SandboxStateSchema,
+    type SandboxState,
+} from '../src/wire/gen/lab_pb';
 import { NodeStatusSchema } from '../src/wire/gen/session_pb';
 
 const lab = create(LabSchema, {
@@ -63,7 +69,7 @@ describe('the results of a sandbox', () => {
 
     const lower = { better: 'lower', noise: 0 };
     const verdictsOf = (state: SandboxState, column = lower) => {
-        const { rows } = mergeResults(noResults, state);
+        const { rows } = mergeResults(noResults, state, [create(DialSchema), create(DialSchema, { input: true })]);
         return rows.map((_, i) => changeOf(rows, i, 0, column)?.verdict);
     };
     const withFaults = (state: SandboxState, faults: object[]) => {
@@ -74,17 +80,26 @@ describe('the results of a sandbox', () => {
 
     it('keep their rows and the finished experiments across a reset and a reload', () => {
         const second = stateWith([5, 6], 2, [false, true]);
-        const results = mergeResults(mergeResults(noResults, stateWith([1, 2, 3, 4], 1, [true, false])), second);
+        const results = mergeResults(
+            mergeResults(noResults, stateWith([1, 2, 3, 4], 1, [true, false]), []),
+            second,
+            [],
+        );
         const shown = (count: number) => firstAndLatest(results.rows, count).map(({ cells }) => cells[0]?.value);
         expect([9, 5, 3, 2, 0].map(shown)).toEqual([[1, 2, 3, 4, 5, 6], [1, 3, 4, 5, 6], [1, 5, 6], [5, 6], []]);
         expect(results.met).toEqual([true, true]);
-        expect(mergeResults(results, second)).toEqual(results);
+        expect(mergeResults(results, second, [])).toEqual(results);
     });
     it('are compared with the row above, unless a fault or noise may explain the difference', () => {
         const state = stateWith([7, -1, 300, 310, 900], 1);
         expect(verdictsOf(state)).toEqual([undefined, undefined, undefined, undefined, 'worse']);
         expect(verdictsOf(state, { ...lower, better: 'higher' })[4]).toBe('better');
         expect([500, 600].map((noise) => verdictsOf(state, { ...lower, noise })[4])).toEqual(['worse', undefined]);
+    });
+    it('are compared only if they had the same input', () => {
+        const state = stateWith([1, 2, 3], 1);
+        state.attempts.forEach((attempt, i) => (attempt.dials = [`${i}`, i === 0 ? 'one text' : 'another']));
+        expect(verdictsOf(state)).toEqual([undefined, undefined, 'worse']);
     });
     it('are compared under a fault only if it lasted throughout both attempts', () => {
         const faults = [down('A'), down('B'), down('B'), down('B', 5), down('B', 5)];

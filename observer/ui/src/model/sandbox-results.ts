@@ -1,11 +1,12 @@
 // Keeps the rows of a sandbox's results table in this browser tab, so that they outlive a reset of the cluster.
-import type { SandboxAttempt, SandboxState } from '../wire/gen/lab_pb';
+import type { Dial, SandboxAttempt, SandboxState } from '../wire/gen/lab_pb';
 import type { FaultSpan, ResultCell, ResultColumn } from '../wire/gen/sandbox_report_pb';
 import { readStoredList, sessionStore } from './web-storage';
 
 type Cell = Pick<ResultCell, 'text' | 'value' | 'comparable'>;
 export type Row = Pick<SandboxAttempt, 'number' | 'action' | 'fromNs' | 'label' | 'failed' | 'disturbed'> & {
     cells: Cell[];
+    input: string; // The values of the dials that choose the problem, such as a text.
     settings: string;
     faults: string;
     repeatable: boolean; // False if the learner interfered while the attempt was running.
@@ -73,11 +74,12 @@ export function describeFaults(attempt: SandboxAttempt): string {
         : `In this attempt, ${listFaults(attempt.faults, timing)}.`;
 }
 
-function rowOf(attempt: SandboxAttempt): Row {
+function rowOf(attempt: SandboxAttempt, dials: readonly Dial[]): Row {
     const { number, action, fromNs, label, failed, disturbed, cells, faults, settings } = attempt;
     const timing = (fault: FaultSpan): string => (lastedThroughout(attempt, fault) ? '' : 'part of the time');
     return {
         ...{ number, action, fromNs, label, failed, disturbed, cells },
+        input: JSON.stringify(attempt.dials.filter((_, i) => dials[i]?.input)),
         settings: settings.join(', '),
         faults: listFaults(faults, timing) || (disturbed ? 'with your changes' : ''),
         repeatable: !disturbed || (faults.length > 0 && faults.every((fault) => lastedThroughout(attempt, fault))),
@@ -89,11 +91,11 @@ export const firstAndLatest = (rows: readonly Row[], count: number): Row[] =>
     rows.filter((_, i) => (count < 3 ? i >= rows.length - count : i === 0 || i > rows.length - count));
 
 /** Appends the latest attempts of the current cluster to the earlier results. */
-export function mergeResults(earlier: Results, state: SandboxState | undefined): Results {
+export function mergeResults(earlier: Results, state: SandboxState | undefined, dials: readonly Dial[]): Results {
     if (!state) return earlier;
     const kept = earlier.rows.filter((row) => !state.attempts.some((other) => isSameAttempt(row, other)));
     return {
-        rows: firstAndLatest([...kept, ...state.attempts.map(rowOf)], maxRows),
+        rows: firstAndLatest([...kept, ...state.attempts.map((one) => rowOf(one, dials))], maxRows),
         met: state.met.map((met, i) => met || earlier.met[i] === true),
     };
 }
@@ -113,8 +115,8 @@ export function changeOf(
     { better, noise }: Pick<ResultColumn, 'better' | 'noise'>,
 ): Change | undefined {
     const [own, above] = [rows[row], rows[row - 1]];
-    if (!own?.repeatable || !above?.repeatable || own.action !== above.action || own.faults !== above.faults)
-        return undefined;
+    if (!own?.repeatable || !above?.repeatable) return undefined;
+    if (own.action !== above.action || own.input !== above.input || own.faults !== above.faults) return undefined;
     if (own.label === above.label && own.settings === above.settings) return undefined;
     const [cell, before] = [own.cells[column], above.cells[column]];
     if (!better || !cell?.comparable || !before?.comparable) return undefined;

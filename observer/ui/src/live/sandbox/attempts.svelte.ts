@@ -87,7 +87,7 @@ export class Attempts {
     readonly state = $derived.by(
         () => (this.session.recorded ? this.session.story.at(-1)?.state : this.session.labState)?.sandbox,
     );
-    readonly results = $derived.by(() => mergeResults(this.earlier, this.state));
+    readonly results = $derived.by(() => mergeResults(this.earlier, this.state, this.file.dials));
     readonly busy = $derived.by(() => this.pending || this.state?.queued === true || this.state?.current !== undefined);
     readonly running = $derived.by(() => (this.state?.phase === Phase.RUNNING ? this.state.current : undefined));
     /** The last attempt, until the learner does something else. */
