@@ -174,7 +174,8 @@ static void compute_earlier_fault_outlook(const struct tracker *t, const struct 
     if (!is_unresolved(o))
         outlook_say(o, o->state, "This fault is still in effect.");
     memcpy(o->headline, own->headline, sizeof o->headline);
-    if (own->state == STATE(BLOCKED) && outlook_works(o) && (o->n_claims || !own->n_claims)) {
+    if (own->state == STATE(BLOCKED) && !x->blocked_before && outlook_works(o) &&
+        (o->n_claims || !own->n_claims)) {
         o->state = STATE(RECOVERED);
         outlook_set_headline(o, "%s, but the system recovered later", own->headline);
     }

@@ -219,6 +219,34 @@ static void a_false_death_sets_the_headline(void **state)
     STORY("heartbeat", {0}, {{"isolate n2", 6000}}, "isolated", "n2 was declared dead, although");
 }
 
+static void a_status_promises_only_what_can_happen(void **state)
+{
+    (void)state;
+    STORY("gossip", {0}, {{"kill n1,n2,n3", 500}}, "killed", .expected = "n4 has no peer left",
+          .nodes = 4);
+    STORY("heartbeat", {0}, {{"pause all", 5000}, {"resume n1", 5000}}, "resumed", "too early");
+    STORY("heartbeat", {0}, {{"pause all", 5000}, {"resume n1", 5000}}, "paused",
+          .forbidden = "recovered later");
+    STORY("raft", {0},
+          {{"kill n1,n2,n3", 3000}, {"clock n4 --skew 1s", 1000}, {"restart n1,n2,n3", 9000}},
+          "wall clock", .forbidden = "recovered later", .nodes = 5);
+    STORY("heartbeat", {0}, {{"set n1 dead_after_ms=9000", 100}, {"kill n2", 6000}}, "killed",
+          .expected = "n1 will declare n2 dead");
+}
+
+static void a_burst_counts_only_its_own_requests(void **state)
+{
+    (void)state;
+    STORY("limiter", {0}, {{"do n1 burst 14", 20}, {"do n1 burst 3", 2000}}, "burst of three",
+          "of 3 requests");
+    STORY("limiter", {"shape=silent", "gap_ms=100"}, {{"do n1 burst 3", 2000}}, "one every 100 ms",
+          .nodes = 2);
+    STORY("limiter", {"gap_ms=200"}, {{"do n1 burst 14", 2000}, {"pause n4", 4000}}, "one every",
+          "accepted 10 to 14 of 14", "The token bucket on n2 admitted 14 and rejected 0");
+    STORY("limiter", {"gap_ms=100"}, {{"do n1 burst 20", 450}, {"kill n1", 1000}}, "only five",
+          "4 of 5 requests");
+}
+
 static void a_request_gets_its_own_steps_and_ends(void **state)
 {
     (void)state;
@@ -231,21 +259,6 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
           "got no answer", "cannot tell");
     STORY("eventual", {0}, {{"cut n1/n2 --one-way", 10}, {"ask n2 SET x a", 500}}, "SET x a",
           .forbidden = "without being able");
-    STORY("gossip", {0}, {{"kill n1,n2,n3", 500}}, "killed", .expected = "n4 has no peer left",
-          .nodes = 4);
-    STORY("heartbeat", {0}, {{"pause all", 5000}, {"resume n1", 5000}}, "resumed", "too early");
-    STORY("heartbeat", {0}, {{"pause all", 5000}, {"resume n1", 5000}}, "paused",
-          .forbidden = "recovered later");
-    STORY("heartbeat", {0}, {{"set n1 dead_after_ms=9000", 100}, {"kill n2", 6000}}, "killed",
-          .expected = "n1 will declare n2 dead");
-    STORY("limiter", {0}, {{"do n1 burst 14", 20}, {"do n1 burst 3", 2000}}, "burst of three",
-          "of 3 requests");
-    STORY("limiter", {"shape=silent", "gap_ms=100"}, {{"do n1 burst 3", 2000}}, "one every 100 ms",
-          .nodes = 2);
-    STORY("limiter", {"gap_ms=200"}, {{"do n1 burst 14", 2000}, {"pause n4", 4000}}, "one every",
-          "accepted 10 to 14 of 14", "The token bucket on n2 admitted 14 and rejected 0");
-    STORY("limiter", {"gap_ms=100"}, {{"do n1 burst 20", 450}, {"kill n1", 1000}}, "only five",
-          "4 of 5 requests");
     STORY("hashing", {"first=2"}, {{"do n4 join", 100}, {"do n3 join", 3000}}, "\"join\" to n3",
           "of 24 keys");
     STORY("hashing", {0}, {{"cut n2/others", 20}, {"do n3 leave", 3000}}, "leave",
@@ -372,6 +385,8 @@ int main(void)
         cmocka_unit_test(a_stale_read_sets_the_headline),
         cmocka_unit_test(a_fault_ends_with_its_node),
         cmocka_unit_test(a_false_death_sets_the_headline),
+        cmocka_unit_test(a_status_promises_only_what_can_happen),
+        cmocka_unit_test(a_burst_counts_only_its_own_requests),
         cmocka_unit_test(a_request_gets_its_own_steps_and_ends),
         cmocka_unit_test(sentences_use_the_settings_in_effect),
         cmocka_unit_test(a_changed_setting_is_linked_to_its_result),
