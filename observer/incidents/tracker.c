@@ -116,7 +116,7 @@ static void choose_narrator(struct tracker *t, const Orrery__Start *start)
     node_set bridges = apart ? peers & t->listed & ~t->started : 0;
     t->bridges |= bridges;
     t->listed |= peers;
-    t->mixed = t->state && (!narrated || subject->narrator != before || (apart && !bridges));
+    t->mixed = !narrated || (t->state && (subject->narrator != before || (apart && !bridges)));
     t->narrator = t->mixed ? &no_narrator : subject->narrator;
     t->members = t->mixed ? 0 : t->members | node_bit(t->now.node);
     t->scripted |= t->narrator->injects_faults;

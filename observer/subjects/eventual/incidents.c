@@ -5,12 +5,12 @@
 #include "base/crc32c.h"
 #include "base/wire.h"
 #include "cluster/cluster.h"
-#include "codec/resp.h"
 #include "eventual.pb-c.h"
 #include "incidents/harms.h"
 
 #include <ctype.h>
 #include <string.h>
+#include <strings.h>
 
 enum { KEYS_MAX = 64, WRITES_MAX = 48, READS_MAX = 16, ELEMENTS_MAX = 8, WORDS_MAX = 64 };
 enum { PLACES_LISTED = 64 }; /* An event lists at most this many entries of a key. */
@@ -387,14 +387,14 @@ static const struct command {
 static void on_request(struct tracker *t, uint64_t client, uint64_t number,
                        const struct bytes *words, size_t n)
 {
+    struct phrase text = phrase_untrusted(words[0], 12);
     const struct command *c = NULL;
     for (size_t i = 0; !c && i < sizeof commands / sizeof *commands; i++)
-        c = resp_word_is(words[0], commands[i].name) ? &commands[i] : NULL;
+        c = strcasecmp(text.text, commands[i].name) == 0 ? &commands[i] : NULL;
     /* Client libraries send commands such as HELLO on their own, which would clutter the list. */
     if (c ? n == c->recorded_words || (n > 3 && strcmp(c->name, "set") == 0)
           : client && client < CLIENT_YOURS)
         return;
-    struct phrase text = phrase_untrusted(words[0], 12);
     for (char *letter = text.text; *letter; letter++)
         *letter = (char)toupper((unsigned char)*letter);
     for (size_t i = 1; i < n && i < 5; i++)
