@@ -117,13 +117,8 @@ static void find_writes_lost_by_removal(struct tracker *t, struct incident *x)
         FOR_NODES (node, t->members)
             lost &= is_older(k->held[node], k->acknowledged.version) && !set_has(t->paused, node) &&
                     set_has(t->nodes[writer].cut_to, node);
-        if (!lost)
-            continue;
-        struct incident_step *s = step_add_harm(t, x, "lost writes", FACT(LOST), node_bit(writer));
-        step_say(s, "%s had acknowledged a write that no remaining replica had received.",
-                 NAMES(t, s->subjects));
-        incident_harm_headline(x, s, "Removing %s lost at least one acknowledged write",
-                               NAMES(t, x->nodes));
+        if (lost)
+            report_loss_by_removal(t, x, writer);
     }
 }
 

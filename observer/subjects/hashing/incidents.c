@@ -135,10 +135,12 @@ static void on_keys_stored(struct tracker *t, const void *trace)
     struct story *story = t->state;
     struct incident *x = m->why == HASHING__WHY__MOVED ? incident_get(t, story->migration) : NULL;
     update_holders(story, m->held, m->n_held, node_bit(t->now.node), 0);
-    if (x)
-        describe_moved_keys(t, x, m);
-    if (x && find_repair_after(t, x))
-        describe_moved_keys(t, find_repair_after(t, x), m);
+    if (!x)
+        return;
+    describe_moved_keys(t, x, m);
+    struct incident *repair = find_repair_after(t, x);
+    if (repair)
+        describe_moved_keys(t, repair, m);
 }
 
 static void on_keys_dropped(struct tracker *t, const void *trace)

@@ -215,8 +215,9 @@ static void on_decision(struct tracker *t, const void *trace)
         on_counter_owner_timeout(t, m);
     if (m->client || (unsigned)m->algorithm >= ALGORITHMS || (unsigned)m->outcome >= OUTCOMES)
         return;
-    if (find_burst(t, m->number))
-        add_to_burst(t, find_burst(t, m->number), m);
+    struct burst *burst = find_burst(t, m->number);
+    if (burst)
+        add_to_burst(t, burst, m);
     struct incident *x = incident_get(t, t->latest);
     note_backlog(t, x, m);
     if (!checked || !x || x->verb != VERB(SET) ||
