@@ -48,7 +48,7 @@ beats:
       - do n8 pay Amy Max=30
     until:
       - {event: twopc.Voted vote=YES, count: 4, as: voted}
-      - {event: exit, count: 2, as: crashed}
+      - {event: exit, count: 2, after: start, as: crashed}
     within_ms: 20000
     tell:
       - {of: voted, pause: true, at: last-record, say: "Amy pays Max $30 on two identical clusters, and every participant prepares."}
