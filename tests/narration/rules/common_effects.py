@@ -1,0 +1,105 @@
+"""The sentences about connections, messages and disks."""
+
+from grammar import Rules
+from statement import nodes_of
+
+rules = Rules()
+PEERS = "[one or both of |some of ]{nodes}"
+
+
+def check_pairs(pairs, nodes, peers=None):
+    """Each of the nodes must be paired with one of the peers, and the reverse."""
+    pairs = [(node, peer) for node, peer in pairs if node in nodes and (peers is None or peer in peers)]
+    assert nodes == {node for node, _ in pairs}
+    assert peers is None or peers == {peer for _, peer in pairs}
+
+
+def link_changes(s, **fields):
+    return [(e.on, e.peer) for e in s.since("link", **fields)]
+
+
+@rules.past(f"{{nodes}} (was|were) connected to {PEERS} again")
+def reconnected(s, nodes, peers):
+    check_pairs(link_changes(s, up=True), nodes, peers)
+    assert all(s.run.events("spawn", None, s.root, node=peer) for peer in peers)
+
+
+@rules.past("{nodes} got a connection error, because {nodes} (was|were) down", f"{{nodes}} saw (its|their) connection[s] to {PEERS} close")
+def connection_closed(s, nodes, peers):
+    check_pairs(link_changes(s, reason={"LINK_RESET", "LINK_CLOSED", "LINK_REMOVED", "error" in s.text and "LINK_REFUSED"}), nodes, peers)
+    assert peers <= {e.node for e in s.run.events("exit")}
+
+
+@rules.past(f"{{nodes}} closed (a connection|connections)[ to {PEERS}] after a timeout")
+def connection_timed_out(s, nodes, peers):
+    check_pairs(link_changes(s, reason="LINK_SILENT"), nodes, peers)
+
+
+def sends_where(s, nodes, condition):
+    return [(e.on, to) for e in s.since("send", on=nodes) for to in e.to if condition(s.run.world(e), e.on, to)]
+
+
+@rules.past("[Some ]messages from {nodes} did not get through[ to {nodes}]")
+def messages_blocked(s, nodes, peers):
+    check_pairs(sends_where(s, nodes, lambda world, sender, to: world.blocked(sender, to)), nodes, peers)
+
+
+@rules.past("{nodes} sent messages to {nodes}, which could not {receive|read} them")
+def receiver_absent(s, nodes, peers, verb):
+    check_pairs(sends_where(s, nodes, lambda world, _, to: to not in world.running and (to in world.paused) == (verb == "read")), nodes, peers)
+
+
+@rules.past("The network began to lose messages from {nodes}")
+def messages_lost(s, nodes):
+    assert nodes <= {e.from_ for e in s.since("drop", reason="DROP_LOSS")}
+
+
+@rules.past("The {text} message that {node} had sent during the fault arrived afterward")
+def queued_message(s, _name, node):
+    assert any(s.run.world(s.run.event(e.raw.cause)).blocked(node, e.on) for e in s.since("receive", from_=node) if e.raw.cause < s.root.ordinal)
+
+
+@rules.past("(The next|A) message from {node} [then ]took {duration} to reach {node}")
+def latency(s, sender, took, receiver):
+    send = s.run.event(s.event.raw.cause)
+    assert (send.on, s.event.on) == (sender, receiver) and took == s.event.ns - send.ns and send.ordinal > s.root.ordinal
+    assert "next" not in s.text or send.ordinal == next(e.ordinal for e in s.since("send", on=sender) if receiver in e.to)
+
+
+@rules.past("Messages got through (between|to) {nodes}[ again]", "{nodes} heard from {nodes}[ again]")
+def contact(s, nodes, peers=None):
+    check_pairs([(e.on, e.from_) for e in s.since("receive")], nodes, peers)
+    assert not s.text.endswith("again") or all(s.run.events("spawn", None, s.root, node=node) for node in nodes)
+
+
+@rules.past("The next sync on {node} took {duration}")
+def slow_sync(s, node, took):
+    assert s.event.on == node and took == s.event.sync_ns
+
+
+@rules.past("{nodes} read {count} record[s] back from (its disk|their disks)")
+def recovered(s, nodes, count):
+    boots = {(e.node, e.boot) for e in s.since("spawn", because=s.root.raw.seq)}
+    records = [e for e in s.since("recovered", on=nodes) if not e.last and not e.empty and (e.on, e.raw.boot) in boots]
+    assert nodes_of(records) == nodes and count == len(records)
+
+
+@rules.past("{nodes} found a torn record and discarded the log from there on")
+def torn(s, nodes):
+    assert nodes <= nodes_of(s.since("torn"))
+
+
+@rules.past("{nodes} lost {count} byte[s] that had not been synced to the disk")
+def unsynced(s, nodes, count):
+    losses = [s.since("exit", node=node)[0].lost_bytes for node in nodes]
+    assert all(losses) and sum(losses) == count
+
+
+@rules.past("{nodes} could not write to the disk and shut down", "{nodes} shut down after a disk error", "{nodes} was restarted, but then shut down")
+def disk_error(s, nodes):
+    assert nodes <= {e.node for e in s.since("exit", signal=0) if e.code and s.run.world(e).disks.get(e.node)}
+
+
+@rules.past("{node} stopped unexpectedly", "The process of {node} ended with [exit ]{signal|code} {count}, without a command from Orrery")
+def unexpected_exit(s, node, field="because", number=0):
+    assert s.root.node == node and s.root[field] == number and not s.root.because

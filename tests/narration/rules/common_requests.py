@@ -1,0 +1,206 @@
+"""The sentences about a Redis request, which are compared with the bytes that its client sent and received."""
+
+import dataclasses
+import re
+
+from grammar import Rules
+from run import Record, text_of
+from world import CLIENTS
+
+rules = Rules()
+USER = 1000000  # The client connection of `ask`.
+
+
+@dataclasses.dataclass
+class Exchange:
+    start: dict  # The event in which a node received the request.
+    words: list
+    end: dict = None  # The event in which the node replied.
+    reply: str = None  # In the Redis protocol.
+
+    @property
+    def accepted(self):
+        return bool(self.reply) and not self.reply.startswith("-")
+
+    @property
+    def value(self):
+        """The reply, unless it is nil or an array."""
+        lines = self.reply.split("\r\n")
+        return None if self.reply.startswith(("$-", "_", "*")) else lines[1] if self.reply[0] == "$" else lines[0][1:]
+
+
+def exchanges_of(run):
+    """Returns every request of an external client, of `do NODE ask` and of a client's node, in order of arrival."""
+    found = {(e.on, e.raw.boot, e.client, e.request): Exchange(e, text_of(e.body).split("\r\n")[2::2]) for e in run.events("request")}
+    replies = [((e.on, e.raw.boot, e.client, e.request), e, e.body) for e in run.events("reply")]
+    numbers = {}
+    for e in sorted(run.events("order", verb="ask") + run.events("reply", client=0) + run.events("history.Invoke", client=0), key=lambda e: e.ordinal):
+        process = e.on, e.raw.boot
+        numbers[process] = max(numbers.get(process, 0) + bool(e.verb), e.request or 0)
+        if e.verb:
+            found[*process, 0, numbers[process]] = Exchange(e, e.words)
+    if any(e.instances[0].protocol in ("caller", "teller") for e in run.events("start")):
+        for e in sorted((e for kind in ("receive", "send") for e in run.events(kind) if e.ask), key=lambda e: e.ordinal):
+            if e.from_ and not e.ask.answer:
+                numbers[e.on, -e.from_, e.ask.id] = e.ordinal
+                found[e.ordinal] = Exchange(e, text_of(e.ask.body).split("\r\n")[2::2])
+            elif e.to and e.ask.answer:
+                replies.append((numbers.get((e.on, -e.to[0], e.ask.id)), e, e.ask.body))
+    for key, e, body in replies:
+        if key in found and not found[key].end:
+            found[key].end, found[key].reply = e, text_of(body)
+    return sorted(found.values(), key=lambda x: x.start.ordinal)
+
+
+def receipts_of(run):
+    """Maps the ordinal of each `do` command to the events in which nodes received it."""
+    receipts = {e.ordinal: [] for e in run.events("operator") if "do" in e.command}
+    for order in run.events("order"):
+        for e in run.events("operator", run.events("start", None, order, on=order.on)[-1], order):
+            m = e.command and e.command.do
+            if m and order.on in m.nodes and (m.verb, m.words) == (order.verb, order.words) and all(r.on != order.on for r in receipts[e.ordinal]):
+                receipts[e.ordinal].append(order)
+                break
+    return receipts
+
+
+def exchange(s):
+    """Returns the request of the statement's incident."""
+    if s.root.command:
+        start = s.run.derived(receipts_of)[s.root.ordinal][0] if s.root.command.do else s.run.events("request", client=USER, request=s.root.raw.seq)[0]
+    elif s.root.client and (requests := s.run.events("request", None, s.root, on=s.root.on, client=s.root.client, request=s.root.request)):
+        start = requests[-1]
+    else:
+        start = s.run.input_of(s.root)
+    return next(x for x in s.run.derived(exchanges_of) if x.start.ordinal == start.ordinal)
+
+
+def answered(s, node=None, text=None):
+    x = exchange(s)
+    assert x.end.ordinal <= s.now.ordinal and node in (None, x.end.on)
+    assert text is None or text.lower() == s.incident.request.text.lower()
+    return x
+
+
+def is_shown_as(value, text):
+    return text.strip('"') == ("no value" if value is None else value) or (text.endswith("...") and value.startswith(text[:-3]))
+
+
+@rules.past("({You|A client}|{node}) sent {request} to {node}")
+def sent(s, actor, client, text, node):
+    x = exchange(s)
+    assert x.start.on == node and client == x.start.get("from")
+    commands = [e for e in s.so_far("operator") if e.ordinal == s.root.ordinal or (x.start.client, x.start.request) == (USER, e.raw.seq)]
+    assert (actor == "You") == any(not e.automatic for e in commands) or client
+    assert "batch" in text or all(map(is_shown_as, [x.words[0].upper(), *x.words[1:]], text.split())), x.words
+
+
+@rules.present("{node} has not answered {request} yet")
+def unanswered(s, node, _text):
+    x = exchange(s)
+    assert x.start.on == node and not (x.end and x.end.ordinal <= s.now.ordinal) and not s.since("exit", node=node)
+
+
+@rules.past("{node} (acknowledged the write|acknowledged the request|returned the values)")
+def acknowledged(s, node):
+    assert answered(s, node).accepted
+
+
+@rules.past("{request} was (acknowledged|answered) in {duration}")
+def acknowledged_in(s, text, took):
+    x = answered(s, None, text)
+    assert x.accepted and took == x.end.ns - s.root.ns
+    assert not s.run.world(x.end).blocked(x.end.on, CLIENTS) or not x.start.client
+
+
+@rules.past("{node} [acknowledged the write and ]returned {value}")
+def returned(s, node, value):
+    x = answered(s, node)
+    assert x.accepted and (x.reply[0] == "*" or is_shown_as(x.value, value)), x.reply
+
+
+@rules.past("{request} returned {value} in {duration}")
+def returned_in(s, text, value, took):
+    returned(s, None, value)
+    acknowledged_in(s, text, took)
+
+
+@rules.past('{node} answered with the error "{text}"')
+def quoted_error(s, node, text):
+    assert answered(s, node).reply.startswith("-" + text.removesuffix("..."))
+
+
+@rules.past("{node} answered with an error, because {clause}")
+def explained_error(s, node, _reason):
+    assert not answered(s, node).accepted
+
+
+@rules.past("The request did not succeed on {node}")
+def declined(s, node):
+    assert re.match(r"-|\$-1|_|:0", answered(s, node).reply)
+
+
+@rules.past("{request} (failed|had no known outcome) after {duration}")
+def failed_after(s, text, took):
+    declined(s, None)
+    assert took == answered(s, None, text).end.ns - s.root.ns
+
+
+@rules.past("The client cannot tell whether the (write|request) took effect", "{request} (took effect, but the client was not told|never took effect)")
+def unknown_outcome(s, _text=None):
+    assert not exchange(s).accepted
+
+
+@rules.past("{node} {went down|ran out of disk space and shut down|hit a disk error and shut down}[ before it had (received the request|finished)]")
+def went_down(s, node, how):
+    end = s.since("exit", node=node)[0]
+    assert how == "went down" or (end.code and ("space" in how) == ("full" in s.run.world(end).disks[node]))
+
+
+@rules.past("({request}|A request|The command) got no answer, because {clause}")
+def no_answer(s, text, _reason):
+    assert not (text and s.incident.request and exchange(s).end)
+
+
+@rules.past("You sent {request} to {node}, which was paused")
+def sent_to_paused(s, text, node):
+    assert s.root.line == f"ask n{node} {text}" and node in s.run.world(s.root).paused and not s.root.automatic
+
+
+@rules.present("{node} has not received {request}")
+def still_queued(s, node, _text):
+    assert s.root.nodes == [node] and not s.since("request", client=USER, request=s.root.raw.seq)
+
+
+@rules.past("{node} received the request after resuming")
+def received_after_pause(s, node):
+    assert exchange(s).start.on == node
+
+
+@rules.past("(The request|{request}) waited {duration} for {node} to resume[, and the times here start then]")
+def waited_for_resume(s, _text, waited, node):
+    start = exchange(s).start
+    asked = next(e for e in s.so_far("operator") if e.raw.seq == start.request)
+    assert start.on == node and waited == start.ns - asked.ns and node in s.run.world(asked).paused
+
+
+def receivers(s):
+    return {e.on for e in s.run.derived(receipts_of)[s.root.ordinal] if e.ordinal <= s.now.ordinal}
+
+
+@rules.past('{nodes} received the command "{text}"')
+def command_received(s, nodes, _text):
+    assert nodes == receivers(s)
+
+
+@rules.present('{nodes} (has not received|have not received|was still starting, so it missed) "{text}"')
+def command_not_received(s, nodes, _text):
+    assert nodes <= set(s.root.nodes) - receivers(s)
+
+
+@rules.past('{nodes} rejected "{text}"', "{nodes} rejected the command: {text}")
+def command_rejected(s, nodes, _text):
+    for node in nodes:
+        receipt = next((e for e in s.run.derived(receipts_of).get(s.root.ordinal, ()) if e.on == node), Record(verb="ask"))
+        refusals = [e for name in s.so_far("start", on=node)[-1].types if name.endswith("OrderRefused") for e in s.since(name, on=node)]
+        assert (receipt.on and refusals) or (receipt.verb == "ask" and not answered(s, node).accepted)

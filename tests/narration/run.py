@@ -1,0 +1,124 @@
+"""A run's raw events and the incidents that a viewer saw, as reported by player.c."""
+
+import bisect
+import json
+import subprocess
+from operator import itemgetter
+
+from world import worlds_of
+
+MS = 1_000_000
+LOOK_AFTER_MS = (40, 200, 600)  # After that, a viewer looks once per LOOK_EVERY_MS.
+LOOK_EVERY_MS = 1500
+
+
+class Record(dict):
+    """A JSON object with attribute access. The JSON omits empty lists and unset messages, so a missing field is ()."""
+
+    def __getattr__(self, key):
+        return self.get(key.rstrip("_"), ())
+
+
+def flatten(raw):
+    """Returns an event with the fields of its body or trace. `on` is the node that emitted the event."""
+    event = Record(raw.get("trace", raw.get("view", raw.body)))
+    event.update(ordinal=raw.ordinal, ns=raw.mono_ns, on=raw.node, raw=raw)
+    if raw.kind in ("send", "receive"):
+        event["name"], event["message"] = next(((k, v) for k, v in dict(raw.message).items() if isinstance(v, dict)), ("", Record()))
+    return event
+
+
+def text_of(field):
+    """Decodes a bytes field, which the JSON gives in hexadecimal unless it is printable."""
+    return bytes.fromhex(field[2:]).decode(errors="replace") if field.startswith("0x") else field
+
+
+class NotStarted(Exception):
+    pass
+
+
+class Run:
+    """A script such as "raft 1 5 slow pre_vote=true; 4000; kill n1; 500" has the player's arguments, waits and commands."""
+
+    def __init__(self, player, arguments):
+        self.process = subprocess.Popen([player, *arguments.split()], stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=65536)
+        self.script = [arguments]
+        self.looks = []  # Each has a time, the newest event, and the incidents on display by ID.
+        self.cache = {}  # For whatever is derived from the events so far.
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        self.process.communicate()
+
+    def query(self, line):
+        try:
+            self.process.stdin.raw.write(line.encode() + b"\n")
+        except BrokenPipeError:
+            pass  # The player's last line says why it has ended.
+        answer = self.process.stdout.readline()
+        if not answer.endswith(b"\n"):
+            if self.process.wait() == 2:
+                raise NotStarted(answer.decode())
+            raise RuntimeError(f"the player crashed: {'; '.join(self.script)}; {line}")
+        return json.loads(answer, object_hook=Record)
+
+    def act(self, command):
+        """Returns why the cluster rejected the command, or None."""
+        error = self.query(command)
+        self.script += [] if error else [command]
+        return error
+
+    def wait(self, ms):
+        self.script.append(str(ms))
+        self.cache.clear()
+        stops = [0, *(at for at in LOOK_AFTER_MS if at < ms), *range(LOOK_EVERY_MS, ms, LOOK_EVERY_MS), ms]
+        for begin, end in zip(stops, stops[1:]):
+            ns, newest, update = self.query(f"wait {end - begin}")
+            shown = self.looks[-1].incidents if self.looks else {}
+            if update.retained:
+                merged = {**shown, **{x.id: x for x in update.incidents}}
+                shown = {number: merged[number] for number in update.retained}
+            self.looks.append(Record(ns=ns, ordinal=newest, incidents=shown))
+
+    def derived(self, function):
+        """Returns function(run), which is computed only once."""
+        if function not in self.cache:
+            self.cache[function] = function(self)
+        return self.cache[function]
+
+    def event(self, ordinal):
+        if ordinal not in self.cache:
+            raw = self.query(f"event {ordinal}")
+            self.cache[ordinal] = raw and flatten(raw)
+        return self.cache[ordinal]
+
+    def events(self, kind, /, first=None, last=None, **fields):
+        """Returns the events of a kind or trace type from `first` to `last`. A set as a field's value allows any member."""
+        if kind not in self.cache:
+            self.cache[kind] = [flatten(raw) for raw in self.query(f"events {kind}")]
+        found = self.cache[kind]
+        begin = bisect.bisect_left(found, first.ordinal, key=itemgetter("ordinal")) if first else 0
+        end = bisect.bisect_right(found, last.ordinal, key=itemgetter("ordinal")) if last else len(found)
+        found = found[begin:end]
+        for key, wanted in fields.items():
+            key, allowed = key.rstrip("_"), wanted if isinstance(wanted, (set, frozenset)) else (wanted,)
+            found = [e for e in found if e.get(key) in allowed]
+        return found
+
+    def input_of(self, event):
+        """Returns the message, timer, request or other input that a node was handling when it emitted the event."""
+        effects = ("send", "append", "truncate", "snapshot", "read", "reply", "move", "view", "trace", "drop", "held")
+        while event.raw.kind in effects and event.raw.previous:
+            event = self.event(event.raw.previous)
+        return event
+
+    def worlds(self, first, last):
+        """Returns every state that the cluster was in from one event to another."""
+        every = self.derived(worlds_of)
+        begin, end = (bisect.bisect_right(every, e.ordinal, key=lambda w: w.ordinal) for e in (first, last))
+        return every[begin - 1:end]
+
+    def world(self, event):
+        return self.worlds(event, event)[0]
