@@ -48,7 +48,7 @@ class Scenario:
     commands: tuple = ()  # Each is a command, or a pair like those in FAULTS.
     settings: tuple = ()  # The most interesting ones to start with.
     sizes: tuple = (0,)  # 0 is the default size.
-    speeds: tuple = ("slow",) * 5 + ("fast",)
+    speeds: tuple = ("slow",) * 4 + ("lab", "lab", "fast")
     scripts: tuple = ()  # Rare cases, which are always played.
 
 

@@ -1,10 +1,11 @@
 /* Plays a script in a simulated sandbox, or opens a recording, and gives run.py its incidents and
  * events as lines of JSON.
  *
- *   narration_player PROTOCOL SEED NODES slow|fast [SETTING...]
- *   narration_player RECORDING
+ *   narration_player PROTOCOL SEED NODES fast|slow|lab [SETTING...]
+ *   narration_player RECORDING [lab]
  *
- * It answers each line of input with one line:
+ * `slow` selects the watchable preset, and `lab` also selects the wording of a lab's sandbox.
+ * The player answers each line of input with one line:
  *
  *   wait MS      lets time pass, and prints [time, newest event, changed incidents]
  *   events TYPE  prints the events of one kind, such as "send", or type, such as "raft.Elected"
@@ -108,16 +109,17 @@ int main(int argc, char **argv)
                                             .n_settings = (size_t)argc - 5};
         struct session_options options = {.simulated = true,
                                           .seed = strtoull(argv[2], NULL, 10),
-                                          .watchable = strcmp(argv[4], "slow") == 0,
+                                          .watchable = strcmp(argv[4], "fast") != 0,
                                           .ready = exit_unless};
         sandbox_plan(&plan, &instance, (uint32_t)strtoul(argv[3], NULL, 10), &options);
         p.session = session_detached(&options, why, sizeof why);
         p.timeline = p.session ? session_timeline(p.session) : NULL;
-    } else if (argc == 2) {
+    } else if (argc >= 2) {
         p.timeline = timeline_open(argv[1], why, sizeof why);
     }
     exit_unless(NULL, p.timeline, why);
-    p.tracker = incidents_new(p.timeline, 0);
+    bool in_lab = strcmp(argv[p.session ? 4 : argc - 1], "lab") == 0;
+    p.tracker = incidents_new(p.timeline, in_lab ? INCIDENTS_LAB_SANDBOX : 0);
     p.schema = schema_new();
     CHECK(schema_add(p.schema, schema_incident()) == 0);
     while (fgets(line, sizeof line, stdin)) {
