@@ -3,14 +3,12 @@
 
 #include "cluster/aliases.h"
 #include "cluster/command.h"
-#include "sim/world/modules.h"
 
 #include <math.h>
 #include <string.h>
 
 /* After a fault, this many sent messages are examined to find examples that were not delivered. */
 enum { SENDS_EXAMINED = 200 };
-enum { ORDER_NUMBER = 3 }; /* A field number in event.proto. */
 
 struct incident *action_open_incident(struct tracker *t, Orrery__Incident__Kind kind,
                                       const char *label, node_set nodes)
@@ -100,7 +98,10 @@ static void handle_clock_command(struct tracker *t, const Orrery__ClockFault *cl
     x->verb = VERB(CLOCK);
     if (repairs)
         step_say(x->steps, "%s removed the %s from the %s.", actor,
-                 clock->has_skew_ns ? "skew" : "drift", clocks.text);
+                 !clock->has_drift_ppm ? "skew"
+                 : clock->has_skew_ns  ? "skew and the drift"
+                                       : "drift",
+                 clocks.text);
     else if (skew)
         step_say(x->steps, "%s set the %s to %s %s the true time.", actor, clocks.text,
                  DURATION(skew), clock->skew_ns < 0 ? "behind" : "ahead of");
@@ -125,14 +126,6 @@ static void handle_clock_command(struct tracker *t, const Orrery__ClockFault *cl
         action_set_latest_and_notify(t, x);
     else
         action_report_no_effect(x, "There was nothing to repair.");
-}
-
-static struct phrase join_words(const char *first, char *const *words, size_t n)
-{
-    struct phrase p = phrase_of("%s", first);
-    for (size_t i = 0; i < n; i++)
-        p = phrase_of("%s%s%s", p.text, *p.text ? " " : "", words[i]);
-    return phrase_untrusted(bytes_str(p.text), 72);
 }
 
 /* Returns the settings under the names that the user knows. */
@@ -174,8 +167,10 @@ static void handle_set_command(struct tracker *t, const Orrery__Set *set, node_s
         step_append(x->steps, "%s takes effect only when a node %s.",
                     set->n_settings == 1 ? "This setting" : "Part of this change",
                     effect == SETTING_NEEDS_RESTART ? "restarts" : "starts with an empty disk");
-    outlook_set_headline(&x->outlook, "%s %s %s", NAMES(t, nodes),
-                         effect == SETTING_APPLIES_NOW     ? "switched to"
+    node_set switched = effect == SETTING_APPLIES_NOW ? nodes & tracker_running(t) : 0;
+    outlook_set_headline(&x->outlook, "%s %s %s", NAMES(t, switched ? switched : nodes),
+                         switched                          ? "switched to"
+                         : effect == SETTING_APPLIES_NOW   ? "will use"
                          : effect == SETTING_NEEDS_RESTART ? "must restart to use"
                                                            : "would need an empty disk to use",
                          settings.text);
@@ -192,100 +187,6 @@ static void handle_add_command(struct tracker *t, const Orrery__Add *add, const 
                          add->has_count && add->count != 1 ? "were" : "was");
     t->adding = x->id;
     action_set_latest_and_notify(t, x);
-}
-
-static void handle_do_command(struct tracker *t, const Orrery__Operator *o, node_set nodes,
-                              const char *actor)
-{
-    const Orrery__Do *order = o->command->do_;
-    struct incident *x = incident_open(t, KIND(REQUEST), "Command");
-    x->verb = VERB(DO);
-    x->background = t->automatic && !t->scripted;
-    x->command_number = order->number;
-    x->by_user = !o->automatic && !t->actor_unknown;
-    x->order = phrase_of("%s", order->verb ? order->verb : "");
-    x->asks = strcmp(x->order.text, "ask") == 0;
-    x->request = join_words(x->order.text, order->words, order->n_words);
-    x->nodes = step_add_event(x, "root", t->now)->nodes = nodes;
-    step_say(x->steps, "%s sent the command \"%s\" to %s.", actor, x->request.text,
-             NAMES(t, nodes));
-    outlook_set_headline(&x->outlook, "%s %s not received \"%s\"", NAMES(t, nodes),
-                         agree(nodes, "has", "have"), x->request.text);
-    x->outlook.state = nodes & ~t->down ? STATE(UNFOLDING) : STATE(FAILED);
-    FOR_NODES (node, nodes & ~t->down) {
-        struct tracked_node *n = &t->nodes[node];
-        n->commands[n->commands_sent++ % TRACKED_INCIDENTS_MAX] = x->id;
-        n->n_commands++;
-    }
-    if (t->narrator->opened)
-        t->narrator->opened(t, x);
-}
-
-/* Returns the `age`th latest command that was sent to the node, if its incident is still kept. */
-static struct incident *recent_command(const struct tracker *t, const struct tracked_node *n,
-                                       uint32_t age)
-{
-    return age > TRACKED_INCIDENTS_MAX
-               ? NULL
-               : incident_get(t, n->commands[(n->commands_sent - age) % TRACKED_INCIDENTS_MAX]);
-}
-
-/* Commands arrive in order. A receipt without a number thus belongs to the oldest pending one. */
-struct incident *commands_match_receipt(struct tracker *t, const struct entry *e)
-{
-    struct tracked_node *n = &t->nodes[e->node];
-    uint64_t number = wire_number(e->head.payload, ORDER_NUMBER);
-    for (uint32_t age = n->n_commands; age > 0; age--) {
-        struct incident *x = recent_command(t, n, age);
-        if (!number || (x && x->command_number == number)) {
-            n->n_commands = age - 1;
-            return x;
-        }
-    }
-    return NULL;
-}
-
-/* Only a simulated node misses such commands. A real one reads them once it has started. */
-void commands_drop_before_start(struct tracker *t)
-{
-    struct tracked_node *n = &t->nodes[t->now.node];
-    for (; n->n_commands > 0 && timeline_info(t->timeline)->simulated; n->n_commands--) {
-        struct incident *x = recent_command(t, n, n->n_commands);
-        if (x && x->root.ns >= t->now.ns)
-            return;
-        if (x && x->nodes == node_bit(t->now.node))
-            incident_result(x, STATE(FAILED), "%s was still starting, so it missed \"%s\"",
-                            NAMES(t, x->nodes), x->request.text);
-    }
-}
-
-/* An `ask` command is recorded even if it is rejected, or if a test's client carries it out. */
-static bool accepts_requests(const struct tracker *t, uint32_t node)
-{
-    const char *protocol = t->settings[node].protocol;
-    const struct core_ops *ops = protocol ? sim_find(protocol) : NULL;
-    return ops && ops->clients == CLIENTS_RESP && !t->narrator->injects_faults &&
-           !t->links[node][0].cut.active;
-}
-
-/* A paused node emits no events, so a request to it needs an incident while it waits. */
-static void handle_ask_command(struct tracker *t, const Orrery__Operator *o, node_set node,
-                               uint64_t number)
-{
-    const Orrery__AskNode *ask = o->command->ask;
-    t->latest_ask = t->now.ordinal;
-    t->asked_by_user = o->automatic ? t->asked_by_user & ~node : t->asked_by_user | node;
-    if (o->automatic || t->actor_unknown || !(node & t->paused) ||
-        !accepts_requests(t, set_next(node, 0)))
-        return;
-    struct incident *x = incident_open(t, KIND(REQUEST), "Request");
-    x->verb = VERB(ASK);
-    x->by_user = true;
-    x->request = phrase_quote_if_ambiguous(join_words("", ask->words, ask->n_words).text);
-    x->nodes = step_add_event(x, "root", t->now)->nodes = node;
-    x->steps->total = t->nodes[set_next(node, 0)].last_queued_ask = number;
-    step_say(x->steps, "You sent %s to %s, which was paused.", x->request.text, NAMES(t, node));
-    incident_result(x, STATE(UNFOLDING), "%s has not received %s", NAMES(t, node), x->request.text);
 }
 
 /* Opens an incident for a command without tracking the command's effects. This is used for clusters
@@ -309,7 +210,7 @@ static void dispatch_command(struct tracker *t, const Orrery__Operator *o, node_
     case VERB(HEAL):
     case VERB(LINK):
     case VERB(HOLD):
-        handle_network_command(t, c, actor);
+        handle_network_command(t, o, actor);
         break;
     case VERB(DISK):
         handle_disk_command(t, c->disk, nodes, actor);
@@ -324,13 +225,13 @@ static void dispatch_command(struct tracker *t, const Orrery__Operator *o, node_
         handle_add_command(t, c->add, actor);
         break;
     case VERB(DO):
-        handle_do_command(t, o, nodes, actor);
+        record_do_command(t, o, nodes, actor);
         break;
     case VERB(BREAK):
         t->automatic_breakpoint = o->automatic || t->actor_unknown;
         break;
     case VERB(ASK):
-        handle_ask_command(t, o, nodes, number);
+        record_ask_command(t, o, nodes, number);
         break;
     default:
         record_process_action(t, c->verb_case, nodes, actor);

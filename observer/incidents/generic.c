@@ -154,7 +154,7 @@ static void describe_first_message_on_link(struct tracker *t, const struct entry
         return;
     s->reaction = !timed;
     if (timed)
-        step_say(s, "The next message from %s took %s to reach %s.", NAMES(t, sender),
+        step_say(s, "A message from %s then took %s to reach %s.", NAMES(t, sender),
                  DURATION(took_ns), NAMES(t, s->nodes));
     else if (s->nodes & s->about)
         step_say(s, "Messages got through %s %s%s.", s->nodes == s->about ? "between" : "to",

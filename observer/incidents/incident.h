@@ -146,6 +146,7 @@ struct incident {
     uint64_t command_number; /* The number of a `do` command, or 0 if it has none. */
     struct phrase order;     /* The verb of a `do` command. */
     struct phrase request;   /* The request as text, such as "SET x 7". */
+    struct phrase answer;    /* The value in its reply, unless that is just OK. */
     bool reads;              /* The request changes nothing. */
     bool outlives_node;      /* Other nodes will finish the request if its node goes down. */
     uint64_t queued_ns; /* How long the request waited for a paused node before the root event. */

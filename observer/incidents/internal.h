@@ -49,10 +49,6 @@ void outage_end(struct tracker *t, struct outage *o, const struct incident *repa
 
 /* The functions below are defined in commands.c. */
 void commands_handle_event(struct tracker *t, const struct entry *e);
-/* Returns the incident of the `do` command that a node receives in `e`, or NULL. */
-struct incident *commands_match_receipt(struct tracker *t, const struct entry *e);
-/* Forgets the commands that the current node missed because it had not started yet. */
-void commands_drop_before_start(struct tracker *t);
 /* Opens an incident for a fault, repair or change. Its first step is shown on each of `nodes`. */
 struct incident *action_open_incident(struct tracker *t, Orrery__Incident__Kind kind,
                                       const char *label, node_set nodes);
@@ -61,6 +57,17 @@ void action_set_latest_and_notify(struct tracker *t, struct incident *x);
  * as the latest action. */
 void action_note_degradation(struct tracker *t, struct incident *x);
 void action_report_no_effect(struct incident *x, const char *reason);
+
+/* The functions below are defined in node_commands.c. */
+void record_do_command(struct tracker *t, const Orrery__Operator *o, node_set nodes,
+                       const char *actor);
+void record_ask_command(struct tracker *t, const Orrery__Operator *o, node_set node,
+                        uint64_t number);
+/* Forgets the commands that the current node missed because it had not started yet. */
+void commands_drop_before_start(struct tracker *t);
+void requests_add_caused_event(struct tracker *t, const struct entry *e);
+void requests_receive_command(struct tracker *t, const struct entry *e);
+void requests_on_command_rejected(struct tracker *t, const struct entry *e);
 
 /* The function below is defined in models.c. */
 void model_narrate_trace(struct tracker *t, const struct entry *e);
@@ -75,7 +82,9 @@ void handle_process_spawn(struct tracker *t, uint32_t node);
 struct phrase format_names_with_role(const struct tracker *t, node_set nodes);
 
 /* The functions below are defined in network_faults.c. */
-void handle_network_command(struct tracker *t, const Orrery__Command *c, const char *actor);
+void handle_network_command(struct tracker *t, const Orrery__Operator *o, const char *actor);
+/* A fault on the links from a node to all others also covers a node that is added later. */
+void inherit_link_faults(struct tracker *t, uint32_t added);
 
 /* The functions below are defined in generic.c. */
 void narrate_generic_event(struct tracker *t, const struct entry *e);
@@ -94,10 +103,7 @@ void requests_on_invoke(struct tracker *t, const struct entry *e);
 void requests_on_complete(struct tracker *t, struct bytes body);
 void requests_on_reply(struct tracker *t, const struct entry *e);
 void requests_fail_pending(struct tracker *t, uint32_t node);
-void requests_add_caused_event(struct tracker *t, const struct entry *e);
 void requests_receive_request(struct tracker *t, const struct entry *e);
-void requests_receive_command(struct tracker *t, const struct entry *e);
-void requests_on_command_rejected(struct tracker *t, const struct entry *e);
 
 /* The functions below are defined in violations.c. */
 struct violations *violations_new(bool bounded);

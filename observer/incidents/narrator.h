@@ -26,6 +26,8 @@ enum {
     TRACKED_INCIDENTS_MAX = 200,
     TRACKED_REQUESTS_MAX = 24,
     TRACKED_SETTINGS_MAX = 96,
+    LINK_DEGRADATIONS = 7, /* Delay, jitter, loss, duplication, reordering, bandwidth and holds. */
+    ASK_SLOTS = 128,
     REQUEST_SLOTS = 1024,
     AWAITED_SLOTS = 4096,
 };
@@ -101,7 +103,8 @@ struct tracked_link {
     uint64_t delay_ns, jitter_ns;
     struct outage visible; /* `degraded`, as the last command outside a sandbox's setup left it. */
     uint32_t visible_cut;  /* Likewise, the ID of the incident that cut the link, or 0. */
-    bool severed, loses_all, loses_most, loses, throttles, duplicates, reorders, holds;
+    bool loses_all, loses_most, loses, throttles, reorders, holds;
+    uint32_t degraded_by[LINK_DEGRADATIONS]; /* The incident that set each one, or 0. */
     bool delayed_by_fault; /* In a sandbox, `delay_ns` is otherwise its usual delay. */
 };
 
@@ -118,12 +121,12 @@ struct tracked_node {
     uint32_t commands_sent, n_commands;
     uint32_t last_command;    /* The incident of the latest command that the node has received. */
     uint32_t pending;         /* The number of client requests that the node has not answered. */
-    uint64_t client;          /* The connection of the node's latest client request. */
-    uint64_t last_queued_ask; /* The number of the user's latest request during a pause, or 0. */
+    uint64_t client, request; /* The connection and number of the latest client request. */
     uint64_t last_do_ask;     /* The number of the latest request that a `do` command has made. */
     uint64_t started_ns, recovered_records;
     struct outage down, paused, disk, clock;
-    node_set cut_from, cut_to; /* The peers whose links to or from this node are cut. */
+    node_set cut_from, cut_to;   /* The peers whose links to or from this node are cut. */
+    uint32_t fault_on_all_links; /* The latest fault on its links to all nodes, even future ones. */
     struct roles roles;
     bool has_view;
     uint8_t handlers[TRACKED_TRACES_MAX];
@@ -133,11 +136,20 @@ struct tracked_request {
     uint32_t incident, node;
     uint32_t sender; /* The client's node, or 0 for an external client. */
     uint64_t client, number, started_ns;
+    uint64_t input; /* The event in which the request arrived. */
     bool pending, reads;
-    bool answered_nil;
     bool ends_with_reply; /* No Complete event will follow the reply. */
     bool
         infallible; /* The data cannot make this request fail, so a failure means unavailability. */
+};
+
+/* A request that was sent with the `ask` command, whose number it carries. */
+struct tracked_ask {
+    uint64_t number, sent_ns;
+    struct event_ref received;
+    uint32_t waiting; /* The incident that shows the request waiting for a paused node, or 0. */
+    bool by_user, listed;
+    struct phrase text;
 };
 
 /* How the latest requests of one operation have ended on one node. */
@@ -203,7 +215,7 @@ struct tracker {
     bool ever_degraded, ever_succeeded, custom_timing;
     uint64_t listing_debt_ns;
     struct request_counts unlisted;
-    node_set asked_by_user;
+    struct tracked_ask asks[ASK_SLOTS];
     uint64_t latest_ask; /* The event of the latest `ask` command. */
     struct violations *violations;
     const char *unchecked_notice;

@@ -7,7 +7,7 @@ struct change {
     node_set repaired;    /* The nodes at either end of a repaired link. */
     node_set reconnected; /* The nodes at either end of a repaired link that had been cut. */
     node_set relieved;    /* The nodes that were the targets of the repaired faults. */
-    bool delay_changed;
+    bool delay_changed, eased;
 };
 
 static void update_outage(struct change *c, uint32_t from, uint32_t to, struct outage *o,
@@ -32,13 +32,12 @@ static void update_outage(struct change *c, uint32_t from, uint32_t to, struct o
         c->t->links[from][to].watched_by = c->x->id;
 }
 
-/* A sandbox's setup may lift a fault for a moment. When it puts the fault back, the fault's
- * incident continues. */
-static bool restore_outage(struct change *c, struct outage *o, uint32_t fault)
+/* Makes an earlier fault the cause of the outage again. Returns false if it has been discarded. */
+static bool restore_outage(struct tracker *t, struct outage *o, uint32_t fault)
 {
-    struct incident *x = c->x->hidden ? incident_get(c->t, fault) : NULL;
+    struct incident *x = incident_get(t, fault);
     if (x) {
-        outage_begin(c->t, o, x);
+        outage_begin(t, o, x);
         x->repaired_by = 0;
         x->outlook.waiting[0] = 0;
         x->changed = true;
@@ -46,18 +45,68 @@ static bool restore_outage(struct change *c, struct outage *o, uint32_t fault)
     return x != NULL;
 }
 
-static void update_link_degradation(struct change *c, uint32_t from, uint32_t to, bool worsens)
+/* Copies the link's faults from the cluster's own rules, and returns them. */
+static Orrery__LinkFault read_link(struct tracker *t, uint32_t from, uint32_t to)
+{
+    struct tracked_link *l = &t->links[from][to];
+    Orrery__LinkFault f = to ? faults_between(&t->faults, from, to) : t->faults.ports[from - 1];
+    l->delay_ns = f.delay_ns;
+    l->jitter_ns = f.jitter_ns;
+    l->loses = f.loss > 0;
+    l->loses_all = f.loss >= 1;
+    l->loses_most = f.loss >= 0.5;
+    l->reorders = f.reorder > 0;
+    l->throttles = f.bandwidth > 0;
+    l->holds = false;
+    for (size_t i = 0; i < t->faults.n_holds; i++)
+        l->holds |= hold_concerns(&t->faults.holds[i], from, to ? to : ORRERY__LINK_END__CLIENTS);
+    return f;
+}
+
+/* Records which incident is behind each of the link's degradations, and returns the latest. */
+static uint32_t assign_degradations(struct change *c, struct tracked_link *l,
+                                    const Orrery__LinkFault *given, const Orrery__LinkFault *now)
+{
+    const struct {
+        bool given, active;
+    } kinds[LINK_DEGRADATIONS] = {
+        {given->has_delay_ns, l->delay_ns > 0},
+        {given->has_jitter_ns, l->jitter_ns > 0},
+        {given->has_loss, l->loses},
+        {given->has_duplicate, now->duplicate > 0},
+        {given->has_reorder, l->reorders},
+        {given->has_bandwidth, l->throttles},
+        {c->x->verb == VERB(HOLD) && c->x->kind == KIND(FAULT), l->holds}};
+    uint32_t latest = 0;
+    for (size_t i = 0; i < LINK_DEGRADATIONS; i++) {
+        c->eased |= l->degraded_by[i] && !kinds[i].active;
+        l->degraded_by[i] = !kinds[i].active ? 0 : kinds[i].given ? c->x->id : l->degraded_by[i];
+        latest = l->degraded_by[i] > latest ? l->degraded_by[i] : latest;
+    }
+    return latest;
+}
+
+static void update_link_degradation(struct change *c, uint32_t from, uint32_t to,
+                                    const Orrery__LinkFault *given, const Orrery__LinkFault *now)
 {
     struct tracked_link *l = &c->t->links[from][to];
+    uint32_t cause = assign_degradations(c, l, given, now);
+    bool worsens = cause == c->x->id;
     uint64_t delay =
         l->loses || l->throttles || l->holds ? UINT64_MAX : l->delay_ns + 3 * l->jitter_ns;
     /* The repair of a fault leaves a sandbox's usual delay in place. */
     bool is_usual = c->t->in_lab_sandbox && !worsens && !c->x->hidden && !l->delayed_by_fault &&
                     delay == l->delay_ns && delay <= MILLISECONDS(SETUP_DELAY_MS_MAX);
-    bool degraded = (delay && !is_usual) || l->duplicates || l->reorders;
-    bool is_same = degraded && l->visible.active && l->visible.delay_ns == delay;
-    if (!(is_same && restore_outage(c, &l->degraded, l->visible.fault)) && (worsens || !degraded))
+    bool degraded = (delay && !is_usual) || now->duplicate > 0 || l->reorders;
+    /* A sandbox's setup may lift a fault for a moment and put it back. */
+    bool restored = c->x->hidden && degraded && l->visible.active && l->visible.delay_ns == delay &&
+                    restore_outage(c->t, &l->degraded, l->visible.fault);
+    if (!restored && (worsens || !degraded)) {
         update_outage(c, from, to, &l->degraded, degraded);
+    } else if (!c->x->hidden && cause < l->degraded.fault && incident_get(c->t, cause)) {
+        update_outage(c, from, to, &l->degraded, false);
+        (void)restore_outage(c->t, &l->degraded, cause);
+    }
     if (degraded)
         l->degraded.delay_ns = delay;
     if (!c->x->hidden)
@@ -74,27 +123,29 @@ static bool is_degrading_fault(const Orrery__LinkFault *f)
 static void update_link(struct change *c, uint32_t from, uint32_t to, const Orrery__LinkFault *f)
 {
     struct tracked_link *l = &c->t->links[from][to];
-    l->severed = f->has_cut ? f->cut : l->severed;
-    l->loses_all = f->has_loss ? f->loss >= 1 : l->loses_all;
-    l->loses_most = f->has_loss ? f->loss >= 0.5 : l->loses_most;
     c->delay_changed |= f->has_delay_ns && f->delay_ns != l->delay_ns;
-    l->delay_ns = f->has_delay_ns ? f->delay_ns : l->delay_ns;
+    Orrery__LinkFault now = read_link(c->t, from, to);
     if (f->has_delay_ns && !c->x->hidden)
         l->delayed_by_fault = f->delay_ns > 0;
-    l->jitter_ns = f->has_jitter_ns ? f->jitter_ns : l->jitter_ns;
-    l->loses = f->has_loss ? f->loss > 0 : l->loses;
-    l->duplicates = f->has_duplicate ? f->duplicate > 0 : l->duplicates;
-    l->reorders = f->has_reorder ? f->reorder > 0 : l->reorders;
-    l->throttles = f->has_bandwidth ? f->bandwidth > 0 : l->throttles;
-    if ((l->severed || l->loses_all) != l->cut.active) {
-        if (l->cut.active || !restore_outage(c, &l->cut, l->visible_cut))
+    if ((now.cut || l->loses_all) != l->cut.active) {
+        if (l->cut.active || !c->x->hidden || !restore_outage(c->t, &l->cut, l->visible_cut))
             update_outage(c, from, to, &l->cut, !l->cut.active);
         if (!c->x->hidden)
             l->visible_cut = l->cut.active ? l->cut.fault : 0;
         c->t->nodes[from].cut_to ^= node_bit(to);
         c->t->nodes[to].cut_from ^= node_bit(from);
     }
-    update_link_degradation(c, from, to, is_degrading_fault(f));
+    update_link_degradation(c, from, to, f, &now);
+}
+
+void inherit_link_faults(struct tracker *t, uint32_t added)
+{
+    FOR_NODES (from, t->all) {
+        Orrery__LinkFault now = read_link(t, from, added);
+        struct change c = {.t = t, .x = incident_get(t, t->nodes[from].fault_on_all_links)};
+        if (c.x)
+            update_link(&c, from, added, &now);
+    }
 }
 
 static node_set endpoint_nodes(const struct tracker *t, uint32_t node)
@@ -109,6 +160,8 @@ static void on_link_fault(void *ctx, uint32_t sender, const Orrery__LinkFault *f
         return;
     if (f->to == ORRERY__LINK_END__CLIENTS)
         update_link(c, sender, 0, f);
+    if (!f->to && (f->cut || is_degrading_fault(f)))
+        c->t->nodes[sender].fault_on_all_links = c->x->id;
     FOR_NODES (to, endpoint_nodes(c->t, f->to) & ~node_bit(sender))
         update_link(c, sender, to, f);
 }
@@ -147,7 +200,7 @@ static void describe_partition(struct change *c, node_set a, node_set b, bool on
     struct incident *x = c->x;
     struct phrase others = b ? phrase_names(t->timeline, b) : phrase_of("the clients");
     node_set bridges = t->all & ~t->down & ~(a | b);
-    bool splits = b && !one_way && !(t->members ? bridges & t->members : bridges);
+    bool splits = b && !(a & b) && !one_way && !(t->members ? bridges & t->members : bridges);
     x->verb = VERB(CUT);
     x->label = splits ? "Network partition" : "Link failure";
     x->nodes = b && !one_way && set_size(b) < set_size(a) ? b : a;
@@ -222,6 +275,12 @@ static void describe_link_fault(struct incident_step *s, const Orrery__LinkFault
         step_append(s, "The bandwidth is %" PRIu64 " bytes per second.", f->bandwidth);
 }
 
+static void note_bypass(struct incident *x, uint32_t to)
+{
+    if (to == ORRERY__LINK_END__CLIENTS && x->kind == KIND(FAULT))
+        step_append(x->steps, "The replies to Orrery's own ask command are not affected.");
+}
+
 static void apply_link_fault(struct change *c, const Orrery__LinkFault *f, const char *actor)
 {
     struct incident *x = c->x;
@@ -258,6 +317,8 @@ static void apply_link_fault(struct change *c, const Orrery__LinkFault *f, const
         x->kind = KIND(REPAIR);
         x->label = "Network repair";
     }
+    if (!f->cut)
+        note_bypass(x, f->to);
 }
 
 static void hold_or_release_messages(struct change *c, const Orrery__Hold *m, const char *actor)
@@ -270,13 +331,17 @@ static void hold_or_release_messages(struct change *c, const Orrery__Hold *m, co
     c->x->nodes = endpoint_nodes(t, m->from);
     step_say(c->x->steps, "%s %s the %s%smessages %s.", actor, done, m->only ? m->only : "",
              m->only ? " " : "", path.text);
-    outlook_set_headline(&c->x->outlook, "Messages %s were %s", path.text, done);
-    FOR_NODES (from, t->all)
+    outlook_set_headline(&c->x->outlook, "%s %s were %s",
+                         m->only ? PHRASE("%s messages", m->only) : "Messages", path.text, done);
+    faults_hold(&t->faults, m);
+    FOR_NODES (from, t->all) {
+        if (!m->off && hold_concerns(m, from, 0))
+            t->nodes[from].fault_on_all_links = c->x->id;
         for (uint32_t to = 0; to <= t->faults.nodes; to++)
-            if (to != from && hold_concerns(m, from, to ? to : ORRERY__LINK_END__CLIENTS)) {
-                t->links[from][to].holds = !m->off;
-                update_link_degradation(c, from, to, !m->off);
-            }
+            if (to != from && hold_concerns(m, from, to ? to : ORRERY__LINK_END__CLIENTS))
+                update_link(c, from, to, &(Orrery__LinkFault)ORRERY__LINK_FAULT__INIT);
+    }
+    note_bypass(c->x, m->to);
 }
 
 static void apply_heal(struct change *c, const Orrery__Heal *m, const char *actor)
@@ -303,8 +368,9 @@ static bool repeats_usual_delay(const struct change *c, const Orrery__LinkFault 
            !f->has_jitter_ns && !f->has_duplicate && !f->has_reorder && !f->has_bandwidth;
 }
 
-void handle_network_command(struct tracker *t, const Orrery__Command *command, const char *actor)
+void handle_network_command(struct tracker *t, const Orrery__Operator *o, const char *actor)
 {
+    const Orrery__Command *command = o->command;
     struct incident *x = action_open_incident(t, KIND(FAULT), "", 0);
     struct change c = {.t = t, .x = x};
     x->verb = command->verb_case;
@@ -321,12 +387,13 @@ void handle_network_command(struct tracker *t, const Orrery__Command *command, c
         band_end_everywhere(t, node, BAND(CUT_OFF));
     if (x->verb == VERB(LINK) && repeats_usual_delay(&c, command->link))
         return;
-    if (x->verb == VERB(LINK) && !command->link->cut && !c.reconnected)
+    /* A lab's sandbox resets its links before an attempt, which makes earlier evidence obsolete. */
+    if (!x->outages && !c.repaired && !c.eased &&
+        !(t->in_lab_sandbox && o->automatic && x->verb == VERB(LINK)))
+        action_report_no_effect(x, x->kind == KIND(REPAIR) ? "There was nothing to repair."
+                                                           : "This affected no further messages.");
+    else if (x->verb == VERB(LINK) && !command->link->cut && !c.reconnected)
         action_note_degradation(t, x);
-    else if (x->outages || c.repaired || x->verb == VERB(LINK))
-        action_set_latest_and_notify(t, x);
     else
-        action_report_no_effect(x, x->kind == KIND(REPAIR)
-                                       ? "There was nothing to repair."
-                                       : "Those messages were already blocked.");
+        action_set_latest_and_notify(t, x);
 }

@@ -1,22 +1,19 @@
-/* Creates incidents for client requests and protocol commands. Under load, most requests are only
- * counted. */
+/* Creates incidents for client requests. Under load, most requests are only counted. */
 #include "incidents/internal.h"
 
 #include "cluster/cluster.h"
 #include "codec/resp.h"
 #include "history.pb-c.h"
-#include "registry/wording.h"
 
 #include <ctype.h>
-#include <stdio.h>
 #include <string.h>
 
 /* Protobuf field numbers. */
 enum { HISTORY_CLIENT = 1, HISTORY_REQUEST = 2, HISTORY_OUTCOME = 3, INVOKE_OPS = 3, OP_NAME = 1 };
-enum { REFUSED_WHY = 1, REPLY_BODY = 4, SEND_ASK = 5, QUESTION_BODY = 5 };
+enum { REPLY_BODY = 4, SEND_ASK = 5, QUESTION_BODY = 5 };
 enum { REQUEST_CLIENT = 1, REQUEST_NUMBER = 2, REQUEST_BODY = 4 };
-enum { PROBED_SLOTS = 4, ELEMENTS_SHOWN = 6, SET_WORDS_MAX = 8 };
-enum { LISTED_EVERY_MS = 200, LISTED_BURST = 10, COMMAND_STEPS_MAX = 4 };
+enum { PROBED_SLOTS = 4, ELEMENTS_SHOWN = 6, REQUEST_WORDS_MAX = 32 };
+enum { LISTED_EVERY_MS = 200, LISTED_BURST = 10 };
 
 /* Limits the rate of request incidents with a leaky bucket. Skipped requests fill the bucket too,
  * so no request is listed under sustained load. */
@@ -28,39 +25,51 @@ static bool rate_limit_allows_incident(struct tracker *t)
     return level <= full;
 }
 
-static struct incident *reuse_or_open_request_incident(struct tracker *t, const char *label,
-                                                       bool by_user)
+static struct tracked_ask *find_ask(struct tracker *t, uint64_t client, uint64_t number)
+{
+    struct tracked_ask *ask = &t->asks[number % ASK_SLOTS];
+    return client == CLIENT_YOURS && ask->number == number ? ask : NULL;
+}
+
+static struct incident *open_unless_too_many(struct tracker *t, const char *label,
+                                             struct tracked_ask *ask)
+{
+    bool by_user = ask && ask->by_user && !ask->listed;
+    if (!rate_limit_allows_incident(t) && !by_user)
+        return NULL;
+    struct incident *x = incident_open(t, KIND(REQUEST), label);
+    x->background = !by_user;
+    if (!by_user)
+        return x;
+    ask->listed = true;
+    /* The new incident replaces the one that showed the request waiting for a paused node. */
+    struct incident *waiting = incident_get(t, ask->waiting);
+    if (waiting) {
+        waiting->hidden = waiting->background = true;
+        x->queued_ns = ask->received.ns - ask->sent_ns;
+    }
+    return x;
+}
+
+static struct incident *begin_serving(struct tracker *t, const char *label, struct tracked_ask *ask)
 {
     struct incident *x = current_request_incident(t);
-    /* Reuse the incident of the command that sent this request. */
+    /* Reuse the incident of the `do` command that sent this request. */
     if (x && x->asks && !x->has_result) {
         x->label = label;
         x->has_result = true;
         x->outlook.state = STATE(UNFOLDING);
-        return x;
+    } else {
+        x = open_unless_too_many(t, label, ask);
     }
-    if (!rate_limit_allows_incident(t) && !by_user)
-        return NULL;
-    /* The new incident replaces the one that showed the request waiting for a paused node. */
-    bool queued = x && x->verb == VERB(ASK);
-    uint64_t queued_ns = queued ? incident_age(t, x) : 0;
-    if (queued)
-        x->hidden = x->background = true;
-    x = incident_open(t, KIND(REQUEST), label);
-    x->queued_ns = queued_ns;
-    x->background = !by_user;
+    t->nodes[t->now.node].serving = incident_id(x);
     return x;
 }
 
 struct incident *request_open_incident(struct tracker *t, const char *label)
 {
-    bool by_user =
-        set_has(t->asked_by_user, t->now.node) && t->nodes[t->now.node].client >= CLIENT_YOURS;
-    if (by_user)
-        t->asked_by_user &= ~node_bit(t->now.node);
-    struct incident *x = reuse_or_open_request_incident(t, label, by_user);
-    t->nodes[t->now.node].serving = incident_id(x);
-    return x;
+    const struct tracked_node *n = &t->nodes[t->now.node];
+    return begin_serving(t, label, find_ask(t, n->client, n->request));
 }
 
 void request_describe_start(struct tracker *t, struct incident *x, const char *text, bool reads)
@@ -149,7 +158,7 @@ void request_fail(struct tracker *t, struct incident *x, Orrery__IncidentRequest
         step_say(s, "%s answered with the error \"%s\".", NAMES(t, s->nodes), x->reason.text);
     else if (*x->reason.text)
         step_say(s, "%s answered with an error, because %s.", NAMES(t, s->nodes), x->reason.text);
-    else /* The reply need not be an error, as when the condition of SET NX does not hold. */
+    else /* Below the event level `full`, the reply is not recorded. */
         step_say(s, "The request did not succeed on %s.", NAMES(t, s->nodes));
     if (x->outcome == OUTCOME(UNKNOWN))
         step_append(s, "The client cannot tell whether the write took effect.");
@@ -211,36 +220,55 @@ size_t request_parse(struct tracker *t, const struct entry *e, struct bytes *wor
     return n;
 }
 
-/* The history omits the options of SET, such as NX, so they are taken from the request itself. */
-static struct phrase append_set_options(struct tracker *t, const History__Op *op, struct phrase p)
+/* Returns the number of the client's own words, or 0 if they are not known. The history has only a
+ * request's operations, in which SETNX looks like SET. */
+static size_t read_words(struct tracker *t, const struct tracked_request *r,
+                         struct bytes words[REQUEST_WORDS_MAX])
 {
-    struct entry input;
-    struct bytes words[SET_WORDS_MAX];
-    size_t n = strcmp(op->f, "set") == 0 && timeline_get(t->timeline, tracker_input(t), &input)
-                   ? request_parse(t, &input, words, SET_WORDS_MAX)
-                   : 0;
-    for (size_t i = 3; i < n && resp_word_is(words[0], "set") &&
-                       bytes_equal(words[1], bytes_of(op->key.data, op->key.len));
-         i++)
-        p = phrase_of("%s %s", p.text,
-                      phrase_quote_if_ambiguous(phrase_untrusted(words[i], 14).text).text);
-    return p;
+    struct entry e;
+    return timeline_get(t->timeline, r->input, &e) &&
+                   (e.head.body == BODY(REQUEST)
+                        ? wire_number(e.head.payload, REQUEST_CLIENT) == r->client &&
+                              wire_number(e.head.payload, REQUEST_NUMBER) == r->number
+                        : !r->client)
+               ? request_parse(t, &e, words, REQUEST_WORDS_MAX)
+               : 0;
 }
 
-static struct phrase format_request(struct tracker *t, const History__Invoke *m)
+static bool is_conditional(struct tracker *t, const struct tracked_request *r)
 {
-    if (m->n_ops != 1)
+    struct bytes words[REQUEST_WORDS_MAX];
+    size_t n = read_words(t, r, words);
+    for (size_t i = 3; i < n; i++)
+        if (resp_word_is(words[i], "nx") || resp_word_is(words[i], "xx"))
+            return true;
+    return n && (resp_word_is(words[0], "setnx") || resp_word_is(words[0], "msetnx"));
+}
+
+static struct phrase format_request(struct tracker *t, const struct tracked_request *r,
+                                    const History__Invoke *m)
+{
+    struct bytes words[REQUEST_WORDS_MAX];
+    size_t n = read_words(t, r, words);
+    if (!n && m->n_ops != 1)
         return phrase_of("a batch of %s", COUNT(m->n_ops, "operation", "operations"));
-    const History__Op *op = m->ops[0];
-    struct phrase p = phrase_untrusted(bytes_str(op->f), 12);
-    for (char *c = p.text; *c; c++)
+    if (!n) {
+        const History__Op *op = m->ops[0];
+        if (strcmp(op->f, "incr") == 0 && op->number != 1)
+            return phrase_of("INCRBY %s %" PRId64, DATA(op->key), op->number);
+        words[0] = bytes_str(op->f);
+        words[1] = bytes_of(op->key.data, op->key.len);
+        words[2] = bytes_of(op->value.data, op->value.len);
+        n = op->value.len ? 3 : op->key.len ? 2 : 1;
+    }
+    struct clause text = clause_of("%s", phrase_untrusted(words[0], 16).text);
+    for (char *c = text.text; *c; c++)
         *c = (char)toupper((unsigned char)*c);
-    if (op->key.len)
-        p = phrase_of("%s %s", p.text, DATA(op->key));
-    if (strcmp(op->f, "incr") == 0 && op->number != 1)
-        return phrase_of("INCRBY %s %" PRId64, DATA(op->key), op->number);
-    return op->value.len ? append_set_options(t, op, phrase_of("%s %s", p.text, DATA(op->value)))
-                         : p;
+    size_t shown = 1;
+    for (; shown < n && strlen(text.text) < PHRASE_SIZE / 2; shown++)
+        text = clause_of("%s %s", text.text,
+                         phrase_quote_if_ambiguous(phrase_untrusted(words[shown], 24).text).text);
+    return phrase_of("%s%s", text.text, shown < n ? " ..." : "");
 }
 
 static void classify_request(struct tracked_request *r, struct bytes invoke)
@@ -299,7 +327,13 @@ static struct incident *close_request(struct tracker *t, struct tracked_request 
         t->nodes[r->node].pending--;
         t->pending_requests--;
     }
-    bool is_evidence = r->started_ns && (r->infallible || outcome == OUTCOME(SUCCEEDED));
+    /* The replies to `ask` and `do` bypass the link to the clients, so they cannot test it. */
+    const struct tracked_link *port = &t->links[r->node][0];
+    bool bypasses =
+        (port->cut.active || port->degraded.active) && (!r->client || r->client == CLIENT_YOURS);
+    bool is_evidence =
+        r->started_ns &&
+        (outcome == OUTCOME(SUCCEEDED) ? !bypasses : r->infallible && !is_conditional(t, r));
     request_record(t, x,
                    !is_evidence ? 0
                    : r->reads   ? OP(READ)
@@ -317,8 +351,10 @@ static struct tracked_request *open_request(struct tracker *t, uint64_t client, 
     n->last_do_ask = client ? n->last_do_ask : number;
     t->pending_requests++;
     struct tracked_request *r = find_slot(t, client, number, true);
-    r->incident = incident_id(request_open_incident(t, "Request"));
+    r->incident = incident_id(begin_serving(t, "Request", find_ask(t, client, number)));
     r->sender = n->input_from;
+    const struct tracked_ask *ask = find_ask(t, client, number);
+    r->input = ask ? ask->received.ordinal : n->input;
     r->started_ns = t->now.ns;
     r->pending = true;
     return r;
@@ -350,35 +386,46 @@ void requests_on_invoke(struct tracker *t, const struct entry *e)
     const History__Invoke *m = x ? tracker_unpack(t, &history__invoke__descriptor, body) : NULL;
     if (!m)
         return;
-    request_describe_start(t, x, format_request(t, m).text, r->reads);
+    request_describe_start(t, x, format_request(t, r, m).text, r->reads);
     if (t->narrator->opened)
         t->narrator->opened(t, x);
 }
 
-static void describe_reply(struct tracker *t, struct incident *x, const History__Complete *m)
+static void describe_success(struct tracker *t, struct incident *x, const char *answer)
 {
     struct incident_step *s = step_add_event(x, "reply", t->now);
-    const History__Op *op = m->n_ops == 1 ? m->ops[0] : NULL;
-    const char *node = timeline_lane(t->timeline, t->now.node), *request = x->request.text;
-    struct phrase took = phrase_duration(incident_age(t, x)), answer;
-
+    struct phrase took = phrase_duration(incident_age(t, x));
     x->outcome = OUTCOME(SUCCEEDED);
-    if (x->reads && op) {
-        answer = op->absent                                   ? phrase_of("no value")
-                 : strcmp(op->f, "get") == 0 || op->value.len ? phrase_of("%s", DATA(op->value))
-                                                              : phrase_of("%" PRId64, op->number);
-        step_say(s, "%s returned %s.", node, answer.text);
-        incident_result(x, STATE(DONE), "%s returned %s in %s", request, answer.text, took.text);
-    } else {
-        answer = phrase_of("OK");
-        step_say(s, "%s %s.", node,
-                 x->reads             ? "returned the values"
-                 : op && !op->key.len ? "acknowledged the request"
-                                      : "acknowledged the write");
-        incident_result(x, STATE(DONE), "%s was %s in %s", request,
+    if (x->reads)
+        step_say(s, "%s returned %s.", NAMES(t, s->nodes), *answer ? answer : "the values");
+    else
+        step_say(s, "%s acknowledged the write%s%s.", NAMES(t, s->nodes),
+                 *answer ? " and returned " : "", answer);
+    if (x->reads && *answer)
+        incident_result(x, STATE(DONE), "%s returned %s in %s", x->request.text, answer, took.text);
+    else
+        incident_result(x, STATE(DONE), "%s was %s in %s", x->request.text,
                         x->reads ? "answered" : "acknowledged", took.text);
+    request_draw_reply(t, x, *answer ? answer : "OK");
+}
+
+/* Describes a request that has ended without an error reply. Either the reply or the Complete event
+ * may come first, so this is called after both. */
+static void describe_result(struct tracker *t, struct incident *x)
+{
+    if (x->outcome == OUTCOME(SUCCEEDED)) {
+        describe_success(t, x, x->answer.text);
+        return;
     }
-    request_draw_reply(t, x, answer.text);
+    bool declined = x->outcome == OUTCOME(FAILED) && *x->answer.text;
+    request_fail(t, x, x->outcome, declined ? "its condition did not hold" : NULL);
+    if (!declined)
+        return;
+    x->declined = true;
+    step_say(step_find_for_update(x, "reply"),
+             "%s returned %s and changed nothing, because the request's condition did not hold.",
+             NAME(t, t->now.node), x->answer.text);
+    request_draw_reply(t, x, x->answer.text);
 }
 
 void requests_on_complete(struct tracker *t, struct bytes body)
@@ -392,12 +439,16 @@ void requests_on_complete(struct tracker *t, struct bytes body)
     struct tracked_request *r = find_request(t, body);
     struct incident *x = close_request(t, r ? r : &untracked, outcome);
     const History__Complete *m = x ? tracker_unpack(t, &history__complete__descriptor, body) : NULL;
-    if (m && outcome == OUTCOME(SUCCEEDED))
-        describe_reply(t, x, m);
-    else
-        request_fail(t, x, outcome, NULL);
-    if (x && r && r->answered_nil && outcome == OUTCOME(FAILED))
-        request_draw_reply(t, x, "no value");
+    if (!m)
+        return;
+    const History__Op *op = m->n_ops == 1 ? m->ops[0] : NULL;
+    if (op && x->reads && outcome == OUTCOME(SUCCEEDED) && !*x->answer.text)
+        x->answer = op->absent ? phrase_of("no value")
+                    : strcmp(op->f, "get") == 0 || op->value.len
+                        ? phrase_of("%s", DATA(op->value))
+                        : phrase_of("%" PRId64, op->number);
+    x->outcome = outcome;
+    describe_result(t, x);
 }
 
 /* A message to a client's node does not name the connection, so it is matched by its recipient. */
@@ -408,17 +459,6 @@ static struct tracked_request *find_request_of_node(struct tracker *t, node_set 
         if (r->node == t->now.node && r->number == number && set_has(client, r->sender))
             return r;
     return NULL;
-}
-
-/* A node rejects a malformed request without an Invoke event, so only its command is listed. */
-static void describe_invalid_request(struct tracker *t, const char *error)
-{
-    struct incident *x = current_request_incident(t);
-    if (!x || !x->asks || x->has_result)
-        return;
-    struct incident_step *s = step_add_event(x, "reply", t->now);
-    step_say(s, "%s answered with the error \"%s\".", NAMES(t, s->nodes), error);
-    incident_result(x, STATE(FAILED), "%s rejected \"%s\"", NAMES(t, s->nodes), x->request.text);
 }
 
 static bool is_nil(struct bytes reply)
@@ -449,36 +489,61 @@ struct phrase request_format_reply(const struct entry *e)
     return phrase_quote_if_ambiguous(PHRASE("[%s]", p.text));
 }
 
-static void complete_with_reply(struct tracker *t, struct tracked_request *r, const struct entry *e)
+/* Describes a request that has no Invoke event, because it is malformed or touches no key. */
+static void describe_untracked_request(struct tracker *t, const struct entry *e, const char *error)
 {
-    bool recorded = wire_bytes(e->head.payload, REPLY_BODY).len > 0;
-    r->started_ns = recorded ? r->started_ns : 0;
-    struct incident *x = close_request(t, r, recorded ? OUTCOME(SUCCEEDED) : OUTCOME(UNKNOWN));
-    if (!x)
+    uint64_t client = wire_number(e->head.payload, HISTORY_CLIENT);
+    struct tracked_ask *ask = find_ask(t, client, wire_number(e->head.payload, HISTORY_REQUEST));
+    struct incident *x = current_request_incident(t);
+    /* A later reply may belong to a transaction that the narrator describes. */
+    if (ask && ask->by_user && !ask->listed &&
+        (!t->narrator->own_requests || ask->received.ordinal == tracker_input(t))) {
+        x = open_unless_too_many(t, "Request", ask);
+        x->request = ask->text;
+        x->root = ask->received;
+        step_say(step_add_event(x, "root", x->root), "You sent %s to %s.", ask->text.text,
+                 NAME(t, e->node));
+    } else if (client || !x || !x->asks || x->has_result) {
         return;
-    if (!recorded) {
+    }
+    struct incident_step *s = step_add_event(x, "reply", t->now);
+    if (error)
+        step_say(s, "%s answered with the error \"%s\".", NAME(t, e->node), error);
+    else
+        step_say(s, "%s returned %s.", NAME(t, e->node), request_format_reply(e).text);
+    incident_result(x, error ? STATE(FAILED) : STATE(DONE), "%s %s \"%s\"", NAME(t, e->node),
+                    error ? "rejected" : "answered", x->request.text);
+}
+
+static void on_plain_reply(struct tracker *t, struct tracked_request *r, const struct entry *e)
+{
+    struct bytes reply = wire_bytes(e->head.payload, REPLY_BODY);
+    bool completes = r->ends_with_reply && r->pending;
+    struct incident *x = incident_get(t, r->incident);
+    if (completes) {
+        r->started_ns = reply.len ? r->started_ns : 0;
+        (void)close_request(t, r, reply.len ? OUTCOME(SUCCEEDED) : OUTCOME(UNKNOWN));
+    }
+    if (x && completes && !reply.len) {
         request_explain(x, "replies are recorded only at the event level `full`");
         step_say(step_add_event(x, "reply", t->now), "%s replied, but %s.", NAME(t, t->now.node),
                  x->reason.text);
         incident_result(x, STATE(ENDED), "%s was answered", x->request.text);
         request_draw_reply(t, x, "reply");
-        return;
+    } else if (x && reply.len && !*x->answer.text) {
+        if (x->reads || !bytes_equal(reply, bytes_str("+OK\r\n")))
+            x->answer = request_format_reply(e);
+        if (completes || (!r->pending && *x->answer.text))
+            describe_result(t, x);
     }
-    struct phrase answer = request_format_reply(e);
-    step_say(step_add_event(x, "reply", t->now), "%s %sreturned %s.", NAME(t, t->now.node),
-             x->reads ? "" : "acknowledged the write and ", answer.text);
-    incident_result(x, STATE(DONE), "%s %s in %s", x->request.text,
-                    x->reads ? PHRASE("returned %s", answer.text) : "was acknowledged",
-                    DURATION(incident_age(t, x)));
-    request_draw_reply(t, x, answer.text);
 }
 
 /* An error reply ends a request. Its outcome is unknown unless a Complete event reports it. */
 void requests_on_reply(struct tracker *t, const struct entry *e)
 {
-    if (t->narrator->own_requests)
-        return;
     bool to_node = e->head.body == BODY(SEND);
+    if (to_node && t->narrator->own_requests)
+        return;
     struct bytes reply = to_node ? wire_bytes(e->head.payload, SEND_ASK) : e->head.payload;
     struct bytes text = wire_bytes(reply, to_node ? QUESTION_BODY : REPLY_BODY);
     struct tracked_request *r = to_node ? NULL : find_request(t, reply);
@@ -488,16 +553,16 @@ void requests_on_reply(struct tracker *t, const struct entry *e)
         *last = wire_number(reply, HISTORY_REQUEST);
     if (text.len < sizeof "-\r\n" || text.base[0] != '-') {
         if (r)
-            r->answered_nil = is_nil(text);
-        if (r && r->ends_with_reply && r->pending)
-            complete_with_reply(t, r, e);
+            on_plain_reply(t, r, e);
+        else if (!to_node && text.len)
+            describe_untracked_request(t, e, NULL);
         return;
     }
     if (to_node)
         r = find_request_of_node(t, send_recipients(e), wire_number(reply, HISTORY_REQUEST));
     struct phrase error = phrase_untrusted(bytes_of(text.base + 1, text.len - 3), 90);
     if (!r && !to_node)
-        describe_invalid_request(t, error.text);
+        describe_untracked_request(t, e, error.text);
     struct incident *x =
         r ? close_request(t, r, r->ends_with_reply ? OUTCOME(FAILED) : OUTCOME(UNKNOWN)) : NULL;
     if (!x || x->outcome == OUTCOME(SUCCEEDED))
@@ -551,92 +616,23 @@ void requests_fail_pending(struct tracker *t, uint32_t node)
     }
 }
 
-/* Returns the colon before the example command that ends `reason`, or NULL. */
-static const char *find_example(const char *reason)
-{
-    const char *words = strstr(reason, "such as: ");
-    words = words ? words : strstr(reason, "for example: ");
-    return words ? strchr(words, ':') : NULL;
-}
-
-void requests_on_command_rejected(struct tracker *t, const struct entry *e)
-{
-    const struct tracked_node *n = &t->nodes[e->node];
-    struct incident *x = incident_get(t, n->serving ? n->serving : n->last_command);
-    struct bytes why = wire_bytes(trace_body(e->head.payload), REFUSED_WHY);
-    if (!x || !why.len)
-        return;
-    struct incident_step *s = step_add_event(x, "refused", t->now);
-    const Orrery__Instance *instance = timeline_instance(t->timeline, e);
-    char stored[INCIDENT_SENTENCE_SIZE];
-    (void)snprintf(stored, sizeof stored, "%.*s", (int)why.len, (const char *)why.base);
-    const char *reason = wording_display_term(instance ? instance->protocol : NULL, stored);
-    const char *example = find_example(reason);
-    /* Within quotation marks, the example keeps the node IDs that a command needs. */
-    if (example)
-        step_say(s, "%s rejected the command: %.*s \"%s\".", NAMES(t, s->nodes),
-                 (int)(example - reason), reason, example + strlen(": "));
-    else
-        step_say(s, "%s rejected the command: %s%s", NAMES(t, s->nodes), reason,
-                 *reason && reason[strlen(reason) - 1] == '.' ? "" : ".");
-    incident_result(x, STATE(FAILED), "%s rejected \"%s\"", NAMES(t, s->nodes), x->request.text);
-}
-
 void requests_receive_request(struct tracker *t, const struct entry *e)
 {
     struct tracked_node *n = &t->nodes[e->node];
-    uint64_t number = wire_number(e->head.payload, REQUEST_NUMBER);
     n->client = wire_number(e->head.payload, REQUEST_CLIENT);
-    if (n->client != CLIENT_YOURS || number > n->last_queued_ask)
+    if (n->client != CLIENT_YOURS)
         return;
-    for (size_t i = 0; i < t->n_incidents; i++) {
-        struct incident *x = t->incidents[i];
-        if (x->verb != VERB(ASK) || x->steps->total != number)
-            continue;
-        n->serving = x->id;
-        t->asked_by_user |= x->nodes;
-        step_say(step_add_event(x, "received", t->now), "%s received the request after resuming.",
-                 NAMES(t, x->nodes));
-        incident_result(x, STATE(ENDED), "%s waited %s for %s to resume", x->request.text,
-                        DURATION(incident_age(t, x)), NAMES(t, x->nodes));
-    }
-}
-
-void requests_receive_command(struct tracker *t, const struct entry *e)
-{
-    struct tracked_node *n = &t->nodes[t->now.node];
-    struct incident *x = commands_match_receipt(t, e);
-    n->serving = incident_id(x);
-    n->last_command = x && !x->asks ? x->id : n->last_command;
-    if (!x || x->has_result)
+    n->request = wire_number(e->head.payload, REQUEST_NUMBER);
+    struct tracked_ask *ask = find_ask(t, n->client, n->request);
+    if (!ask)
         return;
-    x->outlook.state = STATE(DONE);
-    outlook_set_headline(&x->outlook, "%s received the command \"%s\"",
-                         NAMES(t, step_add_event(x, "received", t->now)->nodes), x->request.text);
-}
-
-/* Adds the current event to the incident of the request that caused it. Requests thereby get a
- * generic description even if their protocol provides none. */
-void requests_add_caused_event(struct tracker *t, const struct entry *e)
-{
-    static const char *const keys[COMMAND_STEPS_MAX] = {"first", "second", "third", "fourth"};
-    struct incident *x = current_request_incident(t);
-    if (e->head.body == BODY(APPEND))
-        t->nodes[e->node].syncing = incident_id(x);
-    if (x && e->head.body == BODY(SEND) && !t->narrator->own_arrows &&
-        x->n_arrows < INCIDENT_ARROWS_MAX / 2)
-        ARROW(t, x, e->ordinal, .step = NULL);
-    if (!x || e->head.body != BODY(TRACE) || x->has_result || t->narrator->results)
+    ask->received = t->now;
+    struct incident *x = incident_get(t, ask->waiting);
+    if (!x)
         return;
-    for (size_t i = 0; i < COMMAND_STEPS_MAX; i++) {
-        const struct incident_step *known = step_find(x, keys[i]);
-        /* Show the latest event of each type. The last slot always gets the command's result. */
-        if (known && known->total != e->head.kind && i + 1 < COMMAND_STEPS_MAX)
-            continue;
-        struct incident_step *s = step_replace(x, keys[i], t->now);
-        s->total = e->head.kind;
-        s->minor = s->provisional = true;
-        step_describe_event(t, s, e);
-        return;
-    }
+    n->serving = x->id;
+    step_say(step_add_event(x, "received", t->now), "%s received the request after resuming.",
+             NAMES(t, x->nodes));
+    incident_result(x, STATE(ENDED), "%s waited %s for %s to resume", x->request.text,
+                    DURATION(incident_age(t, x)), NAMES(t, x->nodes));
 }

@@ -184,7 +184,7 @@ static void track_node_input(struct tracker *t, const struct entry *e)
     } else if (e->head.body == BODY(DURABLE)) {
         n->serving = n->syncing;
         n->syncing = 0;
-    } else if (e->head.body == BODY(REQUEST) && (t->asked_by_user || n->last_queued_ask)) {
+    } else if (e->head.body == BODY(REQUEST)) {
         requests_receive_request(t, e);
     } else if (e->head.body == BODY(ORDER)) {
         requests_receive_command(t, e);

@@ -5,7 +5,7 @@ from run import Record
 from world import CLIENTS, documented_settings
 
 rules = Rules()
-ACTOR = "{You|Orrery|Your breakpoint}"
+ACTOR = "{You|Orrery|The lab|Your breakpoint|A breakpoint}"
 END = "({node}|the {other nodes|clients})"
 PATH = f"{{between|from}} (all nodes|{END} (and|to) {END})"
 VERBS = {"killed": "kill", "cut the power to": "power", "powered off": "power", "stopped": "stop", "paused": "pause",
@@ -15,9 +15,10 @@ DID = "{" + "|".join(VERBS) + "}"
 
 def command(s, verb, actor=None):
     if s.root.raw.kind == "halt":
-        assert s.root.action == verb and actor in (None, "Your breakpoint")
+        breakpoints = [e for e in s.run.events("operator", None, s.root) if "break" in e.command and s.root.on in e.nodes]
+        assert s.root.action == verb and actor in (None, "A breakpoint" if breakpoints[-1].automatic else "Your breakpoint")
         return Record(nodes=[s.root.on])
-    assert actor in (None, "Orrery" if s.root.automatic else "You")
+    assert actor in (None, "The lab" if s.root.in_attempt else "Orrery" if s.root.automatic else "You")
     return s.root.command[verb]
 
 
@@ -32,6 +33,8 @@ def command_to(s, verb, nodes, actor=None):
 
 
 def check_role(s, node, role):
+    if not role:
+        return
     start = s.run.events("start", None, s.root, on=node)[-1]
     for number, machine in enumerate(start.instances[0].machines):
         if role in machine.states and "MEANS_IN_CHARGE" in machine.means:
@@ -45,7 +48,7 @@ def process_command(s, actor, did, nodes, role=None, _name=None):
     named = set(command(s, verb, actor).nodes) & world.nodes
     eligible = {"resume": world.paused, "pause": world.running, "restart": named, "remove": named}.get(verb, named - world.down)
     assert nodes == (named & eligible or named)
-    check_role(s, min(nodes), role) if role else None
+    check_role(s, min(nodes), role)
 
 
 @rules.past(f"{{nodes}} (was|were) {DID}")
@@ -56,7 +59,7 @@ def process_changed(s, nodes, did):
         assert any(nodes <= set(e.command[VERBS[did]].nodes) for e in s.so_far("operator") if VERBS[did] in e.command)
 
 
-@rules.past("Nothing changed", "There was nothing to repair", "Those messages were already blocked", "(It was|They were) not (paused|running)")
+@rules.past("Nothing changed", "There was nothing to repair", "This affected no further messages", "(It was|They were) not (paused|running)")
 def nothing_changed(s):
     def state(w):
         return w.running, w.paused, [(w.disks.get(a) or {}, w.blocked(a, b) or w.link(a, b)) for a in w.nodes for b in w.nodes | {CLIENTS}]
@@ -80,7 +83,7 @@ def check_cut(s, actor, a, b, one_way):
 @rules.past(f"({ACTOR} isolated {{node}}[, (a|an|the) {{text}}| \\({{word}}\\)]|{{node}} was isolated)")
 def isolated(s, actor, node, role, _name, subject):
     check_cut(s, actor, {node or subject}, before(s).nodes - {node or subject}, False)
-    check_role(s, node, role) if role else None
+    check_role(s, node, role)
 
 
 @rules.past(f"[{ACTOR} cut ]the link between {{nodes}} and ({{nodes}}|the clients)[ was cut]",
@@ -130,7 +133,7 @@ def link_changed(s, *arguments):
     assert s.incident.kind == "FAULT" or any(old.link(a, b) != new.link(a, b) for a in new.nodes for b in new.nodes | {CLIENTS})
 
 
-@rules.past(f"{ACTOR} delayed the messages {PATH} by {{duration}}")
+@rules.past(f"{ACTOR} delayed the messages {PATH} by {{duration}}", f"{ACTOR} set the delay {PATH} to {{duration}}")
 def delayed(s, actor, *arguments):
     assert arguments[-1] == command_on_path(s, "link", actor, *arguments[:-1]).delay_ns
 
@@ -218,7 +221,8 @@ def setting_changed(s, nodes, change, key, value):
     assert change != "switched to" or nodes <= before(s).running
 
 
-rules.timeless("(This setting|Part of this change) takes effect only when a node (restarts|starts with an empty disk)")
+rules.timeless("The replies to Orrery's own ask command are not affected",
+               "(This setting|Part of this change) takes effect only when a node (restarts|starts with an empty disk)")
 
 
 @rules.past(f"({ACTOR} added {{count}} node[s]|{{count}} (node was|nodes were) started)")

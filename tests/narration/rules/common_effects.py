@@ -59,11 +59,10 @@ def queued_message(s, _name, node):
     assert any(s.run.world(s.run.event(e.raw.cause)).blocked(node, e.on) for e in s.since("receive", from_=node) if e.raw.cause < s.root.ordinal)
 
 
-@rules.past("(The next|A) message from {node} [then ]took {duration} to reach {node}")
+@rules.past("A message from {node} then took {duration} to reach {node}")
 def latency(s, sender, took, receiver):
     send = s.run.event(s.event.raw.cause)
     assert (send.on, s.event.on) == (sender, receiver) and took == s.event.ns - send.ns and send.ordinal > s.root.ordinal
-    assert "next" not in s.text or send.ordinal == next(e.ordinal for e in s.since("send", on=sender) if receiver in e.to)
 
 
 @rules.past("Messages got through (between|to) {nodes}[ again]", "{nodes} heard from {nodes}[ again]")

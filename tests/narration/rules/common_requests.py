@@ -15,6 +15,7 @@ USER = 1000000  # The client connection of `ask`.
 class Exchange:
     start: dict  # The event in which a node received the request.
     words: list
+    invoke: dict = None  # Its history.Invoke event, if the request touches a key.
     end: dict = None  # The event in which the node replied.
     reply: str = None  # In the Redis protocol.
 
@@ -46,6 +47,12 @@ def exchanges_of(run):
                 found[e.ordinal] = Exchange(e, text_of(e.ask.body).split("\r\n")[2::2])
             elif e.to and e.ask.answer:
                 replies.append((numbers.get((e.on, -e.to[0], e.ask.id)), e, e.ask.body))
+    for e in run.events("history.Invoke"):
+        key = e.on, e.raw.boot, e.client, e.request
+        if not e.client:  # A command such as `fill` makes requests of its own.
+            found.setdefault(key, Exchange(e, [word for op in e.ops for word in (op.f.upper(), text_of(op.key), text_of(op.value)) if word]))
+        if x := found.get(key) or found.get(run.input_of(e).ordinal):
+            x.invoke = e
     for key, e, body in replies:
         if key in found and not found[key].end:
             found[key].end, found[key].reply = e, text_of(body)
@@ -64,15 +71,18 @@ def receipts_of(run):
     return receipts
 
 
+def exchanges_by_event(run):
+    return {e.ordinal: x for x in run.derived(exchanges_of) for e in (x.start, x.invoke) if e}
+
+
 def exchange(s):
     """Returns the request of the statement's incident."""
-    if s.root.command:
-        start = s.run.derived(receipts_of)[s.root.ordinal][0] if s.root.command.do else s.run.events("request", client=USER, request=s.root.raw.seq)[0]
-    elif s.root.client and (requests := s.run.events("request", None, s.root, on=s.root.on, client=s.root.client, request=s.root.request)):
-        start = requests[-1]
-    else:
-        start = s.run.input_of(s.root)
-    return next(x for x in s.run.derived(exchanges_of) if x.start.ordinal == start.ordinal)
+    e, known = s.root, s.run.derived(exchanges_by_event)
+    if e.command:
+        e = s.run.derived(receipts_of)[e.ordinal][0] if e.command.do else s.run.events("request", client=USER, request=e.raw.seq)[0]
+    while e.ordinal not in known and e.ordinal != s.run.input_of(e).ordinal:
+        e = s.run.event(e.raw.previous)
+    return known[e.ordinal]
 
 
 def answered(s, node=None, text=None):
@@ -92,7 +102,7 @@ def sent(s, actor, client, text, node):
     assert x.start.on == node and client == x.start.get("from")
     commands = [e for e in s.so_far("operator") if e.ordinal == s.root.ordinal or (x.start.client, x.start.request) == (USER, e.raw.seq)]
     assert (actor == "You") == any(not e.automatic for e in commands) or client
-    assert "batch" in text or all(map(is_shown_as, [x.words[0].upper(), *x.words[1:]], text.split())), x.words
+    assert "batch" in text or all(map(is_shown_as, " ".join([x.words[0].upper(), *x.words[1:]]).split(), text.split())), x.words
 
 
 @rules.present("{node} has not answered {request} yet")
@@ -101,7 +111,7 @@ def unanswered(s, node, _text):
     assert x.start.on == node and not (x.end and x.end.ordinal <= s.now.ordinal) and not s.since("exit", node=node)
 
 
-@rules.past("{node} (acknowledged the write|acknowledged the request|returned the values)")
+@rules.past("{node} (acknowledged the write|returned the values)")
 def acknowledged(s, node):
     assert answered(s, node).accepted
 
@@ -109,8 +119,8 @@ def acknowledged(s, node):
 @rules.past("{request} was (acknowledged|answered) in {duration}")
 def acknowledged_in(s, text, took):
     x = answered(s, None, text)
-    assert x.accepted and took == x.end.ns - s.root.ns
-    assert not s.run.world(x.end).blocked(x.end.on, CLIENTS) or not x.start.client
+    assert x.accepted and took == x.end.ns - min(s.root.ns, x.start.ns)
+    assert not s.run.world(x.end).blocked(x.end.on, CLIENTS) or x.start.get("client", USER) == USER
 
 
 @rules.past("{node} [acknowledged the write and ]returned {value}")
@@ -137,7 +147,25 @@ def explained_error(s, node, _reason):
 
 @rules.past("The request did not succeed on {node}")
 def declined(s, node):
-    assert re.match(r"-|\$-1|_|:0", answered(s, node).reply)
+    assert re.match(r"-|[$*]-1|_|:0", answered(s, node).reply)
+
+
+@rules.past("{node} returned {value} and changed nothing, because the request's condition did not hold")
+def condition_failed(s, node, value):
+    returned(s, node, value)
+    assert {"NX", "XX", "IFEQ", "GT", "LT", "SETNX", "MSETNX", "EXEC", "EXPIRE", "PEXPIRE"} & {word.upper() for word in exchange(s).words}
+
+
+@rules.past('{node} answered "{text}"')
+def answered_directly(s, node, text):
+    assert text.endswith(" ".join(answered(s, node).words)) and exchange(s).accepted
+
+
+@rules.duty
+def every_ask_is_listed(run, statements):
+    listed = {exchange(s).start.ordinal for s in statements if s.step and s.text.startswith("You sent") and s.root.on}
+    for x in run.derived(exchanges_of):
+        assert x.start.client != USER or not x.end or x.start.ordinal in listed or x.start.raw.protocol == "twopc", x.words
 
 
 @rules.past("{request} (failed|had no known outcome) after {duration}")

@@ -1,34 +1,143 @@
 """The sentences of the status line. sim/test_truth also probes its claims with new requests."""
 
+import re
+
 from grammar import Rules
+from rules.common_requests import exchanges_of
+from run import MS, Record
 from world import CLIENTS
 
 rules = Rules()
-SUBJECT = "{text}"
+STORES = ("raft", "kv", "quorum", "cap", "eventual", "hashing")
+SETTLING_MS = 800  # Nodes need this long to reconnect after a repair.
+OPERATIONS = {"GET": "READ", "SET": "WRITE"}
 
 
 def links_in_use(world):
     return [world.link(a, b) for a in world.running for b in world.running]
 
 
-@rules.present("{text} (can|cannot) (succeed|commit), because {clause}", "{text} must wait until {clause}",
-               "(The latest|Earlier) {text} succeeded", "Some recent {text} have (failed|[failed or ]taken more than 5 s)",
-               "{text} have not been tested [often enough ]since the last change")
-def claim(s, subject, _reason=None):
-    assert s.place == "status"
+def latest_action(s):
+    """Returns the incident that a status describes. A request repeats the status of the latest action."""
+    if s.incident.kind != "REQUEST":
+        return s.incident
+    return [x for x in s.now.incidents.values() if x.kind in ("FAULT", "REPAIR", "CHANGE") and x.headline != "Nothing changed"][-1]
 
 
-@rules.past("(This fault was repaired|Another fault followed this one) after {duration}")
-def fault_ended(s, after):
-    assert any(after == w.ns - s.root.ns for w in s.run.worlds(s.root, s.now))
+def ended_since(s, ordinal):
+    """Returns the requests that were answered, or whose node went down, between an event and now."""
+    ends = ((x, x.end or next(iter(s.run.events("exit", x.start, node=x.start.on)), None)) for x in s.run.derived(exchanges_of))
+    return [x for x, end in ends if end and ordinal <= end.ordinal <= s.now.ordinal]
 
 
-@rules.past("This fault is still in effect", "the system recovered later", "An earlier fault was already blocking some work", "some work is still blocked",
-            "No [other ]node has reacted to this (fault|repair)( yet|, because {clause})",
-            "Since this (fault|repair|change), {word} client request[s] (has|have) succeeded and {word} (has|have) failed",
-            "{word} has been changed", "a setting has been changed", "the timeouts differ from the defaults")
-def pending(s, *_):
-    pass
+def claims_behind(s, subject, *verdicts):
+    """Returns the claims that the sentence puts into words. Only the latest action has them as data."""
+    claims = [claim for claim in s.incident.claims if claim.verdict in verdicts]
+    assert claims or not s.incident.claims
+    for names in re.findall(r"through ((?:n\d+(?:, | and )?)+)", subject) if claims else ():
+        assert any(s.parse_nodes(names) <= set(claim.nodes) for claim in claims)
+    return claims
+
+
+@rules.present("{text} {can|cannot} (succeed|commit), because {clause}", "{text} {must wait} until {clause}",
+               "{text} {have not been tested} [often enough ]since the last change")
+def claim_from_rules(s, subject, verb, _reason=None):
+    claims_behind(s, subject, {"can": "WORKS", "cannot": "BLOCKED", "must wait": "WAITING"}.get(verb, "UNTESTED"))
+
+
+@rules.present("(The latest|Earlier) {text} succeeded")
+def recent_success(s, subject):
+    for claim in claims_behind(s, subject, "WORKS", "UNTESTED"):
+        for node in claim.nodes if claim.evidence and s.world.protocols[1] in STORES else ():
+            ended = [x for x in ended_since(s, s.root.ordinal) if x.start.on == node and x.start.ns >= s.root.ns]
+            alike = [x for x in ended if x.accepted or (OPERATIONS.get(x.words[0]) == claim.operation and len(x.words) > 1)]
+            assert max(alike, key=lambda x: (x.end or x.start).ordinal).accepted
+
+
+@rules.present("Some recent {text} have {failed|failed or taken more than 5 s|taken more than 5 s}")
+def recent_failure(s, subject, how):
+    for claim in claims_behind(s, subject, "FAILING"):
+        for node in claim.nodes if s.world.protocols[1] in STORES else ():
+            ended = [x for x in ended_since(s, s.root.ordinal) if x.start.on == node]
+            assert any("taken" in how and x.end.ns - x.start.ns > 5000 * MS if x.accepted else "failed" in how for x in ended)
+
+
+@rules.duty
+def next_request_agrees_with_claim(run, _statements):
+    """Compares a definite claim with a plain GET or SET that is sent right after it, and that ends before the next change."""
+    looks = {look.ns // MS: look for look in run.looks}
+    for x in run.derived(exchanges_of) if run.world(run.looks[-1]).protocols[1] in STORES else ():
+        look = looks.get(x.start.ns // MS)
+        if not (look and x.end and x.words and (x.words[0], len(x.words)) in (("GET", 2), ("SET", 3))) or look.ordinal >= x.start.ordinal:
+            continue
+        orders = [e for e in run.events("operator", look, x.end) if "deliver" in e.command or (e.command.do and e.command.do.verb != "ask")]
+        if look.ns - run.world(x.end).ns < SETTLING_MS * MS or orders or x.reply.startswith("-WRONGTYPE"):
+            continue
+        for claim in (claim for incident in look.incidents.values() for claim in incident.claims):
+            if x.start.on in claim.nodes and claim.operation == OPERATIONS[x.words[0]] and not claim.partitions and not claim.evidence:
+                assert claim.verdict != ("BLOCKED" if x.accepted else "WORKS"), (look.ns / 1e9, claim.reason, x.words, x.reply)
+
+
+@rules.past("Since this {fault|repair|change}, {count} client request[s] (has|have) succeeded and {count} (has|have) failed")
+def request_counts(s, kind, succeeded, failed):
+    """Requests that touch no key, such as PING, are not counted."""
+    action = latest_action(s)
+    ended = [x for x in ended_since(s, action.event) if x.invoke]
+    assert kind.upper() == action.kind and succeeded + failed == len(ended)
+    assert succeeded == len(s.run.events("history.Complete", Record(ordinal=action.event), s.now, outcome="OK"))
+
+
+def faults_of(world):
+    """Returns every fault in effect as a set of tuples, except clock faults."""
+    links = {(a, b, *fault) for a in world.nodes for b in world.nodes | {CLIENTS} for fault in world.link(a, b).items()}
+    disks = {(node, *fault) for node in world.nodes for fault in world.disks.get(node, {}).items()}
+    return links | disks | {(node, "down") for node in world.down} | {(node, "paused") for node in world.paused}
+
+
+def own_faults(s):
+    return faults_of(s.run.world(s.root)) - faults_of(s.run.world(Record(ordinal=s.root.ordinal - 1)))
+
+
+@rules.past("{This fault was repaired|Another fault followed this one} after {duration}")
+def fault_ended(s, how, after):
+    worlds = [w for w in s.run.worlds(s.root, s.now) if after == w.ns - s.root.ns]
+    assert worlds
+    assert "Another" in how or not own_faults(s) or any(own_faults(s) - faults_of(w) for w in worlds)
+
+
+@rules.present("This fault is still in effect")
+def fault_lasts(s):
+    verb = next(iter(s.root.command), None)
+    if verb in ("cut", "link", "hold"):
+        assert any(s.world.link(a, b) for a in s.incident.nodes for b in s.world.nodes | {CLIENTS}) or any(s.world.link(a, b) for a in s.world.nodes for b in s.incident.nodes)
+    elif verb != "clock":
+        assert any(node not in s.world.running or s.world.disks.get(node) for node in s.world.nodes & set(s.incident.nodes))
+
+
+@rules.past("the system recovered later")
+def recovered_later(s):
+    assert not any(x.state == "BLOCKED" and x.claims for x in s.now.incidents.values())
+
+
+@rules.past("An earlier fault was already blocking some work", "some work is still blocked")
+def blocked_earlier(s):
+    assert faults_of(s.run.world(Record(ordinal=s.root.ordinal - 1)))
+
+
+@rules.present("No [other ]node has reacted to this {fault|repair}( yet|, because {clause})")
+def no_reaction(s, kind, _reason):
+    assert kind.upper() == latest_action(s).kind
+
+
+@rules.present("({word}|a setting) has been changed")
+def setting_differs(s, key):
+    first = {e.on: s.run.world(e).settings[e.on] for e in reversed(s.so_far("start"))}
+    assert any(first[node].get(key) != s.world.settings[node].get(key) for node in first) if key else s.so_far("setting")
+
+
+@rules.present("the timeouts (differ from the defaults|have been adjusted)")
+def custom_timeouts(s):
+    assert any("_ms" in setting.key for e in [e.instances[0] for e in s.so_far("start")] + s.so_far("setting") for setting in e.settings)
 
 
 rules.timeless("A failed request may have been sent before the repair", "Late or lost messages can still cause timeouts", "the next ones may fail",
