@@ -119,7 +119,9 @@ void record_ask_command(struct tracker *t, const Orrery__Operator *o, node_set n
 void requests_on_command_rejected(struct tracker *t, const struct entry *e)
 {
     const struct tracked_node *n = &t->nodes[e->node];
-    struct incident *x = incident_get(t, n->serving ? n->serving : n->last_command);
+    struct incident *x = current_request_incident(t);
+    if (!x || x->verb != VERB(DO) || x->operations) /* The node has rejected an earlier command. */
+        x = incident_get(t, n->last_command);
     struct bytes why = wire_bytes(trace_body(e->head.payload), REFUSED_WHY);
     if (!x || !why.len)
         return;
