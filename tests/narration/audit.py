@@ -1,7 +1,7 @@
 """Checks every sentence that a viewer sees against the run's raw events. A sentence without a rule fails too.
 
 Each rules/PROTOCOL.py has a `scenario` (cases.py) and `rules` (grammar.py), which share no code with the narrators.
-A failure prints a short script. Pass it to --script to read the narration. "FILE.orr; 30000" checks a recording.
+A failure prints a short script. Pass it to --script to read the narration. "PROTOCOL FILE.orr" checks a recording.
 """
 
 import argparse
@@ -89,7 +89,7 @@ def shrink(player, rules, script, kind, description):
     """Removes every line that the failure does not need."""
     for i in reversed(range(1, len(script))):
         shorter = script[:i] + script[i + 1:]
-        if i > 1 and shorter[-1].isdigit():
+        if shorter[1:] and (" sandbox " in script[0] or (shorter[1].isdigit() and shorter[-1].isdigit())):
             with play_script(player, "; ".join(shorter)) as run:
                 if found := Audit(rules).check(run).get(kind):
                     script, description = shorter, found
@@ -130,7 +130,7 @@ def show_script(options):
                 print(" " * 9, line)
         for e in sorted((e for kind in options.events for e in run.events(kind)), key=lambda e: e.ordinal):
             print(f"{e.ns / 1e9:7.3f} e{e.ordinal} {e.raw.text}")
-        failures = Audit(importlib.import_module(f"rules.{run.world(run.looks[-1]).protocols[1]}").rules).check(run)
+        failures = Audit(importlib.import_module(f"rules.{options.script.split()[0]}").rules).check(run)
     for kind, description in failures.items():
         if re.search(options.only, kind):
             print(f"{kind}\n  {description}")

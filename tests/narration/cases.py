@@ -1,8 +1,14 @@
 """Plays random faults, settings, commands and requests."""
 
 import dataclasses
+import functools
+import json
 import random
 import re
+import shlex
+import subprocess
+import tempfile
+from pathlib import Path
 
 from run import NotStarted, Run
 from world import documented_settings
@@ -32,6 +38,14 @@ FAULTS = (
     ("clock $ {--skew 5s|--skew -5s|--drift 100000}", "clock $ --skew 0s --drift 0"),
     ("{add|add|add 2|remove #|remove @}", None),
 )
+LAB_FAULTS = (  # What the page offers in a lab's sandbox.
+    ("kill $", "restart $"),
+    ("pause $", "restart $"),
+    ("link $ all --cut", "link $ all --no-cut"),
+    ("link $ all --loss {20|50}%", "link $ all --loss 0%"),
+    ("link $ all --delay {200|500}ms", "heal"),
+)
+LAB_EVERY = 5  # Every fifth seed plays a lab's sandbox.
 STORE_REQUESTS = (
     *["ask # SET {x|x|y|z} ?", "ask # GET {x|x|y|z}"] * 3,
     "ask # {DEL|EXISTS|INCR} {x|y|z}",
@@ -49,6 +63,7 @@ class Scenario:
     settings: tuple = ()  # The most interesting ones to start with.
     sizes: tuple = (0,)  # 0 is the default size.
     speeds: tuple = ("slow",) * 4 + ("lab", "lab", "fast")
+    labs: tuple = ()  # The labs whose sandboxes run the protocol.
     scripts: tuple = ()  # Rare cases, which are always played.
 
 
@@ -86,8 +101,40 @@ def start(dice, player, protocol, scenario, seed):
     raise NotStarted(run.script[0])
 
 
+def orrery(player, *words):
+    return subprocess.run([Path(player).parents[1] / "bin/orrery", *words], stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+
+
+@functools.cache
+def sandboxes(player):
+    return {lab["name"]: lab["sandbox"] for lab in json.loads(orrery(player, "labs", "--json").stdout)}
+
+
+def draw_attempts(dice, sandbox):
+    """Yields attempts with random dials, and faults before or during them."""
+    for _ in range(dice.randint(1, 3)):
+        dials = [f"{name}={dice.choice(dial['values'])}" for name, dial in sandbox["dials"].items() if dice.random() < 0.6]
+        attempt, victim = shlex.join([dice.choice(sandbox["actions"]), *dials]), f"n{dice.randint(1, sandbox['nodes'])}"
+        fault, repair = (expand(dice, line).replace("$", victim) for line in dice.choice(LAB_FAULTS))
+        yield from dice.choice(([attempt], [fault, attempt], [fault, attempt, repair, attempt], [attempt, f"+{dice.randrange(900)}ms {fault}"]))
+
+
+def play_lab(player, script):
+    """Plays "PROTOCOL SEED sandbox LAB; LINE...", whose lines are values for --try. The run ends at a line that does not apply."""
+    _, seed, _, lab = script[0].split()
+    with tempfile.TemporaryDirectory() as folder:
+        orrery(player, "run", lab, "--chapter=sandbox", "--sim", "--headless", f"--seed={seed}", f"--record={folder}/run.orr",
+               *(f"--try={line}" for line in script[1:]))
+        run = Run(player, f"{folder}/run.orr lab").watch_recording()
+    run.script = script
+    return run
+
+
 def play_random(player, protocol, scenario, seed):
     dice = random.Random(f"{protocol} {seed}")
+    if scenario.labs and seed % LAB_EVERY == 0:
+        lab = dice.choice(scenario.labs)
+        return play_lab(player, [f"{protocol} {seed} sandbox {lab}", *draw_attempts(dice, sandboxes(player)[lab])])
     run = start(dice, player, protocol, scenario, seed)
     world, repairs = run.world(run.looks[-1]), []
     if dice.random() < 0.5:
@@ -114,6 +161,10 @@ def play_random(player, protocol, scenario, seed):
 
 def play_script(player, script, rejected=lambda command, error: None):
     arguments, *lines = (line.strip() for line in script.split(";"))
+    if " sandbox " in arguments:
+        return play_lab(player, [arguments, *lines])
+    if ".orr" in arguments:
+        return Run(player, arguments.split(maxsplit=1)[1]).watch_recording()
     run = Run(player, arguments)
     for line in lines:
         if line.isdigit():

@@ -82,6 +82,13 @@ class Run:
                 shown = {number: merged[number] for number in update.retained}
             self.looks.append(Record(ns=ns, ordinal=newest, incidents=shown))
 
+    def watch_recording(self):
+        """Looks at the incidents at regular intervals, until just before the nodes are shut down."""
+        end_ms = (self.query("events operator")[-1].mono_ns - 1) // MS
+        for begin_ms in range(0, end_ms, 1000):
+            self.wait(min(1000, end_ms - begin_ms))
+        return self
+
     def derived(self, function):
         """Returns function(run), which is computed only once."""
         if function not in self.cache:

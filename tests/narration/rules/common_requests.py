@@ -38,7 +38,7 @@ def exchanges_of(run):
     for e in sorted(run.events("order", verb="ask") + run.events("reply", client=0) + run.events("history.Invoke", client=0), key=lambda e: e.ordinal):
         process = e.on, e.raw.boot
         numbers[process] = max(numbers.get(process, 0) + bool(e.verb), e.request or 0)
-        if e.verb:
+        if e.verb and e.raw.protocol != "caller":
             found[*process, 0, numbers[process]] = Exchange(e, e.words)
     if any(e.instances[0].protocol in ("caller", "teller") for e in run.events("start")):
         for e in sorted((e for kind in ("receive", "send") for e in run.events(kind) if e.ask), key=lambda e: e.ordinal):
@@ -80,6 +80,8 @@ def exchange(s):
     e, known = s.root, s.run.derived(exchanges_by_event)
     if e.command:
         e = s.run.derived(receipts_of)[e.ordinal][0] if e.command.do else s.run.events("request", client=USER, request=e.raw.seq)[0]
+    if e.raw.protocol == "caller":  # The command went to a client, which passed it on to a server.
+        e = next(x.start for x in known.values() if x.start.from_ == e.on and x.start.raw.cause > e.ordinal and x.words == e.words[1:])
     while e.ordinal not in known and e.ordinal != s.run.input_of(e).ordinal:
         e = s.run.event(e.raw.previous)
     return known[e.ordinal]
