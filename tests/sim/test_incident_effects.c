@@ -262,7 +262,7 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
     STORY("hashing", {"first=2"}, {{"do n4 join", 100}, {"do n3 join", 3000}}, "\"join\" to n3",
           "of 24 keys");
     STORY("hashing", {0}, {{"cut n2/others", 20}, {"do n3 leave", 3000}}, "leave",
-          .expected = "handoff of keys is waiting for n2");
+          .expected = "coordinator cannot reach n2");
     STORY("hashing", {0}, {{"pause n2", 20}, {"do n3 leave", 3000}, {"resume n2", 3000}}, "resumed",
           .expected = "pending handoff finished");
     STORY("limiter", {"shape=silent"}, {{"cut n1/n2", 20}, {"do n1 burst 1", 5000}},
@@ -298,7 +298,7 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
     STORY("raft", {0}, {{"do n1 transfer n3", 4000}}, "transfer n3", "n3 became the leader");
     STORY("cap", {"mode=always"}, {{"link n1 n3 --cut --one-way", 100}, {"ask n3 SET y 2", 500}},
           "SET y 2", .forbidden = "partition kept");
-    STORY("quorum", {0}, {{"ask n4 DEL y", 1000}}, "DEL y", "found nothing to delete");
+    STORY("quorum", {0}, {{"ask n4 DEL y", 1000}}, "DEL y", .expected = "found nothing to delete");
     STORY("cap", {"mode=primary"}, {{"kill n3", 500}, {"ask n1 SET y 1", 2000}}, "SET y 1",
           "no known outcome", "the primary did not respond within 800 ms");
     STORY("cap", {"mode=primary"},

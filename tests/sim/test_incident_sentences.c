@@ -60,7 +60,7 @@ static const struct {
     {"twopc", {"pause n3"}, {"got no reply to an operation on n3"}},
     {"twopc", {"kill n3"}, {"connection to n3, so it aborted"}},
     {"gossip", {"isolate n3", "do n3 tell news"}, {"blocked", "no other node, because n3 cannot"}},
-    {"quorum", {"ask n4 SET y 70", "ask n5 GET y"}, {"GET y returned 70 (version v1)"}},
+    {"quorum", {"ask n4 SET y 70", "ask n5 GET y"}, {"GET y returned 70", "found version v1"}},
     {"quorum", {"isolate n1", "ask n1 GET x"}, {"needed two replies but had only its own"}},
     {"kafka",
      {"kill n1", "isolate n3"},

@@ -7,79 +7,79 @@
 
 #include <string.h>
 
-enum { CALLS_MAX = 16, KEY_SLOTS = 16384, PROBED_SLOTS = 8 };
+enum { CALLS_MAX = 64, KEY_SLOTS = 16384, PROBED_SLOTS = 8 };
 
 struct call {
     uint64_t number;
-    uint32_t incident;
+    uint32_t incident, hash;
 };
 
 struct key {
-    uint32_t hash;
     node_set holders; /* The slot is free if this is empty. */
+    uint32_t hash;
+    bool lost;
 };
 
 struct story {
-    struct key known[KEY_SLOTS];
-    bool overflowed; /* Some keys did not fit into `known`. */
+    struct key known[KEY_SLOTS], overflow; /* `overflow` takes the keys that do not fit. */
     struct call calls[NODE_SET_SIZE][CALLS_MAX];
-    uint32_t version, copies, coordinator;
-    node_set ring, previous_ring;
-    /* For each node, the incident ID of the command that told it to join or leave. */
-    uint32_t wishes[NODE_SET_SIZE];
-    uint32_t migration; /* The incident of the ring change that is in progress. */
-    uint32_t removal;   /* The incident of the latest `remove` command. */
+    uint32_t version, copies;
+    node_set ring, handing_off; /* During a handoff, the nodes of the old and the new ring. */
+    uint32_t joins[NODE_SET_SIZE], leaves[NODE_SET_SIZE]; /* The incidents of the commands. */
+    uint32_t migration; /* The incident of the latest ring change. */
 };
 
-static uint32_t count_keys(const struct story *story)
+static struct key *find_key(struct story *story, uint32_t hash)
 {
-    uint32_t sum = 0;
-    for (size_t i = 0; i < KEY_SLOTS; i++)
-        sum += story->known[i].holders != 0;
-    return sum;
-}
-
-/* Adds `gained` to the holders of each key, and removes `lost` from them. */
-static void update_holders(struct story *story, Hashing__Held *const *keys, size_t n,
-                           node_set gained, node_set lost)
-{
-    for (size_t i = 0; i < n; i++) {
-        uint32_t hash = keys[i]->place;
-        struct key *slot = NULL;
-        for (uint32_t probe = 0; probe < PROBED_SLOTS && !(slot && slot->hash == hash); probe++) {
-            struct key *key = &story->known[(hash + probe) % KEY_SLOTS];
-            slot = key->hash == hash || (!slot && !key->holders) ? key : slot;
-        }
-        story->overflowed |= !slot;
-        if (slot)
-            *slot = (struct key){hash, (slot->holders | gained) & ~lost};
+    struct key *slot = &story->overflow;
+    for (uint32_t probe = 0; probe < PROBED_SLOTS && slot->hash != hash; probe++) {
+        struct key *key = &story->known[(hash + probe) % KEY_SLOTS];
+        slot = key->hash == hash || (slot == &story->overflow && !key->holders) ? key : slot;
     }
+    return slot;
 }
 
-/* Call this only between handoffs, when no key is on its way from a removed node. */
-static void report_lost_keys(struct tracker *t)
+static struct incident *later(struct incident *a, struct incident *b)
+{
+    return incident_id(a) > incident_id(b) ? a : b;
+}
+
+static struct incident *find_command(const struct tracker *t, node_set joined, node_set left)
+{
+    const struct story *story = t->state;
+    struct incident *x = NULL;
+    FOR_NODES (node, joined | left)
+        x = later(x, incident_get(t, (set_has(left, node) ? story->leaves : story->joins)[node]));
+    return x;
+}
+
+static struct incident *find_placement_change(const struct tracker *t, uint32_t node)
+{
+    return later(later(cause_of_setting(t, node, "way"), cause_of_setting(t, node, "points")),
+                 later(cause_of_setting(t, node, "copies"), cause_of_setting(t, node, "load")));
+}
+
+/* Reports the keys that only removed nodes had, and returns how many keys remain. Call this only
+ * between handoffs, when no key is on its way from a removed node. */
+static uint32_t take_inventory(struct tracker *t)
 {
     struct story *story = t->state;
-    struct incident *x = incident_get(t, story->removal);
-    for (struct key *key = story->known; x && key < story->known + KEY_SLOTS; key++) {
-        node_set holders = key->holders;
-        key->holders &= t->all;
-        if (!holders || key->holders)
+    uint32_t remaining = 0;
+    for (struct key *key = story->known; key < story->known + KEY_SLOTS; key++) {
+        remaining += (key->holders & t->all) != 0;
+        bool gone = key->holders && !(key->holders & t->all) && !key->lost;
+        struct incident *x = gone ? find_command(t, 0, key->holders) : NULL;
+        if (!x)
             continue;
-        struct incident_step *s = step_add_harm(t, x, "lost keys", FACT(LOST), holders);
-        struct phrase lost =
-            phrase_of("%s%s", story->overflowed ? "at least " : "", COUNT(s->count, "key", "keys"));
+        key->lost = true;
+        struct incident_step *s = step_add_harm(t, x, "lost keys", FACT(LOST), key->holders);
+        struct phrase lost = phrase_of("%s%s", story->overflow.hash ? "at least " : "",
+                                       COUNT(s->count, "key", "keys"));
         step_say(s, "%s existed only on %s. The leave command migrates a node's keys first.",
                  clause_capitalized(lost.text).text, NAMES(t, s->subjects));
-        incident_harm_headline(x, s, "Removing %s lost %s", NAMES(t, s->subjects), lost.text);
+        incident_harm_headline(x, s, "Removing %s lost %s", NAMES(t, x->nodes), lost.text);
     }
-}
-
-/* Returns the latest action if it is a repair that came after `x`, and otherwise NULL. */
-static struct incident *find_repair_after(const struct tracker *t, const struct incident *x)
-{
-    struct incident *repair = incident_get(t, t->latest);
-    return repair && repair->kind == KIND(REPAIR) && repair->id > incident_id(x) ? repair : NULL;
+    return remaining;
 }
 
 static void on_ring_adopted(struct tracker *t, const void *trace)
@@ -90,103 +90,115 @@ static void on_ring_adopted(struct tracker *t, const void *trace)
         return;
     node_set ring = set_of(m->now->nodes, m->now->n_nodes), joined = ring & ~story->ring,
              left = story->ring & ~ring;
-    uint32_t *command_id = &story->wishes[set_next(joined | left, 0)];
-    struct incident *x = incident_get(t, *command_id);
-    *command_id = 0;
+    story->handing_off = m->before ? story->ring | ring : 0;
     story->version = m->number;
     story->copies = m->now->copies;
-    story->coordinator = m->keeper;
-    story->previous_ring = story->ring;
     story->ring = ring;
-    if (!x && count_keys(story))
-        x = incident_open(t, KIND(PROTOCOL), "Rebalancing");
-    story->migration = incident_id(x);
-    if (!x)
+    if (!m->before)
         return;
-    step_say(step_replace(x, "ring", t->now), "n%u announced version %u of the key placement%s.",
-             t->now.node, m->number,
-             left     ? PHRASE(", without %s", NAMES(t, left))
-             : joined ? PHRASE(", which includes %s", NAMES(t, joined))
-                      : "");
+    struct incident *x = find_placement_change(t, m->keeper);
+    FOR_NODES (node, ring)
+        x = later(x, cause_of_setting(t, node, "weight"));
+    x = joined | left ? find_command(t, joined, left) : x;
+    if (!x || step_find(x, "ring"))
+        x = incident_open(t, KIND(PROTOCOL), "Rebalancing");
+    story->migration = x->id;
+    step_say(step_add_event(x, "ring", t->now),
+             "n%u announced version %u of the key placement%s%s.", m->keeper, m->number,
+             joined ? PHRASE(", which includes %s", NAMES(t, joined)) : "",
+             left ? PHRASE("%s %s", joined ? " but not" : ", without", NAMES(t, left)) : "");
     incident_result(x, STATE(UNFOLDING), "The handoff of keys to their new owners is unfinished");
     x->outlives_node = true;
-    report_lost_keys(t);
-}
-
-static void describe_moved_keys(struct tracker *t, struct incident *x, const Hashing__Kept *m)
-{
-    struct incident_step *s = step_add_event(x, "moved", t->now);
-    s->about |= node_bit(m->from);
-    s->total += m->n_held;
-    struct phrase keys = ((const struct story *)t->state)->copies > 1
-                             ? phrase_count(s->total, "key replica", "key replicas")
-                             : phrase_count(s->total, "key", "keys");
-    if (s->nodes & s->about)
-        step_say(s, "%s exchanged %s.", NAMES(t, s->nodes | s->about), keys.text);
-    else
-        step_say(s, "%s took over %s from %s.", NAMES(t, s->nodes), keys.text, NAMES(t, s->about));
-    ARROW(t, x, t->links[m->from % NODE_SET_SIZE][t->now.node].heard.ordinal, .step = "moved",
-          .count_repeats = true);
 }
 
 static void on_keys_stored(struct tracker *t, const void *trace)
 {
     const Hashing__Kept *m = trace;
     struct story *story = t->state;
+    for (size_t i = 0; i < m->n_held; i++) {
+        struct key *key = find_key(story, m->held[i]->place);
+        *key =
+            (struct key){(key->holders & t->all) | node_bit(t->now.node), m->held[i]->place, false};
+    }
     struct incident *x = m->why == HASHING__WHY__MOVED ? incident_get(t, story->migration) : NULL;
-    update_holders(story, m->held, m->n_held, node_bit(t->now.node), 0);
     if (!x)
         return;
-    describe_moved_keys(t, x, m);
-    struct incident *repair = find_repair_after(t, x);
-    if (repair)
-        describe_moved_keys(t, repair, m);
+    struct incident_step *s = step_add_event(x, "moved", t->now);
+    s->about |= node_bit(m->from);
+    s->total += m->n_held;
+    const char *noun = story->copies > 1 ? "key replica" : "key";
+    struct phrase keys = phrase_count(s->total, noun, PHRASE("%ss", noun));
+    if (s->nodes & s->about)
+        step_say(s, "%s exchanged %s.", NAMES(t, s->nodes | s->about), keys.text);
+    else
+        step_say(s, "%s %s %s from %s.", NAMES(t, s->nodes),
+                 story->copies > 1 ? "received" : "took over", keys.text, NAMES(t, s->about));
+    ARROW(t, x, t->links[m->from % NODE_SET_SIZE][t->now.node].heard.ordinal, .step = "moved",
+          .count_repeats = true);
 }
 
 static void on_keys_dropped(struct tracker *t, const void *trace)
 {
     const Hashing__Dropped *m = trace;
-    update_holders(t->state, m->held, m->n_held, 0,
-                   m->deleted ? t->members : node_bit(t->now.node));
+    for (size_t i = 0; i < m->n_held; i++)
+        find_key(t->state, m->held[i]->place)->holders &=
+            (m->deleted ? t->all : ~(node_set)0) & ~node_bit(t->now.node);
 }
 
 static void on_migration_finished(struct tracker *t, const void *trace)
 {
     const Hashing__Settled *m = trace;
     struct story *story = t->state;
-    struct incident *x = m->number == story->version ? incident_get(t, story->migration) : NULL;
+    node_set involved = story->handing_off;
+    if (!involved || m->number != story->version)
+        return;
+    story->handing_off = 0;
+    uint32_t on_ring = set_size(story->ring);
+    uint32_t stored = take_inventory(t) * (story->copies < on_ring ? story->copies : on_ring);
+    struct incident *x = incident_get(t, story->migration);
     if (!x)
         return;
     const struct incident_step *moved = step_find(x, "moved");
-    step_say(step_replace(x, "settled", t->now), "n%u learned that the handoff was complete.",
+    step_say(step_add_event(x, "settled", t->now), "n%u learned that the handoff was complete.",
              t->now.node);
-    uint32_t on_ring = set_size(story->ring);
-    uint32_t stored = count_keys(story) * (story->copies < on_ring ? story->copies : on_ring);
     incident_result(x, STATE(DONE), "The change moved %" PRIu64 "%s %s in %s",
-                    moved ? moved->total : 0, story->overflowed ? "" : PHRASE(" of %u", stored),
+                    moved ? moved->total : 0, story->overflow.hash ? "" : PHRASE(" of %u", stored),
                     story->copies > 1 ? "key replicas" : "keys", DURATION(incident_age(t, x)));
-    story->migration = 0;
-    report_lost_keys(t);
-    struct incident *repair = find_repair_after(t, x);
-    if (repair)
+    struct incident *repair = find_reconnecting_repair(t, t->now.node, involved, x->root.ns);
+    if (repair && repair->kind == KIND(REPAIR) && !step_find(repair, "handoff"))
         step_say(step_add_reaction(repair, "handoff", t->now), "The pending handoff finished.");
+}
+
+static struct call *call_slot(const struct tracker *t, uint64_t number)
+{
+    return &((struct story *)t->state)->calls[t->now.node][number % CALLS_MAX];
 }
 
 static void on_key_lookup(struct tracker *t, const void *trace)
 {
     const Hashing__Asked *m = trace;
     struct incident *x = current_request_incident(t);
-    if (x && x->operations)
-        ((struct story *)t->state)->calls[t->now.node][m->call % CALLS_MAX] =
-            (struct call){m->call, x->id};
-    if (!x || !x->has_result || !m->n_owners || step_find(x, "owner"))
-        return;
-    struct incident_step *s = step_add_event(x, "owner", t->now);
     node_set owners = set_of(m->owners, m->n_owners);
-    step_say(s, "The hash of key %s belongs to %s%s.", DATA(m->key), NAMES(t, owners),
-             set_has(owners, t->now.node)
-                 ? ""
-                 : PHRASE(", so n%u had to forward the request", t->now.node));
+    *call_slot(t, m->call) = (struct call){m->call, x->id, m->place};
+    if (owners)
+        step_say(step_add_event(x, "owner", t->now), "The hash of key %s belongs to %s%s.",
+                 DATA(m->key), NAMES(t, owners),
+                 set_has(owners, t->now.node)
+                     ? ""
+                     : PHRASE(", so n%u had to forward the request", t->now.node));
+}
+
+static void on_request_answered(struct tracker *t, const void *trace)
+{
+    const Hashing__Answered *m = trace;
+    const struct call *c = call_slot(t, m->call);
+    struct incident *x = c->number == m->call && m->absent ? incident_get(t, c->incident) : NULL;
+    node_set holders = find_key(t->state, c->hash)->holders;
+    if (!x || !x->reads || !holders || (holders & t->all))
+        return;
+    struct incident_step *s = step_add_harm(t, x, "stale", FACT(STALE), node_bit(t->now.node));
+    step_say(s, "The key was lost with the removal of %s.", NAMES(t, holders));
+    incident_harm_headline(x, s, "%s found no value, because the key was lost", x->request.text);
 }
 
 static bool request_has_incident(const struct tracker *t)
@@ -197,69 +209,49 @@ static bool request_has_incident(const struct tracker *t)
 static void on_request_rejected(struct tracker *t, const void *trace)
 {
     const Hashing__Refused *m = trace;
-    const struct call *c = &((struct story *)t->state)->calls[t->now.node][m->call % CALLS_MAX];
+    const struct call *c = call_slot(t, m->call);
     if (!m->silent)
         return;
     if (c->number == m->call)
         request_fail(t, incident_get(t, c->incident),
                      m->perhaps ? OUTCOME(UNKNOWN) : OUTCOME(FAILED),
-                     PHRASE("n%u did not respond in time", m->silent));
+                     PHRASE("n%u did not respond", m->silent));
     request_report_rejection(t, node_bit(m->silent), m->took_ns,
-                             "a node that stores the key did not respond");
+                             "an owner of the key did not respond");
 }
 
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
     struct story *story = t->state;
-    bool moves = x->verb == VERB(REMOVE) ||
-                 (x->verb == VERB(DO) &&
-                  (strcmp(x->order.text, "join") == 0 || strcmp(x->order.text, "leave") == 0));
-    if (x->verb == VERB(REMOVE))
-        story->removal = x->id;
-    if (x->verb == VERB(SET))
-        story->wishes[0] = x->id;
-    FOR_NODES (node, moves ? x->nodes : 0)
-        story->wishes[node] = x->id;
-    if (moves && x->verb == VERB(DO) && x->by_user && t->in_lab_sandbox)
+    bool moves = strcmp(x->order.text, "join") == 0 || strcmp(x->order.text, "leave") == 0;
+    FOR_NODES (node, x->verb == VERB(REMOVE) ? x->nodes : 0)
+        story->leaves[node] = x->id;
+    FOR_NODES (node, x->verb == VERB(ADD) ? ~t->all : 0)
+        story->joins[node] = x->id;
+    if (x->verb == VERB(REMOVE) && !story->handing_off)
+        (void)take_inventory(t);
+    if (moves && x->by_user && t->in_lab_sandbox)
         step_say(x->steps, "You asked %s to %s the cluster.", NAMES(t, x->nodes), x->order.text);
-    x->own_steps = moves || x->verb == VERB(ADD);
+    x->own_steps = moves || x->verb == VERB(ADD) || x->verb == VERB(REMOVE);
 }
 
-static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node)
+/* A node logs a join or leave command only if it accepts it. */
+static void on_event(struct tracker *t, const struct entry *e)
 {
-    memset(((struct story *)t->state)->calls[node], 0, sizeof(struct call[CALLS_MAX]));
-    if (x->verb == VERB(ADD))
-        ((struct story *)t->state)->wishes[node] = x->id;
-}
-
-/* A handoff ends when the coordinator has heard from every node of the old and the new ring. */
-static void describe_blocked_changes(const struct tracker *t, const struct incident *x,
-                                     struct outlook *o)
-{
-    static const char *const cluster_settings[] = {"way", "points", "copies", "load", NULL};
-    const struct story *story = t->state;
-    if (!set_has(t->all, story->coordinator))
+    struct story *story = t->state;
+    struct incident *x = e->head.body == BODY(APPEND) ? current_request_incident(t) : NULL;
+    if (!x || !x->own_steps || x->id != t->nodes[e->node].last_command ||
+        t->nodes[e->node].input_from)
         return;
-    for (const char *const *key = cluster_settings; *key; key++)
-        if (!set_has(x->nodes, story->coordinator) &&
-            cause_of_setting(t, set_next(x->nodes, 0), *key) == x)
-            outlook_set_headline(o, "The cluster takes this setting only from n%u, the coordinator",
-                                 story->coordinator);
-    bool running = set_has(tracker_running(t), story->coordinator);
-    node_set awaited = (story->ring | story->previous_ring) & t->all &
-                       ~(running ? tracker_reachable(t, story->coordinator) : tracker_running(t));
-    if (story->migration && awaited)
-        outlook_append(o, "The handoff of keys is waiting for %s.", NAMES(t, awaited));
-    if (!running)
-        outlook_append(
-            o, "No change of membership or algorithm can take effect without %s, the coordinator.",
-            NAME(t, story->coordinator));
+    (strcmp(x->order.text, "join") == 0 ? story->joins : story->leaves)[e->node] = x->id;
+    if (!x->has_result)
+        incident_result(x, STATE(DONE), "n%u asked to %s the cluster", e->node, x->order.text);
 }
 
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     const struct story *story = t->state;
-    node_set running = tracker_running(t) & t->members, stopped = story->ring & t->all & ~running,
+    node_set running = tracker_running(t) & t->members, stopped = story->ring & ~running,
              hindered = 0, alike = 0, beyond = 0;
     unsigned operations = story->copies > 1 ? OP(WRITE) : OP(READ) | OP(WRITE);
     FOR_NODES (node, running) {
@@ -268,22 +260,36 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
         hindered |= missing ? node_bit(node) : 0;
         alike |= missing && missing == beyond ? node_bit(node) : 0;
     }
-    describe_blocked_changes(t, x, o);
+    uint32_t coordinator = set_next(t->members, 0);
+    node_set awaited = story->handing_off & t->all & ~tracker_reachable(t, coordinator);
+    if (!set_has(x->nodes, coordinator) && find_placement_change(t, set_next(x->nodes, 0)) == x)
+        outlook_set_headline(o, "The cluster takes this setting only from n%u, the coordinator",
+                             coordinator);
+    if (!set_has(running, coordinator))
+        outlook_append(
+            o, "No change of membership or algorithm can take effect without %s, the coordinator.",
+            NAME(t, coordinator));
+    else if (awaited)
+        outlook_append(o, "The handoff of keys is unfinished, and the coordinator cannot reach %s.",
+                       NAMES(t, awaited));
+    CLAIM(t, x, o, operations, VERDICT(WAITING), story->ring ? 0 : running,
+          "the coordinator has heard from every node");
     CLAIM(t, x, o, operations, VERDICT(BLOCKED), stopped ? running : 0,
-          story->copies > 1 ? "a stopped node still owns its keys"
-                            : "a stopped node still owns its keys, and they have no other replica",
+          story->copies > 1 || story->handing_off
+              ? "a stopped node still owns its keys"
+              : "a stopped node still owns its keys, and they have no other replica",
           .scope = CLAUSE("of the keys on %s", NAMES(t, stopped)), .partitions = (uint64_t)stopped);
     CLAIM(t, x, o, operations, VERDICT(BLOCKED), alike, "the network between them is partitioned",
           .scope = CLAUSE("that %s must forward to %s", NAMES(t, alike), NAMES(t, beyond)),
           .partitions = (uint64_t)beyond);
     if (hindered & ~alike)
         outlook_append(o, "Any other request that must cross the partition also fails.");
-    if (stopped || hindered)
+    if (stopped || hindered || !story->ring)
         return;
     CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(WORKS), running, "every owner is reachable",
-          .caveat = "other keys have other owners",
-          .doubt = story->migration ? "some keys are still moving" : NULL);
-    if (story->migration && (x->id == story->migration || !step_find(x, "settled")))
+          .caveat = set_size(story->ring) > 1 ? "other keys have other owners" : NULL,
+          .doubt = story->handing_off ? "a handoff is in progress" : NULL);
+    if (story->handing_off && !step_find(x, "settled"))
         o->state = STATE(UNFOLDING);
 }
 
@@ -294,6 +300,7 @@ static const struct trace_handler traces[] = {
     {&hashing__settled__descriptor, on_migration_finished, NULL},
     {&hashing__asked__descriptor, on_key_lookup, request_has_incident},
     {&hashing__refused__descriptor, on_request_rejected, NULL},
+    {&hashing__answered__descriptor, on_request_answered, request_has_incident},
     {0},
 };
 
@@ -302,7 +309,7 @@ const struct narrator hashing_narrator = {
     .traces = traces,
     .modeled_settings =
         (const char *const[]){"way", "points", "copies", "load", "weight", "part_keys", NULL},
+    .event = on_event,
     .opened = on_incident_opened,
-    .spawned = on_node_spawned,
     .outlook = describe_status,
 };

@@ -2,24 +2,69 @@
 #ifndef ORRERY_SUBJECTS_QUORUM_INCIDENTS_H
 #define ORRERY_SUBJECTS_QUORUM_INCIDENTS_H
 
-#include "incidents/narrator.h"
+#include "incidents/harms.h"
 #include "quorum.pb-c.h"
 
-/* Claims which coordinators can reach a quorum, and returns whether all of them can. `in_use` holds
- * the coordinators of the background traffic. */
-bool quorum_claim_availability(const struct tracker *t, const struct incident *x, struct outlook *o,
-                               node_set replicas, node_set in_use);
-/* Says whether `node` can coordinate one operation, and which replicas it can reach. */
-void quorum_claim_coordinator(const struct tracker *t, const struct incident *x, struct outlook *o,
-                              node_set replicas, uint32_t node, unsigned operation);
-/* Returns whether it is certain that nothing that the `removed` nodes sent since `since_ns` has
- * reached a remaining node, or still can. */
-bool quorum_were_cut_off(const struct tracker *t, node_set removed, uint64_t since_ns);
+enum { CALLS_MAX = 64, KEYS_MAX = 256, WRITES_MAX = 1024 };
 
-/* Returns what a GET returned, with its version or the number of its siblings. */
-struct phrase quorum_format_result(const Quorum__Answered *m);
-/* Completes the incident `x` of a read, to which the nodes in `answered` replied. */
-void quorum_describe_read(struct tracker *t, struct incident *x, const Quorum__Answered *m,
-                          node_set answered, bool from_failed_write);
+/* The nodes that counted toward the quorum in a Confirmed or Answered event. */
+#define COUNTED(m) (set_of((m)->nodes, (m)->n_nodes) | set_of((m)->substitutes, (m)->n_substitutes))
+
+struct write {
+    uint64_t serial, previous; /* `previous` is the serial of the write before it to this key. */
+    uint64_t position;         /* The first write to a key has position 1. */
+    uint64_t counter; /* With `node` and `incarnation`, this identifies the written value. */
+    uint32_t node, incarnation, key, incident, w;
+    uint64_t sent_ns, acknowledged_ns;
+    node_set holders; /* The nodes that may have the write. */
+    node_set hints;   /* The substitutes that acknowledged it, until a replica has stored it. */
+    bool deletes;
+};
+
+struct call {
+    uint64_t number, write; /* `write` is the serial of the write that it has sent, or 0. */
+    uint32_t incident, key, n, needed, needed_if_missing;
+    struct event_ref asked;
+    uint64_t sent_ns;
+    bool reads, deletes, repairs, trial;
+    /* The fault or repair that shows this request as an example, and the step that describes it. */
+    uint32_t example_in;
+    const char *example_step;
+};
+
+struct coordinator {
+    struct call calls[CALLS_MAX];
+    uint64_t last_call;
+    uint64_t last_hint;      /* The event in which a replica received this node's latest hint. */
+    node_set members;        /* The members at the time when the node started. */
+    node_set listed, former; /* The settings `replicas` and `former`. */
+};
+
+struct story {
+    struct coordinator nodes[NODE_SET_SIZE];
+    struct write writes[WRITES_MAX];
+    uint64_t n_writes, latest_writes[KEYS_MAX];
+    uint32_t reader, writer;   /* The coordinators of the latest background read and write. */
+    node_set readers, writers; /* The coordinators of all requests so far. */
+    bool has_trials;           /* A `race` or `series` command has run. */
+    uint32_t defines_hint;     /* The incident that explains what a hint is. */
+    uint64_t drawn_until_ns;   /* Every displayed request has ended by this time. */
+};
+
+/* Returns the replicas that `node` uses for a request with N = `n`. Pass 0 for its usual N. */
+node_set quorum_replicas(const struct tracker *t, uint32_t node, uint64_t n);
+void quorum_track_replicas(struct tracker *t, const struct entry *start_or_setting);
+void quorum_describe_role(const struct tracker *t, struct incident_step *s, uint32_t node);
+void quorum_describe_status(const struct tracker *t, const struct incident *x, struct outlook *o);
+
+uint32_t quorum_hash_key(ProtobufCBinaryData key);
+/* Returns NULL if the write has been forgotten. */
+struct write *quorum_find_write(const struct tracker *t, uint64_t serial);
+void quorum_record_write(struct tracker *t, struct call *c, const Quorum__Writes *m);
+void quorum_record_holder(struct tracker *t, const Quorum__Stored *m);
+/* Says what a read or the first phase of a write has found, and returns whether it was stale. */
+bool quorum_describe_read(struct tracker *t, const struct call *c, const Quorum__Answered *m);
+void quorum_on_hint_expired(struct tracker *t, const void *trace);
+void quorum_report_removal(struct tracker *t, struct incident *x);
 
 #endif

@@ -1,26 +1,75 @@
 /* Says through which coordinators reads and writes can reach their quorums. */
 #include "subjects/quorum/incidents.h"
 
+#include <stdlib.h>
 #include <string.h>
+
+void quorum_track_replicas(struct tracker *t, const struct entry *e)
+{
+    struct coordinator *node = &((struct story *)t->state)->nodes[e->node];
+    const Orrery__Start *start = timeline_start_of(t->timeline, e->node, e->boot);
+    const Orrery__Setting *m =
+        e->head.body == BODY(SETTING)
+            ? tracker_unpack(t, &orrery__setting__descriptor, e->head.payload)
+            : NULL;
+    if (!start || !start->n_instances)
+        return;
+    if (!m)
+        *node = (struct coordinator){.members = set_of(start->members, start->n_members)};
+    for (size_t i = 0; i < (m ? m->n_settings : start->instances[0]->n_settings); i++) {
+        const Orrery__KeyValue *given = m ? m->settings[i] : start->instances[0]->settings[i];
+        node_set named = 0;
+        for (const char *at = strchr(given->value, 'n'); at; at = strchr(at + 1, 'n'))
+            named |= node_bit(strtoul(at + 1, NULL, 10));
+        node->listed = strcmp(given->key, "replicas") == 0 ? named : node->listed;
+        node->former = strcmp(given->key, "former") == 0 ? named & node->members : node->former;
+    }
+}
+
+node_set quorum_replicas(const struct tracker *t, uint32_t node, uint64_t n)
+{
+    const struct coordinator *c = &((const struct story *)t->state)->nodes[node];
+    node_set first = 0;
+    n = n ? n : tracker_setting(t, node, "n");
+    FOR_NODES (member, c->members)
+        first |= set_size(first) < n ? node_bit(member) : 0;
+    return set_size(c->listed) == n ? c->listed & c->members : first;
+}
+
+void quorum_describe_role(const struct tracker *t, struct incident_step *s, uint32_t node)
+{
+    node_set replicas = quorum_replicas(t, node, 0);
+    FOR_NODES (other, t->members)
+        if (quorum_replicas(t, other, 0) != replicas || set_size(replicas) < 2)
+            return;
+    step_append(s, "It is %s of the %s.", set_has(replicas, node) ? "one" : "not one",
+                COUNT(set_size(replicas), "", "replicas"));
+}
 
 /* One coordinator's quorum sizes, and the sets of operations that can and cannot meet them. Any
  * other operation depends on substitutes. */
 struct prospects {
     uint32_t r, w;
     unsigned working, blocked;
+    unsigned lacking; /* The quorums that are out of reach. */
 };
 
-static struct prospects assess(const struct tracker *t, uint32_t node, node_set replicas)
+static struct prospects assess(const struct tracker *t, uint32_t node)
 {
+    const struct coordinator *c = &((const struct story *)t->state)->nodes[node];
     struct prospects p = {.r = (uint32_t)tracker_setting(t, node, "r"),
                           .w = (uint32_t)tracker_setting(t, node, "w")};
-    node_set present = tracker_reachable(t, node) & t->members;
-    uint32_t strict = set_size(present & replicas),
-             most = tracker_setting(t, node, "sloppy") ? set_size(present) : strict;
+    node_set present = tracker_reachable(t, node) & c->members;
+    uint32_t strict = set_size(present & quorum_replicas(t, node, 0));
+    if (c->former && set_size(present & c->former) < strict)
+        strict = set_size(present & c->former);
+    uint32_t readers = tracker_setting(t, node, "sloppy") ? set_size(present) : strict,
+             writers = tracker_setting(t, node, "hinted_handoff") ? readers : strict;
     /* A write that first reads the current version needs a read quorum as well. */
-    uint32_t write = p.r > p.w && tracker_setting(t, node, "read_first") ? p.r : p.w;
-    p.working = (strict >= p.r ? OP(READ) : 0) | (strict >= write ? OP(WRITE) : 0);
-    p.blocked = (most < p.r ? OP(READ) : 0) | (most < write ? OP(WRITE) : 0);
+    unsigned reading = OP(READ) | (tracker_setting(t, node, "read_first") ? OP(WRITE) : 0);
+    p.working = (OP(READ) | (strict < p.w ? 0 : OP(WRITE))) & ~(strict < p.r ? reading : 0);
+    p.lacking = (readers < p.r ? OP(READ) : 0) | (writers < p.w ? OP(WRITE) : 0);
+    p.blocked = p.lacking | (readers < p.r ? reading : 0);
     return p;
 }
 
@@ -53,14 +102,14 @@ static void describe_sloppy_quorum(const struct tracker *t, const struct inciden
     outlook_append_requests(t, x, o);
 }
 
-void quorum_claim_coordinator(const struct tracker *t, const struct incident *x, struct outlook *o,
-                              node_set replicas, uint32_t node, unsigned operation)
+static void claim_coordinator(const struct tracker *t, const struct incident *x, struct outlook *o,
+                              uint32_t node, unsigned operation)
 {
-    struct prospects p = assess(t, node, replicas);
-    bool running = set_has(tracker_running(t), node), works = running && (p.working & operation);
-    node_set present = tracker_reachable(t, node) & replicas;
+    struct prospects p = assess(t, node);
+    bool works = p.working & operation;
+    node_set present = tracker_reachable(t, node) & quorum_replicas(t, node, 0);
     CLAIM(t, x, o, operation, works ? VERDICT(WORKS) : VERDICT(BLOCKED), node_bit(node),
-          !running ? PHRASE("n%u is not running", node)
+          !set_has(tracker_running(t), node) ? PHRASE("n%u is not running", node)
           : !present
               ? PHRASE("n%u cannot reach any replica", node)
               : PHRASE("n%u can reach %s%s and needs %s", node, works ? "" : "only ",
@@ -69,76 +118,84 @@ void quorum_claim_coordinator(const struct tracker *t, const struct incident *x,
           .scope = "");
 }
 
-bool quorum_claim_availability(const struct tracker *t, const struct incident *x, struct outlook *o,
-                               node_set replicas, node_set in_use)
+static void claim_availability(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
-    node_set running = tracker_running(t) & t->members, left = running, failing = 0, isolated = 0;
-    node_set improvising = 0;
-    bool absence =
-        false; /* Some coordinator can read a key, but cannot show that one is missing. */
-    uint32_t stalling = 0; /* The replicas whose disks may hold up a reply beyond the timeout. */
+    const struct story *story = t->state;
+    node_set running = tracker_running(t) & t->members, failing = 0, isolated = 0, improvising = 0,
+             replicas = 0;
+    node_set stalling = 0; /* The nodes whose disks may hold up a reply beyond the timeout. */
+    bool absence = false;  /* Some node can read a key, but cannot show that one is missing. */
     struct prospects all[NODE_SET_SIZE] = {0};
     FOR_NODES (node, running) {
-        const struct outage *disk = &t->nodes[node].disk;
-        stalling += set_has(replicas, node) && disk->active &&
-                    (!disk->delay_ns ||
-                     2 * disk->delay_ns >= MILLISECONDS(tracker_setting(t, node, "timeout_ms")));
-        all[node] = assess(t, node, replicas);
+        const struct tracked_node *n = &t->nodes[node];
+        node_set own = quorum_replicas(t, node, 0);
+        if (n->disk.active &&
+            (!n->disk.delay_ns ||
+             2 * n->disk.delay_ns >= MILLISECONDS(tracker_setting(t, node, "timeout_ms"))))
+            stalling |= node_bit(node);
+        all[node] = assess(t, node);
+        replicas |= own;
         absence |= (all[node].working & OP(READ)) &&
-                   set_size(replicas & ~tracker_reachable(t, node)) >= all[node].w;
+                   set_size(own & ~tracker_reachable(t, node)) >= all[node].w;
         failing |= all[node].blocked ? node_bit(node) : 0;
-        if ((t->members & ~(t->nodes[node].cut_from & t->nodes[node].cut_to)) == node_bit(node))
-            isolated |= node_bit(node);
+        isolated |= n->cut_to && (t->members & ~(n->cut_from & n->cut_to)) == node_bit(node)
+                        ? node_bit(node)
+                        : 0;
     }
-    while (left) { /* Coordinators with the same prospects share their claims. */
-        struct prospects p = all[set_next(left & failing ? left & failing : left, 0)];
-        unsigned sloppy = (OP(READ) | OP(WRITE)) & ~p.working & ~p.blocked;
-        node_set group = 0;
+    /* Coordinators with the same prospects share their claims. */
+    for (node_set left = running; left;) {
+        uint32_t first = set_next(left & failing ? left & failing : left, 0);
+        struct prospects p = all[first];
+        node_set group = 0, prompt = replicas & tracker_reachable(t, first) & ~stalling;
         FOR_NODES (node, left)
             group |= memcmp(&all[node], &p, sizeof p) == 0 ? node_bit(node) : 0;
         left &= ~group;
         CLAIM(t, x, o, p.blocked, VERDICT(BLOCKED), p.blocked ? group : 0,
-              PHRASE("too few replicas are reachable for %s", format_sizes(p, p.blocked).text),
-              .tolerable = failing != running && !(failing & in_use));
+              PHRASE("too few replicas are reachable for %s%s", format_sizes(p, p.lacking).text,
+                     p.blocked == p.lacking ? "" : ", and a write reads first"),
+              .tolerable = failing != running && !set_has(failing, story->reader) &&
+                           !set_has(failing, story->writer));
         CLAIM(t, x, o, p.working, VERDICT(WORKS), p.working ? group : 0,
-              PHRASE("enough replicas are reachable %sfor %s",
-                     failing & ~group ? PHRASE("from %s ", NAMES(t, group)) : "",
+              CLAUSE("enough replicas are reachable %sfor %s",
+                     group == running ? "" : PHRASE("from %s ", NAMES(t, group)),
                      format_sizes(p, p.working).text),
-              .caveat = stalling && stalling + p.r > set_size(replicas & tracker_reachable(
-                                                                             t, set_next(group, 0)))
+              .caveat = (stalling & replicas) && set_size(prompt) < p.r
                             ? "a read can get stuck behind a write to a faulty disk"
                             : NULL);
-        improvising |= sloppy ? group : 0;
+        improvising |= (p.working | p.blocked) == (OP(READ) | OP(WRITE)) ? 0 : group;
     }
     if (improvising)
         describe_sloppy_quorum(t, x, o, improvising);
     if (absence)
-        outlook_append(o, "Reading a key that does not exist can still fail, because that takes N "
-                          "- W + 1 replies.");
-    if (!failing)
-        return true;
-    append_node_state(t, o, t->down & replicas, "down");
-    append_node_state(t, o, t->paused & replicas, "paused");
-    append_node_state(t, o, isolated, "isolated");
-    return false;
-}
-
-static bool outage_covers(const struct outage *o, uint64_t from_ns, uint64_t to_ns)
-{
-    return o->from_ns <= from_ns && (o->active || o->to_ns > to_ns);
-}
-
-bool quorum_were_cut_off(const struct tracker *t, node_set removed, uint64_t since_ns)
-{
-    FOR_NODES (from, removed) {
-        uint64_t stopped_ns = t->nodes[from].down.from_ns;
-        FOR_NODES (to, stopped_ns < since_ns ? 0 : t->members) {
-            const struct tracked_link *link = &t->links[from][to];
-            if (!outage_covers(&t->nodes[to].down, since_ns, stopped_ns) &&
-                (!outage_covers(&link->cut, since_ns, stopped_ns) || link->holds ||
-                 link->loses_all || link->heard.ns >= since_ns))
-                return false;
-        }
+        outlook_append(o, "Reading a key that does not exist can still fail, because that takes "
+                          "N - W + 1 replies.");
+    uint32_t next = set_next(replicas & running, 0);
+    if (failing) {
+        append_node_state(t, o, t->down & t->all & replicas, "down");
+        append_node_state(t, o, t->paused & replicas, "paused");
+        append_node_state(t, o, isolated, "isolated");
+    } else if (x->verb == VERB(KILL) && next) {
+        outlook_suggest(o, PHRASE("Kill n%u as well", next), PHRASE("kill n%u", next));
     }
-    return true;
+}
+
+void quorum_describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
+{
+    const struct story *story = t->state;
+    uint32_t writer = set_next(story->writers, 0), reader = set_next(story->readers, 0);
+    if (t->in_lab_sandbox && set_size(story->writers) == 1 && set_size(story->readers) == 1 &&
+        !tracker_setting(t, writer, "sloppy") && !tracker_setting(t, writer, "read_first")) {
+        claim_coordinator(t, x, o, writer, OP(WRITE));
+        claim_coordinator(t, x, o, reader, OP(READ));
+        if (x->kind == KIND(REPAIR) && !tracker_setting(t, reader, "read_repair") &&
+            !tracker_setting(t, writer, "hinted_handoff"))
+            outlook_append(o, "Read repair is off, so a replica that missed a write stays stale "
+                              "until the next write.");
+    } else {
+        claim_availability(t, x, o);
+    }
+    if (x->outages && (x->verb == VERB(PAUSE) || x->verb == VERB(CUT) || x->verb == VERB(LINK)))
+        outlook_explain_silence(t, x, o, "these nodes send no heartbeats");
+    else if (x->verb == VERB(HEAL) && !step_find(x, "latency"))
+        outlook_explain_silence(t, x, o, NULL);
 }

@@ -1,6 +1,239 @@
-from cases import STORE_REQUESTS, Scenario
-from grammar import Rules
-from rules import common
+"""The sentences about key placement, handoffs and unreachable owners."""
 
-scenario = Scenario(requests=STORE_REQUESTS)
-rules = Rules(common.rules)
+import re
+
+from cases import Scenario
+from grammar import Rules
+from rules import common, store
+from rules.common_actions import command_to
+from rules.common_requests import exchange, is_shown_as, receipts_of
+from rules.quorum_status import affects
+from statement import nodes_of
+
+KEY = "{x|x|photo:1|photo:2|photo:5}"
+SETTINGS = ("replicas={1|2|3}", "replicas=2", "algorithm={ring|remainder|rendezvous|jump|bounded}", "virtual_nodes={1|10}",
+            "part_keys=1 part_ms=400", "weight=3", "timeout_ms={150|3000}")
+scenario = Scenario(
+    requests=(*[f"ask # SET {KEY} ?", f"ask # GET {KEY}"] * 2, f"ask # {{DEL|DEL|WHERE|EXISTS}} {KEY}", "do # ask {SET x ?|GET x|GET|WHERE x}",
+              "do {#|#|#,#} {leave|leave|join}"),
+    commands=(*(f"set {{*|#}} {setting}" for setting in SETTINGS), *[("do $ leave", "do $ join"), "remove #", "add{| 2}"] * 2, "traffic on",
+              "do # {where x|fill doc 3|reads photo 24 300 4}", "do # {where|fill|reads photo|leave now|ask}"),
+    settings=(*SETTINGS, "first={1|3}"),
+    labs=("consistent-hashing",),
+    sizes=(0, 0, 2, 3, 6),
+    scripts=(
+        "hashing 1 0 slow; 3000; kill n1; 100; remove n3; 1000; restart n1; 3000; ask n2 GET photo:1; 1000",
+        "hashing 1 0 slow; 3000; do n3 leave; 10; do n3 leave; 10; do n4 leave; 10; add; 3000; set n1 replicas=2; 10; set n1 part_ms=1; 3000",
+        "hashing 1 0 lab; 3000; pause n2; 20; do n3 leave; 2000; resume n2; 2000; set n2 algorithm=jump; 500",
+        "hashing 1 0 slow; 1; kill n2; 2000; restart n2; 2000; do n1 where x; 10",
+        "hashing 1 0 slow; 3000; do n3 leave; 80; do n3 join; 3000",
+    ))
+rules = Rules(common.rules, store.without_stale_reads)
+rules.timeless("The leave command migrates a node's keys first")
+PLACEMENT = {"algorithm": "way", "virtual_nodes": "points", "replicas": "copies", "load": "load"}
+
+
+def newest_ring(s):
+    return max((e.ring for e in s.so_far("hashing.Follows")), key=lambda ring: ring.number)
+
+
+def announcement(s):
+    return s.run.event(next(step.event for step in s.incident.steps if " announced " in step.sentence))
+
+
+def settled(s, ring):
+    return s.so_far("hashing.Settled", number=ring.number)
+
+
+def holders_at(run, at):
+    holders = {}
+    for e in sorted(run.events("hashing.Kept", None, at) + run.events("hashing.Dropped", None, at), key=lambda e: e.ordinal):
+        for held in e.held:
+            nodes = holders.get(held.key, set())
+            holders[held.key] = nodes | {e.on} if e.why else (nodes & run.world(e).nodes if e.deleted else nodes) - {e.on}
+    return holders
+
+
+def lost_keys(run, at):
+    return {key: nodes for key, nodes in holders_at(run, at).items() if nodes and not nodes & run.world(at).nodes}
+
+
+def moves(s):
+    """Returns the batches that nodes stored while they used the incident's ring."""
+    number = announcement(s).ring.number
+    return [e for e in s.since("hashing.Kept", why="MOVED") if s.run.events("hashing.Follows", None, e, on=e.on)[-1].ring.number == number]
+
+
+@rules.past("You asked {nodes} to {join|leave} the cluster")
+def asked(s, nodes, verb):
+    assert command_to(s, "do", nodes, "You").verb == verb
+
+
+@rules.past("{node} asked to {join|leave} the cluster")
+def accepted(s, node, verb):
+    order = next(e for e in s.run.derived(receipts_of)[s.root.ordinal] if e.on == node)
+    assert order.verb == verb and not s.since("hashing.OrderRefused", on=node, ns=order.ns)
+
+
+@rules.past("{node} announced version {count} of the key placement[, which includes {nodes}][(, without| but not) {nodes}]")
+def announced(s, node, version, joined, left):
+    ring, command = s.event.ring, s.root.command
+    old, new = set(ring.before.nodes), set(ring.now.nodes)
+    assert (node, version, joined or set(), left or set()) == (ring.keeper, ring.number, new - old, old - new)
+    if "set" in command:
+        fields = [{**PLACEMENT, "weight": "weights"}.get(key := setting.split("=")[0], key) for setting in command.set.settings]
+        assert "first" in fields or any(ring.now.get(field) != ring.before.get(field) for field in fields)
+    elif "add" in command:
+        assert joined & {e.node for e in s.since("spawn", because=s.root.raw.seq)}
+    elif command:
+        assert set(s.root.nodes) & (joined if command.do and command.do.verb == "join" else left)
+        assert len(s.root.nodes) > 1 or not any(" rejected the command" in step.sentence for step in s.incident.steps)
+
+
+@rules.present("The handoff of keys to their new owners is unfinished")
+def unfinished(s):
+    assert not settled(s, announcement(s).ring) and newest_ring(s).number == announcement(s).ring.number
+
+
+@rules.past("{nodes} {took over|received|exchanged} {count} key[ {replica}][s][ from {nodes}]")
+def moved(s, nodes, verb, count, replica, sources):
+    batches = moves(s)
+    receivers, senders = nodes_of(batches), {e.from_ for e in batches}
+    assert count == sum(len(e.held) for e in batches) and bool(replica) == (announcement(s).ring.now.copies > 1)
+    assert (nodes, sources) == ((receivers | senders, None) if verb == "exchanged" else (receivers, senders))
+    assert verb != "took over" or not replica  # The sender of a replica may keep its own.
+
+
+@rules.past("{node} learned that the handoff was complete")
+def completed(s, node):
+    assert node == settled(s, announcement(s).ring)[0].on
+
+
+@rules.past("The change moved {count} of {count} (keys|key replicas) in {duration}")
+def summary(s, count, total, took):
+    ring = announcement(s).ring
+    end = settled(s, ring)[0]
+    keys = sum(bool(nodes & s.run.world(end).nodes) for nodes in holders_at(s.run, end).values())
+    assert count == sum(len(e.held) for e in moves(s)) and total == keys * min(ring.now.copies, len(ring.now.nodes)) and took == end.ns - s.root.ns
+
+
+@rules.past("The pending handoff finished")
+def resumed_handoff(s):
+    ring = next(e.ring for e in s.so_far("hashing.Follows") if e.ring.number == s.event.number)
+    assert settled(s, ring)[0].ordinal > s.root.ordinal and affects(s, {*ring.now.nodes, *ring.before.nodes}, {s.event.on})
+
+
+def lost_by(s):
+    at = s.run.event(next(step.event for step in s.incident.steps if step.fact == "LOST"))
+    lost = {key: nodes for key, nodes in lost_keys(s.run, at).items() if nodes & set(s.root.nodes) and not nodes & s.run.world(s.root).nodes}
+    written = {e.key for e in s.run.events("hashing.Asked", verb="SET") if e.ordinal > s.root.ordinal}
+    assert not any(e.key in lost.keys() - written for e in s.run.events("hashing.Answered", at, verb="GET", absent=False, by=s.world.nodes))
+    return lost
+
+
+@rules.past("{count} key[s] existed only on {nodes}")
+def existed_only(s, count, nodes):
+    assert count == len(lost_by(s)) and nodes == set().union(*lost_by(s).values())
+
+
+@rules.past("Removing {nodes} lost {count} key[s]")
+def removal_lost(s, nodes, count):
+    assert command_to(s, "remove", nodes) and count == len(lost_by(s))
+
+
+@rules.past("The key was lost with the removal of {nodes}", "{request} found no value, because the key was lost")
+def read_lost_key(s, subject):
+    x = exchange(s)
+    holders = lost_keys(s.run, x.end)[x.words[1]]
+    assert x.accepted and x.value is None and subject == (holders if s.step else " ".join(x.words))
+
+
+@rules.duty
+def harm_is_reported(run, statements):
+    last = statements[-1] if statements else None
+    if last and lost_keys(run, last.now) and not is_handing_off(last):
+        assert any(s.step and s.step.fact == "LOST" for s in statements)
+    for s in store.listed_requests(statements, "READ"):
+        x = exchange(s)
+        if x.value is None and x.words[1] in lost_keys(run, x.end) or any(store.missed_writes(run, x, certain=True)):
+            assert store.has_fact(s.incident, "STALE"), f"e{s.incident.event}: {s.text}"
+
+
+@rules.duty
+def ring_changes_are_reported(run, statements):
+    shown = {s.event.ring.number for s in statements if s.step and " announced " in s.text}
+    assert shown == {e.ring.number for e in run.events("hashing.Follows") if e.ring.before}
+
+
+@rules.past("The hash of key {value} belongs to {nodes}[, so {node} had to forward the request]")
+def owners_of_request(s, key, owners, node):
+    assert is_shown_as(s.event.key, key) and key == s.incident.request.text.split()[1] and owners == set(s.event.owners)
+    assert node == (None if s.event.on in owners else s.event.on)
+
+
+@rules.past("{node} found that {value} belongs to {nodes}")
+def looked_up(s, node, key, owners):
+    assert (node, key, owners) == (s.event.on, s.event.key, set(s.event.owners))
+
+
+@rules.past("{node} did not respond")
+def silent_owner(s, node):
+    assert exchange(s).reply.startswith(f"-NOTNOW n{node} ")
+
+
+@rules.past("an owner of the key did not respond")
+def rejected(s):
+    assert s.event.silent and ("timeout_ms" in s.root.line if "set" in s.root.command else affects(s, {s.event.silent}, s.world.nodes | {s.event.on}))
+
+
+@rules.past("The cluster takes this setting only from {node}, the coordinator")
+def ignored_setting(s, node):
+    assert node == min(s.run.world(s.root).nodes) and node not in s.root.nodes and re.search("|".join(sum(PLACEMENT.items(), ())), s.root.line)
+
+
+@rules.present("No change of membership or algorithm can take effect without {node}, the coordinator")
+def no_coordinator(s, node):
+    assert node == min(s.world.nodes) and node not in s.world.running
+
+
+def is_handing_off(s):
+    return newest_ring(s).before and not settled(s, newest_ring(s))
+
+
+@rules.present("a handoff is in progress", "The handoff of keys is unfinished, and the coordinator cannot reach {nodes}")
+def handing_off(s, nodes=frozenset()):
+    ring = newest_ring(s)
+    assert is_handing_off(s) and nodes <= {*ring.now.nodes, *ring.before.nodes} - s.world.reachable(min(s.world.nodes))
+
+
+@rules.present("the coordinator has heard from every node")
+def no_ring(s):
+    assert not s.so_far("hashing.Follows")
+
+
+@rules.present("a stopped node still owns its keys[, and they have no {other} replica]")
+def stopped_owner(s, no_other):
+    layout = newest_ring(s).now
+    assert s.parse_nodes(s.text) == set(layout.nodes) - s.world.running and s.text.startswith("Reads") == (layout.copies == 1)
+    assert not no_other or (layout.copies == 1 and not is_handing_off(s))
+
+
+@rules.present("the network between them is partitioned")
+def partitioned(s):
+    senders, owners = map(s.parse_nodes, s.text.split(" must forward to "))
+    assert all(owners <= set(newest_ring(s).now.nodes) & s.world.running - s.world.reachable(node) for node in senders)
+
+
+@rules.present("Any other request that must cross the partition also fails")
+def also_partitioned(s):
+    assert len({s.world.reachable(node) for node in s.world.running}) > 1
+
+
+@rules.present("every owner is reachable")
+def all_reachable(s):
+    assert all(set(newest_ring(s).now.nodes) <= s.world.reachable(node) for node in s.world.running)
+
+
+@rules.present("other keys have other owners")
+def several_owners(s):
+    assert len(newest_ring(s).now.nodes) > 1

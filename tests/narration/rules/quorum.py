@@ -1,6 +1,320 @@
-from cases import STORE_REQUESTS, Scenario
-from grammar import Rules
-from rules import common
+"""The sentences about quorum reads and writes, hints and read repair."""
 
-scenario = Scenario(requests=STORE_REQUESTS)
-rules = Rules(common.rules)
+from cases import Scenario
+from grammar import Rules
+from rules import common, quorum_status, store
+from rules.common_actions import before
+from rules.common_requests import is_shown_as
+from rules.quorum_calls import (call, calls_of, covers, deliveries_of, ended_since, messages_of, missed_by, replica_sets,
+                                replicas_of, settings_of, sources_of)
+from rules.quorum_status import affects
+from statement import nodes_of
+
+LAB = "r=1 w=1 read_first=false read_repair=false hinted_handoff=false timeout_ms=2000"
+SETTINGS = ("r=1 w=1", "r=1 w=1", "sloppy=true", "sloppy=true hint_window_ms={2000|9000}", "{r|w}={1|3}", "n={2|4|5}", LAB,
+            "{read_first|read_repair|hinted_handoff}=false", "replicas=n1,n2,n4{| former=n1,n2,n3}", "store_ms=300", "timeout_ms={150|3000}")
+scenario = Scenario(
+    requests=(*["ask # SET {x|y|y} ?", "ask # GET {x|y|y}"] * 3, "ask # {DEL|SIBLINGS} {x|y}", "do # ask {SET y ?|GET y|DEL y|EXISTS y}",
+              "ask # {SET y ? W|GET y R|DEL y W} {1|3|9}", "ask # {SET y ? N 2|GET y N 4|SET y ? CONTEXT c|EXISTS y|PING|GET}"),
+    commands=(*(f"set {{*|*|#}} {setting}" for setting in SETTINGS), "do # race {2 # 0|1 0 200|many}", "do # series {y 3 #|y}", "do # ask",
+              ("cut n1,n2,n3/others", "heal"), ("cut n1,n4/others", "heal"), "remove {n1,n2|n4,n5}"),
+    settings=SETTINGS,
+    labs=("quorum",),
+    sizes=(0, 0, 0, 3, 4, 6),
+    scripts=(
+        "quorum 1 0 slow; 2000; remove n2; 100; restart n4; 2000; kill n3; 3000",  # The nodes disagree about the replicas.
+        "quorum 1 0 slow; 2000; ask n4 SET y 1; 10; ask n4 SET y 2 W 3; 10; ask n4 SIBLINGS y; 2000; remove n1,n2,n3; 2000",
+        "quorum 1 0 slow sloppy=true hint_window_ms=2000; 200; traffic off; kill n1,n2,n3; 500; ask n4 SET y 1; 5000; restart all; 2000",
+        "quorum 1 0 slow r=1 w=1; 200; isolate n3; 10; ask n1 SET y 1; 500; ask n3 DEL y; 500; ask n3 SET y 2; 500; heal; 3000; ask n5 GET y; 500",
+        "quorum 1 0 slow sloppy=true hinted_handoff=false; 2000; kill n1,n2; 3000",
+        "quorum 1 0 slow r=1 w=1 store_ms=500; 200; traffic off; do n4 race 5 n5 0; 4000",
+        "quorum 1 0 slow w=3; 200; kill n3; 500; ask n4 SET y 1; 2000; ask n5 GET y; 500; set all r=3 w=1; 2000",
+        f"quorum 1 0 lab {LAB}; 2000; set all w=2; 100; pause n1,n2; 1000; pause n3; 3000; resume all; 2000",
+    ))
+rules = Rules(common.rules, store.without_stale_reads, quorum_status.rules)
+rules.timeless("This is (read repair|hinted handoff)", "A hint is a copy of a write, to be delivered later")
+
+
+@rules.present("{node} needs {a reply from R|an acknowledgment from W} = {count} of the {count} replicas[ or their {substitutes}]")
+def needs(s, node, what, needed, n, substitutes):
+    c = call(s)
+    assert (node, needed, n, what.endswith("R")) == (c.node, c.asked.needed, c.asked.n, c.noun == "read")
+    assert bool(substitutes) == (not c.asked.strict and (c.noun == "read" or settings_of(s.run, c)["hinted_handoff"]))
+    assert not c.end or c.end.ordinal > s.now.ordinal
+
+
+@rules.past("To report that the key does not exist, it needs N - W + 1 = {count} replies")
+def needs_for_missing_key(s, needed):
+    c = call(s)
+    assert needed == c.asked.n - settings_of(s.run, c)["w"] + 1 and c.noun == "read"
+
+
+@rules.past("{node} first asked the replicas for the key's current version")
+def asked_for_version(s, node):
+    assert (s.event.on, s.event.name, s.event.message.call) == (node, "fetch", call(s).asked.call) and call(s).noun == "write"
+
+
+@rules.past("{node} sent the write to the replicas \\({nodes}\\)")
+def sent_write(s, node, replicas):
+    assert node == call(s).node and replicas == set(call(s).write.replicas) == replicas_of(s.run, call(s))
+
+
+@rules.past("{nodes} stored the write[ as version v{count}], which completed the quorum")
+def stored(s, nodes, version):
+    c = call(s)
+    assert nodes == c.counted <= nodes_of(s.run.events("quorum.Stored", c.write, c.confirmed, coordinator=c.node, call=c.asked.call))
+    assert len(nodes) >= c.asked.needed and version in (None, c.confirmed.writes)
+
+
+@rules.past("{nodes} replied[ with {different} versions], and {node} found ({nothing to delete|no value}|{count} siblings|version v{count})")
+def found(s, nodes, different, node, nothing, siblings, version):
+    c = call(s)
+    assert (nodes, node) == (c.counted, c.node) and len(c.values) == (0 if nothing else siblings or 1) and version in (None, c.read.writes)
+    assert (nothing == "nothing to delete") == (c.asked.verb == "DELETE") and (not different or len(set(c.read.had)) > 1)
+
+
+@rules.past("The writes did not know of each other, so every value survived")
+def concurrent(s):
+    writes = [w.write for w in sources_of(s.run, call(s))]
+    assert len(writes) > 1 and not any(covers(a.seen, b.version) for a in writes for b in writes)
+
+
+@rules.past("GET returns only {value}, which need not be the newest")
+def chosen_sibling(s, value):
+    assert value in call(s).values and call(s).exchange.value in (None, value)
+
+
+@rules.past("That write had failed, but a failed write is not rolled back")
+def read_failed_write(s):
+    assert not any(w.confirmed for w in sources_of(s.run, call(s)) if not w.write.version.deleted)
+
+
+@rules.past("{node} later read this version, because a failed write is not rolled back", "{request} took effect, but the client was not told")
+def failed_write_was_read(s, subject):
+    c = call(s)
+    readers = {e.on for e in s.since("quorum.Answered", key=c.asked.key) if c.write.version in e.versions}
+    assert readers and not c.confirmed and (not s.step or subject in readers)
+
+
+@rules.past("Any node can coordinate a request, so Orrery moved its background {read|write}s from {node} to {node}")
+def moved_traffic(s, noun, old, new):
+    used = [e.nodes for e in s.run.events("operator", None, s.event, automatic=True) if (" ask GET " if noun == "read" else " ask SET ") in e.line]
+    assert used[-2:] == [[old], [new]] and old not in s.run.world(s.event).running and affects(s, {old})
+
+
+@rules.past("It is {one|not one} of the {count} replicas")
+def role(s, membership, count):
+    node, = s.step.nodes
+    for other in before(s).running & before(s).settings.keys():
+        replicas = replica_sets(s.run, other, s.root)[0]
+        assert (node in replicas, len(replicas)) == (membership == "one", count)
+
+
+def did_without(s, c, nodes):
+    return not c.failed and nodes <= replicas_of(s.run, c) - c.counted - s.run.world(c.end).reachable(c.node)
+
+
+@rules.past("{node} completed a {read|write}[ without {nodes}] in {duration}")
+def example(s, node, noun, absent, took):
+    c = call(s)
+    assert (node, noun, took) == (c.node, c.noun, c.end.took_ns) and c.asked.ordinal > s.root.ordinal
+    assert did_without(s, c, absent or set()) and not missed_by(s.run, c)
+
+
+@rules.past("{nodes} replied, which met {R|W} = {count}")
+def met_quorum(s, nodes, letter, size):
+    c = call(s)
+    assert nodes == c.counted and len(nodes) >= size == c.asked.needed and letter == c.noun[0].upper()
+
+
+@rules.past("A {read and a write|read|write} reached (its quorum|their quorums) without {nodes}")
+def tolerated(s, nouns, absent):
+    assert set(nouns.split(" and a ")) <= {c.noun for c in ended_since(s) if did_without(s, c, absent)} and affects(s, absent, s.world.nodes)
+
+
+@rules.past("Reads and writes succeeded after the repair")
+def recovered(s):
+    assert {c.noun for c in ended_since(s) if not c.failed} == {"read", "write"} and s.incident.kind == "REPAIR"
+
+
+@rules.past("The [background ]request {request}, which had been waiting on {node}, succeeded with replies from {nodes}")
+def unblocked(s, text, node, nodes):
+    c = call(s)
+    assert (text.split(), node, nodes) == (c.exchange.words, c.node, c.counted) and c.exchange.accepted and affects(s, nodes, {node})
+    assert c.exchange.start.ordinal < s.root.ordinal or node in before(s).paused
+
+
+@rules.past("(it|{node}) needed [N - W + 1 = ]{count} {reply|replies|acknowledgment|acknowledgments|replies to report a missing key} "
+            "but (got none in time|had only its {own}|heard from only {nodes})")
+def shortfall(s, node, needed, what, own, nodes):
+    c = call(s)
+    heard = {c.node} if own else nodes or set()
+    assert node in (None, c.node) and heard == set(c.failed.nodes) and len(heard) < needed and ("ack" in what) == bool(c.write)
+    if "missing" in what:
+        needs_for_missing_key(s, needed)
+        assert not any(e.message.versions for e in messages_of(s.run, c, "receive", "found", c.failed))
+    else:
+        assert needed == c.failed.needed
+
+
+@rules.past("(it|{node}) could not complete {its read repair|a quorum} in time")
+def timed_out(s, node, what):
+    c = call(s)
+    assert c.failed and node in (None, c.node) and (what == "a quorum" or (c.noun == "read" and messages_of(s.run, c, "send", "store", c.failed)))
+
+
+@rules.past("{clause}, so a {read|write}[ that was {already} in progress] failed after {duration}")
+def example_failed(s, _shortfall, noun, already, took):
+    c = call(s)
+    assert (noun, bool(already), took) == (c.noun, c.asked.ordinal < s.root.ordinal, c.failed.ns - c.asked.ns)
+    if "set" in s.root.command:
+        assert any(before(s).settings[c.node][key] != settings_of(s.run, c)[key] for key in ("w" if c.write else "r", "timeout_ms"))
+    elif s.incident.kind != "REPAIR":
+        assert affects(s, replicas_of(s.run, c) - (set() if "repair" in s.text else c.counted), {c.node})
+
+
+@rules.past("A {read|write} on {node} failed for lack of a quorum")
+def detected(s, noun, node):
+    assert any(c.failed and (c.noun, c.node) == (noun, node) for c in ended_since(s))
+
+
+@rules.past("A write must first read the current version, so no replica was sent the new value")
+def unsent(s):
+    assert call(s).failed and call(s).noun == "write" and not call(s).write
+
+
+def stores_since(s, coordinator, **fields):
+    own = {"call": call(s).asked.call, "key": call(s).asked.key} if s.incident.request else {}
+    return s.since("quorum.Stored", coordinator=coordinator, **own, **fields)
+
+
+@rules.past("{node} could not get a timely acknowledgment from {nodes}, so {nodes} stored {a hint|hints}")
+def hinted(s, coordinator, owners, substitutes, amount):
+    hints = stores_since(s, coordinator, owner=owners, on=substitutes)
+    assert nodes_of(hints) == substitutes and {e.owner for e in hints} == owners and len(hints) > (amount == "hints")
+    assert s.incident.request or all(affects(s, {owner}, {coordinator}) for owner in owners)
+
+
+@rules.past("A read by {node} found a write missing on {nodes}, so it was sent there")
+def repaired(s, coordinator, nodes):
+    assert nodes <= nodes_of(stores_since(s, coordinator, purpose="REPAIR")) and (s.incident.request or affects(s, nodes, {coordinator}))
+
+
+@rules.past("{nodes} delivered the data that (it|they) had kept for {nodes}")
+def handed_off(s, substitutes, owners):
+    hints = [e for e in s.since("quorum.HandedOff", on=substitutes, owner=owners) if e.ns - e.kept_ns <= s.root.ns]
+    assert nodes_of(hints) == substitutes and {e.owner for e in hints} == owners and affects(s, owners, substitutes)
+
+
+@rules.past("{node} acknowledged a missed write after {duration}")
+def caught_up(s, node, after):
+    assert any(after == e.ns - s.root.ns for e in s.since("quorum.HandedOff", owner=node))
+
+
+def queued_writes(s):
+    receipts = [e for e in s.since("receive", name="store") if e.message.purpose == "WRITE" and e.raw.cause < s.root.ordinal]
+    old, new = before(s), s.run.world(s.root)
+    return [e for e in receipts if e.on in old.paused - new.paused or old.blocked(e.from_, e.on) > new.blocked(e.from_, e.on)]
+
+
+@rules.past("{nodes} received {count} write[s] that had been sent before the repair")
+def received_queued(s, nodes, count):
+    assert len(queued_writes(s)) >= count and nodes_of(queued_writes(s)[:count]) == nodes
+
+
+@rules.past("The first queued write reached {node} after {duration}")
+def first_queued(s, node, after):
+    assert (node, after) == (queued_writes(s)[0].on, queued_writes(s)[0].ns - s.root.ns)
+
+
+@rules.past("{node} began to coordinate the write of {value} = {value}, which needs {count} of {count} replicas")
+def trial_began(s, node, key, value, needed, n):
+    assert s.event.pair and (node, key.strip('"'), value, needed, n) == (s.event.on, s.event.key, s.event.value, s.event.needed, s.event.n)
+
+
+@rules.past("{node} sent {value} = {value} to {nodes}")
+def trial_wrote(s, node, key, value, nodes):
+    assert call(s).asked.pair and (node, key.strip('"'), value, nodes) == (s.event.on, s.event.key, s.event.version.value, set(s.event.replicas))
+
+
+@rules.past("The read was stale, because {node} had already acknowledged a newer write")
+def stale(s, writer):
+    assert writer in {w.node for w in missed_by(s.run, call(s))}
+
+
+@rules.past("{request} returned {value}, which was stale")
+def stale_value(s, text, value):
+    c = call(s)
+    assert text.split() == c.exchange.words and store.has_returned(c.exchange, value) and missed_by(s.run, c)
+
+
+@rules.past("A read of key {value} on {node} returned {value}, although {node} had already acknowledged a newer write")
+def stale_example(s, key, node, value, writer):
+    c = call(s)
+    stale(s, writer)
+    assert is_shown_as(c.asked.key, key) and node == c.node and value in (c.values or ["no value"])
+    if "set" in s.root.command:
+        assert missed_by(s.run, c)[-1].asked.needed + c.asked.needed <= c.asked.n
+    else:
+        assert c.asked.pair if "do" in s.root.command else affects(s, c.counted, {writer})
+
+
+@rules.past("{nodes} served {count} stale read[s]")
+def served_stale_reads(s, nodes, count):
+    servers = [c.node for c in ended_since(s) if c.node in nodes and missed_by(s.run, c)]
+    assert set(servers) == nodes and len(nodes) <= count <= len(servers)
+
+
+@rules.past("That write used W = {count} and this read used R = {count}, so their quorums did not have to overlap")
+def disjoint_quorums(s, w, r):
+    c = call(s)
+    assert (w, r) == (missed_by(s.run, c)[-1].asked.needed, c.asked.needed) and w + r <= c.asked.n
+
+
+@rules.duty
+def stale_reads_are_reported(run, statements):
+    for s in store.listed_requests(statements, "READ") + store.listed_requests(statements, "WRITE"):
+        assert store.has_fact(s.incident, "STALE") or not missed_by(run, call(s)), f"e{s.incident.event}: {s.text}"
+
+
+def newest_acknowledged(run, at):
+    return {c.asked.key: c for c in sorted((c for c in run.derived(calls_of) if c.confirmed and c.confirmed.ordinal < at.ordinal),
+                                           key=lambda c: c.write.ordinal)}.values()
+
+
+def lost_by_removal(run, removal):
+    """Returns the writes that no remaining node ever receives, unless a later write has replaced them."""
+    holders = {w: nodes_of(e for e in deliveries_of(run, w) if any(v.value == w.asked.value for entry in e.message.versions for v in entry.get("values", ())))
+               for w in newest_acknowledged(run, removal)}
+    return [w for w, nodes in holders.items() if not nodes & run.world(removal).nodes]
+
+
+@rules.past(store.REMOVED_WITH_WRITE)
+def removed_with_write(s, writers):
+    assert writers <= {w.node for w in lost_by_removal(s.run, s.root)}
+
+
+def expired_writes(run, at):
+    """Returns the writes that no replica has stored, although every substitute that acknowledged them has dropped its hint."""
+    dropped = [w for w in newest_acknowledged(run, at) if w.counted <= nodes_of(run.events("quorum.Forgotten", w.confirmed, at, key=w.asked.key))]
+    return [w for w in dropped if not w.confirmed.nodes and not run.events("quorum.Stored", w.write, at, key=w.asked.key, owner=0)]
+
+
+@rules.past("{node} had acknowledged a write to key {value}, but its hints expired before any replica had stored it")
+def expired(s, node, key):
+    assert any(w.node == node and is_shown_as(w.asked.key, key) for w in expired_writes(s.run, s.event))
+
+
+@rules.past("An acknowledged write expired before it reached a replica")
+def expired_headline(s):
+    assert any(expired_writes(s.run, e) for e in s.since("quorum.Forgotten"))
+
+
+@rules.duty
+def losses_are_reported(run, statements):
+    """A running coordinator may still deliver a write to the remaining replicas."""
+    reported = any(s.step and s.step.fact == "LOST" for s in statements)
+    assert reported or not expired_writes(run, run.looks[-1])
+    for removal in (e for e in run.events("operator") if "remove" in e.command):
+        remaining = run.world(removal).nodes
+        assert reported or all(w.node in remaining and remaining & set(w.write.replicas) for w in lost_by_removal(run, removal))

@@ -1,0 +1,191 @@
+/* Follows the recent writes to each key, to say what a read returned and which writes were lost. */
+#include "subjects/quorum/incidents.h"
+
+#include "base/crc32c.h"
+
+uint32_t quorum_hash_key(ProtobufCBinaryData key)
+{
+    return key.len ? crc32c(0, key.data, key.len) : 0;
+}
+
+struct write *quorum_find_write(const struct tracker *t, uint64_t serial)
+{
+    struct write *w = &((struct story *)t->state)->writes[serial % WRITES_MAX];
+    return serial && w->serial == serial ? w : NULL;
+}
+
+static struct write *find_latest_write(const struct tracker *t, uint32_t key)
+{
+    struct write *w =
+        quorum_find_write(t, ((struct story *)t->state)->latest_writes[key % KEYS_MAX]);
+    return w && w->key == key ? w : NULL;
+}
+
+static struct write *find_acknowledged_write(const struct tracker *t, uint32_t key)
+{
+    struct write *w = find_latest_write(t, key);
+    while (w && !w->acknowledged_ns)
+        w = quorum_find_write(t, w->previous);
+    return w;
+}
+
+void quorum_record_write(struct tracker *t, struct call *c, const Quorum__Writes *m)
+{
+    struct story *story = t->state;
+    const struct write *previous = find_latest_write(t, c->key);
+    node_set running = set_of(m->replicas, m->n_replicas) & t->all & ~t->down,
+             cut_off = running & t->nodes[t->now.node].cut_to;
+    c->write = story->latest_writes[c->key % KEYS_MAX] = ++story->n_writes;
+    story->writes[c->write % WRITES_MAX] =
+        (struct write){.serial = c->write,
+                       .previous = previous ? previous->serial : 0,
+                       .position = previous ? previous->position + 1 : 1,
+                       .counter = m->version->counter,
+                       .node = t->now.node,
+                       .incarnation = m->version->life,
+                       .key = c->key,
+                       .incident = c->incident,
+                       .w = c->needed,
+                       .sent_ns = t->now.ns,
+                       /* A message across a partition waits on the coordinator. */
+                       .holders = (running & ~cut_off) | (cut_off ? node_bit(t->now.node) : 0),
+                       .hints = t->all,
+                       .deletes = c->deletes};
+}
+
+/* The event does not name the versions that were stored, so it may include any recent write. */
+void quorum_record_holder(struct tracker *t, const Quorum__Stored *m)
+{
+    for (struct write *w = find_latest_write(t, quorum_hash_key(m->key)); w;
+         w = quorum_find_write(t, w->previous)) {
+        w->holders |= node_bit(t->now.node);
+        w->hints = m->owner ? w->hints : 0;
+        if (w->acknowledged_ns)
+            return;
+    }
+}
+
+void quorum_report_removal(struct tracker *t, struct incident *x)
+{
+    struct write *all = ((struct story *)t->state)->writes;
+    for (struct write *w = all; w < all + WRITES_MAX; w++)
+        if ((w->holders & x->nodes) && !(w->holders & t->all) &&
+            w == find_acknowledged_write(t, w->key))
+            report_loss_by_removal(t, x, w->node);
+}
+
+void quorum_on_hint_expired(struct tracker *t, const void *trace)
+{
+    const Quorum__Forgotten *m = trace;
+    struct write *w = m->owner ? find_acknowledged_write(t, quorum_hash_key(m->key)) : NULL;
+    if (!w || !set_has(w->hints, t->now.node))
+        return;
+    w->hints &= t->all & ~node_bit(t->now.node);
+    struct incident *x = cause_of_no_reply(t, t->now.node, node_bit(m->owner), w->sent_ns);
+    x = x ? x : incident_get(t, w->incident);
+    if (w->hints || !x || step_find(x, "expired"))
+        return;
+    struct incident_step *s = step_add_harm(t, x, "expired", FACT(LOST), node_bit(w->node));
+    step_say(s,
+             "n%u had acknowledged a write to key %s, but its hints expired before any replica had "
+             "stored it.",
+             w->node, DATA(m->key));
+    incident_harm_headline(x, s, "An acknowledged write expired before it reached a replica");
+}
+
+/* Version numbers do not order concurrent writes, so look for the write itself. */
+static bool was_read(const struct write *w, const Quorum__Answered *m)
+{
+    for (Quorum__Version *const *v = m->versions; m->n_versions && v < m->versions + m->n_versions;
+         v++)
+        if ((*v)->node == w->node && (*v)->life == w->incarnation && (*v)->counter == w->counter)
+            return true;
+    return false;
+}
+
+/* Returns the newest write that the read either found or should have found. A deletion leaves no
+ * trace once its tombstone has expired, so only a value contradicts it. */
+static const struct write *find_expected_write(struct tracker *t, const struct call *c,
+                                               const Quorum__Answered *m, bool has_value)
+{
+    for (struct write *w = find_latest_write(t, c->key); w; w = quorum_find_write(t, w->previous)) {
+        if (was_read(w, m))
+            return w;
+        if (w->deletes && !has_value)
+            return NULL;
+        if (w->acknowledged_ns && w->acknowledged_ns < c->sent_ns)
+            return w;
+    }
+    return NULL;
+}
+
+static struct incident *later(struct incident *a, struct incident *b)
+{
+    return incident_id(a) > incident_id(b) ? a : b;
+}
+
+static void describe_stale_read(struct tracker *t, const struct call *c, const Quorum__Answered *m,
+                                const struct write *missed, const char *value)
+{
+    struct incident *x = incident_get(t, c->incident);
+    struct incident *cause = cause_of_no_reply(
+        t, missed->node, set_of(m->nodes, m->n_nodes) & ~node_bit(missed->node), missed->sent_ns);
+    bool disjoint = c->reads && missed->w + c->needed <= c->n;
+    if (disjoint)
+        cause = later(cause, later(cause_of_setting(t, t->now.node, "r"),
+                                   cause_of_setting(t, missed->node, "w")));
+    if (c->trial)
+        cause = incident_get(t, t->nodes[missed->node].last_command);
+    report_stale_read(t, x, c->reads ? cause : NULL, DATA(m->key), c->reads ? value : "0",
+                      missed->node);
+    if (x && disjoint && step_find(x, "stale"))
+        step_append(step_find_for_update(x, "stale"),
+                    "That write used W = %u and this read used R = %u, so their quorums did not "
+                    "have to overlap.",
+                    missed->w, c->needed);
+}
+
+bool quorum_describe_read(struct tracker *t, const struct call *c, const Quorum__Answered *m)
+{
+    const Quorum__Version *chosen =
+        NULL; /* GET returns the first value with the highest counter. */
+    uint32_t values = 0;
+    for (size_t i = 0; i < m->n_versions; i++)
+        if (!m->versions[i]->deleted && (!values++ || m->versions[i]->counter > chosen->counter))
+            chosen = m->versions[i];
+    const struct write *w = find_expected_write(t, c, m, chosen);
+    bool stale = w && !was_read(w, m);
+    struct incident *x = w && !stale ? incident_get(t, w->incident) : NULL;
+    bool failed = x && x->outcome == OUTCOME(UNKNOWN);
+    if (failed && !x->effect)
+        step_say(request_resolve(t, x, true),
+                 "n%u later read this version, because a failed write is not rolled back.",
+                 t->now.node);
+    /* A deletion ends after its first phase if it finds no value. */
+    if (m->for_write && (chosen || !c->deletes))
+        return false;
+    x = incident_get(t, c->incident);
+    if (!x && !stale)
+        return false;
+    struct phrase value = phrase_of("%s", chosen ? DATA(chosen->value) : "no value");
+    if (x) {
+        struct incident_step *s = step_add_event(x, "quorum", t->now);
+        /* The picture labels replicas with versions instead of values. */
+        step_say(s, "%s replied%s, and n%u found %s.", NAMES(t, COUNTED(m)),
+                 m->differ ? " with different versions" : "", t->now.node,
+                 c->deletes   ? "nothing to delete"
+                 : values > 1 ? COUNT(values, "", "siblings")
+                 : chosen     ? PHRASE("version v%" PRIu64, m->writes)
+                              : "no value");
+        if (values > 1)
+            step_append(s,
+                        "The writes did not know of each other, so every value survived. GET "
+                        "returns only %s, which need not be the newest.",
+                        value.text);
+        else if (failed && chosen && !w->deletes)
+            step_append(s, "That write had failed, but a failed write is not rolled back.");
+    }
+    if (stale)
+        describe_stale_read(t, c, m, w, value.text);
+    return stale;
+}
