@@ -1,26 +1,16 @@
 #include "incidents/harms.h"
 
-#include "base/wire.h"
-#include "cluster/cluster.h"
-
-enum { REQUEST_CLIENT = 1, REQUEST_NUMBER = 2 }; /* Field numbers in event.proto. */
-
-enum { COMMANDS_SEARCHED = 200 };
-
 uint64_t request_sent_ns(const struct tracker *t)
 {
+    const struct tracked_node *n = &t->nodes[t->now.node];
+    const struct tracked_ask *ask = &t->asks[n->request % ASK_SLOTS];
+    const struct incident *command = current_request_incident(t);
     struct entry e;
-    if (!timeline_get(t->timeline, tracker_input(t), &e))
-        return t->now.ns;
-    if (e.head.body != BODY(REQUEST) || wire_number(e.head.payload, REQUEST_CLIENT) < CLIENT_YOURS)
-        return timeline_get(t->timeline, e.cause, &e) ? e.head.mono_ns : t->now.ns;
-    /* The user's request has the number of its `ask` command. */
-    uint64_t number = wire_number(e.head.payload, REQUEST_NUMBER), at = t->latest_ask;
-    for (int i = 0; i < COMMANDS_SEARCHED && timeline_get(t->timeline, at, &e);
-         i++, at = e.previous)
-        if (e.head.seq == number)
-            return e.head.mono_ns;
-    return t->now.ns;
+    if (ask->received.ordinal == n->input)
+        return ask->sent_ns;
+    if (timeline_get(t->timeline, n->input, &e) && timeline_get(t->timeline, e.cause, &e))
+        return e.head.mono_ns;
+    return command ? command->root.ns : t->now.ns;
 }
 
 void report_stale_read(struct tracker *t, struct incident *read, struct incident *cause,
@@ -65,13 +55,15 @@ static void describe_overwrite(struct tracker *t, struct incident *x, const stru
                      : PHRASE(" on %s", NAME(t, t->now.node)));
         ARROW(t, x, tracker_input(t), .step = "overwritten", .emphasis = EMPHASIS(NEGATIVE));
     }
+    /* One write can lose several fields, so count the writes by their times. */
+    s->total = s->count == 1 || s->total == lost->written_ns ? lost->written_ns : 0;
     if (x == write)
         incident_harm_headline(x, s, "%s was acknowledged, but a concurrent write overwrote it",
                                x->request.text);
     else
         incident_harm_headline(x, s, "%s overwritten",
-                               s->count == 1 ? "At least one acknowledged write was"
-                                             : "Several acknowledged writes were");
+                               s->total ? "At least one acknowledged write was"
+                                        : "Several acknowledged writes were");
 }
 
 void report_overwrite(struct tracker *t, struct overwrite lost)
@@ -82,6 +74,11 @@ void report_overwrite(struct tracker *t, struct overwrite lost)
         t, x ? x : cause_of_no_reply(t, lost.writer, node_bit(lost.winner), lost.written_ns),
         &lost);
     describe_overwrite(t, incident_get(t, lost.incident), &lost);
+}
+
+bool has_queued_messages(const struct tracker *t, uint32_t node, node_set senders)
+{
+    return set_has(t->paused, node) && senders & ~t->nodes[node].cut_from;
 }
 
 void report_loss_by_removal(struct tracker *t, struct incident *x, uint32_t writer)

@@ -23,6 +23,9 @@ struct overwrite {
 /* Reports that last-write-wins has discarded an acknowledged write on the current node. */
 void report_overwrite(struct tracker *t, struct overwrite lost);
 
+/* Returns whether a paused node may still read messages from `senders` after their removal. */
+bool has_queued_messages(const struct tracker *t, uint32_t node, node_set senders);
+
 /* Reports that the removal `x` took the last copy of a write that `writer` had acknowledged. */
 void report_loss_by_removal(struct tracker *t, struct incident *x, uint32_t writer);
 

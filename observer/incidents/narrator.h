@@ -216,7 +216,6 @@ struct tracker {
     uint64_t listing_debt_ns;
     struct request_counts unlisted;
     struct tracked_ask asks[ASK_SLOTS];
-    uint64_t latest_ask; /* The event of the latest `ask` command. */
     struct violations *violations;
     const char *unchecked_notice;
     struct arena arena;

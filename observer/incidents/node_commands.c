@@ -102,7 +102,6 @@ void record_ask_command(struct tracker *t, const Orrery__Operator *o, node_set n
         .sent_ns = t->now.ns,
         .by_user = !o->automatic,
         .text = phrase_quote_if_ambiguous(join_words("", m->words, m->n_words).text)};
-    t->latest_ask = t->now.ordinal;
     if (o->automatic || t->actor_unknown || !(node & t->paused) ||
         !accepts_requests(t, set_next(node, 0)))
         return;

@@ -7,46 +7,40 @@
 #include "cap.pb-c.h"
 #include "incidents/harms.h"
 
-#include <string.h>
+enum { KEYS_MAX = 64, REQUESTS_MAX = 32, COMMANDS_MAX = 16 };
 
-enum { KEYS_MAX = 64, WRITES_MAX = 24, CALLS_MAX = 16 };
+/* A version number followed by its writer's ID, so that the higher tag wins. No write has tag 0. */
+__extension__ typedef unsigned __int128 tag;
 
-struct version {
-    uint64_t number;
-    uint32_t writer;
-};
-
-struct write {
-    struct version version;
-    uint64_t made_ns;
-    uint32_t incident, acknowledged_by;
-    node_set holders, stored; /* `stored` leaves out the holders whose disks were faulty. */
-    bool superseded;          /* A later write knew of this one, or its loss has been reported. */
-    bool in_doubt;            /* The client got an error. */
+struct request {
+    uint32_t node, incident, value_hash;
+    uint64_t call;
+    uint64_t started, acknowledged; /* Ordinals of events. */
+    uint64_t sent_ns, made_ns, acknowledged_ns;
+    tag tag;
+    node_set stored; /* The replicas that have stored the write on a healthy disk. */
+    bool writes, uses_quorum;
+    bool superseded; /* Some replica has replaced the value. */
+    bool in_doubt;   /* The client got an error. */
     struct phrase value;
 };
 
 struct key {
     uint32_t hash;
-    uint64_t acknowledged_ns;
-    struct version newest, held[NODE_SET_SIZE];
-    struct write writes[WRITES_MAX], acknowledged;
+    tag newest, held[NODE_SET_SIZE];
+    uint64_t newest_ns;
+    struct request requests[REQUESTS_MAX]; /* The unanswered reads and the recent writes. */
 };
 
-struct call {
-    uint64_t number;
-    uint32_t incident, key, value;
-    bool unwritten, in_doubt;
-    struct version version; /* What a write has stored, or what a read found on its arrival. */
-    /* For a read, the origin of an acknowledged write that the replica lacked. */
-    struct event_ref missed;
-};
+#define FOR_REQUESTS(r, k)                                                                         \
+    for (struct request *r = (k)->requests; (r) < (k)->requests + REQUESTS_MAX; (r)++)
 
 struct story {
     node_set in_use;       /* The replicas that have received a request. */
-    uint64_t last_request; /* The event in which a lab's client last sent a request. */
+    uint64_t last_request; /* The event in which a request was last sent or received. */
     struct key keys[KEYS_MAX];
-    struct call calls[NODE_SET_SIZE][CALLS_MAX]; /* The requests of each replica and client. */
+    /* The incidents of the user's commands to each client, by request number. */
+    uint32_t commands[NODE_SET_SIZE][COMMANDS_MAX];
 };
 
 static uint32_t hash_of(ProtobufCBinaryData data)
@@ -63,165 +57,150 @@ static struct key *find_or_reset_key_slot(const struct tracker *t, ProtobufCBina
     return k;
 }
 
-static struct call *calls_of(const struct tracker *t, uint32_t node)
+static struct request *find_request(const struct tracker *t, struct key *k, uint64_t call)
 {
-    return ((struct story *)t->state)->calls[node];
+    FOR_REQUESTS (r, k)
+        if (r->call == call && r->node == t->now.node)
+            return r;
+    return NULL;
 }
 
-static uint64_t mode_of(const struct tracker *t, uint32_t node)
+static struct request *find_held_write(struct key *k, uint32_t node)
 {
-    return tracker_setting(t, node, "way");
-}
-
-static struct call *find_call(const struct tracker *t, uint64_t number)
-{
-    struct call *c = &calls_of(t, t->now.node)[number % CALLS_MAX];
-    return c->number == number ? c : NULL;
-}
-
-static struct write *find_write(struct key *k, struct version v)
-{
-    for (struct write *w = k->writes; v.number && w < k->writes + WRITES_MAX; w++)
-        if (w->version.number == v.number && w->version.writer == v.writer)
+    FOR_REQUESTS (w, k)
+        if (w->tag && w->tag == k->held[node])
             return w;
     return NULL;
 }
 
-static bool is_older(struct version a, struct version b)
+static node_set in_mode(const struct tracker *t, node_set nodes, Cap__Way mode)
 {
-    return a.number != b.number ? a.number < b.number : a.writer < b.writer;
+    FOR_NODES (node, nodes)
+        nodes &= tracker_setting(t, node, "way") == mode ? nodes : ~node_bit(node);
+    return nodes;
+}
+
+/* A replica keeps the membership that it started with, and ignores every other node. */
+static node_set replicas_of(const struct tracker *t, uint32_t node)
+{
+    const Orrery__Start *m = timeline_start_of(t->timeline, node, t->nodes[node].boot);
+    if (m && m->n_instances && m->instances[0]->n_members)
+        return set_of(m->instances[0]->members, m->instances[0]->n_members);
+    return m ? set_of(m->members, m->n_members) : 0;
+}
+
+static bool is_majority(const struct tracker *t, uint32_t node, node_set nodes)
+{
+    return 2 * set_size(nodes & replicas_of(t, node)) > set_size(replicas_of(t, node));
 }
 
 static uint32_t primary_of(const struct tracker *t, uint32_t replica)
 {
-    uint32_t node = set_next(t->members, 0);
-    for (uint64_t place = tracker_setting(t, replica, "primary");
-         place > 1 && set_next(t->members, node); place--)
-        node = set_next(t->members, node);
-    return node;
+    uint64_t place = tracker_setting(t, replica, "primary");
+    FOR_NODES (node, replicas_of(t, replica))
+        if (--place == 0 || !set_next(replicas_of(t, replica), node))
+            return node;
+    return 0;
 }
 
-static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node)
-{
-    (void)x;
-    memset(calls_of(t, node), 0, CALLS_MAX * sizeof(struct call));
-}
-
-/* A replica that is removed while it is cut off takes its unsent writes with it. */
 static void find_writes_lost_by_removal(struct tracker *t, struct incident *x)
 {
-    const struct key *keys = ((struct story *)t->state)->keys;
-    for (const struct key *k = keys; x->verb == VERB(REMOVE) && k < keys + KEYS_MAX; k++) {
-        uint32_t writer = k->acknowledged.acknowledged_by;
-        bool lost = set_has(x->nodes, writer);
-        FOR_NODES (node, t->members)
-            lost &= is_older(k->held[node], k->acknowledged.version) && !set_has(t->paused, node) &&
-                    set_has(t->nodes[writer].cut_to, node);
-        if (lost)
-            report_loss_by_removal(t, x, writer);
-    }
+    struct key *keys = ((struct story *)t->state)->keys;
+    FOR_NODES (removed, x->verb == VERB(REMOVE) ? x->nodes : 0)
+        for (struct key *k = keys; k < keys + KEYS_MAX; k++) {
+            const struct request *w = find_held_write(k, removed);
+            bool lost = w && w->acknowledged;
+            FOR_NODES (node, t->members)
+                lost &= k->held[node] < k->held[removed] && !has_queued_messages(t, node, x->nodes);
+            if (lost)
+                report_loss_by_removal(t, x, w->node);
+        }
 }
 
+/* The request replaces the oldest one whose value no replica holds. */
 static void on_request_started(struct tracker *t, const void *trace)
 {
     const Cap__Asked *m = trace;
-    ((struct story *)t->state)->in_use |= node_bit(t->now.node);
+    struct story *story = t->state;
     struct key *k = find_or_reset_key_slot(t, m->key);
-    struct call *c = &calls_of(t, t->now.node)[m->call % CALLS_MAX];
-    *c = (struct call){.number = m->call,
-                       .incident = incident_id(current_request_incident(t)),
-                       .key = k->hash,
-                       .value = hash_of(m->value),
-                       .unwritten = m->saves};
-    /* A majority may lack a write that a replica in another mode has acknowledged. */
-    uint32_t writer = k->acknowledged.acknowledged_by;
-    if (m->saves || !writer ||
-        (mode_of(t, t->now.node) == CAP__WAY__SURE && mode_of(t, writer) == CAP__WAY__SURE))
-        return;
-    c->version = k->held[t->now.node];
-    const struct write *held = find_write(k, c->version), *latest = &k->acknowledged;
-    bool behind = !held || (held->made_ns < latest->made_ns &&
-                            strcmp(held->value.text, latest->value.text) != 0);
-    if (behind && k->acknowledged_ns < request_sent_ns(t))
-        c->missed = (struct event_ref){.ns = latest->made_ns, .node = latest->acknowledged_by};
-}
-
-/* Returns the oldest write that no replica holds anymore. */
-static struct write *find_spare_write(const struct tracker *t, struct key *k)
-{
-    struct write *spare = NULL;
-    for (struct write *w = k->writes; w < k->writes + WRITES_MAX; w++) {
-        bool keep = spare && spare->made_ns <= w->made_ns;
-        FOR_NODES (node, keep ? 0 : w->holders & t->members)
-            keep |= !is_older(w->version, k->held[node]);
-        spare = keep ? spare : w;
+    struct request *spare = NULL;
+    FOR_REQUESTS (r, k) {
+        bool keep = spare && spare->started <= r->started;
+        FOR_NODES (node, keep || !r->tag ? 0 : t->members)
+            keep |= r->tag == k->held[node];
+        spare = keep ? spare : r;
     }
-    return spare ? spare : k->writes;
+    *(spare ? spare : k->requests) =
+        (struct request){.node = t->now.node,
+                         .incident = incident_id(current_request_incident(t)),
+                         .value_hash = hash_of(m->value),
+                         .call = m->call,
+                         .started = t->now.ordinal,
+                         .sent_ns = m->saves ? 0 : request_sent_ns(t),
+                         .writes = m->saves,
+                         .uses_quorum = in_mode(t, node_bit(t->now.node), CAP__WAY__SURE) != 0};
+    story->in_use |= node_bit(t->now.node);
+    story->last_request = t->now.ordinal;
 }
 
-/* Starts to track a new version, and links it to the request that supplied its value. */
-static void track_write(struct tracker *t, struct key *k, const Cap__Kept *m)
+/* Links a new version to the latest request that could have supplied its value. */
+static void assign_tag(struct tracker *t, struct key *k, const Cap__Kept *m)
 {
-    uint32_t node = t->now.node, sender = t->nodes[node].input_from, value = hash_of(m->value);
-    bool forwarded = mode_of(t, node) == CAP__WAY__PRIMARY && set_has(t->members, sender);
-    struct call *calls = calls_of(t, forwarded ? sender : node), *call = NULL;
-    struct write *slot = find_spare_write(t, k);
-
-    *slot = (struct write){.version = {m->number, m->saver},
-                           .made_ns = t->now.ns,
-                           .value = phrase_of("%s", DATA(m->value))};
-    uint32_t served = incident_id(current_request_incident(t));
-    for (struct call *c = calls; c < calls + CALLS_MAX; c++)
-        if (c->unwritten && c->key == k->hash && c->value == value &&
-            (!call || c->incident == served))
-            call = c;
-    if (!call)
+    uint32_t node = t->now.node, value = hash_of(m->value);
+    struct request *w = NULL;
+    FOR_REQUESTS (r, k)
+        if (r->writes && !r->tag && r->value_hash == value && (!w || w->started < r->started) &&
+            (r->node == node || (!r->uses_quorum && r->node == t->nodes[node].input_from)))
+            w = r;
+    if (!w)
         return;
-    call->unwritten = false;
-    call->version = slot->version;
-    slot->incident = call->incident;
-    slot->in_doubt = call->in_doubt;
-    struct incident *x = t->in_lab_sandbox ? incident_get(t, call->incident) : NULL;
-    if (x && mode_of(t, node) == CAP__WAY__SURE)
+    w->tag = k->held[node];
+    w->made_ns = t->now.ns;
+    w->value = phrase_of("%s", DATA(m->value));
+    struct incident *x = t->in_lab_sandbox && w->uses_quorum ? incident_get(t, w->incident) : NULL;
+    if (x)
         step_say(step_add_event(x, "queried", t->now),
                  "n%u learned the latest version from a majority, so it could pick a newer one.",
                  node);
 }
 
-static void resolve_unknown_outcome(struct tracker *t, const struct key *k, const struct write *w)
+static void resolve_unknown_outcome(struct tracker *t, const struct key *k, const struct request *w)
 {
     struct incident *x = w->in_doubt ? incident_get(t, w->incident) : NULL;
-    bool by_primary = mode_of(t, t->now.node) == CAP__WAY__PRIMARY;
-    if (x && !x->effect && !is_older(w->version, k->newest) &&
-        (by_primary ? set_size(w->stored) > 1 : 2 * set_size(w->stored) > set_size(t->members)))
+    if (x && !x->effect && w->tag == k->newest &&
+        (w->uses_quorum ? is_majority(t, w->node, w->stored) : set_size(w->stored) > 1))
         step_say(request_resolve(t, x, true), "The write took effect, because %s.",
-                 by_primary ? "the primary had stored and replicated it"
-                            : "a majority had stored it");
+                 w->uses_quorum ? "a majority had stored it" : "it had been stored and replicated");
 }
 
-static void describe_stored_write(struct tracker *t, const struct key *k, struct write *w)
+/* The event precedes the sync, which a faulty disk may never complete. */
+static void describe_stored_write(struct tracker *t, struct incident *x, struct request *w)
 {
-    struct incident *x = incident_get(t, w->incident);
-    bool late = x && step_find(x, "reply");
-    /* The event precedes the sync, which a faulty disk may never complete. */
-    bool faulty = t->nodes[t->now.node].disk.active;
-    const char *key = faulty ? "unsynced" : late ? "stored late" : "stored";
-    struct incident_step *s = x ? step_add_event(x, key, t->now) : NULL;
-    w->holders |= node_bit(t->now.node);
+    bool late = step_find(x, "reply"), faulty = t->nodes[t->now.node].disk.active;
+    struct incident_step *s = step_add_event(x,
+                                             faulty ? "unsynced"
+                                             : late ? "stored late"
+                                                    : "stored",
+                                             t->now);
     w->stored |= faulty ? 0 : node_bit(t->now.node);
-    if (s && faulty)
-        step_say(s, "%s received the value, but had to write it to a faulty disk.",
+    if (faulty)
+        step_say(s, "%s received the value, but had to write it to a slow or faulty disk.",
                  NAMES(t, s->nodes));
-    else if (s)
+    else
         step_say(s, "%s stored the value%s.", NAMES(t, s->nodes), late ? " after that reply" : "");
-    resolve_unknown_outcome(t, k, w);
-    x = find_reconnecting_repair(t, t->now.node, node_bit(w->version.writer), w->made_ns + 1);
-    if (!x || is_older(w->version, k->newest))
-        return;
-    s = step_add_reaction(x, "caught up", t->now);
+}
+
+/* A replica has caught up once it has every newest value that is older than the repair. */
+static void describe_catching_up(struct tracker *t, struct incident *x)
+{
+    const struct key *keys = ((struct story *)t->state)->keys;
+    ARROW(t, x, tracker_input(t), .step = "caught up", .count_repeats = true);
+    for (const struct key *k = keys; k < keys + KEYS_MAX; k++)
+        if (k->held[t->now.node] < k->newest && k->newest_ns < x->root.ns)
+            return;
+    struct incident_step *s = step_add_reaction(x, "caught up", t->now);
     step_say(s, "%s received the newest value, which %s had missed.", NAMES(t, s->nodes),
              agree(s->nodes, "it", "they"));
-    ARROW(t, x, tracker_input(t), .step = "caught up", .count_repeats = true);
     incident_result(x, STATE(RECOVERED), "%s caught up after %s", NAMES(t, s->nodes),
                     DURATION(incident_age(t, x)));
 }
@@ -231,39 +210,48 @@ static void on_value_stored(struct tracker *t, const void *trace)
     const Cap__Kept *m = trace;
     uint32_t node = t->now.node;
     struct key *k = find_or_reset_key_slot(t, m->key);
-    struct write *old = m->from ? find_write(k, k->held[node]) : NULL;
-    struct version v = k->held[node] = (struct version){m->number, m->saver};
-    if (is_older(k->newest, v))
-        k->newest = v;
-    if (old && !old->superseded && old->acknowledged_by && m->from != node &&
-        mode_of(t, old->acknowledged_by) == CAP__WAY__ALWAYS &&
-        strcmp(old->value.text, DATA(m->value)) != 0)
+    struct request *old = find_held_write(k, node);
+    k->held[node] = (tag)m->number << 32 | m->saver;
+    if (k->newest < k->held[node]) {
+        k->newest = k->held[node];
+        k->newest_ns = t->now.ns;
+    }
+    if (!m->from) /* The value came from the replica's own disk. */
+        return;
+    if (m->from == node)
+        assign_tag(t, k, m);
+    struct request *w = find_held_write(k, node);
+    /* Quorums put concurrent writes in an order that every client agrees with. */
+    if (old && w && !old->superseded && old->acknowledged && m->from != node &&
+        !(old->uses_quorum && w->uses_quorum) && old->value_hash != w->value_hash)
         report_overwrite(t, (struct overwrite){DATA(m->key), old->value.text, old->incident,
-                                               old->acknowledged_by, old->made_ns, m->saver});
+                                               old->node, old->made_ns, m->saver});
     if (old)
         old->superseded = true;
-    if (m->from == node)
-        track_write(t, k, m);
-    struct write *w = m->from ? find_write(k, v) : NULL;
-    if (w)
-        describe_stored_write(t, k, w);
+    struct incident *x = w ? incident_get(t, w->incident) : NULL;
+    if (x) {
+        describe_stored_write(t, x, w);
+        resolve_unknown_outcome(t, k, w);
+    }
+    x = find_reconnecting_repair(t, node, node_bit(m->from), k->newest_ns + 1);
+    if (x && k->held[node] == k->newest)
+        describe_catching_up(t, x);
 }
 
 /* Says which running replicas an AP write could not be sent to, and whether it conflicts there. */
-static void describe_divergence(struct tracker *t, struct key *k, const struct write *w)
+static void describe_divergence(struct tracker *t, struct key *k, const struct request *w)
 {
-    uint32_t node = t->now.node;
     struct incident *x = incident_get(t, w->incident);
-    node_set apart = tracker_running(t) & t->members & t->nodes[node].cut_to;
-    if (!x || !apart || mode_of(t, node) != CAP__WAY__ALWAYS)
+    node_set apart = tracker_running(t) & t->members & t->nodes[w->node].cut_to;
+    if (!x || !apart || !in_mode(t, node_bit(w->node), CAP__WAY__ALWAYS))
         return;
     struct incident_step *s = step_add_event(x, "diverged", t->now);
-    step_say(s, "The partition kept %s from sending the value to %s.", NAME(t, node),
+    step_say(s, "The partition kept %s from sending the value to %s.", NAME(t, w->node),
              NAMES(t, apart));
     FOR_NODES (peer, apart) {
-        const struct write *other = find_write(k, k->held[peer]);
-        if (other && other->acknowledged_by && !other->superseded &&
-            !set_has(other->holders, node) && strcmp(other->value.text, w->value.text) != 0) {
+        const struct request *other = find_held_write(k, peer);
+        if (other && other->acknowledged && !other->superseded &&
+            other->value_hash != w->value_hash) {
             step_append(s, "The value conflicts with “%s” on %s, and only one of them can survive.",
                         other->value.text, NAME(t, peer));
             return;
@@ -272,30 +260,47 @@ static void describe_divergence(struct tracker *t, struct key *k, const struct w
     step_append(s, "Reads there can be stale.");
 }
 
+/* A read is stale if every write of its value precedes a write that was acknowledged before the
+ * read was sent. */
+static void check_read(struct tracker *t, struct key *k, const struct request *read,
+                       const Cap__Answered *m)
+{
+    const struct request *latest = NULL;
+    FOR_REQUESTS (w, k)
+        if (w->acknowledged && w->acknowledged_ns < read->sent_ns &&
+            (!latest || latest->made_ns <= w->made_ns))
+            latest = w;
+    if (!latest)
+        return;
+    uint32_t value = hash_of(m->value);
+    bool stale = m->absent;
+    FOR_REQUESTS (w, k) {
+        if (!w->tag || m->absent || w->value_hash != value)
+            continue;
+        stale = (w->made_ns <= latest->made_ns && w->tag < latest->tag) ||
+                (w->acknowledged && w->acknowledged < latest->started);
+        if (!stale)
+            break;
+    }
+    if (stale)
+        report_stale_read(t, incident_get(t, read->incident),
+                          cause_of_silence(t, (uint32_t)latest->tag, read->node, latest->made_ns),
+                          DATA(m->key), m->absent ? "no value" : DATA(m->value), latest->node);
+}
+
 static void on_request_answered(struct tracker *t, const void *trace)
 {
     const Cap__Answered *m = trace;
-    const struct call *c = find_call(t, m->call);
-    if (!c)
-        return;
     struct key *k = find_or_reset_key_slot(t, m->key);
-    struct write *w = find_write(k, c->version);
-    if (m->saves && w) {
-        w->acknowledged_by = t->now.node;
-        describe_divergence(t, k, w);
-        if (w->made_ns >= k->acknowledged.made_ns) {
-            k->acknowledged = *w;
-            k->acknowledged_ns = t->now.ns;
-        }
+    struct request *r = find_request(t, k, m->call);
+    if (r && r->tag) {
+        r->acknowledged = t->now.ordinal;
+        r->acknowledged_ns = t->now.ns;
+        describe_divergence(t, k, r);
+    } else if (r && !m->saves) {
+        check_read(t, k, r, m);
+        *r = (struct request){0};
     }
-    /* A read that had to wait in a queue may have returned a newer value than it first found. */
-    if (!c->missed.node || !(m->absent || (w && strcmp(w->value.text, DATA(m->value)) == 0)))
-        return;
-    uint32_t source =
-        mode_of(t, t->now.node) == CAP__WAY__PRIMARY ? primary_of(t, t->now.node) : c->missed.node;
-    report_stale_read(t, incident_get(t, c->incident),
-                      cause_of_silence(t, source, t->now.node, c->missed.ns), DATA(m->key),
-                      m->absent ? "no value" : DATA(m->value), c->missed.node);
 }
 
 /* Several faults can cost a replica its quorum together, so each of them reports the rejection. */
@@ -320,42 +325,42 @@ static void report_rejection(struct tracker *t, node_set peers, uint64_t waited_
 static void on_request_rejected(struct tracker *t, const void *trace)
 {
     const Cap__Refused *m = trace;
-    struct call *c = find_call(t, m->call);
-    struct phrase reason =
-        phrase_of("%s within %s",
-                  m->answered ? PHRASE("fewer than %u replicas responded", m->needed)
-                              : "the primary did not respond",
-                  DURATION(MILLISECONDS(tracker_setting(t, t->now.node, "timeout_ms"))));
-    report_rejection(t, m->answered ? t->members : node_bit(primary_of(t, t->now.node)), m->took_ns,
-                     reason.text);
-    if (!c)
-        return;
-    request_explain(incident_get(t, c->incident), reason.text);
-    c->in_doubt = m->perhaps;
-    c->unwritten &= c->in_doubt;
+    uint32_t node = t->now.node;
     struct key *k = find_or_reset_key_slot(t, m->key);
-    struct write *w = m->perhaps ? find_write(k, c->version) : NULL;
-    if (w) {
-        w->in_doubt = true;
-        resolve_unknown_outcome(t, k, w);
-    }
+    struct request *r = find_request(t, k, m->call);
+    report_rejection(t, m->answered ? replicas_of(t, node) : node_bit(primary_of(t, node)),
+                     m->took_ns,
+                     in_mode(t, t->members, CAP__WAY__PRIMARY) == t->members
+                         ? "the primary did not respond in time"
+                         : "too few replicas responded in time");
+    if (!r)
+        return;
+    request_explain(incident_get(t, r->incident),
+                    PHRASE("%s within %s",
+                           m->answered ? PHRASE("fewer than %u replicas %s", m->needed,
+                                                m->perhaps ? "acknowledged the write" : "responded")
+                                       : "the primary did not respond",
+                           DURATION(m->took_ns)));
+    r->writes = r->in_doubt = m->perhaps;
+    resolve_unknown_outcome(t, k, r);
 }
 
 static void on_client_request(struct tracker *t, const void *trace)
 {
     const Caller__Asks *m = trace;
-    ((struct story *)t->state)->last_request = t->now.ordinal;
-    if (t->in_lab_sandbox && m->n_replicas == 1)
-        calls_of(t, t->now.node)[m->number % CALLS_MAX] = (struct call){
-            .number = m->number, .incident = incident_id(current_request_incident(t))};
+    struct story *story = t->state;
+    bool commanded = m->n_replicas == 1 && !t->nodes[t->now.node].input_from;
+    story->last_request = t->now.ordinal;
+    story->commands[t->now.node][m->number % COMMANDS_MAX] =
+        commanded ? incident_id(current_request_incident(t)) : 0;
 }
 
 /* The client also waits for the reply's return trip, which the replica's own timing leaves out. */
 static void describe_client_wait(struct tracker *t, const Caller__Told *m)
 {
-    const struct call *c = find_call(t, m->number);
-    struct incident *x = c ? incident_get(t, c->incident) : NULL;
-    if (!x)
+    const struct story *story = t->state;
+    struct incident *x = incident_get(t, story->commands[t->now.node][m->number % COMMANDS_MAX]);
+    if (!x || incident_age(t, x) < m->took_ns)
         return;
     if (m->outcome == CALLER__OUTCOME__SILENT) {
         step_say(step_add_event(x, "gave up", t->now),
@@ -390,28 +395,37 @@ static void on_client_finished(struct tracker *t, const void *trace)
                  COUNT(s->count, "request", "requests"));
 }
 
+/* Returns the nodes whose responses `node` would receive and count. */
+static node_set find_responders(const struct tracker *t, uint32_t node)
+{
+    node_set peers = tracker_reachable(t, node) & replicas_of(t, node);
+    FOR_NODES (peer, peers)
+        peers &= set_has(replicas_of(t, peer), node) ? peers : ~node_bit(peer);
+    return peers;
+}
+
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
-    node_set running = tracker_running(t) & t->members, consistent = 0, backups = 0, blocked = 0,
-             apart = 0, primaries = 0;
-    const unsigned both = OP(READ) | OP(WRITE);
     const struct story *story = t->state;
+    const unsigned both = OP(READ) | OP(WRITE);
+    node_set running = tracker_running(t) & t->members, blocked = 0, ignored = 0, apart = 0,
+             primaries = 0;
+    node_set consistent = in_mode(t, running, CAP__WAY__SURE),
+             backups = in_mode(t, running, CAP__WAY__PRIMARY),
+             available = running & ~consistent & ~backups;
     /* A lab's clients do not fail over, so a stopped replica blocks the clients that use it. */
-    node_set stopped = t->in_lab_sandbox ? story->in_use & ~running : 0;
+    node_set stopped = t->in_lab_sandbox ? story->in_use & t->members & ~running : 0;
     FOR_NODES (node, running) {
-        node_set present = tracker_reachable(t, node) & t->members;
-        if (mode_of(t, node) == CAP__WAY__SURE) {
-            consistent |= node_bit(node);
-            blocked |= 2 * set_size(present) <= set_size(t->members) ? node_bit(node) : 0;
-        } else if (mode_of(t, node) == CAP__WAY__PRIMARY) {
-            backups |= node_bit(node);
-            primaries |= node_bit(primary_of(t, node));
-            blocked |= set_has(present, primary_of(t, node)) ? 0 : node_bit(node);
-        }
+        node_set present = find_responders(t, node),
+                 primary = set_has(backups, node) ? node_bit(primary_of(t, node)) : 0;
+        blocked |=
+            (primary ? present & primary : is_majority(t, node, present)) ? 0 : node_bit(node);
+        primaries |= primary;
+        ignored |= running & ~replicas_of(t, node);
         apart |= running & ~present;
     }
     uint32_t primary = set_next(primaries, 0);
-    node_set agreed = set_size(primaries) == 1 ? backups : 0;
+    node_set agreed = set_size(primaries) == 1 && !(primaries & running & ~backups) ? backups : 0;
     CLAIM(t, x, o, both, VERDICT(BLOCKED), consistent & blocked,
           "a replica that cannot reach a majority must reject requests to stay consistent");
     CLAIM(t, x, o, both, VERDICT(WORKS), consistent & ~blocked,
@@ -424,12 +438,13 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     CLAIM(t, x, o, OP(WRITE), VERDICT(WORKS), backups & ~agreed, "writes go to the primary",
           .doubt = "the replicas disagree about which node that is");
     CLAIM(t, x, o, OP(READ), VERDICT(WORKS), backups, "each replica answers reads on its own");
-    CLAIM(t, x, o, both, VERDICT(WORKS), running & ~consistent & ~backups,
-          "each replica answers on its own",
-          .scope =
-              stopped ? PHRASE("through %s", NAMES(t, running & ~consistent & ~backups)) : NULL);
+    CLAIM(t, x, o, both, VERDICT(WORKS), available, "each replica answers on its own",
+          .scope = stopped ? PHRASE("through %s", NAMES(t, available)) : NULL);
     CLAIM(t, x, o, both, VERDICT(BLOCKED), stopped,
           PHRASE("%s not running", agree(stopped, "it is", "they are")));
+    if (ignored)
+        outlook_append(o, "A replica that started before %s joined ignores %s until it restarts.",
+                       NAMES(t, ignored), agree(ignored, "that node", "those nodes"));
     if (apart & ~consistent)
         outlook_append(o, "A replica that is cut off may serve stale reads.");
     if (t->in_lab_sandbox && x->kind == KIND(FAULT) && x->outages &&
@@ -452,6 +467,5 @@ const struct narrator cap_narrator = {
     .traces = traces,
     .modeled_settings = (const char *const[]){"way", "primary", "every_ms", "saves", NULL},
     .opened = find_writes_lost_by_removal,
-    .spawned = on_node_spawned,
     .outlook = describe_status,
 };

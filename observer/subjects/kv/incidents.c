@@ -6,22 +6,19 @@
 #include "incidents/narrator.h"
 #include "kv.pb-c.h"
 
-#include <string.h>
-
-enum { FIELD_LOG = 1, FIELD_LSN = 2 }; /* Field numbers in both orrery.Append and orrery.Durable. */
-enum { FIELD_TYPE = 3, LOG_WAL = 1, RECORD_CHANGE = 1, WRITES_MAX = 32 };
+enum { FIELD_LOG = 1, FIELD_LSN = 2 }; /* Field numbers in Append, Durable and Recovered. */
+enum { FIELD_TYPE = 3, RECOVERED_BODY = 4, RECOVERED_HEAD = 10, PAGE_LSN = 2 };
+enum { LOG_WAL = 1, RECORD_CHANGE = 1, WRITES_MAX = 256, RECORDS_MAX = 8192 };
 
 struct log_story {
     /* The log sequence numbers (LSNs) of the latest records in each state. With sync=never, a
      * record is reported as durable although it has not been synced. */
     uint64_t appended, durable, acknowledged;
-    /* For each recent page image, by its own LSN, the latest record that it may contain. */
-    uint64_t images[WRITES_MAX];
-    uint64_t recovered_image; /* The last page image that the current recovery has read. */
-    uint64_t checkpoints[WRITES_MAX], n_checkpoints; /* The latest records that are not writes. */
-    uint64_t appended_in;        /* The input event that caused the latest record. */
-    uint64_t dirty;              /* The number of dirty pages when the latest checkpoint began. */
+    uint64_t in_pages;    /* The latest record in the pages that the current recovery has read. */
+    uint64_t appended_in; /* The input event that caused the latest record. */
+    uint32_t checkpoint;  /* The incident of the command that started the current checkpoint. */
     uint32_t writes[WRITES_MAX]; /* The incidents of the latest records, by LSN. */
+    bool is_write[RECORDS_MAX];  /* By LSN. The other records mark the end of a checkpoint. */
 };
 
 static struct log_story *node_log_state(const struct tracker *t, uint32_t node)
@@ -40,8 +37,7 @@ static void on_append(struct tracker *t, struct log_story *log, struct bytes app
     struct incident *x = changes ? current_request_incident(t) : NULL;
     log->appended = wire_number(append, FIELD_LSN);
     log->appended_in = tracker_input(t);
-    if (!changes)
-        log->checkpoints[log->n_checkpoints++ % WRITES_MAX] = log->appended;
+    log->is_write[log->appended % RECORDS_MAX] = changes;
     if (!x || step_find(x, "appended"))
         return;
     struct incident_step *s = step_add_event(x, "appended", t->now);
@@ -72,26 +68,20 @@ static void on_durable(struct tracker *t, struct log_story *log, uint64_t lsn)
 static void on_event(struct tracker *t, const struct entry *e)
 {
     struct log_story *log = node_log_state(t, e->node);
-    bool appends = e->head.body == BODY(APPEND);
+    struct bytes m = e->head.payload;
     if (e->head.body == BODY(REPLY)) {
         uint64_t lsn = log->appended_in == tracker_input(t) ? log->appended : log->durable;
         log->acknowledged = lsn > log->acknowledged ? lsn : log->acknowledged;
     } else if (e->head.body == BODY(START)) {
-        log->recovered_image = 0;
-    } else if (e->head.body == BODY(RECOVERED)) {
-        const Orrery__Recovered *m =
-            tracker_unpack(t, &orrery__recovered__descriptor, e->head.payload);
-        if (m && m->log != LOG_WAL && !m->last && !m->snapshot)
-            log->recovered_image = m->lsn;
-    } else if (!appends && e->head.body != BODY(DURABLE)) {
-        return;
-    } else if (wire_number(e->head.payload, FIELD_LOG) != LOG_WAL) {
-        if (appends)
-            log->images[wire_number(e->head.payload, FIELD_LSN) % WRITES_MAX] = log->appended;
-    } else if (appends) {
-        on_append(t, log, e->head.payload);
-    } else {
-        on_durable(t, log, wire_number(e->head.payload, FIELD_LSN));
+        log->in_pages = 0;
+    } else if (e->head.body == BODY(RECOVERED) && wire_number(m, FIELD_LOG) != LOG_WAL) {
+        struct bytes page = wire_bytes(m, RECOVERED_BODY);
+        uint64_t lsn = wire_number(page.len ? page : wire_bytes(m, RECOVERED_HEAD), PAGE_LSN);
+        log->in_pages = lsn > log->in_pages ? lsn : log->in_pages;
+    } else if (e->head.body == BODY(APPEND) && wire_number(m, FIELD_LOG) == LOG_WAL) {
+        on_append(t, log, m);
+    } else if (e->head.body == BODY(DURABLE) && wire_number(m, FIELD_LOG) == LOG_WAL) {
+        on_durable(t, log, wire_number(m, FIELD_LSN));
     }
 }
 
@@ -119,7 +109,7 @@ static void settle_writes(struct tracker *t, struct log_story *log, uint64_t las
 
 static void describe_loss(struct tracker *t, struct incident *x, uint64_t writes, bool exact)
 {
-    if (!x)
+    if (!x || !writes)
         return;
     struct incident_step *s = step_add_harm(t, x, "lost", FACT(LOST), node_bit(t->now.node));
     s->total += writes;
@@ -130,100 +120,74 @@ static void describe_loss(struct tracker *t, struct incident *x, uint64_t writes
     incident_harm_headline(x, s, "%s lost %s", NAMES(t, s->nodes), lost.text);
 }
 
-/* Counts the writes among the records after `after`, up to `last`. The result is never too high. */
-static uint64_t count_writes(const struct log_story *log, uint64_t after, uint64_t last)
+static void describe_recovery(struct tracker *t, struct incident *x, const Kv__RecoveryDone *m,
+                              uint64_t appended)
 {
-    uint64_t others = log->n_checkpoints, records = last > after ? last - after : 0;
-    bool complete =
-        log->n_checkpoints <= WRITES_MAX || log->checkpoints[others % WRITES_MAX] <= after;
-    if (complete)
-        others = 0;
-    for (size_t i = 0; complete && i < WRITES_MAX; i++)
-        others += log->checkpoints[i] > after && log->checkpoints[i] <= last;
-    return records > others ? records - others : 0;
-}
-
-/* Says why recovery found records that were never synced, or why it was slow. */
-static void explain_recovery(const struct tracker *t, const struct incident *x,
-                             struct incident_step *s)
-{
-    const struct tracked_node *n = &t->nodes[t->now.node];
-    const struct incident *fault = incident_get(t, n->down.fault);
-    if (!never_syncs(t, t->now.node)) {
-        if (n->disk.active && n->disk.delay_ns && incident_age(t, x) >= n->disk.delay_ns)
-            step_append(s, "Recovery also had to wait for fsync.");
-    } else if (fault && (fault->verb == VERB(KILL) || fault->verb == VERB(RESTART))) {
+    uint32_t node = t->now.node;
+    uint64_t lost = appended > m->last_lsn ? appended - m->last_lsn : 0;
+    struct incident_step *s = step_add_event(x, "replayed", t->now);
+    step_say(s, "n%u %sreplayed %s from its write-ahead log.", node,
+             m->pages ? PHRASE("loaded %s and ", COUNT(m->pages, "page", "pages")) : "",
+             COUNT(m->replayed, "record", "records"));
+    if (lost)
+        step_append(s, "The last %s did not survive.",
+                    lost == 1 ? "record" : COUNT(lost, "", "records"));
+    else if (appended && !m->malformed && !t->in_task)
+        step_append(s, "The log was complete.");
+    if (t->in_lab_sandbox && !lost && never_syncs(t, node))
         step_append(s, "A process crash leaves unsynced records in the page cache.");
-    }
+    else if (t->in_lab_sandbox && t->nodes[node].disk.active && t->nodes[node].disk.delay_ns &&
+             incident_age(t, x) >= t->nodes[node].disk.delay_ns)
+        step_append(s, "Recovery also had to wait for fsync.");
+    incident_result(x, STATE(RECOVERED), "n%u recovered %s in %s", node,
+                    COUNT(m->keys, "key", "keys"), DURATION(incident_age(t, x)));
 }
 
 static void on_recovered(struct tracker *t, const void *trace)
 {
     const Kv__RecoveryDone *m = trace;
-    uint32_t node = t->now.node;
-    const struct log_story log = *node_log_state(t, node);
-    const struct outage *down = &t->nodes[node].down;
+    struct log_story *log = node_log_state(t, t->now.node);
+    const struct outage *down = &t->nodes[t->now.node].down;
     struct incident *x = incident_get(t, down->repair);
-    uint64_t lost = count_writes(&log, m->last_lsn, log.appended);
-    uint64_t in_pages = m->pages ? log.images[log.recovered_image % WRITES_MAX] : 0;
-    uint64_t kept = in_pages > m->last_lsn ? in_pages : m->last_lsn;
-    bool lost_checkpoint = false;
-    /* Keep the surviving writes, because a later power failure may still lose them. */
-    struct log_story *next = node_log_state(t, node);
-    next->appended = next->durable = m->last_lsn;
-    next->appended_in = 0;
-    next->acknowledged = log.acknowledged < m->last_lsn ? log.acknowledged : m->last_lsn;
-    for (size_t i = 0; i < WRITES_MAX; i++) {
-        lost_checkpoint |= log.checkpoints[i] > m->last_lsn;
-        next->checkpoints[i] = log.checkpoints[i] > m->last_lsn ? 0 : log.checkpoints[i];
-        next->images[i] = log.images[i] < m->last_lsn ? log.images[i] : m->last_lsn;
-    }
-    settle_writes(t, next, m->last_lsn, kept);
-    if (x && !step_find(x, "replayed")) {
-        struct incident_step *s = step_add_event(x, "replayed", t->now);
-        step_say(s, "n%u %sreplayed %s from its write-ahead log.", node,
-                 m->pages ? PHRASE("loaded %s and ", COUNT(m->pages, "page", "pages")) : "",
-                 COUNT(m->replayed, "record", "records"));
-        if (lost)
-            step_append(s, "The last %s%s did not survive.",
-                        lost == 1 ? "record" : COUNT(lost, "", "records"),
-                        lost_checkpoint ? " and the latest checkpoint" : "");
-        else if (lost_checkpoint)
-            step_append(s, "The record of the latest checkpoint did not survive.");
-        else if (log.appended && log.durable >= log.appended && !m->malformed && !t->in_task)
-            step_append(s, "The log was complete.");
-        if (t->in_lab_sandbox)
-            explain_recovery(t, x, s);
-        incident_result(x, STATE(RECOVERED), "n%u recovered %s in %s", node,
-                        COUNT(m->keys, "key", "keys"), DURATION(incident_age(t, x)));
-    }
-    uint64_t missing = count_writes(&log, kept, log.acknowledged);
-    bool exact = kept == m->last_lsn && log.checkpoints[log.n_checkpoints % WRITES_MAX] <= kept;
-    if (!missing)
-        return;
-    describe_loss(t, x, missing, exact);
+    uint64_t kept = log->in_pages > m->last_lsn ? log->in_pages : m->last_lsn, missing = 0, at;
+    settle_writes(t, log, m->last_lsn, kept);
+    if (x && !step_find(x, "replayed"))
+        describe_recovery(t, x, m, log->appended);
+    for (at = log->acknowledged; at > kept && log->appended - at < RECORDS_MAX; at--)
+        missing += log->is_write[at % RECORDS_MAX];
+    describe_loss(t, x, missing, at == m->last_lsn);
     if (down->fault != down->repair)
-        describe_loss(t, incident_get(t, down->fault), missing, exact);
+        describe_loss(t, incident_get(t, down->fault), missing, at == m->last_lsn);
+    log->appended = log->durable = m->last_lsn;
+    log->appended_in = 0;
+    log->acknowledged = log->acknowledged < m->last_lsn ? log->acknowledged : m->last_lsn;
 }
 
 static void on_checkpoint(struct tracker *t, const void *trace)
 {
     const Kv__Checkpoint *m = trace;
-    struct incident *x = incident_get(t, t->nodes[t->now.node].last_command);
     struct log_story *log = node_log_state(t, t->now.node);
-    log->dirty = m->done ? log->dirty : m->dirty;
-    if (!x || strcmp(x->order.text, "checkpoint") != 0 || step_find(x, "finished") || !m->done)
+    struct incident *x = m->done ? incident_get(t, log->checkpoint) : current_request_incident(t);
+    log->checkpoint = 0;
+    if (!x || x->verb != VERB(DO) || x->asks || (!m->done && x->has_result))
         return;
+    if (!m->done) {
+        log->checkpoint = x->id;
+        x->nodes = node_bit(t->now.node);
+        step_say(step_add_event(x, "started", t->now), "n%u had %s to write.", t->now.node,
+                 COUNT(m->dirty, "dirty page", "dirty pages"));
+        incident_result(x, STATE(UNFOLDING), "n%u started a checkpoint", t->now.node);
+        return;
+    }
     struct incident_step *s = step_add_event(x, "finished", t->now);
-    step_say(s, "n%u had %s to write.", t->now.node,
-             COUNT(log->dirty, "dirty page", "dirty pages"));
     if (!never_syncs(t, t->now.node))
-        step_append(s,
-                    "Recovery can now start at record %" PRIu64
-                    ", so the earlier records are no longer needed.",
-                    m->replay_from);
+        step_say(s,
+                 "Recovery can now start at record %" PRIu64
+                 ", so the earlier records are no longer needed.",
+                 m->replay_from);
     else if (!t->in_task)
-        step_append(s, "It never calls fsync, so a power failure can still undo the checkpoint.");
+        step_say(s, "n%u never calls fsync, so a power failure can still undo the checkpoint.",
+                 t->now.node);
     incident_result(x, STATE(DONE), "n%u finished a checkpoint in %s", t->now.node,
                     DURATION(incident_age(t, x)));
 }

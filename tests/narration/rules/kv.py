@@ -1,6 +1,200 @@
+"""The sentences about the write-ahead log, checkpoints and recovery."""
+
 from cases import STORE_REQUESTS, Scenario
 from grammar import Rules
-from rules import common
+from rules import common, store
+from rules.common_requests import exchange, exchanges_of, receipts_of
 
-scenario = Scenario(requests=STORE_REQUESTS)
+scenario = Scenario(
+    requests=(*STORE_REQUESTS, "ask # {SET y ? PX 300|FLUSHALL|STRLEN x|DBSIZE}", "ask # SET {y|z} ?" + "a" * 600),
+    commands=("do # checkpoint", "do {#|*} checkpoint{||| now}", ("set $ sync={never|never|each|group}", "restart $"), "set # memory_bytes={0|8}",
+              ("power ${| --lose half}", "restart $"), ("power $", "restart $"), "disk # --slow 150ms",
+              ("break $ --at '{written|durable} log=wal' --then {power|power --lose half|kill|pause}", "restart $")),
+    settings=("sync=never", "sync={never|each}", "checkpoint_bytes=40", "segment_bytes=1024", "pages={1|2}"),
+    sizes=(0, 0, 0, 2),
+    labs=("wal",),
+    scripts=(
+        "kv 1 0 slow; 300; disk n1 --slow 1s; 10; do n1 checkpoint; 100; do n1 checkpoint now; 100; do n1 checkpoint; 3000",
+        "kv 1 0 slow sync=never; 300; kill n1; 100; power n1; 100; restart n1; 100",
+    ),
+)
 rules = Rules(common.rules)
+PAGES, WAL = 0, 1
+CHANGE = 1  # The type of a record that holds a write.
+
+
+def never_syncs(run, at, node):
+    return run.world(at).started_with[node]["sync"] == "never"
+
+
+def in_process(run, kind, e, **fields):
+    """Returns the events of the same incarnation as `e`."""
+    return [other for other in run.events(kind, on=e.on, **fields) if other.raw.boot == e.raw.boot]
+
+
+def records_of(run):
+    """Maps each input event to the change that it appended."""
+    return {run.input_of(e).ordinal: e for e in run.events("append", log=WAL, type=CHANGE)}
+
+
+def record_of(s):
+    return s.run.derived(records_of)[exchange(s).start.ordinal]
+
+
+def missing_records(run, recovery):
+    """Returns the records that were in the log until the failure before this recovery."""
+    log = []
+    for e in sorted(run.events("append", None, recovery, on=recovery.on, log=WAL) + run.events("kv.RecoveryDone", None, recovery, on=recovery.on)[:-1],
+                    key=lambda e: e.ordinal):
+        log = log + [e] if e.lsn else [record for record in log if record.lsn <= e.last_lsn]
+    return [record for record in log if record.lsn > recovery.last_lsn]
+
+
+def lost_writes(run, recovery):
+    """Returns the acknowledged requests whose records are missing, and those among them that no recovered page can contain."""
+    missing, records = missing_records(run, recovery), run.derived(records_of)
+    lost = [x for x in run.derived(exchanges_of) if x.accepted and records.get(x.start.ordinal) in missing]
+    images = [run.events("append", None, e, on=e.on, log=PAGES, lsn=e.lsn)[-1] for e in in_process(run, "recovered", recovery, log=PAGES, type=1)]
+    return lost, [x for x in lost if all(image.ordinal < x.start.ordinal for image in images)]
+
+
+@rules.past("{node} appended record {count} to its write-ahead log")
+def appended(s, node, lsn):
+    assert (record_of(s).on, record_of(s).lsn) == (node, lsn)
+
+
+@rules.past("It never calls fsync, so it does not wait for the record to reach the disk",
+            "{node} never calls fsync, so a power failure can still undo the checkpoint")
+def skips_fsync(s, node=None):
+    assert never_syncs(s.run, s.event, s.event.on) and node in (None, s.event.on)
+
+
+def syncs_of(s):
+    record = record_of(s)
+    assert not never_syncs(s.run, record, record.on)
+    return [e for e in in_process(s.run, "durable", record, log=WAL) if e.lsn >= record.lsn]
+
+
+@rules.past("The reply had to wait for fsync")
+def reply_waited(s):
+    assert not exchange(s).end or syncs_of(s)[0].ordinal < exchange(s).end.ordinal
+
+
+@rules.past("The disk finished syncing the record")
+def synced(s):
+    assert syncs_of(s)[0] == s.event
+
+
+@rules.past("After its restart, {node} {found|did not find} the record in its log")
+def record_survived(s, node, result):
+    assert node == record_of(s).on == s.event.on
+    assert (result != "found") == any(record_of(s) in missing_records(s.run, e) for e in s.since("kv.RecoveryDone", on=node))
+
+
+@rules.past("{request} {was acknowledged and then lost|never took effect|took effect, but the client was not told}")
+def fate_of_write(s, _text, fate):
+    lost = any(record_of(s) in missing_records(s.run, e) for e in s.since("kv.RecoveryDone"))
+    assert lost != fate.startswith("took") and exchange(s).accepted == fate.startswith("was")
+
+
+@rules.past("(After recovery, {nodes} (was|were) missing|{nodes} lost) [at least ]{count} acknowledged write[s]")
+def writes_lost(s, subject, nodes, count):
+    losses = [len(lost_writes(s.run, s.since("kv.RecoveryDone", on=node)[0])[0]) for node in subject or nodes]
+    assert all(losses) and (count <= sum(losses) if "at least" in s.text else count == sum(losses))
+    assert not {"kill", "stop"} & {*s.root.command, s.root.action}, "the page cache survives a crash"
+
+
+@rules.duty
+def losses_are_reported(run, statements):
+    for e in run.events("kv.RecoveryDone"):
+        if lost := lost_writes(run, e)[1]:
+            assert any(s.step and s.step.fact == "LOST" and e.on in s.step.nodes and s.now.ordinal >= e.ordinal for s in statements), e.ordinal
+            for s in store.listed_requests(statements, "WRITE"):
+                assert store.has_fact(s.incident, "LOST") or s.now.ordinal < e.ordinal or exchange(s) not in lost, s.text
+
+
+@rules.duty
+def old_values_follow_a_reported_loss(run, statements):
+    for x in run.derived(exchanges_of):
+        history = [y for y in run.derived(exchanges_of) if y.start.on == x.start.on and y.start.ordinal < x.start.ordinal]
+        for key, result in store.values_read(x).items():
+            last = [y for y in history if key in dict(store.values_written(y)) or y.words == ["FLUSHALL"]][-1:]
+            if last and last[0].accepted and last[0].words[:-1] == ["SET", key] and result not in (last[0].words[2], store.PRESENT):
+                assert any(store.has_fact(s.incident, "LOST") for s in statements), f"e{x.start.ordinal} returned {result}"
+
+
+@rules.past("{node} [loaded {count} page[s] and ]replayed {count} record[s] from its write-ahead log")
+def replayed(s, node, pages, records):
+    e = s.since("kv.RecoveryDone", on=node)[0]
+    assert e == s.event and (e.pages, e.replayed) == (pages or 0, records)
+
+
+@rules.past("The last (record|{count} records) did not survive")
+def tail_lost(s, count):
+    assert len(missing_records(s.run, s.event)) == (count or 1)
+
+
+@rules.past("The log was complete", "A process crash leaves unsynced records in the page cache")
+def log_complete(s):
+    assert not missing_records(s.run, s.event)
+
+
+@rules.past("Recovery also had to wait for fsync")
+def slow_recovery(s):
+    assert 0 < s.run.world(s.root).disks[s.event.on]["slow_ns"] <= s.event.ns - s.root.ns
+
+
+@rules.past("{node} recovered {count} key[s] in {duration}")
+def recovered(s, node, keys, took):
+    e = s.since("kv.RecoveryDone", on=node)[0]
+    assert e["keys"] == keys and took == e.ns - s.root.ns
+
+
+def checkpoint_of(s, node):
+    """Returns the start of the checkpoint that the incident's command caused, and its end if it has one."""
+    order = next(e for e in s.run.derived(receipts_of)[s.root.ordinal] if e.on == node)
+    events = [e for e in in_process(s.run, "kv.Checkpoint", order) if order.ordinal < e.ordinal <= s.now.ordinal]
+    assert s.run.input_of(events[0]) == order and not order.words
+    return events[:2]
+
+
+@rules.past("{node} had {count} dirty page[s] to write", "{node} started a checkpoint")
+def checkpoint_started(s, node, dirty=None):
+    assert dirty in (None, checkpoint_of(s, node)[0].dirty)
+
+
+@rules.past("Recovery can now start at record {count}, so the earlier records are no longer needed")
+def log_shortened(s, lsn):
+    assert checkpoint_of(s, s.event.on)[1].replay_from == lsn and not never_syncs(s.run, s.event, s.event.on)
+
+
+@rules.past("{node} finished a checkpoint in {duration}")
+def checkpoint_finished(s, node, took):
+    assert took == checkpoint_of(s, node)[1].ns - s.root.ns
+
+
+def last_record(s):
+    (node,) = s.incident.nodes
+    return s.run.events("append", s.run.events("start", None, s.root, on=node)[-1], s.root, on=node, log=WAL)[-1]
+
+
+@rules.past("It never calls fsync, so its recent records were only in the page cache, which survives a crash but not a power failure")
+def only_in_cache(s):
+    assert never_syncs(s.run, s.root, last_record(s).on)
+
+
+@rules.past("Its log had {count} record[s] that had not been synced", "Every record in its log had been synced")
+def unsynced_records(s, count=0):
+    last = last_record(s)
+    durable = max((e.lsn for e in in_process(s.run, "durable", last, log=WAL) if e.ordinal < s.root.ordinal), default=0)
+    assert count == sum(e.lsn > durable for e in in_process(s.run, "append", last, log=WAL)) and not never_syncs(s.run, last, last.on)
+
+
+@rules.present("each node has its own store, which no other node can serve")
+def store_unavailable(s):
+    assert s.parse_nodes(s.text) == s.world.members("kv") - s.world.running
+
+
+@rules.present("A write to {nodes} fails if it adds data beyond the memory limit")
+def memory_limit(s, nodes):
+    assert nodes == {node for node in s.world.running & s.world.members("kv") if s.world.settings[node]["memory_bytes"]}

@@ -8,7 +8,7 @@ import math
 import re
 
 from grammar import Rules
-from rules.common_requests import USER, Exchange, answered, exchange, exchanges_of, is_shown_as
+from rules.common_requests import USER, Exchange, answered, exchange, exchanges_of, is_shown_as, receipts_of
 
 rules = Rules()
 UNKNOWN, PRESENT = "an unknown value", "some value"
@@ -68,6 +68,8 @@ def sent_at(run, x):
     """Returns the event in which the client sent a request, which may then have waited for a paused node."""
     if x.start.client == USER:
         return next(e for e in run.events("operator") if e.raw.seq == x.start.request)
+    if x.start.verb:
+        return next(run.event(command) for command, receipts in run.derived(receipts_of).items() if x.start in receipts)
     return run.event(x.start.raw.cause) if x.start.raw.cause else x.start
 
 
@@ -94,6 +96,15 @@ def overlapping(s, nodes):
     """Returns the requests that were in progress on these nodes during the incident. A reply can wait for the disk."""
     started = [x for x in s.run.derived(exchanges_of) if x.start.on in nodes and x.start.ordinal <= s.now.ordinal]
     return [x for x in started if not x.end or x.end.ordinal > s.root.ordinal]
+
+
+def concerns(s, nodes, peers):
+    """Returns whether the incident's command was about one of these nodes, or about a link between the two groups."""
+    verb, m = next(iter(s.root.command.items())) if s.root.command else ("exit", None)
+    if verb not in ("cut", "link", "hold", "heal"):
+        return verb != "clock" and not {*nodes, *peers}.isdisjoint(m.nodes if m else [s.root.on or s.root.node])
+    a, b = m.a or m.nodes or [m.from_], m.b or [m.to]
+    return any((not a[0] or set(a) & set(these)) and (not b[0] or set(b) & set(those)) for these, those in ((nodes, peers), (peers, nodes)))
 
 
 def has_returned(x, text):
@@ -175,6 +186,20 @@ def writes_overwritten(s, amount):
 def removed_with_write(s, writers):
     later = {item for x in s.run.derived(exchanges_of) if x.start.ordinal > s.now.ordinal for item in values_read(x).items() if item[1]}
     assert writers <= {w.request.end.on for w in acknowledged_writes(s) if (w.key, w.value) not in later}
+
+
+def check_removals(found, writers_lost_with):
+    """Adds rules for a store whose events show who had acknowledged the writes that a removal has destroyed."""
+    @found.past(REMOVED_WITH_WRITE)
+    def write_is_gone(s, writers):
+        assert writers <= writers_lost_with(s.run, s.root)
+
+    @found.duty
+    def losses_by_removal_are_reported(run, _statements):
+        """No event shows which messages are waiting for a paused node, so the narrator cannot know what it will get."""
+        for x in run.looks[-1].incidents.values():
+            if x.kind != "REQUEST" and "remove" in (root := run.event(x.event)).command:
+                assert has_fact(x, "LOST") or run.world(root).paused or not writers_lost_with(run, root), x.headline
 
 
 @rules.past("Removing {nodes} lost at least one acknowledged write")
