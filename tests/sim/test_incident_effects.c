@@ -294,7 +294,7 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
     STORY("raft", {0}, {{"kill n3", 3000}, {"do n2 transfer n3", 4000}}, "transfer n3",
           "transfer failed", "because n3 was down");
     STORY("raft", {0}, {{"kill n3", 3000}, {"do n2 transfer n3", 100}, {"kill n1", 4000}},
-          "transfer n3", "transfer failed", "because it went down");
+          "transfer n3", "because n1 went down");
     STORY("raft", {0}, {{"do n1 transfer n3", 4000}}, "transfer n3", "n3 became the leader");
     STORY("cap", {"mode=always"}, {{"link n1 n3 --cut --one-way", 100}, {"ask n3 SET y 2", 500}},
           "SET y 2", .forbidden = "partition kept");

@@ -1,23 +1,22 @@
 /* Explains how the leader commits without an absent node, and how that node catches up later. */
 #include "subjects/raft/incidents.h"
 
-#include <string.h>
-
 enum { CATCH_UP_ARROWS_MAX = 12 };
+enum { SNAPSHOT_MS = 20 }; /* A later snapshot may be automatic instead of the requested one. */
 
 void raft_narrate_recovery(struct tracker *t, const void *trace)
 {
     const Raft__Recovered *m = trace;
     struct incident *x = incident_get(t, t->nodes[t->now.node].down.repair);
+    ((struct raft_story *)t->state)->servers[t->now.node].term = m->term;
     if (!x || x->verb != VERB(RESTART))
         return;
     struct incident_step *s = step_add_event(x, "recovered", t->now);
     s->minor = true;
     if (s->count == 1)
-        step_say(s, "n%u read term %" PRIu64 " and %s from its disk, and started as a follower.",
-                 t->now.node, m->term,
-                 m->snapshot_index ? "a snapshot"
-                                   : COUNT(m->last_index, "log entry", "log entries"));
+        step_say(s, "n%u read term %" PRIu64 "%s and %s from its disk, and started as a follower.",
+                 t->now.node, m->term, m->snapshot_index ? ", a snapshot" : "",
+                 COUNT(m->last_index - m->snapshot_index, "log entry", "log entries"));
     else
         step_say(s, "%s read their terms and logs from their disks, and started as followers.",
                  NAMES(t, s->nodes));
@@ -26,14 +25,14 @@ void raft_narrate_recovery(struct tracker *t, const void *trace)
 void raft_narrate_snapshot(struct tracker *t, const void *trace)
 {
     const Raft__Compacted *m = trace;
-    struct incident *x =
-        incident_get(t, ((struct raft_story *)t->state)->servers[t->now.node].rejoins);
-    struct incident_step *s = x && m->from ? step_add_event(x, "snapshot", t->now) : NULL;
-    if (s)
+    const struct raft_story *r = t->state;
+    struct incident *x = incident_get(t, m->from ? r->servers[t->now.node].rejoins : r->snapshot);
+    if (x && m->from) {
+        struct incident_step *s = step_add_event(x, "snapshot", t->now);
         step_say(s, "The leader had already compacted its log, so %s installed a snapshot.",
                  NAMES(t, s->nodes));
-    x = m->from ? NULL : incident_get(t, t->nodes[t->now.node].last_command);
-    if (x && strcmp(x->order.text, "snapshot") == 0 && !x->has_result) {
+    } else if (x && set_has(x->nodes, t->now.node) &&
+               incident_age(t, x) < MILLISECONDS(SNAPSHOT_MS)) {
         step_say(step_add_event(x, "snapshot", t->now),
                  "n%u saved a snapshot that covers its log up to entry %" PRIu64 ".", t->now.node,
                  m->index);
@@ -65,21 +64,23 @@ static void describe_catch_up(struct tracker *t, struct incident *x,
                               struct raft_server_story *server)
 {
     const struct raft_story *r = t->state;
-    struct incident_step *s = step_add_reaction(x, "caught up", t->now);
+    const struct incident_step *known = step_find(x, "caught up");
     server->rejoins = 0;
-    s->total += server->appended;
+    if (known && known->term != r->term)
+        step_remove(x, "caught up"); /* Those nodes followed another leader. */
+    struct incident_step *s = step_add_reaction(x, "caught up", t->now);
+    s->term = r->term;
+    s->total += server->appended + (step_find(x, "snapshot") != NULL);
     s->minor = step_find(x, "elected") != NULL;
-    if (s->minor) { /* Keep this brief, because the incident already describes the election. */
-        if (s->total)
-            step_say(s, "%s caught up with the new leader's log.", NAMES(t, s->nodes));
+    step_say(
+        s, "%s followed n%u, the leader of term %" PRIu64 ", and %s.", NAMES(t, s->nodes),
+        r->leader, r->term,
+        !s->total ? "already had every committed entry"
+        : step_find(x, "snapshot") || s->count > 1 || r->victory.ordinal > x->root.ordinal
+            ? "caught up with its log"
+            : PHRASE("copied %s from it", COUNT(s->total, "missing entry", "missing entries")));
+    if (s->minor)
         return;
-    }
-    step_say(s, "%s followed n%u, the leader of term %" PRIu64 ", and %s.", NAMES(t, s->nodes),
-             r->leader, r->term,
-             step_find(x, "snapshot") || (s->total && s->count > 1) ? "caught up with its log"
-             : s->total
-                 ? PHRASE("copied %s from it", COUNT(s->total, "missing entry", "missing entries"))
-                 : "already had every committed entry");
     incident_result(x, x->kind == KIND(CHANGE) ? STATE(DONE) : STATE(RECOVERED), "%s %s after %s",
                     NAMES(t, s->nodes),
                     s->total               ? "caught up"

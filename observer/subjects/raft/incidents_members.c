@@ -1,12 +1,11 @@
 /* Tracks which nodes belong to the Raft group, and describes membership changes. */
 #include "subjects/raft/incidents.h"
 
+#include <stdlib.h>
 #include <string.h>
 
-enum { VOTERS_MAX = 16 }; /* MEMBERS_MAX in node/protocols/raft/state.h. */
-
 /* No event reports the first configuration, because every node derives it from its settings. */
-static void find_founders(struct tracker *t, const struct entry *e)
+void raft_find_founders(struct tracker *t, const struct entry *e)
 {
     struct raft_story *r = t->state;
     const Orrery__Start *start = timeline_start_of(t->timeline, e->node, e->boot);
@@ -16,113 +15,138 @@ static void find_founders(struct tracker *t, const struct entry *e)
     const Orrery__Instance *own = start->instances[0];
     FOR_NODES (node, own->n_members ? set_of(own->members, own->n_members)
                                     : set_of(start->members, start->n_members))
-        if ((!founders || node <= founders) && set_size(r->voters) < VOTERS_MAX)
-            r->voters |= node_bit(node);
+        if ((!founders || node <= founders) && set_size(r->committed.voters) < RAFT_VOTERS_MAX)
+            r->committed.voters |= node_bit(node);
+}
+
+/* Reads the arguments of a command such as "members n1 n2 n3 learners n4". */
+static struct raft_configuration parse_command(struct tracker *t, const struct incident *x)
+{
+    struct entry e;
+    struct raft_configuration c = {0};
+    const Orrery__Operator *o =
+        timeline_get(t->timeline, x->root.ordinal, &e)
+            ? tracker_unpack(t, &orrery__operator__descriptor, e.head.payload)
+            : NULL;
+    node_set *list = &c.voters;
+    for (size_t i = 0; o && i < o->command->do_->n_words; i++) {
+        const char *word = o->command->do_->words[i];
+        list = strcmp(word, "learners") == 0 ? &c.learners : list;
+        *list |= node_bit(strtoull(word + (*word == 'n'), NULL, 10));
+    }
+    return c;
+}
+
+static bool has_requested_members(const struct raft_story *r, uint32_t node)
+{
+    const struct raft_configuration *c = configuration_of(r, node);
+    return c->voters == r->requested.voters && c->learners == r->requested.learners;
+}
+
+static void begin_change(struct tracker *t, struct incident *x)
+{
+    struct raft_story *r = t->state;
+    struct incident *earlier = unfinished_incident(t, r->reconfiguration);
+    if (t->now.node != r->leader) {
+        incident_result(x, STATE(FAILED), "n%u did not know that a new leader had replaced it",
+                        t->now.node);
+        return;
+    }
+    if (earlier)
+        incident_result(earlier, STATE(ENDED), "Another membership command followed this one");
+    r->reconfiguration = x->id;
+    r->requested = parse_command(t, x);
+    x->outlives_node = true;
+    if (has_requested_members(r, r->leader) && configuration_of(r, r->leader) == &r->committed &&
+        !r->committed.outgoing)
+        incident_result(x, STATE(DONE), "The Raft group already had those members");
+    else
+        incident_result(x, STATE(UNFOLDING), "The membership change is not complete yet");
+}
+
+/* A follower never resends a command, so the incident ends here unless the leader receives it. */
+static void describe_forwarding(struct tracker *t, struct incident *x, node_set leader)
+{
+    bool reachable = (tracker_reachable(t, t->now.node) & leader) != 0;
+    struct incident_step *s = step_replace(x, "forwarded", t->now);
+    s->minor = true;
+    step_say(s, "n%u forwarded the command to %s, which it took to be the leader.", t->now.node,
+             NAMES(t, leader));
+    ARROW(t, x, t->now.ordinal, .step = "forwarded");
+    if (!x->has_result)
+        incident_result(x, reachable ? STATE(DONE) : STATE(FAILED),
+                        "n%u forwarded the command to %s%s", t->now.node, NAMES(t, leader),
+                        reachable ? "" : ", but could not reach it");
 }
 
 void raft_follow_commands(struct tracker *t, const struct entry *e)
 {
     struct raft_story *r = t->state;
-    if (e->head.body == BODY(START) && !r->voters)
-        find_founders(t, e);
-    struct incident *x = current_request_incident(t);
-    if (!x || x->verb != VERB(DO) || x->asks)
+    bool forwarded = (e->head.body == BODY(SEND) || e->head.body == BODY(RECEIVE)) &&
+                     e->head.kind == RAFT__MESSAGE__KIND_LEADER_ORDER;
+    struct incident *x =
+        forwarded || e->head.body == BODY(ORDER) ? current_request_incident(t) : NULL;
+    if (!x)
         return;
-    t->nodes[e->node].last_command = x->id;
-    if (strcmp(x->order.text, "members") == 0) {
-        r->reconfiguration = x->id;
-        x->outlives_node = true;
-    }
-
-    if (e->head.body == BODY(SEND) && (e->head.kind == RAFT__MESSAGE__KIND_LEADER_ORDER ||
-                                       e->head.kind == RAFT__MESSAGE__KIND_TIMEOUT_NOW))
-        ARROW(t, x, e->ordinal, .step = "root");
+    if (e->head.body == BODY(SEND))
+        describe_forwarding(t, x, send_recipients(e));
+    else if (strcmp(x->order.text, "snapshot") == 0)
+        r->snapshot = x->id;
+    else if (strcmp(x->order.text, "members") == 0 && set_has(r->leading, e->node))
+        begin_change(t, x);
+    /* Only a membership change can be rejected some time after its arrival. */
+    t->nodes[e->node].last_command = e->node == r->leader ? r->reconfiguration : 0;
 }
 
-static void describe_change(struct tracker *t, struct incident *x, bool committed,
-                            node_set new_learners)
-{
-    const struct raft_story *r = t->state;
-    uint32_t leader = t->now.node;
-    if (new_learners) {
-        step_say(step_replace(x, "learners", t->now),
-                 "n%u added %s as %s. A learner receives the log but does not vote.", leader,
-                 NAMES(t, new_learners), agree(new_learners, "a learner", "learners"));
-    } else if (r->outgoing && !committed) {
-        step_say(step_replace(x, "joint", t->now),
-                 "n%u entered joint consensus, which needs a majority of both the old and the new "
-                 "voters.",
-                 leader);
-    } else if (!r->outgoing && committed && step_find(x, "joint")) {
-        step_say(step_replace(x, "voters", t->now),
-                 "n%u committed the new configuration, in which %s %s.", leader,
-                 NAMES(t, r->voters), agree(r->voters, "votes", "vote"));
-    }
-    /* A new voter starts as a learner, which is the goal only if the command says so. */
-    if (step_find(x, "voters") ||
-        (committed && !r->outgoing &&
-         (!step_find(x, "learners") || strstr(x->request.text, " learners"))))
-        incident_result(x, STATE(DONE), "The Raft group had %s%s after %s",
-                        COUNT(set_size(r->voters), "voter", "voters"),
-                        r->learners
-                            ? PHRASE(" and %s", COUNT(set_size(r->learners), "learner", "learners"))
-                            : "",
-                        DURATION(incident_age(t, x)));
-    else
-        incident_result(x, STATE(UNFOLDING), "The membership change is not complete yet");
-}
-
-/* Until joint consensus begins, the requested membership exists only in the leader's memory. */
+/* Until it is in the log, the requested membership exists only in the leader's memory. */
 void raft_abandon_membership_change(struct tracker *t)
 {
-    struct incident *x = incident_get(t, ((struct raft_story *)t->state)->reconfiguration);
-    if (!x || x->outlook.state != STATE(UNFOLDING) || !step_find(x, "learners") ||
-        step_find(x, "joint"))
+    const struct raft_story *r = t->state;
+    struct incident *x = unfinished_incident(t, r->reconfiguration);
+    if (!x || has_requested_members(r, t->now.node))
         return;
-    step_say(
-        step_add_event(x, "interrupted", t->now),
-        "n%u won a new election before joint consensus had begun, so no learner became a voter.",
-        t->now.node);
+    step_say(step_add_event(x, "interrupted", t->now),
+             "n%u won an election before the requested configuration was in its log. Send the "
+             "command again to finish the change.",
+             t->now.node);
     incident_result(x, STATE(FAILED), "An election interrupted the membership change");
-    outlook_say(&x->outlook, STATE(FAILED), "Send the command again to finish the change.");
 }
 
 void raft_narrate_membership(struct tracker *t, const void *trace)
 {
     const Raft__Membership *m = trace;
     struct raft_story *r = t->state;
-    if (!m->members || (r->leader && t->now.node != r->leader))
+    uint32_t node = t->now.node;
+    if (!m->members)
         return;
-    node_set learners = r->learners;
-    r->voters = set_of(m->members->voters, m->members->n_voters);
-    r->outgoing = set_of(m->members->outgoing, m->members->n_outgoing);
-    r->learners = set_of(m->members->learners, m->members->n_learners);
-    struct incident *x = incident_get(t, r->reconfiguration);
-    if (x && set_has(r->leading, t->now.node) && !step_find(x, "voters") &&
-        x->outlook.state != STATE(FAILED))
-        describe_change(t, x, m->committed, r->learners & ~learners);
-}
-
-void raft_describe_outsiders(const struct tracker *t, const struct incident *x, struct outlook *o)
-{
-    const struct raft_story *r = t->state;
-    node_set outsiders = t->members & tracker_running(t) & ~configured_nodes(t);
-    node_set removed = r->voters & ~t->all, wanted = (r->voters & t->all) | outsiders;
-    CLAIM(t, x, o, OP(WRITE), VERDICT(BLOCKED), outsiders,
-          PHRASE("%s of the Raft group",
-                 agree(outsiders, "it is not a member", "they are not members")),
-          .verb = "commit", .tolerable = true);
-    if (removed)
-        outlook_append(o, "%s still %s until a membership change removes %s.", NAMES(t, removed),
-                       agree(removed, "counts as a voter", "count as voters"),
-                       agree(removed, "it", "them"));
-    if (set_size(wanted) > VOTERS_MAX) {
-        outlook_append(o, "A Raft group in Orrery has at most %d voters.", VOTERS_MAX);
-    } else if ((outsiders || removed) && x->kind == KIND(CHANGE)) {
-        struct phrase command = phrase_of("do n%u members", r->leader);
-        FOR_NODES (node, wanted)
-            command = phrase_of("%s n%u", command.text, node);
-        outlook_append(o, "To change the membership, run \"%s\".", command.text);
-        outlook_suggest(o, "Change the membership", command.text);
+    struct raft_configuration c = {.voters = set_of(m->members->voters, m->members->n_voters),
+                                   .learners = set_of(m->members->learners, m->members->n_learners),
+                                   .outgoing = set_of(m->members->outgoing, m->members->n_outgoing),
+                                   .index = m->index};
+    node_set added = c.learners & ~configured_nodes(r);
+    r->servers[node].configuration = c;
+    r->committed = m->committed && c.index > r->committed.index ? c : r->committed;
+    r->no_majority = !raft_electable_nodes(t);
+    struct incident *x = unfinished_incident(t, r->reconfiguration);
+    if (!x || node != r->leader || !set_has(r->leading, node))
+        return;
+    if (added)
+        step_say(step_replace(x, "learners", t->now),
+                 "n%u added %s as %s. A learner receives the log but does not vote.", node,
+                 NAMES(t, added), agree(added, "a learner", "learners"));
+    if (c.outgoing && !m->committed) {
+        step_say(step_replace(x, "joint", t->now),
+                 "n%u entered joint consensus, which needs a majority of both the old and the new "
+                 "voters.",
+                 node);
+    } else if (!c.outgoing && m->committed && has_requested_members(r, node)) {
+        step_say(step_replace(x, "voters", t->now),
+                 "n%u committed the new configuration, in which %s %s.", node, NAMES(t, c.voters),
+                 agree(c.voters, "votes", "vote"));
+        incident_result(
+            x, STATE(DONE), "The Raft group had %s%s after %s",
+            COUNT(set_size(c.voters), "voter", "voters"),
+            c.learners ? PHRASE(" and %s", COUNT(set_size(c.learners), "learner", "learners")) : "",
+            DURATION(incident_age(t, x)));
     }
 }

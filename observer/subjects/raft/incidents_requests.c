@@ -7,6 +7,7 @@
 
 /* Field numbers in event.proto and machine.proto. */
 enum { REQUEST_BODY = 4, COMMAND_CALLS = 4, CALL_FRAME = 1 };
+enum { WORDS_MAX = 64 };
 
 #define FOR_REQUESTS(q, r)                                                                         \
     for (struct raft_request_story * (q) = (r)->requests; (q) < (r)->requests + (r)->n_requests;   \
@@ -25,15 +26,12 @@ static uint32_t checksum_of_input(struct tracker *t)
         return 0;
     if (e.head.body == BODY(REQUEST))
         return checksum_of(wire_bytes(e.head.payload, REQUEST_BODY));
-    const Orrery__Order *m = e.head.body == BODY(ORDER)
-                                 ? tracker_unpack(t, &orrery__order__descriptor, e.head.payload)
-                                 : NULL;
-    if (!m)
-        return 0;
+    struct bytes words[WORDS_MAX];
+    size_t n = request_parse(t, &e, words, WORDS_MAX);
     struct buf frame = {0};
-    buf_printf(&frame, "*%zu\r\n", m->n_words);
-    for (size_t i = 0; i < m->n_words; i++)
-        buf_printf(&frame, "$%zu\r\n%s\r\n", bytes_str(m->words[i]).len, m->words[i]);
+    buf_printf(&frame, "*%zu\r\n", n);
+    for (size_t i = 0; i < n; i++)
+        buf_printf(&frame, "$%zu\r\n%s\r\n", words[i].len, (const char *)words[i].base);
     uint32_t checksum = checksum_of(buf_bytes(&frame));
     buf_free(&frame);
     return checksum;
@@ -43,7 +41,7 @@ static uint32_t checksum_of_input(struct tracker *t)
 static struct phrase find_obstacle(const struct tracker *t, uint32_t node)
 {
     const struct raft_story *r = t->state;
-    if (!set_has(configured_nodes(t), node))
+    if (!set_has(configured_nodes(r), node))
         return phrase_of("n%u was not a member of the Raft group", node);
     if (leader_has_quorum(t) && set_has(tracker_reachable(t, r->leader), node))
         return (struct phrase){""};
@@ -52,7 +50,7 @@ static struct phrase find_obstacle(const struct tracker *t, uint32_t node)
                          node == r->leader ? "acted as the leader, but could not reach a majority"
                                            : "did not know that a new leader had replaced it");
     return phrase_of("n%u could not reach a leader%s", node,
-                     r->leading & tracker_reachable(t, node) ? " that had a majority" : "");
+                     r->leading & tracker_reachable(t, node) ? " that could commit" : "");
 }
 
 static struct phrase request_timeout(const struct tracker *t)
@@ -81,16 +79,23 @@ void raft_narrate_request(struct tracker *t, struct incident *x)
 {
     struct raft_story *r = t->state;
     struct phrase obstacle = find_obstacle(t, t->now.node);
-    forget_settled_requests(t, r->n_requests == RAFT_REQUESTS_MAX);
-    r->n_requests -= r->n_requests == RAFT_REQUESTS_MAX;
-    r->requests[r->n_requests++] = (struct raft_request_story){
-        .incident = x->id, .node = t->now.node, .checksum = x->reads ? 0 : checksum_of_input(t)};
     if (*obstacle.text)
         step_append(x->steps, "At that time, %s.", obstacle.text);
     else if (t->now.node == r->leader)
         step_append(x->steps, "n%u was the leader.", r->leader);
     if (*obstacle.text && !x->verb)
         step_append(x->steps, "A request waits for up to %s.", request_timeout(t).text);
+    forget_settled_requests(t, r->n_requests == RAFT_REQUESTS_MAX);
+    FOR_REQUESTS (q, r)
+        if (x->reads && q->node == t->now.node && q->checksum &&
+            !incident_get(t, q->incident)->outcome)
+            return; /* The read may go through the log, to stay behind its client's write. */
+    r->n_requests -= r->n_requests == RAFT_REQUESTS_MAX;
+    r->requests[r->n_requests++] =
+        (struct raft_request_story){.incident = x->id,
+                                    .node = t->now.node,
+                                    .reached = x->reads ? t->now.node : 0,
+                                    .checksum = x->reads ? 0 : checksum_of_input(t)};
 }
 
 /* Returns whether no log entry or message remains through which the write could commit. */
@@ -102,15 +107,13 @@ static bool is_gone(const struct tracker *t, const struct raft_request_story *q)
 void raft_explain_failure(struct tracker *t, struct incident *x)
 {
     struct raft_story *r = t->state;
-    /* The request's event follows the start of its timeout by a moment. */
-    if (incident_age(t, x) + MILLISECONDS(5) <
-        MILLISECONDS(tracker_setting(t, t->now.node, "patience_ms")))
-        return;
+    struct entry input;
+    if (!timeline_get(t->timeline, tracker_input(t), &input) || input.head.body != BODY(WAKE))
+        return; /* The error is not a timeout. */
     request_explain(x, CLAUSE("%s within %s",
-                              x->reads                         ? "no leader confirmed the read"
+                              x->reads ? "it could not confirm that its data was current"
                               : x->outcome == OUTCOME(UNKNOWN) ? "it did not see the write commit"
-                              : step_find(x, "session") ? "it did not see its session entry commit"
-                                                        : "it found no leader",
+                                                               : "no leader accepted the write",
                               request_timeout(t).text));
     FOR_REQUESTS (q, r)
         if (q->incident == x->id && !x->effect && is_gone(t, q))
@@ -210,23 +213,25 @@ static void on_append(struct tracker *t, uint64_t index, const Raft__Entry *entr
              retried ? "retried " : "", index, entry->term);
 }
 
-/* Says whether slow links or disks held up the write that the current node has just committed. */
-static void explain_commit_time(const struct tracker *t, const struct incident *x,
-                                struct incident_step *s, node_set holders)
+/* Says whether the reply that has completed a majority came over a slow link. */
+static void mention_slow_reply(const struct tracker *t, struct incident_step *s)
 {
-    node_set syncing = 0, slow = 0;
-    FOR_NODES (node, holders) {
+    uint32_t node = t->now.node, peer = t->nodes[node].input_from;
+    if (peer && !t->in_task &&
+        (t->links[peer][node].delayed_by_fault || t->links[node][peer].delayed_by_fault))
+        step_append(s, "It had to wait for a reply over a slow link.");
+}
+
+static void mention_slow_disks(const struct tracker *t, const struct incident *x,
+                               struct incident_step *s, node_set holders)
+{
+    node_set syncing = 0;
+    FOR_NODES (node, t->in_task ? 0 : holders) {
         const struct outage *disk = &t->nodes[node].disk;
         if (disk->active && disk->from_ns < x->root.ns && incident_age(t, x) < disk->delay_ns)
             syncing |= node_bit(node);
     }
-    FOR_NODES (node, holders & raft_degraded_peers(t, t->now.node))
-        if (t->links[node][t->now.node].delay_ns + t->links[t->now.node][node].delay_ns >
-            incident_age(t, x) / 4)
-            slow |= node_bit(node);
-    if (slow && set_size(holders & ~slow) < majority_size(t))
-        step_append(s, "It had to wait for a reply over a slow link.");
-    else if (syncing)
+    if (syncing)
         step_append(s, "That majority did not include %s, so the slow %s did not delay the commit.",
                     NAMES(t, syncing), agree(syncing, "disk", "disks"));
 }
@@ -243,22 +248,23 @@ static void describe_fate(struct tracker *t, const struct raft_request_story *q,
                                   : step_replace(x, "replaced", t->now);
     s->index = entry.index;
     s->term = entry.term;
-    if (committed)
-        step_say(step_assert(s, FACT(COMMITTED), s->nodes),
-                 "Once a majority had stored entry %" PRIu64 ", n%u committed it.", entry.index,
-                 t->now.node);
-    else
+    if (!committed) {
         step_say(step_assert(s, FACT(DISCARDED), entry.holders),
                  "n%u, the leader of a later term, committed a different entry instead, so entry "
                  "%" PRIu64 " of term %" PRIu64 " can never commit.",
                  t->now.node, entry.index, entry.term);
-    if (committed && !t->in_task)
-        explain_commit_time(t, x, s, entry.holders);
+        return;
+    }
+    step_say(step_assert(s, FACT(COMMITTED), s->nodes),
+             "Once a majority had stored entry %" PRIu64 ", n%u committed it.", entry.index,
+             t->now.node);
+    mention_slow_reply(t, s);
+    mention_slow_disks(t, x, s, entry.holders);
     struct incident *repair = incident_get(t, t->latest);
-    if (committed && !x->background && repair && repair->kind == KIND(REPAIR) && repair->id > x->id)
+    if (!x->background && repair && repair->kind == KIND(REPAIR) && repair->id > x->id)
         step_say(step_replace(repair, "pending write", t->now),
                  "n%u committed the pending write, %s, %s after it was sent.", t->now.node,
-                 x->request.text, DURATION(incident_age(t, x)));
+                 x->request.text, DURATION(x->queued_ns + incident_age(t, x)));
 }
 
 /* Terms never decrease along a log, so a commit in a later term also rules out any entry of an
@@ -281,40 +287,51 @@ void raft_settle_writes(struct tracker *t, const Raft__Committed *m)
         }
 }
 
+/* A leader that answers a read without a round of heartbeats relies on its lease. */
+static void describe_confirmation(struct tracker *t, struct raft_request_story *q)
+{
+    struct incident *x = incident_get(t, q->incident);
+    if (q->reached != t->now.node)
+        return;
+    q->reached = 0;
+    if (step_find(x, "confirm"))
+        mention_slow_reply(t, step_find_for_update(x, "confirm"));
+    else if (tracker_setting(t, t->now.node, "reads") == RAFT__READS__LEASE && !t->in_task)
+        step_say(step_replace(x, "lease", t->now),
+                 "n%u held a lease, so it did not have to contact a majority first.", t->now.node);
+}
+
 /* One ReadIndex request and one round of heartbeats serve all the reads that are waiting. */
-static void draw_read(struct tracker *t, struct incident *x, const struct raft_request_story *q,
+static void draw_read(struct tracker *t, struct incident *x, struct raft_request_story *q,
                       const Raft__Message *m, node_set to)
 {
     uint32_t node = t->now.node;
     if (m->kind_case == RAFT__MESSAGE__KIND_READ_INDEX && node == q->node &&
         m->read_index->number) {
-        struct incident_step *s = step_add_event(x, "forwarded", t->now);
+        struct incident_step *s = step_add_event(x, "read index", t->now);
         s->about |= to;
         step_say(s, "As a follower, n%u requested the commit index from %s.", node,
                  NAMES(t, s->about));
-        ARROW(t, x, t->now.ordinal, .step = "forwarded", .count_repeats = true);
+        ARROW(t, x, t->now.ordinal, .step = "read index", .count_repeats = true);
     } else if (m->kind_case == RAFT__MESSAGE__KIND_READ_INDEX_ANSWER && set_has(to, q->node)) {
         ARROW(t, x, t->now.ordinal, .step = "reply", .count_repeats = true);
+        if (!m->read_index_answer->refused)
+            describe_confirmation(t, q);
     } else if (m->kind_case == RAFT__MESSAGE__KIND_APPEND_ENTRIES &&
-               (node == q->node || node == q->reached) &&
-               tracker_setting(t, node, "reads") == RAFT__READS__READ_INDEX) {
+               (node == q->node || node == q->reached)) {
         const struct incident_step *round = step_find(x, "confirm");
-        node_set prompt =
-            tracker_reachable(t, node) & ~(raft_degraded_peers(t, node) & ~node_bit(node));
-        bool slow = count_reachable_voters(t, node) >= majority_size(t) &&
-                    set_size(prompt & voting_members(t)) < majority_size(t);
         if (!round)
             step_say(step_add_event(x, "confirm", t->now),
                      "n%u sent heartbeats, because a majority had to confirm that it was still the "
-                     "leader.%s",
-                     node, slow ? " That required a reply over a slow or lossy link." : "");
+                     "leader.",
+                     node);
         if (!round || tracker_input(t) < round->first.ordinal)
             ARROW(t, x, t->now.ordinal, .step = "confirm");
     }
 }
 
-static void draw_message(struct tracker *t, const struct raft_request_story *q,
-                         const Raft__Message *m, node_set to)
+static void draw_message(struct tracker *t, struct raft_request_story *q, const Raft__Message *m,
+                         node_set to)
 {
     struct incident *x = incident_get(t, q->incident);
     if (x->n_arrows > INCIDENT_ARROWS_MAX / 2)
@@ -347,6 +364,10 @@ void raft_follow_requests(struct tracker *t, const struct entry *e)
     } else if (e->head.body == BODY(RECEIVE) && e->head.kind == RAFT__MESSAGE__KIND_READ_INDEX) {
         FOR_REQUESTS (q, r)
             q->reached = q->incident == t->nodes[e->node].serving ? e->node : q->reached;
+    } else if (e->head.body == BODY(REPLY) && set_has(r->leading, e->node)) {
+        FOR_REQUESTS (q, r)
+            if (q->node == e->node)
+                describe_confirmation(t, q);
     } else if (e->head.body == BODY(SEND) && t->pending_requests) {
         const Raft__Message *m = tracker_unpack_message(t, &raft__message__descriptor, e);
         if (m && m->kind_case == RAFT__MESSAGE__KIND_FORWARD)

@@ -12,42 +12,14 @@ static node_set changed_link_ends(const struct tracker *t, const struct incident
     return ends;
 }
 
-static bool is_degraded(const struct tracker *t, const struct tracked_link *link)
+node_set raft_electable_nodes(const struct tracker *t)
 {
-    const struct incident *fault = incident_get(t, link->degraded.fault);
-    return link->degraded.active && (fault ? !fault->hidden : link->visible.active);
-}
-
-node_set raft_degraded_peers(const struct tracker *t, uint32_t node)
-{
-    node_set peers = 0;
-    FOR_NODES (peer, t->members)
-        if (is_degraded(t, &t->links[peer][node]) || is_degraded(t, &t->links[node][peer]))
-            peers |= node_bit(peer);
-    return peers;
-}
-
-/* A sandbox changes the election timeouts, which puts the status in doubt. A heartbeat that arrives
- * well within the timeout settles that doubt, although it is no evidence about writes. */
-void raft_record_timely_heartbeat(struct tracker *t, uint32_t sender)
-{
-    const struct raft_story *r = t->state;
-    const struct raft_server_story *server = &r->servers[t->now.node];
-    if (t->in_lab_sandbox && sender == r->leader && sender == server->heartbeat_from &&
-        tracker_since(t, server->heartbeat.ns) < server->timeout_ns / 2)
-        evidence_record(t, OP(REQUEST), t->now.node, t->now.ns, true);
-}
-
-void raft_explain_split_vote(const struct tracker *t, struct incident_step *refusals)
-{
-    uint32_t candidate = set_next(refusals->about, 0), voter = refusals->first.node;
-    uint64_t min_ms = tracker_setting(t, voter, "election_ms_min"),
-             max_ms = tracker_setting(t, voter, "election_ms_max");
-    if (!t->in_task && max_ms > min_ms &&
-        MILLISECONDS(max_ms - min_ms) < t->links[candidate][voter].delay_ns)
-        step_append(refusals,
-                    "A split vote is likely, because the timeouts differ by less than the network "
-                    "delay.");
+    node_set electable = 0;
+    FOR_NODES (node, t->members) {
+        const struct raft_configuration *c = configuration_of(t->state, node);
+        electable |= reaches_majority(t, node) ? node_bit(node) & (c->voters | c->outgoing) : 0;
+    }
+    return electable;
 }
 
 /* Explains why no node has reacted to an action that left the leader in charge. */
@@ -60,7 +32,7 @@ static void explain_lack_of_reaction(const struct tracker *t, const struct incid
              stopped_ends = changed_link_ends(t, x, t->members) & ~running;
     bool timed_out = false, settled = true;
     node_set followers = 0; /* Those whose link to the leader changed. */
-    FOR_NODES (node, ends)
+    FOR_NODES (node, ends & ~node_bit(r->leader))
         followers |= changed_link_ends(t, x, node_bit(node) | node_bit(r->leader)) & node_bit(node);
     FOR_NODES (node, followers) {
         timed_out |= r->servers[node].timed_out.ordinal > x->root.ordinal;
@@ -74,8 +46,8 @@ static void explain_lack_of_reaction(const struct tracker *t, const struct incid
             outlook_explain_silence(t, x, o,
                                     CLAUSE("%s %s not running", NAMES(t, stopped_ends),
                                            agree(stopped_ends, "is", "are")));
-    } else if (!set_has(ends, r->leader)) {
-        if (!(ends & ~tracker_reachable(t, r->leader)))
+    } else if (!followers) {
+        if (!(ends & ~(tracker_reachable(t, r->leader) & configured_nodes(r))))
             outlook_explain_silence(t, x, o,
                                     "followers contact each other only during an election");
     } else if (x->kind == KIND(FAULT) && !timed_out && outlook_works(o)) {
@@ -94,10 +66,10 @@ static void describe_cut_off_nodes(const struct tracker *t, const struct inciden
 {
     const struct raft_story *r = t->state;
     const struct tracked_node *leader = &t->nodes[r->leader];
-    node_set deposed = apart & r->leading, rivals = 0;
+    node_set deposed = apart & r->leading;
     /* With check_quorum, the followers ignore a candidate while they hear from the leader. */
-    FOR_NODES (node, tracker_setting(t, r->leader, "check_quorum") ? 0 : apart)
-        rivals |= count_reachable_voters(t, node) >= majority_size(t) ? node_bit(node) : 0;
+    node_set rivals =
+        tracker_setting(t, r->leader, "check_quorum") ? 0 : apart & raft_electable_nodes(t);
     WRITES(BLOCKED, apart & ~rivals,
            PHRASE("%s cut off from the leader", agree(apart & ~rivals, "it is", "they are")),
            .tolerable = true);
@@ -109,41 +81,62 @@ static void describe_cut_off_nodes(const struct tracker *t, const struct inciden
                        agree(deposed, "acts", "act"));
 }
 
+static void describe_outsiders(const struct tracker *t, const struct incident *x, struct outlook *o,
+                               node_set voters)
+{
+    const struct raft_story *r = t->state;
+    node_set outsiders = t->members & tracker_running(t) & ~configured_nodes(r);
+    node_set removed = voters & ~t->all, wanted = (voters & t->all) | outsiders;
+    WRITES(BLOCKED, outsiders,
+           PHRASE("%s of the Raft group",
+                  agree(outsiders, "it is not a member", "they are not members")),
+           .tolerable = true);
+    if (removed)
+        outlook_append(o, "%s still %s until a membership change removes %s.", NAMES(t, removed),
+                       agree(removed, "counts as a voter", "count as voters"),
+                       agree(removed, "it", "them"));
+    if (set_size(wanted) > RAFT_VOTERS_MAX) {
+        outlook_append(o, "A Raft group in Orrery has at most %d voters.", RAFT_VOTERS_MAX);
+    } else if ((outsiders || removed) && x->kind == KIND(CHANGE)) {
+        struct phrase command = phrase_of("do n%u members", r->leader);
+        FOR_NODES (node, wanted)
+            command = phrase_of("%s n%u", command.text, node);
+        outlook_append(o, "To change the membership, run \"%s\".", command.text);
+        outlook_suggest(o, "Change the membership", command.text);
+    }
+}
+
 static void describe_status_with_leader(const struct tracker *t, const struct incident *x,
                                         struct outlook *o)
 {
     const struct raft_story *r = t->state;
     node_set present = tracker_reachable(t, r->leader), behind = 0, ahead = 0;
-    node_set apart = configured_nodes(t) & tracker_running(t) & ~present;
-    uint32_t reached = count_reachable_voters(t, r->leader), all = set_size(voting_members(t));
-    bool same_leader = r->victory < x->root.ordinal;
-    FOR_NODES (node, present & voting_members(t)) {
+    node_set apart = configured_nodes(r) & tracker_running(t) & ~present;
+    node_set voters = configuration_of(r, r->leader)->voters;
+    uint32_t reached = set_size(present & voters), all = set_size(voters);
+    bool same_leader = r->victory.ordinal < x->root.ordinal;
+    FOR_NODES (node, present & configured_nodes(r) & ~node_bit(r->leader)) {
         behind |= r->servers[node].rejoins == x->id ? node_bit(node) : 0;
         ahead |= r->servers[node].term > r->term ? node_bit(node) : 0;
     }
-    /* Over a degraded link, the leader may not learn of a higher term for a long time. */
-    if (ahead & ~raft_degraded_peers(t, r->leader)) {
-        WRITES(WAITING, t->members & tracker_running(t), "the next election is over");
-        outlook_append(o,
-                       "%s %s a higher term, so the leader, n%u, will step down when a reply "
-                       "carries that term.",
-                       NAMES(t, ahead), agree(ahead, "has", "have"), r->leader);
-        return;
-    }
-    const char *noun = voting_members(t) == t->members ? "node" : "voter";
-    WRITES(WORKS, present & configured_nodes(t),
+    const char *noun = voters == t->all ? "node" : "voter";
+    WRITES(WORKS, present & configured_nodes(r),
            PHRASE("the leader, n%u, has links to %s", r->leader,
                   reached == all ? PHRASE("every %s", noun)
                                  : PHRASE("a majority (%u of the %u %ss)", reached, all, noun)),
-           .since_ns = r->victory_ns, .caveat = ahead ? "the next ones may fail" : NULL,
-           .doubt = ahead ? CLAUSE("%s may force an election with a higher term", NAMES(t, ahead))
+           .since_ns = r->victory.ns, .caveat = ahead ? "the next ones may fail" : NULL,
+           .doubt = ahead ? PHRASE("it will step down when n%u replies with a higher term",
+                                   set_next(ahead, 0))
                           : NULL);
     describe_cut_off_nodes(t, x, o, apart);
-    raft_describe_outsiders(t, x, o);
-    if (behind) {
+    describe_outsiders(t, x, o, voters);
+    if (ahead) {
+        o->state = STATE(UNFOLDING);
+    } else if (behind) {
         o->state = outlook_works(o) ? STATE(UNFOLDING) : o->state;
-        outlook_append(o, "%s %s not caught up yet.", NAMES(t, behind),
-                       agree(behind, "has", "have"));
+        outlook_append(o, "%s %s up to date.", NAMES(t, behind),
+                       agree(behind, "has not yet confirmed that its log is",
+                             "have not yet confirmed that their logs are"));
     } else if (same_leader && !incident_has_reaction(x)) {
         explain_lack_of_reaction(t, x, o);
     } else if (same_leader && (x->verb == VERB(KILL) || x->verb == VERB(PAUSE))) {
@@ -158,8 +151,7 @@ static void describe_status_with_leader(const struct tracker *t, const struct in
     if (!x->has_result && x->kind == KIND(REPAIR) && outlook_works(o) && (x->nodes & apart)) {
         o->state = STATE(DONE);
         outlook_set_headline(o, "%s, but %s could not reach the leader", x->outlook.headline,
-                             (x->verb == VERB(RESTART) || x->verb == VERB(RESUME)) &&
-                                     set_size(x->nodes) == 1
+                             x->verb == VERB(RESTART) && set_size(x->nodes) == 1
                                  ? "it"
                                  : NAMES(t, x->nodes & apart));
     }
@@ -167,54 +159,61 @@ static void describe_status_with_leader(const struct tracker *t, const struct in
         outlook_suggest(o, PHRASE("Kill n%u as well", r->leader), PHRASE("kill n%u", r->leader));
 }
 
-static void describe_pending_election(const struct tracker *t, const struct incident *x,
-                                      struct outlook *o)
+static void describe_lost_majority(const struct tracker *t, const struct incident *x,
+                                   struct outlook *o)
 {
     const struct raft_story *r = t->state;
-    node_set electable = 0;
-    bool campaigning = false;
-    FOR_NODES (node, voting_members(t))
-        if (count_reachable_voters(t, node) >= majority_size(t)) {
-            electable |= node_bit(node);
-            campaigning |= r->servers[node].term > r->term;
-        }
-    WRITES(WAITING, t->members & tracker_running(t),
-           campaigning || step_find(x, "timeout")
-               ? PHRASE("a candidate collects %s", COUNT(majority_size(t), "vote", "votes"))
-               : "a node's election timeout runs out and it wins an election");
-    if (set_size(electable) < majority_size(t))
-        outlook_append(o,
-                       "Only %s can reach a majority, and a winner also needs an up-to-date log.",
-                       NAMES(t, electable));
-    if (x->delays)
-        outlook_append(o, "If the votes take longer than its election timeout, a candidate starts "
-                          "over in a higher term.");
+    const struct raft_configuration *c = configuration_of(r, r->leader);
+    uint32_t group = 0;
+    FOR_NODES (node, c->voters) {
+        uint32_t reached = set_size(tracker_reachable(t, node) & c->voters);
+        group = reached > group ? reached : group;
+    }
+    WRITES(BLOCKED, t->members & tracker_running(t),
+           c->outgoing || 2 * group > set_size(c->voters)
+               ? "joint consensus needs a majority of both the old and the new voters"
+               : CLAUSE("they need %u of the %u voters, and the largest connected group has %s",
+                        set_size(c->voters) / 2 + 1, set_size(c->voters),
+                        group ? PHRASE("only %u", group) : "none"));
+    if (!x->has_result && r->reconfiguration < x->id && (x->blocked_before || x->id == r->election))
+        outlook_set_headline(o, "%s, %s", x->outlook.headline,
+                             !x->blocked_before        ? "which left no majority"
+                             : x->kind == KIND(REPAIR) ? "but there was still no majority"
+                                                       : "and there was still no majority");
 }
 
 void raft_describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     const struct raft_story *r = t->state;
-    uint32_t group = max_reachable_voters(t);
+    if (r->split) {
+        outlook_say(o, STATE(FAILED),
+                    "The cluster has split into two groups, so Raft's guarantees no longer hold.");
+        return;
+    }
     if (leader_has_quorum(t)) {
         describe_status_with_leader(t, x, o);
         return;
     }
-    if (group >= majority_size(t)) {
-        describe_pending_election(t, x, o);
-    } else {
-        WRITES(BLOCKED, t->members & tracker_running(t),
-               r->outgoing
-                   ? "joint consensus needs a majority of both the old and the new voters"
-                   : CLAUSE("they need %u of the %u voters, and the largest connected group has %s",
-                            majority_size(t), set_size(voting_members(t)),
-                            group ? PHRASE("only %u", group) : "none"));
-        if (!x->has_result && r->reconfiguration < x->id)
-            outlook_set_headline(o, "%s, %s", x->outlook.headline,
-                                 x->id == r->election      ? "which left no majority"
-                                 : x->kind == KIND(REPAIR) ? "but there was still no majority"
-                                                           : "and there was still no majority");
-    }
-    if (x->id == r->election && x->kind == KIND(FAULT))
+    node_set electable = raft_electable_nodes(t);
+    bool campaigning = false;
+    FOR_NODES (node, electable)
+        campaigning |= r->servers[node].campaign || !r->leader;
+    if (electable)
+        WRITES(WAITING, t->members & tracker_running(t),
+               campaigning ? "a candidate collects a majority of the votes"
+                           : "a node's election timeout runs out and it wins an election");
+    else
+        describe_lost_majority(t, x, o);
+    if (electable && 2 * set_size(electable) <= set_size(r->committed.voters))
+        outlook_append(o,
+                       "Of the voters, only %s can reach a majority, and a winner also needs an "
+                       "up-to-date log.",
+                       NAMES(t, electable));
+    if (electable && x->delays)
+        outlook_append(
+            o, "If the votes take longer than its election timeout, a candidate starts over.");
+    if (x->id == r->election && x->kind == KIND(FAULT) && !campaigning &&
+        !tracker_setting(t, r->leader, "trust_resets"))
         outlook_explain_silence(t, x, o, "Raft relies on timeouts to detect failures");
     if (set_has(r->leading & tracker_running(t), r->leader))
         outlook_append(o, "n%u still acts as the leader, but cannot reach a majority.", r->leader);
