@@ -187,7 +187,8 @@ static void on_settings(struct gossip *node, const struct input *in, struct out 
 
 static nsec failure_detector_deadline(const struct gossip *node)
 {
-    nsec at = probe_deadline(node);
+    /* Without membership, a node still relays pings for its peers, but it runs no probe timers. */
+    nsec at = node->settings.membership ? probe_deadline(node) : NSEC_NEVER;
     for (uint32_t i = 0; i < node->n_suspicions; i++)
         at = node->suspicions[i].deadline < at ? node->suspicions[i].deadline : at;
     return at;
