@@ -375,7 +375,8 @@ void shared_wake(struct limiter_node *n, struct out *out)
         }
         n->asks[i] = n->asks[--n->n_asks];
         struct told t = telling(n, bytes_of(ask.key, ask.key_len), &ask.rule);
-        t.owner = owner_of(&n->rules, t.key);
+        /* A change of settings may have ended the sharing while the query was pending. */
+        t.owner = n->rules.n_sharers ? owner_of(&n->rules, t.key) : NODE_NONE;
         without_rule(n, &ask.request, &t, LIMITER__REASON__OWNER_SILENT, out);
         left--;
     }
