@@ -136,11 +136,12 @@ static struct phrase format_settings(const char *protocol, const Orrery__Set *se
         const char *given = set->settings[i];
         int length = (int)strcspn(given, "=");
         const char *standard = setting_standard(protocol, PHRASE("%.*s", length, given));
-        p = phrase_of("%s%s%s%s", p.text,
+        p = phrase_of("%s%s%s%s%s", p.text,
                       i == 0                    ? ""
                       : i + 1 < set->n_settings ? ", "
                                                 : " and ",
-                      standard ? standard : "", standard ? given + length : given);
+                      standard ? standard : "", standard ? given + length : given,
+                      given[length] && !given[length + 1] ? "\"\"" : "");
     }
     return phrase_quote_if_ambiguous(phrase_untrusted(bytes_str(p.text), 88).text);
 }

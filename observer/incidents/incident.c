@@ -146,6 +146,11 @@ uint32_t incident_id(const struct incident *x)
     return x ? x->id : 0;
 }
 
+struct incident *incident_later(struct incident *a, struct incident *b)
+{
+    return incident_id(a) > incident_id(b) ? a : b;
+}
+
 uint64_t incident_age(const struct tracker *t, const struct incident *x)
 {
     return tracker_since(t, x->root.ns);
@@ -157,6 +162,13 @@ void incident_result(struct incident *x, Orrery__Incident__State state, const ch
     x->has_result = x->changed = true;
     x->has_last_outlook = false;
     WRITE_AT(x->outlook.headline, 0, format);
+}
+
+const char *step_key_of_node(uint32_t node)
+{
+    static char keys[NODE_SET_SIZE][2];
+    keys[node % NODE_SET_SIZE][0] = (char)(node % NODE_SET_SIZE);
+    return keys[node % NODE_SET_SIZE];
 }
 
 static size_t step_index(const struct incident *x, const char *key)

@@ -179,6 +179,8 @@ struct incident *incident_open(struct tracker *t, Orrery__Incident__Kind kind, c
 /* Returns the incident with this ID, or NULL if it has been discarded. */
 struct incident *incident_get(const struct tracker *t, uint32_t id);
 uint32_t incident_id(const struct incident *x); /* Returns 0 if `x` is NULL. */
+/* Returns the incident that was opened later. Either may be NULL. */
+struct incident *incident_later(struct incident *a, struct incident *b);
 uint64_t incident_age(const struct tracker *t, const struct incident *x);
 /* Sets the state and the headline. */
 void incident_result(struct incident *x, Orrery__Incident__State state, const char *format, ...)
@@ -187,6 +189,8 @@ void incident_result(struct incident *x, Orrery__Incident__State state, const ch
 /* Adds an event to the step with this key, and creates the step if necessary. The command that
  * opened an incident is the step "root". */
 struct incident_step *step_add_event(struct incident *x, const char *key, struct event_ref event);
+/* Returns a key for an incident that has one step for each node. */
+const char *step_key_of_node(uint32_t node);
 /* Like step_add_event(), but first discards the step's earlier contents. */
 struct incident_step *step_replace(struct incident *x, const char *key, struct event_ref event);
 /* Like step_add_event(), but makes the step link to this event instead of the earlier ones. The

@@ -77,6 +77,9 @@ struct narrator {
     /* The protocol reacts to a lost connection, so report that even beside the narrator's own
      * steps. */
     bool watches_connections;
+    /* Requests have no timeout, and a message that dies with its recipient leaves no event. Any
+     * crash thus ends the accounts of the requests in progress. */
+    bool crash_ends_requests;
     /* Roles are proper names, such as "orders", so they are printed without "a" or "the". */
     bool roles_are_names;
     /* True if the run is a test that injects its own faults, which affect only the members. */
@@ -247,6 +250,11 @@ static inline uint64_t tracker_since(const struct tracker *t, uint64_t ns)
 static inline uint64_t tracker_ago(const struct tracker *t, uint64_t duration_ns)
 {
     return tracker_since(t, duration_ns);
+}
+
+static inline int64_t tracker_clock_skew_ns(const struct tracker *t, uint32_t node)
+{
+    return set_has(t->all, node) ? t->faults.clocks[node - 1].skew_ns : 0;
 }
 
 /* Returns the ordinal of the input that led to the current event. The input is usually a received

@@ -107,11 +107,9 @@ struct incident *cause_of_no_reply(const struct tracker *t, uint32_t requester, 
                                    uint64_t since_ns)
 {
     struct incident *latest = NULL;
-    FOR_NODES (peer, peers) {
-        struct incident *x = find_fault_between_nodes(t, peer, requester, since_ns, true);
-        if (incident_id(x) > incident_id(latest))
-            latest = x;
-    }
+    FOR_NODES (peer, peers)
+        latest =
+            incident_later(latest, find_fault_between_nodes(t, peer, requester, since_ns, true));
     return latest;
 }
 

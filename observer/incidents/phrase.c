@@ -105,6 +105,12 @@ struct phrase phrase_quote_if_ambiguous(const char *text)
     return phrase_of("%s", text);
 }
 
+struct phrase phrase_value(struct bytes value)
+{
+    struct phrase p = phrase_untrusted(value, 24);
+    return strchr(p.text, ' ') ? phrase_of("\"%s\"", p.text) : phrase_quote_if_ambiguous(p.text);
+}
+
 static struct phrase format_tenths(uint64_t tenths, const char *unit)
 {
     if (tenths % 10 == 0)

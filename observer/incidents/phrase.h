@@ -48,6 +48,8 @@ struct phrase phrase_untrusted(struct bytes text, size_t limit);
 bool begins_node_name(const char *text, const char *at);
 /* Quotes a user's text if part of it could be mistaken for a node's name. */
 struct phrase phrase_quote_if_ambiguous(const char *text);
+/* Formats a key or a value as one short, printable word, which is quoted if necessary. */
+struct phrase phrase_value(struct bytes value);
 
 /* A longer phrase, with room for several lists of nodes. */
 struct clause {
@@ -67,8 +69,6 @@ struct clause clause_capitalized(const char *text);
 /* Formats a count with its noun, as in "one entry". */
 #define COUNT(n, one, many) (phrase_count((n), (one), (many)).text)
 #define TIMES(n)            ((n) == 1 ? "once" : (n) == 2 ? "twice" : COUNT((n), "time", "times"))
-/* Formats a bytes field, such as a key, as short printable text. */
-#define DATA(field)                                                                                \
-    (phrase_quote_if_ambiguous(phrase_untrusted(bytes_of((field).data, (field).len), 24).text).text)
+#define DATA(field)         (phrase_value(bytes_of((field).data, (field).len)).text)
 
 #endif

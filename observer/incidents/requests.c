@@ -266,8 +266,7 @@ static struct phrase format_request(struct tracker *t, const struct tracked_requ
         *c = (char)toupper((unsigned char)*c);
     size_t shown = 1;
     for (; shown < n && strlen(text.text) < PHRASE_SIZE / 2; shown++)
-        text = clause_of("%s %s", text.text,
-                         phrase_quote_if_ambiguous(phrase_untrusted(words[shown], 24).text).text);
+        text = clause_of("%s %s", text.text, phrase_value(words[shown]).text);
     return phrase_of("%s%s", text.text, shown < n ? " ..." : "");
 }
 
@@ -478,8 +477,7 @@ struct phrase request_format_reply(const struct entry *e)
     if (b.base[0] == '+' || b.base[0] == ':')
         return phrase_untrusted(bytes_of(b.base + 1, line - 1), 24);
     if (b.base[0] == '$' && b.len >= line + 4)
-        return phrase_quote_if_ambiguous(
-            phrase_untrusted(bytes_of(end + 2, b.len - line - 4), 24).text);
+        return phrase_value(bytes_of(end + 2, b.len - line - 4));
     int n = resp_parse(b, parts, ELEMENTS_SHOWN);
     if (n <= 0)
         return phrase_of("%s", n ? "a list" : "no elements");
@@ -590,9 +588,14 @@ void requests_fail_pending(struct tracker *t, uint32_t node)
     const struct incident *fault = incident_get(t, t->nodes[node].down.fault);
     for (size_t i = 0; i < t->n_incidents; i++) {
         struct incident *x = t->incidents[i];
-        if (x->kind != KIND(REQUEST) || x->nodes != node_bit(node) ||
-            x->outlook.state != STATE(UNFOLDING) || x->outlives_node)
+        if (x->kind != KIND(REQUEST) || x->outlook.state != STATE(UNFOLDING))
             continue;
+        if (x->nodes != node_bit(node) || x->outlives_node) {
+            if (t->narrator->crash_ends_requests && x->has_result)
+                x->outlook.state = STATE(ENDED);
+            x->changed = true;
+            continue;
+        }
         struct incident_step *s = step_add_event(x, "abandoned", t->now);
         s->nodes = x->nodes;
         x->reason =
