@@ -26,9 +26,9 @@ static const struct {
     {"raft",
      {"kill n1,n2,n3", "ask n4 SET x 1"},
      {"SET x 1 failed", "could not reach a leader", "need 3 of the 5 voters"}},
-    {"gossip", {"link n1 all --cut", "kill n2"}, {"detected", "n1 is still isolated"}},
+    {"gossip", {"link n1 all --cut", "kill n2"}, {"detected", "n1 has no peer left"}},
     {"gossip", {"pause n2", "isolate n3"}, {"n3 was declared dead, although"}},
-    {"gossip", {"pause n2", "do n3 tell news"}, {"still unfolding", "yet to reach n2"}},
+    {"gossip", {"pause n2", "do n3 tell news"}, {"blocked", "not reached n2, which is paused"}},
     {"gossip",
      {"set all exchange_ms=0 retransmits=1", "do n3 tell news"},
      {"has not reached", "stays stale"}},
@@ -38,7 +38,7 @@ static const struct {
      {"wrongly suspected", "trusted each other again", "only one gap"}},
     {"heartbeat", {"pause n2"}, {"a false positive, because n2 had not crashed"}},
     {"gossip", {"kill n2", "do n3 tell news", "restart n2"}, {"n2 caught up on the update"}},
-    {"heartbeat", {"link n1 n2 --delay 500ms", "kill n2"}, {"heard from n2 for the last time"}},
+    {"heartbeat", {"kill n2,n3"}, {"heard from n2 and n3 for the last time"}},
     {"gossip", {"pause n2", "kill n2"}, {"already considered n2 dead"}},
     {"gossip", {"kill n1", "link n1 n5 --cut"}, {"tolerated", "n1 was already down"}},
     {"twopc",
@@ -59,7 +59,7 @@ static const struct {
     {"twopc", {"do n3 veto"}, {"n3 voted no, so", "received a no vote from n3"}},
     {"twopc", {"pause n3"}, {"got no reply to an operation on n3"}},
     {"twopc", {"kill n3"}, {"connection to n3, so it aborted"}},
-    {"gossip", {"isolate n3", "do n3 tell news"}, {"blocked", "no other node, because n3 cannot"}},
+    {"gossip", {"isolate n3", "do n3 tell news"}, {"blocked", "which are partitioned"}},
     {"quorum", {"ask n4 SET y 70", "ask n5 GET y"}, {"GET y returned 70", "found version v1"}},
     {"quorum", {"isolate n1", "ask n1 GET x"}, {"needed two replies but had only its own"}},
     {"kafka",
@@ -287,7 +287,7 @@ static void a_repair_mentions_an_update_until_it_has_spread(void **state)
     begin_watchable(&s, "gossip", 1);
     (void)after(&s, "isolate n3", 500);
     (void)after(&s, "do n3 tell news", 4000);
-    assert_non_null(strstr(after(&s, "heal", 50)->waiting, "\"news\" has yet to spread"));
+    assert_non_null(strstr(after(&s, "heal", 50)->waiting, "\"news\" has not reached"));
     run(&s, 30000);
     assert_null(strstr(focus_of(s.view.incidents)->waiting, "news"));
     end_run(&s);
@@ -386,10 +386,27 @@ static void a_bug_is_not_blamed_on_a_harmless_fault(void **state)
     view_free(&s.view);
 }
 
+static void a_clock_jump_explains_an_early_timeout(void **state)
+{
+    const char *bug = "wall-clock";
+    struct scene s;
+    (void)state;
+    begin(&s, (struct cluster_instance){.protocol = "heartbeat", .flaws = &bug, .n_flaws = 1}, 4,
+          (struct session_options){.seed = 1});
+    run(&s, 4000);
+    assert_true(act(&s, "clock n1 --skew 2s"));
+    run(&s, 400);
+    end_run(&s);
+    assert_non_null(
+        step_with(s.view.incidents->incidents[1], "n2, n3 and n4, although a heartbeat"));
+    view_free(&s.view);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_main_faults_are_explained),
+        cmocka_unit_test(a_clock_jump_explains_an_early_timeout),
         cmocka_unit_test(a_closed_connection_is_not_called_a_timeout),
         cmocka_unit_test(a_client_is_drawn_with_its_unanswered_request),
         cmocka_unit_test(a_partial_repair_says_that_work_is_still_blocked),

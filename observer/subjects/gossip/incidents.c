@@ -6,9 +6,8 @@
 
 #include "subjects/gossip/incidents.h"
 
-#include <string.h>
-
-enum { SUMMARY_DRAWN_MAX = 3 }; /* The arrows of a step that is not about the followed member. */
+/* The most arrows for a step about the followed member, and for any other step. */
+enum { DRAWN_MAX = 16, SUMMARY_DRAWN_MAX = 3 };
 
 /* Returns whether `node` is on the smaller side of the partition `x`. The steps describe a
  * partition as the larger side sees it. */
@@ -84,18 +83,15 @@ static void describe_probe(struct tracker *t, struct incident *x)
              DURATION(p->asked.ns - ping.ns), NAMES(t, p->helpers));
     ARROW(t, x, ping.ordinal, .step = "probe");
     numbers[node] = p->number;
-    FOR_NODES (helper, p->helpers) {
-        const struct relayed_ping *relayed = &story->relayed[helper][node];
-        if (relayed->ordinal < p->asked.ordinal || relayed->target != p->target)
-            continue;
-        numbers[helper] = relayed->number;
-        ARROW(t, x, relayed->ordinal, .step = "probe");
-    }
     struct past_send s = past_sends_begin(t, ping.ns, &gossip__message__descriptor);
     while (past_sends_next(t, &s)) {
         const Gossip__Message *m = s.message;
         uint32_t to = set_next(s.to, 0);
-        if (m->kind_case == GOSSIP__MESSAGE__KIND_PING_REQUEST && s.event.node == node)
+        bool relays = m->kind_case == GOSSIP__MESSAGE__KIND_PING && to == p->target &&
+                      s.event.ordinal == p->relayed[s.event.node];
+        if (relays)
+            numbers[s.event.node] = m->ping->number;
+        if (relays || (m->kind_case == GOSSIP__MESSAGE__KIND_PING_REQUEST && s.event.node == node))
             ARROW(t, x, s.event.ordinal, .step = "probe");
         else if (m->kind_case == GOSSIP__MESSAGE__KIND_NACK && to == node &&
                  m->nack->number == p->number)
@@ -110,21 +106,20 @@ static void on_helper_asked(struct tracker *t, const Gossip__PingRequest *m, nod
     struct story *story = t->state;
     uint32_t node = t->now.node;
     struct probe *p = &story->probes[node];
-    if (!node_bit(m->about))
+    /* A slow sync can hold back a ping until its timeout has passed. */
+    if (!node_bit(m->about) || tracker_since(t, story->pings[node][m->about].ns) < MILLISECONDS(1))
         return;
     if (p->number != m->number || p->target != m->about) {
         struct incident *x = cause_of_failed_ping(t, m->about);
         *p = (struct probe){.target = m->about, .number = m->number, .asked = t->now};
-        story->probing &= ~node_bit(node);
         if (x)
             (void)step_add_reaction(x, "timeout", t->now);
-        if (x && !step_find(x, "followed") && !step_find(x, "probe") && !is_cut_off(x, node)) {
-            p->incident = x->id;
-            story->probing |= node_bit(node);
-        }
+        if (x && !step_find(x, "probe") && !is_cut_off(x, node) &&
+            set_has(story->believers[m->about][RANK(ALIVE)], node))
+            p->example = x->id;
     }
     p->helpers |= helper;
-    struct incident *example = incident_get(t, p->incident);
+    struct incident *example = incident_get(t, p->example);
     if (example && !step_find(example, "followed"))
         describe_probe(t, example);
 }
@@ -133,12 +128,12 @@ static void on_ack_received(struct tracker *t, const Gossip__Ack *m)
 {
     struct story *story = t->state;
     uint32_t node = t->now.node;
-    const struct probe *p = &story->probes[node];
-    struct incident *x = incident_get(t, p->incident);
+    struct probe *p = &story->probes[node];
+    struct incident *x = incident_get(t, p->example);
     if (m->number != p->number)
         return;
-    story->probing &= ~node_bit(node);
-    if (!x || step_find(x, "followed"))
+    p->example = 0;
+    if (!x || story->pings[node][p->target].ordinal > p->asked.ordinal || step_find(x, "followed"))
         return;
     describe_probe(t, x);
     step_say(step_add_event(x, "outcome", t->now), "%s, so n%u did not suspect n%u.",
@@ -150,115 +145,106 @@ static void on_ack_received(struct tracker *t, const Gossip__Ack *m)
                         m->about ? "An indirect probe" : "A late reply", p->target);
 }
 
+static void on_settings(struct tracker *t, const struct entry *e)
+{
+    struct story *story = t->state;
+    const Orrery__Start *start = timeline_start_of(t->timeline, e->node, e->boot);
+    story->detecting &= ~node_bit(e->node);
+    story->detecting |= tracker_setting(t, e->node, "membership") ? node_bit(e->node) : 0;
+    story->probes[e->node].example = 0;
+    /* With seeds=0, a node starts with every member marked as alive, and no event says so. */
+    if (start && e->head.body == BODY(START) && !tracker_setting(t, e->node, "seeds"))
+        FOR_NODES (member, set_of(start->members, start->n_members) & ~node_bit(e->node)) {
+            story->believers[member][RANK(ALIVE)] |= node_bit(e->node);
+            story->beliefs[e->node][member].generation = 1;
+        }
+    gossip_refresh_updates(t);
+}
+
 static void on_event(struct tracker *t, const struct entry *e)
 {
     struct story *story = t->state;
     bool sends = e->head.body == BODY(SEND);
-    if (!sends && e->head.body != BODY(RECEIVE))
-        return;
-    /* A ping that a message has triggered is part of the sender's indirect probe. */
-    uint32_t prober = t->nodes[e->node].input_from;
-    bool pings = e->head.kind == GOSSIP__MESSAGE__KIND_PING;
-    if (sends && pings && !prober) {
-        story->pings[e->node][set_next(send_recipients(e), 0)] = t->now;
-        return;
+    if (e->head.body == BODY(START) || e->head.body == BODY(SETTING)) {
+        on_settings(t, e);
+    } else if (sends && e->head.kind == GOSSIP__MESSAGE__KIND_PING) {
+        /* A ping that a message has triggered is part of the sender's indirect probe. */
+        if (t->nodes[e->node].input_from)
+            story->probes[t->nodes[e->node].input_from].relayed[e->node] = e->ordinal;
+        else
+            story->pings[e->node][set_next(send_recipients(e), 0)] = t->now;
+    } else if (sends ? e->head.kind == GOSSIP__MESSAGE__KIND_PING_REQUEST
+                     : e->head.body == BODY(RECEIVE) && story->probes[e->node].example) {
+        const Gossip__Message *m = tracker_unpack_message(t, &gossip__message__descriptor, e);
+        if (m && sends && m->kind_case == GOSSIP__MESSAGE__KIND_PING_REQUEST)
+            on_helper_asked(t, m->ping_request, send_recipients(e));
+        else if (m && m->kind_case == GOSSIP__MESSAGE__KIND_ACK)
+            on_ack_received(t, m->ack);
     }
-    bool wanted = sends ? pings || e->head.kind == GOSSIP__MESSAGE__KIND_PING_REQUEST
-                        : set_has(story->probing, e->node);
-    const Gossip__Message *m =
-        wanted ? tracker_unpack_message(t, &gossip__message__descriptor, e) : NULL;
-    if (!m)
-        return;
-    if (sends && m->kind_case == GOSSIP__MESSAGE__KIND_PING)
-        story->relayed[e->node][prober] =
-            (struct relayed_ping){e->ordinal, set_next(send_recipients(e), 0), m->ping->number};
-    else if (sends && m->kind_case == GOSSIP__MESSAGE__KIND_PING_REQUEST)
-        on_helper_asked(t, m->ping_request, send_recipients(e));
-    else if (!sends && m->kind_case == GOSSIP__MESSAGE__KIND_ACK)
-        on_ack_received(t, m->ack);
 }
 
-/* Removes the examples that were shown until a probe failed, so that all steps are about the same
- * suspicion. */
-static void remove_examples(struct incident *x)
+static void describe_first_suspicion(struct tracker *t, struct incident *x, const Gossip__Belief *m)
 {
-    static const char *const keys[] = {"probe", "outcome", "latency", "lost", "undelivered"};
-    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
-        step_remove(x, keys[i]);
-    x->n_arrows = 0;
-    x->own_steps = true;
-}
-
-static void describe_first_suspicion(struct tracker *t, struct incident *x,
-                                     const Gossip__Unanswered *m)
-{
+    static const char *const examples[] = {"probe", "outcome", "latency", "lost", "undelivered"};
     const struct story *story = t->state;
     uint32_t node = t->now.node;
     const struct probe *p = &story->probes[node];
+    uint64_t ping = story->pings[node][m->about].ordinal;
     bool indirect =
-        p->number == m->number && p->target == m->about && p->asked.ordinal > x->root.ordinal;
-    remove_examples(x);
-    (void)follow_member(t, x, m->about, story->beliefs[node][m->about].incarnation);
+        p->target == m->about && p->asked.ordinal > ping && p->asked.ordinal > x->root.ordinal;
+    /* Remove the examples that were shown so far, so that all steps are about one suspicion. */
+    for (size_t i = 0; i < sizeof examples / sizeof *examples; i++)
+        step_remove(x, examples[i]);
+    x->n_arrows = 0;
+    x->own_steps = true;
+    (void)follow_member(t, x, m->about, m->incarnation);
     if (indirect)
         describe_probe(t, x);
     else
-        ARROW(t, x, story->pings[node][m->about].ordinal, .step = "outcome");
-    step_say(
-        step_assert(step_add_reaction(x, "outcome", t->now), FACT(SUSPECTED), node_bit(m->about)),
-        "%s, so n%u suspected n%u.",
-        indirect
-            ? "The indirect probes brought no reply in time"
-            : PHRASE("A probe that had begun %s earlier went unanswered", DURATION(m->waited_ns)),
-        node, m->about);
-    incident_result(x, STATE(DETECTED), "n%u %ssuspected n%u %s", node,
-                    x->delays && set_has(tracker_running(t), m->about) ? "wrongly " : "", m->about,
+        ARROW(t, x, ping, .step = "outcome");
+    if (m->rank != RANK(SUSPECTED))
+        return;
+    step_say(step_assert(step_add_event(x, "outcome", t->now), FACT(SUSPECTED), node_bit(m->about)),
+             "%s brought no reply in time, so n%u suspected n%u.",
+             indirect ? "The indirect probes" : "A probe", node, m->about);
+    incident_result(x, STATE(DETECTED), "n%u %ssuspected n%u %s", node, x->delays ? "wrongly " : "",
+                    m->about,
                     x->kind == KIND(PROTOCOL) ? "although it was running"
                                               : PHRASE("after %s", DURATION(incident_age(t, x))));
 }
 
-static void on_probe_failed(struct tracker *t, const void *trace)
+/* Returns the ID of the incident that explains the failure. */
+static uint32_t on_probe_failed(struct tracker *t, const Gossip__Belief *m)
 {
-    const Gossip__Unanswered *m = trace;
-    struct story *story = t->state;
-    uint32_t node = t->now.node;
-    story->probing &= ~node_bit(node);
-    if (!node_bit(m->about) || story->beliefs[node][m->about].rank != GOSSIP__RANK__ALIVE)
-        return;
     struct incident *x = cause_of_failed_ping(t, m->about);
-    struct incident *change = cause_of_setting(t, node, NULL);
-    x = x || incident_id(change) != t->latest ? x : change;
+    x = x ? x : cause_of_setting(t, t->now.node, "ping_timeout_ms");
     x = x ? x : incident_open(t, KIND(PROTOCOL), "False suspicion");
-    story->beliefs[node][m->about].incident = x->id;
-    (void)step_add_event(x, "suspicions", t->now);
-    if (!is_cut_off(x, node) && !step_find(x, "followed"))
+    (void)step_add_reaction(x,
+                            set_has(tracker_running(t), m->about) && m->rank == RANK(SUSPECTED)
+                                ? "suspicions"
+                                : "timeout",
+                            t->now);
+    if (!is_cut_off(x, t->now.node) && !step_find(x, "followed"))
         describe_first_suspicion(t, x, m);
+    return x->id;
 }
 
 /* Sets the headline once every connected node considers the lost members dead. */
 static void conclude_detection(struct tracker *t, struct incident *x, node_set lost)
 {
-    node_set others = t->members & ~lost;
-    if (gossip_unaware_of_death(t, lost) & ~gossip_isolated_members(t))
-        return;
-    node_set aware = gossip_believers(t, others, lost, GOSSIP__RANK__DEAD, GOSSIP__RANK__DEAD) &
-                     ~gossip_unaware_of_death(t, lost);
-    if (!aware)
+    node_set others = t->members & ~lost, aware = others;
+    FOR_NODES (member, lost)
+        aware &= gossip_believers(t, node_bit(member), DEAD);
+    if (!set_has(aware, t->now.node) ||
+        (gossip_believers(t, lost, ALIVE | SUSPECTED) & gossip_witnesses(t, lost)))
         return;
     struct phrase took = phrase_duration(incident_age(t, x));
     (void)step_add_event(x, "known", t->now);
     incident_result(x, STATE(DETECTED), "%s considered %s dead after %s",
-                    aware != (others & tracker_running(t)) || set_size(aware) == 1 ? NAMES(t, aware)
-                    : aware == others ? "The other nodes"
-                                      : "The other running nodes",
+                    aware == others && set_size(aware) > 1 ? "The other nodes" : NAMES(t, aware),
                     NAMES(t, lost), took.text);
     band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns,
              PHRASE("considered dead after %s", took.text));
-}
-
-static bool is_false_death(const struct tracker *t, const Gossip__Belief *m)
-{
-    return m->rank == GOSSIP__RANK__DEAD && m->why != GOSSIP__REASON__HEARSAY &&
-           set_has(tracker_running(t), m->about) && !t->hides_bug;
 }
 
 /* Adds a running member that the current node has declared dead to the step `key`. */
@@ -267,7 +253,6 @@ static struct incident_step *add_false_death(struct tracker *t, struct incident 
 {
     struct incident_step *s = step_add_harm(t, x, key, FACT(DECLARED_DEAD), node_bit(member));
     node_set all = 0;
-    s->about |= node_bit(member);
     for (size_t i = 0; i < x->n_steps; i++)
         all |= x->steps[i].harm ? x->steps[i].subjects : 0;
     if (x->splits && (all & x->nodes))
@@ -277,66 +262,49 @@ static struct incident_step *add_false_death(struct tracker *t, struct incident 
     return s;
 }
 
-/* Summarizes the false deaths that do not belong to the suspicion that the steps follow. */
-static void describe_other_false_death(struct tracker *t, struct incident *x, uint32_t member)
+/* Describes how the current node came to consider the followed member dead. */
+static void describe_death(struct tracker *t, struct incident *x, const Gossip__Belief *m,
+                           uint32_t hops, bool wrong)
 {
-    struct incident_step *s =
-        add_false_death(t, x, is_cut_off(x, t->now.node) ? "others not dead" : "not dead", member);
-    step_say(s, "%s%s wrongly declared %s dead.",
-             set_size(s->nodes) > 1 && set_size(s->about) > 1 ? "Between them, " : "",
-             NAMES(t, s->nodes), NAMES(t, s->about));
-}
-
-static void on_member_dead(struct tracker *t, struct incident *x, const Gossip__Belief *m,
-                           const struct belief *b)
-{
-    uint32_t node = t->now.node;
-    node_set lost = gossip_lost_members(t, x);
-    bool followed = follow_member(t, x, m->about, m->incarnation);
-    bool hearsay = m->why == GOSSIP__REASON__HEARSAY;
-    bool wrong = is_false_death(t, m);
-    if (followed && !hearsay) {
-        struct incident_step *s = wrong ? add_false_death(t, x, "dead", m->about)
-                                        : step_assert(step_add_event(x, "dead", t->now),
-                                                      FACT(DECLARED_DEAD), node_bit(m->about));
-        if (step_find(x, "refuted") && step_find(x, "refuted")->first.ordinal < s->first.ordinal)
-            step_say(s, "%s did not get the refutation in time and declared n%u dead.",
-                     NAMES(t, s->nodes), m->about);
-        else if (m->why == GOSSIP__REASON__EXPIRED)
-            step_say(s, "n%u did not refute the suspicion %s, so %s declared it dead.", m->about,
-                     s->count == 1 ? PHRASE("within %s", DURATION(m->limit_ns))
-                                   : "before the timeout",
-                     NAMES(t, s->nodes));
-        else
-            step_say(s, "%s declared n%u dead.", NAMES(t, s->nodes), m->about);
-        if (s->count == 1)
-            incident_result(x, STATE(DETECTED), "n%u declared n%u dead after %s", node, m->about,
-                            DURATION(incident_age(t, x)));
-    } else if (followed) {
+    band_set(x, t->now.node, BAND(INFORMED), t->now.ns, 0,
+             hops ? "" : PHRASE("considers n%u dead", m->about));
+    if (hops) {
         struct incident_step *s = step_add_event(x, "spread", t->now);
         s->minor = true;
-        s->total = b->hops > s->total ? b->hops : s->total;
+        s->total = hops > s->total ? hops : s->total;
         step_say(s, "The report that n%u was dead reached %s in %s%s.", m->about,
                  NAMES(t, s->nodes), s->total > 1 ? "at most " : "",
                  COUNT(s->total, "hop", "hops"));
         if (s->count <= DRAWN_MAX)
-            ARROW(t, x, tracker_input(t), .step = "spread",
-                  .label = PHRASE("n%u is dead", m->about));
-    } else if (wrong) {
-        describe_other_false_death(t, x, m->about);
-    } else if (set_has(lost, m->about) && !hearsay && !step_mentions(x, "also dead", m->about)) {
-        struct incident_step *s = step_add_event(x, "also dead", t->now);
-        s->about |= node_bit(m->about);
-        step_say(s, "Separately, %s %s declared dead.", NAMES(t, s->about),
-                 agree(s->about, "was", "were"));
+            ARROW(t, x, tracker_input(t), .step = s->key, .label = PHRASE("n%u is dead", m->about));
+        return;
     }
-    if (followed) {
-        band_end(x, node, BAND(WAITING), t->now.ns);
-        band_set(x, node, BAND(INFORMED), t->now.ns, 0,
-                 hearsay ? "" : PHRASE("considers n%u dead", m->about));
-    }
-    if (set_has(lost, m->about))
-        conclude_detection(t, x, lost);
+    struct incident_step *s = wrong ? add_false_death(t, x, "dead", m->about)
+                                    : step_assert(step_add_event(x, "dead", t->now),
+                                                  FACT(DECLARED_DEAD), node_bit(m->about));
+    if (m->why == GOSSIP__REASON__EXPIRED)
+        step_say(s, "%s got no refutation from n%u %s, so %s declared it dead.", NAMES(t, s->nodes),
+                 m->about,
+                 s->count == 1 ? PHRASE("within %s", DURATION(m->limit_ns)) : "before the timeout",
+                 agree(s->nodes, NAMES(t, s->nodes), "they"));
+    else
+        step_say(s, "%s declared n%u dead.", NAMES(t, s->nodes), m->about);
+    if (s->count == 1)
+        incident_result(x, STATE(DETECTED), "n%u declared n%u dead after %s", t->now.node, m->about,
+                        DURATION(incident_age(t, x)));
+}
+
+/* Summarizes the deaths that do not belong to the suspicion that the steps follow. */
+static void describe_other_death(struct tracker *t, struct incident *x, uint32_t member, bool wrong)
+{
+    struct incident_step *s =
+        wrong ? add_false_death(t, x, is_cut_off(x, t->now.node) ? "others not dead" : "not dead",
+                                member)
+              : step_add_event(x, "also dead", t->now);
+    s->about |= node_bit(member);
+    step_say(s, "%s%s %sdeclared %s dead.",
+             set_size(s->nodes) > 1 && set_size(s->about) > 1 ? "Between them, " : "",
+             NAMES(t, s->nodes), wrong ? "wrongly " : "", NAMES(t, s->about));
 }
 
 /* Returns the incident that should report the end of the suspicion `b`: the last repair that was
@@ -350,7 +318,8 @@ static struct incident *find_recovery_incident(struct tracker *t, uint32_t obser
     if (cause && cause->repaired_by > repair)
         repair = cause->repaired_by;
     /* Gossip crosses a partition as soon as any one link is restored. */
-    if (!repair && cause && cause->splits && latest && latest->kind == KIND(REPAIR))
+    if (!repair && cause && cause->splits && latest && latest->kind == KIND(REPAIR) &&
+        (latest->verb == VERB(HEAL) || latest->verb == VERB(LINK)))
         return latest;
     if (repair)
         return incident_get(t, repair);
@@ -370,13 +339,8 @@ static void on_member_alive(struct tracker *t, uint32_t member, const struct bel
     s->about |= node_bit(member);
     if (followed)
         s->subjects = s->about; /* The picture follows the same member. */
-    else
-        s->first = t->now; /* A summary belongs after the refutations that led to it. */
     if (set_size(s->about) == 1 || set_size(s->nodes) == 1)
-        step_say(s,
-                 followed || s->count == 1 ? "%s marked %s as alive again."
-                                           : "By this time, %s had marked %s as alive again.",
-                 NAMES(t, s->nodes), NAMES(t, s->about));
+        step_say(s, "%s marked %s as alive again.", NAMES(t, s->nodes), NAMES(t, s->about));
     else /* The headline names these nodes, together with the one that the steps follow. */
         step_say(s, "%s", "");
     if (s->count <= (followed ? DRAWN_MAX : SUMMARY_DRAWN_MAX))
@@ -385,20 +349,15 @@ static void on_member_alive(struct tracker *t, uint32_t member, const struct bel
     if (x->outages || (x->id != t->latest && x->outlook.state == STATE(RECOVERED)))
         return;
     node_set revived = step_add_event(x, "revived", t->now)->about |= node_bit(member);
-    if (revived & gossip_wrongly_suspected(t))
+    revived &= tracker_running(t);
+    if (!set_has(revived, member) || (revived & gossip_wrongly_suspected(t)))
         return;
+    struct phrase took = phrase_duration(incident_age(t, x));
     incident_result(
         x, STATE(RECOVERED), "%s %s considered alive again%s after %s",
-        revived == t->members           ? "All nodes"
-        : revived == tracker_running(t) ? "All running nodes"
-                                        : NAMES(t, revived),
-        agree(revived, "was", "were"),
-        gossip_believers(t, t->members, revived, GOSSIP__RANK__SUSPECTED, GOSSIP__RANK__DEAD)
-            ? " by the connected nodes"
-            : "",
-        DURATION(incident_age(t, x)));
-    band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns,
-             PHRASE("alive again after %s", DURATION(incident_age(t, x))));
+        revived == t->members ? "All nodes" : NAMES(t, revived), agree(revived, "was", "were"),
+        gossip_believers(t, revived, SUSPECTED | DEAD) ? " by the connected nodes" : "", took.text);
+    band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns, PHRASE("alive again after %s", took.text));
 }
 
 /* Describes how the other nodes came to share the first suspicion. The step's `about` holds those
@@ -407,8 +366,6 @@ static void on_member_suspected(struct tracker *t, struct incident *x, const Gos
 {
     const struct incident_step *first = step_find(x, "outcome");
     bool hearsay = m->why == GOSSIP__REASON__HEARSAY;
-    if (!follow_member(t, x, m->about, m->incarnation))
-        return;
     band_set(x, t->now.node, BAND(WAITING), t->now.ns, 0, PHRASE("suspects n%u", m->about))->faint =
         hearsay;
     if (first && first->first.node == t->now.node)
@@ -450,9 +407,53 @@ static void describe_outdated_report(struct tracker *t, struct incident *repair,
         return;
     step_say(step_add_event(repair, "outdated", t->now),
              "n%u had an outdated membership list, so it wrongly told n%u that n%u %s.", m->from,
-             t->now.node, m->about,
-             m->rank == GOSSIP__RANK__DEAD ? "was dead" : "might have failed");
+             t->now.node, m->about, m->rank == RANK(DEAD) ? "was dead" : "might have failed");
     ARROW(t, repair, tracker_input(t), .step = "outdated");
+}
+
+/* Describes a new suspicion or death under the incident `b->incident`. */
+static void on_member_doubted(struct tracker *t, const Gossip__Belief *m, const struct belief *b)
+{
+    struct incident *x = incident_get(t, b->incident);
+    bool dead = m->rank == RANK(DEAD), hearsay = m->why == GOSSIP__REASON__HEARSAY;
+    bool wrong = dead && !hearsay && set_has(tracker_running(t), m->about) && !t->hides_bug;
+    if (!x && !wrong)
+        return;
+    x = x ? x : incident_open(t, KIND(PROTOCOL), "False suspicion");
+    bool outside = !is_cut_off(x, t->now.node), bystander = x->splits && !is_cut_off(x, m->about);
+    if (hearsay && outside && bystander && is_cut_off(x, m->from))
+        describe_outdated_report(t, incident_get(t, x->repaired_by), m);
+    bool detects = outside && !bystander && !step_find(x, "known");
+    bool followed = detects && follow_member(t, x, m->about, m->incarnation);
+    node_set lost = detects && dead ? gossip_lost_members(t, x) : 0;
+    if (followed && dead)
+        describe_death(t, x, m, b->hops, wrong);
+    else if (followed)
+        on_member_suspected(t, x, m);
+    else if (wrong || (set_has(lost, m->about) && !hearsay))
+        describe_other_death(t, x, m->about, wrong);
+    if (set_has(lost, m->about))
+        conclude_detection(t, x, lost);
+}
+
+/* Records what `node` thinks of `member`, and returns its previous rank, or LEFT if it had none. */
+static Gossip__Rank set_rank(struct tracker *t, uint32_t node, uint32_t member, Gossip__Rank rank)
+{
+    node_set *believers = ((struct story *)t->state)->believers[member];
+    Gossip__Rank before = RANK(LEFT);
+    for (Gossip__Rank r = RANK(ALIVE); r <= RANK(DEAD); r++) {
+        before = set_has(believers[r], node) ? r : before;
+        believers[r] = r == rank ? believers[r] | node_bit(node) : believers[r] & ~node_bit(node);
+    }
+    return before;
+}
+
+static void set_departed(struct tracker *t, uint32_t node, bool departed)
+{
+    struct story *story = t->state;
+    story->departed =
+        departed ? story->departed | node_bit(node) : story->departed & ~node_bit(node);
+    gossip_refresh_updates(t);
 }
 
 static void on_member_state(struct tracker *t, const void *trace)
@@ -462,49 +463,40 @@ static void on_member_state(struct tracker *t, const void *trace)
     uint32_t node = t->now.node;
     if (!node_bit(m->about))
         return;
+    if (m->about == node) /* The node has learned that it is banned. */
+        set_departed(t, node, true);
     struct belief *b = &story->beliefs[node][m->about], before = *b;
-    b->known = true;
-    b->rank = m->rank;
+    const struct belief *source = m->why == GOSSIP__REASON__HEARSAY && node_bit(m->from)
+                                      ? &story->beliefs[m->from][m->about]
+                                      : NULL;
+    Gossip__Rank was = set_rank(t, node, m->about, m->rank);
     b->generation = m->generation;
     b->incarnation = m->incarnation;
-    if (before.known && before.rank == GOSSIP__RANK__ALIVE && m->generation > before.generation)
+    b->incident = source && m->rank != RANK(ALIVE) ? source->incident : b->incident;
+    if (m->rank == RANK(DEAD))
+        b->hops = source ? source->hops + 1 : 0;
+    if (was == RANK(ALIVE) && m->rank == was && m->generation > before.generation &&
+        m->generation == t->nodes[m->about].boot)
         describe_quick_restart(t, m->about);
-    if (m->rank == before.rank)
+    if (m->rank == was)
         return;
     b->since_ns = t->now.ns;
-    struct incident *shown = incident_get(t, before.incident);
+    if (story->probes[node].target == m->about)
+        story->probes[node].example = 0;
+    struct incident *shown = incident_get(t, b->shown_in);
     if (step_mentions(shown, "followed", m->about)) {
         band_end(shown, node, BAND(WAITING), t->now.ns);
         band_end(shown, node, BAND(INFORMED), t->now.ns);
     }
-    if (m->rank == GOSSIP__RANK__ALIVE) {
+    if (m->rank == RANK(ALIVE) && was != RANK(LEFT))
         on_member_alive(t, m->about, &before);
+    if (m->rank != RANK(SUSPECTED) && m->rank != RANK(DEAD))
         return;
-    }
-    bool hearsay = m->why == GOSSIP__REASON__HEARSAY && node_bit(m->from);
-    b->hops = hearsay ? story->beliefs[m->from][m->about].hops + 1 : 0;
-    if (hearsay)
-        b->incident = story->beliefs[m->from][m->about].incident;
     const struct incident *blocking = find_blocking_fault(t, node, m->about);
-    if (blocking)
-        b->incident = blocking->id;
-    if (m->rank > GOSSIP__RANK__DEAD)
-        b->incident = 0;
-    struct incident *x = incident_get(t, b->incident);
-    if (x && hearsay && x->splits && set_has(x->nodes, m->from) &&
-        !(x->nodes & (node_bit(node) | node_bit(m->about))))
-        describe_outdated_report(t, incident_get(t, x->repaired_by), m);
-    if (!x || is_cut_off(x, node) || step_find(x, "known") ||
-        (x->splits && !set_has(x->nodes, m->about))) {
-        if (is_false_death(t, m))
-            describe_other_false_death(
-                t, x ? x : incident_open(t, KIND(PROTOCOL), "False suspicion"), m->about);
-        return;
-    }
-    if (m->rank == GOSSIP__RANK__SUSPECTED)
-        on_member_suspected(t, x, m);
-    else if (m->rank == GOSSIP__RANK__DEAD)
-        on_member_dead(t, x, m, b);
+    b->shown_in = b->incident = m->why == GOSSIP__REASON__UNANSWERED ? on_probe_failed(t, m)
+                                : blocking                           ? blocking->id
+                                                                     : b->incident;
+    on_member_doubted(t, m, b);
 }
 
 static void on_self_announcement(struct tracker *t, const void *trace)
@@ -513,12 +505,16 @@ static void on_self_announcement(struct tracker *t, const void *trace)
     const struct story *story = t->state;
     uint32_t node = t->now.node;
     struct incident *x = incident_get(t, t->nodes[node].down.repair);
-    if (x && m->cause == GOSSIP__CAUSE__STARTED) {
+    if (set_has(story->departed, node) != (m->rank == RANK(LEFT)))
+        set_departed(t, node, m->rank == RANK(LEFT));
+    if (m->cause == GOSSIP__CAUSE__STARTED &&
+        incident_id(x) > incident_id(cause_of_setting(t, node, "membership"))) {
         struct incident_step *s = step_add_event(x, "announced", t->now);
         step_say(s, "%s announced that %s alive.", NAMES(t, s->nodes),
                  agree(s->nodes, "it was", "they were"));
     }
-    if (m->cause != GOSSIP__CAUSE__REFUTED || !node_bit(m->told_by) || !m->against)
+    if (m->cause != GOSSIP__CAUSE__REFUTED || !node_bit(m->told_by) || !m->against ||
+        m->against->rank > RANK(DEAD))
         return;
     struct belief refuted = story->beliefs[m->told_by][node];
     refuted.incarnation = m->against->incarnation;
@@ -526,7 +522,7 @@ static void on_self_announcement(struct tracker *t, const void *trace)
     if (!x)
         return;
     bool followed = follow_member(t, x, node, refuted.incarnation),
-         dead = m->against->rank == GOSSIP__RANK__DEAD;
+         dead = m->against->rank == RANK(DEAD);
     const char *key = followed ? "refuted" : "others refuted";
     if (step_mentions(x, key, node))
         return;
@@ -551,32 +547,31 @@ static void on_self_announcement(struct tracker *t, const void *trace)
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
     gossip_refresh_updates(t);
-    if (!tracker_setting(t, set_next(t->members, 0), "membership"))
+    if (!((struct story *)t->state)->detecting)
         return;
     x->own_steps = x->kind == KIND(REPAIR) && x->verb != VERB(RESTART)
                        ? gossip_wrongly_suspected(t) != 0
                        : x->verb != VERB(LINK) && x->verb != VERB(ADD);
-    node_set lost = x->verb == VERB(RESTART) ? 0 : gossip_lost_members(t, x);
-    node_set certain = gossip_believers(t, ~lost, lost, GOSSIP__RANK__DEAD, GOSSIP__RANK__DEAD);
-    node_set suspicious =
-        gossip_believers(t, ~lost, lost, GOSSIP__RANK__SUSPECTED, GOSSIP__RANK__SUSPECTED);
-    if (certain && set_size(lost) == 1)
+    node_set lost =
+        x->verb == VERB(RESTART) || set_size(x->nodes) > 1 ? 0 : gossip_lost_members(t, x);
+    node_set certain = gossip_believers(t, lost, DEAD),
+             suspicious = gossip_believers(t, lost, SUSPECTED);
+    if (certain)
         step_append(x->steps, "%s already considered %s dead.", NAMES(t, certain), NAMES(t, lost));
-    if (suspicious && set_size(lost) == 1)
+    if (suspicious)
         step_append(x->steps, "%s already suspected %s.", NAMES(t, suspicious), NAMES(t, lost));
 }
 
 static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node)
 {
-    struct story *story = t->state;
     (void)x;
-    story->probes[node] = (struct probe){0};
-    memset(story->beliefs[node], 0, sizeof story->beliefs[node]);
-    gossip_refresh_updates(t);
+    ((struct story *)t->state)->probes[node] = (struct probe){0};
+    FOR_NODES (member, t->all)
+        (void)set_rank(t, node, member, RANK(LEFT));
+    set_departed(t, node, false);
 }
 
 static const struct trace_handler traces[] = {
-    {&gossip__unanswered__descriptor, on_probe_failed, NULL},
     {&gossip__belief__descriptor, on_member_state, NULL},
     {&gossip__said__descriptor, on_self_announcement, NULL},
     {&gossip__told__descriptor, gossip_on_rumor_published, NULL},

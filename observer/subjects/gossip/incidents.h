@@ -5,30 +5,27 @@
 #include "gossip.pb-c.h"
 #include "incidents/narrator.h"
 
-enum { UPDATES_MAX = 16, DRAWN_MAX = 16 };
+#define RANK(name) GOSSIP__RANK__##name
+
+enum { UPDATES_MAX = 16 };
+/* Sets of ranks. */
+enum { ALIVE = 1 << RANK(ALIVE), SUSPECTED = 1 << RANK(SUSPECTED), DEAD = 1 << RANK(DEAD) };
 
 struct belief {
-    Gossip__Rank rank;
-    bool known;
     uint32_t generation, incarnation;
     uint64_t since_ns; /* When the rank last changed. */
     uint32_t incident; /* The incident that explains the suspicion. */
-    /* The number of gossip hops over which this report about the member has traveled. */
-    uint32_t hops;
+    uint32_t shown_in; /* The incident that has drawn the current rank. */
+    uint32_t hops;     /* How far the latest report of the member's death had traveled. */
 };
 
 /* A node's latest indirect probe. */
 struct probe {
-    uint32_t incident; /* The incident that shows this probe as an example, or 0. */
+    uint32_t example; /* The incident that shows this probe while it is in progress, or 0. */
     uint32_t target, number;
     struct event_ref asked; /* The first request to a helper. */
     node_set helpers;
-};
-
-/* A ping that a helper sent on behalf of another node. */
-struct relayed_ping {
-    uint64_t ordinal;
-    uint32_t target, number;
+    uint64_t relayed[NODE_SET_SIZE]; /* The event in which each helper pinged the target. */
 };
 
 struct update {
@@ -36,12 +33,12 @@ struct update {
 };
 
 struct story {
-    struct belief beliefs[NODE_SET_SIZE][NODE_SET_SIZE]; /* Indexed by [observer][member]. */
-    /* The event in which each node last pinged each other node, indexed by [sender][target]. */
-    struct event_ref pings[NODE_SET_SIZE][NODE_SET_SIZE];
-    struct relayed_ping relayed[NODE_SET_SIZE][NODE_SET_SIZE]; /* Indexed by [helper][prober]. */
+    node_set believers[NODE_SET_SIZE][RANK(DEAD) + 1];    /* Indexed by [member][rank]. */
+    struct belief beliefs[NODE_SET_SIZE][NODE_SET_SIZE];  /* Indexed by [observer][member]. */
+    struct event_ref pings[NODE_SET_SIZE][NODE_SET_SIZE]; /* The latest, by [sender][target]. */
     struct probe probes[NODE_SET_SIZE];
-    node_set probing; /* The nodes whose example probes are still in progress. */
+    node_set detecting; /* The nodes on which `membership` is turned on. */
+    node_set departed;  /* The nodes that have left, or know that they are banned. */
     struct update updates[UPDATES_MAX];
     size_t n_updates;
 };
@@ -49,33 +46,28 @@ struct story {
 /* incidents_updates.c */
 void gossip_on_rumor_published(struct tracker *t, const void *trace);
 void gossip_on_rumor_received(struct tracker *t, const void *trace);
-/* Rewrites the status of each recent update. Call it when nodes or links change. */
+/* Rewrites the status of each recent update. Call it when nodes, links or settings change. */
 void gossip_refresh_updates(const struct tracker *t);
-/* Mentions an update that was published before the repair `x` and has not reached all connected
- * nodes yet. */
+/* Names the connected nodes that still lack the newest update, if it precedes the repair `x`. */
 void gossip_append_pending_update(const struct tracker *t, const struct incident *x,
                                   struct outlook *o);
 
 /* incidents_status.c */
-/* Returns the running nodes in `observers` that consider one of `members` to be in a state from
- * `low` to `high`. The states are ordered alive, suspected, dead. */
-node_set gossip_believers(const struct tracker *t, node_set observers, node_set members,
-                          Gossip__Rank low, Gossip__Rank high);
-/* Returns the running members that can reach no peer, or an empty set if all of them are isolated.
- */
-node_set gossip_isolated_members(const struct tracker *t);
+/* Returns the running nodes that give one of `ranks` to one of `members`. */
+node_set gossip_believers(const struct tracker *t, node_set members, unsigned ranks);
 /* Returns the running nodes that are suspected or considered dead by a peer that can reach them. */
 node_set gossip_wrongly_suspected(const struct tracker *t);
-/* Returns the running nodes, other than `members`, that still consider one of `members` alive or
- * merely suspected. */
-node_set gossip_unaware_of_death(const struct tracker *t, node_set members);
 /* Returns the nodes that the fault `x` is keeping stopped or cut off from the rest. */
 node_set gossip_lost_members(const struct tracker *t, const struct incident *x);
+/* Returns the nodes that must consider the `lost` members dead before the detection is complete. */
+node_set gossip_witnesses(const struct tracker *t, node_set lost);
 void gossip_describe_status(const struct tracker *t, const struct incident *x, struct outlook *o);
 
-static inline bool is_network_fault(const struct incident *x)
+/* Returns the members that have not left the group. */
+static inline node_set gossip_group(const struct tracker *t)
 {
-    return x->verb == VERB(CUT) || x->verb == VERB(LINK) || x->verb == VERB(HOLD);
+    const struct story *story = t->state;
+    return t->all & ~(story->departed & story->detecting);
 }
 
 #endif
