@@ -188,7 +188,7 @@ static void record_unexpected_exit(struct tracker *t, const Orrery__Exit *exit)
 void handle_process_exit(struct tracker *t, const struct entry *e)
 {
     const Orrery__Exit *exit = tracker_unpack(t, &orrery__exit__descriptor, e->head.payload);
-    if (!exit || !set_has(t->all, exit->node))
+    if (!exit || !set_has(t->all | t->down, exit->node))
         return;
     if (!set_has(t->down, exit->node))
         record_unexpected_exit(t, exit);

@@ -121,7 +121,8 @@ def recovered_later(s):
 
 @rules.past("An earlier fault was already blocking some work", "some work is still blocked")
 def blocked_earlier(s):
-    assert faults_of(s.run.world(Record(ordinal=s.root.ordinal - 1)))
+    world = s.run.world(Record(ordinal=s.root.ordinal - 1))
+    assert faults_of(world) or world.protocols.keys() - world.nodes
 
 
 @rules.present("No [other ]node has reacted to this {fault|repair}( yet|, because {clause})")
