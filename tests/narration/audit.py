@@ -130,7 +130,7 @@ def show_script(options):
                 print(" " * 9, line)
         for e in sorted((e for kind in options.events for e in run.events(kind)), key=lambda e: e.ordinal):
             print(f"{e.ns / 1e9:7.3f} e{e.ordinal} {e.raw.text}")
-        failures = Audit(importlib.import_module(f"rules.{options.script.split()[0]}").rules).check(run)
+        failures = Audit(importlib.import_module(f"rules.{run.protocol}").rules).check(run)
     for kind, description in failures.items():
         if re.search(options.only, kind):
             print(f"{kind}\n  {description}")

@@ -125,9 +125,7 @@ def play_lab(player, script):
     with tempfile.TemporaryDirectory() as folder:
         orrery(player, "run", lab, "--chapter=sandbox", "--sim", "--headless", f"--seed={seed}", f"--record={folder}/run.orr",
                *(f"--try={line}" for line in script[1:]))
-        run = Run(player, f"{folder}/run.orr lab").watch_recording()
-    run.script = script
-    return run
+        return Run(player, f"{folder}/run.orr lab").watch_recording(script)
 
 
 def play_random(player, protocol, scenario, seed):
@@ -164,7 +162,7 @@ def play_script(player, script, rejected=lambda command, error: None):
     if " sandbox " in arguments:
         return play_lab(player, [arguments, *lines])
     if ".orr" in arguments:
-        return Run(player, arguments.split(maxsplit=1)[1]).watch_recording()
+        return Run(player, arguments.split(maxsplit=1)[1]).watch_recording([arguments])
     run = Run(player, arguments)
     for line in lines:
         if line.isdigit():

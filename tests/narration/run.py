@@ -52,6 +52,10 @@ class Run:
     def __exit__(self, *_):
         self.process.communicate()
 
+    @property
+    def protocol(self):
+        return self.script[0].split()[0]
+
     def query(self, line):
         try:
             self.process.stdin.raw.write(line.encode() + b"\n")
@@ -82,11 +86,12 @@ class Run:
                 shown = {number: merged[number] for number in update.retained}
             self.looks.append(Record(ns=ns, ordinal=newest, incidents=shown))
 
-    def watch_recording(self):
+    def watch_recording(self, script):
         """Looks at the incidents at regular intervals, until just before the nodes are shut down."""
         end_ms = (self.query("events operator")[-1].mono_ns - 1) // MS
         for begin_ms in range(0, end_ms, 1000):
             self.wait(min(1000, end_ms - begin_ms))
+        self.script = script
         return self
 
     def derived(self, function):

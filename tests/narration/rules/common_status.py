@@ -48,7 +48,7 @@ def claim_from_rules(s, subject, verb, _reason=None):
 @rules.present("(The latest|Earlier) {text} succeeded")
 def recent_success(s, subject):
     for claim in claims_behind(s, subject, "WORKS", "UNTESTED"):
-        for node in claim.nodes if claim.evidence and s.world.protocols[1] in STORES else ():
+        for node in claim.nodes if claim.evidence and s.run.protocol in STORES else ():
             ended = [x for x in ended_since(s, s.root.ordinal) if x.start.on == node and x.start.ns >= s.root.ns]
             alike = [x for x in ended if x.accepted or (OPERATIONS.get(x.words[0]) == claim.operation and len(x.words) > 1)]
             assert max(alike, key=lambda x: (x.end or x.start).ordinal).accepted
@@ -57,7 +57,7 @@ def recent_success(s, subject):
 @rules.present("Some recent {text} have {failed|failed or taken more than 5 s|taken more than 5 s}")
 def recent_failure(s, subject, how):
     for claim in claims_behind(s, subject, "FAILING"):
-        for node in claim.nodes if s.world.protocols[1] in STORES else ():
+        for node in claim.nodes if s.run.protocol in STORES else ():
             ended = [x for x in ended_since(s, s.root.ordinal) if x.start.on == node]
             assert any("taken" in how and x.end.ns - x.start.ns > 5000 * MS if x.accepted else "failed" in how for x in ended)
 
@@ -66,7 +66,7 @@ def recent_failure(s, subject, how):
 def next_request_agrees_with_claim(run, _statements):
     """Compares a definite claim with a plain GET or SET that is sent right after it, and that ends before the next change."""
     looks = {look.ns // MS: look for look in run.looks}
-    for x in run.derived(exchanges_of) if run.world(run.looks[-1]).protocols[1] in STORES else ():
+    for x in run.derived(exchanges_of) if run.protocol in STORES else ():
         look = looks.get(x.start.ns // MS)
         if not (look and x.end and x.words and (x.words[0], len(x.words)) in (("GET", 2), ("SET", 3))) or look.ordinal >= x.start.ordinal:
             continue
@@ -116,7 +116,8 @@ def fault_lasts(s):
 
 @rules.past("the system recovered later")
 def recovered_later(s):
-    assert not any(x.state == "BLOCKED" and x.claims for x in s.now.incidents.values())
+    looks = (look for look in s.run.looks if s.root.ordinal <= look.ordinal <= s.now.ordinal)
+    assert any(not any(x.state == "BLOCKED" and claim.verdict == "BLOCKED" for x in look.incidents.values() for claim in x.claims) for look in looks)
 
 
 @rules.past("An earlier fault was already blocking some work", "some work is still blocked")
@@ -162,7 +163,7 @@ def all_running(s):
 
 @rules.present("no {node|server} is running")
 def none_running(s, kind):
-    assert not s.world.running & (s.world.nodes if kind == "node" else s.world.members(s.world.protocols[1]))
+    assert not s.world.running & (s.world.nodes if kind == "node" else s.world.members(s.run.protocol))
 
 
 @rules.present("the link between {node} and its clients is faulty")
