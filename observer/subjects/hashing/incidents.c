@@ -7,7 +7,11 @@
 
 #include <string.h>
 
-enum { CALLS_MAX = 64, KEY_SLOTS = 16384, PROBED_SLOTS = 8 };
+enum { CALLS_MAX = 64, KEY_SLOTS = 16384, PROBED_SLOTS = 8, CLUSTER_SETTINGS = 4 };
+enum { JOIN, LEAVE };
+
+/* The first CLUSTER_SETTINGS of these count only on the coordinator. */
+static const char *const settings[] = {"way", "points", "copies", "load", "weight", "part_keys", 0};
 
 struct call {
     uint64_t number;
@@ -25,8 +29,8 @@ struct story {
     struct call calls[NODE_SET_SIZE][CALLS_MAX];
     uint32_t version, copies;
     node_set ring, handing_off; /* During a handoff, the nodes of the old and the new ring. */
-    uint32_t joins[NODE_SET_SIZE], leaves[NODE_SET_SIZE]; /* The incidents of the commands. */
-    uint32_t migration; /* The incident of the latest ring change. */
+    uint32_t commands[NODE_SET_SIZE][2]; /* The incidents that told a node to JOIN and to LEAVE. */
+    uint32_t migration;                  /* The incident of the latest ring change. */
 };
 
 static struct key *find_key(struct story *story, uint32_t hash)
@@ -39,24 +43,13 @@ static struct key *find_key(struct story *story, uint32_t hash)
     return slot;
 }
 
-static struct incident *later(struct incident *a, struct incident *b)
-{
-    return incident_id(a) > incident_id(b) ? a : b;
-}
-
 static struct incident *find_command(const struct tracker *t, node_set joined, node_set left)
 {
     const struct story *story = t->state;
     struct incident *x = NULL;
     FOR_NODES (node, joined | left)
-        x = later(x, incident_get(t, (set_has(left, node) ? story->leaves : story->joins)[node]));
+        x = incident_later(x, incident_get(t, story->commands[node][set_has(left, node)]));
     return x;
-}
-
-static struct incident *find_placement_change(const struct tracker *t, uint32_t node)
-{
-    return later(later(cause_of_setting(t, node, "way"), cause_of_setting(t, node, "points")),
-                 later(cause_of_setting(t, node, "copies"), cause_of_setting(t, node, "load")));
 }
 
 /* Reports the keys that only removed nodes had, and returns how many keys remain. Call this only
@@ -96,10 +89,14 @@ static void on_ring_adopted(struct tracker *t, const void *trace)
     story->ring = ring;
     if (!m->before)
         return;
-    struct incident *x = find_placement_change(t, m->keeper);
-    FOR_NODES (node, ring)
-        x = later(x, cause_of_setting(t, node, "weight"));
-    x = joined | left ? find_command(t, joined, left) : x;
+    const char *setting = m->now->way != m->before->way         ? "way"
+                          : m->now->points != m->before->points ? "points"
+                          : m->now->copies != m->before->copies ? "copies"
+                          : m->now->load != m->before->load     ? "load"
+                                                                : "weight";
+    struct incident *x = find_command(t, joined, left);
+    FOR_NODES (node, joined | left ? 0 : t->members)
+        x = incident_later(x, cause_of_setting(t, node, setting));
     if (!x || step_find(x, "ring"))
         x = incident_open(t, KIND(PROTOCOL), "Rebalancing");
     story->migration = x->id;
@@ -116,9 +113,9 @@ static void on_keys_stored(struct tracker *t, const void *trace)
     const Hashing__Kept *m = trace;
     struct story *story = t->state;
     for (size_t i = 0; i < m->n_held; i++) {
-        struct key *key = find_key(story, m->held[i]->place);
-        *key =
-            (struct key){(key->holders & t->all) | node_bit(t->now.node), m->held[i]->place, false};
+        uint32_t hash = m->held[i]->place;
+        struct key *key = find_key(story, hash);
+        *key = (struct key){(key->holders & t->all) | node_bit(t->now.node), hash, false};
     }
     struct incident *x = m->why == HASHING__WHY__MOVED ? incident_get(t, story->migration) : NULL;
     if (!x)
@@ -140,17 +137,16 @@ static void on_keys_stored(struct tracker *t, const void *trace)
 static void on_keys_dropped(struct tracker *t, const void *trace)
 {
     const Hashing__Dropped *m = trace;
+    node_set remaining = (m->deleted ? t->all : ~(node_set)0) & ~node_bit(t->now.node);
     for (size_t i = 0; i < m->n_held; i++)
-        find_key(t->state, m->held[i]->place)->holders &=
-            (m->deleted ? t->all : ~(node_set)0) & ~node_bit(t->now.node);
+        find_key(t->state, m->held[i]->place)->holders &= remaining;
 }
 
 static void on_migration_finished(struct tracker *t, const void *trace)
 {
     const Hashing__Settled *m = trace;
     struct story *story = t->state;
-    node_set involved = story->handing_off;
-    if (!involved || m->number != story->version)
+    if (!story->handing_off || m->number != story->version)
         return;
     story->handing_off = 0;
     uint32_t on_ring = set_size(story->ring);
@@ -164,7 +160,8 @@ static void on_migration_finished(struct tracker *t, const void *trace)
     incident_result(x, STATE(DONE), "The change moved %" PRIu64 "%s %s in %s",
                     moved ? moved->total : 0, story->overflow.hash ? "" : PHRASE(" of %u", stored),
                     story->copies > 1 ? "key replicas" : "keys", DURATION(incident_age(t, x)));
-    struct incident *repair = find_reconnecting_repair(t, t->now.node, involved, x->root.ns);
+    struct incident *repair =
+        find_reconnecting_repair(t, t->now.node, story->ring | x->nodes, x->root.ns);
     if (repair && repair->kind == KIND(REPAIR) && !step_find(repair, "handoff"))
         step_say(step_add_reaction(repair, "handoff", t->now), "The pending handoff finished.");
 }
@@ -179,13 +176,12 @@ static void on_key_lookup(struct tracker *t, const void *trace)
     const Hashing__Asked *m = trace;
     struct incident *x = current_request_incident(t);
     node_set owners = set_of(m->owners, m->n_owners);
-    *call_slot(t, m->call) = (struct call){m->call, x->id, m->place};
-    if (owners)
+    *call_slot(t, m->call) = (struct call){m->call, incident_id(x), m->place};
+    struct phrase forwarded = phrase_of(", so n%u had to forward the request", t->now.node);
+    if (x && owners)
         step_say(step_add_event(x, "owner", t->now), "The hash of key %s belongs to %s%s.",
                  DATA(m->key), NAMES(t, owners),
-                 set_has(owners, t->now.node)
-                     ? ""
-                     : PHRASE(", so n%u had to forward the request", t->now.node));
+                 set_has(owners, t->now.node) ? "" : forwarded.text);
 }
 
 static void on_request_answered(struct tracker *t, const void *trace)
@@ -201,21 +197,21 @@ static void on_request_answered(struct tracker *t, const void *trace)
     incident_harm_headline(x, s, "%s found no value, because the key was lost", x->request.text);
 }
 
-static bool request_has_incident(const struct tracker *t)
+static bool is_listed_or_follows_removal(const struct tracker *t)
 {
-    return current_request_incident(t) != NULL;
+    return current_request_incident(t) || (t->down & ~t->all);
 }
 
 static void on_request_rejected(struct tracker *t, const void *trace)
 {
     const Hashing__Refused *m = trace;
     const struct call *c = call_slot(t, m->call);
+    struct incident *x = c->number == m->call ? incident_get(t, c->incident) : NULL;
     if (!m->silent)
         return;
-    if (c->number == m->call)
-        request_fail(t, incident_get(t, c->incident),
-                     m->perhaps ? OUTCOME(UNKNOWN) : OUTCOME(FAILED),
-                     PHRASE("n%u did not respond", m->silent));
+    request_fail(t, x, m->perhaps ? OUTCOME(UNKNOWN) : OUTCOME(FAILED),
+                 m->silent == t->now.node ? "it timed out"
+                                          : PHRASE("n%u did not respond", m->silent));
     request_report_rejection(t, node_bit(m->silent), m->took_ns,
                              "an owner of the key did not respond");
 }
@@ -225,9 +221,9 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
     struct story *story = t->state;
     bool moves = strcmp(x->order.text, "join") == 0 || strcmp(x->order.text, "leave") == 0;
     FOR_NODES (node, x->verb == VERB(REMOVE) ? x->nodes : 0)
-        story->leaves[node] = x->id;
+        story->commands[node][LEAVE] = x->id;
     FOR_NODES (node, x->verb == VERB(ADD) ? ~t->all : 0)
-        story->joins[node] = x->id;
+        story->commands[node][JOIN] = x->id;
     if (x->verb == VERB(REMOVE) && !story->handing_off)
         (void)take_inventory(t);
     if (moves && x->by_user && t->in_lab_sandbox)
@@ -240,10 +236,9 @@ static void on_event(struct tracker *t, const struct entry *e)
 {
     struct story *story = t->state;
     struct incident *x = e->head.body == BODY(APPEND) ? current_request_incident(t) : NULL;
-    if (!x || !x->own_steps || x->id != t->nodes[e->node].last_command ||
-        t->nodes[e->node].input_from)
+    if (!x || !x->own_steps || !set_has(x->nodes, e->node) || t->nodes[e->node].input_from)
         return;
-    (strcmp(x->order.text, "join") == 0 ? story->joins : story->leaves)[e->node] = x->id;
+    story->commands[e->node][strcmp(x->order.text, "join") == 0 ? JOIN : LEAVE] = x->id;
     if (!x->has_result)
         incident_result(x, STATE(DONE), "n%u asked to %s the cluster", e->node, x->order.text);
 }
@@ -262,22 +257,21 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     }
     uint32_t coordinator = set_next(t->members, 0);
     node_set awaited = story->handing_off & t->all & ~tracker_reachable(t, coordinator);
-    if (!set_has(x->nodes, coordinator) && find_placement_change(t, set_next(x->nodes, 0)) == x)
-        outlook_set_headline(o, "The cluster takes this setting only from n%u, the coordinator",
-                             coordinator);
+    for (size_t i = 0; i < CLUSTER_SETTINGS && !set_has(x->nodes, coordinator); i++)
+        if (cause_of_setting(t, set_next(x->nodes, 0), settings[i]) == x)
+            outlook_set_headline(o, "The cluster takes this setting only from n%u, the coordinator",
+                                 coordinator);
     if (!set_has(running, coordinator))
-        outlook_append(
-            o, "No change of membership or algorithm can take effect without %s, the coordinator.",
-            NAME(t, coordinator));
+        outlook_append(o, "The key placement cannot change without n%u, the coordinator.",
+                       coordinator);
     else if (awaited)
         outlook_append(o, "The handoff of keys is unfinished, and the coordinator cannot reach %s.",
                        NAMES(t, awaited));
     CLAIM(t, x, o, operations, VERDICT(WAITING), story->ring ? 0 : running,
           "the coordinator has heard from every node");
     CLAIM(t, x, o, operations, VERDICT(BLOCKED), stopped ? running : 0,
-          story->copies > 1 || story->handing_off
-              ? "a stopped node still owns its keys"
-              : "a stopped node still owns its keys, and they have no other replica",
+          PHRASE("a stopped node still owns its keys%s",
+                 story->copies > 1 || story->handing_off ? "" : ", and they have no other replica"),
           .scope = CLAUSE("of the keys on %s", NAMES(t, stopped)), .partitions = (uint64_t)stopped);
     CLAIM(t, x, o, operations, VERDICT(BLOCKED), alike, "the network between them is partitioned",
           .scope = CLAUSE("that %s must forward to %s", NAMES(t, alike), NAMES(t, beyond)),
@@ -298,17 +292,16 @@ static const struct trace_handler traces[] = {
     {&hashing__kept__descriptor, on_keys_stored, NULL},
     {&hashing__dropped__descriptor, on_keys_dropped, NULL},
     {&hashing__settled__descriptor, on_migration_finished, NULL},
-    {&hashing__asked__descriptor, on_key_lookup, request_has_incident},
+    {&hashing__asked__descriptor, on_key_lookup, is_listed_or_follows_removal},
     {&hashing__refused__descriptor, on_request_rejected, NULL},
-    {&hashing__answered__descriptor, on_request_answered, request_has_incident},
+    {&hashing__answered__descriptor, on_request_answered, is_listed_or_follows_removal},
     {0},
 };
 
 const struct narrator hashing_narrator = {
     .state_size = sizeof(struct story),
     .traces = traces,
-    .modeled_settings =
-        (const char *const[]){"way", "points", "copies", "load", "weight", "part_keys", NULL},
+    .modeled_settings = settings,
     .event = on_event,
     .opened = on_incident_opened,
     .outlook = describe_status,

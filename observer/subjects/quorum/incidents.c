@@ -271,7 +271,8 @@ static void add_failed_request(struct tracker *t, struct incident *x, struct cal
 static struct clause format_shortfall(const struct tracker *t, const struct call *c,
                                       const Quorum__Failed *m)
 {
-    bool missing_key = m->n_nodes >= m->needed && m->n_nodes < c->needed_if_missing && !c->repairs;
+    bool missing_key = m->n_nodes >= m->needed && m->n_nodes < c->needed_if_missing &&
+                       !c->repairs && !coordinator_of(t, t->now.node)->former;
     node_set answered = set_of(m->nodes, m->n_nodes);
     /* The event does not list the substitutes that replied. */
     if (!missing_key && (m->n_nodes >= m->needed || tracker_setting(t, t->now.node, "sloppy")))

@@ -16,9 +16,9 @@ struct write {
     uint64_t counter; /* With `node` and `incarnation`, this identifies the written value. */
     uint32_t node, incarnation, key, incident, w;
     uint64_t sent_ns, acknowledged_ns;
-    node_set holders; /* The nodes that may have the write. */
-    node_set hints;   /* The substitutes that acknowledged it, until a replica has stored it. */
-    bool deletes;
+    node_set targets, holders; /* The nodes that may have received it, and may have stored it. */
+    node_set hints; /* The substitutes that acknowledged it, until a replica has stored it. */
+    bool deletes, lost;
 };
 
 struct call {

@@ -33,8 +33,6 @@ void quorum_record_write(struct tracker *t, struct call *c, const Quorum__Writes
 {
     struct story *story = t->state;
     const struct write *previous = find_latest_write(t, c->key);
-    node_set running = set_of(m->replicas, m->n_replicas) & t->all & ~t->down,
-             cut_off = running & t->nodes[t->now.node].cut_to;
     c->write = story->latest_writes[c->key % KEYS_MAX] = ++story->n_writes;
     story->writes[c->write % WRITES_MAX] =
         (struct write){.serial = c->write,
@@ -47,8 +45,7 @@ void quorum_record_write(struct tracker *t, struct call *c, const Quorum__Writes
                        .incident = c->incident,
                        .w = c->needed,
                        .sent_ns = t->now.ns,
-                       /* A message across a partition waits on the coordinator. */
-                       .holders = (running & ~cut_off) | (cut_off ? node_bit(t->now.node) : 0),
+                       .targets = set_of(m->replicas, m->n_replicas) & ~t->down,
                        .hints = t->all,
                        .deletes = c->deletes};
 }
@@ -65,13 +62,39 @@ void quorum_record_holder(struct tracker *t, const Quorum__Stored *m)
     }
 }
 
+/* A message that is still on its way disappears with its sender. */
+static bool may_survive(const struct tracker *t, const struct write *w)
+{
+    FOR_NODES (replica, w->targets & t->all) {
+        const struct tracked_link *link = &t->links[w->node][replica];
+        if (set_has(t->all, w->node) || set_has(t->paused, replica) ||
+            link->heard.ns >
+                w->sent_ns + (link->degraded.from_ns < w->sent_ns ? link->delay_ns : 0))
+            return true;
+    }
+    return (w->holders & t->all) != 0;
+}
+
 void quorum_report_removal(struct tracker *t, struct incident *x)
 {
     struct write *all = ((struct story *)t->state)->writes;
     for (struct write *w = all; w < all + WRITES_MAX; w++)
-        if ((w->holders & x->nodes) && !(w->holders & t->all) &&
-            w == find_acknowledged_write(t, w->key))
+        if (!w->lost && w == find_acknowledged_write(t, w->key) && !may_survive(t, w)) {
+            w->lost = true;
             report_loss_by_removal(t, x, w->node);
+        }
+}
+
+static void describe_expiry(struct tracker *t, struct incident *x, uint32_t writer, const char *key)
+{
+    if (!x || step_find(x, "expired"))
+        return;
+    struct incident_step *s = step_add_harm(t, x, "expired", FACT(LOST), node_bit(writer));
+    step_say(s,
+             "n%u had acknowledged a write to key %s, but its hints expired before any replica had "
+             "stored it.",
+             writer, key);
+    incident_harm_headline(x, s, "An acknowledged write expired before it reached a replica");
 }
 
 void quorum_on_hint_expired(struct tracker *t, const void *trace)
@@ -81,16 +104,11 @@ void quorum_on_hint_expired(struct tracker *t, const void *trace)
     if (!w || !set_has(w->hints, t->now.node))
         return;
     w->hints &= t->all & ~node_bit(t->now.node);
-    struct incident *x = cause_of_no_reply(t, t->now.node, node_bit(m->owner), w->sent_ns);
-    x = x ? x : incident_get(t, w->incident);
-    if (w->hints || !x || step_find(x, "expired"))
+    if (w->hints)
         return;
-    struct incident_step *s = step_add_harm(t, x, "expired", FACT(LOST), node_bit(w->node));
-    step_say(s,
-             "n%u had acknowledged a write to key %s, but its hints expired before any replica had "
-             "stored it.",
-             w->node, DATA(m->key));
-    incident_harm_headline(x, s, "An acknowledged write expired before it reached a replica");
+    describe_expiry(t, incident_get(t, w->incident), w->node, DATA(m->key));
+    describe_expiry(t, cause_of_no_reply(t, t->now.node, node_bit(m->owner), w->sent_ns), w->node,
+                    DATA(m->key));
 }
 
 /* Version numbers do not order concurrent writes, so look for the write itself. */
@@ -119,11 +137,6 @@ static const struct write *find_expected_write(struct tracker *t, const struct c
     return NULL;
 }
 
-static struct incident *later(struct incident *a, struct incident *b)
-{
-    return incident_id(a) > incident_id(b) ? a : b;
-}
-
 static void describe_stale_read(struct tracker *t, const struct call *c, const Quorum__Answered *m,
                                 const struct write *missed, const char *value)
 {
@@ -132,8 +145,8 @@ static void describe_stale_read(struct tracker *t, const struct call *c, const Q
         t, missed->node, set_of(m->nodes, m->n_nodes) & ~node_bit(missed->node), missed->sent_ns);
     bool disjoint = c->reads && missed->w + c->needed <= c->n;
     if (disjoint)
-        cause = later(cause, later(cause_of_setting(t, t->now.node, "r"),
-                                   cause_of_setting(t, missed->node, "w")));
+        cause = incident_later(cause, incident_later(cause_of_setting(t, t->now.node, "r"),
+                                                     cause_of_setting(t, missed->node, "w")));
     if (c->trial)
         cause = incident_get(t, t->nodes[missed->node].last_command);
     report_stale_read(t, x, c->reads ? cause : NULL, DATA(m->key), c->reads ? value : "0",

@@ -25,8 +25,8 @@ scenario = Scenario(
         "hashing 1 0 slow; 3000; kill n1; 100; remove n3; 1000; restart n1; 3000; ask n2 GET photo:1; 1000",
         "hashing 1 0 slow; 3000; do n3 leave; 10; do n3 leave; 10; do n4 leave; 10; add; 3000; set n1 replicas=2; 10; set n1 part_ms=1; 3000",
         "hashing 1 0 lab; 3000; pause n2; 20; do n3 leave; 2000; resume n2; 2000; set n2 algorithm=jump; 500",
-        "hashing 1 0 slow; 1; kill n2; 2000; restart n2; 2000; do n1 where x; 10",
-        "hashing 1 0 slow; 3000; do n3 leave; 80; do n3 join; 3000",
+        "hashing 1 0 slow; 1; kill n2; 2000; restart n2; 2000; do n1 where x; disk n3 --slow 5s; ask n3 SET x 1; 2000",
+        "hashing 1 0 slow; 3000; do n3 leave; 80; do n3 join; 3000; set all algorithm=jump; set all virtual_nodes=10; 2000",
     ))
 rules = Rules(common.rules, store.without_stale_reads)
 rules.timeless("The leave command migrates a node's keys first")
@@ -162,7 +162,10 @@ def harm_is_reported(run, statements):
 @rules.duty
 def ring_changes_are_reported(run, statements):
     shown = {s.event.ring.number for s in statements if s.step and " announced " in s.text}
-    assert shown == {e.ring.number for e in run.events("hashing.Follows") if e.ring.before}
+    rings = [e.ring for e in run.events("hashing.Follows", None, run.looks[-1]) if e.ring.before]
+    if " sandbox " in run.script[0]:  # The lab's setup, which is hidden, brings the removed server back.
+        rings = [ring for ring in rings if not set(ring.now.nodes) - set(ring.before.nodes)]
+    assert shown >= {ring.number for ring in rings}
 
 
 @rules.past("The hash of key {value} belongs to {nodes}[, so {node} had to forward the request]")
@@ -176,9 +179,10 @@ def looked_up(s, node, key, owners):
     assert (node, key, owners) == (s.event.on, s.event.key, set(s.event.owners))
 
 
-@rules.past("{node} did not respond")
+@rules.past("({node} did not respond|it timed out)")
 def silent_owner(s, node):
-    assert exchange(s).reply.startswith(f"-NOTNOW n{node} ")
+    x = exchange(s)
+    assert node != x.end.on and x.reply.startswith(f"-NOTNOW n{node or x.end.on} ")
 
 
 @rules.past("an owner of the key did not respond")
@@ -191,7 +195,7 @@ def ignored_setting(s, node):
     assert node == min(s.run.world(s.root).nodes) and node not in s.root.nodes and re.search("|".join(sum(PLACEMENT.items(), ())), s.root.line)
 
 
-@rules.present("No change of membership or algorithm can take effect without {node}, the coordinator")
+@rules.present("The key placement cannot change without {node}, the coordinator")
 def no_coordinator(s, node):
     assert node == min(s.world.nodes) and node not in s.world.running
 

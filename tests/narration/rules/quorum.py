@@ -29,6 +29,8 @@ scenario = Scenario(
         "quorum 1 0 slow sloppy=true hinted_handoff=false; 2000; kill n1,n2; 3000",
         "quorum 1 0 slow r=1 w=1 store_ms=500; 200; traffic off; do n4 race 5 n5 0; 4000",
         "quorum 1 0 slow w=3; 200; kill n3; 500; ask n4 SET y 1; 2000; ask n5 GET y; 500; set all r=3 w=1; 2000",
+        "quorum 1 0 slow r=1 w=1; 200; ask n1 SET y 1; 50; remove n1; 1000",
+        "quorum 1 0 slow r=1 w=1 replicas=n1,n2,n4 former=n1,n2,n3; 2000; isolate n3; 100; ask n3 GET x; 2000",
         f"quorum 1 0 lab {LAB}; 2000; set all w=2; 100; pause n1,n2; 1000; pause n3; 3000; resume all; 2000",
     ))
 rules = Rules(common.rules, store.without_stale_reads, quorum_status.rules)
@@ -283,10 +285,11 @@ def newest_acknowledged(run, at):
 
 
 def lost_by_removal(run, removal):
-    """Returns the writes that no remaining node ever receives, unless a later write has replaced them."""
-    holders = {w: nodes_of(e for e in deliveries_of(run, w) if any(v.value == w.asked.value for entry in e.message.versions for v in entry.get("values", ())))
-               for w in newest_acknowledged(run, removal)}
-    return [w for w, nodes in holders.items() if not nodes & run.world(removal).nodes]
+    """Returns each key's newest acknowledged write if no remaining node ever receives its value."""
+    def survives(w):
+        receipts = [e for e in deliveries_of(run, w) if e.on in run.world(removal).nodes]
+        return any(v.value == w.asked.value for e in receipts for entry in e.message.versions for v in entry.get("values", ()))
+    return [w for w in newest_acknowledged(run, removal) if not survives(w)]
 
 
 @rules.past(store.REMOVED_WITH_WRITE)
@@ -314,7 +317,8 @@ def expired_headline(s):
 def losses_are_reported(run, statements):
     """A running coordinator may still deliver a write to the remaining replicas."""
     reported = any(s.step and s.step.fact == "LOST" for s in statements)
-    assert reported or not expired_writes(run, run.looks[-1])
+    gone = expired_writes(run, run.looks[-1])
+    assert all(store.has_fact(s.incident, "LOST") for s in store.listed_requests(statements, "WRITE") if gone and call(s) in gone)
     for removal in (e for e in run.events("operator") if "remove" in e.command):
         remaining = run.world(removal).nodes
         assert reported or all(w.node in remaining and remaining & set(w.write.replicas) for w in lost_by_removal(run, removal))

@@ -111,7 +111,7 @@ def messages_of(run, c, kind, name, last):
     return [e for e in run.events(kind, c.asked, last, on=c.node, name=name) if (e.message.call, e.raw.boot) == (c.asked.call, c.asked.raw.boot)]
 
 
-def deliveries_of(run, w, last=None):
+def deliveries_of(run, w):
     """Returns the receipts of a write in any form, including read repair and hints."""
-    receipts = run.events("receive", w.write, last, name="store")
+    receipts = run.events("receive", w.write, name="store")
     return [e for e in receipts if e.message.key == w.asked.key and covers(e.message.versions, w.write.version)]
