@@ -94,8 +94,8 @@ static struct incident *find_or_open_timeout_incident(struct tracker *t, uint64_
     x = x ? x : cause_of_no_reply(t, node, node_bit(r->leader), since_ns);
     x = x ? x : incident_get(t, r->servers[node].campaign);
     x = x ? x
-          : newer_incident(cause_of_setting(t, r->leader, "heartbeat_ms"),
-                           newer_incident(cause_of_setting(t, node, "election_ms_min"),
+          : incident_later(cause_of_setting(t, r->leader, "heartbeat_ms"),
+                           incident_later(cause_of_setting(t, node, "election_ms_min"),
                                           cause_of_setting(t, node, "election_ms_max")));
     x = x ? x : unfinished_incident(t, r->unexplained);
     if (x)
@@ -233,19 +233,24 @@ static void on_candidacy(struct tracker *t, const void *trace)
     server->campaign_term = m->pre ? 0 : m->term;
     server->term = m->pre ? m->term - 1 : m->term;
     x = incident_get(t, server->campaign);
-    struct incident_step *s =
-        x ? step_find_for_update(x, is_first_campaign(x, server) ? "timeout" : "retry") : NULL;
-    if (!s || s->nodes != node_bit(t->now.node) || s->last_ns != server->timed_out.ns ||
-        s->nodes == configuration_of(t->state, t->now.node)->voters)
-        return;
-    if (is_first_campaign(x, server) && m->pre)
-        step_append(s, "It started a pre-vote.");
-    else if (is_first_campaign(x, server))
-        step_append(s, "%s asked for votes in term %" PRIu64 ".",
-                    tracker_input(t) > s->first.ordinal ? "Once that had succeeded, it" : "It",
-                    m->term);
-    else if (!m->pre && s->minor)
+    struct incident_step *s = x && !m->pre ? step_find_for_update(x, "retry") : NULL;
+    if (s && s->minor && s->nodes == node_bit(t->now.node) && s->last_ns == server->timed_out.ns)
         step_append(s, "Its term rose to %" PRIu64 ".", m->term);
+}
+
+/* A candidate sends its requests only once its own vote is on its disk, and may resend them. The
+ * step's `total` counts the pre-vote requests. */
+static void describe_vote_request(struct incident_step *s, const Raft__RequestVote *m,
+                                  uint64_t term)
+{
+    if (s->count > 1 || s->term || term != (m->pre ? 0 : m->term))
+        return;
+    s->term = term;
+    if (term)
+        step_append(s, "%s asked for votes in term %" PRIu64 ".",
+                    s->total ? "Once that had succeeded, it" : "It", term);
+    else if (s->total++ == 0)
+        step_append(s, "It started a pre-vote.");
 }
 
 static void on_ballot(struct tracker *t, const void *trace)
@@ -374,7 +379,7 @@ static void on_elected(struct tracker *t, const void *trace)
     r->victory = t->now;
     /* A later fault may have separated the voters from the old leader. */
     if (x && x->outages && !r->election)
-        x = newer_incident(x, cause_of_no_reply(t, r->leader, set_of(m->granted, m->n_granted),
+        x = incident_later(x, cause_of_no_reply(t, r->leader, set_of(m->granted, m->n_granted),
                                                 tracker_ago(t, r->servers[winner].timeout_ns)));
     if (x)
         describe_victory(t, x, m);
@@ -459,6 +464,9 @@ static void on_event(struct tracker *t, const struct entry *e)
     const Raft__Message *m = is_first_campaign(x, candidate)
                                  ? tracker_unpack_message(t, &raft__message__descriptor, e)
                                  : NULL;
+    if (m && m->kind_case == RAFT__MESSAGE__KIND_REQUEST_VOTE)
+        describe_vote_request(step_find_for_update(x, "timeout"), m->request_vote,
+                              candidate->campaign_term);
     if (m)
         draw_vote_message(t, x, e->ordinal, m, candidate->campaign_term,
                           (struct arrow_style){.step = "timeout"});

@@ -73,11 +73,6 @@ struct raft_story {
     size_t n_requests;
 };
 
-static inline struct incident *newer_incident(struct incident *a, struct incident *b)
-{
-    return incident_id(b) > incident_id(a) ? b : a;
-}
-
 static inline struct incident *unfinished_incident(const struct tracker *t, uint32_t id)
 {
     struct incident *x = incident_get(t, id);

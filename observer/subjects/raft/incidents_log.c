@@ -72,13 +72,12 @@ static void describe_catch_up(struct tracker *t, struct incident *x,
     s->term = r->term;
     s->total += server->appended + (step_find(x, "snapshot") != NULL);
     s->minor = step_find(x, "elected") != NULL;
-    step_say(
-        s, "%s followed n%u, the leader of term %" PRIu64 ", and %s.", NAMES(t, s->nodes),
-        r->leader, r->term,
-        !s->total ? "already had every committed entry"
-        : step_find(x, "snapshot") || s->count > 1 || r->victory.ordinal > x->root.ordinal
-            ? "caught up with its log"
-            : PHRASE("copied %s from it", COUNT(s->total, "missing entry", "missing entries")));
+    step_say(s, "%s followed n%u, the leader of term %" PRIu64 ", and %s.", NAMES(t, s->nodes),
+             r->leader, r->term,
+             !s->total ? "already had every committed entry"
+             : step_find(x, "snapshot") || s->count > 1 || step_find(x, "overwritten")
+                 ? "caught up with its log"
+                 : PHRASE("copied %s", COUNT(s->total, "missing entry", "missing entries")));
     if (s->minor)
         return;
     incident_result(x, x->kind == KIND(CHANGE) ? STATE(DONE) : STATE(RECOVERED), "%s %s after %s",

@@ -74,9 +74,9 @@ static void describe_forwarding(struct tracker *t, struct incident *x, node_set 
              NAMES(t, leader));
     ARROW(t, x, t->now.ordinal, .step = "forwarded");
     if (!x->has_result)
-        incident_result(x, reachable ? STATE(DONE) : STATE(FAILED),
-                        "n%u forwarded the command to %s%s", t->now.node, NAMES(t, leader),
-                        reachable ? "" : ", but could not reach it");
+        incident_result(x, reachable ? STATE(ENDED) : STATE(FAILED),
+                        "%s has not received the command that n%u forwarded", NAMES(t, leader),
+                        t->now.node);
 }
 
 void raft_follow_commands(struct tracker *t, const struct entry *e)

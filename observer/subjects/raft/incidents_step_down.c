@@ -55,8 +55,8 @@ static struct incident *find_cause(const struct tracker *t, const Raft__SteppedD
      */
     FOR_NODES (candidate, r->servers[from].campaign ? node_bit(from) : t->members)
         if (r->servers[candidate].term > m->term)
-            x = newer_incident(x, incident_get(t, r->servers[candidate].campaign));
-    return newer_incident(
+            x = incident_later(x, incident_get(t, r->servers[candidate].campaign));
+    return incident_later(
         x, incident_get(t, r->election || node == r->leader ? r->election : r->elected));
 }
 

@@ -217,7 +217,7 @@ def set_command(s, actor, text, nodes):
 
 @rules.past("{nodes} {switched to|must restart to use|would need an empty disk to use|will use} {word}={text}")
 def setting_changed(s, nodes, change, key, value):
-    assert nodes <= set(command(s, "set").nodes) and f"{key}={value.split()[0]}" in s.incident.steps[0].sentence
+    assert nodes <= set(command(s, "set").nodes) and f"{key}={value.split()[0].rstrip(',')}" in s.incident.steps[0].sentence
     assert change != "switched to" or nodes <= before(s).running
 
 

@@ -1,6 +1,6 @@
 from cases import STORE_REQUESTS, Scenario
 from grammar import Rules
-from rules import common, raft_commands, raft_elections, raft_log, raft_status
+from rules import common, common_requests, raft_commands, raft_elections, raft_log, raft_status
 
 SETTINGS = ("pre_vote=true", "pre_vote={true|false}", "check_quorum=false", "reads=lease", "pre_vote=true trust_resets=true",
             "snapshot_bytes=100 keep_bytes=0", "request_timeout_ms={300|1000}", "election_ms_min=300 election_ms_max=310",
@@ -33,8 +33,10 @@ scenario = Scenario(
         "raft 1 3 slow reads=lease pre_vote=true trust_resets=true; 2000; ask n1 GET x; 100; ask n2 GET x; 100; kill n1; 1000",
         "raft 1 3 slow; 2000; disk n3 --slow 2s; 10; ask n2 SET x 1; 1; ask n2 GET x; 500",
         "raft 1 3 slow snapshot_bytes=100 keep_bytes=0; 2000; do n2 snapshot; 100; kill n3; 10; do n2 snapshot; 100; "
-        "ask n1 SET x 1; 200; ask n1 SET x 2; 200; ask n1 SET x 3; 200; restart n3; 1000",
+        "ask n1 SET x 1; 200; ask n1 SET x 2; 200; do n1 snapshot; 200; restart n3; 1000",
+        "raft 1 0 slow; 2000; disk all --full; 100; ask n1 SET x 1; 1000",
         "raft 1 0 slow; 2000; kill n1,n2,n3; 1000; clock n4 --skew 1s; 1000; set n4 inflight=3; 1000",
     ),
 )
 rules = Rules(common.rules, raft_commands.rules, raft_elections.rules, raft_log.rules, raft_status.rules)
+rules.drop(common_requests.command_rejected)

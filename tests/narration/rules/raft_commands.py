@@ -1,7 +1,7 @@
 """The sentences about Raft's `do` commands: campaigns, leadership transfers, membership changes and snapshots."""
 
 from grammar import Rules
-from rules.common_requests import receipts_of
+from rules.common_requests import command_rejected, receipts_of
 from rules.raft_model import cited, configuration, just_before, last_victory, leaders
 from run import MS
 
@@ -55,12 +55,27 @@ def gave_up(s, node, how, leader):
     assert cited(s, "ElectionTimeout" if how == "timed out" else "Candidacy", node) if how else (s.event.on, s.event.from_) == (node, leader)
 
 
-@rules.past("{node} forwarded the command to {node}[, {which it took to be the leader|but could not reach it}]")
-def forwarded(s, node, leader, remark):
+@rules.past("{node} forwarded the command to {node}, which it took to be the leader")
+def forwarded(s, node, leader):
     receipt = next(e for e in receipts(s) if e.on == node)
     send = s.run.event(receipt.ordinal + 1)
     assert (send.name, send.to) == ("leader_order", [leader])
-    assert s.step or bool(remark) == (leader not in s.run.world(send).reachable(node))
+    return send
+
+
+@rules.present("{node} has not received the command that {node} forwarded")
+def not_received(s, leader, node):
+    send = forwarded(s, node, leader)
+    assert not any(e.raw.cause == send.ordinal for e in s.since("receive", name="leader_order"))
+
+
+@rules.past('{nodes} rejected "{text}"', "{nodes} rejected the command: {text}")
+def rejected(s, nodes, text):
+    """The leader may reject a forwarded command, and it may give up on a membership change later."""
+    if not s.root.command or not s.root.command.do or s.root.command.do.verb == "ask":
+        return command_rejected(s, nodes, text)
+    late = [e for e in s.since("raft.OrderRefused") if "member" in e.why and s.root.command.do.verb == "members"]
+    assert nodes <= {e.on for e in caused(s, "raft.OrderRefused") + late}
 
 
 @rules.past("{node} began to transfer the leadership to {node}")

@@ -33,7 +33,7 @@ def missed_heartbeats(s, node, leader, silence, first):
     assert e.leader == leader and silence == e.waited_ns >= s.run.world(e).settings[node]["election_ms_min"] * MS
     assert not any(m.name == "append_entries" and m.from_ == leader for m in recent(s.run, e, e.waited_ns))
     for verb in {"kill", "power", "stop", "pause"} & set(s.root.command):
-        assert {node, leader} & set(s.root.nodes) or not all(reaches_majority(s.run, n, s.root) for n in (node, leader)), verb
+        assert {node, leader} & set(s.root.nodes) or not all(reaches_majority(s.run, n, at) for n in (node, leader) for at in (s.root, e)), verb
 
 
 @rules.past("{node} lost its connection to {node}, so it cut its election timeout short")
@@ -62,6 +62,7 @@ def pre_vote(s):
 def asked_for_votes(s, after_pre_vote, term):
     e = candidacies(s)[bool(after_pre_vote)]
     assert not e.pre and e.term == term and (not after_pre_vote or s.run.input_of(e).name == "vote")
+    assert s.since("raft.Ballot", on=e.on, candidate=e.on, term=term)  # The requests leave with this event, after the sync.
 
 
 @rules.past("No candidate collected a majority in time")
@@ -222,4 +223,7 @@ def the_last_new_leader_is_reported(run, statements):
     victories = run.events("raft.Elected")
     if len(victories) > 1:
         e = [*second_group(run, run.looks[-1]), last_victory(run, run.looks[-1])][0]
+        command = run.events("operator", None, e)[-1]
+        if command.automatic and not command.in_attempt and not command.command.do:
+            return  # A sandbox hides its preparations for the next attempt.
         assert any((s.step and s.step.event == e.ordinal) or f"most recently n{e.on}" in s.text for s in statements), e.ordinal

@@ -206,13 +206,13 @@ def confirmations(s, nodes):
 
 
 @rules.past("{nodes} followed {node}, the leader of term {count}, and "
-            "({already had every committed entry|caught up with its log}|copied {count} missing (entry|entries) from it)")
+            "({already had every committed entry|caught up with its log}|copied {count} missing (entry|entries))")
 def rejoined(s, nodes, to, term, how, copied):
     replies = {e.on: e for e in reversed(confirmations(s, nodes)) if (e.to, e.message.term) == ([to], term)}
     new = [a for e in replies.values() for kind, fields in (("append", {"log": ENTRIES}), ("raft.Compacted", {"from_": to}))
            for a in s.run.events(kind, s.root, e, on=e.on, **fields)]
     assert replies.keys() == nodes and not (how == "already had every committed entry" and new)
-    assert how or copied == len({e.lsn for e in new if s.run.input_of(e).from_ == to})
+    assert how or copied == len({e.lsn for e in new})
 
 
 @rules.past("{nodes} (caught up|heard from the leader|rejoined) after {duration}")

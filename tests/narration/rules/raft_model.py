@@ -26,10 +26,6 @@ def cited(s, name, node=None):
     return s.event
 
 
-def moment(s):
-    return s.now if s.place == "status" else s.event if s.step else s.root
-
-
 def recent(run, event, ns):
     """Yields a node's earlier events, newest first. For a short time span, this is cheaper than loading every message."""
     earlier = event
