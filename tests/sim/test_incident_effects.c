@@ -242,9 +242,9 @@ static void a_burst_counts_only_its_own_requests(void **state)
     STORY("limiter", {"shape=silent", "gap_ms=100"}, {{"do n1 burst 3", 2000}}, "one every 100 ms",
           .nodes = 2);
     STORY("limiter", {"gap_ms=200"}, {{"do n1 burst 14", 2000}, {"pause n4", 4000}}, "one every",
-          "accepted 10 to 14 of 14", "The token bucket on n2 admitted 14 and rejected 0");
-    STORY("limiter", {"gap_ms=100"}, {{"do n1 burst 20", 450}, {"kill n1", 1000}}, "only five",
-          "4 of 5 requests");
+          "n5 and n6 each accepted 14 of 14", "The token bucket on n2 admitted 14 and rejected 0");
+    STORY("limiter", {"gap_ms=100"}, {{"do n1 burst 20", 450}, {"kill n1", 1000}}, "sent five",
+          "4 of 4 requests");
 }
 
 static void a_request_gets_its_own_steps_and_ends(void **state)
@@ -272,10 +272,10 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
     STORY("lamport", {0}, {{"kill n1", 500}, {"do n2 order", 2000}}, "\"order\" to n2", "was lost");
     STORY("breaker", {"breaker=everywhere"}, {{"kill n5", 6000}}, "killed",
           .expected = "breakers on n2, n3 and n4 opened again");
-    STORY("breaker", {0}, {{"do n1 buy 3", 3000}}, "buy 3", "The first purchase");
+    STORY("breaker", {0}, {{"do n1 buy 3", 3000}}, "buy 3", "Of the purchases");
     STORY("limiter", {"shape=silent"},
           {{"pause n2", 20}, {"do n1 burst 20", 500}, {"resume n2", 500}}, "resumed n2",
-          .expected = "20 requests that had been waiting", .nodes = 2);
+          .expected = "20 requests that had been sent before", .nodes = 2);
     STORY("kv", {0}, {{"ask n1 SET x 1", 500}, {"do n1 checkpoint", 1000}}, "checkpoint",
           .expected = "one dirty page");
     STORY("breaker", {0}, {{"link n2 n3 --delay 20ms", 1000}, {"pause n5", 3000}}, "paused n5",

@@ -5,160 +5,150 @@
 #include "breaker.pb-c.h"
 #include "incidents/narrator.h"
 
-enum { RECENT_MS = 3000, DEPTH_MAX = 4, COMMANDS_MAX = 8 };
+#define CALL(outcome) BREAKER__OUTCOME__##outcome
+
+enum { CHAIN_LENGTH = 4, PENDING_MAX = 2048 }; /* As in the protocol. */
 /* A purchase that is sent this close to the end of a cooldown may become the trial call. */
 enum { COOLDOWN_MARGIN_MS = 200 };
 
 struct service {
-    uint32_t callee;
-    /* The numbers of calls, failed calls and slow calls in the circuit breaker's sliding window. */
-    uint32_t calls, failures, slow_calls;
-    uint32_t tripped;      /* The incident in which the service's breaker opened. */
-    uint32_t hindered_by;  /* The changed setting that explains its latest slow or failed call. */
-    uint64_t unguarded_ns; /* When the service last sent a call while breakers were turned off. */
-    uint64_t cooldown_ns, open_until_ns; /* The length and the end of the latest cooldown. */
+    uint32_t position, callee; /* The client has position 0, and the chains follow it. */
     Breaker__State state;
-    bool guarded; /* The service's breaker has recorded a call since it was last turned on. */
+    Breaker__Counted window;
+    uint32_t cause;              /* The incident that explains the latest slow or failed call. */
+    uint32_t tripped;            /* The incident in which the breaker opened. */
+    uint64_t since_ns, until_ns; /* The start and the end of the cooldown. */
 };
 
 struct story {
     struct service services[NODE_SET_SIZE];
+    uint32_t client;
+    uint32_t batch; /* The latest command with several requests, which can fill a pool by itself. */
     node_set edges;
-    /* The first request of each of the user's recent commands. */
-    struct {
-        uint32_t incident, boot;
-        uint64_t number;
-    } commands[COMMANDS_MAX];
-    size_t n_commands;
+    uint32_t commands[PENDING_MAX]; /* For each recent request, the incident of its command. */
 };
 
-/* Returns the latest action if it came before `ns` and changed a setting that can make the calls of
- * `node` fail. */
-static struct incident *find_downstream_change(const struct tracker *t, uint32_t node, uint64_t ns)
+static struct service *service(const struct tracker *t, uint32_t node)
 {
-    static const char *const keys[] = {"database_errors",
-                                       "database_ms",
-                                       "timeout_ms",
-                                       "attempt_timeout_ms",
-                                       "seats",
-                                       "max_concurrent_calls",
-                                       "buys",
-                                       "looks",
-                                       "look_ms",
-                                       "slow_call_duration_threshold_ms"};
-    const struct story *story = t->state;
-    struct incident *latest = NULL;
-    node_set chain = node_bit(set_next(t->members, 0));
-    for (; node && !set_has(chain, node); node = story->services[node].callee)
-        chain |= node_bit(node);
-    FOR_NODES (service, chain)
-        for (size_t i = 0; cause_of_setting(t, service, NULL) && i < sizeof keys / sizeof *keys;
-             i++) {
-            struct incident *x = cause_of_setting(t, service, keys[i]);
-            latest = incident_id(x) > incident_id(latest) ? x : latest;
-        }
-    return latest && latest->id == t->latest && latest->root.ns <= ns ? latest : NULL;
+    return &((struct story *)t->state)->services[node];
 }
 
-/* Returns the first fault along the chain of services that `node` calls, or NULL. An unreachable
- * service takes precedence over a slow link on the way to it. */
-static struct incident *find_downstream_fault(const struct tracker *t, uint32_t node,
-                                              uint64_t since_ns)
+/* A node derives its role from the members that it knows when it starts. */
+static void on_event(struct tracker *t, const struct entry *e)
 {
-    const struct story *story = t->state;
+    struct story *story = t->state;
+    const Orrery__Start *start =
+        e->head.body == BODY(START) ? timeline_start_of(t->timeline, e->node, e->boot) : NULL;
+    if (!start)
+        return;
+    node_set members = set_of(start->members, start->n_members);
+    uint32_t position = set_size(members & (node_bit(e->node) - 1));
+    *service(t, e->node) = (struct service){
+        .position = position, .callee = position % CHAIN_LENGTH ? set_next(members, e->node) : 0};
+    if (position)
+        return;
+    story->client = e->node;
+    story->edges = 0;
+    for (size_t i = 1; i < start->n_members; i += CHAIN_LENGTH)
+        story->edges |= node_bit(start->members[i]);
+}
+
+/* Returns the latest action if it has set the key to `least` or more. */
+static struct incident *find_change(const struct tracker *t, uint32_t node, const char *key,
+                                    uint64_t least)
+{
+    struct incident *x = cause_of_setting(t, node, key);
+    return x && x->id == t->latest && tracker_setting(t, node, key) >= least ? x : NULL;
+}
+
+/* Like a delay, a slow database counts only if it takes a tenth of the timeout. */
+static struct incident *find_slowdown(const struct tracker *t, uint32_t database,
+                                      Breaker__Outcome outcome)
+{
+    uint32_t node = t->now.node, client = ((const struct story *)t->state)->client;
+    struct incident *x =
+        find_change(t, database, "database_ms", tracker_setting(t, client, "timeout_ms") / 10);
+    if (!x && outcome == CALL(NO_SEAT))
+        return incident_later(find_change(t, node, "seats", 1), find_change(t, client, "buys", 1));
+    if (!x && outcome == CALL(LATE))
+        return incident_later(find_change(t, node, "attempt_timeout_ms", 1),
+                              find_change(t, client, "timeout_ms", 1));
+    return x || outcome != CALL(ANSWERED)
+               ? x
+               : find_change(t, node, "slow_call_duration_threshold_ms", 1);
+}
+
+/* Returns the fault or change that explains a failed or slow call, or NULL. An unreachable service
+ * takes precedence over a slow link on the way to it. */
+static struct incident *find_cause(const struct tracker *t, Breaker__Outcome outcome,
+                                   uint64_t took_ns)
+{
     struct incident *x = NULL;
-    for (int depth = 0; node && depth < DEPTH_MAX; depth++, node = story->services[node].callee) {
-        uint32_t callee = story->services[node].callee;
-        struct incident *fault = cause_of_no_reply(t, node, node_bit(callee), since_ns);
+    uint32_t node = t->now.node;
+    for (uint32_t callee; (callee = service(t, node)->callee); node = callee) {
+        struct incident *fault =
+            cause_of_no_reply(t, node, node_bit(callee), tracker_ago(t, took_ns));
         if (fault && !set_has(tracker_reachable(t, node), callee))
             return fault;
         x = x ? x : fault;
     }
-    return x;
-}
-
-static void on_event(struct tracker *t, const struct entry *e)
-{
-    struct service *s = &((struct story *)t->state)->services[e->node];
-    if (e->head.body == BODY(START))
-        s->state = BREAKER__STATE__CLOSED;
-    if (e->head.body != BODY(SEND) || e->head.kind != BREAKER__MESSAGE__KIND_CALL)
-        return;
-    s->callee = set_next(send_recipients(e), 0);
-    if (tracker_setting(t, e->node, "breaker") == BREAKER__PLACE__NOWHERE) {
-        s->unguarded_ns = t->now.ns;
-        s->guarded = false;
-    }
-    if (e->node == set_next(t->members, 0))
-        ((struct story *)t->state)->edges |= send_recipients(e);
-}
-
-/* Returns the delay that no round trip can escape. Jitter and reordering let some messages arrive
- * early. */
-static uint64_t shortest_round_trip_ns(const struct tracker *t, uint32_t caller, uint32_t callee)
-{
-    const struct tracked_link *out = &t->links[caller][callee], *back = &t->links[callee][caller];
-    return (out->jitter_ns || out->reorders ? 0 : out->delay_ns) +
-           (back->jitter_ns || back->reorders ? 0 : back->delay_ns);
-}
-
-static uint64_t timeout_ns(const struct tracker *t)
-{
-    return MILLISECONDS(tracker_setting(t, set_next(t->members, 0), "timeout_ms"));
+    if (outcome == CALL(FAILED) && tracker_setting(t, node, "database_errors"))
+        x = cause_of_setting(t, node, "database_errors");
+    else if (x || !t->latest || outcome == CALL(FAILED))
+        return x;
+    else
+        x = find_slowdown(t, node, outcome);
+    return x && incident_age(t, x) >= took_ns ? x : NULL;
 }
 
 static void describe_full_bulkhead(struct tracker *t)
 {
     struct incident *x = cause_of_setting(t, t->now.node, "max_concurrent_calls");
-    if (!x || x->id != t->latest)
+    if (!x)
         return;
     struct incident_step *s = step_add_event(x, "bulkhead", t->now);
-    step_say(s, "%s rejected %s, because %s was already full of calls waiting for a response.",
+    step_say(s, "%s rejected %s, because %s already full of calls waiting for a response.",
              NAMES(t, s->nodes), COUNT(s->count, "purchase", "purchases"),
-             agree(s->nodes, "its bulkhead", "each one's bulkhead"));
+             agree(s->nodes, "its bulkhead was", "their bulkheads were"));
     if (!x->has_result)
-        incident_result(x, STATE(DONE), "n%u's bulkhead began to reject purchases", t->now.node);
+        incident_result(x, STATE(DONE), "n%u's bulkhead rejected a purchase", t->now.node);
 }
 
 static void on_call_finished(struct tracker *t, const void *trace)
 {
     const Breaker__Left *m = trace;
-    uint32_t callee = ((struct story *)t->state)->services[t->now.node].callee;
-    if (m->outcome == BREAKER__OUTCOME__NO_SEAT && m->by == t->now.node)
+    uint32_t node = t->now.node, callee = service(t, node)->callee;
+    uint64_t since_ns = tracker_ago(t, m->held_ns);
+    if (m->outcome == CALL(NO_SEAT) && m->by == node)
         describe_full_bulkhead(t);
-    if (m->outcome != BREAKER__OUTCOME__FAILED && m->outcome != BREAKER__OUTCOME__LATE)
+    if (!m->attempts || (m->outcome != CALL(FAILED) && m->outcome != CALL(LATE)))
         return;
+    /* Report only the calls that are closest to the cause. */
+    struct incident *direct = cause_of_no_reply(t, node, node_bit(callee), since_ns);
     struct incident *x =
-        cause_of_no_reply(t, t->now.node, node_bit(callee), tracker_ago(t, m->held_ns));
-    x = x ? find_downstream_fault(t, t->now.node, tracker_ago(t, m->held_ns)) : NULL;
-    if (!x && callee && !((struct story *)t->state)->services[callee].callee)
-        x = find_downstream_change(t, t->now.node, tracker_ago(t, m->held_ns));
-    if (!x || (step_find(x, "failed") && set_has(step_find(x, "failed")->nodes, t->now.node)))
+        direct || !service(t, callee)->callee ? find_cause(t, m->outcome, m->held_ns) : NULL;
+    if (!x || (step_find(x, "failed") && set_has(step_find(x, "failed")->nodes, node)))
         return;
     struct incident_step *s = step_add_event(x, "failed", t->now);
     s->about |= node_bit(callee);
-    s->total += m->outcome == BREAKER__OUTCOME__LATE;
-    step_say(s, "Calls from %s to %s %s.", NAMES(t, s->nodes), NAMES(t, s->about),
+    s->total += m->outcome == CALL(LATE);
+    step_say(s, "Calls from %s to %s %s.", NAMES(t, s->nodes),
+             s->nodes & s->about ? "the next service" : NAMES(t, s->about),
              s->total < s->count ? "failed" : "timed out");
-    band_set(x, t->now.node, BAND(WAITING), tracker_ago(t, m->held_ns), t->now.ns,
-             PHRASE("waiting for n%u", callee));
+    band_set(x, node, BAND(WAITING), since_ns, t->now.ns, PHRASE("waiting for n%u", callee));
 }
 
 static void on_call_rejected(struct tracker *t, const void *trace)
 {
     const Breaker__TurnedAway *m = trace;
-    if (m->outcome != BREAKER__OUTCOME__NO_SEAT)
-        return;
-    struct incident *x = find_downstream_fault(t, t->now.node, t->now.ns);
-    x = x ? x
-          : find_downstream_change(
-                t, t->now.node,
-                tracker_ago(t, MILLISECONDS(tracker_setting(t, t->now.node, "timeout_ms"))));
-    if (!x)
+    struct incident *x = m->outcome == CALL(NO_SEAT) ? find_cause(t, m->outcome, 0) : NULL;
+    /* A call to a process that has ended fails at once, so it does not hold a thread. */
+    if (!x || x->verb == VERB(KILL) || x->verb == VERB(STOP) ||
+        x->id < ((struct story *)t->state)->batch)
         return;
     struct incident_step *s = step_add_event(x, "pool full", t->now);
     s->total += m->kind == BREAKER__KIND__LOOK;
-    step_say(s, "Waiting calls filled the thread %s of %s, which rejected %s%s.",
+    step_say(s, "Unfinished calls filled the thread %s of %s, which rejected %s%s.",
              agree(s->nodes, "pool", "pools"), NAMES(t, s->nodes),
              COUNT(s->count, "request", "requests"),
              s->total ? PHRASE(", including %s", COUNT(s->total, "page view", "page views")) : "");
@@ -170,218 +160,216 @@ static void on_call_rejected(struct tracker *t, const void *trace)
 static void on_window_counts(struct tracker *t, const void *trace)
 {
     const Breaker__Counted *m = trace;
-    struct service *s = &((struct story *)t->state)->services[t->now.node];
-    s->guarded = true;
-    s->calls = m->calls;
-    s->failures = m->failures;
-    s->slow_calls = m->slow_calls;
-    if (m->slow || m->outcome != BREAKER__OUTCOME__ANSWERED)
-        s->hindered_by =
-            incident_id(find_downstream_change(t, t->now.node, tracker_ago(t, m->took_ns)));
+    service(t, t->now.node)->window = *m;
+    if (m->slow || m->outcome != CALL(ANSWERED))
+        service(t, t->now.node)->cause = incident_id(find_cause(t, m->outcome, m->took_ns));
 }
 
-static void describe_breaker_opened(struct tracker *t, struct service *service)
+static void describe_breaker_opened(struct tracker *t, struct service *b)
 {
     uint32_t node = t->now.node;
-    struct incident *x = find_downstream_fault(t, node, t->now.ns);
-    x = x ? x : find_downstream_fault(t, node, tracker_ago(t, MILLISECONDS(RECENT_MS)));
-    x = x ? x : incident_get(t, service->hindered_by);
-    x = x ? x : incident_open(t, KIND(PROTOCOL), "Open breaker");
-    bool slow = service->slow_calls > service->failures;
-    service->tripped = x->id;
+    struct incident *x = incident_get(t, b->cause);
+    if (!x || step_find(x, "closed"))
+        x = incident_open(t, KIND(PROTOCOL), "Open breaker");
+    b->tripped = x->id;
     band_set(x, node, BAND(SUSPECTING), t->now.ns, 0, "breaker open");
     if (step_find(x, "opened"))
         return;
+    bool failed = b->window.failures * UINT64_C(100) >=
+                  b->window.calls * tracker_setting(t, node, "failure_rate_threshold");
     step_say(step_add_event(x, "opened", t->now),
              "n%u's circuit breaker opened, because %u of the %u calls in its window had %s.", node,
-             slow ? service->slow_calls : service->failures, service->calls,
-             slow ? "been slow" : "failed");
+             failed ? b->window.failures : b->window.slow_calls, b->window.calls,
+             failed ? "failed" : "been slow");
+    /* The time since the fault says nothing about a breaker that was turned on later. */
+    bool timed = x->verb && incident_later(x, cause_of_setting(t, node, "breaker")) == x;
     incident_result(x, STATE(DETECTED), "n%u's circuit breaker opened%s", node,
-                    x->kind == KIND(PROTOCOL) ? ""
-                    : service->unguarded_ns > x->root.ns
-                        ? " once it was turned on"
-                        : PHRASE(" after %s", DURATION(incident_age(t, x))));
+                    timed ? PHRASE(" after %s", DURATION(incident_age(t, x))) : "");
+}
+
+static void describe_breaker_closed(struct tracker *t, struct incident *x, bool tested)
+{
+    uint32_t node = t->now.node, from = node;
+    for (uint32_t to; (to = service(t, from)->callee); from = to)
+        x = incident_later(x, find_reconnecting_repair(t, from, node_bit(to), x->root.ns));
+    if (x->kind != KIND(REPAIR))
+        x = incident_later(x, incident_later(cause_of_setting(t, from, "database_errors"),
+                                             cause_of_setting(t, from, "database_ms")));
+    step_say(step_replace(x, "closed", t->now), "n%u's half-open breaker closed, because %s.", node,
+             !tested                               ? "it had waited long enough"
+             : service(t, node)->window.calls == 1 ? "a call succeeded"
+                                                   : "enough calls succeeded");
+    ARROW(t, x, tracker_input(t), .step = "closed", .emphasis = EMPHASIS(POSITIVE));
+    if (tested && (x->kind != KIND(CHANGE) || x->id != service(t, node)->tripped))
+        incident_result(x, STATE(RECOVERED), "n%u's circuit breaker closed after %s", node,
+                        DURATION(incident_age(t, x)));
 }
 
 static void on_breaker_transition(struct tracker *t, const void *trace)
 {
     const Breaker__Turned *m = trace;
-    uint32_t node = t->now.node;
-    struct service *service = &((struct story *)t->state)->services[node];
-    struct incident *fault = incident_get(t, service->tripped);
-    struct incident *x = fault && fault->repaired_by ? incident_get(t, fault->repaired_by) : fault;
-    struct incident *change =
-        fault && fault->kind != KIND(FAULT) ? find_downstream_change(t, node, t->now.ns) : NULL;
-    x = incident_id(change) > incident_id(x) ? change : x;
-    struct incident *latest = incident_get(t, t->latest);
-    if (x && x->kind == KIND(REPAIR) && latest && latest->kind == KIND(REPAIR))
-        x = latest;
-    Breaker__State before = service->state;
-    service->state = m->state;
-    service->open_until_ns = m->state == BREAKER__STATE__OPEN ? m->until_ns : 0;
-    service->cooldown_ns = m->until_ns > t->now.ns ? m->until_ns - t->now.ns : 0;
-    if (m->why == BREAKER__WHY__ORDERED) {
-        service->tripped = 0;
-    } else if (m->state == BREAKER__STATE__OPEN && before == BREAKER__STATE__CLOSED) {
-        describe_breaker_opened(t, service);
+    struct service *b = service(t, t->now.node);
+    struct incident *x = incident_get(t, b->tripped);
+    if (m->why == BREAKER__WHY__ORDERED || m->state == BREAKER__STATE__CLOSED) {
+        band_end_everywhere(t, t->now.node, BAND(SUSPECTING));
+        if (x && m->why != BREAKER__WHY__ORDERED)
+            describe_breaker_closed(t, x, m->why == BREAKER__WHY__RATE);
+        b->tripped = 0;
+    } else if (b->state == BREAKER__STATE__CLOSED) {
+        describe_breaker_opened(t, b);
     } else if (x && m->state == BREAKER__STATE__OPEN) {
-        struct incident_step *s = step_add_event(x, "reopened", t->now);
+        struct incident_step *s =
+            step_add_event(incident_later(x, incident_get(t, b->cause)), "reopened", t->now);
         step_say(s, "The half-open %s on %s opened again.", agree(s->nodes, "breaker", "breakers"),
                  NAMES(t, s->nodes));
-    } else if (x && m->state == BREAKER__STATE__CLOSED) {
-        step_say(step_replace(x, "closed", t->now), "n%u's half-open breaker closed, because %s.",
-                 node,
-                 m->why != BREAKER__WHY__RATE ? "it had waited long enough"
-                 : service->calls == 1        ? "a call succeeded"
-                                              : "enough calls succeeded");
-        ARROW(t, x, tracker_input(t), .step = "closed", .emphasis = EMPHASIS(POSITIVE));
-        incident_result(x, STATE(RECOVERED), "n%u's circuit breaker closed after %s", node,
-                        DURATION(incident_age(t, x)));
-        band_end(fault, node, BAND(SUSPECTING), t->now.ns);
     }
+    b->state = m->state;
+    b->since_ns = t->now.ns;
+    b->until_ns = m->state == BREAKER__STATE__OPEN ? m->until_ns : 0;
 }
 
 static void on_request_started(struct tracker *t, const void *trace)
 {
-    struct story *story = t->state;
+    const Breaker__Asked *m = trace;
     struct incident *x = current_request_incident(t);
-    /* The root step counts the command's requests, and only the first one is followed. */
-    if (!x || x->steps->total++)
-        return;
-    size_t slot = story->n_commands++ % COMMANDS_MAX;
-    story->commands[slot].incident = x->id;
-    story->commands[slot].boot = t->nodes[t->now.node].boot;
-    story->commands[slot].number = ((const Breaker__Asked *)trace)->number;
-    incident_result(x, STATE(UNFOLDING), "n%u is waiting for a response", t->now.node);
+    ((struct story *)t->state)->commands[m->number % PENDING_MAX] = incident_id(x);
+    if (x && !x->steps->total++) /* The root step counts the command's requests. */
+        incident_result(x, STATE(UNFOLDING), "n%u is waiting for a response", t->now.node);
+    else if (x)
+        ((struct story *)t->state)->batch = x->id;
 }
 
 static void on_request_finished(struct tracker *t, const void *trace)
 {
     static const char *const outcomes[] = {"succeeded", "failed", "timed out",
-                                           "found no free thread",
+                                           "was rejected by a full pool or bulkhead",
                                            "was rejected by a circuit breaker"};
     const Breaker__Ended *m = trace;
-    struct story *story = t->state;
-    bool views = m->kind == BREAKER__KIND__LOOK,
-         succeeded = m->outcome == BREAKER__OUTCOME__ANSWERED;
-    struct incident *x = NULL;
-    for (size_t i = 0; i < COMMANDS_MAX; i++)
-        if (story->commands[i].number == m->number &&
-            story->commands[i].boot == t->nodes[t->now.node].boot)
-            x = incident_get(t, story->commands[i].incident);
-    /* Every chain gets the request, and a failure in either one sets the headline. */
+    bool views = m->kind == BREAKER__KIND__LOOK, succeeded = m->outcome == CALL(ANSWERED);
+    const char *noun = views ? "page view" : "purchase";
+    struct incident *x =
+        incident_get(t, ((struct story *)t->state)->commands[m->number % PENDING_MAX]);
+    /* Every chain gets the request, and a failure in any of them sets the headline. */
     bool failed_before = x && x->outlook.state == STATE(FAILED);
-    request_record(t, failed_before ? NULL : x, views ? OP(READ) : OP(WRITE), m->edge,
+    request_record(t, failed_before && succeeded ? NULL : x, views ? OP(READ) : OP(WRITE), m->edge,
                    tracker_ago(t, m->took_ns),
-                   succeeded                                        ? OUTCOME(SUCCEEDED)
-                   : m->outcome == BREAKER__OUTCOME__LATE && !views ? OUTCOME(UNKNOWN)
-                                                                    : OUTCOME(FAILED));
-    if (!x || (unsigned)m->outcome > BREAKER__OUTCOME__STOPPED || step_find(x, "second chain"))
+                   succeeded                            ? OUTCOME(SUCCEEDED)
+                   : m->outcome == CALL(LATE) && !views ? OUTCOME(UNKNOWN)
+                                                        : OUTCOME(FAILED));
+    if (!x || (unsigned)m->outcome > CALL(STOPPED) || !node_bit(m->edge))
         return;
-    struct phrase result = phrase_of(
-        "The %s%s through n%u %s after %s", x->steps->total > 1 ? "first " : "",
-        views ? "page view" : "purchase", m->edge, outcomes[m->outcome], DURATION(m->took_ns));
-    step_say(
-        step_add_event(x, step_find(x, "first chain") ? "second chain" : "first chain", t->now),
-        "%s.", result.text);
-    if (failed_before)
-        return;
+    struct incident_step *s = step_add_event(x, step_key_of_node(m->edge), t->now);
+    s->total += !succeeded;
+    struct clause result =
+        x->steps->total == 1
+            ? clause_of("The %s through n%u %s after %s", noun, m->edge, outcomes[m->outcome],
+                        DURATION(m->took_ns))
+            : clause_of("Of the %ss through n%u, %" PRIu64 " succeeded and %" PRIu64 " failed",
+                        noun, m->edge, s->count - s->total, s->total);
+    step_say(s, "%s.", result.text);
     request_explain(x, succeeded ? NULL : PHRASE("a call %s", outcomes[m->outcome]));
-    incident_result(x, succeeded ? STATE(DONE) : STATE(FAILED), "%s", result.text);
+    if (s->total || !failed_before)
+        incident_result(x, s->total ? STATE(FAILED) : STATE(DONE), "%s", result.text);
 }
 
-/* What a purchase meets on its way from one frontend to the database. */
-struct route {
-    uint32_t unreachable; /* The first service that its caller cannot reach, or 0. */
-    node_set open;        /* The services before that one whose breakers are open. */
-    node_set rejecting;   /* Those of them that will certainly reject the next purchase. */
-    node_set idle;        /* The running services from that one on that have breakers. */
-    uint64_t round_trip_ns;
-    bool errors;
+static bool has_breaker(const struct tracker *t, uint32_t node)
+{
+    const struct service *s = service(t, node);
+    uint64_t place = tracker_setting(t, node, "breaker");
+    if (place == BREAKER__PLACE__BY_CHAIN && s->position > CHAIN_LENGTH)
+        place = BREAKER__PLACE__IN_STOCK;
+    return s->callee && (place == BREAKER__PLACE__EVERYWHERE ||
+                         place == BREAKER__PLACE__IN_EDGE + (s->position - 1) % CHAIN_LENGTH);
+}
+
+/* Jitter and reordering let some messages arrive early. */
+static uint64_t shortest_delay_ns(const struct tracked_link *l)
+{
+    return l->jitter_ns || l->reorders ? 0 : l->delay_ns;
+}
+
+/* What purchases meet on their way to the databases. */
+struct routes {
+    node_set broken, slow, usable; /* The frontends, by the condition of their chains. */
+    node_set unreachable;
+    node_set rejecting, idle; /* The breakers that will reject the next purchase or never see it. */
+    const char *doubt;
 };
 
-static struct route follow_route(const struct tracker *t, uint32_t edge)
+static void follow_route(const struct tracker *t, struct routes *r, uint32_t from, uint32_t edge,
+                         uint64_t timeout_ns)
 {
-    const struct story *story = t->state;
-    struct route r = {.round_trip_ns = shortest_round_trip_ns(t, set_next(t->members, 0), edge)};
-    for (uint32_t node = edge, depth = 0; node && depth < DEPTH_MAX; depth++) {
-        const struct service *s = &story->services[node];
-        bool has_breaker = tracker_setting(t, node, "breaker") != BREAKER__PLACE__NOWHERE;
-        bool open = s->state == BREAKER__STATE__OPEN || s->state == BREAKER__STATE__FORCED_OPEN;
-        if (has_breaker && open && !r.unreachable)
-            r.open |= node_bit(node);
+    uint64_t round_trip_ns = 0;
+    bool broken = false, arrives = true, rejected = false;
+    for (uint32_t node = edge; node; from = node, node = service(t, node)->callee) {
+        const struct service *s = service(t, node);
+        node_set breaker = has_breaker(t, node) ? node_bit(node) & tracker_running(t) : 0;
+        r->unreachable |= broken ? 0 : node_bit(node) & ~tracker_reachable(t, from);
+        broken |= !set_has(tracker_reachable(t, from), node);
+        arrives &= set_has(tracker_running(t), node) && !t->links[from][node].cut.active;
+        r->idle |= arrives ? 0 : breaker;
+        round_trip_ns +=
+            shortest_delay_ns(&t->links[from][node]) + shortest_delay_ns(&t->links[node][from]);
+        if (broken)
+            continue;
         if (s->state == BREAKER__STATE__FORCED_OPEN ||
-            s->open_until_ns > t->now.ns + MILLISECONDS(COOLDOWN_MARGIN_MS))
-            r.rejecting |= r.open & node_bit(node);
-        if (has_breaker && s->guarded && r.unreachable)
-            r.idle |= node_bit(node) & tracker_running(t);
-        r.errors |= !s->callee && tracker_setting(t, node, "database_errors");
-        if (s->callee && !r.unreachable && !set_has(tracker_reachable(t, node), s->callee))
-            r.unreachable = s->callee;
-        r.round_trip_ns += s->callee ? shortest_round_trip_ns(t, node, s->callee) : 0;
-        node = s->callee;
+            s->until_ns > t->now.ns + MILLISECONDS(COOLDOWN_MARGIN_MS))
+            r->rejecting |= breaker;
+        else if (breaker && s->until_ns)
+            r->doubt = "a circuit breaker is open";
+        rejected |= set_has(r->rejecting, node);
+        if (s->position % CHAIN_LENGTH == 0 && tracker_setting(t, node, "database_errors"))
+            r->doubt = "a database is set to return errors";
     }
-    return r;
+    if (broken)
+        r->broken |= node_bit(edge);
+    else if (round_trip_ns > timeout_ns)
+        r->slow |= node_bit(edge);
+    else if (!rejected)
+        r->usable |= node_bit(edge);
 }
 
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     const struct story *story = t->state;
-    uint32_t client = set_next(t->members, 0);
-    node_set reached = story->edges & tracker_reachable(t, client), edges = 0;
-    node_set broken = 0, slow = 0, usable = 0, unreachable = 0, rejecting = 0, idle = 0;
-    bool errors = false, open = false;
-    FOR_NODES (edge, reached)
-        edges |= shortest_round_trip_ns(t, client, edge) > timeout_ns(t) ? 0 : node_bit(edge);
-    FOR_NODES (edge, edges) {
-        struct route r = follow_route(t, edge);
-        if (r.unreachable)
-            broken |= node_bit(edge);
-        else if (r.round_trip_ns > timeout_ns(t))
-            slow |= node_bit(edge);
-        else if (!r.rejecting)
-            usable |= node_bit(edge);
-        unreachable |= node_bit(r.unreachable);
-        open |= r.open && set_has(usable, edge);
-        rejecting |= r.rejecting;
-        idle |= r.idle;
-        errors |= r.errors;
-    }
-    struct clause too_slow =
-        clause_of("a round trip takes longer than the %s timeout", DURATION(timeout_ns(t)));
-    outlook_say(o, state_when_working(x), "%s",
-                story->edges ? "" : "No request has been sent yet.");
-    CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(BLOCKED), story->edges & ~reached,
-          set_has(tracker_running(t), client) ? "the client cannot reach the frontend"
-                                              : "the client is not running",
+    uint64_t timeout_ns = MILLISECONDS(tracker_setting(t, story->client, "timeout_ms"));
+    node_set edges = story->edges & tracker_reachable(t, story->client);
+    struct routes r = {0};
+    FOR_NODES (edge, edges)
+        follow_route(t, &r, story->client, edge, timeout_ns);
+    o->state = state_when_working(x);
+    CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(BLOCKED), story->edges & ~edges,
+          set_has(tracker_running(t), story->client) ? "the client cannot reach the frontend"
+                                                     : "the client is not running",
           .noun = "request");
-    CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(BLOCKED), reached & ~edges, too_slow.text,
-          .noun = "request");
-    CLAIM(t, x, o, OP(WRITE), VERDICT(BLOCKED), broken,
-          CLAUSE("%s %s unreachable", NAMES(t, unreachable), agree(unreachable, "is", "are")),
+    CLAIM(t, x, o, OP(WRITE), VERDICT(BLOCKED), r.broken,
+          CLAUSE("%s %s unreachable", NAMES(t, r.unreachable), agree(r.unreachable, "is", "are")),
           .noun = "purchase");
-    CLAIM(t, x, o, OP(WRITE), VERDICT(BLOCKED), slow, too_slow.text, .noun = "purchase");
-    const struct service *breaker = &story->services[set_next(rejecting, 0)];
-    if (rejecting) /* This is not a claim, because it ends without a repair. */
-        outlook_append(o, "The open %s on %s %s every call immediately%s.",
-                       agree(rejecting, "breaker", "breakers"), NAMES(t, rejecting),
-                       agree(rejecting, "rejects", "reject"),
-                       set_size(rejecting) == 1 && breaker->open_until_ns
-                           ? PHRASE(" until its %s cooldown ends", DURATION(breaker->cooldown_ns))
-                           : "");
-    CLAIM(t, x, o, OP(WRITE), VERDICT(WORKS), usable,
-          "every service that a purchase needs is reachable", .noun = "purchase",
-          .doubt = errors ? "a database is set to return errors"
-                   : open ? "a circuit breaker is open"
-                          : NULL);
+    CLAIM(t, x, o, OP(WRITE), VERDICT(BLOCKED), r.slow,
+          PHRASE("a round trip takes longer than the %s timeout", DURATION(timeout_ns)),
+          .noun = "purchase");
+    const struct service *b = service(t, set_next(r.rejecting, 0));
+    if (r.rejecting) /* This is not a claim, because it ends without a repair. */
+        outlook_append(
+            o, "The open %s on %s %s every call immediately%s.",
+            agree(r.rejecting, "breaker", "breakers"), NAMES(t, r.rejecting),
+            agree(r.rejecting, "rejects", "reject"),
+            set_size(r.rejecting) == 1 && b->until_ns
+                ? PHRASE(" until its %s cooldown ends", DURATION(b->until_ns - b->since_ns))
+                : "");
+    CLAIM(t, x, o, OP(WRITE), VERDICT(WORKS), r.usable,
+          r.broken || edges != story->edges
+              ? CLAUSE("every service behind %s is reachable", NAMES(t, r.usable))
+              : "every service that a purchase needs is reachable",
+          .noun = "purchase", .doubt = r.doubt);
     CLAIM(t, x, o, OP(READ), VERDICT(WORKS), edges, "a page view needs only the frontend",
           .noun = "page view",
-          .doubt = broken | slow ? "waiting purchases can fill its thread pool" : NULL);
-    if (idle)
+          .doubt = r.broken | r.slow ? "waiting purchases can fill its thread pool" : NULL);
+    if (r.idle)
         outlook_append(o, "No purchase reaches the breaker on %s, which reacts only to calls.",
-                       NAMES(t, idle));
-    if (edges & ~usable)
-        o->state = STATE(BLOCKED);
+                       NAMES(t, r.idle));
+    if (r.rejecting && o->state != STATE(BLOCKED))
+        o->state = STATE(DEGRADED);
 }
 
 static const struct trace_handler traces[] = {

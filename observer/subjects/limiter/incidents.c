@@ -5,151 +5,158 @@
 #include "incidents/narrator.h"
 #include "limiter.pb-c.h"
 
-enum { ALGORITHMS = 5, OUTCOMES = 3, BURSTS_MAX = 4 };
+#define DECISION(outcome) LIMITER__OUTCOME__##outcome
+
+enum { ALGORITHMS = 5, OUTCOMES = 3, BURSTS_MAX = 16, NUMBERS_TRACKED = 16384 };
 /* The traffic generator reports no timeouts, so an answer is evidence only if it came no earlier
  * than this before the latest request. */
 enum { EVIDENCE_MS = 4000 };
-enum { DROP_TO = 3 };        /* A field number in event.proto. */
-enum { STEADY_GAP_MS = 50 }; /* Requests that are this far apart are not called a burst. */
+enum { SOURCE = 1 };                       /* Only the bursts of this node are followed. */
+enum { DROP_TO = 3 };                      /* A field number in event.proto. */
+enum { STEADY_GAP_NS = MILLISECONDS(50) }; /* Requests this far apart are not called a burst. */
 /* A burst's start time can be this late on real processes, so its requests can seem early. */
-enum { START_LAG_MS = 10 };
-enum { NUMBERS_TRACKED = 16384 };
+enum { START_LAG_NS = MILLISECONDS(10) };
 
 static const char *const algorithms[ALGORITHMS] = {"token bucket", "leaky bucket", "fixed window",
                                                    "sliding log", "sliding window counter"};
 
 struct burst {
-    uint32_t incident, size, source, boot;
-    uint32_t sent;
-    uint64_t first, last, start_ns, gap_ns; /* `first` and `last` are request numbers. */
-    uint32_t counts[ALGORITHMS][OUTCOMES];
+    uint32_t incident, boot, size, sent;
+    uint64_t first, input; /* The first request's number, and the input that started the burst. */
+    uint64_t next_ns, gap_ns;
+    bool at_boundary;
+    uint32_t counts[NODE_SET_SIZE][OUTCOMES];
 };
 
 struct story {
     struct burst bursts[BURSTS_MAX];
     size_t n_bursts;
-    /* For each recent request number, the index of its burst, or BURSTS_MAX for steady traffic. */
-    uint8_t burst_of[NUMBERS_TRACKED];
-    /* The incident ID of the user's latest command. A burst that starts later is added to this
-     * incident. */
-    uint32_t command;
+    bool other_sources;
+    struct burst *burst_of[NUMBERS_TRACKED]; /* By request number. Steady traffic has none. */
+    uint64_t batch_input, batch_size; /* The latest input that sent requests, and how many. */
     uint64_t evidence_since_ns;
     uint64_t unanswered_ns; /* When a gateway last asked the owner of a counter in vain. */
 };
+
+static node_set find_gateways(const struct tracker *t)
+{
+    node_set gateways = 0;
+    FOR_NODES (node, t->members) {
+        uint64_t role = tracker_setting(t, node, "role");
+        gateways |= (role ? role == LIMITER__ROLE__GATEWAY : node > 1) ? node_bit(node) : 0;
+    }
+    return gateways;
+}
+
+static void describe_requests(struct tracker *t, const struct burst *b, uint32_t n)
+{
+    struct incident *x = incident_get(t, b->incident);
+    if (!x)
+        return;
+    struct phrase sent = phrase_count(n, "request", "requests");
+    if (n > 1 && b->gap_ns < STEADY_GAP_NS)
+        sent = phrase_of("a burst of %s", sent.text);
+    else if (n > 1 && t->nodes[SOURCE].paused.to_ns < x->root.ns)
+        sent = phrase_of("%s, one every %s", sent.text, DURATION(b->gap_ns));
+    step_say(step_find_for_update(x, "root"), "n%u sent %s%s.", SOURCE, sent.text,
+             b->at_boundary ? ", near a window boundary" : "");
+    if (x->outlook.state == STATE(UNFOLDING) || x->outlook.state == STATE(ENDED))
+        incident_result(x, x->outlook.state, "n%u sent %s", SOURCE, sent.text);
+}
 
 static void on_burst(struct tracker *t, const void *trace)
 {
     const Limiter__Volley *m = trace;
     struct story *story = t->state;
-    struct incident *x = incident_get(t, story->command);
+    if (t->now.node != SOURCE || !find_gateways(t))
+        return;
+    struct incident *x = m->boundary_ns ? incident_get(t, t->nodes[t->now.node].last_command)
+                                        : current_request_incident(t);
     x = x && !x->has_result ? x : request_open_incident(t, "Burst");
-    story->bursts[story->n_bursts++ % BURSTS_MAX] =
-        (struct burst){.source = t->now.node,
-                       .boot = t->nodes[t->now.node].boot,
-                       .incident = incident_id(x),
-                       .size = m->requests,
-                       .first = m->first,
-                       .start_ns = t->now.ns,
-                       .gap_ns = m->gap_ns};
+    struct burst *b = &story->bursts[story->n_bursts++ % BURSTS_MAX];
+    *b = (struct burst){.incident = incident_id(x),
+                        .boot = t->nodes[t->now.node].boot,
+                        .size = m->requests,
+                        .first = m->first,
+                        .input = tracker_input(t),
+                        .next_ns = t->now.ns,
+                        .gap_ns = m->gap_ns,
+                        .at_boundary = m->boundary_ns != 0};
+    /* A summary recording has no send events, so assume that the numbers are consecutive. */
+    for (uint32_t i = 0; i < m->requests && i < NUMBERS_TRACKED; i++)
+        story->burst_of[(m->first + i) % NUMBERS_TRACKED] = b;
     if (!x)
         return;
-    bool single = m->requests == 1, steady = m->gap_ns >= MILLISECONDS(STEADY_GAP_MS);
-    struct phrase count = phrase_count(m->requests, "request", "requests");
-    struct phrase sent = single   ? count
-                         : steady ? phrase_of("%s, one every %s", count.text, DURATION(m->gap_ns))
-                                  : phrase_of("a burst of %s", count.text);
-    x->label = single ? "Request" : steady ? "Requests" : "Burst";
-    x->outlives_node = single || !steady;
-    step_say(step_replace(x, "root", t->now), "n%u sent %s%s.", t->now.node, sent.text,
-             m->boundary_ns ? ", near a window boundary" : "");
-    incident_result(x, STATE(UNFOLDING), "n%u sent %s", t->now.node, sent.text);
+    x->label = b->size == 1 ? "Request" : b->gap_ns < STEADY_GAP_NS ? "Burst" : "Requests";
+    x->outlives_node = true;
+    x->outlook.state = STATE(UNFOLDING);
+    (void)step_replace(x, "root", t->now);
+    describe_requests(t, b, b->size);
 }
 
 /* Steady traffic takes its numbers from the same sequence, so only the schedule tells which
- * requests belong to a burst. Of two requests that are due together, the steady one goes first. */
-static void assign_to_burst(struct tracker *t, const struct entry *send)
+ * requests belong to a burst. */
+static void assign_to_burst(struct tracker *t, uint64_t number)
 {
     struct story *story = t->state;
-    const Limiter__Message *m = tracker_unpack_message(t, &limiter__message__descriptor, send);
-    if (!m || m->kind_case != LIMITER__MESSAGE__KIND_REQUEST)
+    uint64_t input = tracker_input(t);
+    uint64_t until_ns = t->now.ns + (timeline_info(t->timeline)->simulated ? 0 : START_LAG_NS);
+    struct burst *due = NULL;
+    for (size_t age = 1; age <= story->n_bursts && age <= BURSTS_MAX; age++) {
+        struct burst *b = &story->bursts[(story->n_bursts - age) % BURSTS_MAX];
+        if (b->sent < b->size && b->boot == t->nodes[SOURCE].boot &&
+            (b->next_ns <= until_ns || b->input == input))
+            due = due && due->input == input ? due : b;
+    }
+    story->batch_size = story->batch_input == input ? story->batch_size + 1 : 0;
+    story->batch_input = input;
+    /* If a batch has a steady request, it comes first, so the others move up by one. */
+    for (uint64_t i = 0; !due && i < story->batch_size; i++, number--)
+        story->burst_of[number % NUMBERS_TRACKED] = story->burst_of[(number - 1) % NUMBERS_TRACKED];
+    story->burst_of[number % NUMBERS_TRACKED] = due;
+    if (!due)
         return;
-    uint64_t number = m->request->number;
-    struct burst *due = NULL, *early = NULL;
-    for (struct burst *b = story->bursts; b < story->bursts + BURSTS_MAX; b++) {
-        uint64_t next_ns = b->start_ns + b->sent * b->gap_ns;
-        if (b->source != send->node || b->boot != send->boot)
-            continue;
-        if (b->sent < b->size && t->now.ns + MILLISECONDS(START_LAG_MS) >= next_ns)
-            due = !due || number == b->first ? b : due;
-        else if (b->sent > 1 && b->gap_ns > MILLISECONDS(START_LAG_MS) &&
-                 t->now.ns + b->gap_ns <= next_ns)
-            early = b;
-    }
-    if (due)
-        due->sent++;
-    else if ((due = early))
-        story->burst_of[early->last % NUMBERS_TRACKED] = BURSTS_MAX;
-    if (due)
-        due->last = number;
-    story->burst_of[number % NUMBERS_TRACKED] = due ? (uint8_t)(due - story->bursts) : BURSTS_MAX;
+    due->next_ns = due->next_ns > until_ns ? t->now.ns : due->next_ns + due->gap_ns;
+    describe_requests(t, due, ++due->sent);
 }
 
-static struct burst *find_burst(const struct tracker *t, uint64_t number)
-{
-    struct story *story = t->state;
-    for (struct burst *b = story->bursts; b < story->bursts + BURSTS_MAX; b++) {
-        /* A summary recording has no send events, so assume that the numbers are consecutive. */
-        bool belongs = b->sent ? number >= b->first && number <= b->last &&
-                                     story->burst_of[number % NUMBERS_TRACKED] == b - story->bursts
-                               : number - b->first < b->size;
-        if (belongs && b->boot == t->nodes[b->source].boot)
-            return b;
-    }
-    return NULL;
-}
-
+/* Compares the limiters that have checked the most requests. The others have not seen them all. */
 static void summarize_burst(const struct tracker *t, struct incident *x, const struct burst *b)
 {
-    uint32_t fewest = UINT32_MAX, most = 0;
-    for (size_t i = 0; i < ALGORITHMS; i++) {
-        uint32_t accepted =
-            b->counts[i][LIMITER__OUTCOME__ADMITTED] + b->counts[i][LIMITER__OUTCOME__DELAYED];
-        if (!step_find(x, algorithms[i]))
+    uint32_t checked = 0, fewest = 0, most = 0;
+    node_set limiters = 0, nodes = step_add_event(x, "decided", t->now)->nodes;
+    FOR_NODES (node, nodes) {
+        const uint32_t *n = b->counts[node];
+        uint32_t accepted = n[DECISION(ADMITTED)] + n[DECISION(DELAYED)];
+        uint32_t all = accepted + n[DECISION(REFUSED)];
+        if (all < checked)
             continue;
-        fewest = accepted < fewest ? accepted : fewest;
-        most = accepted > most ? accepted : most;
+        limiters = (all > checked ? 0 : limiters) | node_bit(node);
+        fewest = all > checked || accepted < fewest ? accepted : fewest;
+        most = all > checked || accepted > most ? accepted : most;
+        checked = all;
     }
-    if (fewest > most)
-        return;
-    if (b->size == 1 && fewest == most)
-        incident_result(x, STATE(DONE), "The request was %s", most ? "accepted" : "rejected");
+    bool everyone = limiters == (t->members & ~node_bit(SOURCE));
+    if (b->size == 1)
+        incident_result(x, STATE(DONE), "The request was %s",
+                        fewest ? "accepted"
+                        : most ? "rejected by some of the limiters"
+                               : "rejected");
     else
-        incident_result(x, STATE(DONE), "The %s accepted %s%u of %u requests",
-                        set_size(t->members) > 2 ? "limiters" : "limiter",
-                        fewest < most ? PHRASE("%u to ", fewest) : "", most, b->size);
-}
-
-static void on_counter_owner_timeout(struct tracker *t, const Limiter__Decision *m)
-{
-    struct incident *x = cause_of_no_reply(t, t->now.node, node_bit(m->owner), t->now.ns);
-    const char *verb = m->outcome == LIMITER__OUTCOME__REFUSED ? "rejected" : "admitted";
-    struct incident *change = cause_of_setting(t, t->now.node, x ? "fail_open" : "ask_timeout_ms");
-    x = incident_id(change) > incident_id(x) ? change : x;
-    ((struct story *)t->state)->unanswered_ns =
-        tracker_ago(t, MILLISECONDS(tracker_setting(t, t->now.node, "ask_timeout_ms")));
-    struct incident_step *s = x ? step_add_reaction(x, verb, t->now) : NULL;
-    if (s)
-        step_say(s,
-                 "%s got no answer from the owner of the shared counter, and %s %s without "
-                 "checking the limit.",
-                 NAMES(t, s->nodes), verb, COUNT(s->count, "request", "requests"));
+        incident_result(x, STATE(DONE), "%s%s accepted %s%u of %u request%s",
+                        everyone ? agree(limiters, "The limiter", "The limiters")
+                                 : NAMES(t, limiters),
+                        agree(limiters, "", " each"), fewest < most ? PHRASE("%u to ", fewest) : "",
+                        most, checked, checked == 1 ? "" : "s");
 }
 
 static void append_limit(struct incident_step *s, const Limiter__Decision *m)
 {
     struct phrase rate =
         phrase_of("%" PRIu64 " every %s", m->rule->count, DURATION(m->rule->period_ns));
-    if (m->algorithm == LIMITER__ALGORITHM__TOKEN_BUCKET)
+    if (m->reason == LIMITER__REASON__NO_ROOM)
+        step_append(s, "It had no room to track another key.");
+    else if (m->algorithm == LIMITER__ALGORITHM__TOKEN_BUCKET)
         step_append(s, "It holds up to %" PRIu64 " %s and gains %s.", m->rule->burst,
                     m->rule->burst == 1 ? "token" : "tokens", rate.text);
     else if (m->algorithm == LIMITER__ALGORITHM__LEAKY_BUCKET)
@@ -158,143 +165,134 @@ static void append_limit(struct incident_step *s, const Limiter__Decision *m)
         step_append(s, "Its limit is %s.", rate.text);
 }
 
-static void add_to_burst(struct tracker *t, struct burst *b, const Limiter__Decision *m)
+static void add_to_burst(struct tracker *t, const Limiter__Decision *m)
 {
-    struct incident *x = incident_get(t, b->incident);
-    const char *name = algorithms[m->algorithm];
-    const struct incident_step *known = x ? step_find(x, name) : NULL;
-    if (x && x->outlook.state == STATE(UNFOLDING)) {
-        x->outlook.state = STATE(DONE);
-        x->changed = true;
-    }
-    if (!x || m->share != LIMITER__SHARE__ALONE || (known && !set_has(known->nodes, t->now.node)))
+    uint32_t node = t->now.node;
+    const struct story *story = t->state;
+    /* The owner of a shared counter does not learn where a request came from. */
+    bool foreign = m->client || (story->other_sources && (m->share == LIMITER__SHARE__EXACT ||
+                                                          t->nodes[node].input_from != SOURCE));
+    struct burst *b = foreign ? NULL : story->burst_of[m->number % NUMBERS_TRACKED];
+    struct incident *x = b && m->number >= b->first ? incident_get(t, b->incident) : NULL;
+    if (!x || (unsigned)m->algorithm >= ALGORITHMS || (unsigned)m->outcome >= OUTCOMES)
         return;
-    uint32_t *counts = b->counts[m->algorithm];
-    counts[m->outcome]++;
-    struct incident_step *s = step_add_event(x, name, t->now);
-    if (b->size == 1)
-        step_say(s, "n%u checked its %s and %s the request.", t->now.node, name,
-                 m->outcome == LIMITER__OUTCOME__REFUSED   ? "rejected"
-                 : m->outcome == LIMITER__OUTCOME__DELAYED ? "queued"
-                                                           : "accepted");
-    else
-        step_say(s, "The %s on n%u admitted %u%s and rejected %u.", name, t->now.node,
-                 counts[LIMITER__OUTCOME__ADMITTED],
-                 counts[LIMITER__OUTCOME__DELAYED]
-                     ? PHRASE(", queued %u", counts[LIMITER__OUTCOME__DELAYED])
-                     : "",
-                 counts[LIMITER__OUTCOME__REFUSED]);
-    if (counts[LIMITER__OUTCOME__REFUSED] && m->rule && !t->in_task)
+    struct incident_step *s = step_add_event(x, step_key_of_node(node), t->now);
+    uint32_t *n = b->counts[node];
+    n[m->outcome]++;
+    s->total |= 1u << m->algorithm; /* The algorithm can change during a burst. */
+    s->minor = node > 1 + ALGORITHMS;
+    const char *name = s->total != 1u << m->algorithm      ? "limiter"
+                       : m->share == LIMITER__SHARE__EXACT ? "shared counter"
+                                                           : algorithms[m->algorithm];
+    step_say(s, "The %s on n%u admitted %u%s and rejected %u.", name, node, n[DECISION(ADMITTED)],
+             n[DECISION(DELAYED)] ? PHRASE(", queued %u", n[DECISION(DELAYED)]) : "",
+             n[DECISION(REFUSED)]);
+    if (n[DECISION(REFUSED)] && m->rule && !t->in_task)
         append_limit(s, m);
-    ARROW(t, x, tracker_input(t), .step = name, .count_repeats = true);
+    ARROW(t, x, tracker_input(t), .step = step_key_of_node(node), .count_repeats = true);
     summarize_burst(t, x, b);
 }
 
-/* Requests that waited for a repair arrive together, so the limiter treats them as a burst. */
-static void note_backlog(struct tracker *t, struct incident *x, const Limiter__Decision *m)
+static void on_counter_owner_timeout(struct tracker *t, const Limiter__Decision *m)
 {
-    struct entry receive, send;
-    if (!x || x->kind != KIND(REPAIR) || !timeline_get(t->timeline, tracker_input(t), &receive) ||
-        receive.head.body != BODY(RECEIVE) || !timeline_get(t->timeline, receive.cause, &send) ||
-        send.head.mono_ns >= x->root.ns ||
-        !cause_of_silence(t, send.node, t->now.node, send.head.mono_ns))
-        return;
-    struct incident_step *s = step_add_event(x, "backlog", t->now);
-    s->total += m->outcome == LIMITER__OUTCOME__REFUSED;
-    step_say(s, "%s checked %s that had been waiting, and rejected %s.", NAMES(t, s->nodes),
-             COUNT(s->count, "request", "requests"),
-             s->total ? PHRASE("%" PRIu64, s->total) : "none");
+    uint64_t asked_ns =
+        tracker_ago(t, MILLISECONDS(tracker_setting(t, t->now.node, "ask_timeout_ms")));
+    struct incident *x = cause_of_no_reply(t, t->now.node, node_bit(m->owner), asked_ns);
+    const char *verb = m->outcome == DECISION(REFUSED) ? "rejected" : "admitted";
+    x = incident_later(x, cause_of_setting(t, t->now.node, x ? "fail_open" : "ask_timeout_ms"));
+    ((struct story *)t->state)->unanswered_ns = asked_ns;
+    struct incident_step *s = x ? step_add_reaction(x, verb, t->now) : NULL;
+    if (s)
+        step_say(s,
+                 "%s timed out waiting for the owner of the shared counter, and %s %s without "
+                 "checking the limit.",
+                 NAMES(t, s->nodes), verb, COUNT(s->count, "request", "requests"));
+}
+
+/* Requests that waited for a repair arrive together, so the limiter treats them as a burst. */
+static bool waited_for_repair(struct tracker *t, const struct incident *x)
+{
+    struct entry receive;
+    return x->kind == KIND(REPAIR) && timeline_get(t->timeline, tracker_input(t), &receive) &&
+           receive.head.body == BODY(RECEIVE) && receive.cause < x->root.ordinal &&
+           find_reconnecting_repair(t, t->now.node, node_bit(receive.head.peer), x->root.ns) == x;
 }
 
 static void on_decision(struct tracker *t, const void *trace)
 {
     const Limiter__Decision *m = trace;
-    bool checked = m->reason != LIMITER__REASON__OWNER_SILENT;
-
-    if (!checked)
+    if (m->reason == LIMITER__REASON__OWNER_SILENT) {
         on_counter_owner_timeout(t, m);
-    if (m->client || (unsigned)m->algorithm >= ALGORITHMS || (unsigned)m->outcome >= OUTCOMES)
         return;
-    struct burst *burst = find_burst(t, m->number);
-    if (burst)
-        add_to_burst(t, burst, m);
+    }
+    add_to_burst(t, m);
     struct incident *x = incident_get(t, t->latest);
-    note_backlog(t, x, m);
-    if (!checked || !x || x->verb != VERB(SET) ||
-        !(x->nodes & (node_bit(t->now.node) | node_bit(t->nodes[t->now.node].input_from))))
+    bool changed =
+        x && x->verb == VERB(SET) && x->nodes & (node_bit(t->now.node) | node_bit(SOURCE));
+    if (!changed && !(x && waited_for_repair(t, x)))
         return;
     if (cause_of_setting(t, t->now.node, "algorithm") == x &&
         tracker_setting(t, t->now.node, "algorithm") != (uint64_t)m->algorithm)
         incident_result(x, STATE(DONE),
                         "The algorithm setting affects only unshared limits with role=gateway");
     struct incident_step *s = step_add_event(x, "decisions", t->now);
-    s->total += m->outcome == LIMITER__OUTCOME__REFUSED;
-    step_say(s, "After the change, %s checked %s and rejected %s.", NAMES(t, s->nodes),
-             COUNT(s->count, "request", "requests"),
-             s->total ? COUNT(s->total, "of them", "of them") : "none");
+    s->total += m->outcome == DECISION(REFUSED);
+    step_say(s, "%s checked %s%s %s, and rejected %s.", NAMES(t, s->nodes),
+             agree(s->nodes, "", "a total of "), COUNT(s->count, "request", "requests"),
+             changed ? "after the change" : "that had been sent before the repair",
+             s->total ? PHRASE("%" PRIu64, s->total) : "none");
 }
 
-static void on_drop(struct tracker *t, const struct entry *drop)
+static uint64_t request_number(struct tracker *t, const struct entry *e)
 {
-    struct entry send;
-    if (!timeline_get(t->timeline, drop->cause, &send) || send.head.body != BODY(SEND))
-        return;
-    const Limiter__Message *m = tracker_unpack_message(t, &limiter__message__descriptor, &send);
-    if (!m || m->kind_case != LIMITER__MESSAGE__KIND_REQUEST)
-        return;
-    const struct burst *b = find_burst(t, m->request->number);
-    struct incident *x = b && b->boot == send.boot ? incident_get(t, b->incident) : NULL;
+    if (e->head.body != BODY(SEND) || e->head.kind != LIMITER__MESSAGE__KIND_REQUEST)
+        return 0;
+    const Limiter__Message *m = tracker_unpack_message(t, &limiter__message__descriptor, e);
+    return m && m->kind_case == LIMITER__MESSAGE__KIND_REQUEST ? m->request->number : 0;
+}
+
+static void on_drop(struct tracker *t, const struct entry *drop, const struct entry *send)
+{
+    uint64_t number = send->node == SOURCE ? request_number(t, send) : 0;
+    const struct burst *b = ((struct story *)t->state)->burst_of[number % NUMBERS_TRACKED];
+    struct incident *x = number && b ? incident_get(t, b->incident) : NULL;
     if (!x)
         return;
     struct incident_step *s = step_add_event(x, "dropped", t->now);
+    const char *lost = b->size == 1 ? "the request" : "some requests";
     s->about |= node_bit(wire_number(drop->head.payload, DROP_TO));
-    struct phrase lost = b->size == 1             ? phrase_of("the request")
-                         : set_size(s->about) > 1 ? phrase_of("some requests")
-                                                  : phrase_count(s->count, "request", "requests");
-    step_say(s, "n%u could not deliver %s to %s, and it does not retry.", send.node, lost.text,
+    step_say(s, "n%u could not deliver %s to %s, and it does not retry.", send->node, lost,
              NAMES(t, s->about));
-    if (!(send_recipients(&send) & ~s->about))
-        incident_result(x, STATE(FAILED), "%s never received %s", NAMES(t, s->about), lost.text);
+    if (!step_find(x, "decided") && !(send_recipients(send) & ~s->about))
+        incident_result(x, STATE(FAILED), "%s never received %s", NAMES(t, s->about), lost);
 }
 
 static void on_event(struct tracker *t, const struct entry *e)
 {
-    struct entry answer;
-    if (e->head.body == BODY(DROP))
-        on_drop(t, e);
-    if (e->head.body == BODY(SEND) && e->head.kind == LIMITER__MESSAGE__KIND_REQUEST) {
-        ((struct story *)t->state)->evidence_since_ns = tracker_ago(t, MILLISECONDS(EVIDENCE_MS));
-        assign_to_burst(t, e);
-    }
-    if (t->latest && e->head.body == BODY(RECEIVE) &&
-        e->head.kind == LIMITER__MESSAGE__KIND_ANSWER &&
-        timeline_get(t->timeline, e->cause, &answer))
-        evidence_record(t, OP(REQUEST), answer.node, answer.head.mono_ns, true);
-}
-
-static void on_incident_opened(struct tracker *t, struct incident *x)
-{
     struct story *story = t->state;
-    if (x->verb == VERB(DO))
-        story->command = x->id;
-    for (struct burst *b = story->bursts; b < story->bursts + BURSTS_MAX; b++) {
-        struct incident *burst = incident_get(t, b->incident);
-        if (!burst || !b->sent || b->sent == b->size || !set_has(t->down, b->source))
-            continue;
-        b->size = b->sent;
-        step_say(burst->steps, "n%u sent only %s of the burst before it went down.", b->source,
-                 COUNT(b->sent, "request", "requests"));
-        summarize_burst(t, burst, b);
+    struct entry send;
+    uint64_t number = request_number(t, e);
+    story->other_sources |= number && e->node != SOURCE;
+    if (number && e->node == SOURCE) {
+        story->evidence_since_ns = tracker_ago(t, MILLISECONDS(EVIDENCE_MS));
+        assign_to_burst(t, number);
     }
+    if (e->head.body == BODY(DROP) && timeline_get(t->timeline, e->cause, &send))
+        on_drop(t, e, &send);
+    if (t->latest && e->head.body == BODY(RECEIVE) &&
+        e->head.kind == LIMITER__MESSAGE__KIND_ANSWER && timeline_get(t->timeline, e->cause, &send))
+        evidence_record(t, OP(REQUEST), send.node, send.head.mono_ns, true);
 }
 
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     const struct story *story = t->state;
-    uint32_t source = set_next(t->members, 0);
-    node_set gateways = t->members & ~node_bit(source);
+    node_set gateways = find_gateways(t);
+    uint32_t source = set_next(t->members & ~gateways, 0);
     node_set reached = gateways & tracker_reachable(t, source);
-    o->state = state_when_working(x);
+    outlook_say(o, state_when_working(x), "%s", source ? "" : "No node generates traffic.");
+    if (!source)
+        return;
     CLAIM(t, x, o, OP(REQUEST), VERDICT(BLOCKED), gateways & ~reached,
           set_has(tracker_running(t), source)
               ? agree(gateways & ~reached, "it is unreachable", "they are unreachable")
@@ -326,8 +324,8 @@ const struct narrator limiter_narrator = {
         (const char *const[]){"algorithm", "limit", "window_ms", "burst", "queue", "meter",
                               "fail_open", "shape", "load", "volley", "every_ms", "gap_ms", NULL},
     .event = on_event,
-    .opened = on_incident_opened,
     .outlook = describe_status,
+    .crash_ends_requests = true,
     .own_arrows = true,
     .roles_are_names = true,
 };
