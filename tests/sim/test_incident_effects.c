@@ -305,7 +305,7 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
           {{"pause n3", 500}, {"ask n1 SET y 1", 2000}, {"resume n3", 1000}}, "SET y 1",
           "took effect");
     STORY("cap", {0}, {{"disk n1,n2,n3 --full", 100}, {"ask n4 SET y 1", 2000}}, "SET y 1",
-          "no known outcome", "to a faulty disk", "a majority had stored");
+          "no known outcome", "or faulty disk", "a majority had stored");
     STORY("quorum", {0}, {{"disk n2,n3,n4 --full", 100}, {"ask n1 SET x 1", 4000}}, "filled",
           .forbidden = "connections to n2, n3 and n4");
     STORY("quorum", {"w=3"}, {{"kill n3", 500}, {"ask n4 SET y 1", 3000}, {"ask n5 GET y", 1000}},
@@ -367,9 +367,9 @@ static void a_changed_setting_is_linked_to_its_result(void **state)
     STORY("heartbeat", {0},
           {{"link all all --delay 100ms --jitter 100ms", 2000}, {"set all timeout_ms=260", 2000}},
           "=260", "suspected");
-    STORY("cap", {0}, {{"kill n2,n3", 500}, {"pause n4", 100}, {"ask n1 SET y 1", 4000}}, "killed",
+    STORY("cap", {0}, {{"kill n2,n3", 500}, {"pause n4", 100}, {"ask n1 SET y 1", 4000}}, "paused",
           .expected = "rejected");
-    STORY("cap", {0}, {{"set n1-n5 timeout_ms=150", 5000}}, "150", .expected = "within 150 ms");
+    STORY("cap", {0}, {{"set n1-n5 timeout_ms=150", 5000}}, "150", .expected = "in time");
     STORY("kafka", {0}, {{"kill n3", 4000}, {"set n1,n2 min_insync_replicas=3", 4000}}, "=3",
           .expected = "NOT_ENOUGH_REPLICAS");
     STORY("kafka", {"consumer.group_id=g"},

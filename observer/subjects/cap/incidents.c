@@ -15,8 +15,7 @@ __extension__ typedef unsigned __int128 tag;
 struct request {
     uint32_t node, incident, value_hash;
     uint64_t call;
-    uint64_t started, acknowledged; /* Ordinals of events. */
-    uint64_t sent_ns, made_ns, acknowledged_ns;
+    uint64_t started_ns, made_ns, acknowledged_ns;
     tag tag;
     node_set stored; /* The replicas that have stored the write on a healthy disk. */
     bool writes, uses_quorum;
@@ -36,8 +35,8 @@ struct key {
     for (struct request *r = (k)->requests; (r) < (k)->requests + REQUESTS_MAX; (r)++)
 
 struct story {
-    node_set in_use;       /* The replicas that have received a request. */
-    uint64_t last_request; /* The event in which a request was last sent or received. */
+    node_set in_use;  /* The replicas that have received a request. */
+    node_set writers; /* The replicas that have created a version. */
     struct key keys[KEYS_MAX];
     /* The incidents of the user's commands to each client, by request number. */
     uint32_t commands[NODE_SET_SIZE][COMMANDS_MAX];
@@ -109,7 +108,7 @@ static void find_writes_lost_by_removal(struct tracker *t, struct incident *x)
     FOR_NODES (removed, x->verb == VERB(REMOVE) ? x->nodes : 0)
         for (struct key *k = keys; k < keys + KEYS_MAX; k++) {
             const struct request *w = find_held_write(k, removed);
-            bool lost = w && w->acknowledged;
+            bool lost = w && w->acknowledged_ns;
             FOR_NODES (node, t->members)
                 lost &= k->held[node] < k->held[removed] && !has_queued_messages(t, node, x->nodes);
             if (lost)
@@ -125,7 +124,7 @@ static void on_request_started(struct tracker *t, const void *trace)
     struct key *k = find_or_reset_key_slot(t, m->key);
     struct request *spare = NULL;
     FOR_REQUESTS (r, k) {
-        bool keep = spare && spare->started <= r->started;
+        bool keep = spare && spare->started_ns <= r->started_ns;
         FOR_NODES (node, keep || !r->tag ? 0 : t->members)
             keep |= r->tag == k->held[node];
         spare = keep ? spare : r;
@@ -135,12 +134,10 @@ static void on_request_started(struct tracker *t, const void *trace)
                          .incident = incident_id(current_request_incident(t)),
                          .value_hash = hash_of(m->value),
                          .call = m->call,
-                         .started = t->now.ordinal,
-                         .sent_ns = m->saves ? 0 : request_sent_ns(t),
+                         .started_ns = m->saves ? t->now.ns : request_sent_ns(t),
                          .writes = m->saves,
                          .uses_quorum = in_mode(t, node_bit(t->now.node), CAP__WAY__SURE) != 0};
     story->in_use |= node_bit(t->now.node);
-    story->last_request = t->now.ordinal;
 }
 
 /* Links a new version to the latest request that could have supplied its value. */
@@ -149,7 +146,8 @@ static void assign_tag(struct tracker *t, struct key *k, const Cap__Kept *m)
     uint32_t node = t->now.node, value = hash_of(m->value);
     struct request *w = NULL;
     FOR_REQUESTS (r, k)
-        if (r->writes && !r->tag && r->value_hash == value && (!w || w->started < r->started) &&
+        if (r->writes && !r->tag && r->value_hash == value &&
+            (!w || w->started_ns < r->started_ns) &&
             (r->node == node || (!r->uses_quorum && r->node == t->nodes[node].input_from)))
             w = r;
     if (!w)
@@ -215,6 +213,7 @@ static void on_value_stored(struct tracker *t, const void *trace)
     if (k->newest < k->held[node]) {
         k->newest = k->held[node];
         k->newest_ns = t->now.ns;
+        ((struct story *)t->state)->writers |= node_bit(m->saver);
     }
     if (!m->from) /* The value came from the replica's own disk. */
         return;
@@ -222,7 +221,7 @@ static void on_value_stored(struct tracker *t, const void *trace)
         assign_tag(t, k, m);
     struct request *w = find_held_write(k, node);
     /* Quorums put concurrent writes in an order that every client agrees with. */
-    if (old && w && !old->superseded && old->acknowledged && m->from != node &&
+    if (old && w && !old->superseded && old->acknowledged_ns && m->from != node &&
         !(old->uses_quorum && w->uses_quorum) && old->value_hash != w->value_hash)
         report_overwrite(t, (struct overwrite){DATA(m->key), old->value.text, old->incident,
                                                old->node, old->made_ns, m->saver});
@@ -250,7 +249,7 @@ static void describe_divergence(struct tracker *t, struct key *k, const struct r
              NAMES(t, apart));
     FOR_NODES (peer, apart) {
         const struct request *other = find_held_write(k, peer);
-        if (other && other->acknowledged && !other->superseded &&
+        if (other && other->acknowledged_ns && !other->superseded &&
             other->value_hash != w->value_hash) {
             step_append(s, "The value conflicts with “%s” on %s, and only one of them can survive.",
                         other->value.text, NAME(t, peer));
@@ -267,7 +266,7 @@ static void check_read(struct tracker *t, struct key *k, const struct request *r
 {
     const struct request *latest = NULL;
     FOR_REQUESTS (w, k)
-        if (w->acknowledged && w->acknowledged_ns < read->sent_ns &&
+        if (w->acknowledged_ns && w->acknowledged_ns < read->started_ns &&
             (!latest || latest->made_ns <= w->made_ns))
             latest = w;
     if (!latest)
@@ -278,7 +277,7 @@ static void check_read(struct tracker *t, struct key *k, const struct request *r
         if (!w->tag || m->absent || w->value_hash != value)
             continue;
         stale = (w->made_ns <= latest->made_ns && w->tag < latest->tag) ||
-                (w->acknowledged && w->acknowledged < latest->started);
+                (w->acknowledged_ns && w->acknowledged_ns < latest->started_ns);
         if (!stale)
             break;
     }
@@ -294,7 +293,6 @@ static void on_request_answered(struct tracker *t, const void *trace)
     struct key *k = find_or_reset_key_slot(t, m->key);
     struct request *r = find_request(t, k, m->call);
     if (r && r->tag) {
-        r->acknowledged = t->now.ordinal;
         r->acknowledged_ns = t->now.ns;
         describe_divergence(t, k, r);
     } else if (r && !m->saves) {
@@ -303,44 +301,24 @@ static void on_request_answered(struct tracker *t, const void *trace)
     }
 }
 
-/* Several faults can cost a replica its quorum together, so each of them reports the rejection. */
-static void report_rejection(struct tracker *t, node_set peers, uint64_t waited_ns,
-                             const char *reason)
-{
-    uint32_t node = t->now.node;
-    uint64_t since_ns = tracker_ago(t, waited_ns);
-    peers &= ~node_bit(node);
-    do {
-        request_report_rejection(t, peers, waited_ns, reason);
-        const struct incident *reported = cause_of_no_reply(t, node, peers, since_ns);
-        node_set others = 0;
-        FOR_NODES (peer, peers & ~tracker_reachable(t, node)) {
-            const struct incident *cause = cause_of_no_reply(t, node, node_bit(peer), since_ns);
-            others |= cause && cause != reported ? node_bit(peer) : 0;
-        }
-        peers = others;
-    } while (peers);
-}
-
 static void on_request_rejected(struct tracker *t, const void *trace)
 {
     const Cap__Refused *m = trace;
     uint32_t node = t->now.node;
     struct key *k = find_or_reset_key_slot(t, m->key);
     struct request *r = find_request(t, k, m->call);
-    report_rejection(t, m->answered ? replicas_of(t, node) : node_bit(primary_of(t, node)),
-                     m->took_ns,
-                     in_mode(t, t->members, CAP__WAY__PRIMARY) == t->members
-                         ? "the primary did not respond in time"
-                         : "too few replicas responded in time");
+    node_set awaited = m->answered ? replicas_of(t, node) : node_bit(primary_of(t, node));
+    bool all_backups = in_mode(t, t->members, CAP__WAY__PRIMARY) == t->members;
+    request_report_rejection(t, awaited, m->took_ns,
+                             all_backups ? "the primary did not respond in time"
+                                         : "too few replicas responded in time");
     if (!r)
         return;
-    request_explain(incident_get(t, r->incident),
-                    PHRASE("%s within %s",
-                           m->answered ? PHRASE("fewer than %u replicas %s", m->needed,
+    struct phrase why = m->answered ? phrase_of("fewer than %u replicas %s", m->needed,
                                                 m->perhaps ? "acknowledged the write" : "responded")
-                                       : "the primary did not respond",
-                           DURATION(m->took_ns)));
+                                    : phrase_of("the primary did not respond");
+    request_explain(incident_get(t, r->incident),
+                    PHRASE("%s within %s", why.text, DURATION(m->took_ns)));
     r->writes = r->in_doubt = m->perhaps;
     resolve_unknown_outcome(t, k, r);
 }
@@ -350,25 +328,13 @@ static void on_client_request(struct tracker *t, const void *trace)
     const Caller__Asks *m = trace;
     struct story *story = t->state;
     bool commanded = m->n_replicas == 1 && !t->nodes[t->now.node].input_from;
-    story->last_request = t->now.ordinal;
     story->commands[t->now.node][m->number % COMMANDS_MAX] =
         commanded ? incident_id(current_request_incident(t)) : 0;
 }
 
 /* The client also waits for the reply's return trip, which the replica's own timing leaves out. */
-static void describe_client_wait(struct tracker *t, const Caller__Told *m)
+static void describe_reply(struct tracker *t, struct incident *x, const Caller__Told *m)
 {
-    const struct story *story = t->state;
-    struct incident *x = incident_get(t, story->commands[t->now.node][m->number % COMMANDS_MAX]);
-    if (!x || incident_age(t, x) < m->took_ns)
-        return;
-    if (m->outcome == CALLER__OUTCOME__SILENT) {
-        step_say(step_add_event(x, "gave up", t->now),
-                 "%s timed out after %s without an answer from n%u.", NAME(t, t->now.node),
-                 DURATION(m->took_ns), m->replica);
-        incident_result(x, STATE(FAILED), "%s got no answer", NAME(t, t->now.node));
-        return;
-    }
     step_say(step_add_event(x, "returned", t->now), "%s got the reply.", NAME(t, t->now.node));
     band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns,
              PHRASE("answered in %s", DURATION(m->took_ns)));
@@ -384,24 +350,24 @@ static void describe_client_wait(struct tracker *t, const Caller__Told *m)
 static void on_client_finished(struct tracker *t, const void *trace)
 {
     const Caller__Told *m = trace;
-    describe_client_wait(t, m);
-    struct incident *x =
-        m->outcome == CALLER__OUTCOME__SILENT
-            ? cause_of_no_reply(t, t->now.node, node_bit(m->replica), tracker_ago(t, m->took_ns))
-            : NULL;
-    struct incident_step *s = x ? step_add_event(x, "clients", t->now) : NULL;
+    const struct story *story = t->state;
+    uint32_t client = t->now.node;
+    struct incident *x = incident_get(t, story->commands[client][m->number % COMMANDS_MAX]);
+    bool commanded = x && incident_age(t, x) >= m->took_ns,
+         silent = m->outcome == CALLER__OUTCOME__SILENT;
+    if (commanded && silent) {
+        step_say(step_add_event(x, "gave up", t->now),
+                 "n%u timed out after %s without an answer from n%u.", client, DURATION(m->took_ns),
+                 m->replica);
+        incident_result(x, STATE(FAILED), "n%u got no answer", client);
+    } else if (commanded) {
+        describe_reply(t, x, m);
+    }
+    x = cause_of_no_reply(t, client, silent ? node_bit(m->replica) : 0, tracker_ago(t, m->took_ns));
+    struct incident_step *s = x ? step_add_reaction(x, "clients", t->now) : NULL;
     if (s)
         step_say(s, "%s got no answer to %s.", NAMES(t, s->nodes),
                  COUNT(s->count, "request", "requests"));
-}
-
-/* Returns the nodes whose responses `node` would receive and count. */
-static node_set find_responders(const struct tracker *t, uint32_t node)
-{
-    node_set peers = tracker_reachable(t, node) & replicas_of(t, node);
-    FOR_NODES (peer, peers)
-        peers &= set_has(replicas_of(t, peer), node) ? peers : ~node_bit(peer);
-    return peers;
 }
 
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
@@ -416,12 +382,13 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     /* A lab's clients do not fail over, so a stopped replica blocks the clients that use it. */
     node_set stopped = t->in_lab_sandbox ? story->in_use & t->members & ~running : 0;
     FOR_NODES (node, running) {
-        node_set present = find_responders(t, node),
-                 primary = set_has(backups, node) ? node_bit(primary_of(t, node)) : 0;
+        node_set primary = set_has(backups, node) ? node_bit(primary_of(t, node)) : 0, present = 0;
+        FOR_NODES (peer, tracker_reachable(t, node) & replicas_of(t, node))
+            present |= set_has(replicas_of(t, peer), node) ? node_bit(peer) : 0;
         blocked |=
             (primary ? present & primary : is_majority(t, node, present)) ? 0 : node_bit(node);
         primaries |= primary;
-        ignored |= running & ~replicas_of(t, node);
+        ignored |= ~replicas_of(t, node);
         apart |= running & ~present;
     }
     uint32_t primary = set_next(primaries, 0);
@@ -430,6 +397,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
           "a replica that cannot reach a majority must reject requests to stay consistent");
     CLAIM(t, x, o, both, VERDICT(WORKS), consistent & ~blocked,
           "a majority of the replicas is reachable",
+          .doubt = ignored & story->writers ? "a replica rejects values from non-members" : NULL,
           .scope = stopped ? PHRASE("through %s", NAMES(t, consistent & ~blocked)) : NULL);
     CLAIM(t, x, o, OP(WRITE), VERDICT(BLOCKED), agreed & blocked,
           PHRASE("the primary, n%u, is unreachable", primary));
@@ -442,13 +410,13 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
           .scope = stopped ? PHRASE("through %s", NAMES(t, available)) : NULL);
     CLAIM(t, x, o, both, VERDICT(BLOCKED), stopped,
           PHRASE("%s not running", agree(stopped, "it is", "they are")));
-    if (ignored)
-        outlook_append(o, "A replica that started before %s joined ignores %s until it restarts.",
-                       NAMES(t, ignored), agree(ignored, "that node", "those nodes"));
+    if (ignored & running)
+        outlook_append(o, "Older replicas will ignore %s until they restart.",
+                       NAMES(t, ignored & running));
     if (apart & ~consistent)
         outlook_append(o, "A replica that is cut off may serve stale reads.");
-    if (t->in_lab_sandbox && x->kind == KIND(FAULT) && x->outages &&
-        (x->nodes & t->members & ~running) && story->last_request < x->root.ordinal)
+    if (t->in_lab_sandbox && (x->verb == VERB(KILL) || x->verb == VERB(PAUSE)) &&
+        x->nodes & t->members && t->requests.succeeded == x->requests_before.succeeded)
         outlook_explain_silence(t, x, o, "the replicas send no heartbeats");
 }
 

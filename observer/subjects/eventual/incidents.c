@@ -9,10 +9,10 @@
 #include "history.pb-c.h"
 #include "incidents/harms.h"
 
-#include <ctype.h>
 #include <string.h>
 
 enum { KEYS_MAX = 64, WRITES_MAX = 64, READS_MAX = 16, ELEMENTS_MAX = 16, WORDS_MAX = 64 };
+enum { WORDS_SHOWN = 6 };
 enum { REQUEST_CLIENT = 1, REQUEST_NUMBER = 2 }; /* Field numbers in Request and Reply. */
 
 /* What a request reveals about a key. */
@@ -58,7 +58,6 @@ struct story {
     struct read reads[READS_MAX];
     struct write writes[WRITES_MAX];
     uint32_t keys[KEYS_MAX], n_keys, n_reads;
-    bool incomplete;               /* True if there were too many keys to track them all. */
     uint32_t repair;               /* The incident that is waiting for the replicas to converge. */
     uint32_t deals[NODE_SET_SIZE]; /* The incident of each replica's `deal` command. */
     struct value values[NODE_SET_SIZE][KEYS_MAX];
@@ -105,7 +104,6 @@ static uint32_t record_value(struct tracker *t, const Eventual__Holds *m)
 {
     struct story *story = t->state;
     uint32_t hash = hash_text(m->key.data, m->key.len), key = find_key(story, hash);
-    story->incomplete |= key == KEYS_MAX;
     if (key == KEYS_MAX)
         return key;
     story->n_keys += key == story->n_keys;
@@ -320,7 +318,7 @@ static bool check_read(struct tracker *t, struct read r, struct bytes name, enum
         (scope == EXISTENCE && !size == !v->n))
         return false;
     r.node = t->now.node;
-    r.key = phrase_quote_if_ambiguous(phrase_untrusted(name, 24).text);
+    r.key = phrase_value(name);
     story->reads[story->n_reads++ % READS_MAX] = r;
     return true;
 }
@@ -354,15 +352,14 @@ static const struct command {
     const char *name;
     enum scope scope;
 } commands[] = {
-    {"del", WRITE_ONLY},    {"sadd", WRITE_ONLY},     {"srem", WRITE_ONLY},
-    {"hset", WRITE_ONLY},   {"hdel", WRITE_ONLY},     {"smembers", WHOLE_KEY},
-    {"hgetall", WHOLE_KEY}, {"siblings", WHOLE_KEY},  {"sismember", ONE_ELEMENT},
-    {"hget", ONE_ELEMENT},  {"scard", ELEMENT_COUNT}, {"hlen", ELEMENT_COUNT},
-    {"exists", EXISTENCE},  {"type", EXISTENCE},      {0},
+    {"DEL", WRITE_ONLY},    {"SADD", WRITE_ONLY},     {"SREM", WRITE_ONLY},
+    {"HSET", WRITE_ONLY},   {"HDEL", WRITE_ONLY},     {"SMEMBERS", WHOLE_KEY},
+    {"HGETALL", WHOLE_KEY}, {"SIBLINGS", WHOLE_KEY},  {"SISMEMBER", ONE_ELEMENT},
+    {"HGET", ONE_ELEMENT},  {"SCARD", ELEMENT_COUNT}, {"HLEN", ELEMENT_COUNT},
+    {"EXISTS", EXISTENCE},  {"TYPE", EXISTENCE},      {0},
 };
 
-static void on_request(struct tracker *t, uint64_t client, uint64_t number,
-                       const struct bytes *words, size_t n)
+static void on_request(struct tracker *t, struct read r, const struct bytes *words, size_t n)
 {
     const struct command *c = commands;
     while (c->name && !resp_word_is(words[0], c->name))
@@ -370,21 +367,12 @@ static void on_request(struct tracker *t, uint64_t client, uint64_t number,
     if (!c->name || (n == 2 && resp_word_is(words[0], "del")))
         return;
     struct phrase text = phrase_of("%s", c->name);
-    for (char *letter = text.text; *letter; letter++)
-        *letter = (char)toupper((unsigned char)*letter);
-    for (size_t i = 1; i < n && i < 5; i++)
-        text = phrase_of("%s %s", text.text,
-                         i == 4 && n > 5
-                             ? "..."
-                             : phrase_quote_if_ambiguous(phrase_untrusted(words[i], 14).text).text);
-    struct incident *x =
-        request_follow(t, client, number, text.text, c->scope == WRITE_ONLY ? OP(WRITE) : OP(READ));
-    if (!x || !x->reads)
-        return;
-    struct read r = {.incident = x->id,
-                     .client = client,
-                     .number = client ? number : t->nodes[t->now.node].last_do_ask};
-    for (size_t i = 1; i < n && (i == 1 || c->scope == EXISTENCE); i++)
+    for (size_t i = 1; i < n && i <= WORDS_SHOWN; i++)
+        text = phrase_of("%s %s", text.text, i < WORDS_SHOWN ? phrase_value(words[i]).text : "...");
+    bool reads = c->scope != WRITE_ONLY;
+    r.incident =
+        incident_id(request_follow(t, r.client, r.number, text.text, reads ? OP(READ) : OP(WRITE)));
+    for (size_t i = 1; reads && r.incident && i < n && (i == 1 || c->scope == EXISTENCE); i++)
         if (check_read(t, r, words[i], c->scope, hash_text(words[n - 1].base, words[n - 1].len)))
             return;
 }
@@ -392,16 +380,16 @@ static void on_request(struct tracker *t, uint64_t client, uint64_t number,
 static void on_event(struct tracker *t, const struct entry *e)
 {
     struct bytes words[WORDS_MAX], body = e->head.payload;
-    if (!set_has(t->members, e->node))
-        return;
-    size_t n = request_parse(t, e, words, WORDS_MAX);
+    size_t n = set_has(t->members, e->node) ? request_parse(t, e, words, WORDS_MAX) : 0;
     if (e->head.body == BODY(REPLY))
         on_reply(t, e);
     else if (n && e->head.body == BODY(REQUEST))
-        on_request(t, wire_number(body, REQUEST_CLIENT), wire_number(body, REQUEST_NUMBER), words,
-                   n);
+        on_request(t,
+                   (struct read){.client = t->nodes[e->node].client,
+                                 .number = wire_number(body, REQUEST_NUMBER)},
+                   words, n);
     else if (n)
-        on_request(t, 0, 0, words, n);
+        on_request(t, (struct read){.number = t->nodes[e->node].last_do_ask + 1}, words, n);
 }
 
 static void on_update_merged(struct tracker *t, const void *trace)
@@ -421,7 +409,7 @@ static void on_update_merged(struct tracker *t, const void *trace)
     struct incident_step *s = step_add_reaction(x, "merged", t->now);
     step_say(s, "%s merged updates from other replicas.", NAMES(t, s->nodes));
     ARROW(t, x, tracker_input(t), .step = "merged", .count_repeats = true);
-    if (story->incomplete || count_divergent_keys(t))
+    if (story->n_keys == KEYS_MAX || count_divergent_keys(t))
         return;
     step_say(step_add_event(x, "converged", t->now), "All running replicas held the same data%s.",
              m->now->kind == EVENTUAL__KIND__COUNTER && !m->now->absent
@@ -500,12 +488,12 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
         converges |= tracker_setting(t, node, "board_ms") != 0;
     if (differing && story->repair == x->id && outlook_works(o))
         o->state = converges ? STATE(UNFOLDING) : STATE(DEGRADED);
-    if (!story->incomplete && differing)
+    if (story->n_keys < KEYS_MAX && differing)
         outlook_append(o, "%s to %s have not reached every running replica%s.",
                        step_find(x, "converged") ? "Newer updates" : "Updates",
                        COUNT(differing, "key", "keys"),
                        converges ? " yet" : ", and anti-entropy is off");
-    else if (!story->incomplete)
+    else if (story->n_keys < KEYS_MAX)
         outlook_append(o, "All running replicas hold the same data.");
     if (t->in_lab_sandbox && x->outages &&
         (x->verb == VERB(PAUSE) || x->verb == VERB(CUT) || x->verb == VERB(LINK)))

@@ -8,17 +8,24 @@
 
 enum { FIELD_LOG = 1, FIELD_LSN = 2 }; /* Field numbers in Append, Durable and Recovered. */
 enum { FIELD_TYPE = 3, RECOVERED_BODY = 4, RECOVERED_HEAD = 10, PAGE_LSN = 2 };
-enum { LOG_WAL = 1, RECORD_CHANGE = 1, WRITES_MAX = 256, RECORDS_MAX = 8192 };
+enum { LOG_WAL = 1, RECORD_CHANGE = 1, RECORDS_MAX = 2048 };
+
+struct record {
+    uint32_t incident;
+    uint32_t image; /* The first page image whose latest change is this record, or 0. */
+    bool is_write;  /* The other records mark the end of a checkpoint. */
+};
 
 struct log_story {
     /* The log sequence numbers (LSNs) of the latest records in each state. With sync=never, a
      * record is reported as durable although it has not been synced. */
     uint64_t appended, durable, acknowledged;
-    uint64_t in_pages;    /* The latest record in the pages that the current recovery has read. */
+    /* What the current recovery has read: its first record, its last page image, and the latest
+     * record that those images contain. */
+    uint64_t first, image, in_pages;
     uint64_t appended_in; /* The input event that caused the latest record. */
     uint32_t checkpoint;  /* The incident of the command that started the current checkpoint. */
-    uint32_t writes[WRITES_MAX]; /* The incidents of the latest records, by LSN. */
-    bool is_write[RECORDS_MAX];  /* By LSN. The other records mark the end of a checkpoint. */
+    struct record records[RECORDS_MAX]; /* The latest records, by LSN. */
 };
 
 static struct log_story *node_log_state(const struct tracker *t, uint32_t node)
@@ -37,12 +44,12 @@ static void on_append(struct tracker *t, struct log_story *log, struct bytes app
     struct incident *x = changes ? current_request_incident(t) : NULL;
     log->appended = wire_number(append, FIELD_LSN);
     log->appended_in = tracker_input(t);
-    log->is_write[log->appended % RECORDS_MAX] = changes;
-    if (!x || step_find(x, "appended"))
+    x = x && !step_find(x, "appended") ? x : NULL;
+    log->records[log->appended % RECORDS_MAX] = (struct record){incident_id(x), 0, changes};
+    if (!x)
         return;
     struct incident_step *s = step_add_event(x, "appended", t->now);
     s->index = log->appended;
-    log->writes[s->index % WRITES_MAX] = x->id;
     step_say(s, "n%u appended record %" PRIu64 " to its write-ahead log.", t->now.node, s->index);
     if (never_syncs(t, t->now.node) && !t->in_task)
         step_append(s,
@@ -53,10 +60,9 @@ static void on_append(struct tracker *t, struct log_story *log, struct bytes app
 
 static void on_durable(struct tracker *t, struct log_story *log, uint64_t lsn)
 {
-    for (uint64_t at = lsn; at > log->durable && lsn - at < WRITES_MAX; at--) {
-        struct incident *x = incident_get(t, log->writes[at % WRITES_MAX]);
-        const struct incident_step *record = x ? step_find(x, "appended") : NULL;
-        if (!record || record->index != at || never_syncs(t, t->now.node))
+    for (uint64_t at = lsn; at > log->durable && log->appended - at < RECORDS_MAX; at--) {
+        struct incident *x = incident_get(t, log->records[at % RECORDS_MAX].incident);
+        if (!x || never_syncs(t, t->now.node))
             continue;
         struct incident_step *s = step_add_event(x, "synced", t->now);
         s->index = at;
@@ -73,8 +79,11 @@ static void on_event(struct tracker *t, const struct entry *e)
         uint64_t lsn = log->appended_in == tracker_input(t) ? log->appended : log->durable;
         log->acknowledged = lsn > log->acknowledged ? lsn : log->acknowledged;
     } else if (e->head.body == BODY(START)) {
-        log->in_pages = 0;
-    } else if (e->head.body == BODY(RECOVERED) && wire_number(m, FIELD_LOG) != LOG_WAL) {
+        log->first = log->image = log->in_pages = 0;
+    } else if (e->head.body == BODY(RECOVERED) && wire_number(m, FIELD_LOG) == LOG_WAL) {
+        log->first = log->first ? log->first : wire_number(m, FIELD_LSN);
+    } else if (e->head.body == BODY(RECOVERED) && wire_number(m, FIELD_LSN)) {
+        log->image = wire_number(m, FIELD_LSN);
         struct bytes page = wire_bytes(m, RECOVERED_BODY);
         uint64_t lsn = wire_number(page.len ? page : wire_bytes(m, RECOVERED_HEAD), PAGE_LSN);
         log->in_pages = lsn > log->in_pages ? lsn : log->in_pages;
@@ -85,26 +94,27 @@ static void on_event(struct tracker *t, const struct entry *e)
     }
 }
 
-/* Tells each recent write whether its record survived. No page contains a record above `kept`. */
-static void settle_writes(struct tracker *t, struct log_story *log, uint64_t last, uint64_t kept)
+static void on_page_flushed(struct tracker *t, const void *trace)
 {
-    for (size_t i = 0; i < WRITES_MAX && !t->in_task; i++) {
-        struct incident *x = incident_get(t, log->writes[i]);
-        const struct incident_step *record = x && !x->reads ? step_find(x, "appended") : NULL;
-        struct incident_step *s = NULL;
-        log->writes[i] = record && record->index <= last ? x->id : 0;
-        if (record && x->outcome == OUTCOME(UNKNOWN) &&
-            (record->index <= last || record->index > kept))
-            s = request_resolve(t, x, record->index <= last);
-        else if (record && x->outcome == OUTCOME(SUCCEEDED) && record->index > kept)
-            s = step_add_harm(t, x, "lost", FACT(LOST), node_bit(t->now.node));
-        if (!s)
-            continue;
-        s->index = record->index;
-        step_say(s, "After its restart, n%u %s the record in its log.", t->now.node,
-                 s->index <= last ? "found" : "did not find");
-        incident_harm_headline(x, s, "%s was acknowledged and then lost", x->request.text);
-    }
+    const Kv__PageFlush *m = trace;
+    struct log_story *log = node_log_state(t, t->now.node);
+    struct record *r = &log->records[m->page_lsn % RECORDS_MAX];
+    if (!r->image && log->appended - m->page_lsn < RECORDS_MAX)
+        r->image = (uint32_t)m->image_lsn;
+}
+
+/* Says whether a write survived, unless its client already assumes the right answer. */
+static void settle_write(struct tracker *t, struct incident *x, uint64_t lsn, bool survived)
+{
+    if (!x || x->reads || t->in_task || (survived && (x->effect || x->outcome != OUTCOME(UNKNOWN))))
+        return;
+    struct incident_step *s = x->outcome == OUTCOME(SUCCEEDED)
+                                  ? step_add_harm(t, x, "lost", FACT(LOST), node_bit(t->now.node))
+                                  : request_resolve(t, x, survived);
+    s->index = lsn;
+    step_say(s, "After its restart, n%u %s the record in its log.", t->now.node,
+             survived ? "found" : "did not find");
+    incident_harm_headline(x, s, "%s was acknowledged and then lost", x->request.text);
 }
 
 static void describe_loss(struct tracker *t, struct incident *x, uint64_t writes, bool exact)
@@ -121,7 +131,7 @@ static void describe_loss(struct tracker *t, struct incident *x, uint64_t writes
 }
 
 static void describe_recovery(struct tracker *t, struct incident *x, const Kv__RecoveryDone *m,
-                              uint64_t appended)
+                              uint64_t appended, bool intact)
 {
     uint32_t node = t->now.node;
     uint64_t lost = appended > m->last_lsn ? appended - m->last_lsn : 0;
@@ -132,13 +142,10 @@ static void describe_recovery(struct tracker *t, struct incident *x, const Kv__R
     if (lost)
         step_append(s, "The last %s did not survive.",
                     lost == 1 ? "record" : COUNT(lost, "", "records"));
-    else if (appended && !m->malformed && !t->in_task)
+    else if (appended && intact && !m->malformed && !t->in_task)
         step_append(s, "The log was complete.");
-    if (t->in_lab_sandbox && !lost && never_syncs(t, node))
+    if (t->in_lab_sandbox && !lost && intact && never_syncs(t, node))
         step_append(s, "A process crash leaves unsynced records in the page cache.");
-    else if (t->in_lab_sandbox && t->nodes[node].disk.active && t->nodes[node].disk.delay_ns &&
-             incident_age(t, x) >= t->nodes[node].disk.delay_ns)
-        step_append(s, "Recovery also had to wait for fsync.");
     incident_result(x, STATE(RECOVERED), "n%u recovered %s in %s", node,
                     COUNT(m->keys, "key", "keys"), DURATION(incident_age(t, x)));
 }
@@ -149,15 +156,25 @@ static void on_recovered(struct tracker *t, const void *trace)
     struct log_story *log = node_log_state(t, t->now.node);
     const struct outage *down = &t->nodes[t->now.node].down;
     struct incident *x = incident_get(t, down->repair);
-    uint64_t kept = log->in_pages > m->last_lsn ? log->in_pages : m->last_lsn, missing = 0, at;
-    settle_writes(t, log, m->last_lsn, kept);
+    uint64_t missing = 0;
+    bool exact = log->in_pages <= m->last_lsn && log->appended - m->last_lsn <= RECORDS_MAX;
+    for (uint64_t at = log->appended; at && log->appended - at < RECORDS_MAX; at--) {
+        struct record *r = &log->records[at % RECORDS_MAX];
+        /* Without fsync, a checkpoint can delete a record before its page is on the disk. */
+        bool deleted = at < log->first && r->image > log->image;
+        bool lost = deleted || (at > m->last_lsn && at > log->in_pages);
+        if (lost || at <= m->last_lsn)
+            settle_write(t, incident_get(t, r->incident), at, !lost);
+        missing += lost && r->is_write && at <= log->acknowledged;
+        exact &= !deleted;
+        r->image = r->image > log->image ? 0 : r->image;
+        *r = lost || at > m->last_lsn ? (struct record){0} : *r;
+    }
     if (x && !step_find(x, "replayed"))
-        describe_recovery(t, x, m, log->appended);
-    for (at = log->acknowledged; at > kept && log->appended - at < RECORDS_MAX; at--)
-        missing += log->is_write[at % RECORDS_MAX];
-    describe_loss(t, x, missing, at == m->last_lsn);
+        describe_recovery(t, x, m, log->appended, !missing);
+    describe_loss(t, x, missing, exact);
     if (down->fault != down->repair)
-        describe_loss(t, incident_get(t, down->fault), missing, at == m->last_lsn);
+        describe_loss(t, incident_get(t, down->fault), missing, exact);
     log->appended = log->durable = m->last_lsn;
     log->appended_in = 0;
     log->acknowledged = log->acknowledged < m->last_lsn ? log->acknowledged : m->last_lsn;
@@ -237,6 +254,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
 const struct narrator kv_narrator = {
     .state_size = NODE_SET_SIZE * sizeof(struct log_story),
     .traces = (const struct trace_handler[]){{&kv__recovery_done__descriptor, on_recovered, NULL},
+                                             {&kv__page_flush__descriptor, on_page_flushed, NULL},
                                              {&kv__checkpoint__descriptor, on_checkpoint, NULL},
                                              {0}},
     .modeled_settings =

@@ -14,10 +14,11 @@ scenario = Scenario(
               ("cut n1,n2/others", "heal"), ("isolate $", "remove $")),
     settings=("mode=always", "mode={always|primary}", "primary={1|9}", "retry_ms=2000"),
     sizes=(0, 0, 0, 1, 2, 3, 3, 4),
-    speeds=("slow",) * 8 + ("lab",) * 5 + ("fast",),
+    speeds=("slow",) * 30 + ("lab",) * 10 + ("fast",),
     labs=("cap",),
     scripts=(
         "cap 1 0 slow; 300; add; 300; ask n8 SET x 1; 1000; remove n1,n2; 100; kill n3; 1500",
+        "cap 1 3 slow; 300; ask n3 SET x 1; 900; remove n3; 100; restart n1,n2; 500; ask n1 GET x; 1500",
         "cap 1 0 slow mode=primary; 300; remove n3; 100; ask n1 SET x 1; 1000",
         "cap 1 0 slow mode=primary; 300; pause n3; 100; ask n1 SET y 1; 1000; resume n3; 500",
         "cap 1 0 slow mode=always; 300; ask n1 SET y 1; 20; remove n1; 500",
@@ -65,7 +66,7 @@ def copies(s):
     request = request_of(s)
     kept = [e for e in s.run.events("cap.Kept", request, s.now, key=request.key, value=request.value) if e.from_]
     writers = {request.on, *[primary_of(s.run, request, request.on)] * (mode_of(s.run.world(request), request.on) == "primary")}
-    return [e for e in kept if e.saver in writers]
+    return [e for e in kept if tag_of(e) == tag_of(next(made for made in kept if made.on == made.from_ in writers))]
 
 
 def has_bad_disk(s, e):
@@ -140,6 +141,13 @@ def overwrites_are_reported(run, statements):
             assert first.from_ == first.on or first.value == own.value or first.ordinal < exchange(s).end.ordinal, s.text
 
 
+@rules.duty
+def requests_end(run, statements):
+    for s in statements:
+        if s.place == "headline" and s.now is run.looks[-1] and s.incident.request and s.incident.state == "UNFOLDING" and s.root.on:
+            assert all(e.ns == s.now.ns or has_bad_disk(s, e) for e in s.since("cap.Refused", call=request_of(s).call)), s.text
+
+
 def writers_lost_with(run, removal):
     """Returns who had acknowledged the values that are newer on a removed replica than on any other."""
     remaining, writers = run.world(removal).members("cap"), set()
@@ -193,7 +201,11 @@ def rejections(s, reason):
 def is_cause_of_rejection(s, e):
     if s.root.command and s.root.command.set:
         return "timeout_ms" in s.root.line and e.on in s.root.nodes
-    return store.concerns(s, {e.on}, replicas_of(s.run, e, e.on) if e.answered else {primary_of(s.run, e, e.on)})
+    return store.concerns(s, {e.on}, awaited(s, e))
+
+
+def awaited(s, e):
+    return set(replicas_of(s.run, e, e.on)) if e.answered else {primary_of(s.run, e, e.on)}
 
 
 def client_result(s, client):
@@ -201,6 +213,12 @@ def client_result(s, client):
     sent = s.run.events("caller.Asks", order, on=client)[0]
     assert order.on == client
     return next(e for e in s.since("caller.Told", on=client, number=sent.number) if e.raw.boot == sent.raw.boot)
+
+
+@rules.past("{node} asked {text} (for the value of {value}|to set {value} to {value})")
+def client_sent(s, client, replicas, read, written, value):
+    e = s.event
+    assert (e.on, set(e.replicas), e.key, e.value) == (client, s.parse_nodes(replicas), read or written, value or "")
 
 
 @rules.past("{node} timed out after {duration} without an answer from {node}", "{node} got no answer")
@@ -248,6 +266,12 @@ def majority(s, which):
     assert holds((2 * len(responders(s, node)) > len(replicas_of(s.run, s.now, node))) == which.startswith("majority") for node in nodes)
 
 
+@rules.present("a replica rejects values from non-members")
+def has_foreign_value(s):
+    writers = {e.saver for e in s.so_far("cap.Kept")}
+    assert any(writers - set(replicas_of(s.run, s.now, node)) for node in s.world.running & s.world.members("cap"))
+
+
 @rules.present("the primary, {node}, is {reachable|unreachable}")
 def primary_reachable(s, primary, state):
     nodes, holds = claimed(s, "primary")
@@ -272,7 +296,7 @@ def stopped(s):
     assert nodes and nodes <= s.world.members("cap") - s.world.running
 
 
-@rules.present("A replica that started before {nodes} joined ignores (that node|those nodes) until it restarts")
+@rules.present("Older replicas will ignore {nodes} until they restart")
 def ignored(s, nodes):
     running = s.world.running & s.world.members("cap")
     assert nodes == {node for node in running for peer in running if node not in replicas_of(s.run, s.now, peer)}
@@ -286,4 +310,7 @@ def may_be_stale(s):
 
 @rules.present("the replicas send no heartbeats")
 def no_reaction(s):
-    assert not s.since("cap.Refused") and not s.since("caller.Told", outcome="SILENT")
+    failures = s.since("cap.Refused") + s.since("caller.Told", outcome="SILENT")
+    before = s.run.world(s.run.event(s.root.ordinal - 1))
+    for e in (e for e in failures if e.ns - e.took_ns > s.root.ns):
+        assert not before.reachable(e.on) & set(s.incident.nodes) & ({e.replica} if e.replica else awaited(s, e))

@@ -5,7 +5,7 @@ import itertools
 from cases import Scenario
 from grammar import Rules
 from rules import common, store
-from rules.common_requests import exchange, receipts_of
+from rules.common_requests import exchange, is_shown_as, receipts_of
 from run import Record
 from statement import nodes_of
 
@@ -19,7 +19,7 @@ scenario = Scenario(
               ("isolate $", "remove $"), ("set * anti_entropy_ms=0", "set * anti_entropy_ms=700"), "set * changes=false"),
     settings=("changes=false", "anti_entropy_ms={0|3000}", "exchange=tree", "clock={lamport|wall}", "snapshot_bytes=200"),
     sizes=(0, 0, 0, 1, 2, 2, 4),
-    speeds=("slow",) * 9 + ("lab",) * 4 + ("fast",),
+    speeds=("slow",) * 40 + ("lab",) * 10 + ("fast",),
     labs=("eventual-consistency",),
     scripts=(
         "eventual 1 0 slow; 300; isolate n3; 10; ask n1 SET x 1; 10; ask n3 EXISTS x; 10; ask n3 TYPE x; 10; ask n3 EXISTS x likes; 10",
@@ -130,7 +130,7 @@ def changes_of(s):
 def overwritten(s, writer, key, value, winner, replica):
     found = {f"{e.now.key}[{old.field}]".removesuffix("[]"): (old, change, new) for e, old, change, new in s.run.derived(overwrites_of) if e == s.event}
     old, change, new = found[key]
-    assert (old.node, old.value or "(deleted)", new.node) == (writer, value, winner) and new.time >= old.time
+    assert (old.node, new.node) == (writer, winner) and is_shown_as(old.value or "(deleted)", value) and new.time >= old.time
     assert s.event.on in ({replica} if replica else {writer, winner})
     assert change in changes_of(s) if s.incident.request else store.concerns(s, {writer, s.event.on}, {winner})
 

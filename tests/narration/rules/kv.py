@@ -5,17 +5,20 @@ from grammar import Rules
 from rules import common, store
 from rules.common_requests import exchange, exchanges_of, receipts_of
 
+LONG = "a" * 600  # Two such values fill a small log segment.
 scenario = Scenario(
-    requests=(*STORE_REQUESTS, "ask # {SET y ? PX 300|FLUSHALL|STRLEN x|DBSIZE}", "ask # SET {y|z} ?" + "a" * 600),
+    requests=(*STORE_REQUESTS, "ask # {SET y ? PX 300|FLUSHALL|STRLEN x|DBSIZE}", "ask # SET {y|z} ?" + LONG),
     commands=("do # checkpoint", "do {#|*} checkpoint{||| now}", ("set $ sync={never|never|each|group}", "restart $"), "set # memory_bytes={0|8}",
               ("power ${| --lose half}", "restart $"), ("power $", "restart $"), "disk # --slow 150ms",
               ("break $ --at '{written|durable} log=wal' --then {power|power --lose half|kill|pause}", "restart $")),
     settings=("sync=never", "sync={never|each}", "checkpoint_bytes=40", "segment_bytes=1024", "pages={1|2}"),
     sizes=(0, 0, 0, 2),
+    speeds=("slow",) * 40 + ("lab",) * 10 + ("fast",),
     labs=("wal",),
     scripts=(
         "kv 1 0 slow; 300; disk n1 --slow 1s; 10; do n1 checkpoint; 100; do n1 checkpoint now; 100; do n1 checkpoint; 3000",
-        "kv 1 0 slow sync=never; 300; kill n1; 100; power n1; 100; restart n1; 100",
+        f"kv 1 0 slow segment_bytes=1024; 50; traffic off; 10; ask n1 SET y {LONG}; 10; ask n1 SET z {LONG}; 10; ask n1 SET w {LONG}; 10; "
+        "set n1 sync=never; 10; restart n1; 100; do n1 checkpoint; 100; power n1; 100; restart n1; 100; ask n1 GET y; 10",
     ),
 )
 rules = Rules(common.rules)
@@ -48,6 +51,14 @@ def missing_records(run, recovery):
                     key=lambda e: e.ordinal):
         log = log + [e] if e.lsn else [record for record in log if record.lsn <= e.last_lsn]
     return [record for record in log if record.lsn > recovery.last_lsn]
+
+
+def deleted_records(run, recovery):
+    """Returns the records that a checkpoint had deleted, and whose changes are not in the recovered pages."""
+    read = in_process(run, "recovered", recovery)
+    first, pages = min((e.lsn for e in read if e.log == WAL), default=0), "".join(e.body for e in read if e.log == PAGES)
+    records = run.events("append", None, recovery, on=recovery.on, log=WAL, type=CHANGE)
+    return [e for e in records if e.lsn < first and not (e.body and e.body[len("0x0a"):] in pages)]
 
 
 def lost_writes(run, recovery):
@@ -85,28 +96,32 @@ def synced(s):
     assert syncs_of(s)[0] == s.event
 
 
+def is_gone(s):
+    return any(record_of(s) in missing_records(s.run, e) + deleted_records(s.run, e) for e in s.since("kv.RecoveryDone"))
+
+
 @rules.past("After its restart, {node} {found|did not find} the record in its log")
 def record_survived(s, node, result):
     assert node == record_of(s).on == s.event.on
-    assert (result != "found") == any(record_of(s) in missing_records(s.run, e) for e in s.since("kv.RecoveryDone", on=node))
+    assert (result != "found") == is_gone(s)
 
 
 @rules.past("{request} {was acknowledged and then lost|never took effect|took effect, but the client was not told}")
 def fate_of_write(s, _text, fate):
-    lost = any(record_of(s) in missing_records(s.run, e) for e in s.since("kv.RecoveryDone"))
-    assert lost != fate.startswith("took") and exchange(s).accepted == fate.startswith("was")
+    assert is_gone(s) != fate.startswith("took") and exchange(s).accepted == fate.startswith("was")
 
 
 @rules.past("(After recovery, {nodes} (was|were) missing|{nodes} lost) [at least ]{count} acknowledged write[s]")
 def writes_lost(s, subject, nodes, count):
-    losses = [len(lost_writes(s.run, s.since("kv.RecoveryDone", on=node)[0])[0]) for node in subject or nodes]
+    recoveries = [s.since("kv.RecoveryDone", on=node)[0] for node in subject or nodes]
+    losses = [len(lost_writes(s.run, e)[0]) + ("at least" in s.text and len(deleted_records(s.run, e))) for e in recoveries]
     assert all(losses) and (count <= sum(losses) if "at least" in s.text else count == sum(losses))
     assert not {"kill", "stop"} & {*s.root.command, s.root.action}, "the page cache survives a crash"
 
 
 @rules.duty
 def losses_are_reported(run, statements):
-    for e in run.events("kv.RecoveryDone"):
+    for e in run.events("kv.RecoveryDone", None, run.looks[-1]):
         if lost := lost_writes(run, e)[1]:
             assert any(s.step and s.step.fact == "LOST" and e.on in s.step.nodes and s.now.ordinal >= e.ordinal for s in statements), e.ordinal
             for s in store.listed_requests(statements, "WRITE"):
@@ -115,12 +130,14 @@ def losses_are_reported(run, statements):
 
 @rules.duty
 def old_values_follow_a_reported_loss(run, statements):
-    for x in run.derived(exchanges_of):
-        history = [y for y in run.derived(exchanges_of) if y.start.on == x.start.on and y.start.ordinal < x.start.ordinal]
-        for key, result in store.values_read(x).items():
-            last = [y for y in history if key in dict(store.values_written(y)) or y.words == ["FLUSHALL"]][-1:]
-            if last and last[0].accepted and last[0].words[:-1] == ["SET", key] and result not in (last[0].words[2], store.PRESENT):
-                assert any(store.has_fact(s.incident, "LOST") for s in statements), f"e{x.start.ordinal} returned {result}"
+    known = {}
+    for x in () if any(store.has_fact(s.incident, "LOST") for s in statements) else run.derived(exchanges_of):
+        data = known.setdefault(x.start.on, {})
+        assert all(result in (data.get(key, result), store.PRESENT) for key, result in store.values_read(x).items()), x.start.ordinal
+        if store.verb_of(x) == "SET" and len(x.words) == 3 and x.reply == "+OK\r\n":
+            data[x.words[1]] = x.words[2]
+        elif store.verb_of(x) not in store.READS:
+            known[x.start.on] = {key: value for key, value in data.items() if x.words[1:] and key not in x.words}
 
 
 @rules.past("{node} [loaded {count} page[s] and ]replayed {count} record[s] from its write-ahead log")
@@ -137,11 +154,6 @@ def tail_lost(s, count):
 @rules.past("The log was complete", "A process crash leaves unsynced records in the page cache")
 def log_complete(s):
     assert not missing_records(s.run, s.event)
-
-
-@rules.past("Recovery also had to wait for fsync")
-def slow_recovery(s):
-    assert 0 < s.run.world(s.root).disks[s.event.on]["slow_ns"] <= s.event.ns - s.root.ns
 
 
 @rules.past("{node} recovered {count} key[s] in {duration}")

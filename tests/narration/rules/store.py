@@ -12,6 +12,7 @@ from rules.common_requests import USER, Exchange, answered, exchange, exchanges_
 
 rules = Rules()
 UNKNOWN, PRESENT = "an unknown value", "some value"
+QUEUED = "+QUEUED\r\n"  # The request will run later, as part of a transaction.
 READS = ("GET", "MGET", "EXISTS")
 
 
@@ -24,7 +25,7 @@ class Write:
     @property
     def acknowledged(self):
         """The ordinal of the acknowledgment. Without one, the write may take effect at any time."""
-        return self.request.end.ordinal if self.request.accepted else math.inf
+        return self.request.end.ordinal if self.request.accepted and self.request.reply != QUEUED else math.inf
 
     def explains(self, result):
         return self.value in (UNKNOWN, result) or (result == PRESENT and self.value is not None)
@@ -38,6 +39,8 @@ def values_written(x):
     verb, words = verb_of(x), x.words[1:]
     if verb in READS or (x.reply or "").startswith(("-ERR unknown", "-ERR wrong", "-ERR syntax", "-WRONGTYPE")):
         return []
+    if x.reply == QUEUED:
+        return [(key, UNKNOWN) for key in words[:1]]
     if verb == "MSET" or (verb == "SET" and words[2:] in ([], ["NX"], ["XX"])):
         return [] if x.accepted and x.value is None else zip(words[::2], words[1::2])
     if verb == "DEL":
@@ -57,7 +60,7 @@ def elements_of(reply):
 def values_read(x):
     """Returns what a reply shows about each key."""
     verb, keys = verb_of(x), x.words[1:]
-    if not x.accepted or verb not in READS:
+    if not x.accepted or verb not in READS or x.reply == QUEUED:
         return {}
     if verb == "EXISTS":
         return dict.fromkeys(keys, PRESENT if int(x.value) else None) if int(x.value) in (0, len(keys)) else {}
@@ -102,7 +105,7 @@ def concerns(s, nodes, peers):
     """Returns whether the incident's command was about one of these nodes, or about a link between the two groups."""
     verb, m = next(iter(s.root.command.items())) if s.root.command else ("exit", None)
     if verb not in ("cut", "link", "hold", "heal"):
-        return verb != "clock" and not {*nodes, *peers}.isdisjoint(m.nodes if m else [s.root.on or s.root.node])
+        return verb != "clock" and not {*nodes, *peers}.isdisjoint(m.nodes if m else s.incident.nodes)
     a, b = m.a or m.nodes or [m.from_], m.b or [m.to]
     return any((not a[0] or set(a) & set(these)) and (not b[0] or set(b) & set(those)) for these, those in ((nodes, peers), (peers, nodes)))
 
