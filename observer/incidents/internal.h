@@ -102,6 +102,7 @@ struct outlook outlook_now(const struct tracker *t, const struct incident *x);
 void requests_on_invoke(struct tracker *t, const struct entry *e);
 void requests_on_complete(struct tracker *t, struct bytes body);
 void requests_on_reply(struct tracker *t, const struct entry *e);
+void requests_on_disconnect(struct tracker *t, const struct entry *e);
 void requests_fail_pending(struct tracker *t, uint32_t node);
 void requests_receive_request(struct tracker *t, const struct entry *e);
 

@@ -108,6 +108,7 @@ struct tracked_link {
     uint32_t visible_cut;  /* Likewise, the ID of the incident that cut the link, or 0. */
     bool loses_all, loses_most, loses, throttles, reorders, holds;
     uint32_t degraded_by[LINK_DEGRADATIONS]; /* The incident that set each one, or 0. */
+    uint32_t delayed_by;   /* The one that best explains a late message. It outlasts a repair. */
     bool delayed_by_fault; /* In a sandbox, `delay_ns` is otherwise its usual delay. */
 };
 

@@ -39,7 +39,7 @@ node_set tracker_reachable(const struct tracker *t, uint32_t node)
  * `since_ns` and `now_ns`. */
 struct search {
     uint64_t since_ns, now_ns;
-    const struct outage *best;
+    uint32_t best; /* The ID of the fault. */
     uint64_t best_ns;
 };
 
@@ -55,8 +55,8 @@ static void consider_outage(struct search *s, const struct outage *o, uint64_t l
     uint64_t share = to - from < limit_ns ? to - from : limit_ns;
     if (share < (s->now_ns - s->since_ns) / 10)
         return;
-    if (!s->best || share > s->best_ns || (share == s->best_ns && o->fault < s->best->fault)) {
-        s->best = o;
+    if (!s->best || share > s->best_ns || (share == s->best_ns && o->fault < s->best)) {
+        s->best = o->fault;
         s->best_ns = share;
     }
 }
@@ -72,7 +72,9 @@ static void consider_blocking_outages(const struct tracker *t, struct search *s,
 
 static void consider_delays(const struct tracker *t, struct search *s, uint32_t from, uint32_t to)
 {
-    consider_outage(s, &t->links[from][to].degraded, t->links[from][to].degraded.delay_ns);
+    struct outage link = t->links[from][to].degraded;
+    link.fault = t->links[from][to].delayed_by ? t->links[from][to].delayed_by : link.fault;
+    consider_outage(s, &link, link.delay_ns);
     consider_outage(s, &t->nodes[from].disk, t->nodes[from].disk.delay_ns);
 }
 
@@ -93,8 +95,8 @@ static struct incident *find_fault_between_nodes(const struct tracker *t, uint32
     }
     /* Fall back to any crash during the wait, because even a brief crash loses unsent messages. */
     if (!s.best && t->nodes[from].down.fault && t->nodes[from].down.from_ns >= s.since_ns)
-        s.best = &t->nodes[from].down;
-    return s.best ? incident_get(t, s.best->fault) : NULL;
+        s.best = t->nodes[from].down.fault;
+    return incident_get(t, s.best);
 }
 
 struct incident *cause_of_silence(const struct tracker *t, uint32_t from, uint32_t to,

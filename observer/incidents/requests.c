@@ -574,6 +574,38 @@ void requests_on_reply(struct tracker *t, const struct entry *e)
     request_fail(t, x, x->outcome, NULL);
 }
 
+static void abandon_request(struct tracker *t, struct incident *x, const char *reason)
+{
+    struct incident_step *s = step_add_event(x, "abandoned", t->now);
+    s->nodes = x->nodes;
+    request_explain(x, reason);
+    x->outcome = !x->operations ? OUTCOME(PENDING) : x->reads ? OUTCOME(FAILED) : OUTCOME(UNKNOWN);
+    step_say(s, "%s before it had %s.", x->reason.text,
+             x->verb == VERB(ASK) ? "received the request" : "finished");
+    if (x->outcome == OUTCOME(UNKNOWN))
+        step_append(s, "The client cannot tell whether the request took effect.");
+    incident_result(x, STATE(FAILED), "%s got no answer, because %s",
+                    !*x->request.text                       ? "A request"
+                    : x->verb == VERB(DO) && !x->operations ? "The command"
+                                                            : x->request.text,
+                    x->reason.text);
+    x->outlook.waiting[0] = 0;
+}
+
+void requests_on_disconnect(struct tracker *t, const struct entry *e)
+{
+    uint64_t client = wire_number(e->head.payload, REQUEST_CLIENT);
+    for (size_t i = 0; i < REQUEST_SLOTS && t->nodes[e->node].pending; i++) {
+        struct tracked_request *r = &t->open_requests[i];
+        if (!r->pending || r->node != e->node || r->client != client)
+            continue;
+        struct incident *x = incident_get(t, r->incident);
+        r->incident = 0; /* The node may still complete the request, but it sends no reply. */
+        if (x && x->outlook.state == STATE(UNFOLDING))
+            abandon_request(t, x, PHRASE("%s lost the client's connection", NAME(t, e->node)));
+    }
+}
+
 void requests_fail_pending(struct tracker *t, uint32_t node)
 {
     for (struct tracked_request *r = t->open_requests; r < t->open_requests + REQUEST_SLOTS; r++)
@@ -596,26 +628,12 @@ void requests_fail_pending(struct tracker *t, uint32_t node)
             x->changed = true;
             continue;
         }
-        struct incident_step *s = step_add_event(x, "abandoned", t->now);
-        s->nodes = x->nodes;
-        x->reason =
-            clause_of("%s %s", NAME(t, node),
-                      !fault || fault->verb != VERB(DISK) ? "went down"
-                      : t->faults.disks[node - 1].full    ? "ran out of disk space and shut down"
-                                                          : "hit a disk error and shut down");
-        x->outcome = !x->operations ? OUTCOME(PENDING)
-                     : x->reads     ? OUTCOME(FAILED)
-                                    : OUTCOME(UNKNOWN);
-        step_say(s, "%s before it had %s.", x->reason.text,
-                 x->verb == VERB(ASK) ? "received the request" : "finished");
-        if (x->outcome == OUTCOME(UNKNOWN))
-            step_append(s, "The client cannot tell whether the request took effect.");
-        incident_result(x, STATE(FAILED), "%s got no answer, because %s",
-                        !*x->request.text                       ? "A request"
-                        : x->verb == VERB(DO) && !x->operations ? "The command"
-                                                                : x->request.text,
-                        x->reason.text);
-        x->outlook.waiting[0] = 0;
+        abandon_request(t, x,
+                        PHRASE("%s %s", NAME(t, node),
+                               !fault || fault->verb != VERB(DISK) ? "went down"
+                               : t->faults.disks[node - 1].full
+                                   ? "ran out of disk space and shut down"
+                                   : "hit a disk error and shut down"));
     }
 }
 

@@ -199,7 +199,10 @@ static void dispatch_node_event(struct tracker *t, const struct entry *e)
     uint32_t body = e->head.body;
     if (e->boot != n->boot)
         register_incarnation(t, e);
-    if (body < BODY(OUTPUT))
+    /* A new request can close its client's old connection, and then remains the current input. */
+    if (body == BODY(DISCONNECT))
+        requests_on_disconnect(t, e);
+    else if (body < BODY(OUTPUT))
         track_node_input(t, e);
     else if (body == BODY(TRACE))
         dispatch_trace_event(t, e);

@@ -35,8 +35,11 @@ static void pass_time(struct player *p, uint64_t ms)
 {
     uint64_t read = p->newest;
     p->now_ns += ms * 1000000;
-    while (p->session && cluster_now(session_cluster(p->session)) < p->now_ns)
+    /* A call simulates at most a millisecond, and nothing while a plain `hold` has stopped time. */
+    for (uint64_t calls = 0;
+         p->session && calls <= ms && cluster_now(session_cluster(p->session)) < p->now_ns; calls++)
         session_advance(p->session, p->now_ns);
+    p->now_ns = p->session ? cluster_now(session_cluster(p->session)) : p->now_ns;
     p->newest = p->session ? timeline_newest(p->timeline) : timeline_at(p->timeline, p->now_ns) - 1;
     (void)incidents_read(p->tracker, p->newest - read);
 

@@ -121,7 +121,7 @@ class Run:
 
     def input_of(self, event):
         """Returns the message, timer, request or other input that a node was handling when it emitted the event."""
-        effects = ("send", "append", "truncate", "snapshot", "read", "reply", "move", "view", "trace", "drop", "held")
+        effects = ("send", "append", "truncate", "snapshot", "read", "reply", "move", "view", "trace", "drop", "held", "disconnect")
         while event.raw.kind in effects and event.raw.previous:
             event = self.event(event.raw.previous)
         return event

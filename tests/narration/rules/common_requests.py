@@ -187,6 +187,11 @@ def went_down(s, node, how):
     assert how == "went down" or (end.code and ("space" in how) == ("full" in s.run.world(end).disks[node]))
 
 
+@rules.past("{node} lost the client's connection[ before it had finished]")
+def disconnected(s, node):
+    assert node == exchange(s).start.on and s.since("disconnect", on=node, client=exchange(s).invoke.client)
+
+
 @rules.past("({request}|A request|The command) got no answer, because {clause}")
 def no_answer(s, text, _reason):
     assert not (text and s.incident.request and exchange(s).end)
