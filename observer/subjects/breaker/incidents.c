@@ -169,7 +169,7 @@ static void describe_breaker_opened(struct tracker *t, struct service *b)
 {
     uint32_t node = t->now.node;
     struct incident *x = incident_get(t, b->cause);
-    if (!x || step_find(x, "closed"))
+    if (!x || x->outlook.state == STATE(RECOVERED))
         x = incident_open(t, KIND(PROTOCOL), "Open breaker");
     b->tripped = x->id;
     band_set(x, node, BAND(SUSPECTING), t->now.ns, 0, "breaker open");
@@ -195,11 +195,12 @@ static void describe_breaker_closed(struct tracker *t, struct incident *x, bool 
     if (x->kind != KIND(REPAIR))
         x = incident_later(x, incident_later(cause_of_setting(t, from, "database_errors"),
                                              cause_of_setting(t, from, "database_ms")));
-    step_say(step_replace(x, "closed", t->now), "n%u's half-open breaker closed, because %s.", node,
+    step_say(step_replace(x, "breaker closed", t->now),
+             "n%u's half-open breaker closed, because %s.", node,
              !tested                               ? "it had waited long enough"
              : service(t, node)->window.calls == 1 ? "a call succeeded"
                                                    : "enough calls succeeded");
-    ARROW(t, x, tracker_input(t), .step = "closed", .emphasis = EMPHASIS(POSITIVE));
+    ARROW(t, x, tracker_input(t), .step = "breaker closed", .emphasis = EMPHASIS(POSITIVE));
     if (tested && (x->kind != KIND(CHANGE) || x->id != service(t, node)->tripped))
         incident_result(x, STATE(RECOVERED), "n%u's circuit breaker closed after %s", node,
                         DURATION(incident_age(t, x)));
@@ -300,6 +301,7 @@ static void follow_route(const struct tracker *t, struct routes *r, uint32_t fro
                          uint64_t timeout_ns)
 {
     uint64_t round_trip_ns = 0;
+    const char *doubt = r->doubt;
     bool broken = false, arrives = true, rejected = false;
     for (uint32_t node = edge; node; from = node, node = service(t, node)->callee) {
         const struct service *s = service(t, node);
@@ -316,10 +318,10 @@ static void follow_route(const struct tracker *t, struct routes *r, uint32_t fro
             s->until_ns > t->now.ns + MILLISECONDS(COOLDOWN_MARGIN_MS))
             r->rejecting |= breaker;
         else if (breaker && s->until_ns)
-            r->doubt = "a circuit breaker is open";
+            doubt = "a circuit breaker is open";
         rejected |= set_has(r->rejecting, node);
         if (s->position % CHAIN_LENGTH == 0 && tracker_setting(t, node, "database_errors"))
-            r->doubt = "a database is set to return errors";
+            doubt = "a database is set to return errors";
     }
     if (broken)
         r->broken |= node_bit(edge);
@@ -327,6 +329,7 @@ static void follow_route(const struct tracker *t, struct routes *r, uint32_t fro
         r->slow |= node_bit(edge);
     else if (!rejected)
         r->usable |= node_bit(edge);
+    r->doubt = set_has(r->usable, edge) ? doubt : r->doubt;
 }
 
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)

@@ -57,8 +57,7 @@ static void on_lock_requested(struct tracker *t, const void *trace)
     struct incident_step *s = step_add_event(x, "asked", t->now);
     step_append(s, "n%u requested the lock with timestamp %" PRIu64 ".", node, m->number);
     band_set(x, node, BAND(WAITING), t->now.ns, 0, "waiting for the lock");
-    incident_result(x, STATE(UNFOLDING), "%s %s the lock", NAMES(t, s->nodes),
-                    agree(x->nodes, "is waiting for", "requested"));
+    incident_result(x, STATE(UNFOLDING), "%s requested the lock", NAMES(t, s->nodes));
 }
 
 /* A process sends and resends its request to the peers that it must still hear from. */
@@ -101,7 +100,7 @@ static void describe_lock_acquired(struct tracker *t, struct incident *x, const 
 {
     static const char *const keys[] = {"entered first", "entered second", "entered third"};
     uint32_t node = t->now.node, place = x ? step_add_event(x, "entries", t->now)->count : 0;
-    if (x && (place == 1 || x->outlook.state == STATE(UNFOLDING)))
+    if (x && (place == 1 || (x->kind == KIND(REQUEST) && x->outlook.state != STATE(DONE))))
         incident_result(x, x->kind == KIND(REQUEST) ? STATE(DONE) : STATE(RECOVERED),
                         "n%u acquired the lock after %s", node, DURATION(incident_age(t, x)));
     if (!x || place > 3)
@@ -289,7 +288,7 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
     struct story *story = t->state;
     node_set gone = t->down | ~t->all, holder = story->holding & x->nodes & ~tracker_running(t);
     x->own_steps |= t->in_lab_sandbox && x->verb == VERB(RESTART);
-    if (holder && x->kind == KIND(FAULT))
+    if (holder && x->kind == KIND(FAULT) && x->verb != VERB(DISK))
         step_append(x->steps, "%s held the lock.", NAMES(t, holder));
     story->waiting &= ~gone;
     story->holding &= ~gone;

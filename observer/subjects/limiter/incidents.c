@@ -31,7 +31,8 @@ struct burst {
 struct story {
     struct burst bursts[BURSTS_MAX];
     size_t n_bursts;
-    bool other_sources;
+    /* Whether a message, or a node's input, stems from a request that SOURCE did not send. */
+    bool foreign_sends[NUMBERS_TRACKED], foreign_inputs[NODE_SET_SIZE];
     struct burst *burst_of[NUMBERS_TRACKED]; /* By request number. Steady traffic has none. */
     uint64_t batch_input, batch_size; /* The latest input that sent requests, and how many. */
     uint64_t evidence_since_ns;
@@ -169,9 +170,7 @@ static void add_to_burst(struct tracker *t, const Limiter__Decision *m)
 {
     uint32_t node = t->now.node;
     const struct story *story = t->state;
-    /* The owner of a shared counter does not learn where a request came from. */
-    bool foreign = m->client || (story->other_sources && (m->share == LIMITER__SHARE__EXACT ||
-                                                          t->nodes[node].input_from != SOURCE));
+    bool foreign = m->client || story->foreign_inputs[node];
     struct burst *b = foreign ? NULL : story->burst_of[m->number % NUMBERS_TRACKED];
     struct incident *x = b && m->number >= b->first ? incident_get(t, b->incident) : NULL;
     if (!x || (unsigned)m->algorithm >= ALGORITHMS || (unsigned)m->outcome >= OUTCOMES)
@@ -272,7 +271,11 @@ static void on_event(struct tracker *t, const struct entry *e)
     struct story *story = t->state;
     struct entry send;
     uint64_t number = request_number(t, e);
-    story->other_sources |= number && e->node != SOURCE;
+    if (e->head.body == BODY(SEND))
+        story->foreign_sends[e->ordinal % NUMBERS_TRACKED] =
+            e->node != SOURCE && (!t->nodes[e->node].input_from || story->foreign_inputs[e->node]);
+    else if (e->head.body == BODY(RECEIVE))
+        story->foreign_inputs[e->node] = story->foreign_sends[e->cause % NUMBERS_TRACKED];
     if (number && e->node == SOURCE) {
         story->evidence_since_ns = tracker_ago(t, MILLISECONDS(EVIDENCE_MS));
         assign_to_burst(t, number);
@@ -289,22 +292,21 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     const struct story *story = t->state;
     node_set gateways = find_gateways(t);
     uint32_t source = set_next(t->members & ~gateways, 0);
-    node_set reached = gateways & tracker_reachable(t, source);
+    node_set reached = gateways & tracker_reachable(t, source), lost = gateways & ~reached;
     outlook_say(o, state_when_working(x), "%s", source ? "" : "No node generates traffic.");
     if (!source)
         return;
-    CLAIM(t, x, o, OP(REQUEST), VERDICT(BLOCKED), gateways & ~reached,
+    CLAIM(t, x, o, OP(REQUEST), VERDICT(BLOCKED), lost,
           set_has(tracker_running(t), source)
-              ? agree(gateways & ~reached, "it is unreachable", "they are unreachable")
-              : PHRASE("%s is not running", NAME(t, source)),
+              ? agree(lost, "it is unreachable", "they are unreachable")
+              : PHRASE("n%u is not running", source),
           .verb = "be answered", .tolerable = reached != 0,
-          .scope = PHRASE("to %s", NAMES(t, gateways & ~reached)));
-    CLAIM(
-        t, x, o, OP(REQUEST), VERDICT(WORKS), reached,
-        CLAUSE("%s can reach %s", NAME(t, source),
-               reached == gateways && set_size(reached) > 1 ? "every gateway" : NAMES(t, reached)),
-        .noun = "round trip", .scope = PHRASE("to %s", NAMES(t, reached)),
-        .since_ns = story->evidence_since_ns);
+          .scope = PHRASE("to %s", NAMES(t, lost)));
+    CLAIM(t, x, o, OP(REQUEST), VERDICT(WORKS), reached,
+          CLAUSE("n%u can reach %s", source,
+                 lost || set_size(reached) == 1 ? NAMES(t, reached) : "every gateway"),
+          .noun = "round trip", .scope = PHRASE("to %s", NAMES(t, reached)),
+          .since_ns = story->evidence_since_ns);
     if (latest_action_if_before(t, story->unanswered_ns) && outlook_works(o)) {
         outlook_append(o, "Some requests were decided without the owner of the shared counter.");
         o->state = STATE(DEGRADED);

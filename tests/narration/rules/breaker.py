@@ -25,6 +25,7 @@ scenario = Scenario(
     speeds=("slow",) * 10 + ("lab",) * 4 + ("fast purchase_rate=6 view_rate=2",),
     labs=("circuit-breaker",),
     scripts=(
+        "breaker 1 0 slow breaker=everywhere; 1000; kill n5; 6000; restart n5; 6000",
         "breaker 1 13 slow; 1000; kill n13; do n1 buy 1; 1500; kill n5; do n1 buy 12; 3000",
         "breaker 1 0 slow database_errors=100; 200; link n8 n9 --delay 50ms; 3000; set all timeout_ms=12000; 3000",
         "breaker 1 0 slow; 2000; cut n8/n7 --one-way; 1000; heal; do n8 breaker forced-open; set all breaker=in-edge; 1000",
@@ -139,6 +140,8 @@ def opened(s, node, bad, size, how):
     threshold = s.run.world(s.event).settings[node]["failure_rate_threshold" if how == "failed" else "slow_call_rate_threshold"]
     assert (bad, size) == (len(calls), len(window)) and 100 * bad >= threshold * size
     assert s.incident.kind == "PROTOCOL" or any(e.ordinal > s.root.ordinal and explains(s, e, e.outcome) for e in calls)
+    stopped = set(chain(s, node, s.event)) - s.run.world(window[0]).running - s.run.world(s.event).running
+    assert s.incident.kind != "PROTOCOL" or not stopped & s.world.nodes, "the opening belongs to a fault"
 
 
 @rules.past("{node}'s circuit breaker {opened|closed}[ after {duration}]")

@@ -16,6 +16,7 @@ scenario = Scenario(
     sizes=(0, 0, 0, 0, 0, 1, 2, 5),
     labs=("lamport-clock",),
     scripts=(
+        "lamport 1 0 slow hold_ms=0; 1000; disk n2 --full; do n2 request; 500; set n2 adds=200; do n2 note a; 500",
         "lamport 1 0 slow; 1000; do n1 order; 10; do n1 order; 3000; do n1 order; 50; kill n2; 3000",
         "lamport 1 0 slow; 1000; pause n2; do n1 order; 500; restart n1; 500; do n1 order; 500; resume n2; 3000",
         "lamport 1 0 slow; 1000; pause n2; do n1,n2 request; 500; kill n1; 500; resume n2; 3000; restart n1; 4000",
@@ -60,13 +61,8 @@ def requested(s, node, timestamp):
 
 
 @rules.past("{nodes} requested the lock")
-def several_requested(s, nodes):
+def requested_headline(s, nodes):
     assert nodes == lock_requests(s).keys()
-
-
-@rules.present("{node} is waiting for the lock")
-def waiting(s, node):
-    assert lock_state(s.run, node, s.now)[1].ordinal == lock_requests(s)[node].ordinal
 
 
 @rules.past("{nodes} had requested the lock, but still needed to hear from (another process|[one or both of |some of ]{nodes})",

@@ -25,6 +25,7 @@ scenario = Scenario(
     sizes=(0, 0, 2, 2, 2, 3, 8, 8, 8, 9),
     labs=("rate-limiting",),
     scripts=(
+        "limiter 372 8 slow; 4078; do n1 burst; ask n8 CL.THROTTLE a 0 1 5 3; 900",
         "limiter 1 0 slow; 4000; do n1 burst 14; 5; do n1 burst 3; 1000; do n1 burst 1; 1000",
         "limiter 1 0 slow gap_ms=200; 1000; do n1 burst 14; 900; pause n4; 400; pause n1; 700; resume n1; 300; kill n1; 1000",
         "limiter 1 8 slow share=alone; 1000; do n1 burst 14; 1000; set n3 role=gateway; do n1 burst 14; 1000",
