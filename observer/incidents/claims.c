@@ -55,12 +55,14 @@ static bool causes_delay(const struct tracker *t, const struct outage *o)
 static struct phrase find_degradation(const struct tracker *t)
 {
     node_set disks = 0;
+    bool faulty = false, syncing = false;
     FOR_NODES (from, t->ever_degraded ? tracker_running(t) : 0) {
         const struct outage *disk = &t->nodes[from].disk;
         const Orrery__DiskFault *fault = &t->faults.disks[from - 1];
-        if (disk->active ? disk_fails(fault) || !is_setup(t, disk, fault->slow_ns, true)
-                         : causes_delay(t, disk))
+        if (disk->active && (disk_fails(fault) || !is_setup(t, disk, fault->slow_ns, true)))
             disks |= node_bit(from);
+        faulty |= disk_fails(fault);
+        syncing |= !disk->active && causes_delay(t, disk);
         if (t->links[from][0].cut.active || causes_delay(t, &t->links[from][0].degraded))
             return phrase_of("the link between %s and its clients is faulty", NAME(t, from));
         FOR_NODES (to, tracker_reachable(t, from)) {
@@ -74,16 +76,9 @@ static struct phrase find_degradation(const struct tracker *t)
         }
     }
     if (!disks)
-        return (struct phrase){""};
-    bool slow = true, repaired = true;
-    FOR_NODES (node, disks) {
-        slow &= !disk_fails(&t->faults.disks[node - 1]);
-        repaired &= !t->nodes[node].disk.active;
-    }
-    if (repaired)
-        return phrase_of("a slow sync may still be in progress");
+        return phrase_of("%s", syncing ? "a slow sync may still be in progress" : "");
     return phrase_of("the %s of %s %s %s", agree(disks, "disk", "disks"), NAMES(t, disks),
-                     agree(disks, "is", "are"), slow ? "slow" : "faulty");
+                     agree(disks, "is", "are"), faulty ? "faulty" : "slow");
 }
 
 /* WORKS takes `needed` successes in a row. With 0, the protocol's rules are enough. */
@@ -173,6 +168,7 @@ static bool state_evidence(const struct tracker *t, struct outlook *o, const str
                            Orrery__IncidentClaim__Verdict verdict, unsigned needed)
 {
     struct clause list = {""};
+    struct claim first = {0};
     bool slow = false, failed = false, doubtful = needed > 0;
     bool works = verdict == VERDICT(WORKS), untested = verdict == VERDICT(UNTESTED);
     for (unsigned op = 0; op < OPERATION_COUNT; op++) {
@@ -189,8 +185,12 @@ static bool state_evidence(const struct tracker *t, struct outlook *o, const str
                     untested || (works && !doubtful) ? 0
                     : works                          ? e->success
                                                      : e->failure);
-        list = clause_of("%s%s%s", list.text, *list.text ? " and " : "",
+        /* A claim covers at most reads and writes, which share a phrase if their nodes agree. */
+        bool joins = first.nodes && first.nodes != part.nodes;
+        part.operations |= joins ? 0 : first.operations;
+        list = clause_of("%s%s", joins ? CLAUSE("%s and ", list.text) : "",
                          format_subject(t, &part).text);
+        first = part;
     }
     if (*list.text && works && doubtful)
         outlook_append(o, "%s %s succeeded%s%s.", c->declined ? "Earlier" : "The latest", list.text,

@@ -46,6 +46,8 @@ void arrow_add_client(struct tracker *t, struct incident *x, bool reply, const c
 /* The functions below are defined in outages.c. */
 void outage_begin(struct tracker *t, struct outage *o, struct incident *fault);
 void outage_end(struct tracker *t, struct outage *o, const struct incident *repair);
+/* A removed node's outages still explain its silence, but they keep no fault in effect. */
+void outages_discount_node(struct tracker *t, uint32_t node);
 
 /* The functions below are defined in commands.c. */
 void commands_handle_event(struct tracker *t, const struct entry *e);

@@ -165,7 +165,7 @@ static node_set endpoint_nodes(const struct tracker *t, uint32_t node)
 static void on_link_fault(void *ctx, uint32_t sender, const Orrery__LinkFault *f)
 {
     struct change *c = ctx;
-    if (!set_has(exposed_nodes(c->t), sender) && c->t->narrator->injects_faults)
+    if (!set_has(exposed_nodes(c->t), sender))
         return;
     if (f->to == ORRERY__LINK_END__CLIENTS)
         update_link(c, sender, 0, f);
@@ -347,7 +347,8 @@ static void hold_or_release_messages(struct change *c, const Orrery__Hold *m, co
         if (!m->off && hold_concerns(m, from, 0))
             t->nodes[from].fault_on_all_links = c->x->id;
         for (uint32_t to = 0; to <= t->faults.nodes; to++)
-            if (to != from && hold_concerns(m, from, to ? to : ORRERY__LINK_END__CLIENTS))
+            if (to != from && (!to || set_has(t->all, to)) &&
+                hold_concerns(m, from, to ? to : ORRERY__LINK_END__CLIENTS))
                 update_link(c, from, to, &(Orrery__LinkFault)ORRERY__LINK_FAULT__INIT);
     }
     note_bypass(c->x, m->to);

@@ -27,6 +27,28 @@ void outage_end(struct tracker *t, struct outage *o, const struct incident *repa
     fault->repaired_by = o->repair;
 }
 
+static void discount_outage(struct tracker *t, const struct outage *o)
+{
+    struct incident *fault = incident_get(t, o->active ? o->fault : 0);
+    if (fault)
+        fault->outages--;
+}
+
+void outages_discount_node(struct tracker *t, uint32_t node)
+{
+    discount_outage(t, &t->nodes[node].down);
+    discount_outage(t, &t->nodes[node].disk);
+    discount_outage(t, &t->nodes[node].clock);
+    for (uint32_t peer = 0; peer < NODE_SET_SIZE; peer++) {
+        if (peer && !set_has(t->all, peer))
+            continue;
+        discount_outage(t, &t->links[node][peer].cut);
+        discount_outage(t, &t->links[node][peer].degraded);
+        discount_outage(t, &t->links[peer][node].cut);
+        discount_outage(t, &t->links[peer][node].degraded);
+    }
+}
+
 node_set tracker_reachable(const struct tracker *t, uint32_t node)
 {
     node_set running = tracker_running(t);

@@ -190,7 +190,7 @@ static void add_caveats(const struct tracker *t, const struct incident *x, struc
         degraded |= t->incidents[i]->outages && t->incidents[i]->delays && !t->incidents[i]->hidden;
     if (o->state == STATE(BLOCKED) && x->blocked_before && x->kind == KIND(FAULT) &&
         !t->in_lab_sandbox)
-        outlook_append(o, "An earlier fault was already blocking some work.");
+        outlook_append(o, "Some work was already blocked before this fault.");
     if (o->state == STATE(BLOCKED) && x->kind == KIND(REPAIR) &&
         x->outlook.state == STATE(RECOVERED))
         outlook_set_headline(o, "%s, but some work is still blocked", x->outlook.headline);

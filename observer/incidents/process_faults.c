@@ -85,6 +85,8 @@ static void apply_process_action(struct tracker *t, struct incident *x, uint32_t
     if (x->verb == VERB(REMOVE)) {
         t->all &= ~node_bit(node);
         t->members &= t->all;
+        outages_discount_node(t, node);
+        x->outages += n->down.fault == x->id; /* The removal itself is never repaired. */
     }
 }
 

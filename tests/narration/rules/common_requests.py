@@ -37,9 +37,9 @@ def exchanges_of(run):
     numbers = {}
     for e in sorted(run.events("order", verb="ask") + run.events("reply", client=0) + run.events("history.Invoke", client=0), key=lambda e: e.ordinal):
         process = e.on, e.raw.boot
-        numbers[process] = max(numbers.get(process, 0) + bool(e.verb), e.request or 0)
+        numbers[process] = max(numbers.get(process, 0) + bool(e.words), e.request or 0)
         if e.verb and e.raw.protocol != "caller":
-            found[*process, 0, numbers[process]] = Exchange(e, e.words)
+            found[*process, 0, numbers[process] if e.words else -e.ordinal] = Exchange(e, e.words)
     if any(e.instances[0].protocol in ("caller", "teller") for e in run.events("start")):
         for e in sorted((e for kind in ("receive", "send") for e in run.events(kind) if e.ask), key=lambda e: e.ordinal):
             if e.from_ and not e.ask.answer:
@@ -194,7 +194,8 @@ def disconnected(s, node):
 
 @rules.past("({request}|A request|The command) got no answer, because {clause}")
 def no_answer(s, text, _reason):
-    assert not (text and s.incident.request and exchange(s).end)
+    if text and s.incident.request and (end := exchange(s).end):
+        assert s.run.events("disconnect", s.root, end, on=end.on, client=end.client)
 
 
 @rules.past("You sent {request} to {node}, which was paused")

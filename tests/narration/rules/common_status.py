@@ -50,7 +50,7 @@ def recent_success(s, subject):
     for claim in claims_behind(s, subject, "WORKS", "UNTESTED"):
         for node in claim.nodes if claim.evidence and s.run.protocol in STORES else ():
             ended = [x for x in ended_since(s, s.root.ordinal) if x.start.on == node and x.start.ns >= s.root.ns]
-            alike = [x for x in ended if x.accepted or (OPERATIONS.get(x.words[0]) == claim.operation and len(x.words) > 1)]
+            alike = [x for x in ended if x.accepted or (OPERATIONS.get(x.words[0]) == claim.operation and x.invoke)]
             assert max(alike, key=lambda x: (x.end or x.start).ordinal).accepted
 
 
@@ -72,6 +72,8 @@ def next_request_agrees_with_claim(run, _statements):
             continue
         orders = [e for e in run.events("operator", look, x.end) if "deliver" in e.command or (e.command.do and e.command.do.verb != "ask")]
         if look.ns - run.world(x.end).ns < SETTLING_MS * MS or orders or x.reply.startswith("-WRONGTYPE"):
+            continue
+        if x.words[0] == "GET" and any("does not exist can still fail" in incident.waiting for incident in look.incidents.values()):
             continue
         for claim in (claim for incident in look.incidents.values() for claim in incident.claims):
             if x.start.on in claim.nodes and claim.operation == OPERATIONS[x.words[0]] and not claim.partitions and not claim.evidence:
@@ -120,10 +122,10 @@ def recovered_later(s):
     assert any(not any(x.state == "BLOCKED" and claim.verdict == "BLOCKED" for x in look.incidents.values() for claim in x.claims) for look in looks)
 
 
-@rules.past("An earlier fault was already blocking some work", "some work is still blocked")
+@rules.past("Some work was already blocked before this fault", "some work is still blocked")
 def blocked_earlier(s):
     world = s.run.world(Record(ordinal=s.root.ordinal - 1))
-    assert faults_of(world) or world.protocols.keys() - world.nodes
+    assert faults_of(world) or any(x.state == "BLOCKED" for look in s.run.looks if look.ns == s.root.ns for x in look.incidents.values())
 
 
 @rules.present("No [other ]node has reacted to this {fault|repair}( yet|, because {clause})")
