@@ -27,7 +27,7 @@ struct key {
 struct story {
     struct key known[KEY_SLOTS], overflow; /* `overflow` takes the keys that do not fit. */
     struct call calls[NODE_SET_SIZE][CALLS_MAX];
-    uint32_t version, copies;
+    uint32_t version, keeper, copies;
     node_set ring, handing_off; /* During a handoff, the nodes of the old and the new ring. */
     uint32_t commands[NODE_SET_SIZE][2]; /* The incidents that told a node to JOIN and to LEAVE. */
     uint32_t migration;                  /* The incident of the latest ring change. */
@@ -79,12 +79,18 @@ static void on_ring_adopted(struct tracker *t, const void *trace)
 {
     const Hashing__Ring *m = ((const Hashing__Follows *)trace)->ring;
     struct story *story = t->state;
-    if (!m || !m->now || m->number <= story->version)
+    /* After a removal, the next coordinator may reuse a number. */
+    if (!m || !m->now || m->number + (m->keeper > story->keeper) <= story->version)
         return;
-    node_set ring = set_of(m->now->nodes, m->now->n_nodes), joined = ring & ~story->ring,
-             left = story->ring & ~ring;
-    story->handing_off = m->before ? story->ring | ring : 0;
+    node_set ring = set_of(m->now->nodes, m->now->n_nodes),
+             old = m->before ? set_of(m->before->nodes, m->before->n_nodes) : 0,
+             joined = ring & ~old, left = old & ~ring;
+    struct incident *x = story->handing_off ? incident_get(t, story->migration) : NULL;
+    if (x)
+        incident_result(x, STATE(ENDED), "A newer key placement replaced this one");
+    story->handing_off = old ? old | ring : 0;
     story->version = m->number;
+    story->keeper = m->keeper;
     story->copies = m->now->copies;
     story->ring = ring;
     if (!m->before)
@@ -94,7 +100,7 @@ static void on_ring_adopted(struct tracker *t, const void *trace)
                           : m->now->copies != m->before->copies ? "copies"
                           : m->now->load != m->before->load     ? "load"
                                                                 : "weight";
-    struct incident *x = find_command(t, joined, left);
+    x = find_command(t, joined, left);
     FOR_NODES (node, joined | left ? 0 : t->members)
         x = incident_later(x, cause_of_setting(t, node, setting));
     if (!x || step_find(x, "ring"))
@@ -125,11 +131,9 @@ static void on_keys_stored(struct tracker *t, const void *trace)
     s->total += m->n_held;
     const char *noun = story->copies > 1 ? "key replica" : "key";
     struct phrase keys = phrase_count(s->total, noun, PHRASE("%ss", noun));
-    if (s->nodes & s->about)
-        step_say(s, "%s exchanged %s.", NAMES(t, s->nodes | s->about), keys.text);
-    else
-        step_say(s, "%s %s %s from %s.", NAMES(t, s->nodes),
-                 story->copies > 1 ? "received" : "took over", keys.text, NAMES(t, s->about));
+    step_say(s, "%s %s %s from %s.", NAMES(t, s->nodes),
+             story->copies > 1 ? "received" : "took over", keys.text,
+             s->nodes == s->about ? "each other" : NAMES(t, s->about));
     ARROW(t, x, t->links[m->from % NODE_SET_SIZE][t->now.node].heard.ordinal, .step = "moved",
           .count_repeats = true);
 }
@@ -219,26 +223,24 @@ static void on_request_rejected(struct tracker *t, const void *trace)
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
     struct story *story = t->state;
-    bool moves = strcmp(x->order.text, "join") == 0 || strcmp(x->order.text, "leave") == 0;
     FOR_NODES (node, x->verb == VERB(REMOVE) ? x->nodes : 0)
         story->commands[node][LEAVE] = x->id;
     FOR_NODES (node, x->verb == VERB(ADD) ? ~t->all : 0)
         story->commands[node][JOIN] = x->id;
     if (x->verb == VERB(REMOVE) && !story->handing_off)
         (void)take_inventory(t);
-    if (moves && x->by_user && t->in_lab_sandbox)
-        step_say(x->steps, "You asked %s to %s the cluster.", NAMES(t, x->nodes), x->order.text);
-    x->own_steps = moves || x->verb == VERB(ADD) || x->verb == VERB(REMOVE);
+    x->own_steps = x->verb == VERB(ADD) || x->verb == VERB(REMOVE);
 }
 
 /* A node logs a join or leave command only if it accepts it. */
 static void on_event(struct tracker *t, const struct entry *e)
 {
-    struct story *story = t->state;
     struct incident *x = e->head.body == BODY(APPEND) ? current_request_incident(t) : NULL;
-    if (!x || !x->own_steps || !set_has(x->nodes, e->node) || t->nodes[e->node].input_from)
+    bool leaves = x && strcmp(x->order.text, "leave") == 0;
+    if (!x || (!leaves && strcmp(x->order.text, "join") != 0) || t->nodes[e->node].input_from ||
+        !set_has(x->nodes, e->node))
         return;
-    story->commands[e->node][strcmp(x->order.text, "join") == 0 ? JOIN : LEAVE] = x->id;
+    ((struct story *)t->state)->commands[e->node][leaves] = x->id;
     if (!x->has_result)
         incident_result(x, STATE(DONE), "n%u asked to %s the cluster", e->node, x->order.text);
 }
@@ -246,13 +248,12 @@ static void on_event(struct tracker *t, const struct entry *e)
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     const struct story *story = t->state;
-    node_set running = tracker_running(t) & t->members, stopped = story->ring & ~running,
-             hindered = 0, alike = 0, beyond = 0;
+    node_set running = tracker_running(t) & t->members, stopped = story->ring & ~running, alike = 0,
+             beyond = 0;
     unsigned operations = story->copies > 1 ? OP(WRITE) : OP(READ) | OP(WRITE);
     FOR_NODES (node, running) {
         node_set missing = story->ring & running & ~tracker_reachable(t, node);
         beyond = beyond ? beyond : missing;
-        hindered |= missing ? node_bit(node) : 0;
         alike |= missing && missing == beyond ? node_bit(node) : 0;
     }
     uint32_t coordinator = set_next(t->members, 0);
@@ -273,12 +274,10 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
           PHRASE("a stopped node still owns its keys%s",
                  story->copies > 1 || story->handing_off ? "" : ", and they have no other replica"),
           .scope = CLAUSE("of the keys on %s", NAMES(t, stopped)), .partitions = (uint64_t)stopped);
-    CLAIM(t, x, o, operations, VERDICT(BLOCKED), alike, "the network between them is partitioned",
+    CLAIM(t, x, o, operations, VERDICT(BLOCKED), alike, "no request can cross a network partition",
           .scope = CLAUSE("that %s must forward to %s", NAMES(t, alike), NAMES(t, beyond)),
           .partitions = (uint64_t)beyond);
-    if (hindered & ~alike)
-        outlook_append(o, "Any other request that must cross the partition also fails.");
-    if (stopped || hindered || !story->ring)
+    if (stopped || beyond || !story->ring)
         return;
     CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(WORKS), running, "every owner is reachable",
           .caveat = set_size(story->ring) > 1 ? "other keys have other owners" : NULL,

@@ -109,8 +109,9 @@ static void track_background_coordinator(struct tracker *t, const struct inciden
                                          uint32_t *coordinator)
 {
     struct incident *x = incident_get(t, t->latest);
-    if (x && x->outages && request->asks && !t->scripted &&
-        set_has(x->nodes & ~tracker_running(t), *coordinator) && !step_find(x, "moved"))
+    const struct tracked_node *old = &t->nodes[*coordinator];
+    if (x && request->asks && !t->scripted &&
+        (old->down.fault == x->id || old->paused.fault == x->id) && !step_find(x, "moved"))
         step_say(
             step_add_event(x, "moved", t->now),
             "Any node can coordinate a request, so Orrery moved its background %s from n%u to n%u.",

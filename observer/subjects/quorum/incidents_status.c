@@ -136,7 +136,8 @@ static void claim_availability(const struct tracker *t, const struct incident *x
         all[node] = assess(t, node);
         replicas |= own;
         absence |= (all[node].working & OP(READ)) &&
-                   set_size(own & ~tracker_reachable(t, node)) >= all[node].w;
+                   set_size(own & tracker_reachable(t, node)) + all[node].w <=
+                       tracker_setting(t, node, "n");
         failing |= all[node].blocked ? node_bit(node) : 0;
         isolated |= n->cut_to && (t->members & ~(n->cut_from & n->cut_to)) == node_bit(node)
                         ? node_bit(node)

@@ -24,6 +24,7 @@ scenario = Scenario(
     scripts=(
         "hashing 1 0 slow; 3000; kill n1; 100; remove n3; 1000; restart n1; 3000; ask n2 GET photo:1; 1000",
         "hashing 1 0 slow; 3000; do n3 leave; 10; do n3 leave; 10; do n4 leave; 10; add; 3000; set n1 replicas=2; 10; set n1 part_ms=1; 3000",
+        "hashing 1 2 slow; 3000; add 2; 150; remove n1; 3000",
         "hashing 1 0 lab; 3000; pause n2; 20; do n3 leave; 2000; resume n2; 2000; set n2 algorithm=jump; 500",
         "hashing 1 0 slow; 1; kill n2; 2000; restart n2; 2000; do n1 where x; disk n3 --slow 5s; ask n3 SET x 1; 2000",
         "hashing 1 0 slow; 3000; do n3 leave; 80; do n3 join; 3000; set all algorithm=jump; set all virtual_nodes=10; 2000",
@@ -34,15 +35,21 @@ PLACEMENT = {"algorithm": "way", "virtual_nodes": "points", "replicas": "copies"
 
 
 def newest_ring(s):
-    return max((e.ring for e in s.so_far("hashing.Follows")), key=lambda ring: ring.number)
+    return max((e.ring for e in s.so_far("hashing.Follows")), key=lambda ring: (ring.number, ring.keeper))
 
 
 def announcement(s):
     return s.run.event(next(step.event for step in s.incident.steps if " announced " in step.sentence))
 
 
+def uses(s, e, ring):
+    """Returns whether the event's node was using this ring. Two coordinators may choose the same number."""
+    own = s.run.events("hashing.Follows", None, e, on=e.on)[-1].ring
+    return (own.number, own.keeper) == (ring.number, ring.keeper)
+
+
 def settled(s, ring):
-    return s.so_far("hashing.Settled", number=ring.number)
+    return [e for e in s.so_far("hashing.Settled", number=ring.number) if uses(s, e, ring)]
 
 
 def holders_at(run, at):
@@ -59,14 +66,7 @@ def lost_keys(run, at):
 
 
 def moves(s):
-    """Returns the batches that nodes stored while they used the incident's ring."""
-    number = announcement(s).ring.number
-    return [e for e in s.since("hashing.Kept", why="MOVED") if s.run.events("hashing.Follows", None, e, on=e.on)[-1].ring.number == number]
-
-
-@rules.past("You asked {nodes} to {join|leave} the cluster")
-def asked(s, nodes, verb):
-    assert command_to(s, "do", nodes, "You").verb == verb
+    return [e for e in s.since("hashing.Kept", why="MOVED") if uses(s, e, announcement(s).ring)]
 
 
 @rules.past("{node} asked to {join|leave} the cluster")
@@ -95,12 +95,17 @@ def unfinished(s):
     assert not settled(s, announcement(s).ring) and newest_ring(s).number == announcement(s).ring.number
 
 
-@rules.past("{nodes} {took over|received|exchanged} {count} key[ {replica}][s][ from {nodes}]")
+@rules.past("A newer key placement replaced this one")
+def replaced(s):
+    assert (newest_ring(s).number, newest_ring(s).keeper) > (announcement(s).ring.number, announcement(s).ring.keeper)
+
+
+@rules.past("{nodes} {took over|received} {count} key[ {replica}][s] from ({nodes}|each other)")
 def moved(s, nodes, verb, count, replica, sources):
     batches = moves(s)
     receivers, senders = nodes_of(batches), {e.from_ for e in batches}
     assert count == sum(len(e.held) for e in batches) and bool(replica) == (announcement(s).ring.now.copies > 1)
-    assert (nodes, sources) == ((receivers | senders, None) if verb == "exchanged" else (receivers, senders))
+    assert (nodes, sources or nodes) == (receivers, senders)
     assert verb != "took over" or not replica  # The sender of a replica may keep its own.
 
 
@@ -119,7 +124,7 @@ def summary(s, count, total, took):
 
 @rules.past("The pending handoff finished")
 def resumed_handoff(s):
-    ring = next(e.ring for e in s.so_far("hashing.Follows") if e.ring.number == s.event.number)
+    ring = next(e.ring for e in s.so_far("hashing.Follows") if uses(s, s.event, e.ring))
     assert settled(s, ring)[0].ordinal > s.root.ordinal and affects(s, {*ring.now.nodes, *ring.before.nodes}, {s.event.on})
 
 
@@ -222,15 +227,10 @@ def stopped_owner(s, no_other):
     assert not no_other or (layout.copies == 1 and not is_handing_off(s))
 
 
-@rules.present("the network between them is partitioned")
+@rules.present("no request can cross a network partition")
 def partitioned(s):
     senders, owners = map(s.parse_nodes, s.text.split(" must forward to "))
     assert all(owners <= set(newest_ring(s).now.nodes) & s.world.running - s.world.reachable(node) for node in senders)
-
-
-@rules.present("Any other request that must cross the partition also fails")
-def also_partitioned(s):
-    assert len({s.world.reachable(node) for node in s.world.running}) > 1
 
 
 @rules.present("every owner is reachable")

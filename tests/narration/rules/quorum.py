@@ -31,9 +31,11 @@ scenario = Scenario(
         "quorum 1 0 slow w=3; 200; kill n3; 500; ask n4 SET y 1; 2000; ask n5 GET y; 500; set all r=3 w=1; 2000",
         "quorum 1 0 slow r=1 w=1; 200; ask n1 SET y 1; 50; remove n1; 1000",
         "quorum 1 0 slow r=1 w=1 replicas=n1,n2,n4 former=n1,n2,n3; 2000; isolate n3; 100; ask n3 GET x; 2000",
+        "quorum 1 0 slow; 2000; kill n5; 10; cut n5/n2; 2000",
         f"quorum 1 0 lab {LAB}; 2000; set all w=2; 100; pause n1,n2; 1000; pause n3; 3000; resume all; 2000",
     ))
 rules = Rules(common.rules, store.without_stale_reads, quorum_status.rules)
+rules.drop(store.removed_with_write)  # The clients' history lacks the writes of `race` and `series`.
 rules.timeless("This is (read repair|hinted handoff)", "A hint is a copy of a write, to be delivered later")
 
 

@@ -12,7 +12,7 @@ SIZES = "(W = {count}[ and R = {count}]|R = {count})"
 
 def affects(s, nodes, peers=frozenset()):
     """Returns whether the incident's action touched one of these nodes, or a link between the two sets."""
-    verb, m = next(iter(s.root.command.items())) if s.root.command else ("exit", {"nodes": [s.root.on or s.root.node]})
+    verb, m = next(iter(s.root.command.items())) if s.root.command else ("exit", {"nodes": s.incident.steps[0].nodes})
     if verb not in ("cut", "link", "hold", "heal"):
         return bool(set(m["nodes"]) & (nodes | peers))
     changes = s.run.world(s.root).link_rules[len(before(s).link_rules):]
