@@ -55,12 +55,6 @@ static bool is_first_campaign(const struct incident *x, const struct raft_server
     return s && s->first.ordinal == server->timed_out.ordinal;
 }
 
-static void record_election_timeout(struct tracker *t, const void *trace)
-{
-    ((struct raft_story *)t->state)->servers[t->now.node].timeout_ns =
-        ((const Raft__Timer *)trace)->timeout_ns;
-}
-
 /* Draws each follower's election timeout, starting at its last message from the leader. */
 static void draw_timeouts(struct tracker *t, struct incident *x, uint32_t leader, uint64_t since_ns)
 {
@@ -82,11 +76,17 @@ static void draw_timeouts(struct tracker *t, struct incident *x, uint32_t leader
     }
 }
 
-static struct incident *find_or_open_timeout_incident(struct tracker *t, uint64_t since_ns)
+static struct incident *find_or_open_timeout_incident(struct tracker *t,
+                                                      const Raft__ElectionTimeout *m)
 {
+    uint64_t since_ns = tracker_ago(t, m->waited_ns);
     struct raft_story *r = t->state;
     uint32_t node = t->now.node;
     struct incident *x = incident_get(t, r->servers[node].stranded_by);
+    /* A node that still waits for an earlier leader is not reacting to the loss of the latest one.
+     */
+    if (!x && r->election > r->servers[node].rejoins && m->leader && m->leader != r->leader)
+        return cause_of_silence(t, m->leader, node, since_ns);
     x = x ? x : incident_get(t, r->election);
     x = x ? x : incident_get(t, r->servers[node].rejoins);
     x = x ? x : cause_of_silence(t, r->leader, node, since_ns);
@@ -189,7 +189,7 @@ static void on_timeout(struct tracker *t, const void *trace)
     bool outsider = !set_has(configured_nodes(r), t->now.node) && leader_has_quorum(t);
     struct incident *x =
         outsider ? incident_get(t, server->rejoins ? server->rejoins : r->reconfiguration)
-                 : find_or_open_timeout_incident(t, tracker_ago(t, m->waited_ns));
+                 : find_or_open_timeout_incident(t, m);
     if (x && outsider) {
         struct incident_step *s = step_add_reaction(x, "outsider", t->now);
         s->minor = true;
@@ -228,7 +228,7 @@ static void on_candidacy(struct tracker *t, const void *trace)
         struct incident_step *s = step_add_reaction(x, "timeout", t->now);
         step_say(s, "%s campaigned without waiting for a timeout.", NAMES(t, s->nodes));
         incident_result(x, STATE(UNFOLDING), "%s started an election", NAMES(t, s->nodes));
-        x->nodes = s->nodes;
+        x->nodes = node_bit(t->now.node); /* The tracker ends the command if this node goes down. */
     }
     server->campaign_term = m->pre ? 0 : m->term;
     server->term = m->pre ? m->term - 1 : m->term;
@@ -401,19 +401,27 @@ static void on_elected(struct tracker *t, const void *trace)
     r->absent = (t->members | configured_nodes(r)) & ~tracker_reachable(t, winner);
 }
 
-static void on_leader_heard(struct tracker *t, uint32_t node)
+/* A timer that an AppendEntries message starts shows that the node has accepted a leader. */
+static void on_timer(struct tracker *t, const void *trace)
 {
     struct raft_story *r = t->state;
-    struct incident *campaign = unfinished_incident(t, r->servers[node].campaign);
+    uint32_t node = t->now.node;
+    struct raft_server_story *server = &r->servers[node];
+    struct entry input;
+    server->timeout_ns = ((const Raft__Timer *)trace)->timeout_ns;
+    if (server->heartbeat.ordinal != tracker_input(t) || server->heartbeat_from != r->leader ||
+        !timeline_get(t->timeline, tracker_input(t), &input) || input.cause < r->victory.ordinal)
+        return;
+    struct incident *campaign = unfinished_incident(t, server->campaign);
     struct incident *x = set_has(r->unaware, node) ? incident_get(t, r->elected) : NULL;
     fail_requested_campaign(t, PHRASE("heard from the leader, n%u,", r->leader));
     r->unaware &= ~node_bit(node);
-    r->servers[node].campaign = 0;
+    server->campaign = 0;
     if (x) {
-        struct incident_step *s = step_add_event(x, "followed", t->now);
+        struct incident_step *s = step_add_event(x, "followed", server->heartbeat);
         s->minor = true;
         step_say(s, "%s heard from the new leader and followed it.", NAMES(t, s->nodes));
-        ARROW(t, x, t->now.ordinal, .step = "followed", .label = "AppendEntries");
+        ARROW(t, x, tracker_input(t), .step = "followed", .label = "AppendEntries");
     } else if (campaign && campaign->kind == KIND(PROTOCOL)) {
         incident_result(campaign, STATE(DONE),
                         "n%u campaigned, but then heard from the leader, n%u", node, r->leader);
@@ -424,17 +432,13 @@ static void on_heartbeat(struct tracker *t, const struct entry *e)
 {
     struct raft_story *r = t->state;
     struct raft_server_story *server = &r->servers[e->node];
-    bool accepted =
-        e->head.peer == r->leader && server->term <= r->term && e->cause > r->victory.ordinal;
     /* A sandbox changes the election timeouts, which puts the status in doubt. A heartbeat that
      * arrives well within the timeout settles that doubt. */
-    if (t->in_lab_sandbox && accepted &&
+    if (t->in_lab_sandbox && e->head.peer == r->leader &&
         tracker_since(t, server->heartbeat.ns) < server->timeout_ns / 2)
         evidence_record(t, OP(REQUEST), e->node, t->now.ns, true);
     server->heartbeat = t->now;
     server->heartbeat_from = e->head.peer;
-    if (accepted && (server->campaign || set_has(r->unaware, e->node)))
-        on_leader_heard(t, e->node);
 }
 
 static void on_event(struct tracker *t, const struct entry *e)
@@ -547,7 +551,7 @@ static bool wants_commit_events(const struct tracker *t)
 }
 
 static const struct trace_handler traces[] = {
-    {&raft__timer__descriptor, record_election_timeout, has_one_group},
+    {&raft__timer__descriptor, on_timer, has_one_group},
     {&raft__election_timeout__descriptor, on_timeout, has_one_group},
     {&raft__candidacy__descriptor, on_candidacy, has_one_group},
     {&raft__ballot__descriptor, on_ballot, has_one_group},

@@ -86,10 +86,11 @@ void raft_narrate_request(struct tracker *t, struct incident *x)
     if (*obstacle.text && !x->verb)
         step_append(x->steps, "A request waits for up to %s.", request_timeout(t).text);
     forget_settled_requests(t, r->n_requests == RAFT_REQUESTS_MAX);
+    uint32_t reads = 1;
     FOR_REQUESTS (q, r)
-        if (x->reads && q->node == t->now.node && q->checksum &&
-            !incident_get(t, q->incident)->outcome)
-            return; /* The read may go through the log, to stay behind its client's write. */
+        reads += q->node == t->now.node && !q->checksum;
+    if (x->reads && t->nodes[t->now.node].pending > reads)
+        return; /* The read may go through the log, to stay behind its client's write. */
     r->n_requests -= r->n_requests == RAFT_REQUESTS_MAX;
     r->requests[r->n_requests++] =
         (struct raft_request_story){.incident = x->id,

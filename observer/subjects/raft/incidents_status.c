@@ -112,15 +112,15 @@ static void describe_status_with_leader(const struct tracker *t, const struct in
     const struct raft_story *r = t->state;
     node_set present = tracker_reachable(t, r->leader), behind = 0, ahead = 0;
     node_set apart = configured_nodes(r) & tracker_running(t) & ~present;
-    node_set voters = configuration_of(r, r->leader)->voters;
-    uint32_t reached = set_size(present & voters), all = set_size(voters);
+    const struct raft_configuration *c = configuration_of(r, r->leader);
+    uint32_t reached = set_size(present & c->voters), all = set_size(c->voters);
     bool same_leader = r->victory.ordinal < x->root.ordinal;
     FOR_NODES (node, present & configured_nodes(r) & ~node_bit(r->leader)) {
         behind |= r->servers[node].rejoins == x->id ? node_bit(node) : 0;
         ahead |= r->servers[node].term > r->term ? node_bit(node) : 0;
     }
-    const char *noun = voters == t->all ? "node" : "voter";
-    WRITES(WORKS, present & configured_nodes(r),
+    const char *noun = c->outgoing ? "new voter" : c->voters == t->all ? "node" : "voter";
+    WRITES(WORKS, present & (c->voters | c->learners),
            PHRASE("the leader, n%u, has links to %s", r->leader,
                   reached == all ? PHRASE("every %s", noun)
                                  : PHRASE("a majority (%u of the %u %ss)", reached, all, noun)),
@@ -129,7 +129,7 @@ static void describe_status_with_leader(const struct tracker *t, const struct in
                                    set_next(ahead, 0))
                           : NULL);
     describe_cut_off_nodes(t, x, o, apart);
-    describe_outsiders(t, x, o, voters);
+    describe_outsiders(t, x, o, c->voters);
     if (ahead) {
         o->state = STATE(UNFOLDING);
     } else if (behind) {

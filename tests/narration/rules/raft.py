@@ -21,6 +21,12 @@ scenario = Scenario(
     speeds=("slow",) * 20 + ("lab",) * 9 + ("fast",),  # The traffic of a fast run takes long to check.
     labs=("raft",),
     scripts=(
+        "raft 1 0 slow; 2000; pause n2; 10; isolate n2; 900; resume n2; 100; do n3,n4 campaign; 1; kill n3,n4; 6000",
+        "raft 1 0 slow; 2000; restart n3; 500; do n2 members n2; 30; ask n3 SET z 1; 6000",
+        "raft 1 0 slow; 2000; kill n1; 420; break n2 --at receive --then pause; 1; break n3 --at raft.Timer --then pause; 500",
+        "raft 1230 sandbox raft; failover delay=2ms; link n2 all --delay 500ms; failover; "
+        "failover 'timeouts=election_ms_min=200 election_ms_max=400'",
+        "raft 1 0 slow; 2000; ask n1 SET x 1; 80; ask n1 GET x; 10; ask n1 GET x; 200",
         "raft 1 1 slow pre_vote=true; 2000; restart n1; 1000; add 2; 2000",
         "raft 1 0 slow; 2000; kill n2; 100; isolate n2; 100; restart n2; 100; do n1 members n1 n9; 10; do n1 members n1 n2; 30; "
         "set n4 keep_bytes=0; 2000",

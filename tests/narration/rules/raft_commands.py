@@ -52,7 +52,8 @@ def lost(s, node):
 @rules.past("{node} ({timed out|started another election}|heard from the leader, {node},) before it had collected a majority")
 def gave_up(s, node, how, leader):
     lost(s, node)
-    assert cited(s, "ElectionTimeout" if how == "timed out" else "Candidacy", node) if how else (s.event.on, s.event.from_) == (node, leader)
+    e = cited(s, {"timed out": "ElectionTimeout", "started another election": "Candidacy", None: "Timer"}[how], node)
+    assert how or s.run.input_of(e).from_ == leader
 
 
 @rules.past("{node} forwarded the command to {node}, which it took to be the leader")

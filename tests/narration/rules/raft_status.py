@@ -21,10 +21,11 @@ def subject(s):
     return set(map(int, re.findall(r"n(\d+)", through[1]))) if through else s.world.running
 
 
-@rules.present("the leader, {node}, has links to (every|a majority \\({count} of the {count}) {node|voter}[s\\)]")
+@rules.present("the leader, {node}, has links to (every|a majority \\({count} of the {count}) {node|voter|new voter}[s\\)]")
 def leader_connected(s, node, reached, total, noun):
     voters = configuration(s.run, s.now).voters
-    assert node == leader(s.run, s.now) and reaches_majority(s.run, node, s.now) and (noun == "voter" or voters == s.world.nodes)
+    assert node == leader(s.run, s.now) and reaches_majority(s.run, node, s.now) and (noun != "node" or voters == s.world.nodes)
+    assert (noun == "new voter") == bool(configuration(s.run, s.now).outgoing)
     assert (reached or len(voters), total or len(voters)) == (len(voters & s.world.reachable(node)), len(voters))
 
 
