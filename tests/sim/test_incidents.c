@@ -5,6 +5,7 @@
 #include "lab.h"
 #include "registry/subject.h"
 #include "sim/world/modules.h"
+#include "timeline/sentence.h"
 
 #include <ctype.h>
 #include <malloc.h>
@@ -50,7 +51,12 @@ static bool is_background(struct timeline *t, const struct entry *e)
 {
     const struct schema_type *type = timeline_trace_type(t, e);
     const char *name = type ? schema_name(type) : "";
-    return e->head.body == ORRERY__EVENT__BODY_RECEIVE || strcmp(name, "twopc.Collecting") == 0 ||
+    struct display_style style = {0};
+    if (e->head.body == ORRERY__EVENT__BODY_SEND)
+        timeline_message_style(t, e, &style);
+    return e->head.body == ORRERY__EVENT__BODY_RECEIVE ||
+           (style.category == CATEGORY_VOTE &&
+            strcmp(timeline_instance(t, e)->protocol, "twopc") == 0) ||
            strcmp(name, "twopc.Voted") == 0;
 }
 

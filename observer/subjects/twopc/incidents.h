@@ -10,7 +10,15 @@ enum { TRANSACTIONS_MAX = 128, CHANGES_MAX = 3 };
 struct change {
     uint32_t node;
     int64_t by;
-    char account[16];
+    char account[24], balance[24];
+};
+
+/* The coordinator's situation when it made a decision. The Decided event may come much later,
+ * because it waits for the disk. */
+struct trigger {
+    uint64_t ns;
+    node_set sender, connected;
+    node_set lost; /* The peer whose connection had just broken. */
 };
 
 struct transaction {
@@ -23,53 +31,54 @@ struct transaction {
     const char *example_step;
     uint64_t operation; /* The event in which the coordinator last sent an operation. */
     struct event_ref began, prepared, first_vote, decided;
-    uint32_t lock_holder; /* The transaction whose lock that operation is waiting for. */
-    /* The latest decision request that arrived. Its answer may have to wait for a disk sync. */
-    uint64_t inquiry;
+    struct trigger trigger;
+    uint64_t inquiry; /* The latest decision request that arrived. */
     uint32_t inquirer;
     uint64_t last_vote_ns;
     uint64_t voted_ns[NODE_SET_SIZE]; /* When each yes vote had reached the disk. */
-    uint64_t active_ns; /* When the coordinator last sent a request for this transaction. */
-    node_set participants, voted_yes, in_doubt;
-    node_set finished;     /* A vote that waits for a slow disk may be reported after its node has
-                              finished. */
-    node_set disconnected; /* The peers that had no connection when `operation` was sent. */
-    node_set notified;     /* The participants to which the decision has been sent. */
+    uint64_t active_ns;               /* When the coordinator's current timeout began. */
+    node_set participants, voted_yes, in_doubt, finished, committed;
+    node_set slow;     /* The participants that had to write their vote to a slow disk. */
+    node_set notified; /* The participants to which the decision has been sent. */
+    bool voting, one_phase;
+    bool single_command; /* The tracker ends `request` when the coordinator replies. */
     Twopc__Outcome outcome;
     struct change changes[CHANGES_MAX];
     uint32_t n_changes;
 };
 
-struct client_story {
-    uint32_t command; /* The incident of the user command that started the current transaction. */
-    struct event_ref sent[2]; /* The last two requests, newest first. */
-    uint64_t delivered;       /* The send event of the latest request that a server has received. */
+struct node_story {
+    uint32_t veto;            /* The pending command that tells a participant to vote no. */
+    uint32_t payment;         /* The command that started a client's current transaction. */
+    uint32_t server;          /* The recipient of a client's latest request. */
+    struct event_ref sent[2]; /* A client's last two requests, newest first. */
     uint64_t link_event;      /* The latest event that reported a change to a connection. */
+    node_set connected, lost; /* `lost` is the connection that `link_event` ended, if any. */
 };
 
 struct story {
     struct transaction transactions[TRANSACTIONS_MAX];
+    struct node_story nodes[NODE_SET_SIZE];
     uint32_t next_slot;
-    /* The first members. An added node gets no accounts, and a removed node takes its own with it.
-     */
-    node_set servers;
+    node_set servers;   /* The first members, which are the only ones with accounts. */
     uint32_t newest_id; /* The transaction that the coordinator began last. */
     bool declined;      /* The latest decision was an abort that says nothing about the faults. */
     uint32_t previous_action; /* The incident that the next fault or repair will follow. */
-    struct client_story clients[NODE_SET_SIZE];
-    /* The text, incident and connection of the user's latest read. */
-    struct phrase read_text;
-    uint32_t read;
-    uint64_t reader;
-    /* For each participant, the incident of a pending command to vote no. */
-    uint32_t vetoes[NODE_SET_SIZE];
-    node_set refused[NODE_SET_SIZE]; /* For each node, the peers that refused its last attempt. */
-    node_set disconnected[NODE_SET_SIZE]; /* For each node, the peers whose connection is down. */
+    uint64_t trouble;         /* The latest event that showed a timeout or a failed connection. */
 };
+
+static inline struct story *story_of(const struct tracker *t)
+{
+    return t->state;
+}
+
+#define FOR_TRANSACTIONS(txn, t)                                                                   \
+    for (struct transaction *txn = story_of(t)->transactions;                                      \
+         (txn) < story_of(t)->transactions + TRANSACTIONS_MAX; (txn)++)
 
 static inline uint32_t coordinator_of(const struct tracker *t)
 {
-    return set_next(((const struct story *)t->state)->servers, 0);
+    return set_next(story_of(t)->servers, 0);
 }
 
 /* Names participants at the start of a sentence. The lab's three long names would fill the page. */
@@ -86,44 +95,46 @@ struct scope {
     node_set unmasked; /* The affected nodes that no other fault separates from the coordinator. */
 };
 
+/* incidents.c */
+/* Draws the Prepare and Vote messages so far, for `step` or else for their usual steps. */
+void twopc_draw_voting(struct tracker *t, struct incident *x, const struct transaction *txn,
+                       const char *step);
+/* Makes `txn` the example that the incident describes in detail, unless it already has one. Returns
+ * whether `txn` is the example. */
+bool twopc_select_example(struct tracker *t, struct incident *x, const struct transaction *txn);
+
 /* incidents_status.c */
 struct scope twopc_scope(const struct tracker *t, const struct incident *x);
 void twopc_describe_status(const struct tracker *t, const struct incident *x, struct outlook *o);
 
 /* incidents_clients.c */
-void twopc_on_client_event(struct tracker *t, const struct entry *e);
+void twopc_on_client_request(struct tracker *t, const struct entry *send);
 void twopc_on_veto_command(struct tracker *t);
 void twopc_on_client_started(struct tracker *t, const void *trace);
 void twopc_on_client_ended(struct tracker *t, const void *trace);
-bool twopc_user_has_connected(const struct tracker *t);
+bool twopc_serves_user(const struct tracker *t);
 void twopc_on_request_invoked(struct tracker *t, const void *trace);
-bool twopc_awaits_read(const struct tracker *t);
-void twopc_on_request_completed(struct tracker *t, const void *trace);
-
-/* incidents_decisions.c */
-/* Returns the incident that resumed the current node a moment ago, or NULL. */
-struct incident *twopc_just_resumed(const struct tracker *t);
-bool twopc_aborted_by_disconnect(const struct tracker *t, const Twopc__Decided *m);
-void twopc_record_evidence(struct tracker *t, const struct transaction *txn,
-                           const Twopc__Decided *m);
-/* Adds the current node's no vote to `x`, unless `x` is NULL or already has one. */
-void twopc_describe_no_vote(struct tracker *t, struct incident *x, const Twopc__Voted *m);
 /* Records that the client of `x` got no answer, whether or not the transaction has been decided. */
 void twopc_report_unknown_outcome(struct incident *x);
-/* Adds the step `key` to `x`, unless `x` is NULL or already has that step. */
+
+/* incidents_decisions.c */
+/* Returns the nodes that the coordinator did not hear from, if that is why it aborted. */
+node_set twopc_silent_nodes(const struct transaction *txn, const Twopc__Decided *m);
+void twopc_record_evidence(struct tracker *t, const struct transaction *txn,
+                           const Twopc__Decided *m);
+/* The two functions below add a step to `x`, unless `x` is NULL or already has that step. */
+void twopc_describe_no_vote(struct tracker *t, struct incident *x, const struct transaction *txn);
 void twopc_describe_decision(struct tracker *t, struct incident *x, const char *key,
                              const struct transaction *txn, const Twopc__Decided *m);
 
-/* incidents_links.c */
+/* incidents_faults.c */
 /* Returns the fault that explains why the current node has no connection to `peers`, or NULL. */
 struct incident *twopc_cause_of_disconnect(const struct tracker *t, node_set peers);
-/* Returns the latest action if it reconnected one of `peers` with the coordinator, or NULL. */
-struct incident *twopc_latest_repair(const struct tracker *t, node_set peers);
-void twopc_on_connection_changed(struct tracker *t, const struct entry *e);
+void twopc_attribute_abort(struct tracker *t, struct transaction *txn, const Twopc__Decided *m);
+void twopc_describe_first_commit(struct tracker *t, struct transaction *txn);
+void twopc_describe_inquiry(struct tracker *t, struct transaction *txn);
 /* Describes a message that was sent before its recipient resumed. */
 void twopc_describe_backlog(struct tracker *t, const struct entry *receive);
-/* Describes a Commit or Abort message if it repeats an earlier one. */
-void twopc_describe_retransmission(struct tracker *t, struct transaction *txn,
-                                   const struct entry *send);
+void twopc_describe_retransmission(struct tracker *t, const struct transaction *txn, node_set to);
 
 #endif

@@ -65,7 +65,7 @@ static void describe_availability(const struct tracker *t, const struct incident
 {
     uint32_t coordinator = coordinator_of(t);
     node_set usable = tracker_reachable(t, coordinator);
-    node_set servers = ((const struct story *)t->state)->servers;
+    node_set servers = story_of(t)->servers;
     node_set all = servers & ~node_bit(coordinator), clients = t->all & ~t->members & ~usable;
     bool can_decide = !uses_raft(t) || 2 * set_size(usable & servers) > set_size(servers);
     node_set working =
@@ -78,16 +78,12 @@ static void describe_availability(const struct tracker *t, const struct incident
     CLAIM(t, x, o, OP(TRANSACTION), VERDICT(WORKS), working,
           working == all ? "the coordinator can reach every participant"
                          : "the coordinator can reach the other participants",
-          .verb = "commit", .declined = ((const struct story *)t->state)->declined,
+          .verb = "commit", .declined = story_of(t)->declined,
           .doubt = uses_raft(t) && working != all ? "the Raft group is missing a member" : NULL,
           .scope = working == all ? "" : PHRASE("between %s", NAMES(t, working)));
     if (!clients || !working)
         return;
-    outlook_append(o, "%s, because %s.",
-                   clients == (t->all & ~t->members)
-                       ? "No client node can make a payment"
-                       : agree(clients, "One client cannot make payments",
-                               "Some clients cannot make payments"),
+    outlook_append(o, "%s cannot make payments, because %s.", NAMES(t, clients),
                    list_faults(t, clients).text);
     if (x->kind == KIND(REPAIR)
             ? (twopc_scope(t, x).affected & clients) && !twopc_scope(t, x).unmasked
@@ -97,16 +93,17 @@ static void describe_availability(const struct tracker *t, const struct incident
 
 static void describe_doubt(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
-    const struct story *story = t->state;
     uint32_t coordinator = coordinator_of(t);
     bool running = set_has(tracker_running(t), coordinator);
-    node_set waiting = 0, own = 0, cut_off = t->nodes[coordinator].cut_to;
-    for (const struct transaction *txn = story->transactions;
-         txn < story->transactions + TRANSACTIONS_MAX; txn++) {
+    node_set waiting = 0, own = 0, notified = 0, cut_off = t->nodes[coordinator].cut_to;
+    FOR_TRANSACTIONS (txn, t) {
         waiting |= txn->blocked ? txn->in_doubt & ~t->down : 0;
+        notified |= txn->in_doubt & txn->notified & ~cut_off;
         own |= txn->blocked == x->id ? txn->in_doubt : 0;
     }
     node_set stuck = uses_raft(t) ? 0 : running ? waiting & cut_off : waiting;
+    if (set_has(t->paused, coordinator))
+        stuck &= ~notified; /* The decision may still be on its way. */
     waiting &= ~t->paused;
     if (stuck) {
         outlook_append(o, "%s %s in doubt and must keep %s accounts locked until n%u %s.",
@@ -128,45 +125,25 @@ static void describe_doubt(const struct tracker *t, const struct incident *x, st
     }
 }
 
-static bool has_carried_message(const struct tracker *t, const struct incident *x,
-                                node_set affected)
-{
-    FOR_NODES (peer, x->kind == KIND(REPAIR) ? affected : 0)
-        if (t->links[peer][coordinator_of(t)].heard.ordinal > x->root.ordinal ||
-            t->links[coordinator_of(t)][peer].heard.ordinal > x->root.ordinal)
-            return true;
-    return false;
-}
-
-static bool changed_a_link(const struct tracker *t, const struct incident *x)
-{
-    FOR_NODES (from, t->all)
-        FOR_NODES (to, t->all)
-            if (link_changed_by(&t->links[from][to], x))
-                return true;
-    return false;
-}
-
 /* Returns the reason why no node has reacted to `x`, or NULL if there is nothing to explain. */
 static const char *why_unnoticed(const struct tracker *t, const struct incident *x)
 {
     struct scope scope = twopc_scope(t, x);
-    if (uses_raft(t) || x->kind == KIND(CHANGE) || (x->kind == KIND(FAULT) && !x->outages) ||
-        has_carried_message(t, x, scope.affected) ||
-        (x->delays && t->requests.failed > x->requests_before.failed))
+    if (uses_raft(t) || x->kind == KIND(CHANGE) || (x->kind == KIND(FAULT) && !x->outages))
         return NULL;
-    if (!scope.affected)
-        return changed_a_link(t, x) ? "participants and clients talk only to the coordinator"
-                                    : NULL;
+    FOR_NODES (from, scope.affected ? 0 : t->all)
+        FOR_NODES (to, t->all)
+            if (link_changed_by(&t->links[from][to], x))
+                return "participants and clients talk only to the coordinator during a payment";
     if (!scope.unmasked)
-        return "another fault keeps the affected nodes from communicating";
-    if (x->kind == KIND(REPAIR))
-        return "no message has arrived over the affected links yet";
-    if (x->verb == VERB(KILL))
+        return scope.affected ? "another fault keeps the affected nodes from communicating" : NULL;
+    if (x->kind == KIND(REPAIR) || story_of(t)->trouble > x->root.ordinal)
+        return NULL;
+    if (x->nodes & t->down)
         return "it has not closed an open connection or caused a timeout";
     if (x->loses_packets && x->delays)
         return "TCP resends lost packets and the loss has not caused a timeout yet";
-    return x->delays ? "the delay has not caused a timeout yet"
+    return x->delays ? "it has not caused a timeout yet"
                      : "it has not caused a timeout. This protocol has no heartbeats";
 }
 
