@@ -314,8 +314,8 @@ static bool check_read(struct tracker *t, struct read r, struct bytes name, enum
         r.writer = w->made_ns < r.written_ns ? r.writer : w->node;
         r.written_ns = w->made_ns < r.written_ns ? r.written_ns : w->made_ns;
     }
-    if (!r.writer || (scope == ELEMENT_COUNT && size == v->n) ||
-        (scope == EXISTENCE && !size == !v->n))
+    if (!r.writer || (scope != WHOLE_KEY && v->n == ELEMENTS_MAX) ||
+        (scope == ELEMENT_COUNT && size == v->n) || (scope == EXISTENCE && !size == !v->n))
         return false;
     r.node = t->now.node;
     r.key = phrase_value(name);

@@ -123,6 +123,12 @@ def conflicts(s, value, peer):
     assert theirs.value == value != s.event.value and not was_replaced_knowingly(s.run, theirs, s.event)
 
 
+@rules.past(store.STALE_EXAMPLE)
+def cause_of_stale_read(s, key, node, _value, writer):
+    values = {e.value for e in s.so_far("cap.Answered", on=writer, key=key, saves=True)}
+    assert store.concerns(s, {node}, {e.saver for e in s.so_far("cap.Kept", key=key, value=values)})
+
+
 @rules.past(store.OVERWRITTEN)
 def overwritten(s, writer, key, value, winner, replica):
     old = held(s.run, s.run.event(s.event.raw.previous), s.event.on, key)
@@ -196,6 +202,13 @@ def timed_out(s, needed, phase, waited):
 def rejections(s, reason):
     for node in s.step.nodes:
         assert any(("primary" not in reason or not e.answered) and is_cause_of_rejection(s, e) for e in s.since("cap.Refused", on=node))
+
+
+@rules.past("{nodes} rejected {count} request[s], because {clause}")
+def every_rejection_counts(s, _nodes, count, _reason):
+    rejected = s.since("cap.Refused")
+    assert count <= len(rejected)
+    assert not store.is_only_fault(s) or count >= sum(e.ns - e.took_ns > s.root.ns and not awaited(s, e) <= s.world.reachable(e.on) for e in rejected)
 
 
 def is_cause_of_rejection(s, e):

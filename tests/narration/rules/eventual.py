@@ -5,7 +5,7 @@ import itertools
 from cases import Scenario
 from grammar import Rules
 from rules import common, store
-from rules.common_requests import exchange, is_shown_as, receipts_of
+from rules.common_requests import answered, exchange, is_shown_as, receipts_of
 from run import Record
 from statement import nodes_of
 
@@ -108,6 +108,16 @@ rules = Rules(common.rules, store.without_stale_reads, store.stale_read_rules(wr
 rules.drop(store.overwritten, store.writes_overwritten, store.removed_with_write)
 
 
+@rules.past(store.STALE_EXAMPLE)
+def cause_of_stale_read(s, _key, node, _value, writer):
+    assert store.concerns(s, {node}, {writer})
+
+
+@rules.past("{node} returned {word},{word}")
+def session_token(s, node, *dots):
+    assert is_shown_as(answered(s, node).value, ",".join(dots))
+
+
 def overwrites_of(run):
     """Returns each merge that was the first to replace an acknowledged value, with the old entry, its update and the new entry."""
     origins, found = {dot_of(p): e for e in run.events("eventual.Changed") for p in e.added}, []
@@ -184,6 +194,7 @@ def writes_during_fault(s, nodes):
 def accepted_writes(s, nodes, count=1, peers=None):
     writes = [e for e in writes_during_fault(s, nodes) if not peers or peers <= unreachable(s.run, e)]
     assert nodes_of(writes) == nodes and count <= len(writes)
+    assert count == len(writes) or not (s.step and store.is_only_fault(s))
 
 
 @rules.past("Both sides kept accepting writes")

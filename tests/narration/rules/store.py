@@ -14,6 +14,7 @@ rules = Rules()
 UNKNOWN, PRESENT = "an unknown value", "some value"
 QUEUED = "+QUEUED\r\n"  # The request will run later, as part of a transaction.
 READS = ("GET", "MGET", "EXISTS")
+STALE_EXAMPLE = "A read of key {value} on {node} returned {value}, although {node} had already acknowledged a newer write"
 
 
 @dataclasses.dataclass
@@ -110,6 +111,12 @@ def concerns(s, nodes, peers):
     return any((not a[0] or set(a) & set(these)) and (not b[0] or set(b) & set(those)) for these, those in ((nodes, peers), (peers, nodes)))
 
 
+def is_only_fault(s):
+    """Returns whether every effect so far must belong to this incident, so that its counts can be checked exactly."""
+    commands = [e for e in s.so_far("operator") if e.command and e.ns and not e.command.keys() & {"do", "ask", "pace", "traffic"}]
+    return commands == [s.root]
+
+
 def has_returned(x, text):
     return x.accepted and (x.reply[0] == "*" or is_shown_as(x.value, text))
 
@@ -126,7 +133,7 @@ def stale_read_rules(writers_missed, must_be_reported):
     def returned_stale_value(s, text, value):
         assert text == s.incident.request.text and has_returned(exchange(s), value) and writers_missed(s.run, exchange(s))
 
-    @found.past("A read of key {value} on {node} returned {value}, although {node} had already acknowledged a newer write")
+    @found.past(STALE_EXAMPLE)
     def example_of_stale_read(s, key, node, value, writer):
         reads = [x for x in overlapping(s, {node}) if key.strip('"') in x.words[1:] and has_returned(x, value)]
         assert s.event.on == node and any(writer in writers_missed(s.run, x) for x in reads if x.start.ns <= s.event.ns <= x.end.ns)
