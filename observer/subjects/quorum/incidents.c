@@ -110,7 +110,7 @@ static void track_background_coordinator(struct tracker *t, const struct inciden
 {
     struct incident *x = incident_get(t, t->latest);
     const struct tracked_node *old = &t->nodes[*coordinator];
-    if (x && request->asks && !t->scripted &&
+    if (x && request->asks && !t->scripted && !set_has(tracker_running(t), *coordinator) &&
         (old->down.fault == x->id || old->paused.fault == x->id) && !step_find(x, "moved"))
         step_say(
             step_add_event(x, "moved", t->now),
