@@ -193,7 +193,9 @@ static void on_checkpoint(struct tracker *t, const void *trace)
         x->nodes = node_bit(t->now.node);
         step_say(step_add_event(x, "started", t->now), "n%u had %s to write.", t->now.node,
                  COUNT(m->dirty, "dirty page", "dirty pages"));
-        incident_result(x, STATE(UNFOLDING), "n%u started a checkpoint", t->now.node);
+        /* Without a page to write, the checkpoint ends only at the node's next input. */
+        incident_result(x, m->dirty ? STATE(UNFOLDING) : STATE(DONE), "n%u started a checkpoint",
+                        t->now.node);
         return;
     }
     struct incident_step *s = step_add_event(x, "finished", t->now);

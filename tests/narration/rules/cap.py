@@ -133,7 +133,7 @@ def cause_of_stale_read(s, key, node, _value, writer):
 def overwritten(s, writer, key, value, winner, replica):
     old = held(s.run, s.run.event(s.event.raw.previous), s.event.on, key)
     assert old.value == value and s.event.saver == winner and not was_replaced_knowingly(s.run, old, s.event)
-    assert s.so_far("cap.Answered", on=writer, saves=True, value=value) and replica in (None, s.event.on)
+    assert s.so_far("cap.Answered", on=writer, saves=True, value=value) and s.event.on in ({replica} if replica else {writer, winner})
     assert exchange(s).words[1:] == [key, value] if s.incident.request else store.concerns(s, {writer, s.event.on}, {winner, s.event.from_})
 
 
@@ -205,9 +205,9 @@ def rejections(s, reason):
 
 
 @rules.past("{nodes} rejected {count} request[s], because {clause}")
-def every_rejection_counts(s, _nodes, count, _reason):
+def every_rejection_counts(s, nodes, count, _reason):
     rejected = s.since("cap.Refused")
-    assert count <= len(rejected)
+    assert count <= len(rejected) and nodes <= nodes_of(rejected)
     assert not store.is_only_fault(s) or count >= sum(e.ns - e.took_ns > s.root.ns and not awaited(s, e) <= s.world.reachable(e.on) for e in rejected)
 
 

@@ -105,7 +105,7 @@ def must_be_reported(run, x):
 
 
 rules = Rules(common.rules, store.without_stale_reads, store.stale_read_rules(writers_missed, must_be_reported))
-rules.drop(store.overwritten, store.writes_overwritten, store.removed_with_write)
+rules.drop(store.writes_overwritten, store.removed_with_write)
 
 
 @rules.past(store.STALE_EXAMPLE)

@@ -4,6 +4,7 @@ from cases import STORE_REQUESTS, Scenario
 from grammar import Rules
 from rules import common, store
 from rules.common_requests import exchange, exchanges_of, receipts_of
+from run import MS
 
 LONG = "a" * 600  # Two such values fill a small log segment.
 scenario = Scenario(
@@ -16,6 +17,7 @@ scenario = Scenario(
     speeds=("slow",) * 40 + ("lab",) * 10 + ("fast",),
     labs=("wal",),
     scripts=(
+        "kv 1 0 slow; 50; traffic off; 10; do n1 checkpoint; 1500",
         "kv 1 0 slow; 300; disk n1 --slow 1s; 10; do n1 checkpoint; 100; do n1 checkpoint now; 100; do n1 checkpoint; 3000",
         f"kv 1 0 slow segment_bytes=1024; 50; traffic off; 10; ask n1 SET y {LONG}; 10; ask n1 SET z {LONG}; 10; ask n1 SET w {LONG}; 10; "
         "set n1 sync=never; 10; restart n1; 100; do n1 checkpoint; 100; power n1; 100; restart n1; 100; ask n1 GET y; 10",
@@ -183,6 +185,19 @@ def log_shortened(s, lsn):
 @rules.past("{node} finished a checkpoint in {duration}")
 def checkpoint_finished(s, node, took):
     assert took == checkpoint_of(s, node)[1].ns - s.root.ns
+
+
+@rules.past("{node} finished a checkpoint, so recovery will replay the log from LSN {count}")
+def earlier_checkpoint_finished(s, node, lsn):
+    assert (s.event.on, s.event.done, s.event.replay_from) == (node, True, lsn)
+
+
+@rules.duty
+def commands_end(run, _statements):
+    end, world = run.looks[-1], run.world(run.looks[-1])
+    healthy = not world.paused and not world.disks and end.ns - world.ns > 100 * MS
+    for x in end.incidents.values():
+        assert not (healthy and x.kind == "REQUEST" and x.state == "UNFOLDING" and end.ns - x.at_ns > 1000 * MS), x.headline
 
 
 def last_record(s):

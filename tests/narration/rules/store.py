@@ -171,15 +171,9 @@ def rivals_of(s, lost):
     return [w for w in writes if w is not lost and (w.value != lost.value or w.value == UNKNOWN)]
 
 
+# Only a protocol's events show which write won, so each protocol has its own rule for this sentence.
 OVERWRITTEN = "{node} had acknowledged {value} = {value}, but a concurrent write from {node} overwrote it[ on {node}], because the later timestamp wins"
 REMOVED_WITH_WRITE = "{nodes} had acknowledged a write that no remaining replica had received"
-
-
-@rules.past(OVERWRITTEN)
-def overwritten(s, writer, key, value, winner, replica):
-    writes = [w for w in acknowledged_writes(s) if w.request.end.on == writer and is_shown_as(w.key, key)]
-    assert any(rivals_of(s, w) for w in writes if is_shown_as(w.value or "(deleted)", value))
-    assert s.event.on in ({replica} if replica else {writer, winner})
 
 
 @rules.past("{request} was acknowledged, but a concurrent write overwrote it")
