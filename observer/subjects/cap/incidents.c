@@ -50,7 +50,9 @@ static uint32_t hash_of(ProtobufCBinaryData data)
 static struct key *find_or_reset_key_slot(const struct tracker *t, ProtobufCBinaryData name)
 {
     uint32_t hash = hash_of(name);
-    struct key *k = &((struct story *)t->state)->keys[hash % KEYS_MAX];
+    struct key *keys = ((struct story *)t->state)->keys, *k = &keys[hash % KEYS_MAX];
+    for (uint32_t i = 1; i < KEYS_MAX && k->hash && k->hash != hash; i++)
+        k = &keys[(hash + i) % KEYS_MAX];
     if (k->hash != hash)
         *k = (struct key){.hash = hash};
     return k;
@@ -67,8 +69,8 @@ static struct request *find_request(const struct tracker *t, struct key *k, uint
 static struct request *find_held_write(struct key *k, uint32_t node)
 {
     FOR_REQUESTS (w, k)
-        if (w->tag && w->tag == k->held[node])
-            return w;
+        if (w->tag == k->held[node])
+            return w->tag ? w : NULL;
     return NULL;
 }
 
