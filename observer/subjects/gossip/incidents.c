@@ -48,11 +48,12 @@ static struct incident *find_blocking_fault(const struct tracker *t, uint32_t ob
 
 static struct incident *cause_of_failed_ping(const struct tracker *t, uint32_t target)
 {
-    const struct story *story = t->state;
+    uint64_t sent_ns = ((const struct story *)t->state)->pings[t->now.node][target].ns;
+    const struct outage *cut = &t->links[t->now.node][target].cut;
     struct incident *x = find_blocking_fault(t, t->now.node, target);
-    return x ? x
-             : cause_of_no_reply(t, t->now.node, node_bit(target),
-                                 story->pings[t->now.node][target].ns);
+    x = x ? x : cause_of_no_reply(t, t->now.node, node_bit(target), sent_ns);
+    /* A ping is never resent, so even the last moment of a partition is enough to lose it. */
+    return x || cut->to_ns < sent_ns ? x : incident_get(t, cut->fault);
 }
 
 /* Returns whether the steps of `x` follow `member`. The first call chooses the member. If a node

@@ -111,14 +111,15 @@ static void describe_accuracy(const struct tracker *t, const struct incident *x,
     /* A suspicion that a slow or lossy link causes is a mistake, so it is no detection. */
     if (x->delays && x->outages && all)
         o->state = STATE(DEGRADED);
-    if ((x->id == t->latest || x->delays) && gossip_wrongly_suspected(t))
-        outlook_say(
-            o, incident_age(t, x) < MILLISECONDS(SETTLED_MS) ? STATE(UNFOLDING) : STATE(DEGRADED),
-            "%s.",
-            x->delays && all ? "A late or lost reply looks like a crash"
-                             : "Some membership lists are wrong");
-    else if (!gossip_believers(t, tracker_running(t), SUSPECTED | DEAD))
+    if ((x->id == t->latest || x->delays) && gossip_wrongly_suspected(t)) {
+        o->state =
+            incident_age(t, x) < MILLISECONDS(SETTLED_MS) ? STATE(UNFOLDING) : STATE(DEGRADED);
+        outlook_append(o, "%s.",
+                       x->delays && all ? "A late or lost reply looks like a crash"
+                                        : "Some membership lists are wrong");
+    } else if (!gossip_believers(t, tracker_running(t), SUSPECTED | DEAD)) {
         outlook_append(o, "No running node is suspected now.");
+    }
     if (all && !x->splits)
         outlook_append(o, "This %s has caused %s so far%s.",
                        x->kind == KIND(CHANGE) ? "change" : "fault",

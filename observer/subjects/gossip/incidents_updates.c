@@ -4,6 +4,8 @@
  * `about` still have it, and its `subjects` were the members when the update was published. */
 #include "subjects/gossip/incidents.h"
 
+#include <string.h>
+
 /* Returns the nodes that a message from `sources` can reach over any number of hops in `via`. */
 static node_set reachable_by_gossip(const struct tracker *t, node_set sources, node_set via)
 {
@@ -76,9 +78,11 @@ void gossip_on_rumor_published(struct tracker *t, const void *trace)
 {
     const Gossip__Told *m = trace;
     struct story *story = t->state;
-    struct incident *x = current_request_incident(t);
-    if (!x)
+    /* After a restart, these events wait for the disk. Only the last command is then followed. */
+    struct incident *x = incident_get(t, t->nodes[t->now.node].last_command);
+    if (!x || strcmp(x->order.text, "tell") != 0)
         return;
+    story->n_updates -= set_has(x->steps->about, t->now.node);
     node_set publishers = x->steps->about |= node_bit(t->now.node);
     x->label = "Update";
     x->outlives_node = true;

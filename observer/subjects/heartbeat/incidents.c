@@ -47,8 +47,10 @@ static struct phrase add_peer(const struct tracker *t, struct incident_step *s, 
 {
     s->about |= node_bit(peer);
     s->total = s->count == 1 || s->total == value ? value : 0;
-    return s->nodes == s->about && set_size(s->nodes) == 2 ? phrase_of("each other")
-                                                           : step_format_peers(t, s);
+    uint32_t n = set_size(s->nodes);
+    if (s->nodes != s->about)
+        return step_format_peers(t, s);
+    return phrase_of("%s", s->count >= n * (n - 1) ? "each other" : "some of their peers");
 }
 
 /* An isolated node also suspects its peers. Its side of the story gets separate steps. */
@@ -306,8 +308,12 @@ static void on_peer_trusted(struct tracker *t, uint32_t peer, struct suspicion *
         x->outlook.state = STATE(RECOVERED);
     if (x != repair)
         return;
+    node_set cleared = 0;
+    FOR_NODES (other, s->about)
+        if (((struct story *)t->state)->suspicions[node][other].trusted_in == x->id)
+            cleared |= node_bit(other);
     band_set(x, node, BAND(SUSPECTING), b->began_ns, t->now.ns,
-             PHRASE("suspects %s", step_format_peers(t, s).text));
+             PHRASE("suspects %s", NAMES(t, cleared)));
     node_set back = s->about & tracker_running(t); /* An old heartbeat is no recovery. */
     if (!set_has(back, peer) || (reverse && step_find(x, "trusted")))
         return;

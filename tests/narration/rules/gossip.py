@@ -25,6 +25,8 @@ scenario = Scenario(
         "gossip 79 4 fast; 4474; disk n1 --slow 2s; add; restart all; 3000",
         "gossip 95 0 slow seeds=0; 379; restart all; 150; restart n8; 1000",
         "gossip 1 4 slow; 4000; add; 3000; do n1,n2 tell x; 2000",
+        "gossip 1 4 slow; 4000; disk n2 --slow 2s; restart n2; 500; do n2 tell x; do n1,n2 tell y; 4000",
+        "gossip 1 4 slow; 4000; isolate n1; do n1 tell x; 500; kill n1; 500; restart n1; 3000; heal; 4000",
         "gossip 1 3 slow; 4000; set n3 membership=false; kill n2; 6000",
     ),
 )
@@ -91,6 +93,8 @@ def shown_alive(s, how, member):
 def probe_failed(s, probes, node, member):
     failure = s.run.events("gossip.Unanswered", None, s.event, on=node, about=member)[-1]
     assert (s.event.on, s.event.about, s.event.rank, s.event.ns) == (node, member, "SUSPECTED", failure.ns) and can_explain(s, node, member)
+    pinged_in = [w for w in s.run.worlds(s.run.events("start")[0], failure) if w.ns <= failure.ns - failure.waited_ns][-1]
+    assert verb_of(s) or not pinged_in.blocked(node, member)
     assert probes == "A probe" or (failure.helpers and shown_probe(s).message.number == failure.number)
 
 

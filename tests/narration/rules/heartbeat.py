@@ -27,7 +27,7 @@ scenario = Scenario(
     ),
 )
 rules = Rules(common.rules, suspicions.rules)
-PEERS = "(each other|[{one or both of|some of} ]{nodes})"
+PEERS = "(each other|[{one or both of|some of} ]({nodes}|their peers))"
 FAULT_ECHO = 5000 * MS  # Messages that were sent during a fault can be late for this long after it.
 
 
