@@ -16,7 +16,8 @@ struct suspicion {
     uint32_t incident, trusted_in, dead_in[2];
     uint64_t silent_since_ns, began_ns;
     uint64_t timeouts_ns[HEARTBEAT__DETECTOR__LINK]; /* The detectors run side by side. */
-    bool connection_closed, by_heartbeat;
+    bool ever_heard, connection_closed;
+    bool by_heartbeat; /* A heartbeat caused the latest change in a detector's verdict. */
 };
 
 struct story {
@@ -33,6 +34,7 @@ static void on_detector_output(struct tracker *t, const void *trace)
         return;
     struct suspicion *b = &((struct story *)t->state)->suspicions[t->now.node][m->peer];
     b->silent_since_ns = tracker_ago(t, m->silent_ns);
+    b->ever_heard = m->last_beat != 0;
     b->by_heartbeat = m->evidence == HEARTBEAT__EVIDENCE__BEAT;
     if ((uint32_t)m->detector < HEARTBEAT__DETECTOR__LINK)
         b->timeouts_ns[m->detector] = m->limit_ns;
@@ -141,10 +143,10 @@ static void describe_last_heartbeat(struct tracker *t, struct incident *x, uint3
 
 /* `timeout_ns` is 0 if a closed connection has caused the suspicion. */
 static void describe_suspicion(struct tracker *t, struct incident *x, uint32_t peer,
-                               uint64_t since_ns, uint64_t timeout_ns)
+                               const struct suspicion *b, uint64_t timeout_ns)
 {
     uint32_t node = t->now.node;
-    uint64_t heard_ns = t->links[peer][node].heard.ns;
+    uint64_t since_ns = b->silent_since_ns;
     const struct outage *down = &t->nodes[peer].down;
     bool reverse = is_reverse(t, x, peer);
     bool mistaken = !down->active && down->repair < x->id && down->to_ns <= since_ns && !t->in_task;
@@ -165,7 +167,7 @@ static void describe_suspicion(struct tracker *t, struct incident *x, uint32_t p
     if (mistaken && !reverse && set_size(s->about) == 1)
         step_append(s, "This was a false positive, because n%u had not crashed.", peer);
     /* The detector ignores a heartbeat that a newer one has overtaken. */
-    if (!reverse && heard_ns > t->nodes[node].started_ns && heard_ns < since_ns + timeout_ns / 10)
+    if (!reverse && b->ever_heard && t->links[peer][node].heard.ns < since_ns + timeout_ns / 10)
         describe_last_heartbeat(t, x, peer, silenced);
     if (s->count <= DRAWN_MAX) {
         band_set(
@@ -235,7 +237,7 @@ static void on_peer_suspected(struct tracker *t, uint32_t peer, struct suspicion
     } else if (woke || early) {
         describe_premature_suspicion(t, x, peer, woke);
     } else {
-        describe_suspicion(t, x, peer, since_ns, timeout_ns);
+        describe_suspicion(t, x, peer, b, timeout_ns);
     }
     b->incident = x->id;
     b->began_ns = t->now.ns;
