@@ -381,7 +381,8 @@ static struct census summarize_beliefs(const struct tracker *t, const struct inc
     struct census c = {.declared_ns = UINT64_MAX};
     FOR_NODES (node, tracker_running(t)) {
         node_set silent = ~tracker_running(t) | t->nodes[node].cut_from;
-        uint64_t limit_ns = MILLISECONDS(tracker_setting(t, node, "dead_after_ms"));
+        uint64_t limit_ms =
+            story->peers[node][SUSPECTED] ? tracker_setting(t, node, "dead_after_ms") : 0;
         for (uint32_t state = TRUSTED; state <= DEAD; state++)
             FOR_NODES (peer, story->peers[node][state] & t->members &
                                  (state == TRUSTED ? silent : t->all)) {
@@ -396,7 +397,7 @@ static struct census summarize_beliefs(const struct tracker *t, const struct inc
                 c.observers[state] |= node_bit(node);
                 c.peers[state] |= node_bit(peer);
                 c.pairs[state]++;
-                uint64_t due_ns = story->suspicions[node][peer].began_ns + limit_ns;
+                uint64_t due_ns = story->suspicions[node][peer].began_ns + MILLISECONDS(limit_ms);
                 if (state == SUSPECTED && due_ns < c.declared_ns) {
                     c.declared_ns = due_ns;
                     c.declarer = node;

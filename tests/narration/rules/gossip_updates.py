@@ -103,7 +103,8 @@ def missing_and_lost_updates_are_reported(run, statements):
 @rules.past('{node} announced (that it is {leaving|rejoining} the cluster|its new name, "{text}")')
 def announced_on_command(s, node, change, name):
     assert node == s.event.on and node in targets(s) and name in (None, s.event.name)
-    assert (s.event.cause, s.root.command.do.verb) == {"leaving": ("GONE", "leave"), "rejoining": ("BACK", "join"), None: ("NAMED", "name")}[change]
+    causes = {"leaving": ("GONE", "leave"), "rejoining": ("BACK", "join"), None: ("NAMED", "name")}
+    assert (s.event.cause, s.root.command.do.verb) == causes[change]
 
 
 @rules.past("{node} marked {node} as removed at your request")

@@ -1,5 +1,6 @@
 """The sentences about heartbeats, which are compared with the arrival of each heartbeat and with each node's beliefs."""
 
+import re
 from dataclasses import replace
 
 from cases import Scenario
@@ -146,7 +147,8 @@ def suspected_while_running(s, peers):
     assert peers <= {e.of for e in explained(s) if e.of in s.run.world(e).running}
 
 
-@rules.past(f"{{nodes}} suspected {PEERS}, because the timeout had run out during the pause", f"{{nodes}} suspected {PEERS} right after the pause")
+@rules.past(f"{{nodes}} suspected {PEERS}, because the timeout had run out during the pause",
+            f"{{nodes}} suspected {PEERS} right after the pause")
 def expired_during_pause(s, *pairs):
     assert verb_of(s) == "resume"
     check_moves([e for e in explained(s) if e.ns - s.root.ns < MS and e.verdict.silent_ns >= e.verdict.limit_ns and not e.closed], *pairs)
@@ -162,7 +164,8 @@ def suspected_again(s, nodes, count):
 @rules.past(f"The suspicion lasted ({{duration}}|too long), so {{nodes}} declared {PEERS} dead[, although {{it was|they were}} running]")
 def declared_dead(s, lasted, nodes, some, peers, running):
     began = {e.ordinal for e in explained(s)}
-    deaths = [(e, belief(s.run, offset(e, -1), e.on, e.of)) for e in s.since("move", to=DEAD) if (e.of in s.run.world(e).running) == bool(running)]
+    deaths = [(e, belief(s.run, offset(e, -1), e.on, e.of)) for e in s.since("move", to=DEAD)
+              if (e.of in s.run.world(e).running) == bool(running)]
     check_moves([e for e, start in deaths if start.ordinal in began and (lasted is None or lasted == e.ns - start.ns)], nodes, some, peers)
 
 
@@ -277,7 +280,7 @@ def unheard_since_restart(s, node, peers):
 
 @rules.present("It waits {duration} for a first heartbeat before it suspects a peer")
 def first_timeout(s, wait):
-    node, *peers = (int(word.strip("n,.")) for word in s.paragraph.split("Since its restart,")[1].split("It waits")[0].split() if word[1].isdigit())
+    node, *peers = map(int, re.findall(r"n(\d+)", s.paragraph.split("Since its restart")[1]))
     assert wait == s.world.settings[node]["dead_after_ms"] * MS
     assert all(wait == e.verdict.limit_ns for e in s.run.derived(suspicions_of) if e is next_move(s, node, peers[0]))
 
