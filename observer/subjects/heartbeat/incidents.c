@@ -114,7 +114,7 @@ static struct incident *find_detector_change(const struct tracker *t, uint32_t p
         cause_of_setting(t, node, "detector"), cause_of_setting(t, peer, "interval_ms"),
         cause_of_setting(t, node, "watch"), cause_of_setting(t, peer, "watch")};
     for (size_t i = 0; i < sizeof changes / sizeof *changes; i++)
-        x = incident_id(changes[i]) > incident_id(x) ? changes[i] : x;
+        x = incident_later(x, changes[i]);
     return x;
 }
 
@@ -223,6 +223,9 @@ static void on_peer_suspected(struct tracker *t, uint32_t peer, struct suspicion
     struct incident *x = tracker_setting(t, peer, "transport") == HEARTBEAT__TRANSPORT__TCP
                              ? cause_of_no_reply(t, node, node_bit(peer), since_ns)
                              : cause_of_silence(t, peer, node, since_ns);
+    /* A node's own pause loses no heartbeats, because they wait in its queue. */
+    if (x && x->verb == VERB(PAUSE) && !set_has(x->nodes, peer))
+        x = cause_of_silence(t, peer, node, n->paused.to_ns + 1);
     if (woke || early)
         x = incident_get(t, woke ? n->paused.repair : n->clock.fault);
     else if (closed && (down->active || down->to_ns > since_ns))

@@ -21,6 +21,7 @@ scenario = Scenario(
     scripts=(
         "heartbeat 1 2 slow transport=tcp; 4000; cut n2/n1 --one-way; 1; link all all --duplicate 50%; 2000",
         "heartbeat 1323 3 slow; 4100; set n3 watch=ring neighbors=1; 80; kill n1; 80; set all watch=all; 4000",
+        "heartbeat 2499 0 lab; 4452; set n4 interval_ms=1500 timeout_ms=4000; 2000; pause n2; 400; resume n2; 2000",
         "heartbeat 193 0 slow; 4498; set n2 transport=tcp; 910; kill n2; 2000",
         "heartbeat 1 0 slow; 4000; kill n2; 700; restart n2; 2000",
         "heartbeat 1 0 slow; 4000; kill n2; 1500; set all timeout_ms=3000; 3000",
@@ -103,8 +104,7 @@ def harmless_gap(s, node, waited, peer, timeout):
 
 @rules.past("{node}'s last heartbeat reached {nodes}")
 def last_heartbeat(s, peer, nodes):
-    moves = [next(e for e in explained(s) if (e.on, e.of) == (node, peer) and e.heard.ordinal >= s.step.event) for node in nodes]
-    assert len({e.heard.number for e in moves}) == 1
+    check_moves([e for e in explained(s) if e.heard.number == s.event.message.number], nodes, None, {peer})
     sent = s.run.event(s.event.raw.cause)
     assert not [e for e in s.run.events("send", offset(sent, 1), s.root, on=peer)]
 
