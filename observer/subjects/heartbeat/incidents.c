@@ -128,7 +128,7 @@ static void describe_last_heartbeat(struct tracker *t, struct incident *x, uint3
     /* The last heartbeat to arrive may not be the last one sent. */
     bool last_sent =
         silenced && timeline_get(t->timeline, heard.ordinal, &e) &&
-        timeline_get(t->timeline, e.cause, &e) &&
+        timeline_get(t->timeline, e.cause, &e) && e.head.mono_ns <= x->root.ns &&
         e.head.mono_ns + MILLISECONDS(tracker_setting(t, peer, "interval_ms")) > x->root.ns;
     struct phrase peers = add_peer(t, s, peer, last_sent);
     s->minor = true;

@@ -22,6 +22,7 @@ scenario = Scenario(
         "heartbeat 1 2 slow transport=tcp; 4000; cut n2/n1 --one-way; 1; link all all --duplicate 50%; 2000",
         "heartbeat 1323 3 slow; 4100; set n3 watch=ring neighbors=1; 80; kill n1; 80; set all watch=all; 4000",
         "heartbeat 2499 0 lab; 4452; set n4 interval_ms=1500 timeout_ms=4000; 2000; pause n2; 400; resume n2; 2000",
+        "heartbeat 3154 0 slow; 519; hold n2; isolate n2; 30; deliver; 2000",
         "heartbeat 193 0 slow; 4498; set n2 transport=tcp; 910; kill n2; 2000",
         "heartbeat 1 0 slow; 4000; kill n2; 700; restart n2; 2000",
         "heartbeat 1 0 slow; 4000; kill n2; 1500; set all timeout_ms=3000; 3000",
