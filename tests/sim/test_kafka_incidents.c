@@ -45,7 +45,7 @@ static const struct story {
     {{{"link n4 n2 --cut", 4000}, {"do n4 send hall 1", 3000}}, "partition 1", "wrote"},
     /* A topic's own setting overrides that of the brokers. */
     {{{"do n1 config lamps min.insync.replicas=3", 2000}, {"kill n3", 2500}},
-     "its own min.insync.replicas",
+     "than min.insync.replicas requires",
      "can succeed"},
     /* Retention removes records that a consumer has not read. */
     {{{"do n1 config lamps retention.ms=2000 segment.bytes=200", 1000},

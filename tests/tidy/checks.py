@@ -37,7 +37,7 @@ NODE_IN_OBSERVER = {"sim": {"base", "core", "store"}, "agent": {"base", "seal"},
 OBSERVER_DOORS = {("observer/viewers/filter.c", "core/pattern.h"), ("observer/timeline/why/why_reasons.c", "core/pattern.h"),
                   ("observer/viewers/source_index.c", "core/pattern.h"), ("observer/viewers/redis_answer.c", "codec/resp.h"),
                   # A broker proposes a metadata record with a Redis command, which its narrator reads.
-                  ("observer/subjects/kafka/incidents_brokers.c", "codec/resp.h"),
+                  ("observer/subjects/kafka/incidents_metadata.c", "codec/resp.h"),
                   # Incidents quote a client's request and its reply, which are in the Redis protocol.
                   ("observer/incidents/requests.c", "codec/resp.h"),
                   # Incidents read the defaults and parse the settings with the same code as a node.

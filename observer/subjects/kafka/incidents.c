@@ -2,8 +2,8 @@
 #include "subjects/kafka/incidents.h"
 #include "subjects/kafka/kafka.h"
 
-#include "base/isr_reasons.h"
 #include "consumer.pb-c.h"
+#include "history.pb-c.h"
 #include "kafka.pb-c.h"
 #include "producer.pb-c.h"
 #include "raft.pb-c.h"
@@ -11,15 +11,19 @@
 
 #include <string.h>
 
+bool kafka_follows_topic(struct kafka_story *k, const char *topic)
+{
+    if (!*k->topic.text && strncmp(topic, "__", 2) != 0)
+        k->topic = phrase_of("%s", topic);
+    return strcmp(topic, k->topic.text) == 0;
+}
+
 struct partition_story *kafka_find_partition(struct tracker *t, const char *topic,
                                              int32_t partition)
 {
     struct kafka_story *k = t->state;
-    if (!*k->topic.text && strncmp(topic, "__", 2) != 0)
-        k->topic = phrase_of("%s", topic);
-    bool followed =
-        strcmp(topic, k->topic.text) == 0 && partition >= 0 && partition < NARRATED_PARTITIONS;
-    return followed ? &k->partitions[partition] : NULL;
+    bool followed = kafka_follows_topic(k, topic) && !set_has(k->outdated, t->now.node);
+    return followed && partition_bit((uint32_t)partition) ? &k->partitions[partition] : NULL;
 }
 
 uint64_t kafka_partitions_led_by(const struct kafka_story *k, node_set brokers)
@@ -40,20 +44,9 @@ struct phrase kafka_format_partitions(uint64_t mask)
     return phrase_count((uint64_t)n, "partition", "partitions");
 }
 
-node_set kafka_changed_links(const struct tracker *t, const struct incident *x, uint32_t node)
-{
-    node_set peers = 0;
-    FOR_NODES (peer, t->all)
-        if (link_changed_by(&t->links[node][peer], x))
-            peers |= node_bit(peer);
-    return peers;
-}
-
 void kafka_withdraw_step(struct incident *x, const char *key)
 {
-    if (!x || !step_find(x, key))
-        return;
-    step_find_for_update(x, key)->sentence[0] = 0;
+    step_remove(x, key);
     size_t kept = 0;
     for (size_t i = 0; i < x->n_arrows; i++)
         if (!x->arrows[i].step || strcmp(x->arrows[i].step, key) != 0)
@@ -61,58 +54,62 @@ void kafka_withdraw_step(struct incident *x, const char *key)
     x->n_arrows = kept;
 }
 
-/* Describes the first message that a repair has made possible. */
-static void describe_first_contact(struct tracker *t, const struct entry *e)
+void kafka_set_result(const struct tracker *t, struct incident *x, const char *result)
+{
+    incident_result(x, x->kind == KIND(REQUEST) ? STATE(DONE) : STATE(RECOVERED), "%s%s", result,
+                    x->kind == KIND(PROTOCOL) ? ""
+                                              : PHRASE(" after %s", DURATION(incident_age(t, x))));
+}
+
+static void on_command(struct tracker *t, const struct entry *e)
+{
+    const struct kafka_story *k = t->state;
+    const Orrery__Order *m = tracker_unpack(t, &orrery__order__descriptor, e->head.payload);
+    struct incident *x = current_request_incident(t);
+    if (!m || !x)
+        return;
+    if (set_has(t->members, e->node))
+        kafka_track_topic_command(t, x, m);
+    else if (set_has(k->producers, e->node))
+        kafka_narrate_send_command(t, x, m);
+    else if (set_has(k->group, e->node) && !m->n_words)
+        kafka_narrate_group_command(t, x, m->verb);
+}
+
+static void on_start(struct tracker *t)
 {
     struct kafka_story *k = t->state;
-    uint32_t from = t->nodes[e->node].input_from, repair = k->awaits_contact;
-    struct incident *x = incident_get(t, repair);
-    bool returned = t->nodes[from].down.repair == repair || t->nodes[from].paused.repair == repair;
-    if (!x || !from || from == e->node ||
-        !(returned ? e->cause > x->root.ordinal : t->links[from][e->node].cut.repair == repair))
-        return;
-    k->awaits_contact = 0;
-    struct incident_step *s = step_add_reaction(x, "contact", t->now);
-    s->minor = true;
-    step_say(s, "n%u heard from n%u again.", e->node, from);
-    ARROW(t, x, e->ordinal, .step = "contact");
+    /* The narrator receives no events until the first broker has started. */
+    FOR_NODES (client, (k->voters ? node_bit(t->now.node) : t->all) & ~t->members)
+        kafka_track_client_start(t, client);
+    if (!k->voters || (!k->controller && !t->latest))
+        k->voters = t->members;
 }
 
 static void on_event(struct tracker *t, const struct entry *e)
 {
     struct kafka_story *k = t->state;
     k->has_external_clients |= e->head.body == BODY(REQUEST) && e->head.instance == 1;
-    const struct incident *x = e->head.body == BODY(ORDER) ? current_request_incident(t) : NULL;
-    k->configured |= x && strstr(x->request.text, PHRASE("config %s min.insync", k->topic.text));
-    kafka_narrate_client_event(t, e);
-    if (k->awaits_contact && e->head.body == BODY(RECEIVE))
-        describe_first_contact(t, e);
-    if (set_has(t->members, e->node))
+    if (e->head.body == BODY(ORDER))
+        on_command(t, e);
+    else if (e->head.body == BODY(START))
+        on_start(t);
+    else if (set_has(t->members, e->node))
         kafka_narrate_broker_event(t, e);
+    else
+        kafka_narrate_client_event(t, e);
 }
 
-/* A broker loses its leaderships and leaves the in-sync replicas when it is marked offline, and
- * also when it registers. Returns the incident in which that has just happened, or NULL. */
-static struct incident *cause_of_lost_session(const struct tracker *t, uint32_t broker)
-{
-    const struct kafka_story *k = t->state;
-    const struct broker_story *b = &k->brokers[broker];
-    bool registered = tracker_since(t, b->registered_ns) < MILLISECONDS(AFTERMATH_MS);
-    return set_has(k->fenced, broker) || registered ? incident_get(t, b->changed_by) : NULL;
-}
-
-static struct incident *cause_of_lost_contact(const struct tracker *t, uint32_t broker)
-{
-    return cause_of_no_reply(t, t->now.node, node_bit(broker),
-                             tracker_ago(t, kafka_session_timeout(t)));
-}
-
-static void describe_isr_removal(struct tracker *t, uint32_t broker, int32_t partition, bool lagged)
+static void describe_isr_removal(struct tracker *t, uint32_t broker, int32_t partition)
 {
     struct kafka_story *k = t->state;
-    struct incident *x = cause_of_lost_session(t, broker);
-    lagged &= !x;
-    x = x ? x : kafka_incident_for_effect(t, cause_of_lost_contact(t, broker));
+    bool lagged = !set_has(k->partitions[partition].evicted, broker);
+    uint64_t limit_ns = MILLISECONDS(tracker_setting(t, t->now.node, "replica_lag_time_max_ms"));
+    struct incident *x = lagged
+                             ? kafka_incident_for_effect(
+                                   t, cause_of_no_reply(t, k->partitions[partition].leader,
+                                                        node_bit(broker), tracker_ago(t, limit_ns)))
+                             : incident_get(t, k->brokers[broker].changed_by);
     if (!x)
         return;
     struct incident_step *s = step_add_reaction(x, lagged ? "lagged" : "out of sync", t->now);
@@ -123,20 +120,15 @@ static void describe_isr_removal(struct tracker *t, uint32_t broker, int32_t par
     step_say(s, "%s %s removed from the in-sync replicas%s%s.", NAMES(t, s->about),
              agree(s->about, "was", "were"),
              agree(s->about, PHRASE(" of %s", PARTITIONS(s->total)), ""),
-             lagged ? PHRASE(", because %s saw %s lag for more than %s",
-                             agree(s->nodes, NAMES(t, s->nodes), "the leaders"),
-                             agree(s->about, "it", "them"),
-                             DURATION(MILLISECONDS(
-                                 tracker_setting(t, t->now.node, "replica_lag_time_max_ms"))))
-                    : "");
+             lagged ? PHRASE(" for lagging longer than %s", DURATION(limit_ns)) : "");
     if (!lagged) {
         s->nodes = s->about; /* Any broker may be the first to report the change. */
         return;
     }
     k->brokers[broker].absent_ns = x->root.ns;
+    k->brokers[broker].changed_by = x->id;
     ARROW(t, x, k->requests[broker][t->now.node], .step = s->key);
-    incident_result(x, STATE(RECOVERED), "%s fell out of sync after %s", NAMES(t, s->about),
-                    DURATION(incident_age(t, x)));
+    kafka_set_result(t, x, CLAUSE("%s fell out of sync", NAMES(t, s->about)));
 }
 
 static void describe_isr_return(struct tracker *t, uint32_t broker, int32_t partition)
@@ -160,22 +152,20 @@ static void describe_isr_return(struct tracker *t, uint32_t broker, int32_t part
         behind |= k->partitions[i].replicas & ~k->partitions[i].in_sync;
     band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns,
              PHRASE("in sync after %s", DURATION(incident_age(t, x))));
-    if (behind & s->about)
-        incident_result(x, STATE(RECOVERED), "n%u caught up on partition %d after %s", broker,
-                        partition, DURATION(incident_age(t, x)));
-    else
-        incident_result(x, STATE(RECOVERED), "%s %s back in sync after %s", NAMES(t, s->about),
-                        agree(s->about, "was", "were"), DURATION(incident_age(t, x)));
+    if (!(behind & s->about))
+        kafka_set_result(
+            t, x, CLAUSE("%s %s back in sync", NAMES(t, s->about), agree(s->about, "was", "were")));
 }
 
 static void update_isr(struct tracker *t, struct partition_story *p, node_set in_sync,
-                       int32_t partition, bool lagged)
+                       int32_t partition)
 {
-    node_set left = p->in_sync & ~in_sync, joined = in_sync & ~p->in_sync & p->replicas;
+    node_set left = p->in_sync & ~in_sync, joined = p->replicas ? in_sync & ~p->in_sync : 0;
     p->in_sync = in_sync;
     p->replicas |= in_sync;
     FOR_NODES (broker, left)
-        describe_isr_removal(t, broker, partition, lagged);
+        describe_isr_removal(t, broker, partition);
+    p->evicted &= ~left;
     /* The winner of an unclean election is in sync by definition, without having caught up. */
     FOR_NODES (broker, joined & ~node_bit(p->leader))
         describe_isr_return(t, broker, partition);
@@ -219,10 +209,13 @@ static void describe_takeover(struct tracker *t, struct partition_story *p)
     if (!set_has(s->about, s->first.node))
         s->first = t->now;
     s->nodes = s->about;
-    node_set leaders = s->about & tracker_running(t);
-    incident_result(x, STATE(RECOVERED), "%s took over %s after %s", NAMES(t, leaders),
-                    PARTITIONS(s->total & kafka_partitions_led_by(k, leaders)),
-                    DURATION(incident_age(t, x)));
+    node_set leaders = node_bit(p->leader);
+    for (int i = 0; i < NARRATED_PARTITIONS; i++)
+        if ((s->total >> i & 1) && !k->partitions[i].handover)
+            leaders |= s->about & node_bit(k->partitions[i].leader);
+    kafka_set_result(t, x,
+                     CLAUSE("%s took over %s", NAMES(t, leaders),
+                            PARTITIONS(s->total & kafka_partitions_led_by(k, leaders))));
     band_set(x, p->leader, BAND(LEADING), t->now.ns, 0,
              PHRASE("leads %s", PARTITIONS(kafka_partitions_led_by(k, node_bit(p->leader)))));
     band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns,
@@ -231,21 +224,13 @@ static void describe_takeover(struct tracker *t, struct partition_story *p)
 
 static void update_leader(struct tracker *t, struct partition_story *p, const Kafka__Led *m)
 {
-    struct entry input;
-    if (m->epoch == p->epoch && t->now.node == m->leader &&
-        timeline_get(t->timeline, tracker_input(t), &input) &&
-        input.head.kind == KAFKA__MESSAGE__KIND_PLACED)
-        ARROW(t, incident_get(t, p->failover), tracker_input(t), .step = "leader",
-              .count_repeats = true);
     if ((p->replicas && m->epoch <= p->epoch) || m->leader >= NODE_SET_SIZE)
         return;
     if (p->replicas && m->leader != p->leader) {
-        kafka_infer_fencing(t, p->leader);
-        struct incident *x = cause_of_lost_session(t, p->leader ? p->leader : m->leader);
-        x = x ? x : cause_of_lost_contact(t, p->leader);
-        /* If no replica was left to report the vacancy, a broker's return has ended it. */
-        struct incident *returned = m->clean ? NULL : find_reconnecting_repair(t, m->leader, 0, 0);
-        x = incident_id(returned) > incident_id(x) ? returned : x;
+        /* Unless the leader has lost its session, the preferred leader has returned. */
+        struct incident *x = !p->leader || set_has(p->evicted, p->leader)
+                                 ? incident_get(t, p->vacated_by)
+                                 : kafka_cause_of_return(t, m->leader);
         band_end(incident_get(t, p->failover), p->leader, BAND(LEADING), t->now.ns);
         p->failover = incident_id(x);
         if (x)
@@ -253,7 +238,8 @@ static void update_leader(struct tracker *t, struct partition_story *p, const Ka
     }
     p->leader = m->leader;
     p->epoch = m->epoch;
-    update_isr(t, p, set_of(m->in_sync, m->n_in_sync), m->partition, false);
+    update_isr(t, p, set_of(m->in_sync, m->n_in_sync), m->partition);
+    p->evicted &= ~node_bit(p->leader);
 }
 
 static void on_partition_leader(struct tracker *t, const void *trace)
@@ -276,21 +262,15 @@ static void on_isr_changed(struct tracker *t, const void *trace)
     const Kafka__InSync *m = trace;
     struct partition_story *p = kafka_find_partition(t, m->topic, m->partition);
     if (p && t->now.node == p->leader)
-        update_isr(t, p, set_of(m->in_sync, m->n_in_sync), m->partition,
-                   strcmp(m->why, ISR_REASON_LAGGING) == 0);
+        update_isr(t, p, set_of(m->in_sync, m->n_in_sync), m->partition);
 }
 
-/* Draws the last request that a stopped or disconnected client got through to the affected brokers.
- */
+/* Draws the last request that a stopped or disconnected client got through. */
 static void draw_last_request(struct tracker *t, struct incident *x, uint32_t client)
 {
     const struct kafka_story *k = t->state;
-    node_set brokers = kafka_changed_links(t, x, client) & t->nodes[client].cut_to;
     uint64_t last = 0;
-    if (x->verb != VERB(CUT) && x->verb != VERB(LINK) &&
-        set_has(x->nodes & ~tracker_running(t), client))
-        brokers = t->members;
-    FOR_NODES (broker, brokers)
+    FOR_NODES (broker, t->members & ~tracker_reachable(t, client))
         if (k->requests[client][broker] > last &&
             tracker_since(t, t->links[client][broker].heard.ns) < MILLISECONDS(AFTERMATH_MS))
             last = k->requests[client][broker];
@@ -316,31 +296,21 @@ static void recall_abandoned_records(struct tracker *t, struct incident *repair)
 
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
-    struct kafka_story *k = t->state;
+    const struct kafka_story *k = t->state;
     if (x->kind == KIND(REQUEST))
         return;
-    node_set leaders = 0, linked = 0, reconnected = 0;
-    bool between_brokers = false;
-    FOR_NODES (node, t->all) {
-        node_set peers = kafka_changed_links(t, x, node);
-        linked |= peers;
-        between_brokers |= set_has(t->members, node) && (peers & t->members);
-        leaders |= kafka_partitions_led_by(k, node_bit(node)) ? node_bit(node) & x->nodes : 0;
-        FOR_NODES (peer, peers)
-            reconnected |= t->links[node][peer].cut.repair == x->id ? node_bit(peer) : 0;
-    }
+    node_set leaders = 0,
+             stopped = x->verb == VERB(CUT) || x->verb == VERB(LINK) ? 0 : ~tracker_running(t);
+    for (int i = 0; i < NARRATED_PARTITIONS; i++)
+        leaders |= node_bit(k->partitions[i].leader) & x->nodes;
     if (leaders && set_size(t->members) > 1 && x->kind == KIND(FAULT) &&
-        (linked ? x->splits : (leaders & ~tracker_running(t)) != 0))
+        (x->splits || (leaders & stopped)))
         step_append(x->steps, "%s led %s.", NAMES(t, leaders),
                     PARTITIONS(kafka_partitions_led_by(k, leaders)));
-    bool restores_contact = x->kind == KIND(REPAIR) && (reconnected || !linked);
     x->own_losses = true;
-    x->own_steps = (x->splits && between_brokers) || restores_contact;
-    k->awaits_contact = restores_contact ? x->id : 0;
-    if (between_brokers || (!linked && (x->nodes & t->members)))
-        k->broker_action = x->id;
-    else if (x->kind == KIND(FAULT))
-        FOR_NODES (client, t->all & ~t->members)
+    x->own_steps = x->splits && (x->nodes & t->members) && (t->members & ~x->nodes);
+    if (x->kind == KIND(FAULT) && !x->own_steps)
+        FOR_NODES (client, x->nodes & ~t->members)
             draw_last_request(t, x, client);
     recall_abandoned_records(t, x);
     kafka_track_majority(t, x);
@@ -349,14 +319,9 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
 static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node)
 {
     struct kafka_story *k = t->state;
-    struct kafka_client_story *c = &k->clients[node];
-    c->retrying = c->uses = 0;
-    memset(c->leaders, 0, sizeof c->leaders);
-    memset(c->queued, 0, sizeof c->queued);
     for (int i = 0; i < NARRATED_PARTITIONS; i++)
         k->partitions[i].claimants &= ~node_bit(node);
     k->unregistered |= node_bit(node) & t->members;
-    k->brokers[node].registration.pending = false;
     k->controller_resigned |= node == k->controller;
     recall_abandoned_records(t, x);
     kafka_track_majority(t, x);
@@ -366,19 +331,19 @@ static const struct trace_handler traces[] = {
     {&raft__elected__descriptor, kafka_narrate_elected, NULL},
     {&raft__election_timeout__descriptor, kafka_narrate_election_timeout, NULL},
     {&raft__stepped_down__descriptor, kafka_narrate_stepped_down, NULL},
-    {&kafka__broker__descriptor, kafka_narrate_liveness, NULL},
+    {&raft__membership__descriptor, kafka_track_voters, NULL},
+    {&history__invoke__descriptor, kafka_track_proposal, NULL},
+    {&history__complete__descriptor, kafka_track_commit, NULL},
     {&kafka__led__descriptor, on_partition_leader, NULL},
     {&kafka__in_sync__descriptor, on_isr_changed, NULL},
     {&kafka__cut__descriptor, kafka_narrate_truncation, NULL},
     {&kafka__cleaned__descriptor, kafka_narrate_cleaned, NULL},
     {&kafka__confirmed__descriptor, kafka_track_acknowledgment, NULL},
-    {&kafka__topic__descriptor, kafka_track_topic, NULL},
+    {&kafka__topic__descriptor, kafka_narrate_topic, NULL},
     {&kafka__appended__descriptor, kafka_narrate_appended, NULL},
     {&kafka__member__descriptor, kafka_narrate_membership_change, NULL},
     {&kafka__plan__descriptor, kafka_narrate_assignment, NULL},
     {&producer__chose__descriptor, kafka_narrate_queued, NULL},
-    {&producer__learned__descriptor, kafka_track_producer_metadata, NULL},
-    {&consumer__learned__descriptor, kafka_track_consumer_metadata, NULL},
     {&producer__sent__descriptor, kafka_narrate_sent, NULL},
     {&producer__confirmed__descriptor, kafka_narrate_acknowledged, NULL},
     {&producer__failed__descriptor, kafka_narrate_failed, NULL},

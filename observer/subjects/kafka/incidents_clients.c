@@ -1,62 +1,35 @@
 /* Explains the commands to Kafka clients, and what happens to a producer's batches. */
 #include "subjects/kafka/incidents.h"
 
-#include "consumer.pb-c.h"
 #include "kafka.pb-c.h"
 #include "producer.pb-c.h"
-#include "timeline/sentence.h"
+#include "sim/world/modules.h"
 
 #include <ctype.h>
+#include <stdlib.h>
 #include <string.h>
 
 static struct batch_story *find_batch(const struct tracker *t, const uint32_t *numbers, size_t n)
 {
     struct kafka_story *k = t->state;
     for (struct batch_story *b = k->batches; n && b < k->batches + NARRATED_BATCHES; b++)
-        if (b->producer == t->now.node && b->boot == t->nodes[b->producer].boot &&
-            b->number == numbers[0])
+        if (b->producer == t->now.node && b->number == numbers[0])
             return b;
     return NULL;
 }
 
-static void cache_leaders(struct tracker *t, const uint32_t *leaders, size_t n)
-{
-    for (size_t i = 0; i < n && i < NARRATED_PARTITIONS; i++)
-        current_client(t)->leaders[i] = leaders[i];
-}
-
-void kafka_track_producer_metadata(struct tracker *t, const void *trace)
-{
-    const Producer__Learned *m = trace;
-    current_client(t)->produces = true;
-    current_client(t)->uses = UINT32_MAX;
-    cache_leaders(t, m->leaders, m->n_leaders);
-}
-
-void kafka_track_consumer_metadata(struct tracker *t, const void *trace)
-{
-    const Consumer__Learned *m = trace;
-    cache_leaders(t, m->leaders, m->n_leaders);
-}
-
-static void on_command(struct tracker *t)
+void kafka_narrate_send_command(struct tracker *t, struct incident *x, const Orrery__Order *m)
 {
     struct kafka_client_story *c = current_client(t);
-    struct incident *x = current_request_incident(t);
-    c->command = incident_id(x);
-    if (x && strcmp(x->order.text, "join") == 0 && (c->uses_group || !c->consumes)) {
-        bool member = is_group_member(t, t->now.node);
-        c->joining = member ? 0 : x->id;
-        incident_result(x, member ? STATE(DONE) : STATE(UNFOLDING), "n%u %s", t->now.node,
-                        member ? "was already in the group" : "has not joined the group yet");
-    }
-    if (!x || x->has_result ||
-        (strncmp(x->order.text, "send", 4) != 0 && strcmp(x->order.text, "delete") != 0) ||
-        !c->produces)
+    size_t records = strcmp(m->verb, "delete") == 0 ? m->n_words
+                     : m->n_words == 1              ? strtoul(m->words[0], NULL, 10)
+                                                    : m->n_words / 2;
+    if (!records)
         return;
-    size_t slot = c->n_queued++ % NARRATED_COMMANDS;
-    c->queued[slot].incident = x->id;
-    c->queued[slot].number = 0;
+    c->queued[c->n_queued++ % NARRATED_COMMANDS] =
+        (struct send_command){.incident = x->id, .records = (uint32_t)records};
+    if (set_size(x->nodes) > 1)
+        return;
     x->label = "Produce";
     incident_result(x, STATE(UNFOLDING), "n%u has not sent the record yet", t->now.node);
 }
@@ -67,16 +40,18 @@ void kafka_narrate_queued(struct tracker *t, const void *trace)
     const Producer__Chose *m = trace;
     struct kafka_client_story *c = current_client(t);
     for (size_t i = 0; i < NARRATED_COMMANDS; i++) {
-        size_t slot = (c->n_queued + i) % NARRATED_COMMANDS;
-        struct incident *x =
-            c->queued[slot].number ? NULL : incident_get(t, c->queued[slot].incident);
-        if (!x || x->outlook.state != STATE(UNFOLDING))
+        struct send_command *q = &c->queued[(c->n_queued + i) % NARRATED_COMMANDS];
+        struct incident *x = q->taken < q->records ? incident_get(t, q->incident) : NULL;
+        if (!x || (!q->taken && x->outlook.state == STATE(FAILED)))
             continue;
-        c->queued[slot].number = m->number;
-        step_say(step_replace(x, "buffered", t->now), "n%u queued the record for partition %u%s.",
-                 t->now.node, m->partition,
-                 c->retrying & partition_bit(m->partition) ? " behind a write that it was retrying"
-                                                           : "");
+        if (q->taken++ || set_size(x->nodes) > 1)
+            return;
+        q->first_number = m->number;
+        if (q->records > 1)
+            step_append(x->steps, "The steps below follow the first of its %s.",
+                        COUNT(q->records, "record", "records"));
+        step_say(step_replace(x, "buffered", t->now), "n%u queued the record for partition %u.",
+                 t->now.node, m->partition);
         return;
     }
 }
@@ -89,13 +64,13 @@ static struct incident *dequeue_user_records(struct tracker *t, const uint32_t *
     struct incident *x = NULL;
     for (size_t i = 0; c->n_queued && i < n; i++)
         for (size_t slot = 0; slot < NARRATED_COMMANDS; slot++) {
-            if (!c->queued[slot].incident || c->queued[slot].number != numbers[i])
+            if (c->queued[slot].first_number != numbers[i])
                 continue;
             if (x)
                 incident_result(x, STATE(ENDED), "n%u batched the record with a later one",
                                 t->now.node);
             x = incident_get(t, c->queued[slot].incident);
-            c->queued[slot].incident = 0;
+            c->queued[slot].first_number = 0;
         }
     return x;
 }
@@ -105,18 +80,22 @@ static struct batch_story *start_tracking_batch(struct tracker *t, const Produce
     struct kafka_story *k = t->state;
     uint32_t node = t->now.node;
     struct incident *x = dequeue_user_records(t, m->numbers, m->n_numbers);
-    kafka_withdraw_step(x, "buffered");
     x = x ? x : request_open_incident(t, "Produce");
+    /* Keep the batches that are still waiting, if possible. */
+    for (int i = 0; i < NARRATED_BATCHES && k->batches[k->n_batches % NARRATED_BATCHES].producer;
+         i++)
+        k->n_batches++;
     struct batch_story *b = &k->batches[k->n_batches++ % NARRATED_BATCHES];
     *b = (struct batch_story){.incident = incident_id(x),
-                              .producer = node,
-                              .boot = t->nodes[node].boot,
+                              .producer = m->acks ? node : 0,
                               .number = m->numbers[0],
                               .partition = m->partition,
                               .offset = -1};
     if (!x)
         return b;
+    step_remove(x, "buffered");
     x->operations = OP(WRITE);
+    x->request = phrase_of("The write");
     x->outcome = m->acks ? OUTCOME(PENDING) : OUTCOME(UNKNOWN);
     request_explain(x, m->acks ? NULL : "the producer uses acks=0");
     step_say(step_add_event(x, "sent", t->now), "n%u sent %s for partition %u to n%u.", node,
@@ -131,30 +110,67 @@ void kafka_narrate_sent(struct tracker *t, const void *trace)
 {
     const Producer__Sent *m = trace;
     struct batch_story *b = find_batch(t, m->numbers, m->n_numbers);
-    current_client(t)->skips_followers = m->acks != -1;
     if (!b && (m->attempt > 1 || !m->n_numbers))
         return;
     b = b ? b : start_tracking_batch(t, m);
     struct incident *x = incident_get(t, b->incident);
     if (x && b->broker && b->broker != m->broker && step_find(x, "failed")) {
         struct incident_step *s = step_add_reaction(x, "failed", t->now);
-        step_say(s, "The request failed %s, and n%u then sent it to n%u.", TIMES(s->total),
+        step_say(s, "The request failed %s, and n%u then sent it to n%u.", TIMES(b->failures),
                  t->now.node, m->broker);
-        kafka_withdraw_step(x, "replicated");
     }
     b->broker = m->broker;
     b->sent = t->now;
+    b->needs_followers = m->acks == -1;
     b->unresolved++;
     current_client(t)->sending = b;
 }
 
-/* Links a client's commands and outgoing messages to incidents. A message is assumed to carry the
- * batch that the client has just reported sending. */
+/* The tracker does not keep settings whose values are text. */
+static const char *find_text(Orrery__KeyValue *const *list, size_t n, const char *key,
+                             const char *fallback)
+{
+    while (n-- > 0)
+        if (strcmp(list[n]->key, key) == 0)
+            return list[n]->value;
+    return fallback;
+}
+
+void kafka_track_client_start(struct tracker *t, uint32_t node)
+{
+    struct kafka_story *k = t->state;
+    struct kafka_client_story *c = &k->clients[node];
+    const Orrery__Start *start = timeline_start_of(t->timeline, node, t->nodes[node].boot);
+    if (!start || !start->n_instances)
+        return;
+    const Orrery__Instance *m = start->instances[0];
+    Producer__Settings usual = PRODUCER__SETTINGS__INIT;
+    sim_find("producer")->defaults(&usual.base);
+    const char *topic = find_text(m->settings, m->n_settings, "topic", usual.topic);
+    bool produces = strcmp(m->protocol, "producer") == 0;
+    c->is_consumer = strcmp(m->protocol, "consumer") == 0;
+    bool joins = c->is_consumer && *find_text(m->settings, m->n_settings, "group_id", "");
+    k->producers |= produces ? node_bit(node) : 0;
+    k->group = joins ? k->group | node_bit(node) : k->group & ~node_bit(node);
+    k->joined &= ~node_bit(node);
+    c->uses = produces && kafka_follows_topic(k, topic) ? UINT32_MAX : 0;
+    c->acks = *find_text(m->settings, m->n_settings, "acks", usual.acks);
+    c->joining = c->leaving = 0;
+    memset(c->queued, 0, sizeof c->queued);
+    for (struct batch_story *b = k->batches; b < k->batches + NARRATED_BATCHES; b++)
+        b->producer = b->producer == node ? 0 : b->producer;
+}
+
+/* A message is assumed to carry the batch that the client has just reported sending. */
 void kafka_narrate_client_event(struct tracker *t, const struct entry *e)
 {
     struct kafka_client_story *c = current_client(t);
-    if (e->head.body == BODY(ORDER))
-        on_command(t);
+    const Orrery__Setting *m =
+        e->head.body == BODY(SETTING)
+            ? tracker_unpack(t, &orrery__setting__descriptor, e->head.payload)
+            : NULL;
+    if (m)
+        c->acks = *find_text(m->settings, m->n_settings, "acks", &c->acks);
     if (e->head.body != BODY(SEND) || !c->sending)
         return;
     c->sending->sent = t->now;
@@ -182,28 +198,29 @@ void kafka_narrate_appended(struct tracker *t, const void *trace)
         struct incident *x = incident_get(t, b->incident);
         if (!x || (m->follower && x->outlook.state != STATE(UNFOLDING)))
             continue;
-        const char *key = m->follower ? "replicated" : "appended";
-        const struct incident_step *known = step_find(x, key);
-        /* After a failover, describe what the new leader and its followers did. */
-        bool outdated =
-            known && (m->follower ? !*known->sentence : known->first.node != t->now.node);
-        struct incident_step *s =
-            outdated ? step_replace(x, key, t->now) : step_add_reaction(x, key, t->now);
+        if (m->follower) {
+            struct incident_step *s = step_add_reaction(x, "replicated", t->now);
+            step_say(s, "%s fetched the batch from the leader.", NAMES(t, s->nodes));
+            ARROW(t, x, tracker_input(t), .step = "replicated");
+            continue;
+        }
+        /* If a retry is appended, describe what happens to that copy of the batch. */
+        kafka_withdraw_step(x, "replicated");
+        if (b->offset >= 0 && b->epoch == m->leader_epoch)
+            step_say(step_replace(x, "duplicate", t->now),
+                     "The log already had this batch at offset %" PRId64
+                     ", so the retry created a duplicate.",
+                     b->offset);
+        b->consumed = false;
         b->offset = m->offset;
         b->checksum = m->checksum;
         b->epoch = m->leader_epoch;
-        b->appended_by = m->follower ? b->appended_by : t->now.node;
-        if (m->follower) {
-            step_say(s, "%s fetched the batch from the leader.", NAMES(t, s->nodes));
-            ARROW(t, x, tracker_input(t), .step = "replicated");
-        } else if (s->count == 1) {
-            step_say(s, "n%u%s appended the batch at offset %" PRId64 ".", t->now.node,
-                     set_size(t->members) == 1 ? ""
-                     : m->leader_epoch < p->epoch
-                         ? ", which did not know that it was no longer the leader,"
-                         : ", the leader,",
-                     m->offset);
-        }
+        b->appended_by = t->now.node;
+        step_say(step_replace(x, "appended", t->now),
+                 "n%u, %s, appended the batch at offset %" PRId64 ".", t->now.node,
+                 t->now.node == p->leader ? "the leader"
+                                          : "which did not know that it was no longer the leader",
+                 m->offset);
     }
 }
 
@@ -215,7 +232,7 @@ static struct incident *cause_of_successful_retry(const struct tracker *t,
     const struct kafka_story *k = t->state;
     uint32_t failover = partition_bit(b->partition) ? k->partitions[b->partition].failover : 0;
     uint32_t repair =
-        incident_id(find_reconnecting_repair(t, b->producer, node_bit(b->broker), fault->root.ns));
+        incident_id(find_reconnecting_repair(t, t->now.node, node_bit(b->broker), fault->root.ns));
     uint32_t id = repair > failover ? repair : failover;
     return id >= fault->id ? incident_get(t, id) : kafka_incident_for_effect(t, fault);
 }
@@ -223,9 +240,8 @@ static struct incident *cause_of_successful_retry(const struct tracker *t,
 /* An ordinary write shows that the cluster works, but it would distract from a broker's return. */
 static bool is_new_write_relevant(const struct tracker *t, const struct incident *x)
 {
-    const struct kafka_story *k = t->state;
     if (step_find(x, "written") || step_find(x, "failed") ||
-        (x->kind == KIND(REPAIR) && x->id == k->broker_action))
+        (x->kind == KIND(REPAIR) && (!x->nodes || (x->nodes & t->members))))
         return false;
     return !x->nodes || (x->nodes & (t->members | node_bit(t->now.node)));
 }
@@ -233,11 +249,10 @@ static bool is_new_write_relevant(const struct tracker *t, const struct incident
 void kafka_narrate_acknowledged(struct tracker *t, const void *trace)
 {
     const Producer__Confirmed *m = trace;
-    const struct batch_story *b = find_batch(t, m->numbers, m->n_numbers);
+    struct batch_story *b = find_batch(t, m->numbers, m->n_numbers);
     struct incident *x = b ? incident_get(t, b->incident) : NULL;
     request_record(t, x, OP(WRITE), t->nodes[t->now.node].input_from,
                    b ? b->sent.ns : tracker_ago(t, m->took_ns), OUTCOME(SUCCEEDED));
-    current_client(t)->retrying &= ~partition_bit(m->partition);
     if (x) {
         step_say(step_add_event(x, "acknowledged", t->now),
                  "n%u received the acknowledgment from n%u.", t->now.node, b->broker);
@@ -249,6 +264,7 @@ void kafka_narrate_acknowledged(struct tracker *t, const void *trace)
     kafka_deliver_acknowledgment(t, m->partition, t->nodes[t->now.node].input_from, m->offset);
     if (!b)
         return;
+    b->producer = 0;
     struct incident *fault = incident_get(t, b->stalled);
     x = fault ? cause_of_successful_retry(t, b, fault) : latest_action_if_before(t, b->sent.ns);
     if (!x || step_find(x, "retried") || (!fault && !is_new_write_relevant(t, x)))
@@ -259,12 +275,11 @@ void kafka_narrate_acknowledged(struct tracker *t, const void *trace)
     s->minor = !fault;
     s->reaction = fault != NULL;
     step_say(s, "n%u got an acknowledgment from n%u for a %s write to partition %u.", t->now.node,
-             b->broker, fault ? "retried" : "new", m->partition);
+             b->broker, b->failures ? "retried" : "new", m->partition);
     ARROW(t, x, b->sent.ordinal, .step = key);
     ARROW(t, x, tracker_input(t), .step = key, .emphasis = EMPHASIS(POSITIVE));
     if (!x->has_result && x->kind == KIND(REPAIR) && (fault || x->nodes == node_bit(t->now.node)))
-        incident_result(x, STATE(RECOVERED), "n%u was writing again after %s", t->now.node,
-                        DURATION(incident_age(t, x)));
+        kafka_set_result(t, x, CLAUSE("n%u was writing again", t->now.node));
 }
 
 static void describe_failed_write(struct tracker *t, struct incident_step *s,
@@ -282,100 +297,106 @@ static void describe_failed_write(struct tracker *t, struct incident_step *s,
                  b->partition, b->broker, DURATION(tracker_since(t, b->sent.ns)));
 }
 
+/* Returns what has kept the leader from replicating a batch, or NULL. */
+static struct incident *cause_of_missing_replicas(const struct tracker *t,
+                                                  const struct batch_story *b, bool too_few)
+{
+    const struct kafka_story *k = t->state;
+    const struct partition_story *p = &k->partitions[b->partition % NARRATED_PARTITIONS];
+    struct incident *change = k->overrides[MIN_IN_SYNC].present
+                                  ? incident_get(t, k->minimum_set_by)
+                                  : cause_of_setting(t, b->broker, "min_insync_replicas");
+    return newer_incident(
+        too_few ? change : NULL,
+        cause_of_no_reply(t, b->broker, (too_few ? p->replicas : p->in_sync) & ~node_bit(b->broker),
+                          b->sent.ns));
+}
+
 void kafka_narrate_failed(struct tracker *t, const void *trace)
 {
     const Producer__Failed *m = trace;
-    const struct kafka_story *k = t->state;
     struct batch_story *b = find_batch(t, m->numbers, m->n_numbers);
     if (!b)
         return;
-    current_client(t)->retrying |= partition_bit(m->partition);
-    b->unresolved -= b->unresolved && strcmp(m->why, "NOT_ENOUGH_REPLICAS") == 0;
+    b->failures++;
+    b->unresolved -= strcmp(m->why, "NOT_ENOUGH_REPLICAS") == 0 ||
+                     strcmp(m->why, "MESSAGE_TOO_LARGE") == 0 ||
+                     strcmp(m->why, "INVALID_RECORD") == 0;
     evidence_record(t, OP(WRITE), b->broker, b->sent.ns, false);
-    bool rejected = isupper((unsigned char)*m->why); /* Kafka's error names are in capitals. */
+    const char *error =
+        isupper((unsigned char)*m->why) ? m->why : NULL; /* Names are in capitals. */
     struct incident *x = incident_get(t, b->incident);
-    struct incident_step *s = x ? step_add_reaction(x, "failed", t->now) : NULL;
-    if (s && ++s->total == 1)
-        describe_failed_write(t, s, b, rejected ? m->why : NULL);
-    else if (s)
-        step_say(s, "The request failed %s, most recently %s.", TIMES(s->total),
-                 rejected ? PHRASE("with the error %s", m->why) : "because no response arrived");
-    x = rejected ? NULL : cause_of_no_reply(t, t->now.node, node_bit(b->broker), b->sent.ns);
-    bool indirect = !x, too_few = strstr(m->why, "NOT_ENOUGH_REPLICAS") != NULL;
-    /* If no fault separates the producer from the leader, look for one between the leader and its
-     * followers. */
-    if (!x && m->partition < NARRATED_PARTITIONS &&
-        (rejected || !current_client(t)->skips_followers)) {
-        const struct partition_story *p = &k->partitions[m->partition];
-        x = cause_of_no_reply(t, b->broker, too_few ? p->replicas : p->in_sync, b->sent.ns);
-    }
-    struct incident *change = too_few ? cause_of_setting(t, b->broker, "min_insync_replicas")
-                              : x || rejected
-                                  ? NULL
-                                  : cause_of_setting(t, t->now.node, "request_timeout_ms");
-    x = incident_id(change) > incident_id(x) ? change : x;
+    if (x && b->failures == 1)
+        describe_failed_write(t, step_add_reaction(x, "failed", t->now), b, error);
+    else if (x)
+        step_say(step_add_reaction(x, "failed", t->now), "The request failed %s, most recently %s.",
+                 TIMES(b->failures),
+                 error ? PHRASE("with the error %s", error) : "because no response arrived");
+    x = error ? NULL : cause_of_no_reply(t, t->now.node, node_bit(b->broker), b->sent.ns);
+    bool too_few = strstr(m->why, "NOT_ENOUGH_REPLICAS");
+    struct incident *replication = !x && b->needs_followers && (!error || too_few)
+                                       ? cause_of_missing_replicas(t, b, too_few)
+                                       : NULL;
+    x = x ? x : replication;
+    x = x || error ? x : cause_of_setting(t, t->now.node, "request_timeout_ms");
     if (!x)
         return;
     b->stalled = current_client(t)->stalled = x->id;
     if (step_find(x, "failed"))
         return;
     kafka_withdraw_step(x, "written");
-    s = step_add_reaction(x, "failed", t->now);
-    describe_failed_write(t, s, b, rejected ? m->why : NULL);
-    if (indirect && x != change && !current_client(t)->skips_followers &&
-        !strstr(m->why, "NOT_LEADER"))
+    struct incident_step *s = step_add_reaction(x, "failed", t->now);
+    describe_failed_write(t, s, b, error);
+    if (replication)
         step_append(s, "With acks=all, n%u could not acknowledge it alone.", b->broker);
     ARROW(t, x, b->sent.ordinal, .step = "failed");
 }
 
 void kafka_resolve_unknown_outcome(struct tracker *t, const struct batch_story *b)
 {
-    struct incident *x = b && b->consumed ? incident_get(t, b->incident) : NULL;
+    struct incident *x = b->consumed ? incident_get(t, b->incident) : NULL;
     if (x && x->outcome == OUTCOME(UNKNOWN) && x->outlook.state == STATE(FAILED) && !x->effect)
         step_say(request_resolve(t, x, true),
                  "The write took effect anyway, and a consumer read it at offset %" PRId64 ".",
                  b->offset);
 }
 
+static struct incident_step *count_abandoned(struct tracker *t, struct incident *x, size_t records)
+{
+    struct incident_step *s = step_add_reaction(x, "gave up", t->now);
+    s->total += records;
+    step_say(s, "%s gave up on %s that had not been acknowledged.", NAMES(t, s->nodes),
+             COUNT(s->total, "record", "records"));
+    return s;
+}
+
 void kafka_narrate_gave_up(struct tracker *t, const void *trace)
 {
     const Producer__GaveUp *m = trace;
-    const struct batch_story *b = find_batch(t, m->numbers, m->n_numbers);
-    struct incident *both[] = {b ? incident_get(t, b->incident)
-                                 : dequeue_user_records(t, m->numbers, m->n_numbers),
-                               b ? incident_get(t, b->stalled) : NULL};
-    /* A batch can also expire while it waits behind the batches that the fault has stalled. */
-    struct incident *fault = incident_get(t, current_client(t)->stalled);
-    if (!both[1] && fault && fault->outages)
-        both[1] = fault;
     const struct kafka_story *k = t->state;
-    /* A batch that is not tracked has never been sent, unless a later batch has taken its slot. */
-    request_record(
-        t, both[0], OP(WRITE),
-        b ? b->broker : k->partitions[m->partition % NARRATED_PARTITIONS].leader,
-        tracker_ago(t, MILLISECONDS(tracker_setting(t, t->now.node, "delivery_timeout_ms"))),
-        b && b->unresolved ? OUTCOME(UNKNOWN) : OUTCOME(FAILED));
-    request_explain(both[0], isupper((unsigned char)*m->why)
-                                 ? PHRASE("the last error was %s", m->why)
-                                 : "no acknowledgment arrived within the delivery timeout");
-    if (b)
-        current_client(t)->retrying &= ~partition_bit(b->partition);
-    for (size_t i = 0; i < 2; i++) {
-        struct incident_step *s = both[i] ? step_add_reaction(both[i], "gave up", t->now) : NULL;
-        if (s)
-            step_say(s, "%s gave up on %s that had not been acknowledged.", NAMES(t, s->nodes),
-                     COUNT(s->total += m->n_numbers, "record", "records"));
-    }
-    if (!both[0])
+    struct batch_story unsent = {.broker =
+                                     k->partitions[m->partition % NARRATED_PARTITIONS].leader};
+    struct batch_story *b = find_batch(t, m->numbers, m->n_numbers);
+    struct incident *x =
+        b ? incident_get(t, b->incident) : dequeue_user_records(t, m->numbers, m->n_numbers);
+    b = b ? b : &unsent;
+    b->producer = 0;
+    /* A batch can also expire while it waits behind the batches that the fault has stalled. */
+    struct incident *fault = incident_get(t, b->stalled ? b->stalled : current_client(t)->stalled);
+    if (fault && (b->stalled || fault->outages))
+        (void)count_abandoned(t, fault, m->n_numbers);
+    uint64_t timeout_ns = MILLISECONDS(tracker_setting(t, t->now.node, "delivery_timeout_ms"));
+    request_record(t, x, OP(WRITE), b->broker, tracker_ago(t, timeout_ns),
+                   b->unresolved ? OUTCOME(UNKNOWN) : OUTCOME(FAILED));
+    if (!x)
         return;
-    step_append(step_add_event(both[0], "gave up", t->now), "%s",
-                !b              ? "The batch had never been sent."
+    request_explain(x, isupper((unsigned char)*m->why) ? PHRASE("the last error was %s", m->why)
+                                                       : "no acknowledgment arrived");
+    step_append(count_abandoned(t, x, m->n_numbers), "%s",
+                b == &unsent    ? "The batch had never been sent."
                 : b->unresolved ? "The producer cannot tell whether the write took effect."
                                 : "Every attempt was rejected, so the write did not take effect.");
-    if (m->n_numbers > 1 && !isupper((unsigned char)*m->why))
-        step_append(step_find_for_update(both[0], "gave up"),
-                    "These records shared a batch, whose timeout started with its oldest record.");
-    incident_result(both[0], STATE(FAILED), "n%u gave up on a write after %s", t->now.node,
-                    DURATION(incident_age(t, both[0])));
+    incident_result(x, STATE(FAILED), "n%u gave up on a write after %s", t->now.node,
+                    DURATION(incident_age(t, x)));
     kafka_resolve_unknown_outcome(t, b);
 }

@@ -5,8 +5,6 @@
 #include "base/wire.h"
 #include "kafka.pb-c.h"
 
-#include <string.h>
-
 enum { VIEW_BODY = 1 };
 
 static void add_range(struct partition_story *p, struct acknowledged_range range)
@@ -36,16 +34,18 @@ static void report_loss(struct tracker *t, struct partition_story *p,
     s->about |= node_bit(p->acting_leader);
     step_say(s, "%s acknowledged %s that %s did not have after taking over.", NAMES(t, s->subjects),
              COUNT(s->total, "record", "records"), NAMES(t, s->about));
+    if (set_size(s->about | s->subjects) == 1)
+        step_say(s, "n%u acknowledged %s that it no longer had after restarting.", range.broker,
+                 COUNT(s->total, "record", "records"));
     incident_harm_headline(x, s, "The cluster lost %s",
                            COUNT(s->total, "acknowledged record", "acknowledged records"));
     for (const struct batch_story *b = k->batches; b < k->batches + NARRATED_BATCHES; b++) {
         x = incident_get(t, b->incident);
-        if (!x || b->partition != partition || b->appended_by != range.broker ||
-            b->offset < range.from || b->offset >= range.to)
+        if (!x || x->outcome != OUTCOME(SUCCEEDED) || b->partition != partition ||
+            b->appended_by != range.broker || b->offset < range.from || b->offset >= range.to)
             continue;
         s = step_add_harm(t, x, "lost records", FACT(LOST), node_bit(range.broker));
-        step_say(s, "n%u had already taken over the partition without this batch.",
-                 p->acting_leader);
+        step_say(s, "n%u took over the partition without this batch.", p->acting_leader);
         incident_harm_headline(x, s, "n%u acknowledged the write, but it was lost", range.broker);
     }
 }
@@ -53,8 +53,10 @@ static void report_loss(struct tracker *t, struct partition_story *p,
 void kafka_check_leader_log(struct tracker *t, struct partition_story *p, int64_t offset)
 {
     if (p->acting_leader != t->now.node)
-        p->takeover = offset;
+        p->takeovers[p->acting_leader] = offset;
     p->acting_leader = t->now.node;
+    for (struct acknowledged_range *r = p->in_flight; r < p->in_flight + NARRATED_RANGES; r++)
+        r->lost |= r->from >= offset;
     for (struct acknowledged_range *r = p->ranges; r < p->ranges + NARRATED_RANGES; r++) {
         struct acknowledged_range beyond = *r;
         beyond.from = r->from > offset ? r->from : offset;
@@ -70,12 +72,11 @@ void kafka_deliver_acknowledgment(struct tracker *t, uint32_t partition, uint32_
 {
     struct kafka_story *k = t->state;
     struct partition_story *p = &k->partitions[partition % NARRATED_PARTITIONS];
-    for (struct acknowledged_range *r = p->in_flight; broker && r < p->in_flight + NARRATED_RANGES;
-         r++) {
+    for (size_t i = 1; broker && i <= NARRATED_RANGES; i++) {
+        struct acknowledged_range *r = &p->in_flight[(p->n_in_flight - i) % NARRATED_RANGES];
         if (r->broker != broker || r->from != offset)
             continue;
-        /* With acks=1, a former leader acknowledges writes until it learns of its successor. */
-        if (p->acting_leader && broker != p->acting_leader && offset >= p->takeover)
+        if (r->lost)
             report_loss(t, p, *r);
         else
             add_range(p, *r);
@@ -93,8 +94,11 @@ void kafka_track_acknowledgment(struct tracker *t, const void *trace)
     struct partition_story *p = kafka_find_partition(t, m->topic, m->partition);
     if (!p || !is_offset(m->offset))
         return;
+    /* With acks=1, a former leader acknowledges writes until it learns of its successor. */
+    bool lost = p->acting_leader && t->now.node != p->acting_leader &&
+                m->offset >= p->takeovers[t->now.node];
     p->in_flight[p->n_in_flight++ % NARRATED_RANGES] =
-        (struct acknowledged_range){m->offset, m->offset + m->count, t->now.node, false};
+        (struct acknowledged_range){m->offset, m->offset + m->count, t->now.node, lost};
     if (k->has_external_clients && !m->again)
         kafka_deliver_acknowledgment(t, (uint32_t)m->partition, t->now.node, m->offset);
 }
@@ -115,15 +119,6 @@ void kafka_track_log_ends(struct tracker *t, const struct entry *view)
         if (log->leader == t->now.node && log->epoch == p->epoch && p->acting_leader == t->now.node)
             kafka_check_leader_log(t, p, log->end);
     }
-}
-
-/* A new topic with the same name starts at offset 0 again. */
-void kafka_track_topic(struct tracker *t, const void *trace)
-{
-    const Kafka__Topic *m = trace;
-    struct kafka_story *k = t->state;
-    if (m->gone && strcmp(m->name, k->topic.text) == 0)
-        memset(k->partitions, 0, sizeof k->partitions);
 }
 
 void kafka_narrate_truncation(struct tracker *t, const void *trace)

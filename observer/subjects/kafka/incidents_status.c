@@ -15,10 +15,12 @@ struct health {
     struct problem exposed; /* The leader acknowledges writes that it cannot replicate. */
     struct problem deposed; /* A former leader does not know that it has been replaced. */
     struct problem thin;    /* There are fewer in-sync replicas than min.insync.replicas. */
+    struct problem growing; /* Likewise, but enough replicas are catching up. */
     struct problem lagging; /* A replica is out of sync, but it can reach the leader. */
     struct problem absent;  /* A replica is out of sync and cannot reach the leader. */
     node_set silent;        /* The brokers whose sessions have expired or will expire. */
     node_set producers;     /* The producers that are running. */
+    uint64_t all;           /* Every partition of the topic. */
     node_set hasty;         /* The producers that do not use acks=all. */
     uint64_t stranded;      /* The partitions whose only in-sync replica still serves a producer. */
     uint64_t unreached;     /* The partitions whose leaders no producer can reach. */
@@ -35,8 +37,8 @@ static node_set find_silent_brokers(const struct tracker *t)
 {
     const struct kafka_story *k = t->state;
     if (kafka_reaches_majority(t, k->monitor))
-        return t->members & (~tracker_running(t) | t->nodes[k->monitor].cut_from);
-    node_set silent = 0;
+        return ~tracker_running(t) | t->nodes[k->monitor].cut_from;
+    node_set silent = ~t->members;
     FOR_NODES (broker, t->members)
         silent |= kafka_reaches_majority(t, broker) ? 0 : node_bit(broker);
     return silent;
@@ -46,13 +48,12 @@ static void survey_producers(const struct tracker *t, struct health *h)
 {
     const struct kafka_story *k = t->state;
     node_set reached = 0;
-    FOR_NODES (node, tracker_running(t) & ~t->members) {
-        if (!k->clients[node].produces)
-            continue;
-        h->producers |= node_bit(node);
+    h->producers = k->producers & tracker_running(t);
+    FOR_NODES (node, h->producers) {
+        char acks = k->clients[node].acks;
         reached |= tracker_reachable(t, node);
-        h->hasty |= k->clients[node].skips_followers ? node_bit(node) : 0;
-        for (int i = 0; k->clients[node].skips_followers && i < NARRATED_PARTITIONS; i++)
+        h->hasty |= acks == '0' || acks == '1' ? node_bit(node) : 0;
+        for (int i = 0; set_has(h->hasty, node) && i < NARRATED_PARTITIONS; i++)
             add_problem(&h->deposed, i,
                         k->partitions[i].claimants & tracker_reachable(t, node) &
                             ~node_bit(k->partitions[i].leader));
@@ -71,13 +72,14 @@ static struct health assess_partitions(const struct tracker *t)
     const struct kafka_story *k = t->state;
     struct health h = {.silent = find_silent_brokers(t)};
     survey_producers(t, &h);
-    bool unclean = tracker_setting(t, k->monitor, "unclean_leader_election_enable");
+    bool unclean = kafka_topic_setting(t, k->monitor, UNCLEAN_ELECTION);
     for (int i = 0; i < NARRATED_PARTITIONS; i++) {
         const struct partition_story *p = &k->partitions[i];
         node_set present = tracker_reachable(t, p->leader), leader = node_bit(p->leader);
         node_set missing = p->in_sync & (~present | k->unregistered);
         if (!p->replicas)
             continue;
+        h.all |= partition_bit((uint32_t)i);
         node_set eligible = unclean ? p->replicas : p->in_sync;
         if (h.leader_suffices && (present & h.hasty) && !(leader & k->unregistered)) {
             add_problem(&h.exposed, i, missing ? leader : 0);
@@ -93,9 +95,11 @@ static struct health assess_partitions(const struct tracker *t)
             add_problem(&h.stuck, i, leader);
         else
             add_problem(&h.stalled, i, missing);
-        if (!h.leader_suffices && !k->configured &&
-            set_size(p->in_sync) < tracker_setting(t, p->leader, "min_insync_replicas"))
-            add_problem(&h.thin, i, leader);
+        uint64_t minimum = h.leader_suffices ? 0 : kafka_topic_setting(t, p->leader, MIN_IN_SYNC);
+        bool can_grow =
+            kafka_reaches_majority(t, p->leader) && set_size(p->replicas & present) >= minimum;
+        if (set_size(p->in_sync) < minimum)
+            add_problem(can_grow ? &h.growing : &h.thin, i, leader);
         add_problem(&h.lagging, i, p->replicas & ~p->in_sync & present);
         add_problem(&h.absent, i, p->replicas & ~p->in_sync & ~present);
     }
@@ -134,11 +138,8 @@ static bool claim_partitions(const struct tracker *t, const struct incident *x,
 {
     const struct kafka_story *k = t->state;
     const char *acks = h->leader_suffices ? NULL : "with acks=all";
-    uint64_t left = 0;
-    for (int i = 0; i < NARRATED_PARTITIONS; i++)
-        left |= (uint64_t)(k->partitions[i].replicas != 0) << i;
     /* A write to a former leader is neither blocked nor safe. */
-    left &= ~(h->deposed.partitions | (h->hopeless.partitions & h->stranded));
+    uint64_t left = h->all & ~(h->deposed.partitions | (h->hopeless.partitions & h->stranded));
     o->state = STATE(DEGRADED);
 #define WRITES(rule, mask, ...)                                                                    \
     claim_writes(                                                                                  \
@@ -163,11 +164,10 @@ static bool claim_partitions(const struct tracker *t, const struct incident *x,
                   agree(h->stalled.brokers, NAMES(t, h->stalled.brokers),
                         "each unreachable follower")),
            .scope = acks);
-    WRITES(WAITING, k->without_majority ? 0 : h->thin.partitions & h->lagging.partitions,
-           "more replicas are in sync", .scope = acks);
+    WRITES(WAITING, h->growing.partitions, "more replicas are in sync", .scope = acks);
     WRITES(BLOCKED, h->thin.partitions,
-           "fewer replicas are in sync than min_insync_replicas requires", .scope = acks);
-    bool healthy = !o->n_claims;
+           "fewer replicas are in sync than min.insync.replicas requires", .scope = acks);
+    bool healthy = !o->n_claims && !h->hopeless.partitions && !h->leaderless.partitions;
     WRITES(BLOCKED, h->unreached, "no producer can reach the leader");
     if (healthy && t->in_lab_sandbox && set_size(t->members) == 1)
         WRITES(WORKS, h->producers ? UINT64_MAX : 0, "the broker is running",
@@ -176,8 +176,7 @@ static bool claim_partitions(const struct tracker *t, const struct incident *x,
         WRITES(WORKS, UINT64_MAX,
                healthy ? "every partition has a leader"
                        : CLAUSE("%s %s a leader", PARTITIONS(left),
-                                left & (left - 1) ? "each have" : "has"),
-               .doubt = k->configured ? "the topic may have its own min.insync.replicas" : NULL);
+                                left & (left - 1) ? "each have" : "has"));
 #undef WRITES
     if (h->exposed.brokers)
         outlook_append(o,
@@ -199,26 +198,14 @@ static void describe_lost_majority(const struct tracker *t, const struct inciden
     const struct kafka_story *k = t->state;
     o->state = STATE(BLOCKED);
     outlook_append(o,
-                   "Until %s can reach each other, no leader or in-sync replica can be replaced.",
-                   COUNT(set_size(t->members) / 2 + 1, "broker", "brokers"));
+                   "Until %s%s can reach each other, no leader or in-sync replica can be replaced.",
+                   COUNT(set_size(k->voters) / 2 + 1, "broker", "brokers"),
+                   t->members & ~k->voters ? " of the controller quorum" : "");
     if (x->id != k->majority_lost_by)
         return;
     outlook_set_headline(o, "The brokers lost their majority");
     if (k->fenced & ~x->nodes)
         outlook_append(o, "%s had already been marked offline.", NAMES(t, k->fenced & ~x->nodes));
-}
-
-/* A sandbox's usual delays do not count. */
-static bool has_slow_broker_link(const struct tracker *t)
-{
-    FOR_NODES (from, t->members)
-        FOR_NODES (to, t->members & tracker_reachable(t, from)) {
-            const struct outage *o = &t->links[from][to].degraded;
-            const struct incident *fault = incident_get(t, o->fault);
-            if (o->active && o->delay_ns && !(fault && fault->hidden))
-                return true;
-        }
-    return false;
 }
 
 static void describe_pending_failover(const struct tracker *t, const struct health *h,
@@ -227,32 +214,28 @@ static void describe_pending_failover(const struct tracker *t, const struct heal
     const struct kafka_story *k = t->state;
     node_set awaited = h->leaderless.brokers | h->stalled.brokers;
     node_set silent = awaited & h->silent & ~k->fenced, starting = awaited & k->unregistered;
-    const char *slow = has_slow_broker_link(t) ? " Slow links can delay this." : "";
     if (starting && !silent)
         outlook_append(o, "%s %s not registered with the cluster yet.", NAMES(t, starting),
                        agree(starting, "has", "have"));
-    else if (k->election || k->controller_resigned)
-        outlook_append(o, "The brokers must first elect a controller%s.",
-                       has_slow_broker_link(t) ? ", which is difficult while votes are late or lost"
-                                               : "");
-    else if (silent & kafka_awaiting_fencing(t))
-        outlook_append(o, "The proposal to mark %s offline has not taken effect yet.%s",
-                       NAMES(t, silent), slow);
+    else if (kafka_needs_controller(t))
+        outlook_append(o, "The brokers must first elect a controller.");
+    else if (silent & k->suspected)
+        outlook_append(o, "The proposal to mark %s offline has not taken effect yet.",
+                       NAMES(t, silent & k->suspected));
     else if (silent && set_has(h->silent, k->monitor))
-        outlook_append(o,
-                       "n%u was tracking heartbeats, so another broker must first take over "
-                       "that job.%s",
-                       k->monitor, slow);
+        outlook_append(
+            o, "n%u was tracking heartbeats, so another broker must first take over that job.",
+            k->monitor);
     else if (silent)
-        outlook_append(o, "The brokers mark %s offline only after %s without a heartbeat.%s",
-                       NAMES(t, silent), DURATION(kafka_session_timeout(t)), slow);
-    else if (h->stalled.brokers & ~k->fenced)
-        outlook_append(o,
-                       "Heartbeats can still reach n%u, so a follower is removed only after it "
-                       "has lagged for at least %s.",
-                       k->monitor,
-                       DURATION(MILLISECONDS(tracker_setting(t, set_next(t->members, 0),
-                                                             "replica_lag_time_max_ms"))));
+        outlook_append(o, "The brokers mark %s offline only after %s without a heartbeat.",
+                       NAMES(t, silent), DURATION(kafka_session_timeout(t)));
+    else if (h->stalled.brokers & ~k->fenced & ~k->suspected)
+        outlook_append(
+            o,
+            "A follower that keeps sending heartbeats is removed only after it has lagged for %s.",
+            DURATION(MILLISECONDS(
+                tracker_setting(t, k->partitions[__builtin_ctzll(h->stalled.partitions)].leader,
+                                "replica_lag_time_max_ms"))));
 }
 
 static void describe_working_brokers(const struct tracker *t, const struct incident *x,
@@ -262,12 +245,13 @@ static void describe_working_brokers(const struct tracker *t, const struct incid
     node_set retrying = 0, offline = k->fenced & t->members & ~tracker_reachable(t, k->monitor);
     node_set lagging = h->lagging.brokers & ~offline,
              absent = h->absent.brokers & ~offline & tracker_running(t);
-    FOR_NODES (node, t->all & ~t->members)
-        if (k->clients[node].retrying & kafka_partitions_led_by(k, tracker_reachable(t, node)))
-            retrying |= node_bit(node);
-    if (!*k->topic.text)
-        outlook_say(o, state_when_working(x), "There is no topic yet.");
-    if (outlook_works(o) && (retrying || lagging || k->election || k->controller_resigned))
+    for (const struct batch_story *b = k->batches; b < k->batches + NARRATED_BATCHES; b++)
+        if (b->failures && (partition_bit(b->partition) &
+                            kafka_partitions_led_by(k, tracker_reachable(t, b->producer))))
+            retrying |= node_bit(b->producer);
+    if (!h->all)
+        outlook_say(o, state_when_working(x), "There is no partition to write to yet.");
+    if (outlook_works(o) && (retrying || lagging || kafka_needs_controller(t)))
         o->state = STATE(UNFOLDING);
     if (retrying)
         outlook_append(o, "%s %s still retrying failed writes.", NAMES(t, retrying),
@@ -280,39 +264,23 @@ static void describe_working_brokers(const struct tracker *t, const struct incid
                        agree(absent, "it is", "they are"));
     if (o->state == STATE(RECOVERED) && !x->has_result && (x->nodes & offline))
         o->state = STATE(DONE); /* The repair has not brought its broker back. */
-    if (offline & tracker_running(t))
-        outlook_append(o, "%s will stay offline until %s can exchange heartbeats with n%u.",
-                       NAMES(t, offline), agree(offline, "it", "they"), k->monitor);
-    else if (offline)
+    if (offline)
         outlook_append(o, "%s %s still offline.", NAMES(t, offline), agree(offline, "is", "are"));
-    if ((k->election || k->controller_resigned) && set_size(t->members) > 1)
+    if (kafka_needs_controller(t) && set_size(t->members) > 1)
         outlook_append(o, "The brokers still have to elect a controller.");
 }
 
 /* Describes the running clients that cannot use a partition although it has a working leader. */
-static void describe_hindered_clients(const struct tracker *t, struct outlook *o)
+static void describe_hindered_clients(const struct tracker *t, node_set lost, struct outlook *o)
 {
     const struct kafka_story *k = t->state;
-    node_set cut_off = 0, outdated = 0, unreachable = 0;
-    FOR_NODES (node, tracker_running(t) & ~t->members) {
-        node_set present = tracker_reachable(t, node) & t->members;
-        for (int i = 0; present && i < NARRATED_PARTITIONS; i++) {
-            uint32_t leader = k->partitions[i].leader, cached = k->clients[node].leaders[i];
-            if (!(k->clients[node].uses >> i & 1))
-                continue;
-            if (leader && !set_has(present, leader)) {
+    node_set cut_off = 0, unreachable = 0;
+    FOR_NODES (node, t->all & ~t->members & ~lost)
+        FOR_NODES (broker, t->members & ~tracker_reachable(t, node))
+            if (k->clients[node].uses & kafka_partitions_led_by(k, node_bit(broker))) {
                 cut_off |= node_bit(node);
-                unreachable |= node_bit(leader);
-            } else if (leader && cached && cached != leader) {
-                outdated |= node_bit(node);
+                unreachable |= node_bit(broker);
             }
-        }
-    }
-    if (outdated) {
-        o->state = STATE(UNFOLDING);
-        outlook_append(o, "%s %s not learned of the new leader yet.", NAMES(t, outdated),
-                       agree(outdated, "has", "have"));
-    }
     if (cut_off && o->state != STATE(UNFOLDING))
         o->state = STATE(BLOCKED);
     if (set_size(unreachable) == 1)
@@ -323,171 +291,113 @@ static void describe_hindered_clients(const struct tracker *t, struct outlook *o
         outlook_append(o, "%s cannot reach some of the leaders.", NAMES(t, cut_off));
 }
 
-/* Describes the clients that are stopped or cannot reach any broker. */
-static void describe_lost_clients(const struct tracker *t, const struct incident *x,
-                                  struct outlook *o)
+/* Describes the clients outside the group. The `lost` ones are stopped or cannot reach a broker. */
+static void describe_clients(const struct tracker *t, const struct incident *x, node_set lost,
+                             struct outlook *o)
 {
     const struct kafka_story *k = t->state;
-    node_set members = 0, readers = 0, writers = 0, own = x->outages ? x->nodes : 0;
-    FOR_NODES (node, t->all & ~t->members) {
-        const struct kafka_client_story *c = &k->clients[node];
-        node_set lost = tracker_reachable(t, node) & t->members ? 0 : node_bit(node);
-        members |= c->in_group ? lost : 0;
-        readers |= c->consumes && !c->uses_group ? lost : 0;
-        writers |= c->produces ? lost : 0;
-    }
-    if (members && !t->in_lab_sandbox)
-        outlook_append(
-            o,
-            "The partitions of %s go unread until the session times out and the group rebalances.",
-            NAMES(t, members));
-    if (writers && (!t->in_lab_sandbox || (writers & ~tracker_running(t))))
+    node_set readers = t->all & ~t->members & ~k->producers & ~k->group,
+             writers = lost & k->producers;
+    node_set own = x->outages ? x->nodes & lost : 0, idle = lost & readers;
+    FOR_NODES (node, x->outages ? lost & tracker_running(t) : 0)
+        own |= link_changed_by(&t->links[set_next(t->members, 0)][node], x) ? node_bit(node) : 0;
+    FOR_NODES (node, readers)
+        idle |= tracker_setting(t, node, "paused") ? node_bit(node) : 0;
+    if (writers)
         outlook_append(o, "%s cannot write.", NAMES(t, writers));
-    if (readers)
-        outlook_append(o, "%s %s not reading.", NAMES(t, readers), agree(readers, "is", "are"));
-    if ((own & readers) && !(own & t->members) &&
-        tracker_setting(t, set_next(t->members, 0), "cleanup_policy"))
+    if (idle)
+        outlook_append(o, "%s %s not reading.", NAMES(t, idle), agree(idle, "is", "are"));
+    else if (readers && t->in_lab_sandbox)
+        outlook_append(o, "%s can reach a broker to fetch records.", NAMES(t, readers));
+    if ((own & readers) && k->topic_exists &&
+        kafka_topic_setting(t, set_next(t->members & tracker_running(t), 0), COMPACTION))
         outlook_append(o, "The log cleaner keeps running, so it can remove unread records.");
-    else if ((own & readers) && !(own & t->members) && t->in_lab_sandbox)
-        outlook_append(o, "No other node takes over, because this lab assigns partitions without a "
-                          "consumer group.");
     else if (own & readers)
         outlook_append(o, "Without a consumer group, no broker expects heartbeats, and no other "
                           "consumer takes over.");
     else if ((own & writers) && !t->in_lab_sandbox)
         outlook_append(o, "Brokers do not expect heartbeats from producers.");
-    if (o->state != STATE(UNFOLDING) && o->state != STATE(BLOCKED) &&
-        (own & (members | readers | (writers & tracker_running(t)))))
-        o->state = members ? STATE(UNFOLDING) : STATE(BLOCKED);
-}
-
-/* Says what keeps running consumers out of their group. A lab's group has only one broker. */
-static void describe_outsiders(const struct tracker *t, struct outlook *o)
-{
-    const struct kafka_story *k = t->state;
-    uint32_t broker = set_next(t->members, 0);
-    node_set cut_off = 0, slow = 0;
-    FOR_NODES (node, tracker_running(t) & ~t->members) {
-        uint64_t round_trip = t->links[node][broker].delay_ns + t->links[broker][node].delay_ns;
-        if (!k->clients[node].uses_group)
-            continue;
-        if (!set_has(tracker_reachable(t, node), broker))
-            cut_off |= k->clients[node].in_group ? 0 : node_bit(node);
-        else if (round_trip &&
-                 round_trip >= MILLISECONDS(tracker_setting(t, node, "session_timeout_ms")))
-            slow |= node_bit(node);
-    }
-    if (cut_off)
-        outlook_append(o, "%s cannot reach the coordinator to rejoin.", NAMES(t, cut_off));
-    if (slow)
-        outlook_append(o,
-                       "For %s, a round trip to the coordinator takes at least as long as the "
-                       "session timeout.",
-                       NAMES(t, slow));
-}
-
-/* In a lab's sandbox, the cluster works only if records are both produced and consumed. Elsewhere,
- * this reports only a consumer group that has lost its last member. */
-static void describe_consumption(const struct tracker *t, const struct incident *x,
-                                 struct outlook *o)
-{
-    const struct kafka_story *k = t->state;
-    node_set group = 0, active = 0, silent = 0, readers = 0, idle = 0, lost = 0;
-    uint64_t all = kafka_partitions_led_by(k, t->members), unread = all;
-    FOR_NODES (node, t->all & ~t->members) {
-        const struct kafka_client_story *c = &k->clients[node];
-        node_set self = node_bit(node);
-        bool connected = tracker_reachable(t, node) & t->members;
-        group |= c->uses_group ? self : 0;
-        if (c->in_group && connected) {
-            active |= self;
-            unread &= ~(uint64_t)c->uses;
-        } else if (c->in_group) {
-            silent |= self;
-        } else if (!c->uses_group && !connected) {
-            lost |= self;
-        } else if (!c->uses_group && c->consumes) {
-            *(tracker_setting(t, node, "paused") ? &idle : &readers) |= self;
-        }
-    }
-    if (!t->in_lab_sandbox && (active || silent || !(x->nodes & group) || !unread))
-        return;
-    if (group && unread) {
-        outlook_append(o, "The group cannot read %s%s.",
-                       unread == all ? "any partition" : PARTITIONS(unread),
-                       silent   ? ""
-                       : active ? " until the rebalance is complete"
-                                : ", because it has no members");
-        if (silent)
-            outlook_append(o, "The coordinator waits for %s until the session timeout expires.",
-                           NAMES(t, silent));
-        if (o->state != STATE(BLOCKED))
-            o->state = active ? STATE(UNFOLDING) : STATE(BLOCKED);
-    } else if (group) {
-        outlook_append(o, "Every partition has a consumer.");
-    } else if (idle) {
-        outlook_append(o, "%s %s set to stay offline.", NAMES(t, idle), agree(idle, "is", "are"));
-    } else if (readers) {
-        outlook_append(o, "%s can reach the broker to fetch records.", NAMES(t, readers));
-    }
-    if (t->in_lab_sandbox)
-        describe_outsiders(t, o);
-    if ((lost || idle) && outlook_works(o))
+    if (o->state != STATE(UNFOLDING) && (own & (readers | (writers & tracker_running(t)))))
+        o->state = STATE(BLOCKED);
+    /* A lab's cluster works only if records are both produced and consumed. */
+    if (t->in_lab_sandbox && (writers || idle) && outlook_works(o))
         o->state = STATE(DEGRADED);
 }
 
-static bool fetches_or_writes(const struct tracker *t, uint32_t node, uint32_t broker)
+static void describe_group(const struct tracker *t, uint64_t partitions, node_set lost,
+                           struct outlook *o)
 {
     const struct kafka_story *k = t->state;
-    uint64_t used = set_has(t->members, node) ? UINT64_MAX : k->clients[node].uses;
-    return used & kafka_partitions_led_by(k, node_bit(broker));
+    node_set active = k->joined & t->all & ~lost, silent = k->joined & ~active;
+    node_set cut_off = k->group & ~k->joined & lost & tracker_running(t);
+    uint64_t unread = partitions;
+    FOR_NODES (node, k->group & t->all & ~lost)
+        unread &= ~(uint64_t)k->clients[node].uses;
+    if (unread)
+        outlook_append(o, "The group has no working consumer for %s.",
+                       unread == partitions ? "any partition" : PARTITIONS(unread));
+    else if (t->in_lab_sandbox)
+        outlook_append(o, "Every partition has a consumer.");
+    if (unread && silent)
+        outlook_append(o, "The coordinator waits for %s until the session timeout expires.",
+                       NAMES(t, silent));
+    if (cut_off)
+        outlook_append(o, "%s cannot reach the coordinator to join the group.", NAMES(t, cut_off));
+    if (unread && o->state != STATE(BLOCKED))
+        o->state = active ? STATE(UNFOLDING) : k->group & lost ? STATE(BLOCKED) : STATE(DEGRADED);
 }
 
 static void describe_missing_reaction(const struct tracker *t, const struct incident *x,
                                       struct outlook *o)
 {
+    const struct kafka_story *k = t->state;
     node_set stopped = 0, ends = 0;
-    bool carries_records = false;
     FOR_NODES (node, t->all)
-        FOR_NODES (peer, kafka_changed_links(t, x, node)) {
-            node_set pair = node_bit(node) | node_bit(peer);
+        FOR_NODES (peer, t->all) {
+            node_set pair =
+                link_changed_by(&t->links[node][peer], x) ? node_bit(node) | node_bit(peer) : 0;
             stopped |= pair & ~tracker_running(t);
             ends |= pair & stopped ? 0 : pair;
-            carries_records |= fetches_or_writes(t, node, peer) || fetches_or_writes(t, peer, node);
         }
-    if (set_size(ends) == 2 && (ends & t->members) && !carries_records && !x->has_result)
+    uint32_t client =
+        set_size(ends) == 2 && (ends & t->members) ? set_next(ends & ~t->members, 0) : 0;
+    if (client && !x->has_result && !(k->clients[client].uses & kafka_partitions_led_by(k, ends)) &&
+        k->clients[client].is_consumer)
         outlook_append(
-            o, "%s exchange no records, because neither uses a partition that the other leads.",
-            NAMES(t, ends));
+            o, "%s exchange no records, because n%u uses no partition that this broker leads.",
+            NAMES(t, ends), client);
     /* A shorter delay needs no reaction, and a lab's sandbox does not report its latency. */
     if (t->in_lab_sandbox && x->kind == KIND(REPAIR) && (ends || !stopped))
         return;
     if ((x->outages && !t->in_lab_sandbox) || !step_find(x, "latency"))
-        outlook_explain_silence(t, x, o,
-                                ends && !(ends & t->members) ? "clients talk only to brokers"
-                                : stopped && !ends ? CLAUSE("%s %s not running", NAMES(t, stopped),
-                                                            agree(stopped, "is", "are"))
-                                                   : NULL);
+        outlook_explain_silence(
+            t, x, o,
+            ends && !((ends | x->nodes) & t->members) ? "clients talk only to brokers"
+            : stopped && !ends
+                ? CLAUSE("%s %s not running", NAMES(t, stopped), agree(stopped, "is", "are"))
+                : NULL);
 }
 
 void kafka_describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     const struct kafka_story *k = t->state;
     struct health h = assess_partitions(t);
+    node_set lost = 0;
+    FOR_NODES (node, t->all & ~t->members)
+        lost |= tracker_reachable(t, node) & t->members ? 0 : node_bit(node);
     bool healthy = claim_partitions(t, x, &h, o);
-    if (set_size(t->members) == 1 && !healthy) {
-        outlook_append(o, "The only broker cannot serve requests yet.");
-    } else if (k->without_majority) {
+    if (k->without_majority) {
         describe_lost_majority(t, x, o);
     } else if (h.leaderless.partitions || h.stalled.partitions) {
         describe_pending_failover(t, &h, o);
     } else if (healthy) {
         describe_working_brokers(t, x, &h, o);
         if (!h.deposed.brokers || !t->in_lab_sandbox)
-            describe_hindered_clients(t, o);
+            describe_hindered_clients(t, lost, o);
     }
-    describe_lost_clients(t, x, o);
-    describe_consumption(t, x, o);
+    describe_clients(t, x, lost, o);
+    if (k->group && h.all)
+        describe_group(t, h.all, lost, o);
     if (x->id == k->overruns && outlook_works(o)) {
         o->state = STATE(DEGRADED);
         outlook_append(o, "Each slow record makes the consumer group rebalance again.");

@@ -1,0 +1,248 @@
+/* Follows the metadata log, and explains changes to topics. Brokers apply a record at different
+ * times, and silently after a restart, so this reads the records from the requests that Raft
+ * completes. A broker appends record 7 with "SET M7 record NX GET". */
+#include "subjects/kafka/incidents.h"
+
+#include "base/crc32c.h"
+#include "codec/resp.h"
+#include "history.pb-c.h"
+#include "kafka.pb-c.h"
+#include "kafka_metadata.pb-c.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define RECORD(name) KAFKA_METADATA__CHANGE__KIND_##name
+
+static const struct {
+    const char *of_topic, *of_broker;
+} setting_names[TOPIC_SETTINGS] = {
+    [MIN_IN_SYNC] = {"min.insync.replicas", "min_insync_replicas"},
+    [UNCLEAN_ELECTION] = {"unclean.leader.election.enable", "unclean_leader_election_enable"},
+    [COMPACTION] = {"cleanup.policy", "cleanup_policy"},
+};
+
+uint64_t kafka_topic_setting(const struct tracker *t, uint32_t broker, enum topic_setting which)
+{
+    const struct kafka_story *k = t->state;
+    return k->overrides[which].present ? k->overrides[which].value
+                                       : tracker_setting(t, broker, setting_names[which].of_broker);
+}
+
+/* A NULL value removes the override. */
+static void override_setting(struct kafka_story *k, const char *name, const char *value)
+{
+    for (int i = 0; i < TOPIC_SETTINGS; i++) {
+        if (strcmp(name, setting_names[i].of_topic) != 0)
+            continue;
+        k->overrides[i].present = value;
+        if (value)
+            k->overrides[i].value = strcmp(value, "true") == 0 || strstr(value, "compact")
+                                        ? 1
+                                        : strtoull(value, NULL, 10);
+    }
+}
+
+static void configure_topic(struct kafka_story *k, KafkaMetadata__Config **configs, size_t n,
+                            uint32_t command)
+{
+    uint64_t minimum = k->overrides[MIN_IN_SYNC].value;
+    memset(k->overrides, 0, sizeof k->overrides);
+    for (size_t i = 0; i < n; i++)
+        override_setting(k, configs[i]->name, configs[i]->value);
+    if (k->overrides[MIN_IN_SYNC].value != minimum)
+        k->minimum_set_by = command;
+    for (struct partition_story *p = k->partitions; p < k->partitions + NARRATED_PARTITIONS; p++)
+        if (!p->leader || set_has(k->fenced, p->leader))
+            p->vacated_by = k->overrides[UNCLEAN_ELECTION].value ? command : p->vacated_by;
+}
+
+/* A change is identified by its topic, and by the new number of partitions or the first setting. */
+void kafka_track_topic_command(struct tracker *t, const struct incident *x, const Orrery__Order *m)
+{
+    struct kafka_story *k = t->state;
+    size_t slot = k->n_topic_commands++ % NARRATED_COMMANDS;
+    k->topic_commands[slot].incident = x->id;
+    k->topic_commands[slot].result =
+        phrase_of("%s %s", m->n_words ? m->words[0] : "", m->n_words > 1 ? m->words[1] : "0");
+}
+
+/* Returns the oldest unfinished command to `broker` that asks for this change, or NULL. */
+static struct incident *find_command(const struct tracker *t, uint32_t broker, const char *result)
+{
+    const struct kafka_story *k = t->state;
+    for (size_t i = 0; i < NARRATED_COMMANDS; i++) {
+        size_t slot = (k->n_topic_commands + i) % NARRATED_COMMANDS;
+        struct incident *x = incident_get(t, k->topic_commands[slot].incident);
+        if (x && !x->has_result && set_has(x->nodes, broker) &&
+            strcmp(k->topic_commands[slot].result.text, result) == 0)
+            return x;
+    }
+    return NULL;
+}
+
+static void finish_command(struct tracker *t, struct incident *x, const char *result)
+{
+    if (!x)
+        return;
+    step_say(step_add_event(x, "committed", t->now),
+             "The change was committed to the metadata log.");
+    incident_result(x, STATE(DONE), "The brokers %s", result);
+}
+
+void kafka_narrate_topic(struct tracker *t, const void *trace)
+{
+    const Kafka__Topic *m = trace;
+    struct kafka_story *k = t->state;
+    struct incident *x = find_command(t, t->now.node, PHRASE("%s %u", m->name, m->partitions));
+    if (x && !m->gone)
+        finish_command(t, x,
+                       CLAUSE(strcmp(x->order.text, "topic") == 0 ? "created the topic %s with %s"
+                                                                  : "extended the topic %s to %s",
+                              m->name, COUNT(m->partitions, "partition", "partitions")));
+    if (m->gone && strcmp(m->name, k->topic.text) == 0)
+        k->outdated &= ~node_bit(t->now.node);
+}
+
+static void on_topic_created(struct tracker *t, const KafkaMetadata__Topic *m)
+{
+    struct kafka_story *k = t->state;
+    struct incident *x = incident_get(t, k->deletion);
+    if (!kafka_follows_topic(k, m->name) || k->topic_exists)
+        return;
+    k->topic_exists = true;
+    configure_topic(k, m->configs, m->n_configs, 0);
+    if (x)
+        step_say(
+            step_add_event(x, "created", t->now),
+            "The topic was then created again, with empty partitions that started at offset 0.");
+}
+
+static void on_topic_deleted(struct tracker *t, uint32_t broker, const char *name)
+{
+    struct kafka_story *k = t->state;
+    struct incident *x = find_command(t, broker, PHRASE("%s 0", name));
+    finish_command(t, x, CLAUSE("deleted the topic %s with all of its records", name));
+    if (!kafka_follows_topic(k, name) || !k->topic_exists)
+        return;
+    k->topic_exists = false;
+    k->deletion = incident_id(x);
+    k->outdated = t->members;
+    memset(k->partitions, 0, sizeof k->partitions);
+    for (struct batch_story *b = k->batches; b < k->batches + NARRATED_BATCHES; b++)
+        b->offset = -1;
+}
+
+static void on_topic_configured(struct tracker *t, uint32_t broker,
+                                const KafkaMetadata__Configure *m)
+{
+    struct incident *x =
+        m->n_configs
+            ? find_command(t, broker,
+                           PHRASE("%s %s=%s", m->topic, m->configs[0]->name, m->configs[0]->value))
+            : NULL;
+    finish_command(t, x, CLAUSE("updated the settings of the topic %s", m->topic));
+    if (kafka_follows_topic(t->state, m->topic))
+        configure_topic(t->state, m->configs, m->n_configs, incident_id(x));
+}
+
+/* The brokers ignore a record that comes from a former monitor or is about an earlier session. */
+static bool fences_broker(const struct kafka_story *k, const KafkaMetadata__Change *m)
+{
+    return m->kind_case == RECORD(LEAVES) && set_has(~k->fenced, m->leaves->node) &&
+           m->leaves->controls >= k->monitor_epoch &&
+           m->leaves->joined >= k->brokers[m->leaves->node].epoch;
+}
+
+static void apply_record(struct tracker *t, const KafkaMetadata__Change *m)
+{
+    struct kafka_story *k = t->state;
+    k->last_session = 0;
+    k->outdated &= ~node_bit(m->by);
+    if (fences_broker(k, m)) {
+        kafka_narrate_fencing(t, m->leaves->node);
+    } else if (m->kind_case == RECORD(JOINS) && node_bit(m->joins->node)) {
+        kafka_narrate_registration(t, m->joins->node);
+    } else if (m->kind_case == RECORD(CONTROLS) && node_bit(m->by) &&
+               m->controls->after >= k->monitor_epoch) {
+        k->monitor = m->by;
+        k->monitor_epoch = k->last_record;
+        k->suspected = 0;
+    } else if (m->kind_case == RECORD(CREATE)) {
+        on_topic_created(t, m->create);
+    } else if (m->kind_case == RECORD(DELETE)) {
+        on_topic_deleted(t, m->by, m->delete_->topic);
+    } else if (m->kind_case == RECORD(CONFIGURE)) {
+        on_topic_configured(t, m->by, m->configure);
+    } else if (m->kind_case == RECORD(AMEND) && kafka_follows_topic(k, m->amend->topic)) {
+        for (size_t i = 0; i < m->amend->n_edits; i++) {
+            const KafkaMetadata__Amend__Edit *edit = m->amend->edits[i];
+            override_setting(k, edit->name,
+                             edit->operation == KAFKA_METADATA__AMEND__OPERATION__SET ? edit->value
+                                                                                      : NULL);
+        }
+    }
+}
+
+/* History events abbreviate long values, so the record comes from the message that proposed it. */
+static const KafkaMetadata__Change *unpack_record(struct tracker *t, uint64_t received)
+{
+    struct entry e;
+    struct bytes words[5];
+    if (!timeline_get(t->timeline, received, &e))
+        return NULL;
+    const Orrery__Receive *m = tracker_unpack(t, &orrery__receive__descriptor, e.head.payload);
+    if (!m || !m->ask || resp_parse(bytes_of(m->ask->body.data, m->ask->body.len), words, 5) != 5)
+        return NULL;
+    return tracker_unpack(t, &kafka_metadata__change__descriptor, words[2]);
+}
+
+void kafka_track_proposal(struct tracker *t, const void *trace)
+{
+    const History__Invoke *m = trace;
+    struct kafka_story *k = t->state;
+    const KafkaMetadata__Change *change = m->n_ops == 2 ? unpack_record(t, tracker_input(t)) : NULL;
+    if (!change)
+        return;
+    k->proposals[k->n_proposals++ % NARRATED_PROPOSALS] =
+        (struct metadata_proposal){tracker_input(t), m->client, m->request, t->now.node,
+                                   crc32c(0, m->ops[1]->value.data, m->ops[1]->value.len)};
+    if (fences_broker(k, change) && !set_has(k->suspected, change->leaves->node))
+        kafka_narrate_suspicion(t, change->leaves->node);
+}
+
+/* A request either returns committed records, or it finds its key absent and sets it. */
+static uint64_t find_proposal(const struct tracker *t, const History__Complete *m,
+                              const History__Op *op)
+{
+    const struct kafka_story *k = t->state;
+    uint32_t checksum = op->value.len ? crc32c(0, op->value.data, op->value.len) : 0;
+    for (size_t i = 1; i <= NARRATED_PROPOSALS && (op->value.len || (op->absent && m->n_ops == 2));
+         i++) {
+        const struct metadata_proposal *p =
+            &k->proposals[(k->n_proposals - i) % NARRATED_PROPOSALS];
+        if (op->absent
+                ? p->node == t->now.node && p->client == m->client && p->request == m->request
+                : p->checksum == checksum)
+            return p->received;
+    }
+    return 0;
+}
+
+void kafka_track_commit(struct tracker *t, const void *trace)
+{
+    const History__Complete *m = trace;
+    struct kafka_story *k = t->state;
+    for (size_t i = 0; i < m->n_ops && m->ops[i]->key.len; i++) {
+        int64_t number;
+        bool is_new =
+            resp_number(bytes_of(m->ops[i]->key.data + 1, m->ops[i]->key.len - 1), &number) &&
+            (uint64_t)number > k->last_record;
+        const KafkaMetadata__Change *change =
+            is_new ? unpack_record(t, find_proposal(t, m, m->ops[i])) : NULL;
+        if (change) {
+            k->last_record = (uint64_t)number;
+            apply_record(t, change);
+        }
+    }
+}

@@ -1,0 +1,232 @@
+"""The sentences of Kafka's status line."""
+
+import re
+
+from grammar import Rules
+from rules import common_status, kafka_consumers, kafka_producers, kafka_state as k
+from run import MS
+
+rules = Rules()
+rules.timeless("Brokers do not expect heartbeats from producers")
+
+
+def state(s):
+    return k.partitions(s.run, s.now)
+
+
+def holds(s, condition):
+    """Checks the partitions that a claim names. It may give only their number, or mean all of them."""
+    found = {i for i, p in state(s).items() if condition(p)}
+    if named := re.match(r"Writes to partitions? (\d+)(?: and (\d+))?", s.text):
+        return {int(i) for i in named.groups() if i} <= found
+    return len(found) >= (k.final_count([s], r"^Writes to (\w+) partitions") or len(state(s)))
+
+
+def unregistered(s):
+    return {b for b in k.brokers(s) if all(s.run.events("spawn", r, s.now, node=b) for r in k.until(k.records(s.run, "joins", subject=b), s.now))}
+
+
+def unavailable(s, broker):
+    """The broker has no session, or it cannot keep its session."""
+    return not k.has_majority(s.run, s.world, broker) or s.world.blocked(broker, k.monitor(s)) or broker in unregistered(s) | k.offline(s.run, s.now)
+
+
+def missing(s, p):
+    return p.in_sync - (s.world.reachable(p.leader) - unregistered(s))
+
+
+def connected(s, node):
+    return s.world.reachable(node) & k.brokers(s)
+
+
+def since_start(s, node, *kinds):
+    return k.in_order(*(s.run.events(kind, s.so_far("start", on=node)[-1], s.now, on=node) for kind in kinds))
+
+
+def used_by(s, node):
+    latest = {e.partition: e for e in since_start(s, node, "consumer.Began", "worker.Began", "consumer.GaveBack")}
+    return set(state(s)) if s.world.protocols[node] == "producer" else {i for i, e in latest.items() if "bookmark" in e}
+
+
+@rules.present("every partition has a leader", "the broker is running")
+def all_led(s):
+    assert all(p.leader in s.world.running for p in state(s).values())
+
+
+@rules.present(f"{k.PARTITIONS} (has|each have) a leader")
+def some_led(s, *named):
+    assert k.names_some_of(k.led_by(s.run, s.now, s.world.running), *named)
+
+
+@rules.present("There is no partition to write to yet")
+def no_topic(s):
+    assert not state(s)
+
+
+@rules.present("a leader or an in-sync replica is unavailable")
+def replica_missing(s):
+    assert holds(s, lambda p: missing(s, p))
+
+
+def eligible(s, p):
+    return p.replicas if k.topic_setting(s, "unclean.leader.election.enable", k.monitor(s)) == "true" else p.in_sync
+
+
+@rules.present("only {nodes} may become the leader, and (it is|they are) unavailable")
+def no_candidate(s, nodes):
+    assert holds(s, lambda p: eligible(s, p) <= nodes) and all(unavailable(s, node) for node in nodes)
+
+
+@rules.present("{nodes} can send heartbeats but cannot work with a majority of the brokers")
+def stuck(s, nodes):
+    assert holds(s, lambda p: p.leader in nodes) and nodes <= s.world.running
+    assert not any(k.has_majority(s.run, s.world, node) or s.world.blocked(node, k.monitor(s)) for node in nodes)
+
+
+@rules.present("a new leader takes over", "the broker is ready")
+def leader_awaited(s):
+    assert holds(s, lambda p: unavailable(s, p.leader) and eligible(s, p) & s.world.running)
+
+
+@rules.present("({node}|each unreachable follower) leaves the in-sync replicas")
+def follower_awaited(s, node):
+    assert holds(s, lambda p: missing(s, p) == {node} - {p.leader} if node else missing(s, p))
+
+
+@rules.present("more replicas are in sync", "fewer replicas are in sync than min.insync.replicas requires")
+def too_few(s):
+    def minimum(p):
+        return int(k.topic_setting(s, "min.insync.replicas", p.leader))
+    assert holds(s, lambda p: p.leader and len(p.in_sync) < minimum(p))
+    assert "must wait" not in s.text or holds(s, lambda p: p.leader and len(p.replicas & s.world.reachable(p.leader)) >= minimum(p))
+
+
+@rules.present("no producer can reach the leader")
+def leader_unreached(s):
+    assert holds(s, lambda p: not s.world.reachable(p.leader) & s.world.members("producer"))
+
+
+@rules.present("Without acks=all, {nodes} (does|do) not wait for unreachable followers, so a failover can lose records")
+def exposed(s, nodes):
+    assert nodes <= {p.leader for p in state(s).values() if missing(s, p)}
+    assert any(m.get("acks") in (0, 1) for m in s.world.settings.values())
+
+
+@rules.present(f"{{nodes}} still act[s] as the leader of {k.PARTITIONS}, and the writes that (it accepts|they accept) there can be lost")
+def deposed(s, nodes, *named):
+    beliefs = {(e.on, e.partition): e.leader for node in nodes for e in since_start(s, node, "kafka.Led") if e.topic == k.topic(s.run)}
+    wrong = [(node, i) for (node, i), leader in beliefs.items() if node == leader != state(s)[i].leader]
+    assert {node for node, _ in wrong} == nodes and k.names_all_of({i for _, i in wrong}, *named)
+
+
+@rules.present("Until {count} broker[s][ of the controller quorum] can reach each other, no leader or in-sync replica can be replaced")
+def no_majority(s, count):
+    assert count == len(k.voters(s.run)) // 2 + 1 and not k.any_majority(s.run, s.world)
+
+
+@rules.past("The brokers lost their majority")
+def majority_lost(s):
+    assert k.any_majority(s.run, k.before_root(s)) and not all(k.any_majority(s.run, w) for w in s.run.worlds(s.root, s.now))
+
+
+@rules.present("{nodes} (had already been marked|is still|are still) offline")
+def still_offline(s, nodes):
+    assert nodes <= k.offline(s.run, s.now)
+
+
+@rules.present("{nodes} (has|have) not registered with the cluster yet")
+def not_registered(s, nodes):
+    assert nodes <= unregistered(s)
+
+
+@rules.present("The brokers (must first|still have to) elect a controller")
+def no_controller(s):
+    for e in sorted(s.so_far("raft.Elected"), key=lambda e: e.term)[-1:]:
+        assert not (k.acts_as_controller(s.run, s.now, e.on) and k.has_majority(s.run, s.world, e.on))
+
+
+@rules.present("The proposal to mark {nodes} offline has not taken effect yet")
+def proposal_pending(s, nodes):
+    committed = {r.value for r in k.until(k.records(s.run, "leaves"), s.now)}
+    assert nodes <= {r.subject for r in k.until(s.run.derived(k.proposals_of), s.now) if r.kind == "leaves" and r.value not in committed}
+
+
+@rules.present("{node} was tracking heartbeats, so another broker must first take over that job")
+def monitor_lost(s, node):
+    assert node == k.monitor(s) and unavailable(s, node)
+
+
+@rules.present("The brokers mark {nodes} offline only after {duration} without a heartbeat")
+def timeout_running(s, nodes, timeout):
+    assert timeout == s.world.settings[k.monitor(s)]["broker_session_timeout_ms"] * MS
+    assert nodes <= k.brokers(s) - k.offline(s.run, s.now) and all(unavailable(s, node) for node in nodes)
+
+
+@rules.present("A follower that keeps sending heartbeats is removed only after it has lagged for {duration}")
+def lag_running(s, limit):
+    assert any(limit == s.world.settings[p.leader]["replica_lag_time_max_ms"] * MS for p in state(s).values() if p.leader and missing(s, p))
+
+
+@rules.present("{nodes} (is|are) still retrying failed writes")
+def retrying(s, nodes):
+    for node in nodes:
+        latest = {kafka_producers.key_of(e): e for e in since_start(s, node, "producer.Failed", "producer.Confirmed", "producer.GaveUp")}
+        assert node in s.world.running and any(e.raw.trace_type == "producer.Failed" for e in latest.values())
+
+
+@rules.present("{nodes} (is|are) not fully in sync yet", "{nodes} cannot catch up while (it is|they are) cut off from a leader")
+def behind(s, nodes):
+    for node in nodes:
+        assert any(node in p.replicas - p.in_sync and (node in s.world.reachable(p.leader)) == ("yet" in s.text) for p in state(s).values())
+
+
+@rules.present(f"{{nodes}} (is|are) waiting to reach {{node}}, the leader of {k.PARTITIONS}", "{nodes} cannot reach some of the leaders")
+def cut_off(s, nodes, leader=None, *named):
+    assert all(used_by(s, node) & k.led_by(s.run, s.now, ({leader} if leader else k.brokers(s)) - connected(s, node)) for node in nodes)
+    assert not leader or k.names_all_of(k.led_by(s.run, s.now, {leader}), *named)
+
+
+@rules.present("{nodes} cannot {write|reach the coordinator to join the group}")
+def client_lost(s, nodes, what):
+    assert nodes <= s.world.members("producer" if what == "write" else "consumer") and not any(connected(s, node) for node in nodes)
+
+
+@rules.present("{nodes} {is not reading|are not reading|can reach a broker to fetch records}")
+def readers(s, nodes, what):
+    assert nodes <= s.world.members("consumer") | s.world.members("worker")
+    assert all(bool(connected(s, node) and not s.world.settings[node].get("paused")) == ("can" in what) for node in nodes)
+
+
+@rules.present("Without a consumer group, no broker expects heartbeats, and no other consumer takes over")
+def no_group(s):
+    assert any(not connected(s, node) and not s.so_far("kafka.Member", client=f"n{node}") for node in s.world.nodes - k.brokers(s))
+
+
+@rules.present(f"The group has no working consumer for ({k.PARTITIONS}|any partition)", "Every partition has a consumer")
+def unread(s, *named):
+    found = set(state(s)).difference(*(used_by(s, node) for node in s.world.members("consumer") if connected(s, node)))
+    assert found == set(state(s)) if "any" in s.text else k.names_all_of(found, *named) if named else not found
+
+
+@rules.present("The coordinator waits for {nodes} until the session timeout expires")
+def member_silent(s, nodes):
+    assert all(kafka_consumers.is_member(s.run, s.now, node) and not connected(s, node) for node in nodes)
+
+
+@rules.present("{nodes} exchange no records, because {node} uses no partition that this broker leads")
+def link_unused(s, nodes, client):
+    broker, = nodes - {client}
+    assert broker in k.brokers(s) and not used_by(s, client) & k.led_by(s.run, s.now, {broker})
+
+
+@rules.present("clients talk only to brokers")
+def between_clients(s):
+    assert not set(common_status.latest_action(s).nodes) & k.brokers(s) & s.world.running
+
+
+@rules.present("No node has reacted to this fault( yet|, because {clause})")
+def no_reaction(s, _reason):
+    """If the fault is the only action, nothing else can explain a timeout."""
+    if sum(x.kind in ("FAULT", "REPAIR", "CHANGE") for x in s.now.incidents.values()) == 1 and s.incident.kind == "FAULT":
+        timeouts = s.so_far("kafka.Broker", alive=False) + s.so_far("kafka.Member", what="EXPIRED") + s.so_far("producer.Failed", why="no answer came")
+        assert not timeouts or k.until(timeouts, s.root)
