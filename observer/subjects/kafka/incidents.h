@@ -43,8 +43,9 @@ struct broker_story {
     uint64_t timeout_ns;
     uint32_t silenced_by;
     bool was_running;
-    uint32_t changed_by; /* The incident in which the broker last went offline or registered. */
-    uint64_t absent_ns;  /* The time of the latest fault that took the broker out of service. */
+    uint64_t request_sent; /* The send event of the latest request that the broker has received. */
+    uint32_t changed_by;   /* The incident in which the broker last went offline or registered. */
+    uint64_t absent_ns;    /* The time of the latest fault that took the broker out of service. */
 };
 
 struct batch_story {
@@ -52,7 +53,7 @@ struct batch_story {
     uint32_t stalled;  /* The fault that made an attempt to send this batch fail, or 0. */
     uint32_t producer; /* This is 0 once the producer is done with the batch. */
     uint32_t number, partition, broker, failures;
-    int64_t offset;
+    int64_t offset, producer_id, producer_epoch, sequence;
     uint32_t checksum, appended_by;
     int32_t epoch; /* The leader epoch in which the batch was appended. */
     bool consumed, needs_followers;

@@ -55,6 +55,7 @@ void kafka_track_voters(struct tracker *t, const void *trace)
     const Raft__Membership *m = trace;
     if (m->members)
         ((struct kafka_story *)t->state)->voters = set_of(m->members->voters, m->members->n_voters);
+    kafka_track_majority(t, NULL);
 }
 
 void kafka_track_majority(struct tracker *t, const struct incident *x)
@@ -63,7 +64,7 @@ void kafka_track_majority(struct tracker *t, const struct incident *x)
     bool majority = false;
     FOR_NODES (broker, k->voters)
         majority |= kafka_reaches_majority(t, broker);
-    if (majority && k->without_majority)
+    if (majority && k->without_majority && x && x->kind == KIND(REPAIR))
         k->election = k->majority_restored_by = incident_id(x);
     else if (!majority && !k->without_majority)
         k->majority_lost_by = incident_id(x);
@@ -96,16 +97,13 @@ void kafka_narrate_elected(struct tracker *t, const void *trace)
         s->major = true;
         step_append(s, "The brokers then %s n%u.", node == former ? "reelected" : "elected", node);
     } else {
-        bool waited = x->id == k->majority_restored_by && !cause && !step_find(x, "controller");
         kafka_withdraw_step(x, "controller");
         s = step_add_reaction(x, "controller", t->now);
         s->minor = t->in_lab_sandbox;
-        step_say(s, "%s brokers elected n%u as the controller.",
-                 waited ? "With a majority restored, the" : "The", node);
+        step_say(s, "The brokers elected n%u as the controller.", node);
     }
     ARROW(t, x, tracker_input(t), .step = s->key);
-    if (!step_find(x, "fenced") && !step_find(x, "leader") && !step_find(x, "in sync") &&
-        !step_find(x, "lagged"))
+    if (!x->has_result)
         kafka_set_result(t, x, CLAUSE("n%u was elected as the controller", node));
 }
 
@@ -315,6 +313,7 @@ void kafka_narrate_broker_event(struct tracker *t, const struct entry *e)
             ARROW(t, incident_get(t, k->election), e->ordinal, .count_repeats = true);
     } else if (received && kind == KIND_QUESTION) {
         k->requests[from][e->node] = e->ordinal;
+        k->brokers[e->node].request_sent = e->cause;
     } else if (received && kind == KAFKA__MESSAGE__KIND_ALIVE) {
         if (e->node == k->monitor)
             check_session(t, from);

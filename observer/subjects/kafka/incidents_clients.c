@@ -113,13 +113,10 @@ void kafka_narrate_sent(struct tracker *t, const void *trace)
     if (!b && (m->attempt > 1 || !m->n_numbers))
         return;
     b = b ? b : start_tracking_batch(t, m);
-    struct incident *x = incident_get(t, b->incident);
-    if (x && b->broker && b->broker != m->broker && step_find(x, "failed")) {
-        struct incident_step *s = step_add_reaction(x, "failed", t->now);
-        step_say(s, "The request failed %s, and n%u then sent it to n%u.", TIMES(b->failures),
-                 t->now.node, m->broker);
-    }
     b->broker = m->broker;
+    b->producer_id = m->producer;
+    b->producer_epoch = m->epoch;
+    b->sequence = m->sequence;
     b->sent = t->now;
     b->needs_followers = m->acks == -1;
     b->unresolved++;
@@ -183,6 +180,7 @@ void kafka_narrate_appended(struct tracker *t, const void *trace)
 {
     const Kafka__Appended *m = trace;
     struct kafka_story *k = t->state;
+    uint64_t cause = k->brokers[t->now.node].request_sent;
     uint32_t served = incident_id(current_request_incident(t));
     struct partition_story *p = kafka_find_partition(t, m->topic, m->partition);
     if (!p || !is_offset(m->offset))
@@ -191,11 +189,13 @@ void kafka_narrate_appended(struct tracker *t, const void *trace)
     if (!m->follower && m->leader_epoch >= p->epoch)
         kafka_check_leader_log(t, p, m->offset);
     for (struct batch_story *b = k->batches; b < k->batches + NARRATED_BATCHES; b++) {
-        if (!b->incident || b->partition != (uint32_t)m->partition ||
-            (m->follower ? b->offset != m->offset || b->checksum != m->checksum
-                         : b->incident != served))
-            continue;
-        struct incident *x = incident_get(t, b->incident);
+        bool same = m->follower ? b->offset == m->offset && b->checksum == m->checksum
+                    : m->sequence >= 0
+                        ? b->producer_id == m->producer && b->producer_epoch == m->epoch &&
+                              b->sequence == m->sequence
+                        : b->incident == served || b->sent.ordinal == cause;
+        struct incident *x =
+            same && b->partition == (uint32_t)m->partition ? incident_get(t, b->incident) : NULL;
         if (!x || (m->follower && x->outlook.state != STATE(UNFOLDING)))
             continue;
         if (m->follower) {
@@ -206,21 +206,18 @@ void kafka_narrate_appended(struct tracker *t, const void *trace)
         }
         /* If a retry is appended, describe what happens to that copy of the batch. */
         kafka_withdraw_step(x, "replicated");
-        if (b->offset >= 0 && b->epoch == m->leader_epoch)
-            step_say(step_replace(x, "duplicate", t->now),
-                     "The log already had this batch at offset %" PRId64
-                     ", so the retry created a duplicate.",
-                     b->offset);
+        int64_t earlier = b->epoch == m->leader_epoch ? b->offset : -1;
         b->consumed = false;
         b->offset = m->offset;
         b->checksum = m->checksum;
         b->epoch = m->leader_epoch;
         b->appended_by = t->now.node;
-        step_say(step_replace(x, "appended", t->now),
-                 "n%u, %s, appended the batch at offset %" PRId64 ".", t->now.node,
-                 t->now.node == p->leader ? "the leader"
-                                          : "which did not know that it was no longer the leader",
+        struct incident_step *s = step_replace(x, "appended", t->now);
+        step_say(s, "n%u, %s, appended the batch at offset %" PRId64 ".", t->now.node,
+                 t->now.node == p->leader ? "the leader" : "unaware that it had been replaced",
                  m->offset);
+        if (earlier >= 0)
+            step_append(s, "This retry duplicated the batch at offset %" PRId64 ".", earlier);
     }
 }
 
@@ -230,11 +227,10 @@ static struct incident *cause_of_successful_retry(const struct tracker *t,
                                                   struct incident *fault)
 {
     const struct kafka_story *k = t->state;
-    uint32_t failover = partition_bit(b->partition) ? k->partitions[b->partition].failover : 0;
-    uint32_t repair =
-        incident_id(find_reconnecting_repair(t, t->now.node, node_bit(b->broker), fault->root.ns));
-    uint32_t id = repair > failover ? repair : failover;
-    return id >= fault->id ? incident_get(t, id) : kafka_incident_for_effect(t, fault);
+    struct incident *x = newer_incident(
+        incident_get(t, k->partitions[b->partition % NARRATED_PARTITIONS].failover),
+        find_reconnecting_repair(t, t->now.node, node_bit(b->broker), fault->root.ns));
+    return incident_id(x) >= fault->id ? x : kafka_incident_for_effect(t, fault);
 }
 
 /* An ordinary write shows that the cluster works, but it would distract from a broker's return. */

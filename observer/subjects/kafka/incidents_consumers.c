@@ -67,16 +67,6 @@ static void describe_poll_overrun(struct tracker *t, struct incident *x, uint32_
                     TIMES(s->count));
 }
 
-/* A cooperative rebalance needs another round after a member has given up a partition. */
-static void describe_next_round(struct tracker *t, struct incident *x, uint32_t member)
-{
-    kafka_withdraw_step(x, "assigned");
-    struct incident_step *s = step_add_reaction(x, "next round", t->now);
-    s->about |= node_bit(member);
-    step_say(s, "%s gave up partitions and rejoined, so the rebalance needed another round.",
-             NAMES(t, s->about));
-}
-
 static void describe_membership_change(struct tracker *t, struct incident *x,
                                        const Kafka__Member *m, const char *verb)
 {
@@ -123,6 +113,7 @@ void kafka_narrate_membership_change(struct tracker *t, const void *trace)
         c->overran = !t->in_task && !c->leaving &&
                      tracker_setting(t, member, "record_ms_max") >
                          tracker_setting(t, member, "max_poll_interval_ms");
+    /* A cooperative rebalance needs another round after a member has given up a partition. */
     bool next_round = joined && known && c->revoked &&
                       tracker_setting(t, member, "partition_assignment_strategy") ==
                           CONSUMER__STRATEGY__COOPERATIVE_STICKY;
@@ -145,16 +136,12 @@ void kafka_narrate_membership_change(struct tracker *t, const void *trace)
     }
     k->rebalance = x->id;
     k->rebalancing = true;
-    if (next_round)
-        describe_next_round(t, x, member);
-    else if (left && c->overran)
+    const char *verb = left ? "left" : !joined ? "expired" : known ? "rejoined" : "joined";
+    if (left && c->overran)
         describe_poll_overrun(t, x, member);
     else
-        describe_membership_change(t, x, m,
-                                   left      ? "left"
-                                   : !joined ? "expired"
-                                   : known   ? "rejoined"
-                                             : "joined");
+        describe_membership_change(
+            t, x, m, next_round ? "gave up partitions and started another rebalance of" : verb);
 }
 
 void kafka_narrate_assignment(struct tracker *t, const void *trace)
@@ -164,15 +151,16 @@ void kafka_narrate_assignment(struct tracker *t, const void *trace)
     struct incident *x = incident_get(t, k->rebalance);
     const struct incident_step *known = x ? step_find(x, "assigned") : NULL;
     bool continues = !k->rebalancing && known && known->total == (uint64_t)m->generation;
+    uint32_t member = parse_client_node_id(m->client);
     if (!x || (!k->rebalancing && !continues))
         return;
     struct incident_step *s =
         continues ? step_add_reaction(x, "assigned", t->now) : step_replace(x, "assigned", t->now);
     k->rebalancing = false;
-    k->joined |= node_bit(parse_client_node_id(m->client));
-    k->clients[parse_client_node_id(m->client)].revoked = false;
+    k->joined |= node_bit(member);
+    k->clients[member].revoked = false;
     s->total = (uint64_t)m->generation;
-    s->about |= m->n_partitions ? node_bit(parse_client_node_id(m->client)) : 0;
+    s->about |= m->n_partitions ? node_bit(member) : 0;
     step_say(s, "The group rebalanced%s.",
              s->about ? PHRASE(", and partitions were assigned to %s", NAMES(t, s->about)) : "");
     if (x->kind != KIND(PROTOCOL) && x->id != k->overruns)

@@ -169,10 +169,7 @@ static bool claim_partitions(const struct tracker *t, const struct incident *x,
            "fewer replicas are in sync than min.insync.replicas requires", .scope = acks);
     bool healthy = !o->n_claims && !h->hopeless.partitions && !h->leaderless.partitions;
     WRITES(BLOCKED, h->unreached, "no producer can reach the leader");
-    if (healthy && t->in_lab_sandbox && set_size(t->members) == 1)
-        WRITES(WORKS, h->producers ? UINT64_MAX : 0, "the broker is running",
-               .scope = PHRASE("from %s", NAMES(t, h->producers)));
-    else
+    if (h->producers || !t->in_lab_sandbox)
         WRITES(WORKS, UINT64_MAX,
                healthy ? "every partition has a leader"
                        : CLAUSE("%s %s a leader", PARTITIONS(left),
@@ -392,8 +389,7 @@ void kafka_describe_status(const struct tracker *t, const struct incident *x, st
         describe_pending_failover(t, &h, o);
     } else if (healthy) {
         describe_working_brokers(t, x, &h, o);
-        if (!h.deposed.brokers || !t->in_lab_sandbox)
-            describe_hindered_clients(t, lost, o);
+        describe_hindered_clients(t, lost, o);
     }
     describe_clients(t, x, lost, o);
     if (k->group && h.all)

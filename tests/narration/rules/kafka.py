@@ -38,6 +38,8 @@ scenario = Scenario(
         ("cut $,n4/others", "heal"),
     ),
     scripts=(
+        "kafka 1 0 slow producer.transactional_id=t- producer.linger_ms=1500; 4000; do n4 send a 1; do n4 send a 2; do n4 send a 3; 5000",
+        "kafka 1139 0 slow; 4617; pause n1; 190; restart n2; 3500",
         "kafka 96 1 lab; 4054; pause n1; 2400; resume n1; 6000; power n1 --lose half; 400; restart n1; 4000",
         "kafka 2 0 slow producer.enable_idempotence=false; 5000; link n3 all --delay 300ms; set n4 request_timeout_ms=300; 3000",
         "kafka 1 0 slow consumer.group_id=g; 5000; set n6 record_ms_max=900 record_ms_min=900 max_poll_interval_ms=400; 9000",

@@ -31,10 +31,9 @@ def then_elected(s, verb, node):
     assert any(new == node and (new == old) == (verb == "reelected") for old, new in pairs)
 
 
-@rules.past("[With a majority restored, ]the brokers elected {node} as the controller", "{node} was elected as the controller after {duration}")
+@rules.past("The brokers elected {node} as the controller", "{node} was elected as the controller after {duration}")
 def elected(s, node, after=None):
     k.took(s, after, s.since("raft.Elected", on=node))
-    assert "restored" not in s.text or not all(k.any_majority(s.run, w) for w in (k.before_root(s), s.run.world(s.root)))
     k.check_cause(s, k.brokers(s))
 
 

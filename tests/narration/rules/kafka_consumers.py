@@ -59,7 +59,7 @@ def keeps_overrunning(s):
     assert any(m.get("record_ms_max", 0) > m.get("max_poll_interval_ms", 0) for m in s.world.settings.values())
 
 
-@rules.past("{nodes} gave up partitions and rejoined, so the rebalance needed another round")
+@rules.past("{nodes} gave up partitions and started another rebalance of the consumer group")
 def next_round(s, nodes):
     membership_events(s, nodes, "JOINED")
     assert all(s.since("consumer.GaveBack", on=node) and "cooperative" in s.world.settings[node]["partition_assignment_strategy"] for node in nodes)

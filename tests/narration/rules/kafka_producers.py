@@ -101,13 +101,13 @@ def sent_blindly(s, node):
     assert [(e.on, e.acks) for e in own(s, "Sent")] == [(node, 0)]
 
 
-@rules.past("{node}, {the leader|which did not know that it was no longer the leader}, appended the batch at offset {count}")
+@rules.past("{node}, {the leader|unaware that it had been replaced}, appended the batch at offset {count}")
 def appended(s, node, role, offset):
     assert (s.event.on, s.event.offset) == (node, offset) and s.event.ordinal in {e.ordinal for e in appends(s)}
     assert (role == "the leader") == (k.partitions(s.run, s.event)[s.event.partition].leader == node)
 
 
-@rules.past("The log already had this batch at offset {count}, so the retry created a duplicate")
+@rules.past("This retry duplicated the batch at offset {count}")
 def duplicated(s, offset):
     assert offset < s.event.offset and {offset, s.event.offset} <= {e.offset for e in appends(s) if e.on == s.event.on}
 
@@ -166,12 +166,6 @@ def needed_followers(s, broker):
 @rules.past("The request failed {count}[ times], most recently (with the error {word}|because no response arrived)")
 def failed_again(s, count, error):
     assert count == len(own(s, "Failed")) and own(s, "Failed")[-1].why == (error or "no answer came")
-
-
-@rules.past("The request failed {count}[ times], and {node} then sent it to {node}")
-def redirected(s, count, node, broker):
-    e = own(s, "Sent")[-1]
-    assert (len(own(s, "Failed")), e.on, e.broker) == (count, node, broker)
 
 
 @rules.past("{nodes} gave up on {count} record[s] that had not been acknowledged", "{nodes} had already given up on {count} record[s] during the fault")

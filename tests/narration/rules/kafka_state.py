@@ -135,16 +135,18 @@ def led_by(run, at, brokers):
     return {i for i, p in partitions(run, at).items() if p.leader in brokers}
 
 
-def voters(run):
+def voters(run, at):
+    if reports := run.events("raft.Membership", None, at):
+        return set(reports[-1].members.voters)
     return {e.on for e in run.events("start") if e.instances[0].protocol == "kafka" and e.ns < 150 * MS}
 
 
-def has_majority(run, world, broker):
-    return 2 * len(world.reachable(broker) & run.derived(voters)) > len(run.derived(voters))
+def has_majority(run, at, broker):
+    return 2 * len(run.world(at).reachable(broker) & voters(run, at)) > len(voters(run, at))
 
 
-def any_majority(run, world):
-    return any(has_majority(run, world, broker) for broker in run.derived(voters))
+def any_majority(run, at):
+    return any(has_majority(run, at, broker) for broker in voters(run, at))
 
 
 def acts_as_controller(run, at, node):

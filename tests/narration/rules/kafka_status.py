@@ -28,7 +28,7 @@ def unregistered(s):
 
 def unavailable(s, broker):
     """The broker has no session, or it cannot keep its session."""
-    return not k.has_majority(s.run, s.world, broker) or s.world.blocked(broker, k.monitor(s)) or broker in unregistered(s) | k.offline(s.run, s.now)
+    return not k.has_majority(s.run, s.now, broker) or s.world.blocked(broker, k.monitor(s)) or broker in unregistered(s) | k.offline(s.run, s.now)
 
 
 def missing(s, p):
@@ -48,7 +48,7 @@ def used_by(s, node):
     return set(state(s)) if s.world.protocols[node] == "producer" else {i for i, e in latest.items() if "bookmark" in e}
 
 
-@rules.present("every partition has a leader", "the broker is running")
+@rules.present("every partition has a leader")
 def all_led(s):
     assert all(p.leader in s.world.running for p in state(s).values())
 
@@ -80,7 +80,7 @@ def no_candidate(s, nodes):
 @rules.present("{nodes} can send heartbeats but cannot work with a majority of the brokers")
 def stuck(s, nodes):
     assert holds(s, lambda p: p.leader in nodes) and nodes <= s.world.running
-    assert not any(k.has_majority(s.run, s.world, node) or s.world.blocked(node, k.monitor(s)) for node in nodes)
+    assert not any(k.has_majority(s.run, s.now, node) or s.world.blocked(node, k.monitor(s)) for node in nodes)
 
 
 @rules.present("a new leader takes over", "the broker is ready")
@@ -121,7 +121,7 @@ def deposed(s, nodes, *named):
 
 @rules.present("Until {count} broker[s][ of the controller quorum] can reach each other, no leader or in-sync replica can be replaced")
 def no_majority(s, count):
-    assert count == len(k.voters(s.run)) // 2 + 1 and not k.any_majority(s.run, s.world)
+    assert count == len(k.voters(s.run, s.now)) // 2 + 1 and not k.any_majority(s.run, s.now)
 
 
 @rules.past("The brokers lost their majority")
@@ -142,7 +142,7 @@ def not_registered(s, nodes):
 @rules.present("The brokers (must first|still have to) elect a controller")
 def no_controller(s):
     for e in sorted(s.so_far("raft.Elected"), key=lambda e: e.term)[-1:]:
-        assert not (k.acts_as_controller(s.run, s.now, e.on) and k.has_majority(s.run, s.world, e.on))
+        assert not (k.acts_as_controller(s.run, s.now, e.on) and k.has_majority(s.run, s.now, e.on))
 
 
 @rules.present("The proposal to mark {nodes} offline has not taken effect yet")
