@@ -246,6 +246,8 @@ static void on_partition_leader(struct tracker *t, const void *trace)
 {
     const Kafka__Led *m = trace;
     struct partition_story *p = kafka_find_partition(t, m->topic, m->partition);
+    /* Only a registered broker reports leaders. This matters if the run omits message events. */
+    ((struct kafka_story *)t->state)->unregistered &= ~node_bit(t->now.node);
     if (!p)
         return;
     p->claimants =
