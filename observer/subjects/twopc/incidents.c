@@ -390,9 +390,12 @@ static void on_participant_finished(struct tracker *t, const void *trace)
     txn->finished |= node_bit(node);
     txn->committed |= m->outcome == TWOPC__OUTCOME__COMMITTED ? node_bit(node) : 0;
     struct incident *x = incident_get(t, txn->request);
-    if (x && !t->in_task && txn->committed && (txn->finished & ~txn->committed))
+    node_set aborted = txn->finished & ~txn->committed;
+    if (x && !t->in_task && aborted &&
+        (txn->committed || txn->outcome == TWOPC__OUTCOME__COMMITTED))
         incident_result(x, STATE(FAILED), "T%u committed on %s but was rolled back on %s", txn->id,
-                        NAMES(t, txn->committed), NAMES(t, txn->finished & ~txn->committed));
+                        NAMES(t, txn->committed ? txn->committed : node_bit(txn->coordinator)),
+                        NAMES(t, aborted));
     band_end(x, node, BAND(WAITING), t->now.ns);
     band_end(incident_get(t, txn->example_in), node, BAND(WAITING), t->now.ns);
     if (txn->blocked && m->in_doubt) /* Several faults may have blocked the transaction in turn. */

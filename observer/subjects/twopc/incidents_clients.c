@@ -134,6 +134,9 @@ void twopc_on_request_invoked(struct tracker *t, const void *trace)
     struct tracked_node *n = &t->nodes[t->now.node];
     struct entry input;
     struct bytes words[WORDS_SHOWN];
+    struct incident *x = current_request_incident(t);
+    if (x && m->since && m->since != m->request)
+        x->has_result = true; /* The transaction's own incident shows the command's effects. */
     if (m->since || (m->client && m->client != n->client) ||
         !timeline_get(t->timeline, n->input, &input))
         return;
@@ -145,9 +148,9 @@ void twopc_on_request_invoked(struct tracker *t, const void *trace)
     for (size_t i = 0; i < m->n_ops; i++)
         reads &= strcmp(m->ops[i]->f, "get") == 0 || strcmp(m->ops[i]->f, "exists") == 0;
     n->last_do_ask = m->client ? n->last_do_ask : m->request - 1;
-    struct incident *x = *text.text ? request_follow(t, m->client, m->request, text.text,
-                                                     reads ? OP(READ) : OP(WRITE))
-                                    : NULL;
+    x = *text.text
+            ? request_follow(t, m->client, m->request, text.text, reads ? OP(READ) : OP(WRITE))
+            : NULL;
     struct incident *resume = x && x->queued_ns ? incident_get(t, n->paused.repair) : NULL;
     if (!resume)
         return;

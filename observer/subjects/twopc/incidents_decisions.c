@@ -56,8 +56,9 @@ static struct clause format_decision_reason(const struct tracker *t, const struc
         if (!txn->inquirer)
             return clause_of("found the list of participants in its log, but no decision");
         return clause_of("got a decision request from n%u, but %s", txn->inquirer,
-                         txn->decided.ordinal ? "no longer tracked the transaction"
-                                              : "had no record of a decision");
+                         txn->decided.ordinal || m->outcome == TWOPC__OUTCOME__COMMITTED
+                             ? "no longer tracked the transaction"
+                             : "had no record of a decision");
     case TWOPC__REASON__IN_LOG:
         return clause_of("found the decision in its log");
     default:

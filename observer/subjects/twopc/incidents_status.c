@@ -33,7 +33,9 @@ struct scope twopc_scope(const struct tracker *t, const struct incident *x)
 static struct clause list_faults(const struct tracker *t, node_set nodes)
 {
     uint32_t coordinator = coordinator_of(t);
-    node_set from = t->nodes[coordinator].cut_from, to = t->nodes[coordinator].cut_to;
+    node_set linked = set_has(t->all, coordinator) ? t->all : 0;
+    node_set from = linked & t->nodes[coordinator].cut_from,
+             to = linked & t->nodes[coordinator].cut_to;
     const struct {
         node_set nodes;
         struct phrase state;
@@ -129,7 +131,8 @@ static void describe_doubt(const struct tracker *t, const struct incident *x, st
 static const char *why_unnoticed(const struct tracker *t, const struct incident *x)
 {
     struct scope scope = twopc_scope(t, x);
-    if (uses_raft(t) || x->kind == KIND(CHANGE) || (x->kind == KIND(FAULT) && !x->outages))
+    if (uses_raft(t) || !set_has(t->all, coordinator_of(t)) || x->kind == KIND(CHANGE) ||
+        (x->kind == KIND(FAULT) && !x->outages))
         return NULL;
     FOR_NODES (from, scope.affected ? 0 : t->all)
         FOR_NODES (to, t->all)

@@ -50,7 +50,9 @@ def aborts_explained(s):
 @rules.past("{clause}, so it aborted T{count}")
 def abort_belongs_here(s, _reason, number):
     txn = transaction(s, number)
-    if s.incident.kind == "CHANGE" or (s.incident.kind == "FAULT" and not txn.events("Voted", vote="YES")):
+    if s.event.why == "NO_RECORD":
+        assert s.incident.kind == "REQUEST" or txn.coordinator in s.root.command.restart.nodes
+    elif s.incident.kind == "CHANGE" or (s.incident.kind == "FAULT" and not txn.events("Voted", vote="YES")):
         assert any(e.transaction == number for e, _ in aborts_explained(s))
     elif s.incident.kind != "REQUEST":
         assert disturbs(s, txn.coordinator, txn.events("Collecting")[0].participants)
@@ -269,4 +271,5 @@ def broken_atomicity_is_reported(run, statements):
 @rules.past("T{count} committed on {nodes} but was rolled back on {nodes}")
 def mixed_outcome(s, number, committed, aborted):
     txn = transaction(s, number)
-    assert (committed, aborted) == tuple(nodes_of(txn.events("Finished", outcome=outcome)) for outcome in ("COMMITTED", "ABORTED"))
+    assert committed == nodes_of(txn.events("Finished", outcome="COMMITTED") or txn.events("Decided", outcome="COMMITTED"))
+    assert aborted == nodes_of(txn.events("Finished", outcome="ABORTED"))
