@@ -45,8 +45,8 @@ static void describe_new_connection(struct tracker *t, const struct entry *e)
     if (!s)
         return;
     s->reaction = true;
-    step_say(s, "%s %s connected to %s again.", NAMES(t, s->nodes), agree(s->nodes, "was", "were"),
-             step_format_peers(t, s).text);
+    step_say(s, "%s %s connected to %s%s.", NAMES(t, s->nodes), agree(s->nodes, "was", "were"),
+             step_format_peers(t, s).text, t->latest == t->adding ? "" : " again");
 }
 
 static void describe_lost_connection(struct tracker *t, const struct entry *e)

@@ -152,6 +152,7 @@ void inherit_link_faults(struct tracker *t, uint32_t added)
     FOR_NODES (from, t->all) {
         Orrery__LinkFault now = read_link(t, from, added);
         struct change c = {.t = t, .x = incident_get(t, t->nodes[from].fault_on_all_links)};
+        t->ever_degraded |= c.x != NULL;
         if (c.x)
             update_link(&c, from, added, &now);
     }

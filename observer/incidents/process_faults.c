@@ -211,7 +211,7 @@ void handle_process_spawn(struct tracker *t, uint32_t node)
     bool is_new = !set_has(t->all, node);
     struct incident *x = incident_get(t, is_new ? t->adding : n->down.repair);
     faults_grow(&t->faults, node);
-    if (is_new && t->ever_degraded)
+    if (is_new)
         inherit_link_faults(t, node);
     t->all |= node_bit(node);
     t->down &= ~node_bit(node);

@@ -462,7 +462,8 @@ static struct tracked_request *find_request_of_node(struct tracker *t, node_set 
 
 static bool is_nil(struct bytes reply)
 {
-    return reply.len > 1 && (reply.base[0] == '_' || memcmp(reply.base, "$-", 2) == 0);
+    return reply.len > 1 && (reply.base[0] == '_' || memcmp(reply.base, "$-", 2) == 0 ||
+                             memcmp(reply.base, "*-", 2) == 0);
 }
 
 struct phrase request_format_reply(const struct entry *e)
@@ -516,7 +517,11 @@ static void describe_untracked_request(struct tracker *t, const struct entry *e,
 static void on_plain_reply(struct tracker *t, struct tracked_request *r, const struct entry *e)
 {
     struct bytes reply = wire_bytes(e->head.payload, REPLY_BODY);
-    bool completes = r->ends_with_reply && r->pending;
+    /* A Raft node that learns a write's result from a snapshot emits no Complete event. That event
+     * is needed only to tell a refusal from an empty result. */
+    bool acknowledges =
+        !r->reads && reply.len && !is_nil(reply) && !bytes_equal(reply, bytes_str(":0\r\n"));
+    bool completes = r->pending && (r->ends_with_reply || acknowledges);
     struct incident *x = incident_get(t, r->incident);
     if (completes) {
         r->started_ns = reply.len ? r->started_ns : 0;

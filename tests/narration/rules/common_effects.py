@@ -18,10 +18,10 @@ def link_changes(s, **fields):
     return [(e.on, e.peer) for e in s.since("link", **fields)]
 
 
-@rules.past(f"{{nodes}} (was|were) connected to {PEERS} again")
+@rules.past(f"{{nodes}} (was|were) connected to {PEERS}[ again]")
 def reconnected(s, nodes, peers):
     check_pairs(link_changes(s, up=True), nodes, peers)
-    assert all(s.run.events("spawn", None, s.root, node=peer) for peer in peers)
+    assert not s.text.endswith("again") or all(s.run.events("spawn", None, s.root, node=peer) for peer in peers)
 
 
 @rules.past("{nodes} got a connection error, because {nodes} (was|were) down", f"{{nodes}} saw (its|their) connection[s] to {PEERS} close")

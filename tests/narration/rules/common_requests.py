@@ -94,6 +94,12 @@ def answered(s, node=None, text=None):
     return x
 
 
+def reply_left(s):
+    """A reply to a closed connection is recorded, but it goes nowhere."""
+    end = exchange(s).end
+    return end and not s.run.events("disconnect", s.root, end, on=end.on, client=end.client)
+
+
 def is_shown_as(value, text):
     return text.strip('"') == ("no value" if value is None else value) or (text.endswith("...") and value.startswith(text[:-3]))
 
@@ -122,7 +128,7 @@ def acknowledged(s, node):
 def acknowledged_in(s, text, took):
     x = answered(s, None, text)
     assert x.accepted and took == x.end.ns - min(s.root.ns, x.start.ns)
-    assert not s.run.world(x.end).blocked(x.end.on, CLIENTS) or x.start.get("client", USER) == USER
+    assert not s.run.world(x.end).blocked(x.end.on, CLIENTS) or (x.start.client or USER) == USER
 
 
 @rules.past("{node} [acknowledged the write and ]returned {value}")
@@ -178,7 +184,7 @@ def failed_after(s, text, took):
 
 @rules.past("The client cannot tell whether the (write|request) took effect", "{request} (took effect, but the client was not told|never took effect)")
 def unknown_outcome(s, _text=None):
-    assert not exchange(s).accepted
+    assert not (exchange(s).accepted and reply_left(s))
 
 
 @rules.past("{node} {went down|ran out of disk space and shut down|hit a disk error and shut down}[ before it had (received the request|finished)]")
@@ -194,8 +200,7 @@ def disconnected(s, node):
 
 @rules.past("({request}|A request|The command) got no answer, because {clause}")
 def no_answer(s, text, _reason):
-    if text and s.incident.request and (end := exchange(s).end):
-        assert s.run.events("disconnect", s.root, end, on=end.on, client=end.client)
+    assert not (text and s.incident.request and reply_left(s))
 
 
 @rules.past("You sent {request} to {node}, which was paused")
