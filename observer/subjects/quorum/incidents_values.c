@@ -67,9 +67,8 @@ static bool may_survive(const struct tracker *t, const struct write *w)
 {
     FOR_NODES (replica, w->targets & t->all) {
         const struct tracked_link *link = &t->links[w->node][replica];
-        if (set_has(t->all, w->node) || set_has(t->paused, replica) ||
-            link->heard.ns >
-                w->sent_ns + (link->degraded.from_ns < w->sent_ns ? link->delay_ns : 0))
+        uint64_t due_ns = w->sent_ns + (link->degraded.from_ns < w->sent_ns ? link->delay_ns : 0);
+        if (set_has(t->all, w->node) || link->heard.ns > due_ns)
             return true;
     }
     return (w->holders & t->all) != 0;

@@ -29,7 +29,7 @@ scenario = Scenario(
         "quorum 1 0 slow sloppy=true hinted_handoff=false; 2000; kill n1,n2; 3000",
         "quorum 1 0 slow r=1 w=1 store_ms=500; 200; traffic off; do n4 race 5 n5 0; 4000",
         "quorum 1 0 slow w=3; 200; kill n3; 500; ask n4 SET y 1; 2000; ask n5 GET y; 500; set all r=3 w=1; 2000",
-        "quorum 1 0 slow r=1 w=1; 200; ask n1 SET y 1; 50; remove n1; 1000",
+        "quorum 1 0 slow r=1 w=1; 200; pause n2; ask n1 SET y 1; 50; remove n1; resume n2; 1000",
         "quorum 1 0 slow r=1 w=1 replicas=n1,n2,n4 former=n1,n2,n3; 2000; isolate n3; 100; ask n3 GET x; 2000",
         "quorum 1 0 slow; 2000; kill n5; 10; cut n5/n2; 2000",
         f"quorum 1 0 lab {LAB}; 2000; set all w=2; 100; pause n1,n2; 1000; pause n3; 3000; resume all; 2000",
