@@ -232,6 +232,7 @@ static void on_write_acknowledged(struct tracker *t, const void *trace)
     if (!w)
         return;
     w->acknowledged_ns = t->now.ns;
+    w->holders |= COUNTED(m);
     w->hints &= m->n_nodes ? 0 : COUNTED(m);
     add_example_request(t, c, COUNTED(m), m->took_ns);
     /* A write that does not know of every earlier one counts fewer versions than the picture. */
@@ -352,6 +353,7 @@ static void on_stored(struct tracker *t, const void *trace)
                              ? cause_of_no_reply(t, m->coordinator, node_bit(m->owner), c->asked.ns)
                              : find_reconnecting_repair(t, t->now.node, node_bit(m->coordinator),
                                                         tracker_ago(t, MILLISECONDS(AFTERMATH_MS)));
+    x = x && x->verb == VERB(ADD) ? NULL : x;
     if (x && !m->owner && !step_find(x, "read repair"))
         draw_request(t, x, c, "read repair");
     describe_hint_or_repair(t, incident_get(t, c->incident), m);

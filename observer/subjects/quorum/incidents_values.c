@@ -113,9 +113,9 @@ void quorum_on_hint_expired(struct tracker *t, const void *trace)
 /* Version numbers do not order concurrent writes, so look for the write itself. */
 static bool was_read(const struct write *w, const Quorum__Answered *m)
 {
-    for (Quorum__Version *const *v = m->versions; m->n_versions && v < m->versions + m->n_versions;
-         v++)
-        if ((*v)->node == w->node && (*v)->life == w->incarnation && (*v)->counter == w->counter)
+    for (size_t i = 0; i < m->n_versions; i++)
+        if (m->versions[i]->node == w->node && m->versions[i]->life == w->incarnation &&
+            m->versions[i]->counter == w->counter)
             return true;
     return false;
 }
@@ -159,8 +159,8 @@ static void describe_stale_read(struct tracker *t, const struct call *c, const Q
 
 bool quorum_describe_read(struct tracker *t, const struct call *c, const Quorum__Answered *m)
 {
-    const Quorum__Version *chosen =
-        NULL; /* GET returns the first value with the highest counter. */
+    /* GET returns the first value with the highest counter. */
+    const Quorum__Version *chosen = NULL;
     uint32_t values = 0;
     for (size_t i = 0; i < m->n_versions; i++)
         if (!m->versions[i]->deleted && (!values++ || m->versions[i]->counter > chosen->counter))
@@ -168,7 +168,7 @@ bool quorum_describe_read(struct tracker *t, const struct call *c, const Quorum_
     const struct write *w = find_expected_write(t, c, m, chosen);
     bool stale = w && !was_read(w, m);
     struct incident *x = w && !stale ? incident_get(t, w->incident) : NULL;
-    bool failed = x && x->outcome == OUTCOME(UNKNOWN);
+    bool failed = x && x->outcome == OUTCOME(UNKNOWN) && !w->acknowledged_ns;
     if (failed && !x->effect)
         step_say(request_resolve(t, x, true),
                  "n%u later read this version, because a failed write is not rolled back.",

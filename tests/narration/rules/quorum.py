@@ -32,6 +32,7 @@ scenario = Scenario(
         "quorum 1 0 slow r=1 w=1; 200; pause n2; ask n1 SET y 1; 50; remove n1; resume n2; 1000",
         "quorum 1 0 slow r=1 w=1 replicas=n1,n2,n4 former=n1,n2,n3; 2000; isolate n3; 100; ask n3 GET x; 2000",
         "quorum 1 0 slow; 2000; kill n5; 10; cut n5/n2; 2000",
+        "quorum 3132 6 fast store_ms=300 replicas=n1,n2,n4; 687; add 2; 400",
         f"quorum 1 0 lab {LAB}; 2000; set all w=2; 100; pause n1,n2; 1000; pause n3; 3000; resume all; 2000",
     ))
 rules = Rules(common.rules, store.without_stale_reads, quorum_status.rules)
