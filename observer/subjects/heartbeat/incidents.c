@@ -127,8 +127,9 @@ static void describe_last_heartbeat(struct tracker *t, struct incident *x, uint3
     struct entry e;
     /* The last heartbeat to arrive may not be the last one sent. */
     bool last_sent =
-        silenced && timeline_get(t->timeline, heard.ordinal, &e) &&
-        timeline_get(t->timeline, e.cause, &e) && e.head.mono_ns <= x->root.ns &&
+        silenced && !cause_of_setting(t, peer, "interval_ms") &&
+        timeline_get(t->timeline, heard.ordinal, &e) && timeline_get(t->timeline, e.cause, &e) &&
+        e.head.mono_ns <= x->root.ns &&
         e.head.mono_ns + MILLISECONDS(tracker_setting(t, peer, "interval_ms")) > x->root.ns;
     struct phrase peers = add_peer(t, s, peer, last_sent);
     s->minor = true;
@@ -287,7 +288,7 @@ static void describe_trust(struct tracker *t, struct incident *x, struct inciden
         step_append(s, "The heartbeats from %s were old ones that arrived late.",
                     NAMES(t, s->subjects));
     else if (l->visible.active && l->visible.fault == x->id && l->delay_ns &&
-             l->visible.delay_ns == l->delay_ns && !l->reorders && !t->in_task)
+             l->visible.delay_ns == l->delay_ns && !l->reorders && !l->cut.active && !t->in_task)
         step_append(
             s,
             "A constant delay causes only one gap, because later heartbeats are all equally late.");

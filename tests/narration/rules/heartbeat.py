@@ -23,6 +23,9 @@ scenario = Scenario(
         "heartbeat 1323 3 slow; 4100; set n3 watch=ring neighbors=1; 80; kill n1; 80; set all watch=all; 4000",
         "heartbeat 2499 0 lab; 4452; set n4 interval_ms=1500 timeout_ms=4000; 2000; pause n2; 400; resume n2; 2000",
         "heartbeat 3154 0 slow; 519; hold n2; isolate n2; 30; deliver; 2000",
+        "heartbeat 4226 3 lab; 4088; link n2 all --delay 900ms; 900; isolate n2; 1000",
+        "heartbeat 4399 0 lab dead_after_ms=300 interval_ms=63; 4389; set all interval_ms=900; link all all --loss 60%; "
+        "break n3 --at heartbeat.Opinion; 3500",
         "heartbeat 193 0 slow; 4498; set n2 transport=tcp; 910; kill n2; 2000",
         "heartbeat 1 0 slow; 4000; kill n2; 700; restart n2; 2000",
         "heartbeat 1 0 slow; 4000; kill n2; 1500; set all timeout_ms=3000; 3000",
