@@ -127,6 +127,8 @@ static void on_transaction_started(struct tracker *t, const void *trace)
     /* Skip the slots of transactions that are still in doubt. */
     for (int i = 0; txn->in_doubt && i < TRANSACTIONS_MAX; i++)
         txn = &story->transactions[story->next_slot++ % TRANSACTIONS_MAX];
+    if (m->client != t->nodes[node].client)
+        t->nodes[node].request = 0; /* The user's latest request did not begin this transaction. */
     /* A request that was queued behind another transaction starts during that one's last input. */
     struct incident *x = current_request_incident(t);
     if (!x || !x->operations || step_find(x, "began"))
@@ -502,13 +504,15 @@ static void on_send(struct tracker *t, const struct entry *e)
  * difference matters only after a fault. */
 static void on_state_changed(struct tracker *t, struct bytes move)
 {
+    const struct outage *disk = &t->nodes[t->now.node].disk;
+    bool participant = wire_number(move, MOVE_MACHINE);
+    if (participant && !(disk->active && disk->delay_ns))
+        return;
     struct transaction *txn = find_transaction(t, wire_number(move, MOVE_OF));
     uint64_t to = wire_number(move, MOVE_TO);
-    bool participant = wire_number(move, MOVE_MACHINE);
-    const struct outage *disk = &t->nodes[t->now.node].disk;
     if (!participant && to != TRANSACTION_OPEN && to != TRANSACTION_VOTING)
         record_trigger(t, txn);
-    else if (txn && participant && to == PARTICIPANT_PREPARED && disk->active && disk->delay_ns)
+    else if (txn && participant && to == PARTICIPANT_PREPARED)
         txn->slow |= node_bit(t->now.node);
 }
 

@@ -4,7 +4,9 @@
 
 static bool uses_raft(const struct tracker *t)
 {
-    return tracker_setting(t, coordinator_of(t), "keeper") == TWOPC__KEEPER__RAFT;
+    uint32_t node = coordinator_of(t);
+    const Orrery__Start *start = timeline_start_of(t->timeline, node, t->nodes[node].boot);
+    return start && start->n_instances > 1;
 }
 
 struct scope twopc_scope(const struct tracker *t, const struct incident *x)
@@ -100,11 +102,14 @@ static void describe_doubt(const struct tracker *t, const struct incident *x, st
     node_set waiting = 0, own = 0, notified = 0, cut_off = t->nodes[coordinator].cut_to;
     FOR_TRANSACTIONS (txn, t) {
         waiting |= txn->blocked ? txn->in_doubt & ~t->down : 0;
-        notified |= txn->in_doubt & txn->notified & ~cut_off;
+        FOR_NODES (node, txn->in_doubt & txn->notified)
+            if (!set_has(cut_off, node) ||
+                txn->decided.ns < t->links[coordinator][node].cut.from_ns)
+                notified |= node_bit(node);
         own |= txn->blocked == x->id ? txn->in_doubt : 0;
     }
     node_set stuck = uses_raft(t) ? 0 : running ? waiting & cut_off : waiting;
-    if (set_has(t->paused, coordinator))
+    if (!set_has(t->down, coordinator))
         stuck &= ~notified; /* The decision may still be on its way. */
     waiting &= ~t->paused;
     if (stuck) {
@@ -136,7 +141,7 @@ static const char *why_unnoticed(const struct tracker *t, const struct incident 
         return NULL;
     FOR_NODES (from, scope.affected ? 0 : t->all)
         FOR_NODES (to, t->all)
-            if (link_changed_by(&t->links[from][to], x))
+            if (outage_changed_by(&t->links[from][to].cut, x))
                 return "participants and clients talk only to the coordinator during a payment";
     if (!scope.unmasked)
         return scope.affected ? "another fault keeps the affected nodes from communicating" : NULL;
@@ -159,7 +164,7 @@ void twopc_describe_status(const struct tracker *t, const struct incident *x, st
     }
     describe_availability(t, x, o);
     describe_doubt(t, x, o);
-    const char *why = x->id == t->latest ? why_unnoticed(t, x) : NULL;
+    const char *why = x->id == t->latest && !x->hidden ? why_unnoticed(t, x) : NULL;
     if (why)
         outlook_explain_silence(t, x, o, why);
 }

@@ -42,6 +42,8 @@ def aborts_explained(s):
         silent = set(e.nodes) if e.why in ("NO_VOTE", "WORK_FAILED") else {txn.client}
         if e.why == "ROLLED_BACK" and connected(s.run, e.on, txn.client, txn.moment):
             continue
+        if "set" in s.root.command and ("vote_timeout_ms" if e.why == "NO_VOTE" else "idle_ms") not in s.root.line:
+            continue
         start = timer_of(txn)[0] if "set" in s.root.command else txn.moment
         found += [(e, silent)] * (start.ordinal > s.root.ordinal and disturbs(s, e.on, silent))
     return found

@@ -63,7 +63,8 @@ def transaction(s, number=None):
     own = s.incident.request and re.fullmatch(r"T(\d+)", s.incident.request.text)
     number = number or cited
     assert number == (cited or number) and (not own or number == int(own[1]))
-    return Transaction(s.run, s.now, number)
+    reuses = s.since("twopc.Began", transaction=number)[1:] if s.incident.request else ()
+    return Transaction(s.run, Record(ordinal=reuses[0].ordinal - 1) if reuses else s.now, number)
 
 
 def check_subject(nodes, actual):
