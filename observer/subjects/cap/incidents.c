@@ -26,7 +26,8 @@ struct request {
 
 struct key {
     uint32_t hash;
-    tag newest, held[NODE_SET_SIZE];
+    tag newest, last_made; /* These differ if a later write got a lower tag. */
+    tag held[NODE_SET_SIZE];
     uint64_t newest_ns;
     struct request requests[REQUESTS_MAX]; /* The unanswered reads and the recent writes. */
 };
@@ -125,6 +126,10 @@ static void on_request_started(struct tracker *t, const void *trace)
     struct story *story = t->state;
     struct key *k = find_or_reset_key_slot(t, m->key);
     struct request *spare = NULL;
+    story->in_use |= node_bit(t->now.node);
+    bool up_to_date = k->held[t->now.node] == k->newest && k->newest == k->last_made;
+    if (!m->saves && up_to_date && !current_request_incident(t))
+        return; /* The read is not listed, and it cannot be stale. */
     FOR_REQUESTS (r, k) {
         bool keep = spare && spare->started_ns <= r->started_ns;
         FOR_NODES (node, keep || !r->tag ? 0 : t->members)
@@ -139,7 +144,6 @@ static void on_request_started(struct tracker *t, const void *trace)
                          .started_ns = m->saves ? t->now.ns : request_sent_ns(t),
                          .writes = m->saves,
                          .uses_quorum = in_mode(t, node_bit(t->now.node), CAP__WAY__SURE) != 0};
-    story->in_use |= node_bit(t->now.node);
 }
 
 /* Links a new version to the latest request that could have supplied its value. */
@@ -154,7 +158,7 @@ static void assign_tag(struct tracker *t, struct key *k, const Cap__Kept *m)
             w = r;
     if (!w)
         return;
-    w->tag = k->held[node];
+    w->tag = k->last_made = k->held[node];
     w->made_ns = t->now.ns;
     w->value = phrase_of("%s", DATA(m->value));
     struct incident *x = t->in_lab_sandbox && w->uses_quorum ? incident_get(t, w->incident) : NULL;

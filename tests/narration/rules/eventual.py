@@ -48,7 +48,8 @@ def has_seen(run, node, change, at):
     began = run.events("eventual.Began", None, at, on=node)[-1]
     seen, dot = [began, *run.events("eventual.Heard", began, at, on=node)][-1].seen, dot_of(change.dot)
     merged = [p for e in run.events("eventual.Merged", began, at, on=node) for p in e.added]
-    return dot[:2] == (node, began.life) or dot in map(dot_of, [*seen.beyond, *merged]) or any(dot[:2] == dot_of(d)[:2] and dot[2] <= d.count for d in seen.upto)
+    covered = any(dot[:2] == dot_of(d)[:2] and dot[2] <= d.count for d in seen.upto)
+    return covered or dot[:2] == (node, began.life) or dot in map(dot_of, [*seen.beyond, *merged])
 
 
 def data_of(run, node, at):
@@ -138,7 +139,8 @@ def changes_of(s):
 
 @rules.past(store.OVERWRITTEN)
 def overwritten(s, writer, key, value, winner, replica):
-    found = {f"{e.now.key}[{old.field}]".removesuffix("[]"): (old, change, new) for e, old, change, new in s.run.derived(overwrites_of) if e == s.event}
+    found = {f"{e.now.key}[{old.field}]".removesuffix("[]"): (old, change, new)
+             for e, old, change, new in s.run.derived(overwrites_of) if e == s.event}
     old, change, new = found[key]
     assert (old.node, new.node) == (writer, winner) and is_shown_as(old.value or "(deleted)", value) and new.time >= old.time
     assert s.event.on in ({replica} if replica else {writer, winner})

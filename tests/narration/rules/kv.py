@@ -49,8 +49,8 @@ def record_of(s):
 def missing_records(run, recovery):
     """Returns the records that were in the log until the failure before this recovery."""
     log = []
-    for e in sorted(run.events("append", None, recovery, on=recovery.on, log=WAL) + run.events("kv.RecoveryDone", None, recovery, on=recovery.on)[:-1],
-                    key=lambda e: e.ordinal):
+    earlier = run.events("kv.RecoveryDone", None, recovery, on=recovery.on)[:-1]
+    for e in sorted(run.events("append", None, recovery, on=recovery.on, log=WAL) + earlier, key=lambda e: e.ordinal):
         log = log + [e] if e.lsn else [record for record in log if record.lsn <= e.last_lsn]
     return [record for record in log if record.lsn > recovery.last_lsn]
 

@@ -172,7 +172,8 @@ def rivals_of(s, lost):
 
 
 # Only a protocol's events show which write won, so each protocol has its own rule for this sentence.
-OVERWRITTEN = "{node} had acknowledged {value} = {value}, but a concurrent write from {node} overwrote it[ on {node}], because the later timestamp wins"
+OVERWRITTEN = ("{node} had acknowledged {value} = {value}, but a concurrent write from {node} overwrote it[ on {node}], "
+               "because the later timestamp wins")
 REMOVED_WITH_WRITE = "{nodes} had acknowledged a write that no remaining replica had received"
 
 
