@@ -24,6 +24,7 @@ scenario = Scenario(
     scripts=(
         "hashing 1 0 slow; 3000; kill n1; 100; remove n3; 1000; restart n1; 3000; ask n2 GET photo:1; 1000",
         "hashing 1 0 slow; 3000; do n3 leave; 10; do n3 leave; 10; do n4 leave; 10; add; 3000; set n1 replicas=2; 10; set n1 part_ms=1; 3000",
+        "hashing 1 0 slow; 3000; remove n3; 1000; ask n2 GET photo:1; 1000",
         "hashing 1 2 slow; 3000; add 2; 150; remove n1; 3000",
         "hashing 1 0 lab; 3000; pause n2; 20; do n3 leave; 2000; resume n2; 2000; set n2 algorithm=jump; 500",
         "hashing 1 0 slow; 1; kill n2; 2000; restart n2; 2000; do n1 where x; disk n3 --slow 5s; ask n3 SET x 1; 2000",
