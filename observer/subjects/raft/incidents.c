@@ -445,6 +445,8 @@ static void on_event(struct tracker *t, const struct entry *e)
 {
     struct raft_story *r = t->state;
     uint32_t kind = e->head.kind;
+    if (t->nodes[e->node].serving)
+        raft_follow_commands(t, e);
     if (r->split)
         return;
     if (e->head.body == BODY(START) && !r->committed.voters)
@@ -453,8 +455,6 @@ static void on_event(struct tracker *t, const struct entry *e)
         raft_narrate_log(t, e);
     if (r->n_requests)
         raft_follow_requests(t, e);
-    if (t->nodes[e->node].serving)
-        raft_follow_commands(t, e);
     if (e->head.body == BODY(RECEIVE) && kind == RAFT__MESSAGE__KIND_APPEND_ENTRIES)
         on_heartbeat(t, e);
     if (e->head.body == BODY(SEND) && kind == RAFT__MESSAGE__KIND_TIMEOUT_NOW)

@@ -88,7 +88,9 @@ void raft_follow_commands(struct tracker *t, const struct entry *e)
         forwarded || e->head.body == BODY(ORDER) ? current_request_incident(t) : NULL;
     if (!x)
         return;
-    if (e->head.body == BODY(SEND))
+    if (r->split)
+        x->has_result |= !x->asks; /* Report only that the command has arrived. */
+    else if (e->head.body == BODY(SEND))
         describe_forwarding(t, x, send_recipients(e));
     else if (strcmp(x->order.text, "snapshot") == 0)
         r->snapshot = x->id;

@@ -175,7 +175,8 @@ static void describe_lost_majority(const struct tracker *t, const struct inciden
                : CLAUSE("they need %u of the %u voters, and the largest connected group has %s",
                         set_size(c->voters) / 2 + 1, set_size(c->voters),
                         group ? PHRASE("only %u", group) : "none"));
-    if (!x->has_result && r->reconfiguration < x->id && (x->blocked_before || x->id == r->election))
+    bool reconfigured = r->reconfiguration > x->id || c->outgoing;
+    if (!x->has_result && !reconfigured && (x->blocked_before || x->id == r->election))
         outlook_set_headline(o, "%s, %s", x->outlook.headline,
                              !x->blocked_before        ? "which left no majority"
                              : x->kind == KIND(REPAIR) ? "but there was still no majority"

@@ -21,13 +21,15 @@ scenario = Scenario(
     speeds=("slow",) * 20 + ("lab",) * 9 + ("fast",),  # The traffic of a fast run takes long to check.
     labs=("raft",),
     scripts=(
+        "raft 1 3 slow keep_bytes=0; 2000; kill n3; 10; ask n1 SET x 1; 200; do n1 snapshot; 200; restart n3; 1000",
+        "raft 4311 4 slow initial_voters=1; 4346; do leader members n1 n2 n3 n4; 80; isolate n1; 1000",
         "raft 1 0 slow; 2000; pause n2; 10; isolate n2; 900; resume n2; 100; do n3,n4 campaign; 1; kill n3,n4; 6000",
         "raft 1 0 slow; 2000; restart n3; 500; do n2 members n2; 30; ask n3 SET z 1; 6000",
         "raft 1 0 slow; 2000; kill n1; 420; break n2 --at receive --then pause; 1; break n3 --at raft.Timer --then pause; 500",
         "raft 1230 sandbox raft; failover delay=2ms; link n2 all --delay 500ms; failover; "
         "failover 'timeouts=election_ms_min=200 election_ms_max=400'",
         "raft 1 0 slow; 2000; ask n1 SET x 1; 80; ask n1 GET x; 10; ask n1 GET x; 200",
-        "raft 1 1 slow pre_vote=true; 2000; restart n1; 1000; add 2; 2000",
+        "raft 1 1 slow pre_vote=true; 2000; restart n1; 1000; add 2; 2000; do n2 campaign; 100; do n3 campaign; 100",
         "raft 1 0 slow; 2000; kill n2; 100; isolate n2; 100; restart n2; 100; do n1 members n1 n9; 10; do n1 members n1 n2; 30; "
         "set n4 keep_bytes=0; 2000",
         "raft 2 0 lab election_ms_min=300 election_ms_max=310; 3000; link all all --delay 60ms; 500; kill leader; 1000",
@@ -39,7 +41,7 @@ scenario = Scenario(
         "raft 1 3 slow reads=lease pre_vote=true trust_resets=true; 2000; ask n1 GET x; 100; ask n2 GET x; 100; kill n1; 1000",
         "raft 1 3 slow; 2000; disk n3 --slow 2s; 10; ask n2 SET x 1; 1; ask n2 GET x; 500",
         "raft 1 3 slow snapshot_bytes=100 keep_bytes=0; 2000; do n2 snapshot; 100; kill n3; 10; do n2 snapshot; 100; "
-        "ask n1 SET x 1; 200; ask n1 SET x 2; 200; do n1 snapshot; 200; restart n3; 1000",
+        "ask n1 SET x 1; 200; ask n1 SET x 2; 200; do n1 snapshot; 200; restart n3; 3000",
         "raft 1 0 slow; 2000; disk all --full; 100; ask n1 SET x 1; 1000",
         "raft 1 0 slow; 2000; kill n1,n2,n3; 1000; clock n4 --skew 1s; 1000; set n4 inflight=3; 1000",
     ),
