@@ -124,9 +124,11 @@ static void on_call_finished(struct tracker *t, const void *trace)
     if (!m->attempts || (m->outcome != CALL(FAILED) && m->outcome != CALL(LATE)))
         return;
     /* Report only the calls that are closest to the cause. */
-    struct incident *direct = cause_of_no_reply(t, node, node_bit(callee), since_ns);
-    struct incident *x =
-        direct || !service(t, callee)->callee ? find_cause(t, m->outcome, m->held_ns) : NULL;
+    bool closest =
+        !service(t, callee)->callee || cause_of_no_reply(t, node, node_bit(callee), since_ns);
+    struct incident *x = closest ? find_cause(t, m->outcome, m->held_ns) : NULL;
+    if (x && x->kind != KIND(CHANGE) && m->outcome == CALL(FAILED) && m->by != node)
+        return; /* The callee has answered with an error, so it was reachable. */
     if (!x || (step_find(x, "failed") && set_has(step_find(x, "failed")->nodes, node)))
         return;
     struct incident_step *s = step_add_event(x, "failed", t->now);
@@ -248,8 +250,8 @@ static void on_request_finished(struct tracker *t, const void *trace)
     const Breaker__Ended *m = trace;
     bool views = m->kind == BREAKER__KIND__LOOK, succeeded = m->outcome == CALL(ANSWERED);
     const char *noun = views ? "page view" : "purchase";
-    struct incident *x =
-        incident_get(t, ((struct story *)t->state)->commands[m->number % PENDING_MAX]);
+    const struct story *story = t->state;
+    struct incident *x = incident_get(t, story->commands[m->number % PENDING_MAX]);
     /* Every chain gets the request, and a failure in any of them sets the headline. */
     bool failed_before = x && x->outlook.state == STATE(FAILED);
     request_record(t, failed_before && succeeded ? NULL : x, views ? OP(READ) : OP(WRITE), m->edge,
@@ -317,8 +319,8 @@ static void follow_route(const struct tracker *t, struct routes *r, uint32_t fro
         if (s->state == BREAKER__STATE__FORCED_OPEN ||
             s->until_ns > t->now.ns + MILLISECONDS(COOLDOWN_MARGIN_MS))
             r->rejecting |= breaker;
-        else if (breaker && s->until_ns)
-            doubt = "a circuit breaker is open";
+        else if (breaker && (s->until_ns || s->state == BREAKER__STATE__HALF_OPEN))
+            doubt = "a circuit breaker has not closed yet";
         rejected |= set_has(r->rejecting, node);
         if (s->position % CHAIN_LENGTH == 0 && tracker_setting(t, node, "database_errors"))
             doubt = "a database is set to return errors";
@@ -361,10 +363,8 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
                 ? PHRASE(" until its %s cooldown ends", DURATION(b->until_ns - b->since_ns))
                 : "");
     CLAIM(t, x, o, OP(WRITE), VERDICT(WORKS), r.usable,
-          r.broken || edges != story->edges
-              ? CLAUSE("every service behind %s is reachable", NAMES(t, r.usable))
-              : "every service that a purchase needs is reachable",
-          .noun = "purchase", .doubt = r.doubt);
+          CLAUSE("every service behind %s is reachable", NAMES(t, r.usable)), .noun = "purchase",
+          .doubt = r.doubt);
     CLAIM(t, x, o, OP(READ), VERDICT(WORKS), edges, "a page view needs only the frontend",
           .noun = "page view",
           .doubt = r.broken | r.slow ? "waiting purchases can fill its thread pool" : NULL);

@@ -215,7 +215,7 @@ static void on_order_completed(struct tracker *t, const struct followed *order)
 {
     evidence_record(t, OP(REQUEST), t->now.node, order->sent.ns, true);
     struct incident *x = find_reconnecting_repair(t, t->now.node, order->route, order->sent.ns + 1);
-    if (!x)
+    if (!x || !x->blocked_before)
         return;
     step_say(step_replace(x, "order completed", t->now),
              "An order returned to n%u, %s after it was placed.", t->now.node,

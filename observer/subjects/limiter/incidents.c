@@ -21,10 +21,9 @@ static const char *const algorithms[ALGORITHMS] = {"token bucket", "leaky bucket
                                                    "sliding log", "sliding window counter"};
 
 struct burst {
-    uint32_t incident, boot, size, sent;
-    uint64_t first, input; /* The first request's number, and the input that started the burst. */
-    uint64_t next_ns, gap_ns;
-    bool at_boundary;
+    Limiter__Volley volley; /* Its key is not valid. */
+    uint32_t incident, boot, sent;
+    uint64_t input, next_ns; /* The input that started the burst, and when a request is due next. */
     uint32_t counts[NODE_SET_SIZE][OUTCOMES];
 };
 
@@ -55,12 +54,12 @@ static void describe_requests(struct tracker *t, const struct burst *b, uint32_t
     if (!x)
         return;
     struct phrase sent = phrase_count(n, "request", "requests");
-    if (n > 1 && b->gap_ns < STEADY_GAP_NS)
+    if (n > 1 && b->volley.gap_ns < STEADY_GAP_NS)
         sent = phrase_of("a burst of %s", sent.text);
     else if (n > 1 && t->nodes[SOURCE].paused.to_ns < x->root.ns)
-        sent = phrase_of("%s, one every %s", sent.text, DURATION(b->gap_ns));
+        sent = phrase_of("%s, one every %s", sent.text, DURATION(b->volley.gap_ns));
     step_say(step_find_for_update(x, "root"), "n%u sent %s%s.", SOURCE, sent.text,
-             b->at_boundary ? ", near a window boundary" : "");
+             b->volley.boundary_ns ? ", near a window boundary" : "");
     if (x->outlook.state == STATE(UNFOLDING) || x->outlook.state == STATE(ENDED))
         incident_result(x, x->outlook.state, "n%u sent %s", SOURCE, sent.text);
 }
@@ -77,22 +76,20 @@ static void on_burst(struct tracker *t, const void *trace)
     struct burst *b = &story->bursts[story->n_bursts++ % BURSTS_MAX];
     *b = (struct burst){.incident = incident_id(x),
                         .boot = t->nodes[t->now.node].boot,
-                        .size = m->requests,
-                        .first = m->first,
+
                         .input = tracker_input(t),
                         .next_ns = t->now.ns,
-                        .gap_ns = m->gap_ns,
-                        .at_boundary = m->boundary_ns != 0};
+                        .volley = *m};
     /* A summary recording has no send events, so assume that the numbers are consecutive. */
     for (uint32_t i = 0; i < m->requests && i < NUMBERS_TRACKED; i++)
         story->burst_of[(m->first + i) % NUMBERS_TRACKED] = b;
     if (!x)
         return;
-    x->label = b->size == 1 ? "Request" : b->gap_ns < STEADY_GAP_NS ? "Burst" : "Requests";
+    x->label = m->requests == 1 ? "Request" : m->gap_ns < STEADY_GAP_NS ? "Burst" : "Requests";
     x->outlives_node = true;
     x->outlook.state = STATE(UNFOLDING);
     (void)step_replace(x, "root", t->now);
-    describe_requests(t, b, b->size);
+    describe_requests(t, b, m->requests);
 }
 
 /* Steady traffic takes its numbers from the same sequence, so only the schedule tells which
@@ -105,7 +102,7 @@ static void assign_to_burst(struct tracker *t, uint64_t number)
     struct burst *due = NULL;
     for (size_t age = 1; age <= story->n_bursts && age <= BURSTS_MAX; age++) {
         struct burst *b = &story->bursts[(story->n_bursts - age) % BURSTS_MAX];
-        if (b->sent < b->size && b->boot == t->nodes[SOURCE].boot &&
+        if (b->sent < b->volley.requests && b->boot == t->nodes[SOURCE].boot &&
             (b->next_ns <= until_ns || b->input == input))
             due = due && due->input == input ? due : b;
     }
@@ -117,7 +114,7 @@ static void assign_to_burst(struct tracker *t, uint64_t number)
     story->burst_of[number % NUMBERS_TRACKED] = due;
     if (!due)
         return;
-    due->next_ns = due->next_ns > until_ns ? t->now.ns : due->next_ns + due->gap_ns;
+    due->next_ns = due->next_ns > until_ns ? t->now.ns : due->next_ns + due->volley.gap_ns;
     describe_requests(t, due, ++due->sent);
 }
 
@@ -138,7 +135,7 @@ static void summarize_burst(const struct tracker *t, struct incident *x, const s
         checked = all;
     }
     bool everyone = limiters == (t->members & ~node_bit(SOURCE));
-    if (b->size == 1)
+    if (b->volley.requests == 1)
         incident_result(x, STATE(DONE), "The request was %s",
                         fewest ? "accepted"
                         : most ? "rejected by some of the limiters"
@@ -172,7 +169,7 @@ static void add_to_burst(struct tracker *t, const Limiter__Decision *m)
     const struct story *story = t->state;
     bool foreign = m->client || story->foreign_inputs[node];
     struct burst *b = foreign ? NULL : story->burst_of[m->number % NUMBERS_TRACKED];
-    struct incident *x = b && m->number >= b->first ? incident_get(t, b->incident) : NULL;
+    struct incident *x = b && m->number >= b->volley.first ? incident_get(t, b->incident) : NULL;
     if (!x || (unsigned)m->algorithm >= ALGORITHMS || (unsigned)m->outcome >= OUTCOMES)
         return;
     struct incident_step *s = step_add_event(x, step_key_of_node(node), t->now);
@@ -258,7 +255,7 @@ static void on_drop(struct tracker *t, const struct entry *drop, const struct en
     if (!x)
         return;
     struct incident_step *s = step_add_event(x, "dropped", t->now);
-    const char *lost = b->size == 1 ? "the request" : "some requests";
+    const char *lost = b->volley.requests == 1 ? "the request" : "some requests";
     s->about |= node_bit(wire_number(drop->head.payload, DROP_TO));
     step_say(s, "n%u could not deliver %s to %s, and it does not retry.", send->node, lost,
              NAMES(t, s->about));

@@ -25,6 +25,7 @@ scenario = Scenario(
     speeds=("slow",) * 10 + ("lab",) * 4 + ("fast purchase_rate=6 view_rate=2",),
     labs=("circuit-breaker",),
     scripts=(
+        "breaker 1 5 slow database_errors=100 purchase_rate=0; 500; do n1 buy 1; 450; pause n5; 500",
         "breaker 1 0 slow breaker=everywhere; 1000; kill n5; 6000; restart n5; 6000",
         "breaker 1 13 slow; 1000; kill n13; do n1 buy 1; 1500; kill n5; do n1 buy 12; 3000",
         "breaker 1 0 slow database_errors=100; 200; link n8 n9 --delay 50ms; 3000; set all timeout_ms=12000; 3000",
@@ -220,9 +221,11 @@ def unreachable(s, nodes):
     assert nodes == set(broken.values()) and claimed(s, "BLOCKED", "unreachable") <= broken.keys()
 
 
-@rules.present("every service (that a purchase needs|behind {nodes}) is reachable")
+@rules.present("every service behind {nodes} is reachable")
 def reachable(s, edges):
-    assert not any(unreachable_on(s, routes(s)[edge]) for edge in edges or routes(s))
+    assert not any(unreachable_on(s, routes(s)[edge]) for edge in edges)
+    states = {(breaker_of(s, node) or {}).get("state") for edge in edges for node in routes(s)[edge]}
+    assert "can succeed" not in s.text or not states & {"OPEN", "HALF_OPEN", "FORCED_OPEN"}
 
 
 @rules.present("a round trip takes longer than the {duration} timeout")
@@ -249,9 +252,9 @@ def rejecting(s, nodes, cooldown):
         assert cooldown is None or cooldown == e.until_ns - e.ns
 
 
-@rules.present("a circuit breaker is open")
+@rules.present("a circuit breaker has not closed yet")
 def some_breaker_open(s):
-    assert any((breaker_of(s, node) or {}).get("state") == "OPEN" for route in routes(s).values() for node in route)
+    assert any((breaker_of(s, node) or {}).get("state") in ("OPEN", "HALF_OPEN") for route in routes(s).values() for node in route)
 
 
 @rules.present("a database is set to return errors")

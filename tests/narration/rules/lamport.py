@@ -16,6 +16,7 @@ scenario = Scenario(
     sizes=(0, 0, 0, 0, 0, 1, 2, 5),
     labs=("lamport-clock",),
     scripts=(
+        "lamport 1 0 lab; 1000; link all all --duplicate 50%; do n1 order; 30; heal; 900; pause n2; do n1 order; 900; resume n2; 900",
         "lamport 1 0 slow hold_ms=0; 1000; disk n2 --full; do n2 request; 500; set n2 adds=200; do n2 note a; 500",
         "lamport 1 0 slow; 1000; do n1 order; 10; do n1 order; 3000; do n1 order; 50; kill n2; 3000",
         "lamport 1 0 slow; 1000; pause n2; do n1 order; 500; restart n1; 500; do n1 order; 500; resume n2; 3000",
@@ -294,7 +295,7 @@ def route_cut(s, a, b):
 
 @rules.present("New orders from {node} cannot be completed, because {node} is {word}")
 def route_stopped(s, store, node, _state):
-    assert order_route(s)[0][0] == store and node in dict(order_route(s))
+    assert order_route(s)[0][0] == store and node in dict(order_route(s)).keys() - s.world.running
 
 
 rules.timeless("A service uses its disk only to save an upper bound for its timestamps", "Any order whose message was dropped stays lost")
