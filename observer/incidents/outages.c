@@ -153,8 +153,10 @@ struct incident *find_reconnecting_repair(const struct tracker *t, uint32_t node
         restored = newer_repair_id(restored, &t->nodes[peer].paused, since_ns);
         restored = newer_repair_id(restored, &t->links[peer][node].cut, since_ns);
         restored = newer_repair_id(restored, &t->links[node][peer].cut, since_ns);
-        improved = newer_repair_id(improved, &t->links[peer][node].degraded, since_ns);
-        improved = newer_repair_id(improved, &t->links[node][peer].degraded, since_ns);
+        if (t->links[peer][node].degraded.delay_ns)
+            improved = newer_repair_id(improved, &t->links[peer][node].degraded, since_ns);
+        if (t->links[node][peer].degraded.delay_ns)
+            improved = newer_repair_id(improved, &t->links[node][peer].degraded, since_ns);
     }
     return incident_get(t, restored ? restored : improved);
 }

@@ -155,7 +155,10 @@ struct phrase settings_find_doubt(const struct tracker *t)
         if (s->unusual || s->helper_changed)
             return phrase_of("%s has been changed", s->unusual ? s->unusual : "a setting");
     }
-    if (!t->custom_timing || t->ever_succeeded)
+    /* With no time for two round trips, a success may have been a request that needed fewer. */
+    uint64_t timeout_ns = t->custom_timing ? settings_shortest_timeout_ns(t) : 0;
+    bool is_tight = timeout_ns && timeout_ns / 4 <= t->base_latency_ns;
+    if (!t->custom_timing || (t->ever_succeeded && !is_tight))
         return (struct phrase){""};
     return phrase_of("the timeouts %s",
                      t->in_lab_sandbox ? "have been adjusted" : "differ from the defaults");

@@ -8,7 +8,7 @@
 #include <string.h>
 
 /* Field numbers in event.proto. */
-enum { SEND_BODY = 4, RECEIVE_BODY = 6, SPAWN_NODE = 1, MOVE_OF = 2 };
+enum { SEND_BODY = 4, RECEIVE_BODY = 6, SPAWN_NODE = 1, SPAWN_BASE_LATENCY_NS = 7, MOVE_OF = 2 };
 enum { ARENA_SIZE = 4 << 20 };
 enum {
     EDITION_WITH_ACTORS = 3
@@ -245,6 +245,7 @@ static void dispatch_observer_event(struct tracker *t, const struct entry *e)
         uint64_t node = wire_number(e->head.payload, SPAWN_NODE);
         if (node_bit(node))
             handle_process_spawn(t, (uint32_t)node);
+        t->base_latency_ns = wire_number(e->head.payload, SPAWN_BASE_LATENCY_NS);
         t->oversized |= node >= NODE_SET_SIZE;
     }
 }

@@ -125,7 +125,8 @@ def recovered_later(s):
 @rules.past("Some work was already blocked before this fault", "some work is still blocked")
 def blocked_earlier(s):
     world = s.run.world(Record(ordinal=s.root.ordinal - 1))
-    assert faults_of(world) or any(x.state == "BLOCKED" for look in s.run.looks if look.ns == s.root.ns for x in look.incidents.values())
+    removed = world.protocols.keys() - world.nodes
+    assert faults_of(world) or removed or any(x.state == "BLOCKED" for look in s.run.looks if look.ns == s.root.ns for x in look.incidents.values())
 
 
 @rules.present("No [other ]node has reacted to this {fault|repair}( yet|, because {clause})")

@@ -22,6 +22,7 @@ scenario = Scenario(
     labs=("quorum",),
     sizes=(0, 0, 0, 3, 4, 6),
     scripts=(
+        "quorum 1 0 slow timeout_ms=150 r=1 w=1; 400; ask n1 SET x 1; 400; clock n1 --skew 1s; 1000; ask n5 SET y 2; 400",
         "quorum 1 0 slow; 2000; remove n2; 100; restart n4; 2000; kill n3; 3000",  # The nodes disagree about the replicas.
         "quorum 1 0 slow; 2000; ask n4 SET y 1; 10; ask n4 SET y 2 W 3; 10; ask n4 SIBLINGS y; 2000; remove n1,n2,n3; 2000",
         "quorum 1 0 slow sloppy=true hint_window_ms=2000; 200; traffic off; kill n1,n2,n3; 500; ask n4 SET y 1; 5000; restart all; 2000",
