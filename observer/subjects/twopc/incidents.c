@@ -9,7 +9,13 @@
 #include <string.h>
 
 /* Protobuf field numbers. The transaction ID is the first field of every message. */
-enum { SEND_BODY = 4, RECEIVE_BODY = 6, FIELD_TRANSACTION = 1, VOTE_CHOICE = 2 };
+enum {
+    SEND_BODY = 4,
+    RECEIVE_BODY = 6,
+    FIELD_TRANSACTION = 1,
+    VOTE_CHOICE = 2,
+    DECISION_ACKNOWLEDGE = 2
+};
 enum { LINK_PEER = 1, LINK_UP = 2, MOVE_MACHINE = 1, MOVE_OF = 2, MOVE_TO = 4 };
 /* The states in Move events, as in node/protocols/twopc/state.h. */
 enum { TRANSACTION_OPEN = 1, TRANSACTION_VOTING = 2, PARTICIPANT_PREPARED = 2 };
@@ -308,7 +314,6 @@ static void on_decided(struct tracker *t, const void *trace)
     if (t->now.node == txn->coordinator)
         record_trigger(t, txn);
     twopc_describe_decision(t, incident_get(t, txn->request), "decided", txn, m);
-    txn->notified = 0;
     if (!txn->decided.ordinal) {
         twopc_record_evidence(t, txn, m);
         if (m->outcome == TWOPC__OUTCOME__COMMITTED)
@@ -317,6 +322,7 @@ static void on_decided(struct tracker *t, const void *trace)
             twopc_attribute_abort(t, txn, m);
     }
     node_set asker = m->why == TWOPC__REASON__NO_RECORD ? node_bit(txn->inquirer) : 0;
+    txn->notified = asker ? txn->notified : 0;
     struct incident *x =
         find_resolving_incident(t, txn, asker ? asker & txn->in_doubt : txn->in_doubt);
     if (m->why == TWOPC__REASON__IN_LOG || (m->why == TWOPC__REASON__NO_RECORD && !asker))
@@ -485,11 +491,11 @@ static void on_send(struct tracker *t, const struct entry *e)
     case TWOPC__MESSAGE__KIND_COMMIT:
     case TWOPC__MESSAGE__KIND_ABORT:
         step = "decided";
-        if (txn->notified & send_recipients(e))
-            twopc_describe_retransmission(t, txn, send_recipients(e));
-        else
+        if (!(txn->notified & send_recipients(e)))
             ARROW(t, incident_get(t, txn->example_in), e->ordinal, .step = txn->example_step,
                   .count_repeats = true);
+        else if (wire_number(message, DECISION_ACKNOWLEDGE))
+            twopc_describe_retransmission(t, txn, send_recipients(e));
         txn->notified |= send_recipients(e);
         break;
     case TWOPC__MESSAGE__KIND_QUESTION:

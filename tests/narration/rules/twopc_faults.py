@@ -19,7 +19,9 @@ def touches(run, action, a, b):
         return (a in m.a and b in m.b) or (b in m.a and a in m.b)
     if verb in ("link", "hold"):
         return {m.from_ or a, m.to or b} <= {a, b}
-    if not verb:  # Later disk errors join the incident of the first one.
+    if verb == "disk" and {a, b} & set(m.nodes):
+        return True
+    if verb in (None, "disk"):  # Later disk errors join the incident of the first one.
         return bool({a, b} & ({action.on} if action.on else {e.node for e in run.events("exit", action) if e.code}))
     return not m.nodes or bool({a, b} & set(m.nodes))
 
