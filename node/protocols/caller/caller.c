@@ -163,7 +163,8 @@ static void send_to_replicas(struct caller *caller, const struct nodes *nodes,
     out_trace(out, &m.base);
     for (uint32_t i = 0; i < nodes->n; i++) {
         request.replica = nodes->all[i];
-        send_to_replica(caller, &request, out);
+        if (request.replica != caller->self) /* The setting `nodes` may name this client. */
+            send_to_replica(caller, &request, out);
     }
 }
 
@@ -245,6 +246,8 @@ static void run_ask_command(struct caller *caller, const struct input *in, struc
                  resp_word_is(words[1], n == 4 ? "SET" : "GET") &&
                  copy_text(words[2], &request.key) &&
                  (n == 3 || copy_text(words[3], &request.value));
+    for (uint32_t i = 0; valid && i < nodes.n; i++)
+        valid = nodes.all[i] != caller->self;
     if (valid) {
         send_to_replicas(caller, &nodes, request, out);
         return;
