@@ -150,7 +150,9 @@ static void on_request_started(struct tracker *t, const void *trace)
 static void assign_tag(struct tracker *t, struct key *k, const Cap__Kept *m)
 {
     uint32_t node = t->now.node, value = hash_of(m->value);
-    struct request *w = NULL;
+    struct request *w = NULL, *lost = find_held_write(k, node);
+    if (lost) /* A crash erased an unsynced write, so its tag is in use again. */
+        *lost = (struct request){0};
     FOR_REQUESTS (r, k)
         if (r->writes && !r->tag && r->value_hash == value &&
             (!w || w->started_ns < r->started_ns) &&

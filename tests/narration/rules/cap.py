@@ -3,7 +3,7 @@
 from cases import Scenario
 from grammar import Rules
 from rules import common, store
-from rules.common_requests import exchange, receipts_of
+from rules.common_requests import exchange, is_shown_as, receipts_of
 from statement import nodes_of
 
 scenario = Scenario(
@@ -17,6 +17,8 @@ scenario = Scenario(
     speeds=("slow",) * 30 + ("lab",) * 10 + ("fast",),
     labs=("cap",),
     scripts=(
+        "cap 1 1 slow; 300; disk n1 --fail-sync; ask n1 SET y 1; 100; disk n1 --repair; restart n1; 100; ask n1 SET y 2; 100",
+        "cap 1 0 slow; 300; do n6 ask n6 GET x; 10; set n6 nodes=n6; 4000",
         "cap 1 0 slow; 300; add; 300; ask n8 SET x 1; 1000; remove n1,n2; 100; kill n3; 1500",
         "cap 1 3 slow; 300; ask n3 SET x 1; 900; remove n3; 100; restart n1,n2; 500; ask n1 GET x; 1500",
         "cap 1 0 slow mode=primary; 300; remove n3; 100; ask n1 SET x 1; 1000",
@@ -120,7 +122,7 @@ def was_replaced_knowingly(run, kept, at):
 @rules.past("The value conflicts with “{text}” on {node}, and only one of them can survive")
 def conflicts(s, value, peer):
     theirs = held(s.run, s.event, peer, s.event.key)
-    assert theirs.value == value != s.event.value and not was_replaced_knowingly(s.run, theirs, s.event)
+    assert is_shown_as(theirs.value, value) and theirs.value != s.event.value and not was_replaced_knowingly(s.run, theirs, s.event)
 
 
 @rules.past(store.STALE_EXAMPLE)
@@ -132,9 +134,9 @@ def cause_of_stale_read(s, key, node, _value, writer):
 @rules.past(store.OVERWRITTEN)
 def overwritten(s, writer, key, value, winner, replica):
     old = held(s.run, s.run.event(s.event.raw.previous), s.event.on, key)
-    assert old.value == value and s.event.saver == winner and not was_replaced_knowingly(s.run, old, s.event)
-    assert s.so_far("cap.Answered", on=writer, saves=True, value=value) and s.event.on in ({replica} if replica else {writer, winner})
-    assert exchange(s).words[1:] == [key, value] if s.incident.request else store.concerns(s, {writer, s.event.on}, {winner, s.event.from_})
+    assert is_shown_as(old.value, value) and s.event.saver == winner and not was_replaced_knowingly(s.run, old, s.event)
+    assert s.so_far("cap.Answered", on=writer, saves=True, value=old.value) and s.event.on in ({replica} if replica else {writer, winner})
+    assert exchange(s).words[1:] == [key, old.value] if s.incident.request else store.concerns(s, {writer, s.event.on}, {winner, s.event.from_})
 
 
 @rules.duty

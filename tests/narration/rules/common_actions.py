@@ -69,6 +69,7 @@ def nothing_changed(s):
 @rules.past("{node} was (already|still) isolated, so no other node could see the change")
 def was_isolated(s, node):
     world = before(s)
+    assert node in s.incident.nodes
     assert all(world.blocked(node, peer) and world.blocked(peer, node) for peer in world.nodes - world.down - {node})
 
 

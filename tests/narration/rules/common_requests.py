@@ -205,7 +205,8 @@ def no_answer(s, text, _reason):
 
 @rules.past("You sent {request} to {node}, which was paused")
 def sent_to_paused(s, text, node):
-    assert s.root.line == f"ask n{node} {text}" and node in s.run.world(s.root).paused and not s.root.automatic
+    assert all(map(is_shown_as, s.root.line.split(), f"ask n{node} {text}".split()))
+    assert node in s.run.world(s.root).paused and not s.root.automatic
 
 
 @rules.present("{node} has not received {request}")
