@@ -123,8 +123,8 @@ static void on_lock_acquired(struct tracker *t, const void *trace)
     request_record(t, incident_get(t, r->incident), OP(LOCK), node, r->ns, OUTCOME(SUCCEEDED));
     band_end_everywhere(t, node, BAND(WAITING));
     describe_lock_acquired(t, incident_get(t, r->incident), trace);
-    describe_lock_acquired(t, find_reconnecting_repair(t, node, story->peers[node], r->ns + 1),
-                           trace);
+    struct incident *repair = find_reconnecting_repair(t, node, story->peers[node], r->ns + 1);
+    describe_lock_acquired(t, repair && repair->verb != VERB(ADD) ? repair : NULL, trace);
 }
 
 static void on_lock_released(struct tracker *t, const void *trace)

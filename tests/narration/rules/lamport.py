@@ -16,6 +16,7 @@ scenario = Scenario(
     sizes=(0, 0, 0, 0, 0, 1, 2, 5),
     labs=("lamport-clock",),
     scripts=(
+        "lamport 1 0 slow; 1000; do n1,n2 request; 10; add; 50; do n4 send n1 hello; 2000",
         "lamport 1 0 lab; 1000; link all all --duplicate 50%; do n1 order; 30; heal; 900; pause n2; do n1 order; 900; resume n2; 900",
         "lamport 1 0 slow hold_ms=0; 1000; disk n2 --full; do n2 request; 500; set n2 adds=200; do n2 note a; 500",
         "lamport 1 0 slow; 1000; do n1 order; 10; do n1 order; 3000; do n1 order; 50; kill n2; 3000",
@@ -69,7 +70,7 @@ def requested_headline(s, nodes):
 @rules.past("{nodes} had requested the lock, but still needed to hear from (another process|[one or both of |some of ]{nodes})",
             "{nodes} had to wait for the lock")
 def blocked(s, nodes, silent=None):
-    pairs = {(e.on, to) for e in s.since("lamport.Happened", on=nodes, word="asks") for to in e.to if to not in s.run.world(e).reachable(e.on)}
+    pairs = {(e.on, to) for e in s.since("send", on=nodes, name="request") for to in e.to if to not in s.run.world(e).reachable(e.on)}
     assert nodes == {pair[0] for pair in pairs if root_hinders(s, [pair])} and (silent or set()) <= {to for _, to in pairs}
 
 
