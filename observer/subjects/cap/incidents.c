@@ -325,8 +325,10 @@ static void on_request_rejected(struct tracker *t, const void *trace)
     struct phrase why = m->answered ? phrase_of("fewer than %u replicas %s", m->needed,
                                                 m->perhaps ? "acknowledged the write" : "responded")
                                     : phrase_of("the primary did not respond");
+    bool paused = t->nodes[node].paused.to_ns > tracker_ago(t, m->took_ns);
     request_explain(incident_get(t, r->incident),
-                    PHRASE("%s within %s", why.text, DURATION(m->took_ns)));
+                    paused ? "it timed out after being paused"
+                           : PHRASE("%s within %s", why.text, DURATION(m->took_ns)));
     r->writes = r->in_doubt = m->perhaps;
     resolve_unknown_outcome(t, k, r);
 }

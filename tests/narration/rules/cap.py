@@ -17,6 +17,7 @@ scenario = Scenario(
     speeds=("slow",) * 30 + ("lab",) * 10 + ("fast",),
     labs=("cap",),
     scripts=(
+        "cap 1 3 slow; 300; ask n1 GET y; 150; pause n1; 1500; resume n1; 100",
         "cap 1 1 slow; 300; disk n1 --fail-sync; ask n1 SET y 1; 100; disk n1 --repair; restart n1; 100; ask n1 SET y 2; 100",
         "cap 1 0 slow; 300; do n6 ask n6 GET x; 10; set n6 nodes=n6; 4000",
         "cap 1 0 slow; 300; add; 300; ask n8 SET x 1; 1000; remove n1,n2; 100; kill n3; 1500",
@@ -198,6 +199,12 @@ def timed_out(s, needed, phase, waited):
     else:
         assert not responses(s, "passed", s.run.event(s.run.input_of(end).raw.previous))
         assert mode_of(s.run.world(end), end.on) == "primary"
+
+
+@rules.past("it timed out after being paused")
+def timed_out_after_pause(s):
+    request = request_of(s)
+    assert any(request.on in w.paused for w in s.run.worlds(request, s.since("cap.Refused", call=request.call)[0]))
 
 
 @rules.past("{too few replicas responded|the primary did not respond} in time")
