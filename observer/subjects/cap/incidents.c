@@ -146,7 +146,12 @@ static void on_request_started(struct tracker *t, const void *trace)
                          .uses_quorum = in_mode(t, node_bit(t->now.node), CAP__WAY__SURE) != 0};
 }
 
-/* Links a new version to the latest request that could have supplied its value. */
+static bool has_failed(const struct tracker *t, const struct request *r)
+{
+    return r->in_doubt || r->started_ns < t->nodes[r->node].down.to_ns;
+}
+
+/* Links a new version to the oldest request for its value, unless that has failed. */
 static void assign_tag(struct tracker *t, struct key *k, const Cap__Kept *m)
 {
     uint32_t node = t->now.node, value = hash_of(m->value);
@@ -155,7 +160,7 @@ static void assign_tag(struct tracker *t, struct key *k, const Cap__Kept *m)
         *lost = (struct request){0};
     FOR_REQUESTS (r, k)
         if (r->writes && !r->tag && r->value_hash == value &&
-            (!w || w->started_ns < r->started_ns) &&
+            (!w || has_failed(t, w) || (!has_failed(t, r) && r->call < w->call)) &&
             (r->node == node || (!r->uses_quorum && r->node == t->nodes[node].input_from)))
             w = r;
     if (!w)
@@ -426,7 +431,8 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     if (apart & ~consistent)
         outlook_append(o, "A replica that is cut off may serve stale reads.");
     if (t->in_lab_sandbox && (x->verb == VERB(KILL) || x->verb == VERB(PAUSE)) &&
-        x->nodes & t->members && t->requests.succeeded == x->requests_before.succeeded)
+        x->nodes & t->members && t->requests.succeeded == x->requests_before.succeeded &&
+        t->requests.failed == x->requests_before.failed)
         outlook_explain_silence(t, x, o, "the replicas send no heartbeats");
 }
 

@@ -17,6 +17,7 @@ scenario = Scenario(
     speeds=("slow",) * 30 + ("lab",) * 10 + ("fast",),
     labs=("cap",),
     scripts=(
+        "cap 1 0 slow mode=primary; 300; do n7 ask n5,n5 SET y 1; 900",
         "cap 1 3 slow; 300; ask n1 GET y; 150; pause n1; 1500; resume n1; 100",
         "cap 1 1 slow; 300; disk n1 --fail-sync; ask n1 SET y 1; 100; disk n1 --repair; restart n1; 100; ask n1 SET y 2; 100",
         "cap 1 0 slow; 300; do n6 ask n6 GET x; 10; set n6 nodes=n6; 4000",
@@ -69,7 +70,9 @@ def copies(s):
     request = request_of(s)
     kept = [e for e in s.run.events("cap.Kept", request, s.now, key=request.key, value=request.value) if e.from_]
     writers = {request.on, *[primary_of(s.run, request, request.on)] * (mode_of(s.run.world(request), request.on) == "primary")}
-    return [e for e in kept if tag_of(e) == tag_of(next(made for made in kept if made.on == made.from_ in writers))]
+    made = [e for e in kept if e.on == e.from_ in writers]
+    made = [e for e in made if dict(s.run.input_of(e).message).get("call", request.call) == request.call] or made
+    return [e for e in kept if tag_of(e) == tag_of(made[0])]
 
 
 def has_bad_disk(s, e):
