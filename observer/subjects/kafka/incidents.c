@@ -209,13 +209,16 @@ static void describe_takeover(struct tracker *t, struct partition_story *p)
     if (!set_has(s->about, s->first.node))
         s->first = t->now;
     s->nodes = s->about;
-    node_set leaders = node_bit(p->leader);
-    for (int i = 0; i < NARRATED_PARTITIONS; i++)
-        if ((s->total >> i & 1) && !k->partitions[i].handover)
-            leaders |= s->about & node_bit(k->partitions[i].leader);
-    kafka_set_result(t, x,
-                     CLAUSE("%s took over %s", NAMES(t, leaders),
-                            PARTITIONS(s->total & kafka_partitions_led_by(k, leaders))));
+    node_set leaders = 0;
+    uint64_t taken = 0;
+    for (int i = 0; i < NARRATED_PARTITIONS; i++) {
+        const struct partition_story *q = &k->partitions[i];
+        if (q->failover == x->id && set_has(q->claimants, q->leader) && !q->handover) {
+            leaders |= node_bit(q->leader);
+            taken |= UINT64_C(1) << i;
+        }
+    }
+    kafka_set_result(t, x, CLAUSE("%s took over %s", NAMES(t, leaders), PARTITIONS(taken)));
     band_set(x, p->leader, BAND(LEADING), t->now.ns, 0,
              PHRASE("leads %s", PARTITIONS(kafka_partitions_led_by(k, node_bit(p->leader)))));
     band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns,

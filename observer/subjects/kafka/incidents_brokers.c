@@ -31,7 +31,9 @@ struct incident *kafka_incident_for_effect(const struct tracker *t, struct incid
     if (!fault)
         return NULL;
     uint32_t id = fault->repaired_by ? fault->repaired_by : fault->id;
-    return incident_get(t, id > k->majority_restored_by ? id : k->majority_restored_by);
+    struct incident *x =
+        incident_get(t, id > k->majority_restored_by ? id : k->majority_restored_by);
+    return x && !x->hidden ? x : fault; /* A lab does not show its own repairs. */
 }
 
 struct incident *kafka_cause_of_return(const struct tracker *t, uint32_t broker)

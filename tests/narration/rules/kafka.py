@@ -38,6 +38,8 @@ scenario = Scenario(
         ("cut $,n4/others", "heal"),
     ),
     scripts=(
+        "kafka 3426 5 lab; 4295; power n1 --lose half; 150; do n6 delete hall; 10; restart n1-n5; 3080",
+        "kafka 1 sandbox producer-acks; followers acks=0; link n1 all --cut; leader",
         "kafka 1 0 slow producer.transactional_id=t- producer.linger_ms=1500; 4000; do n4 send a 1; do n4 send a 2; do n4 send a 3; 5000",
         "kafka 1139 0 slow; 4617; pause n1; 190; restart n2; 3500",
         "kafka 96 1 lab; 4054; pause n1; 2400; resume n1; 6000; power n1 --lose half; 400; restart n1; 4000",
@@ -54,6 +56,7 @@ scenario = Scenario(
         "kafka 1 5 slow default_replication_factor=2; 5000; do n3 config lamps unclean.leader.election.enable=true; 1000;"
         "kill n2; 4000; kill n1; 3000; restart n2; 4000; restart n1; 3000",
         "kafka 1 0 slow; 4000; add 2; 3000; kill n1,n2; 3000",
-        "kafka 1 1 lab cleanup_policy=compact segment_bytes=100 delete_retention_ms=500 producer.deletes=50; 4000; pause n4; 9000",
+        "kafka 1 1 lab cleanup_policy=compact segment_bytes=100 delete_retention_ms=500 producer.deletes=50; 4000; pause n4; 9000;"
+        "restart n4; 1000; link n2 n3 --cut; 100",
     ),
 )

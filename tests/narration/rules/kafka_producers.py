@@ -213,7 +213,7 @@ def took_effect(s, offset):
 
 def losses_of(run):
     """Replays the logs, and returns the acknowledgments of the batches that the leader of a later epoch did not have."""
-    views = [Record(p, ordinal=e.ordinal, on=e.on) for e in (run.events("view") if any(e.lost_bytes for e in run.events("exit")) else ())
+    views = [Record(p, ordinal=e.ordinal, ns=e.ns, on=e.on) for e in (run.events("view") if any(e.lost_bytes for e in run.events("exit")) else ())
              if e.raw.protocol == "kafka" for p in e.partitions if p.topic == k.topic(run)]
     logs, leaders, promised, acknowledged, lost = collections.defaultdict(dict), {}, {}, [], []
     for e in k.in_order(k.topic_events(run, "kafka.Appended", "kafka.Cut", "kafka.Led", "kafka.Confirmed"), run.events("producer.Confirmed"), views):
