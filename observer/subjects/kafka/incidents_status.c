@@ -72,7 +72,8 @@ static struct health assess_partitions(const struct tracker *t)
     const struct kafka_story *k = t->state;
     struct health h = {.silent = find_silent_brokers(t)};
     survey_producers(t, &h);
-    bool unclean = kafka_topic_setting(t, k->monitor, UNCLEAN_ELECTION);
+    bool unclean =
+        kafka_topic_setting(t, k->monitor ? k->monitor : set_next(t->members, 0), UNCLEAN_ELECTION);
     for (int i = 0; i < NARRATED_PARTITIONS; i++) {
         const struct partition_story *p = &k->partitions[i];
         node_set present = tracker_reachable(t, p->leader), leader = node_bit(p->leader);
@@ -223,10 +224,10 @@ static void describe_pending_failover(const struct tracker *t, const struct heal
         outlook_append(
             o, "n%u was tracking heartbeats, so another broker must first take over that job.",
             k->monitor);
-    else if (silent)
+    else if (silent && k->monitor)
         outlook_append(o, "The brokers mark %s offline only after %s without a heartbeat.",
                        NAMES(t, silent), DURATION(kafka_session_timeout(t)));
-    else if (h->stalled.brokers & ~k->fenced & ~k->suspected)
+    else if (h->stalled.brokers & ~k->fenced & ~k->suspected & ~silent)
         outlook_append(
             o,
             "A follower that keeps sending heartbeats is removed only after it has lagged for %s.",
@@ -398,7 +399,7 @@ void kafka_describe_status(const struct tracker *t, const struct incident *x, st
         o->state = STATE(DEGRADED);
         outlook_append(o, "Each slow record makes the consumer group rebalance again.");
     }
-    if (x->id == t->latest && x->kind != KIND(CHANGE) && x->verb != VERB(DISK) &&
+    if (!x->hidden && x->id == t->latest && x->kind != KIND(CHANGE) && x->verb != VERB(DISK) &&
         x->verb != VERB(CLOCK))
         describe_missing_reaction(t, x, o);
 }

@@ -38,6 +38,7 @@ scenario = Scenario(
         ("cut $,n4/others", "heal"),
     ),
     scripts=(
+        "kafka 4481 0 slow default_replication_factor=2; 891; power n3; 1500",
         "kafka 3426 5 lab; 4295; power n1 --lose half; 150; do n6 delete hall; 10; restart n1-n5; 3080",
         "kafka 1 sandbox producer-acks; followers acks=0; link n1 all --cut; leader",
         "kafka 1 0 slow producer.transactional_id=t- producer.linger_ms=1500; 4000; do n4 send a 1; do n4 send a 2; do n4 send a 3; 5000",

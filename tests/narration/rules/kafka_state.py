@@ -95,7 +95,7 @@ def offline(run, at):
 
 
 def monitor(s):
-    return until(records(s.run, "controls"), s.now)[-1].subject
+    return [None, *(r.subject for r in until(records(s.run, "controls"), s.now))][-1]
 
 
 def topic_setting(s, name, broker):

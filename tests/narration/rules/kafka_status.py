@@ -69,7 +69,7 @@ def replica_missing(s):
 
 
 def eligible(s, p):
-    return p.replicas if k.topic_setting(s, "unclean.leader.election.enable", k.monitor(s)) == "true" else p.in_sync
+    return p.replicas if k.topic_setting(s, "unclean.leader.election.enable", k.monitor(s) or min(k.brokers(s))) == "true" else p.in_sync
 
 
 @rules.present("only {nodes} may become the leader, and (it is|they are) unavailable")
