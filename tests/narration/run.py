@@ -10,6 +10,7 @@ from world import worlds_of
 MS = 1_000_000
 LOOK_AFTER_MS = (40, 200, 600)  # After that, a viewer looks once per LOOK_EVERY_MS.
 LOOK_EVERY_MS = 1500
+EVENTS_MAX = 150_000  # Some settings flood the network, and a wait then ends early.
 
 
 class Record(dict):
@@ -85,6 +86,8 @@ class Run:
                 merged = {**shown, **{x.id: x for x in update.incidents}}
                 shown = {number: merged[number] for number in update.retained}
             self.looks.append(Record(ns=ns, ordinal=newest, incidents=shown))
+            if newest > EVENTS_MAX:
+                break
 
     def watch_recording(self, script):
         """Looks at the incidents at regular intervals, until just before the nodes are shut down."""

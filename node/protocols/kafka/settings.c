@@ -48,11 +48,8 @@ bool kafka_validate_settings(const ProtobufCMessage *settings, char *why, size_t
                            size) &&
            settings_within("message_max_bytes", s->message_max_bytes, MESSAGE_MIN, 16 << 20, why,
                            size) &&
-           settings_within("broker_session_timeout_ms", s->session_ms, 1, UINT32_MAX, why, size) &&
            settings_within("broker_heartbeat_interval_ms", s->alive_ms, 1, UINT32_MAX, why, size) &&
            settings_within("replica_lag_time_max_ms", s->replica_lag_time_max_ms, 1, UINT32_MAX,
-                           why, size) &&
-           settings_within("replica_fetch_wait_max_ms", s->replica_fetch_wait_max_ms, 1, INT32_MAX,
                            why, size) &&
            settings_within("offsets_retention_minutes", s->offsets_retention_minutes, 1, INT32_MAX,
                            why, size) &&
