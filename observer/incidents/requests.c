@@ -416,11 +416,10 @@ static void describe_result(struct tracker *t, struct incident *x)
         describe_success(t, x, x->answer.text);
         return;
     }
-    bool declined = x->outcome == OUTCOME(FAILED) && *x->answer.text;
+    bool declined = x->outcome == OUTCOME(FAILED) && x->declined;
     request_fail(t, x, x->outcome, declined ? "its condition did not hold" : NULL);
     if (!declined)
         return;
-    x->declined = true;
     step_say(step_find_for_update(x, "reply"),
              "%s returned %s and changed nothing, because the request's condition did not hold.",
              NAME(t, t->now.node), x->answer.text);
@@ -518,9 +517,9 @@ static void on_plain_reply(struct tracker *t, struct tracked_request *r, const s
 {
     struct bytes reply = wire_bytes(e->head.payload, REPLY_BODY);
     /* A Raft node that learns a write's result from a snapshot emits no Complete event. That event
-     * is needed only to tell a refusal from an empty result. */
-    bool acknowledges =
-        !r->reads && reply.len && !is_nil(reply) && !bytes_equal(reply, bytes_str(":0\r\n"));
+     * is needed only to judge an empty result or a list of results. */
+    bool is_empty = is_nil(reply) || bytes_equal(reply, bytes_str(":0\r\n"));
+    bool acknowledges = !r->reads && reply.len && !is_empty && reply.base[0] != '*';
     bool completes = r->pending && (r->ends_with_reply || acknowledges);
     struct incident *x = incident_get(t, r->incident);
     if (completes) {
@@ -536,6 +535,7 @@ static void on_plain_reply(struct tracker *t, struct tracked_request *r, const s
     } else if (x && reply.len && !*x->answer.text) {
         if (x->reads || !bytes_equal(reply, bytes_str("+OK\r\n")))
             x->answer = request_format_reply(e);
+        x->declined = is_empty;
         if (completes || (!r->pending && *x->answer.text))
             describe_result(t, x);
     }

@@ -16,6 +16,7 @@ class Exchange:
     start: dict  # The event in which a node received the request.
     words: list
     invoke: dict = None  # Its history.Invoke event, if the request touches a key.
+    complete: dict = None
     end: dict = None  # The event in which the node replied.
     reply: str = None  # In the Redis protocol.
 
@@ -47,12 +48,13 @@ def exchanges_of(run):
                 found[e.ordinal] = Exchange(e, text_of(e.ask.body).split("\r\n")[2::2])
             elif e.to and e.ask.answer:
                 replies.append((numbers.get((e.on, -e.to[0], e.ask.id)), e, e.ask.body))
+    completions = {(e.on, e.raw.boot, e.client, e.request): e for e in run.events("history.Complete")}
     for e in run.events("history.Invoke"):
         key = e.on, e.raw.boot, e.client, e.request
         if not e.client:  # A command such as `fill` makes requests of its own.
             found.setdefault(key, Exchange(e, [word for op in e.ops for word in (op.f.upper(), text_of(op.key), text_of(op.value)) if word]))
         if x := found.get(key) or found.get(run.input_of(e).ordinal):
-            x.invoke = e
+            x.invoke, x.complete = e, completions.get(key)
     for key, e, body in replies:
         if key in found and not found[key].end:
             found[key].end, found[key].reply = e, text_of(body)
@@ -155,7 +157,7 @@ def explained_error(s, node, _reason):
 
 @rules.past("The request did not succeed on {node}")
 def declined(s, node):
-    assert re.match(r"-|[$*]-1|_|:0", answered(s, node).reply)
+    assert re.search(r"(?m)^(-|[$*]-1|_|:0)", answered(s, node).reply)
 
 
 @rules.past("{node} returned {value} and changed nothing, because the request's condition did not hold")

@@ -25,9 +25,14 @@ def latest_action(s):
 
 
 def ended_since(s, ordinal):
-    """Returns the requests that were answered, or whose node went down, between an event and now."""
-    ends = ((x, x.end or next(iter(s.run.events("exit", x.start, node=x.start.on)), None)) for x in s.run.derived(exchanges_of))
+    """Returns the requests that were completed, or whose node went down, between an event and now."""
+    ends = ((x, x.end or x.complete or next(iter(s.run.events("exit", x.start, node=x.start.on)), None)) for x in s.run.derived(exchanges_of))
     return [x for x, end in ends if end and ordinal <= end.ordinal <= s.now.ordinal]
+
+
+def succeeded(x):
+    """A node also completes the request of a client that has gone."""
+    return x.accepted or (x.complete and x.complete.outcome == "OK")
 
 
 def claims_behind(s, subject, *verdicts):
@@ -50,8 +55,8 @@ def recent_success(s, subject):
     for claim in claims_behind(s, subject, "WORKS", "UNTESTED"):
         for node in claim.nodes if claim.evidence and s.run.protocol in STORES else ():
             ended = [x for x in ended_since(s, s.root.ordinal) if x.start.on == node and x.start.ns >= s.root.ns]
-            alike = [x for x in ended if x.accepted or (OPERATIONS.get(x.words[0]) == claim.operation and x.invoke)]
-            assert max(alike, key=lambda x: (x.end or x.start).ordinal).accepted
+            alike = [x for x in ended if succeeded(x) or (OPERATIONS.get(x.words[0]) == claim.operation and x.invoke and not (x.reply or "").startswith("-ERR"))]
+            assert succeeded(max(alike, key=lambda x: (x.end or x.complete or x.start).ordinal))
 
 
 @rules.present("Some recent {text} have {failed|failed or taken more than 5 s|taken more than 5 s}")
@@ -59,7 +64,7 @@ def recent_failure(s, subject, how):
     for claim in claims_behind(s, subject, "FAILING"):
         for node in claim.nodes if s.run.protocol in STORES else ():
             ended = [x for x in ended_since(s, s.root.ordinal) if x.start.on == node]
-            assert any("taken" in how and x.end.ns - x.start.ns > 5000 * MS if x.accepted else "failed" in how for x in ended)
+            assert any("taken" in how and (x.end or x.complete).ns - x.start.ns > 5000 * MS if succeeded(x) else "failed" in how for x in ended)
 
 
 @rules.duty
@@ -81,12 +86,12 @@ def next_request_agrees_with_claim(run, _statements):
 
 
 @rules.past("Since this {fault|repair|change}, {count} client request[s] (has|have) succeeded and {count} (has|have) failed")
-def request_counts(s, kind, succeeded, failed):
+def request_counts(s, kind, successes, failures):
     """Requests that touch no key, such as PING, are not counted."""
     action = latest_action(s)
     ended = [x for x in ended_since(s, action.event) if x.invoke]
-    assert kind.upper() == action.kind and succeeded + failed == len(ended)
-    assert succeeded == len(s.run.events("history.Complete", Record(ordinal=action.event), s.now, outcome="OK"))
+    assert kind.upper() == action.kind and successes + failures == len(ended)
+    assert successes == len(s.run.events("history.Complete", Record(ordinal=action.event), s.now, outcome="OK"))
 
 
 def faults_of(world):
