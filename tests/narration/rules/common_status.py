@@ -41,7 +41,7 @@ def claims_behind(s, subject, *verdicts):
     assert claims or not s.incident.claims
     for names in re.findall(r"through ((?:n\d+(?:, | and )?)+)", subject) if claims else ():
         assert any(s.parse_nodes(names) <= set(claim.nodes) for claim in claims)
-    return claims
+    return [claim for claim in claims if claim.operation.lower() in subject.lower()]
 
 
 @rules.present("{text} {can|cannot} (succeed|commit), because {clause}", "{text} {must wait} until {clause}",
