@@ -7,7 +7,6 @@
 #include "cluster/aliases.h"
 #include "cluster/command.h"
 #include "session/by_role.h"
-#include "sim/world/settings.h"
 #include "timeline/pattern/message_kinds.h"
 #include "timeline/pattern/pattern.h"
 #include "timeline/program_names.h"
@@ -205,11 +204,9 @@ static void note_deferred_settings(struct session *s, const Orrery__Set *set, co
 /* A node only warns of settings that it cannot use, so that is found out before it is told. */
 static bool settings_known(struct session *s, const Orrery__Set *set, const struct why *why)
 {
-    uint32_t instance = set->instance ? set->instance : 1;
     for (size_t i = 0; i < set->n_nodes; i++) {
         const Orrery__Start *start = timeline_start(s->timeline, set->nodes[i]);
-        if (start && !settings_accepted(start, instance, set->settings, set->n_settings, why->text,
-                                        why->size)) {
+        if (start && !settings_fit(s, start, set, why->text, why->size)) {
             name_refusing_node(s, set, i, why);
             return false;
         }
@@ -358,7 +355,10 @@ static int carry_out(struct session *s, const Orrery__Command *command, uint64_t
         return automatic_switch_traffic(s, command, seq, why, why_size);
     if (command->verb_case == ORRERY__COMMAND__VERB_ASK && s->program_nodes)
         return program_send_request(s, command->ask, seq, why, why_size);
-    return s->cluster->ops->command(s->cluster, command, seq, why, why_size);
+    int error = s->cluster->ops->command(s->cluster, command, seq, why, why_size);
+    if (!error && command->verb_case == ORRERY__COMMAND__VERB_SET)
+        settings_remember(s, command->set);
+    return error;
 }
 
 /* `note` is appended to the line of an automatic command. It is NULL for a user's command. */

@@ -75,6 +75,8 @@ struct session {
     char belief_names[BELIEF_STATES_MAX][24];
     struct set_values *set; /* By node. */
     uint32_t n_set;
+    struct set_values
+        *commanded;        /* By node: the changes to its first protocol, as they were given. */
     struct voters *voters; /* By node: as it knows them. */
     uint32_t n_voters;
     struct roles *roles; /* By node. */
@@ -112,6 +114,10 @@ void beliefs_free(struct session *s);
 /* settings.c */
 void settings_entry(struct session *s, const struct entry *e);
 void settings_of(const struct session *s, uint32_t node, Orrery__NodeStatus *into);
+/* A command is validated together with the earlier ones, whose events may not have arrived yet. */
+bool settings_fit(struct session *s, const Orrery__Start *start, const Orrery__Set *set, char *why,
+                  size_t why_size);
+void settings_remember(struct session *s, const Orrery__Set *set);
 void settings_free(struct session *s);
 
 /* node_roles.c */

@@ -4,6 +4,7 @@
 
 #include "base/check.h"
 #include "base/must.h"
+#include "sim/world/settings.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -14,6 +15,7 @@ static struct set_values *values_of(struct session *s, uint32_t node)
 {
     if (node >= s->n_set) {
         s->set = must_grow(s->set, s->n_set, node + 1, sizeof *s->set);
+        s->commanded = must_grow(s->commanded, s->n_set, node + 1, sizeof *s->commanded);
         s->n_set = node + 1;
     }
     return &s->set[node];
@@ -28,20 +30,25 @@ static void forget(struct set_values *v)
 }
 
 /* The newest of a key counts. */
-static void take(struct set_values *v, const Orrery__KeyValue *kv)
+static void take_pair(struct set_values *v, const char *pair)
 {
-    struct buf pair = {0};
-    size_t i = 0, key = strlen(kv->key);
-    while (i < v->n && (strncmp(v->pairs[i], kv->key, key) != 0 || v->pairs[i][key] != '='))
+    size_t i = 0;
+    while (i < v->n && strncmp(v->pairs[i], pair, strcspn(pair, "=") + 1) != 0)
         i++;
-    buf_printf(&pair, "%s=%s", kv->key, kv->value);
-    buf_append(&pair, bytes_of("", 1));
     if (i == v->n) {
         v->pairs = must_grow(v->pairs, v->n, v->n + 1, sizeof *v->pairs);
         v->n++;
     }
     free(v->pairs[i]);
-    v->pairs[i] = must_copy((const char *)pair.base);
+    v->pairs[i] = must_copy(pair);
+}
+
+static void take(struct set_values *v, const Orrery__KeyValue *kv)
+{
+    struct buf pair = {0};
+    buf_printf(&pair, "%s=%s", kv->key, kv->value);
+    buf_append(&pair, bytes_of("", 1));
+    take_pair(v, (const char *)pair.base);
     buf_free(&pair);
 }
 
@@ -81,9 +88,43 @@ void settings_of(const struct session *s, uint32_t node, Orrery__NodeStatus *int
         into->settings[into->n_settings] = must_copy(v->pairs[into->n_settings]);
 }
 
+bool settings_fit(struct session *s, const Orrery__Start *start, const Orrery__Set *set, char *why,
+                  size_t why_size)
+{
+    size_t earlier = set->instance <= 1 && start->node < s->n_set ? s->commanded[start->node].n : 0;
+    size_t n = earlier + set->n_settings;
+    char **all = must_alloc(n + 1, sizeof *all);
+    for (size_t i = 0; i < n; i++)
+        all[i] = i < earlier ? s->commanded[start->node].pairs[i] : set->settings[i - earlier];
+    bool fits = settings_accepted(start, set->instance ? set->instance : 1, all, n, why, why_size);
+    free(all);
+    return fits;
+}
+
+void settings_remember(struct session *s, const Orrery__Set *set)
+{
+    char why[200];
+    for (size_t i = 0; set->instance <= 1 && i < set->n_nodes; i++) {
+        const Orrery__Start *start = timeline_start(s->timeline, set->nodes[i]);
+        /* A command from a recording has not been validated, and its node ignores a bad one. */
+        if (!start || set->nodes[i] >= s->n_set || !settings_fit(s, start, set, why, sizeof why))
+            continue;
+        for (size_t k = 0; k < set->n_settings; k++) {
+            char *pair = must_copy(set->settings[k]);
+            for (char *c = pair; *c != '=' && *c; c++) /* A key may have either spelling. */
+                *c = *c == '-' ? '_' : *c;
+            take_pair(&s->commanded[set->nodes[i]], pair);
+            free(pair);
+        }
+    }
+}
+
 void settings_free(struct session *s)
 {
-    for (uint32_t i = 0; i < s->n_set; i++)
+    for (uint32_t i = 0; i < s->n_set; i++) {
         forget(&s->set[i]);
+        forget(&s->commanded[i]);
+    }
+    free(s->commanded);
     free(s->set);
 }

@@ -129,6 +129,24 @@ static void a_rejected_request_does_not_wait_for_a_paused_node(void **state)
     view_free(&s.view);
 }
 
+static void a_setting_is_validated_with_the_earlier_changes(void **state)
+{
+    static const struct timed_command commands[COMMANDS_MAX] = {
+        {"pause n2", 10},
+        {"set all election_ms_max=600", 0},
+        {"set all election-ms-max=700", 0},
+        {"set all election_ms_max=2000", 0},
+        {"set all election_ms_min=1000", 0}};
+    struct scene s;
+    (void)state;
+    play(&s, "raft", 1, commands);
+    assert_false(act(&s, "set n2 election_ms_max=300"));
+    end_run(&s);
+    assert_true(
+        mentions(focus_of(s.view.incidents), "n1, n3, n4 and n5 switched to election_ms_min"));
+    view_free(&s.view);
+}
+
 static void changes_and_commands_show_their_results(void **state)
 {
     static const struct {
@@ -215,6 +233,7 @@ int main(void)
         cmocka_unit_test(a_write_that_was_never_synced_is_reported_as_lost),
         cmocka_unit_test(a_value_is_never_replaced_by_a_role_name),
         cmocka_unit_test(a_rejected_request_does_not_wait_for_a_paused_node),
+        cmocka_unit_test(a_setting_is_validated_with_the_earlier_changes),
         cmocka_unit_test(changes_and_commands_show_their_results),
         cmocka_unit_test(identical_commands_are_told_apart),
     };
