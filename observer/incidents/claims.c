@@ -56,6 +56,9 @@ static struct phrase find_degradation(const struct tracker *t)
 {
     node_set disks = 0;
     bool faulty = false, syncing = false;
+    FOR_NODES (from, t->ever_degraded ? tracker_running(t) : 0)
+        if (t->links[from][0].cut.active || causes_delay(t, &t->links[from][0].degraded))
+            return phrase_of("the link between %s and its clients is faulty", NAME(t, from));
     FOR_NODES (from, t->ever_degraded ? tracker_running(t) : 0) {
         const struct outage *disk = &t->nodes[from].disk;
         const Orrery__DiskFault *fault = &t->faults.disks[from - 1];
@@ -63,8 +66,6 @@ static struct phrase find_degradation(const struct tracker *t)
             disks |= node_bit(from);
         faulty |= disk_fails(fault);
         syncing |= !disk->active && causes_delay(t, disk);
-        if (t->links[from][0].cut.active || causes_delay(t, &t->links[from][0].degraded))
-            return phrase_of("the link between %s and its clients is faulty", NAME(t, from));
         FOR_NODES (to, tracker_reachable(t, from)) {
             const struct tracked_link *l = &t->links[from][to];
             if (causes_delay(t, &l->degraded))

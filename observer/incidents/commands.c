@@ -80,6 +80,8 @@ static void handle_disk_command(struct tracker *t, const Orrery__DiskFault *disk
         else if (!disk_fails(now) && !now->slow_ns)
             outage_end(t, &t->nodes[node].disk, x);
     }
+    if (repairs && changes && (nodes & t->down))
+        step_append(x->steps, "%s still needed a restart.", NAMES(t, nodes & t->down));
     if (changes && !repeats)
         action_note_degradation(t, x);
     else if (!changes)
@@ -184,8 +186,6 @@ static void handle_add_command(struct tracker *t, const Orrery__Add *add, const 
     struct phrase added = phrase_count(add->has_count ? add->count : 1, "node", "nodes");
     x->verb = VERB(ADD);
     step_say(x->steps, "%s added %s.", actor, added.text);
-    outlook_set_headline(&x->outlook, "%s %s started", clause_capitalized(added.text).text,
-                         add->has_count && add->count != 1 ? "were" : "was");
     t->adding = x->id;
     action_set_latest_and_notify(t, x);
 }

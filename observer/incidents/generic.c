@@ -140,7 +140,8 @@ static void describe_first_message_on_link(struct tracker *t, const struct entry
         step_add_event(x, "queued", t->now)->count == 1) {
         struct display_style style;
         timeline_message_style(t->timeline, &send, &style);
-        step_append(x->steps, "The %s message that %s had sent during the fault arrived afterward.",
+        step_append(x->steps,
+                    "At least one %s message that %s had sent during the fault arrived afterward.",
                     style.label, NAMES(t, sender));
     }
     bool changes_links = x->verb == VERB(HEAL) || x->verb == VERB(LINK) || x->verb == VERB(HOLD);
@@ -157,8 +158,8 @@ static void describe_first_message_on_link(struct tracker *t, const struct entry
         step_say(s, "A message from %s then took %s to reach %s.", NAMES(t, sender),
                  DURATION(took_ns), NAMES(t, s->nodes));
     else if (s->nodes & s->about)
-        step_say(s, "Messages got through %s %s%s.", s->nodes == s->about ? "between" : "to",
-                 NAMES(t, s->nodes), x->verb == VERB(ADD) ? "" : " again");
+        step_say(s, "Messages %s %s got through%s.", s->nodes == s->about ? "between" : "from",
+                 NAMES(t, s->about), x->verb == VERB(ADD) ? "" : " again");
     else
         step_say(s, "%s heard from %s%s.", NAMES(t, s->nodes), NAMES(t, s->about),
                  x->verb == VERB(ADD) ? "" : " again");
@@ -189,7 +190,8 @@ static void on_recovered(struct tracker *t, const struct entry *e)
     s->minor = true;
     n->recovered_records = 0;
     step_say(s, "%s read %s back from %s.", NAMES(t, s->nodes),
-             COUNT(s->total, "record", "records"), agree(s->nodes, "its disk", "their disks"));
+             COUNT(s->total, "storage record", "storage records"),
+             agree(s->nodes, "its disk", "their disks"));
 }
 
 static void on_torn_record(struct tracker *t, const struct entry *e)

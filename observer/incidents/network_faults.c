@@ -248,12 +248,19 @@ static void describe_partition(struct change *c, node_set a, node_set b, bool on
         resume_partition_bands(t, x->nodes, (a | b) & ~x->nodes);
 }
 
+static void note_bypass(struct incident *x, uint32_t to)
+{
+    if (to == ORRERY__LINK_END__CLIENTS && x->kind == KIND(FAULT))
+        step_append(x->steps, "Requests that Orrery delivers directly do not use this link.");
+}
+
 static void apply_partition(struct change *c, const Orrery__Cut *m, const char *actor)
 {
     if (m->n_a < NODE_SET_SIZE && m->n_b < NODE_SET_SIZE)
         faults_cut(&c->t->faults, m, on_link_fault, c);
     describe_partition(c, set_of(m->a, m->n_a) & exposed_nodes(c->t),
                        set_of(m->b, m->n_b) & exposed_nodes(c->t), m->one_way, actor);
+    note_bypass(c->x, m->n_b ? m->b[0] : 0);
 }
 
 static void describe_link_fault(struct incident_step *s, const Orrery__LinkFault *f,
@@ -285,12 +292,6 @@ static void describe_link_fault(struct incident_step *s, const Orrery__LinkFault
         step_append(s, "The bandwidth is %" PRIu64 " bytes per second.", f->bandwidth);
 }
 
-static void note_bypass(struct incident *x, uint32_t to)
-{
-    if (to == ORRERY__LINK_END__CLIENTS && x->kind == KIND(FAULT))
-        step_append(x->steps, "The replies to Orrery's own ask command are not affected.");
-}
-
 static void apply_link_fault(struct change *c, const Orrery__LinkFault *f, const char *actor)
 {
     struct incident *x = c->x;
@@ -311,7 +312,7 @@ static void apply_link_fault(struct change *c, const Orrery__LinkFault *f, const
                : f->jitter_ns && !f->delay_ns ? "Jitter"
                : slows                        ? "Slow link"
                                               : "Link fault";
-    x->loses_packets = !f->cut && f->loss > 0;
+    x->loses_packets = !f->cut && f->loss > 0 && f->loss < 1;
     describe_link_fault(x->steps, f, actor, path.text, c->t->in_lab_sandbox);
     /* A repair names what it removed, because the link may have other faults. */
     outlook_set_headline(&x->outlook, "The network %s %s", path.text,
@@ -327,8 +328,7 @@ static void apply_link_fault(struct change *c, const Orrery__LinkFault *f, const
         x->kind = KIND(REPAIR);
         x->label = "Network repair";
     }
-    if (!f->cut)
-        note_bypass(x, f->to);
+    note_bypass(x, f->to);
 }
 
 static void hold_or_release_messages(struct change *c, const Orrery__Hold *m, const char *actor)

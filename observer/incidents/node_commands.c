@@ -126,6 +126,7 @@ void requests_on_command_rejected(struct tracker *t, const struct entry *e)
         return;
     struct incident_step *s = step_add_event(x, "refused", t->now);
     const Orrery__Instance *instance = timeline_instance(t->timeline, e);
+    why.len -= why.base[why.len - 1] == '.';
     /* Within quotation marks, an example keeps the node IDs that a command needs. */
     step_say(s, "%s rejected the command: \"%s\".", NAMES(t, s->nodes),
              wording_display_term(instance ? instance->protocol : NULL,

@@ -171,7 +171,10 @@ static void compute_earlier_fault_outlook(const struct tracker *t, const struct 
         o->state = x->outlook.state;
         compute_outlook(t, x, o);
     }
-    if (!is_unresolved(o))
+    /* A fault that was never tested cannot be blamed for the failures after a later action. */
+    bool untested = own->state == STATE(UNTESTED) && is_unresolved(o);
+    o->state = untested ? own->state : o->state;
+    if (untested || !is_unresolved(o))
         outlook_say(o, o->state, "This fault is still in effect.");
     memcpy(o->headline, own->headline, sizeof o->headline);
     if (own->state == STATE(BLOCKED) && !x->blocked_before && outlook_works(o) &&

@@ -224,6 +224,9 @@ void handle_process_spawn(struct tracker *t, uint32_t node)
     n->down.repair = x->id;
     n->down.to_ns = t->now.ns;
     x->steps[0].nodes = x->nodes |= node_bit(node);
+    if (is_new && !x->has_result)
+        outlook_set_headline(&x->outlook, "%s %s added", NAMES(t, x->nodes),
+                             agree(x->nodes, "was", "were"));
     watch_outgoing_links(t, x, node);
     if (t->narrator->spawned)
         t->narrator->spawned(t, x, node);

@@ -72,6 +72,11 @@ struct incident *request_open_incident(struct tracker *t, const char *label)
     return begin_serving(t, label, find_ask(t, n->client, n->request));
 }
 
+static bool client_link_is_faulty(const struct tracker *t, uint32_t node)
+{
+    return t->links[node][0].cut.active || t->links[node][0].degraded.active;
+}
+
 void request_describe_start(struct tracker *t, struct incident *x, const char *text, bool reads)
 {
     const char *node = timeline_lane(t->timeline, t->now.node);
@@ -87,6 +92,9 @@ void request_describe_start(struct tracker *t, struct incident *x, const char *t
              : x->background || (x->verb && !x->by_user) ? "A client"
                                                          : "You",
              text, node);
+    if (!client && (x->asks || !x->background) && client_link_is_faulty(t, t->now.node))
+        step_append(x->steps,
+                    "Orrery delivered it directly, so it bypassed the faulty link to the clients.");
     if (x->queued_ns)
         step_append(x->steps,
                     "The request waited %s for %s to resume, and the times here start then.",
@@ -327,9 +335,7 @@ static struct incident *close_request(struct tracker *t, struct tracked_request 
         t->pending_requests--;
     }
     /* The replies to `ask` and `do` bypass the link to the clients, so they cannot test it. */
-    const struct tracked_link *port = &t->links[r->node][0];
-    bool bypasses =
-        (port->cut.active || port->degraded.active) && (!r->client || r->client == CLIENT_YOURS);
+    bool bypasses = client_link_is_faulty(t, r->node) && (!r->client || r->client == CLIENT_YOURS);
     bool is_evidence =
         r->started_ns &&
         (outcome == OUTCOME(SUCCEEDED) ? !bypasses : r->infallible && !is_conditional(t, r));
@@ -585,8 +591,8 @@ static void abandon_request(struct tracker *t, struct incident *x, const char *r
     s->nodes = x->nodes;
     request_explain(x, reason);
     x->outcome = !x->operations ? OUTCOME(PENDING) : x->reads ? OUTCOME(FAILED) : OUTCOME(UNKNOWN);
-    step_say(s, "%s before it had %s.", x->reason.text,
-             x->verb == VERB(ASK) ? "received the request" : "finished");
+    step_say(s, "%s before it could %s.", x->reason.text,
+             x->verb == VERB(ASK) ? "receive the request" : "finish");
     if (x->outcome == OUTCOME(UNKNOWN))
         step_append(s, "The client cannot tell whether the request took effect.");
     incident_result(x, STATE(FAILED), "%s got no answer, because %s",

@@ -153,7 +153,8 @@ struct phrase settings_find_doubt(const struct tracker *t)
     FOR_NODES (node, tracker_running(t)) {
         const struct node_settings *s = &t->settings[node];
         if (s->unusual || s->helper_changed)
-            return phrase_of("%s has been changed", s->unusual ? s->unusual : "a setting");
+            return phrase_of("%s has been changed",
+                             s->unusual ? PHRASE("the setting %s", s->unusual) : "a setting");
     }
     /* With no time for two round trips, a success may have been a request that needed fewer. */
     uint64_t timeout_ns = t->custom_timing ? settings_shortest_timeout_ns(t) : 0;

@@ -18,6 +18,7 @@ from run import NotStarted
 from statement import Abbreviated, statements_of
 
 LIES_TOLD_MAX = 40  # For each placeholder.
+LIES_PER_CASE = 2  # In a single run, another node or count may happen to be right as well.
 LIES_TO_JUDGE = 12  # A placeholder is unchecked if this many lies in it have all passed.
 VALUES = re.compile(r'"[^"]*"|\b(?:' + "|".join(PLACEHOLDERS[kind] for kind in ("nodes", "duration", "count")) + r"|[A-Z]{3,} [a-z]\w?(?: \d+)?)\b")
 
@@ -49,7 +50,7 @@ class Audit:
 
     def tell_lies(self, s, rule, arguments):
         for i, (kind, value) in enumerate(zip(rule.kinds, arguments)):
-            if value is not None and self.told[rule, i] < LIES_TOLD_MAX:
+            if value is not None and self.told[rule, i] < min(LIES_TOLD_MAX, self.told_before[rule, i] + LIES_PER_CASE):
                 if (lie := falsify(kind, value, self.told[rule, i], s.world.nodes)) is not None:
                     self.told[rule, i] += 1
                     self.caught[rule, i] += bool(failure_of(rule.function, s, *arguments[:i], lie, *arguments[i + 1:]))
@@ -74,6 +75,7 @@ class Audit:
 
     def check(self, run):
         """Returns a description of the first failure of each kind."""
+        self.told_before = self.told.copy()
         failures, statements = {}, list(statements_of(run))
         for s in statements:
             for kind, why in self.check_statement(s):

@@ -123,8 +123,10 @@ def play_lab(player, script):
     """Plays "PROTOCOL SEED sandbox LAB; LINE...", whose lines are values for --try. The run ends at a line that does not apply."""
     _, seed, _, lab = script[0].split()
     with tempfile.TemporaryDirectory() as folder:
-        orrery(player, "run", lab, "--chapter=sandbox", "--sim", "--headless", f"--seed={seed}", f"--record={folder}/run.orr",
-               *(f"--try={line}" for line in script[1:]))
+        done = orrery(player, "run", lab, "--chapter=sandbox", "--sim", "--headless", f"--seed={seed}", f"--record={folder}/run.orr",
+                      *(f"--try={line}" for line in script[1:]))
+        if not Path(folder, "run.orr").exists():
+            raise NotStarted(done.stderr)
         return Run(player, f"{folder}/run.orr lab").watch_recording(script)
 
 

@@ -34,7 +34,8 @@ static const struct {
     {{"ask n1 GET a"}, "GET a returned"},
     {{"break n2 --at 'twopc.Voted'", "restart n2"}, "found its yes vote", "ms in doubt"},
     {{"set n1 idle_ms=20"}, "after the change", "that needed n5"},
-    {{"set n1 idle_ms=20", "disk n3 --slow 50ms"}, "is slow and idle_ms has been changed"},
+    {{"set n1 idle_ms=20", "disk n3 --slow 50ms"},
+     "is slow and the setting idle_ms has been changed"},
     {{"disk n1 --slow 2s"}, "the disk of n1 is slow", "so it resent"},
 };
 

@@ -177,6 +177,11 @@ def disk_command(s, actor, did, nodes):
             "damaged": m.eio or m.sync_fails, "slowed down": m.slow_ns}[did]
 
 
+@rules.past("{nodes} still needed a restart")
+def still_down(s, nodes):
+    assert nodes == set(s.root.nodes) & before(s).down
+
+
 @rules.past("The disk[s] of {nodes} (was|were) {repaired|filled|damaged|slowed down}")
 def disk_changed(s, nodes, did):
     disk_command(s, None, did, nodes)
@@ -219,17 +224,22 @@ def set_command(s, actor, text, nodes):
 @rules.past("{nodes} {switched to|must restart to use|would need an empty disk to use|will use} {word}={text}")
 def setting_changed(s, nodes, change, key, value):
     assert nodes <= set(command(s, "set").nodes) and f"{key}={value.split()[0].rstrip(',')}" in s.incident.steps[0].sentence
-    assert change != "switched to" or nodes <= before(s).running
+    assert change != "switched to" or nodes <= before(s).running & {e.on for e in s.run.events("setting", s.root)}
 
 
-rules.timeless("The replies to Orrery's own ask command are not affected",
+rules.timeless("Requests that Orrery delivers directly do not use this link",
                "(This setting|Part of this change) takes effect only when a node (restarts|starts with an empty disk)")
 
 
-@rules.past(f"({ACTOR} added {{count}} node[s]|{{count}} (node was|nodes were) started)")
-def added(s, actor, count, subject):
+@rules.past(f"{ACTOR} added {{count}} node[s]")
+def add_command(s, actor, count):
     command(s, "add", actor)
-    assert (count or subject) == len(s.run.events("spawn", because=s.root.raw.seq))
+    assert count == len(s.run.events("spawn", because=s.root.raw.seq))
+
+
+@rules.past("{nodes} (was|were) added")
+def added(s, nodes):
+    assert nodes == {e.node for e in s.since("spawn", because=s.root.raw.seq)}
 
 
 @rules.past(f'{ACTOR} sent the command "{{text}}" to {{nodes}}')

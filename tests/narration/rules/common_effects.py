@@ -54,7 +54,7 @@ def messages_lost(s, nodes):
     assert nodes <= {e.from_ for e in s.since("drop", reason="DROP_LOSS")}
 
 
-@rules.past("The {text} message that {node} had sent during the fault arrived afterward")
+@rules.past("At least one {text} message that {node} had sent during the fault arrived afterward")
 def queued_message(s, _name, node):
     assert any(s.run.world(s.run.event(e.raw.cause)).blocked(node, e.on) for e in s.since("receive", from_=node) if e.raw.cause < s.root.ordinal)
 
@@ -65,10 +65,15 @@ def latency(s, sender, took, receiver):
     assert (send.on, s.event.on) == (sender, receiver) and took == s.event.ns - send.ns and send.ordinal > s.root.ordinal
 
 
-@rules.past("Messages got through (between|to) {nodes}[ again]", "{nodes} heard from {nodes}[ again]")
-def contact(s, nodes, peers=None):
+@rules.past("{nodes} heard from {nodes}[ again]")
+def contact(s, nodes, peers):
     check_pairs([(e.on, e.from_) for e in s.since("receive")], nodes, peers)
     assert not s.text.endswith("again") or all(s.run.events("spawn", None, s.root, node=node) for node in nodes)
+
+
+@rules.past("Messages {between|from} {nodes} got through[ again]")
+def senders_heard(s, direction, senders):
+    contact(s, senders if direction == "between" else set(s.step.nodes), senders)
 
 
 @rules.past("The next sync on {node} took {duration}")
@@ -76,7 +81,7 @@ def slow_sync(s, node, took):
     assert s.event.on == node and took == s.event.sync_ns
 
 
-@rules.past("{nodes} read {count} record[s] back from (its disk|their disks)")
+@rules.past("{nodes} read {count} storage record[s] back from (its disk|their disks)")
 def recovered(s, nodes, count):
     boots = {(e.node, e.boot) for e in s.since("spawn", because=s.root.raw.seq)}
     records = [e for e in s.since("recovered", on=nodes) if not e.last and not e.empty and (e.on, e.raw.boot) in boots]

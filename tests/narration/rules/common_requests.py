@@ -115,6 +115,12 @@ def sent(s, actor, client, text, node):
     assert "batch" in text or all(map(is_shown_as, " ".join([x.words[0].upper(), *x.words[1:]]).split(), text.split())), x.words
 
 
+@rules.past("Orrery delivered it directly, so it bypassed the faulty link to the clients")
+def bypassed(s):
+    start = exchange(s).start
+    assert (start.client or USER) == USER and any(w.link(start.on, CLIENTS) for w in s.run.worlds(start, s.now))
+
+
 @rules.present("{node} has not answered {request} yet")
 def unanswered(s, node, _text):
     x = exchange(s)
@@ -189,13 +195,13 @@ def unknown_outcome(s, _text=None):
     assert not (exchange(s).accepted and reply_left(s))
 
 
-@rules.past("{node} {went down|ran out of disk space and shut down|hit a disk error and shut down}[ before it had (received the request|finished)]")
+@rules.past("{node} {went down|ran out of disk space and shut down|hit a disk error and shut down}[ before it could (receive the request|finish)]")
 def went_down(s, node, how):
     end = s.since("exit", node=node)[0]
     assert how == "went down" or (end.code and ("space" in how) == ("full" in s.run.world(end).disks[node]))
 
 
-@rules.past("{node} lost the client's connection[ before it had finished]")
+@rules.past("{node} lost the client's connection[ before it could finish]")
 def disconnected(s, node):
     assert node == exchange(s).start.on and s.since("disconnect", on=node, client=exchange(s).invoke.client)
 

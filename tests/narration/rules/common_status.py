@@ -139,7 +139,7 @@ def no_reaction(s, kind, _reason):
     assert kind.upper() == latest_action(s).kind
 
 
-@rules.present("({word}|a setting) has been changed")
+@rules.present("(the setting {word}|a setting) has been changed")
 def setting_differs(s, key):
     first = {e.on: s.run.world(e).settings[e.on] for e in reversed(s.so_far("start"))}
     assert any(first[node].get(key) != s.world.settings[node].get(key) for node in first) if key else s.so_far("setting")
