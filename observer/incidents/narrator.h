@@ -315,6 +315,13 @@ struct incident *find_reconnecting_repair(const struct tracker *t, uint32_t node
 
 /* Opens an incident for a client request, or returns NULL if there are too many to list. */
 struct incident *request_open_incident(struct tracker *t, const char *label);
+/* Likewise, for work on behalf of a connection that may not have sent the node's latest request. */
+struct incident *request_open_for_client(struct tracker *t, const char *label, uint64_t client);
+/* Returns the incident of the client's oldest unanswered request to the current node, or NULL. */
+struct incident *request_oldest_pending(const struct tracker *t, uint64_t client);
+/* With `own_requests`, follows the request in the current Invoke event until its reply. Returns the
+ * incident, or NULL. */
+struct incident *request_follow_invoke(struct tracker *t);
 /* Follows a Redis request for which the current node emits no Invoke event, until its reply. The
  * client is 0 for `do NODE ask`, whose requests need no `number`. Returns the incident, or NULL. */
 struct incident *request_follow(struct tracker *t, uint64_t client, uint64_t number,

@@ -66,10 +66,26 @@ static struct incident *begin_serving(struct tracker *t, const char *label, stru
     return x;
 }
 
+struct incident *request_open_for_client(struct tracker *t, const char *label, uint64_t client)
+{
+    return begin_serving(t, label, find_ask(t, client, t->nodes[t->now.node].request));
+}
+
 struct incident *request_open_incident(struct tracker *t, const char *label)
 {
-    const struct tracked_node *n = &t->nodes[t->now.node];
-    return begin_serving(t, label, find_ask(t, n->client, n->request));
+    return request_open_for_client(t, label, t->nodes[t->now.node].client);
+}
+
+struct incident *request_oldest_pending(const struct tracker *t, uint64_t client)
+{
+    const struct tracked_request *oldest = NULL;
+    for (size_t i = 0; i < REQUEST_SLOTS && t->nodes[t->now.node].pending; i++) {
+        const struct tracked_request *r = &t->open_requests[i];
+        if (r->pending && r->node == t->now.node && r->client == client &&
+            (!oldest || r->number < oldest->number))
+            oldest = r;
+    }
+    return oldest ? incident_get(t, oldest->incident) : NULL;
 }
 
 static bool client_link_is_faulty(const struct tracker *t, uint32_t node)
@@ -388,12 +404,22 @@ void requests_on_invoke(struct tracker *t, const struct entry *e)
         open_request(t, wire_number(body, HISTORY_CLIENT), wire_number(body, HISTORY_REQUEST));
     struct incident *x = incident_get(t, r->incident);
     classify_request(r, body);
+    r->ends_with_reply = t->narrator->own_requests;
     const History__Invoke *m = x ? tracker_unpack(t, &history__invoke__descriptor, body) : NULL;
     if (!m)
         return;
     request_describe_start(t, x, format_request(t, r, m).text, r->reads);
     if (t->narrator->opened)
         t->narrator->opened(t, x);
+}
+
+struct incident *request_follow_invoke(struct tracker *t)
+{
+    struct entry e;
+    if (!timeline_get(t->timeline, t->now.ordinal, &e))
+        return NULL;
+    requests_on_invoke(t, &e);
+    return current_request_incident(t);
 }
 
 static void describe_success(struct tracker *t, struct incident *x, const char *answer)

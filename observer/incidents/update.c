@@ -275,9 +275,9 @@ static const char *state_label(const struct incident *x, Orrery__Incident__State
                                          "tolerated",       "done",     "failed",  "ended",
                                          "untested",        "degraded"};
     if (state == STATE(HARMED))
-        return x->harm == FACT(LOST)    ? "data lost"
-               : x->harm == FACT(STALE) ? "inconsistent"
-                                        : "false positive";
+        return x->harm == FACT(LOST)                                 ? "data lost"
+               : x->harm == FACT(STALE) || x->harm == FACT(DIVERGED) ? "inconsistent"
+                                                                     : "false positive";
     return state == STATE(FAILED) && x->outcome == OUTCOME(UNKNOWN) ? "not acknowledged"
                                                                     : labels[state];
 }
