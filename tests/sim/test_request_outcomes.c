@@ -160,7 +160,7 @@ static void changes_and_commands_show_their_results(void **state)
          {{"add", 2000}, {"do n2 members n1 n2 n3 n4 n5 n6", 3000}}},
         {"raft", "at most 16 voters", {{"add 12", 100}}},
         {"raft", "have not been tested", {{"disk all --full", 500}}},
-        {"twopc", "did not get a vote", {{"set n1 vote_timeout_ms=100", 6000}}},
+        {"twopc", "did not get the votes", {{"set n1 vote_timeout_ms=100", 6000}}},
         {"twopc", "n3 is no longer in the cluster", {{"remove n3", 100}}},
         {"kv", "after a disk error", {{"disk n1 --full", 3000}, {"restart n1", 2000}}},
         {"kv", "must restart", {{"set n1 sync=never", 100}}},

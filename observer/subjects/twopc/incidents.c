@@ -133,12 +133,13 @@ static void on_transaction_started(struct tracker *t, const void *trace)
     /* Skip the slots of transactions that are still in doubt. */
     for (int i = 0; txn->in_doubt && i < TRANSACTIONS_MAX; i++)
         txn = &story->transactions[story->next_slot++ % TRANSACTIONS_MAX];
-    if (m->client != t->nodes[node].client)
-        t->nodes[node].request = 0; /* The user's latest request did not begin this transaction. */
     /* A request that was queued behind another transaction starts during that one's last input. */
     struct incident *x = current_request_incident(t);
+    if (set_has(t->members, sender) && !story->nodes[node].interactive)
+        x = request_oldest_pending(t, m->client);
     if (!x || !x->operations || step_find(x, "began"))
-        x = request_open_incident(t, "Transaction");
+        x = request_open_for_client(t, "Transaction", m->client);
+    story->nodes[sender].transaction = incident_id(x);
     if (node == coordinator_of(t))
         explain_skipped_ids(t, m->transaction);
     *txn = (struct transaction){.id = m->transaction,
@@ -254,6 +255,27 @@ static void on_voted(struct tracker *t, const void *trace)
     }
 }
 
+/* The coordinator's decision counts as an outcome until a participant has applied it. */
+static void check_atomicity(struct tracker *t, const struct transaction *txn, uint32_t cause)
+{
+    node_set committed = txn->committed, aborted = txn->finished & ~committed;
+    node_set *decided = txn->outcome == TWOPC__OUTCOME__COMMITTED ? &committed : &aborted;
+    if (txn->outcome && !*decided)
+        *decided = node_bit(txn->coordinator);
+    const uint32_t ids[] = {txn->request, txn->manual[0], txn->manual[1], cause};
+    for (size_t i = 0; committed && aborted && !t->in_task && i < sizeof ids / sizeof *ids; i++) {
+        struct incident *x = incident_get(t, ids[i]);
+        if (!x)
+            continue;
+        step_remove(x, "diverged");
+        struct incident_step *s =
+            step_add_harm(t, x, "diverged", FACT(DIVERGED), committed | aborted);
+        step_say(s, "The nodes reached different outcomes, so T%u was not atomic.", txn->id);
+        incident_harm_headline(x, s, "T%u committed on %s but was rolled back on %s", txn->id,
+                               NAMES(t, committed), NAMES(t, aborted));
+    }
+}
+
 static void record_outcome(struct tracker *t, struct transaction *txn, Twopc__Outcome outcome)
 {
     bool committed = outcome == TWOPC__OUTCOME__COMMITTED;
@@ -262,6 +284,7 @@ static void record_outcome(struct tracker *t, struct transaction *txn, Twopc__Ou
     struct incident *x = incident_get(t, txn->request);
     txn->outcome = outcome;
     txn->decided = t->now;
+    check_atomicity(t, txn, 0);
     bool untold = x && x->outcome == OUTCOME(UNKNOWN);
     if (!txn->single_command)
         request_record(t, x, 0, 0, 0, committed ? OUTCOME(SUCCEEDED) : OUTCOME(FAILED));
@@ -271,7 +294,7 @@ static void record_outcome(struct tracker *t, struct transaction *txn, Twopc__Ou
         twopc_report_unknown_outcome(x);
     if (untold || !x || txn->single_command)
         return;
-    if (committed && txn->finished == txn->committed && *format_transfer(txn).text)
+    if (committed && *format_transfer(txn).text)
         incident_result(x, STATE(DONE), "T%u moved %s in %s", txn->id, format_transfer(txn).text,
                         DURATION(incident_age(t, x)));
     else
@@ -351,6 +374,7 @@ static struct incident_step *describe_participant_outcome(struct tracker *t, str
         return NULL;
     struct incident_step *s = step_add_reaction(x, key, t->now);
     s->index = m->transaction;
+    s->major = alone && m->in_doubt;
     if (committed)
         (void)step_assert(s, FACT(COMMITTED), s->nodes);
     step_say(s, "%s %s%s T%u%s and released %s locks.", subject_of(t, s->nodes).text,
@@ -362,13 +386,11 @@ static struct incident_step *describe_participant_outcome(struct tracker *t, str
     return s;
 }
 
-static void describe_end_of_doubt(struct tracker *t, const struct transaction *txn,
-                                  const Twopc__Finished *m)
+static void describe_end_of_doubt(struct tracker *t, struct incident *x,
+                                  const struct transaction *txn, const Twopc__Finished *m)
 {
     uint32_t node = t->now.node;
     bool manual = m->why == TWOPC__REASON__OPERATOR;
-    struct incident *x =
-        manual ? current_request_incident(t) : find_resolving_incident(t, txn, node_bit(node));
     struct incident_step *s = describe_participant_outcome(t, x, m);
     if (!s || !txn->voted_ns[node])
         return;
@@ -398,12 +420,6 @@ static void on_participant_finished(struct tracker *t, const void *trace)
     txn->finished |= node_bit(node);
     txn->committed |= m->outcome == TWOPC__OUTCOME__COMMITTED ? node_bit(node) : 0;
     struct incident *x = incident_get(t, txn->request);
-    node_set aborted = txn->finished & ~txn->committed;
-    if (x && !t->in_task && aborted &&
-        (txn->committed || txn->outcome == TWOPC__OUTCOME__COMMITTED))
-        incident_result(x, STATE(FAILED), "T%u committed on %s but was rolled back on %s", txn->id,
-                        NAMES(t, txn->committed ? txn->committed : node_bit(txn->coordinator)),
-                        NAMES(t, aborted));
     band_end(x, node, BAND(WAITING), t->now.ns);
     band_end(incident_get(t, txn->example_in), node, BAND(WAITING), t->now.ns);
     if (txn->blocked && m->in_doubt) /* Several faults may have blocked the transaction in turn. */
@@ -413,7 +429,12 @@ static void on_participant_finished(struct tracker *t, const void *trace)
     if (m->why != TWOPC__REASON__VOTED_NO)
         (void)describe_participant_outcome(t, x, m);
     if (m->in_doubt) {
-        describe_end_of_doubt(t, txn, m);
+        x = find_resolving_incident(t, txn, node_bit(node));
+        if (m->why == TWOPC__REASON__OPERATOR) {
+            x = current_request_incident(t);
+            txn->manual[set_has(txn->committed, node)] = incident_id(x);
+        }
+        describe_end_of_doubt(t, x, txn, m);
     } else if (m->why == TWOPC__REASON__SILENCE) {
         struct incident_step *s = describe_participant_outcome(
             t, twopc_cause_of_disconnect(t, node_bit(txn->coordinator)), m);
@@ -421,6 +442,7 @@ static void on_participant_finished(struct tracker *t, const void *trace)
             step_append(s, "That was safe, because %s had not voted.",
                         agree(s->nodes, "it", "they"));
     }
+    check_atomicity(t, txn, incident_id(x));
 }
 
 static void on_recovered(struct tracker *t, const void *trace)
@@ -441,6 +463,7 @@ static void on_recovered(struct tracker *t, const void *trace)
             txn->voted_ns[node] = t->nodes[node].down.from_ns;
         txn->in_doubt |= node_bit(node);
         txn->finished &= ~node_bit(node);
+        txn->committed &= ~node_bit(node);
         txn->blocked = txn->blocked ? txn->blocked : t->nodes[node].down.fault;
     }
     if (x && m->n_in_doubt)
@@ -573,6 +596,8 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
     if (previous)
         outlook_set_headline(&previous->last_outlook, "%s", previous->outlook.headline);
     story->previous_action = x->id;
+    if (x->verb == VERB(ADD))
+        step_append(x->steps, "Adding a node does not move any accounts.");
     x->blocked_before = false; /* The status names every fault that is in the way. */
     FOR_NODES (node, t->down) {
         struct incident *veto = incident_get(t, story->nodes[node].veto);
@@ -616,7 +641,8 @@ static const struct trace_handler traces[] = {
 const struct narrator twopc_narrator = {
     .state_size = sizeof(struct story),
     .traces = traces,
-    .modeled_settings = (const char *const[]){"way", "read_only", "one_phase", "every_ms", NULL},
+    .modeled_settings =
+        (const char *const[]){"way", "read_only", "one_phase", "overdraft", "every_ms", NULL},
     .event = on_event,
     .opened = on_incident_opened,
     .outlook = twopc_describe_status,

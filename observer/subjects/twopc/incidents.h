@@ -23,9 +23,10 @@ struct trigger {
 
 struct transaction {
     uint32_t id, coordinator, client;
-    uint32_t request; /* The incident that describes this transaction. */
-    uint32_t blocked; /* The fault that keeps the participants from learning the outcome. */
-    uint32_t veto;    /* The command that made a participant vote no. */
+    uint32_t request;   /* The incident that describes this transaction. */
+    uint32_t blocked;   /* The fault that keeps the participants from learning the outcome. */
+    uint32_t veto;      /* The command that made a participant vote no. */
+    uint32_t manual[2]; /* The latest `decide` commands that aborted and committed it. */
     /* The incident that uses this transaction as an example, in the step `example_step`. */
     uint32_t example_in;
     const char *example_step;
@@ -50,6 +51,9 @@ struct transaction {
 struct node_story {
     uint32_t veto;            /* The pending command that tells a participant to vote no. */
     uint32_t payment;         /* The command that started a client's current transaction. */
+    uint32_t transaction;     /* The incident that the coordinator opened for that transaction. */
+    size_t n_commands;        /* The length of that transaction. */
+    bool interactive;         /* The user has sent BEGIN to this node. */
     uint32_t server;          /* The recipient of a client's latest request. */
     struct event_ref sent[2]; /* A client's last two requests, newest first. */
     uint64_t link_event;      /* The latest event that reported a change to a connection. */

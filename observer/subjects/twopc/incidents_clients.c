@@ -8,8 +8,6 @@
 
 #include <string.h>
 
-enum { WORDS_SHOWN = 8 };
-
 void twopc_on_client_request(struct tracker *t, const struct entry *send)
 {
     struct node_story *client = &story_of(t)->nodes[send->node];
@@ -25,10 +23,12 @@ void twopc_on_client_request(struct tracker *t, const struct entry *send)
 void twopc_on_client_started(struct tracker *t, const void *trace)
 {
     struct incident *x = current_request_incident(t);
-    (void)trace;
+    struct node_story *client = &story_of(t)->nodes[t->now.node];
+    client->n_commands = ((const Teller__Begins *)trace)->n_commands;
+    client->transaction = 0;
     if (!x || !x->verb || x->has_result)
         return;
-    story_of(t)->nodes[t->now.node].payment = x->id;
+    client->payment = x->id;
     x->operations = OP(TRANSACTION);
     x->request = phrase_of("The transaction");
     incident_result(x, STATE(UNFOLDING), "n%u is waiting for a reply", t->now.node);
@@ -79,7 +79,7 @@ static void describe_giving_up(struct tracker *t, struct incident *x, struct eve
              x->kind == KIND(REQUEST) ? "its transaction"
                                       : COUNT(s->count, "transaction", "transactions"),
              s->total == s->count ? PHRASE("when the connection to %s failed", NAMES(t, s->about))
-             : s->total           ? "that timed out or lost the connection"
+             : s->total           ? "after timeouts and connection failures"
              : t->nodes[node].paused.to_ns > request.ns
                  ? "after a timeout"
                  : PHRASE("because no reply from %s arrived in time", NAMES(t, s->about)));
@@ -109,6 +109,11 @@ void twopc_on_client_ended(struct tracker *t, const void *trace)
         return;
     }
     story_of(t)->trouble = t->now.ordinal;
+    /* Once COMMIT has been sent, a background transaction can end without its client. */
+    struct incident *background = incident_get(t, client->transaction);
+    if (!x && background && background->outcome != OUTCOME(UNKNOWN) && unknown &&
+        m->n_answers + 1 == client->n_commands)
+        x = background;
     request_explain(x, disconnected ? "the connection to the coordinator failed"
                                     : "the coordinator did not answer in time");
     if (x && unknown)
@@ -118,6 +123,12 @@ void twopc_on_client_ended(struct tracker *t, const void *trace)
     describe_giving_up(t, x, request, disconnected);
     x = disconnected ? twopc_cause_of_disconnect(t, node_bit(client->server))
                      : cause_of_no_reply(t, node, node_bit(client->server), request.ns);
+    struct incident *change = x || disconnected ? NULL : cause_of_setting(t, node, "patience_ms");
+    if (change && change->root.ordinal < request.ordinal) {
+        x = change;
+        FOR_NODES (member, t->members)
+            evidence_record(t, OP(TRANSACTION), member, tracker_ago(t, m->took_ns), false);
+    }
     describe_giving_up(t, x, request, disconnected);
 }
 
@@ -131,30 +142,18 @@ bool twopc_serves_user(const struct tracker *t)
 void twopc_on_request_invoked(struct tracker *t, const void *trace)
 {
     const History__Invoke *m = trace;
-    struct tracked_node *n = &t->nodes[t->now.node];
-    struct entry input;
-    struct bytes words[WORDS_SHOWN];
+    const struct tracked_node *n = &t->nodes[t->now.node];
     struct incident *x = current_request_incident(t);
     if (x && m->since && m->since != m->request)
         x->has_result = true; /* The transaction's own incident shows the command's effects. */
-    if (m->since || (m->client && m->client != n->client) ||
-        !timeline_get(t->timeline, n->input, &input))
+    story_of(t)->nodes[t->now.node].interactive |= m->since != 0;
+    if (m->since || (m->client && m->client != n->client))
         return;
-    struct phrase text = {""};
-    for (size_t i = 0, count = request_parse(t, &input, words, WORDS_SHOWN); i < count; i++)
-        text = phrase_of("%s%s%s", text.text, i ? " " : "",
-                         phrase_quote_if_ambiguous(phrase_untrusted(words[i], 24).text).text);
-    bool reads = true;
-    for (size_t i = 0; i < m->n_ops; i++)
-        reads &= strcmp(m->ops[i]->f, "get") == 0 || strcmp(m->ops[i]->f, "exists") == 0;
-    n->last_do_ask = m->client ? n->last_do_ask : m->request - 1;
-    x = *text.text
-            ? request_follow(t, m->client, m->request, text.text, reads ? OP(READ) : OP(WRITE))
-            : NULL;
+    x = request_follow_invoke(t);
     struct incident *resume = x && x->queued_ns ? incident_get(t, n->paused.repair) : NULL;
     if (!resume)
         return;
     x->background = true; /* The account of the resume stays on screen. */
     step_say(step_replace(resume, "queued request", t->now), "n%u received your queued request %s.",
-             t->now.node, text.text);
+             t->now.node, x->request.text);
 }

@@ -36,7 +36,9 @@ static struct clause format_decision_reason(const struct tracker *t, const struc
     case TWOPC__REASON__VOTED_NO:
         return clause_of("received a no vote from %s", NAMES(t, set_of(m->nodes, m->n_nodes)));
     case TWOPC__REASON__NO_VOTE:
-        return format_timeout(t, txn, CLAUSE("did not get a vote from %s", NAMES(t, silent)));
+        return format_timeout(t, txn,
+                              CLAUSE("did not get %s from %s", agree(silent, "a vote", "the votes"),
+                                     NAMES(t, silent)));
     case TWOPC__REASON__WORK_FAILED:
         if (!silent)
             return clause_of("could not complete an operation");
@@ -83,6 +85,9 @@ static void explain_wait(const struct tracker *t, const struct incident *x, stru
         return;
     if (t->in_lab_sandbox && m->why == TWOPC__REASON__WORK_FAILED && silent)
         step_append(s, "The vote timeout did not apply, because voting had not begun.");
+    if (m->why == TWOPC__REASON__IDLE && disk->active && disk->delay_ns &&
+        txn->trigger.ns < t->now.ns)
+        slow = node_bit(t->now.node);
     if (slow)
         step_append(s, "A slow disk had delayed %s.", NAMES(t, slow));
     if (m->why == TWOPC__REASON__ALL_YES && txn->voted_yes && disk->active && disk->delay_ns &&
@@ -99,6 +104,7 @@ void twopc_describe_decision(struct tracker *t, struct incident *x, const char *
     struct clause reason = clause_of("n%u %s", t->now.node, format_decision_reason(t, txn, m).text);
     struct incident_step *s = step_add_reaction(x, key, t->now);
     s->index = txn->id;
+    s->major = true;
     if (m->outcome == TWOPC__OUTCOME__COMMITTED)
         (void)step_assert(s, FACT(COMMITTED), s->nodes);
     else if (x->id == txn->request && !x->outcome)

@@ -131,8 +131,8 @@ void twopc_describe_backlog(struct tracker *t, const struct entry *receive)
 void twopc_describe_retransmission(struct tracker *t, const struct transaction *txn, node_set to)
 {
     story_of(t)->trouble = t->now.ordinal;
-    if (set_has(to, t->nodes[t->now.node].input_from))
-        return; /* The message answers a decision request. */
+    if (set_has(to, t->nodes[t->now.node].input_from) || txn->decided.ordinal > tracker_input(t))
+        return; /* The message answers a decision request, or left together with the first one. */
     struct incident *x = cause_of_no_reply(t, t->now.node, to, t->now.ns);
     const struct incident_step *known = x ? step_find(x, "resent") : NULL;
     if (!x || (known && known->total != txn->id))

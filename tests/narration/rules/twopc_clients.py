@@ -23,8 +23,12 @@ def is_payment(s):
 
 
 def payment_end(s, node=None):
-    """Returns the event in which a client finished the transaction that the incident's command began, or None."""
-    start = receipt(s, node)
+    """Returns the event in which a client finished the incident's transaction, or None."""
+    if not s.root.command:
+        txn = transaction(s, own_number(s))
+        start = s.run.event(s.run.input_of(txn.began).raw.cause)
+    else:
+        start = receipt(s, node)
     return next((e for e in s.run.events("teller.Ends", start, s.now, on=start.on) if e.raw.boot == start.raw.boot), None)
 
 
@@ -35,7 +39,11 @@ def began_for(s, node, number, client, other):
     if is_payment(s):
         assert s.run.input_of(txn.began).raw.cause == s.run.events("send", receipt(s), on=client)[0].ordinal
     elif s.root.ordinal != txn.began.ordinal:
-        assert exchange(s).start.ordinal == s.run.input_of(txn.began).ordinal
+        own = exchange(s)
+        earlier = [s.run.derived(exchanges_by_event)[e.ordinal] for e in txn.requests if e.ordinal < own.start.ordinal]
+        assert own.start.ordinal == s.run.input_of(txn.began).ordinal or (
+            own.invoke.client == txn.began.client and all(x.end.ordinal < txn.began.ordinal for x in earlier))
+        assert not own.end or own.end.ordinal > txn.began.ordinal
 
 
 @rules.past("{node} received your queued request {request}")
@@ -62,9 +70,9 @@ def client_ended(s, node, how, took):
 
 
 @rules.past("{nodes} gave up on (its transaction|{count} transaction[s]) (when the connection to {nodes} failed|"
-            "because no reply from {nodes} arrived in time|{that timed out or lost the connection|after a timeout})")
+            "because no reply from {nodes} arrived in time|{after timeouts and connection failures|after a timeout})")
 def gave_up(s, clients, count, unreachable, silent, other):
-    ways = {"disconnected"} if unreachable else {"timed out", "disconnected"} if other and " or " in other else {"timed out"}
+    ways = {"disconnected"} if unreachable else {"timed out", "disconnected"} if other and " and " in other else {"timed out"}
     ends = [e for e in (s.run.events("teller.Ends", s.event, s.now, on=clients) if count else [payment_end(s)]) if how_it_ended(s.run, e) in ways]
     servers = {s.run.events("send", None, e, on=e.on)[-1].to[0] for e in ends}
     assert clients == nodes_of(ends) and (unreachable or silent or servers) <= servers
@@ -74,12 +82,14 @@ def gave_up(s, clients, count, unreachable, silent, other):
 
 
 def was_told(s, number):
-    """Returns whether the client has learned the outcome. For a client in the background, a reply that was sent counts."""
+    """Returns whether the client has learned the outcome. A reply that is still on its way to a background client counts."""
     if is_payment(s):
         return bool(end := payment_end(s)) and end.outcome != "UNKNOWN"
     if not number:
         return bool(exchange(s).end)
     txn = transaction(s, number)
+    if s.run.input_of(txn.began).from_ == txn.client and (end := payment_end(s)):
+        return end.outcome != "UNKNOWN"
     requests = [e for e in txn.requests if e.ordinal < txn.events("Collecting")[0].ordinal]
     return bool(s.run.derived(exchanges_by_event)[requests[-1].ordinal].end)
 
@@ -138,6 +148,13 @@ def single_commands_are_listed(run, statements):
     roots = {s.incident.event for s in statements}
     for e in run.events("history.Invoke", client=USER, since=0):
         assert roots & {e.ordinal, run.input_of(e).ordinal}, e.raw.text
+
+
+@rules.duty
+def unacknowledged_commits_are_reported(run, statements):
+    for s in statements:
+        if s.now is run.looks[-1] and s.place == "headline" and " moved " in s.text and run.input_of(s.root).from_ in s.world.members("teller"):
+            assert not (end := payment_end(s)) or end.outcome != "UNKNOWN", s.text
 
 
 @rules.duty

@@ -64,7 +64,7 @@ def abort_belongs_here(s, _reason, number):
 
 @rules.past("A transaction [{that needed|from} {nodes} ]aborted {duration} after the {fault|change}")
 def first_abort(s, role, nodes, after, kind):
-    assert kind.upper() == s.incident.kind
+    assert kind.upper() == s.incident.kind and any("so it aborted" in step.sentence for step in s.incident.steps)
     aborts = [("that needed" if e.nodes else "from", silent) for e, silent in aborts_explained(s) if after == e.ns - s.root.ns]
     assert (role, nodes) in aborts if role else aborts
 
@@ -136,6 +136,7 @@ def resent(s, node, peers, outcome, number):
     for peer in peers:
         repeated = [e for e in txn.messages("send", outcome, on=node) if e.to == [peer]][1:]
         send = next(e for e in repeated if e.ordinal >= s.event.ordinal)
+        assert send.ns > txn.messages("send", outcome, on=node)[0].ns
         assert send.message.acknowledge and disturbs(s, node, [peer])
         assert not [e for e in txn.messages("receive", "ack", send, from_=peer) if e.raw.boot == send.raw.boot]
 
@@ -252,6 +253,9 @@ def no_timeout(s):
     assert not s.run.events("teller.Ends", action, s.now, outcome="UNKNOWN") + s.run.events("link", action, s.now, up=False)
 
 
+rules.timeless("Adding a node does not move any accounts")
+
+
 @rules.present("This protocol has no heartbeats")
 def no_heartbeats(s):
     assert len(s.run.events("start", on=COORDINATOR)[0].instances) == 1
@@ -266,14 +270,23 @@ def recovery_from_log_is_reported(run, statements):
 
 
 @rules.duty
-def broken_atomicity_is_reported(run, statements):
+def broken_atomicity_leads(run, _statements):
     for number in {e.transaction for e in run.events("twopc.Finished", why="OPERATOR")}:
         if {"COMMITTED", "ABORTED"} <= {e.outcome for e in run.events("twopc.Finished", transaction=number)}:
-            assert any(s.text.startswith(f"T{number} committed on") for s in statements)
+            shown = run.looks[-1].incidents.values()
+            leading = [x for x in shown if x.headline.startswith(f"T{number} committed on")]
+            assert any("decide" in x.steps[0].sentence for x in leading)
+            assert all(x in leading for x in shown if x.request and x.request.text == f"T{number}")
+
+
+@rules.past("The nodes reached different outcomes, so T{count} was not atomic")
+def not_atomic(s, number):
+    txn = transaction(s, number)
+    assert {"COMMITTED", "ABORTED"} <= {e.outcome for e in txn.events("Finished") + txn.events("Decided")[:1]}
 
 
 @rules.past("T{count} committed on {nodes} but was rolled back on {nodes}")
 def mixed_outcome(s, number, committed, aborted):
     txn = transaction(s, number)
     assert committed == nodes_of(txn.events("Finished", outcome="COMMITTED") or txn.events("Decided", outcome="COMMITTED"))
-    assert aborted == nodes_of(txn.events("Finished", outcome="ABORTED"))
+    assert aborted == nodes_of(txn.events("Finished", outcome="ABORTED") or txn.events("Decided", outcome="ABORTED"))

@@ -171,7 +171,7 @@ def check_timeout(txn, within):
     assert not within or (within == timeout and txn.moment.ns - (txn.began if waited_for_disk else start).ns >= timeout - MS)
 
 
-@rules.past("{node} did not get a vote from {nodes} (within {duration}|in time)")
+@rules.past("{node} did not get (a vote|the votes) from {nodes} (within {duration}|in time)")
 def vote_timeout(s, node, voters, within):
     check_timeout(decision(s, node, "NO_VOTE", voters), within)
 
@@ -239,6 +239,9 @@ def check_slow_write(s, node, record):
 
 @rules.past("A slow disk had delayed {nodes}")
 def slow_votes(s, nodes):
+    if s.event.why == "IDLE":
+        assert nodes == {s.event.on} and s.run.input_of(s.event).raw.kind == "durable" and s.run.world(s.event).disks[s.event.on]["slow_ns"]
+        return
     for node in nodes:
         check_slow_write(s, node, "PREPARED")
 
