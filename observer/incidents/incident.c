@@ -317,6 +317,18 @@ void step_describe_event(struct tracker *t, struct incident_step *s, const struc
     buf_free(&text);
 }
 
+struct incident_step *incident_conclude_with_event(struct tracker *t, struct incident *x,
+                                                   const char *key, Orrery__Incident__State state)
+{
+    struct incident_step *s = step_replace(x, key, t->now);
+    struct entry e;
+    if (timeline_get(t->timeline, t->now.ordinal, &e))
+        step_describe_event(t, s, &e);
+    if (*s->sentence)
+        incident_result(x, state, "%.*s", (int)strlen(s->sentence) - 1, s->sentence);
+    return s;
+}
+
 static size_t band_index(const struct incident *x, uint32_t node, Orrery__IncidentBand__Style style)
 {
     size_t i = 0;

@@ -42,6 +42,12 @@ struct trace_handler {
 struct model_result {
     const char *verb; /* The command, "set" for a change of settings, or "*" for both. */
     const char *type; /* The full name of the event's type. */
+    enum {
+        RESULT_TREND,   /* The first and the latest event are shown. */
+        RESULT_LIST,    /* Every event is shown, as far as there is room. */
+        RESULT_WARNING, /* The work continues, so the event does not set the headline. */
+        RESULT_FAILURE,
+    } kind;
 };
 
 /* The callbacks and options with which a protocol describes its incidents. All members are
@@ -278,6 +284,9 @@ const void *tracker_unpack_message(struct tracker *t, const ProtobufCMessageDesc
 node_set send_recipients(const struct entry *send);
 /* Uses the timeline's sentence for `e` as the text of the step. */
 void step_describe_event(struct tracker *t, struct incident_step *s, const struct entry *e);
+/* Uses the timeline's sentence for the current event as a step and as the headline. */
+struct incident_step *incident_conclude_with_event(struct tracker *t, struct incident *x,
+                                                   const char *key, Orrery__Incident__State state);
 
 /* An iterator over the messages that the members have sent recently. It reads the timeline again,
  * so use it once per incident and not once per event. */

@@ -14,11 +14,11 @@ static const struct setting_alias aliases[] = {
 };
 
 static const struct model_result results[] = {
-    {"read", "attention.Guess"}, {"predict", "attention.Guess"},
-    {"look", "attention.Look"},  {"guess", "attention.Guess"},
-    {"learn", "attention.Step"}, {"write", "attention.Written"},
-    {"test", "attention.Test"},  {"set", "attention.Step"},
-    {"set", "attention.Guess"},  {0},
+    {"read", "attention.Guess", RESULT_TREND}, {"predict", "attention.Guess", RESULT_TREND},
+    {"look", "attention.Look", RESULT_TREND},  {"guess", "attention.Guess", RESULT_TREND},
+    {"learn", "attention.Step", RESULT_TREND}, {"write", "attention.Written", RESULT_LIST},
+    {"test", "attention.Test", RESULT_TREND},  {"set", "attention.Step", RESULT_TREND},
+    {"set", "attention.Guess", RESULT_TREND},  {0},
 };
 
 static const struct narrator narrator = {.model = "the model", .results = results};

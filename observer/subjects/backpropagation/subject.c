@@ -13,13 +13,20 @@ static const struct setting_alias aliases[] = {
 };
 
 static const struct model_result results[] = {
-    {"multiply", "backpropagation.Multiply"}, {"phase", "backpropagation.Layer"},
-    {"example", "backpropagation.Loss"},      {"step", "backpropagation.Step"},
-    {"train", "backpropagation.Step"},        {"train", "backpropagation.Trained"},
-    {"nudge", "backpropagation.Nudge"},       {"forward", "backpropagation.Loss"},
-    {"back", "backpropagation.Layer"},        {"update", "backpropagation.Step"},
-    {"set", "backpropagation.Step"},          {"set", "backpropagation.Network"},
-    {"*", "backpropagation.Broken"},          {0},
+    {"multiply", "backpropagation.Multiply", RESULT_TREND},
+    {"phase", "backpropagation.Layer", RESULT_TREND},
+    {"example", "backpropagation.Loss", RESULT_TREND},
+    {"step", "backpropagation.Step", RESULT_TREND},
+    {"train", "backpropagation.Step", RESULT_TREND},
+    {"train", "backpropagation.Trained", RESULT_TREND},
+    {"nudge", "backpropagation.Nudge", RESULT_TREND},
+    {"forward", "backpropagation.Loss", RESULT_TREND},
+    {"back", "backpropagation.Layer", RESULT_TREND},
+    {"update", "backpropagation.Step", RESULT_TREND},
+    {"set", "backpropagation.Step", RESULT_TREND},
+    {"set", "backpropagation.Network", RESULT_TREND},
+    {"*", "backpropagation.Broken", RESULT_FAILURE},
+    {0},
 };
 
 static const struct narrator narrator = {.model = "the network", .results = results};

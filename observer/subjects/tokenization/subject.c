@@ -12,13 +12,21 @@ static const struct setting_alias aliases[] = {
 };
 
 static const struct model_result results[] = {
-    {"encode", "tokenization.Encoded"},    {"languages", "tokenization.Encoded"},
-    {"learn", "tokenization.Join"},        {"pull", "tokenization.Pull"},
-    {"near", "tokenization.Near"},         {"embed", "tokenization.Embedded"},
-    {"explain", "tokenization.Breakdown"}, {"like", "tokenization.Like"},
-    {"company", "tokenization.Company"},   {"set", "tokenization.Encoded"},
-    {"set", "tokenization.Near"},          {"set", "tokenization.Text"},
-    {"*", "tokenization.Missing"},         {0},
+    {"encode", "tokenization.Encoded", RESULT_TREND},
+    {"languages", "tokenization.Encoded", RESULT_LIST},
+    {"learn", "tokenization.Join", RESULT_TREND},
+    {"pull", "tokenization.Pull", RESULT_TREND},
+    {"near", "tokenization.Near", RESULT_TREND},
+    {"embed", "tokenization.Embedded", RESULT_TREND},
+    {"explain", "tokenization.Breakdown", RESULT_TREND},
+    {"like", "tokenization.Like", RESULT_TREND},
+    {"company", "tokenization.Company", RESULT_TREND},
+    {"set", "tokenization.Encoded", RESULT_TREND},
+    {"set", "tokenization.Near", RESULT_TREND},
+    {"set", "tokenization.Text", RESULT_TREND},
+    {"like", "tokenization.Missing", RESULT_FAILURE},
+    {"*", "tokenization.Missing", RESULT_WARNING},
+    {0},
 };
 
 static const struct narrator narrator = {.model = "the tokenizer", .results = results};

@@ -2,7 +2,9 @@
 
 static const struct event_wording events[] = {
     {"Ready", "Vocabulary", 0, "The {list} vocabulary is ready and has {pieces token/tokens}"},
-    {"Missing", "Not available", 0, "The tokenizer could not find {what}[: {instead}]"},
+    {"Missing what=like", "Not available", 0,
+     "An analogy needs trained embeddings, so set read=true first"},
+    {"Missing", "Not available", 0, "The tokenizer could not find \"{what}\"[ ({instead})]"},
     {"Text", "Training text", 0,
      "The tokenizer read a training text of {bytes byte/bytes} with {words distinct word/distinct "
      "words}"},
