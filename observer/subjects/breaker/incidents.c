@@ -12,7 +12,7 @@ enum { CHAIN_LENGTH = 4, PENDING_MAX = 2048 }; /* As in the protocol. */
 enum { COOLDOWN_MARGIN_MS = 200 };
 
 struct service {
-    uint32_t position, callee; /* The client has position 0, and the chains follow it. */
+    uint32_t position, caller, callee; /* The client has position 0, and the chains follow it. */
     Breaker__State state;
     Breaker__Counted window;
     uint32_t cause;              /* The incident that explains the latest slow or failed call. */
@@ -45,6 +45,8 @@ static void on_event(struct tracker *t, const struct entry *e)
     uint32_t position = set_size(members & (node_bit(e->node) - 1));
     *service(t, e->node) = (struct service){
         .position = position, .callee = position % CHAIN_LENGTH ? set_next(members, e->node) : 0};
+    FOR_NODES (node, members & (node_bit(e->node) - 1))
+        service(t, e->node)->caller = position % CHAIN_LENGTH == 1 ? set_next(members, 0) : node;
     if (position)
         return;
     story->client = e->node;
@@ -101,9 +103,8 @@ static struct incident *find_cause(const struct tracker *t, Breaker__Outcome out
     return x && incident_age(t, x) >= took_ns ? x : NULL;
 }
 
-static void describe_full_bulkhead(struct tracker *t)
+static void describe_full_bulkhead(struct tracker *t, struct incident *x)
 {
-    struct incident *x = cause_of_setting(t, t->now.node, "max_concurrent_calls");
     if (!x)
         return;
     struct incident_step *s = step_add_event(x, "bulkhead", t->now);
@@ -120,7 +121,7 @@ static void on_call_finished(struct tracker *t, const void *trace)
     uint32_t node = t->now.node, callee = service(t, node)->callee;
     uint64_t since_ns = tracker_ago(t, m->held_ns);
     if (m->outcome == CALL(NO_SEAT) && m->by == node)
-        describe_full_bulkhead(t);
+        describe_full_bulkhead(t, cause_of_setting(t, node, "max_concurrent_calls"));
     if (!m->attempts || (m->outcome != CALL(FAILED) && m->outcome != CALL(LATE)))
         return;
     /* Report only the calls that are closest to the cause. */
@@ -162,9 +163,17 @@ static void on_call_rejected(struct tracker *t, const void *trace)
 static void on_window_counts(struct tracker *t, const void *trace)
 {
     const Breaker__Counted *m = trace;
-    service(t, t->now.node)->window = *m;
+    const struct story *story = t->state;
+    struct service *b = service(t, t->now.node);
+    b->window = *m;
     if (m->slow || m->outcome != CALL(ANSWERED))
-        service(t, t->now.node)->cause = incident_id(find_cause(t, m->outcome, m->took_ns));
+        b->cause = incident_id(find_cause(t, m->outcome, m->took_ns));
+    /* All hops share one deadline, so a delay on the way here can also cause a timeout. */
+    for (uint32_t to = t->now.node; m->outcome == CALL(LATE) && !b->cause && to;
+         to = service(t, to)->caller)
+        b->cause = incident_id(cause_of_silence(
+            t, service(t, to)->caller, to,
+            tracker_ago(t, MILLISECONDS(tracker_setting(t, story->client, "timeout_ms")))));
 }
 
 static void describe_breaker_opened(struct tracker *t, struct service *b)
@@ -175,7 +184,13 @@ static void describe_breaker_opened(struct tracker *t, struct service *b)
         x = incident_open(t, KIND(PROTOCOL), "Open breaker");
     b->tripped = x->id;
     band_set(x, node, BAND(SUSPECTING), t->now.ns, 0, "breaker open");
-    if (step_find(x, "opened"))
+    const struct incident_step *first = step_find(x, "opened");
+    if (first && first->first.node != node) {
+        struct incident_step *s = step_add_event(x, "also opened", t->now);
+        step_say(s, "The %s on %s also opened.", agree(s->nodes, "breaker", "breakers"),
+                 NAMES(t, s->nodes));
+    }
+    if (first)
         return;
     bool failed = b->window.failures * UINT64_C(100) >=
                   b->window.calls * tracker_setting(t, node, "failure_rate_threshold");
@@ -194,6 +209,7 @@ static void describe_breaker_closed(struct tracker *t, struct incident *x, bool 
     uint32_t node = t->now.node, from = node;
     for (uint32_t to; (to = service(t, from)->callee); from = to)
         x = incident_later(x, find_reconnecting_repair(t, from, node_bit(to), x->root.ns));
+    x = incident_later(x, incident_get(t, x->delays ? x->repaired_by : 0));
     if (x->kind != KIND(REPAIR))
         x = incident_later(x, incident_later(cause_of_setting(t, from, "database_errors"),
                                              cause_of_setting(t, from, "database_ms")));
@@ -312,8 +328,9 @@ static void follow_route(const struct tracker *t, struct routes *r, uint32_t fro
         broken |= !set_has(tracker_reachable(t, from), node);
         arrives &= set_has(tracker_running(t), node) && !t->links[from][node].cut.active;
         r->idle |= arrives ? 0 : breaker;
-        round_trip_ns +=
-            shortest_delay_ns(&t->links[from][node]) + shortest_delay_ns(&t->links[node][from]);
+        round_trip_ns += 2 * timeline_info(t->timeline)->base_latency_ns +
+                         shortest_delay_ns(&t->links[from][node]) +
+                         shortest_delay_ns(&t->links[node][from]);
         if (broken)
             continue;
         if (s->state == BREAKER__STATE__FORCED_OPEN ||
@@ -367,7 +384,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
           .doubt = r.doubt);
     CLAIM(t, x, o, OP(READ), VERDICT(WORKS), edges, "a page view needs only the frontend",
           .noun = "page view",
-          .doubt = r.broken | r.slow ? "waiting purchases can fill its thread pool" : NULL);
+          .doubt = r.broken | r.slow ? "it shares a thread pool with purchases" : NULL);
     if (r.idle)
         outlook_append(o, "No purchase reaches the breaker on %s, which reacts only to calls.",
                        NAMES(t, r.idle));

@@ -22,7 +22,6 @@ struct followed {
     struct event_ref sent;
     uint32_t incident;
     uint64_t timestamp;
-    node_set route;
 };
 
 struct story {
@@ -30,8 +29,9 @@ struct story {
     node_set waiting, holding;
     node_set peers[NODE_SET_SIZE]; /* A process learns of an added node from its first message. */
     struct followed messages[SENT_MAX], orders[NODE_SET_SIZE][ORDERS_MAX];
-    uint32_t store; /* The process that placed the latest order. */
-    bool uses_lock;
+    Lamport__Happened sent[NODE_SET_SIZE]; /* The latest sends. Their pointers are not valid. */
+    uint32_t store;                        /* The process that placed the latest order. */
+    bool uses_lock, has_skew;
 };
 
 /* Returns the command that the node is handling, unless its message has already left. */
@@ -130,18 +130,26 @@ static void on_lock_acquired(struct tracker *t, const void *trace)
 static void on_lock_released(struct tracker *t, const void *trace)
 {
     (void)trace;
+    if (current_command(t, "release"))
+        incident_conclude_with_event(t, current_request_incident(t), "released", STATE(DONE));
     ((struct story *)t->state)->holding &= ~node_bit(t->now.node);
     band_end_everywhere(t, t->now.node, BAND(LEADING));
+}
+
+/* Returns the fault that has put the wall clock of `from` this far ahead of the current node's. */
+static struct incident *cause_of_skew(const struct tracker *t, uint32_t from, uint64_t ahead_ns)
+{
+    int64_t half_ns = (int64_t)(ahead_ns / 2);
+    uint32_t skewed = tracker_clock_skew_ns(t, from) > half_ns           ? from
+                      : tracker_clock_skew_ns(t, t->now.node) < -half_ns ? t->now.node
+                                                                         : 0;
+    return incident_get(t, t->nodes[skewed].clock.fault);
 }
 
 static void on_timestamp_rejected(struct tracker *t, const void *trace)
 {
     const Lamport__TooFarAhead *m = trace;
-    int64_t half_ns = (int64_t)(m->ahead_ns / 2);
-    uint32_t skewed = tracker_clock_skew_ns(t, m->from) > half_ns        ? m->from
-                      : tracker_clock_skew_ns(t, t->now.node) < -half_ns ? t->now.node
-                                                                         : 0;
-    struct incident *x = incident_get(t, t->nodes[skewed].clock.fault);
+    struct incident *x = cause_of_skew(t, m->from, m->ahead_ns);
     if (!x || step_find(x, "ignored"))
         return;
     step_say(step_add_event(x, "ignored", t->now),
@@ -150,39 +158,42 @@ static void on_timestamp_rejected(struct tracker *t, const void *trace)
     ARROW(t, x, tracker_input(t), .step = "ignored");
 }
 
-static bool follows_one_command(const struct tracker *t)
+static void compare_wall_clocks(struct tracker *t, const Lamport__Happened *m)
 {
-    const struct incident *x = current_request_incident(t);
-    return x && set_size(x->nodes) == 1;
+    Lamport__Happened *sent = ((struct story *)t->state)->sent;
+    if (m->n_to)
+        sent[t->now.node] = *m;
+    if (!node_bit(m->from) || !m->heard || sent[m->from].number != m->heard ||
+        sent[m->from].clock_ns <= m->clock_ns)
+        return;
+    uint64_t early_ns = (uint64_t)sent[m->from].clock_ns - (uint64_t)m->clock_ns;
+    struct incident *x = cause_of_skew(t, m->from, early_ns);
+    if (x && !step_find(x, "early"))
+        step_say(step_add_event(x, "early", t->now),
+                 "According to their wall clocks, n%u received a message %s before n%u sent it.",
+                 t->now.node, DURATION(early_ns), m->from);
 }
 
-/* Describes a local event or a single message that the user asked for. */
-static void describe_timestamp(struct tracker *t, const void *trace)
+static bool wants_timestamps(const struct tracker *t)
+{
+    return ((const struct story *)t->state)->has_skew || current_request_incident(t);
+}
+
+/* Describes a local event or a message that the user asked for. */
+static void on_timestamp(struct tracker *t, const void *trace)
 {
     const Lamport__Happened *m = trace;
     struct incident *x = current_request_incident(t);
-    const struct incident_step *stamped = step_find(x, "stamped");
-    uint32_t node = t->now.node;
-    struct phrase advanced =
-        phrase_of("advanced its counter from %" PRIu64 " to %" PRIu64, m->own, m->number);
-    if (stamped && m->heard == stamped->total && set_has(stamped->nodes, m->from)) {
-        step_say(step_add_event(x, "merged", t->now), "n%u received it and %s%s.", node,
-                 advanced.text, m->number > m->heard ? ", past the message's timestamp" : "");
-        incident_result(x, STATE(DONE), "n%u received the message \"%.40s\"", node, m->word);
-    }
-    struct phrase command =
-        m->n_to ? phrase_of("send n%u %s", m->to[0], m->word) : phrase_of("note %s", m->word);
-    if (stamped || (m->n_to && m->to[0] == node) || strcmp(x->request.text, command.text) != 0)
-        return;
-    if (x->by_user)
-        step_say(x->steps, "You told n%u to %s \"%.40s\".", node,
-                 m->n_to ? "send the message" : "record the local event", m->word);
-    struct incident_step *s = step_add_event(x, "stamped", t->now);
-    s->total = m->number;
-    step_say(s, "n%u %s and sent %s.", node, advanced.text,
-             m->n_to ? PHRASE("that timestamp to n%u", m->to[0]) : "no message");
-    incident_result(x, STATE(DONE), "n%u %s \"%.40s\" with timestamp %" PRIu64, node,
-                    m->n_to ? "sent" : "recorded", m->word, m->number);
+    const struct incident_step *sent = x ? step_find(x, "stamped") : NULL;
+    compare_wall_clocks(t, m);
+    if (sent && m->heard == sent->total && set_has(sent->nodes, m->from))
+        incident_conclude_with_event(t, x, "merged", STATE(DONE));
+    else if (x && !sent && set_size(x->nodes) == 1 && m->n_to <= 1 &&
+             current_command(t, m->n_to   ? "send"
+                                : m->from ? "call"
+                                          : "note") &&
+             strstr(x->request.text, m->word))
+        incident_conclude_with_event(t, x, "stamped", STATE(DONE))->total = m->number;
 }
 
 /* The first state that a restarted process reports contains the counter that it has recovered. */
@@ -211,18 +222,6 @@ static void describe_loss(struct tracker *t, const struct followed *m)
     incident_result(x, STATE(FAILED), "The message from n%u was lost", m->sent.node);
 }
 
-static void on_order_completed(struct tracker *t, const struct followed *order)
-{
-    evidence_record(t, OP(REQUEST), t->now.node, order->sent.ns, true);
-    struct incident *x = find_reconnecting_repair(t, t->now.node, order->route, order->sent.ns + 1);
-    if (!x || !x->blocked_before)
-        return;
-    step_say(step_replace(x, "order completed", t->now),
-             "An order returned to n%u, %s after it was placed.", t->now.node,
-             DURATION(tracker_since(t, order->sent.ns)));
-    incident_result(x, STATE(RECOVERED), "An earlier order was completed");
-}
-
 /* Follows a book order, which its origin and its round identify, and returns its incident. */
 static struct incident *follow_order(struct tracker *t, const struct entry *e)
 {
@@ -237,15 +236,14 @@ static struct incident *follow_order(struct tracker *t, const struct entry *e)
     bool sends = e->head.body == BODY(SEND);
     if (sends && step == 1) {
         story->store = e->node;
-        *order = (struct followed){t->now, incident_id(current_command(t, "order")),
-                                   m->stamp->number, 0};
+        *order =
+            (struct followed){t->now, incident_id(current_command(t, "order")), m->stamp->number};
     }
     /* A restarted process reuses its rounds, but with higher timestamps. */
     if (t->nodes[m->order->by].boot > 1 && m->stamp->number < order->timestamp)
         return NULL;
-    order->route |= node_bit(e->node);
     if (!sends && step == ORDER_STEPS)
-        on_order_completed(t, order);
+        evidence_record(t, OP(REQUEST), e->node, order->sent.ns, true);
     struct incident *x = incident_get(t, order->incident);
     if (!x || !sends || set_size(x->nodes) > 1)
         return NULL;
@@ -279,7 +277,8 @@ static void on_event(struct tracker *t, const struct entry *e)
         return;
     story->messages[e->ordinal % SENT_MAX] = (struct followed){.sent = t->now, .incident = x->id};
     x->outlives_node = true;
-    if (sent == LAMPORT__MESSAGE__KIND_WORD)
+    x->steps->about = send_recipients(e); /* The nodes that must act next. */
+    if (sent == LAMPORT__MESSAGE__KIND_WORD && x->steps->about != node_bit(e->node))
         x->outlook.state = STATE(UNFOLDING);
 }
 
@@ -290,6 +289,15 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
     x->own_steps |= t->in_lab_sandbox && x->verb == VERB(RESTART);
     if (holder && x->kind == KIND(FAULT) && x->verb != VERB(DISK))
         step_append(x->steps, "%s held the lock.", NAMES(t, holder));
+    for (size_t i = 0; i < SENT_MAX && x->kind == KIND(FAULT) && x->nodes & gone; i++) {
+        struct incident *order = incident_get(t, story->messages[i].incident);
+        if (order && order->outlook.state == STATE(UNFOLDING) &&
+            order->steps->about & x->nodes & gone)
+            step_say(step_replace(order, "down", t->now),
+                     "%s went down before acting on the message.",
+                     NAMES(t, order->steps->about & x->nodes & gone));
+    }
+    story->has_skew |= x->verb == VERB(CLOCK);
     story->waiting &= ~gone;
     story->holding &= ~gone;
 }
@@ -344,7 +352,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     else
         CLAIM(t, x, o, OP(LOCK), VERDICT(WORKS), running, "each process can reach all of its peers",
               .verb = "be granted",
-              .caveat = faulty_disk ? "the next ones may have to wait for a disk"
+              .caveat = faulty_disk ? "the next ones may need a disk write"
                         : story->waiting
                             ? "a new request must queue behind one that is still waiting"
                             : NULL);
@@ -354,7 +362,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
 }
 
 static const struct trace_handler traces[] = {
-    {&lamport__happened__descriptor, describe_timestamp, follows_one_command},
+    {&lamport__happened__descriptor, on_timestamp, wants_timestamps},
     {&lamport__asked__descriptor, on_lock_requested, NULL},
     {&lamport__entered__descriptor, on_lock_acquired, NULL},
     {&lamport__left__descriptor, on_lock_released, NULL},

@@ -24,6 +24,7 @@ struct burst {
     Limiter__Volley volley; /* Its key is not valid. */
     uint32_t incident, boot, sent;
     uint64_t input, next_ns; /* The input that started the burst, and when a request is due next. */
+    node_set owners; /* A gateway may time out on a request that the owner of its counter admits. */
     uint32_t counts[NODE_SET_SIZE][OUTCOMES];
 };
 
@@ -35,6 +36,7 @@ struct story {
     struct burst *burst_of[NUMBERS_TRACKED]; /* By request number. Steady traffic has none. */
     uint64_t batch_input, batch_size; /* The latest input that sent requests, and how many. */
     uint64_t evidence_since_ns;
+    uint32_t queued[NODE_SET_SIZE];
     uint64_t unanswered_ns; /* When a gateway last asked the owner of a counter in vain. */
 };
 
@@ -59,7 +61,9 @@ static void describe_requests(struct tracker *t, const struct burst *b, uint32_t
     else if (n > 1 && t->nodes[SOURCE].paused.to_ns < x->root.ns)
         sent = phrase_of("%s, one every %s", sent.text, DURATION(b->volley.gap_ns));
     step_say(step_find_for_update(x, "root"), "n%u sent %s%s.", SOURCE, sent.text,
-             b->volley.boundary_ns ? ", near a window boundary" : "");
+             !b->volley.boundary_ns                       ? ""
+             : x->steps->first.ns < b->volley.boundary_ns ? ", starting before a window boundary"
+                                                          : ", starting after a window boundary");
     if (x->outlook.state == STATE(UNFOLDING) || x->outlook.state == STATE(ENDED))
         incident_result(x, x->outlook.state, "n%u sent %s", SOURCE, sent.text);
 }
@@ -76,7 +80,6 @@ static void on_burst(struct tracker *t, const void *trace)
     struct burst *b = &story->bursts[story->n_bursts++ % BURSTS_MAX];
     *b = (struct burst){.incident = incident_id(x),
                         .boot = t->nodes[t->now.node].boot,
-
                         .input = tracker_input(t),
                         .next_ns = t->now.ns,
                         .volley = *m};
@@ -127,7 +130,7 @@ static void summarize_burst(const struct tracker *t, struct incident *x, const s
         const uint32_t *n = b->counts[node];
         uint32_t accepted = n[DECISION(ADMITTED)] + n[DECISION(DELAYED)];
         uint32_t all = accepted + n[DECISION(REFUSED)];
-        if (all < checked)
+        if (all < checked || (limiters && set_has(b->owners, node)))
             continue;
         limiters = (all > checked ? 0 : limiters) | node_bit(node);
         fewest = all > checked || accepted < fewest ? accepted : fewest;
@@ -150,8 +153,9 @@ static void summarize_burst(const struct tracker *t, struct incident *x, const s
 
 static void append_limit(struct incident_step *s, const Limiter__Decision *m)
 {
-    struct phrase rate =
-        phrase_of("%" PRIu64 " every %s", m->rule->count, DURATION(m->rule->period_ns));
+    struct phrase rate = phrase_of(
+        "%" PRIu64 " every %s", m->rule->count,
+        m->rule->period_ns == MILLISECONDS(1000) ? "second" : DURATION(m->rule->period_ns));
     if (m->reason == LIMITER__REASON__NO_ROOM)
         step_append(s, "It had no room to track another key.");
     else if (m->algorithm == LIMITER__ALGORITHM__TOKEN_BUCKET)
@@ -175,8 +179,9 @@ static void add_to_burst(struct tracker *t, const Limiter__Decision *m)
     struct incident_step *s = step_add_event(x, step_key_of_node(node), t->now);
     uint32_t *n = b->counts[node];
     n[m->outcome]++;
-    s->total |= 1u << m->algorithm; /* The algorithm can change during a burst. */
-    s->minor = node > 1 + ALGORITHMS;
+    b->owners |= m->gateway && b->volley.requests > 1 ? node_bit(node) : 0;
+    s->total |= 1u << m->algorithm;   /* The algorithm can change during a burst. */
+    s->major = node > 1 + ALGORITHMS; /* These gateways show the effect of sharing a limit. */
     const char *name = s->total != 1u << m->algorithm      ? "limiter"
                        : m->share == LIMITER__SHARE__EXACT ? "shared counter"
                                                            : algorithms[m->algorithm];
@@ -221,6 +226,7 @@ static void on_decision(struct tracker *t, const void *trace)
         on_counter_owner_timeout(t, m);
         return;
     }
+    ((struct story *)t->state)->queued[t->now.node] += m->outcome == DECISION(DELAYED);
     add_to_burst(t, m);
     struct incident *x = incident_get(t, t->latest);
     bool changed =
@@ -237,6 +243,24 @@ static void on_decision(struct tracker *t, const void *trace)
              agree(s->nodes, "", "a total of "), COUNT(s->count, "request", "requests"),
              changed ? "after the change" : "that had been sent before the repair",
              s->total ? PHRASE("%" PRIu64, s->total) : "none");
+}
+
+static void on_release(struct tracker *t, const void *trace)
+{
+    uint32_t *queued = &((struct story *)t->state)->queued[t->now.node];
+    (void)trace;
+    *queued -= *queued > 0;
+}
+
+static void describe_lost_queues(struct tracker *t, struct incident *x)
+{
+    uint32_t *queued = ((struct story *)t->state)->queued;
+    FOR_NODES (node, x->nodes & (x->verb == VERB(RESTART) ? t->all : t->down | ~t->all)) {
+        if (queued[node])
+            step_append(x->steps, "n%u lost %s.", node,
+                        COUNT(queued[node], "queued request", "queued requests"));
+        queued[node] = 0;
+    }
 }
 
 static uint64_t request_number(struct tracker *t, const struct entry *e)
@@ -289,7 +313,11 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     const struct story *story = t->state;
     node_set gateways = find_gateways(t);
     uint32_t source = set_next(t->members & ~gateways, 0);
-    node_set reached = gateways & tracker_reachable(t, source), lost = gateways & ~reached;
+    const Orrery__Start *start =
+        source ? timeline_start_of(t->timeline, source, t->nodes[source].boot) : NULL;
+    /* A gateway that was added after the generator started gets no requests. */
+    node_set used = start ? gateways & set_of(start->members, start->n_members) : gateways;
+    node_set reached = used & tracker_reachable(t, source), lost = used & ~reached;
     outlook_say(o, state_when_working(x), "%s", source ? "" : "No node generates traffic.");
     if (!source)
         return;
@@ -299,11 +327,12 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
               : PHRASE("n%u is not running", source),
           .verb = "be answered", .tolerable = reached != 0,
           .scope = PHRASE("to %s", NAMES(t, lost)));
-    CLAIM(t, x, o, OP(REQUEST), VERDICT(WORKS), reached,
-          CLAUSE("n%u can reach %s", source,
-                 lost || set_size(reached) == 1 ? NAMES(t, reached) : "every gateway"),
-          .noun = "round trip", .scope = PHRASE("to %s", NAMES(t, reached)),
-          .since_ns = story->evidence_since_ns);
+    CLAIM(
+        t, x, o, OP(REQUEST), VERDICT(WORKS), reached,
+        CLAUSE("n%u can reach %s", source,
+               reached != gateways || set_size(reached) == 1 ? NAMES(t, reached) : "every gateway"),
+        .noun = "round trip", .scope = PHRASE("to %s", NAMES(t, reached)),
+        .since_ns = story->evidence_since_ns);
     if (latest_action_if_before(t, story->unanswered_ns) && outlook_works(o)) {
         outlook_append(o, "Some requests were decided without the owner of the shared counter.");
         o->state = STATE(DEGRADED);
@@ -313,6 +342,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
 static const struct trace_handler traces[] = {
     {&limiter__volley__descriptor, on_burst, NULL},
     {&limiter__decision__descriptor, on_decision, NULL},
+    {&limiter__release__descriptor, on_release, NULL},
     {0},
 };
 
@@ -323,6 +353,7 @@ const struct narrator limiter_narrator = {
         (const char *const[]){"algorithm", "limit", "window_ms", "burst", "queue", "meter",
                               "fail_open", "shape", "load", "volley", "every_ms", "gap_ms", NULL},
     .event = on_event,
+    .opened = describe_lost_queues,
     .outlook = describe_status,
     .crash_ends_requests = true,
     .own_arrows = true,

@@ -25,6 +25,7 @@ scenario = Scenario(
     speeds=("slow",) * 10 + ("lab",) * 4 + ("fast purchase_rate=6 view_rate=2",),
     labs=("circuit-breaker",),
     scripts=(
+        "breaker 1 0 slow; 3000; link n6 n7 --delay 2s; 6000; heal; 7000; set n1 timeout_ms=150; 1000",
         "breaker 1 5 slow database_errors=100 purchase_rate=0; 500; do n1 buy 1; 450; pause n5; 500",
         "breaker 1 0 slow breaker=everywhere; 1000; kill n5; 6000; restart n5; 6000",
         "breaker 1 13 slow; 1000; kill n13; do n1 buy 1; 1500; kill n5; do n1 buy 12; 3000",
@@ -67,7 +68,8 @@ def explains(s, e, outcome):
     """Tells whether the incident's root can affect whether the calls of a node end in this way."""
     nodes = chain(s, e.on, e)
     if "set" not in s.root.command:
-        return root_hinders(s, hops(nodes))
+        ways = [route for route in routes(s).values() if e.on in route and outcome == "LATE"]  # All hops share one deadline.
+        return any(root_hinders(s, hops(way)) for way in [nodes, *ways])
     if outcome == "FAILED":
         return root_sets(s, nodes[-1:], "database_errors")
     load = {"NO_SEAT": ["buys", "looks"]}.get(outcome, [])
@@ -151,6 +153,11 @@ def transition_headline(s, node, verb, after):
     assert any(after is None or after == e.ns - s.root.ns for e in found)
 
 
+@rules.past("The breaker[s] on {nodes} also opened")
+def also_opened(s, nodes):
+    assert nodes < nodes_of(turned(s, nodes_of(s.so_far("start")), "CLOSED", "OPEN"))
+
+
 @rules.past("The half-open breaker[s] on {nodes} opened again")
 def reopened(s, nodes):
     assert nodes == nodes_of(turned(s, nodes, "HALF_OPEN", "OPEN")) and s.incident.kind != "REPAIR"
@@ -161,7 +168,7 @@ def closed(s, node, why):
     window = cited_transition(s, node, "HALF_OPEN", "CLOSED")
     assert (s.event.why == "WAITED") == ("waited" in why)
     assert "waited" in why or (any(e.outcome == "ANSWERED" for e in window) and (len(window) == 1) == why.startswith("a call"))
-    assert s.incident.kind != "REPAIR" or root_repairs(s, hops(chain(s, node, s.event)))
+    assert s.incident.kind != "REPAIR" or any(root_repairs(s, hops(way)) for way in [chain(s, node, s.event), *routes(s).values()] if node in way)
 
 
 @rules.past("{node}'s circuit breaker was set to {text}")
@@ -232,7 +239,9 @@ def reachable(s, edges):
 def too_slow(s, timeout):
     assert timeout == s.world.settings[client(s)]["timeout_ms"] * MS
     for edge in claimed(s, "BLOCKED", "round trip"):
-        assert sum(fault[3] for fault in faults_on(s.world, hops(routes(s)[edge])) if "delay_ns" in fault) > timeout.ns - timeout.error
+        way = hops(routes(s)[edge])
+        base = 2 * len(way) * (s.so_far("spawn")[0].base_latency_ns or 0)
+        assert base + sum(fault[3] for fault in faults_on(s.world, way) if "delay_ns" in fault) > timeout.ns - timeout.error
 
 
 def breaker_of(s, node):
@@ -269,7 +278,7 @@ def idle(s, nodes):
         assert breaker_of(s, node) is not None and all(any(a not in s.world.running or s.world.blocked(a, b) for a, b in way) for way in ways)
 
 
-rules.timeless("a page view needs only the frontend", "waiting purchases can fill its thread pool")
+rules.timeless("a page view needs only the frontend", "it shares a thread pool with purchases")
 
 
 @rules.duty

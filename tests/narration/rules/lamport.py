@@ -34,8 +34,9 @@ STAGES = ["ordered", "paid", "shipped"]
 
 
 def cited(s, name, node, **fields):
-    """Checks that the step's own event has this type and these values."""
-    assert s.run.events(f"lamport.{name}", s.event, s.event, on=node, **fields)
+    """Checks that the step's own event has this type and these values. A headline repeats one of the steps."""
+    events = [s.event] if s.step else [s.run.event(step.event) for step in s.incident.steps]
+    assert any(s.run.events(f"lamport.{name}", e, e, on=node, **fields) for e in events)
 
 
 def lock_state(run, node, event):
@@ -121,39 +122,17 @@ def ignored(s, node, sender, ahead):
         assert (sender if (clock.skew_ns or clock.drift_ppm) > 0 else node) in s.root.nodes
 
 
+@rules.past("According to their wall clocks, {node} received a message {duration} before {node} sent it")
+def arrived_early(s, node, early, sender):
+    cited(s, "Happened", node, from_=sender)
+    sent = s.run.events("lamport.Happened", None, s.event, on=sender, number=s.event.heard)[-1]
+    assert early == sent.clock_ns - s.event.clock_ns and (sender if s.root.command.clock.skew_ns > 0 else node) in s.root.nodes
+
+
 def own_event(s):
     """Returns the event that a `note`, `send` or `order` command has recorded."""
     word = (s.root.command.do.words or STAGES[:1])[-1]
     return [e for e in effects(s.run, receipts(s)[0], "lamport.Happened") if e.word == word][-1]
-
-
-@rules.past('You told {node} to {send the message|record the local event} "{word}"')
-def told(s, node, action, word):
-    m = s.root.command.do
-    assert (m.nodes, m.verb, m.words[-1]) == ([node], "send" if "send" in action else "note", word) and not s.root.automatic
-
-
-@rules.past("{node} advanced its counter from {count} to {count} and sent (no message|that timestamp to {node})")
-def stamped(s, node, before, after, to):
-    e = own_event(s)
-    assert (e.on, e.own, e.number, list(e.to)) == (node, before, after, [to] if to else [])
-
-
-@rules.past('{node} {sent|recorded} "{word}" with timestamp {count}')
-def stamped_headline(s, node, verb, word, timestamp):
-    e = own_event(s)
-    assert (e.on, e.word, e.number, bool(e.to)) == (node, word, timestamp, verb == "sent")
-
-
-@rules.past("{node} received it and advanced its counter from {count} to {count}[, past the message's timestamp]")
-def merged(s, node, before, after):
-    cited(s, "Happened", node, own=before, number=after, heard=own_event(s).number, from_=own_event(s).on)
-    assert (after > s.event.heard) == ("past" in s.text)
-
-
-@rules.past('{node} received the message "{word}"')
-def received(s, node, word):
-    assert s.since("lamport.Happened", on=node, word=word, heard=own_event(s).number, from_=own_event(s).on)
 
 
 @rules.past('{node} sent "{word}" to {nodes} at Lamport time {count}')
@@ -212,26 +191,10 @@ def order_headline(s, stage, timestamp):
     assert (e.message.word, e.raw.message.stamp.number) == (stage, timestamp)
 
 
-def order_history(s, arrival):
-    """Returns the three send events of the order that this receive event completes."""
-    found = [s.run.event(arrival.raw.cause)]
-    for step in (2, 1):
-        earlier = s.run.events("receive", None, found[0], on=found[0].on, name="order")
-        identity = arrival.message.by, arrival.message.round, step
-        found.insert(0, s.run.event([e for e in earlier if (e.message.by, e.message.round, e.message.step) == identity][-1].raw.cause))
-    return found
-
-
-@rules.past("An order returned to {node}, {duration} after it was placed")
-def order_returned(s, node, took):
-    sends = order_history(s, s.event)
-    assert (s.event.on, s.event.message.step) == (node, 3) and took == s.event.ns - sends[0].ns
-    assert root_repairs(s, [(e.on, e.to[0]) for e in sends])
-
-
-@rules.past("An earlier order was completed")
-def order_completed(s):
-    assert any(order_history(s, e)[0].ns <= s.root.ns + START_NS for e in s.since("receive", name="order") if e.message.step == 3)
+@rules.past("{nodes} went down before acting on the message")
+def went_down(s, nodes):
+    e = [e for e in messages(s) if e.ordinal < s.event.ordinal][-1]
+    assert nodes <= set(e.to) - s.run.world(s.event).running
 
 
 @rules.past("The message was dropped, and {node} does not resend it", "The message from {node} was lost")
@@ -270,7 +233,7 @@ def queued(s):
     assert any(lock_state(s.run, node, s.now)[0] == "Asked" for node in s.world.nodes)
 
 
-@rules.present("the next ones may have to wait for a disk")
+@rules.present("the next ones may need a disk write")
 def faulty_disk(s):
     assert any(s.world.disks.get(node) for node in s.world.running)
 
@@ -307,3 +270,11 @@ def requests_end(run, _statements):
     for x in unfolding_requests(run):
         waits = any(lock_state(run, node, run.looks[-1])[0] == "Asked" for step in x.steps for node in step.nodes)
         assert waits or not is_calm(run, run.event(x.event)), x.headline
+
+
+@rules.duty
+def orders_that_die_are_explained(run, _statements):
+    for x in run.looks[-1].incidents.values():
+        if x.state == "ENDED" and x.headline.startswith("The item") and (last := run.event(x.steps[-1].event)).to:
+            exits = [e.node for e in run.events("exit", last)[:1] if e.signal and e.node in run.world(last).running & run.world(e).down]
+            assert exits != last.to, x.headline

@@ -8,7 +8,7 @@ import re
 from cases import Scenario
 from grammar import Rules
 from rules import common
-from rules.services import check_count, claimed, is_calm, next_action, root_hinders, root_repairs, root_sets, unfolding_requests
+from rules.services import check_count, claimed, is_calm, members_at, next_action, root_hinders, root_repairs, root_sets, unfolding_requests
 from run import MS, Record
 from statement import nodes_of
 
@@ -25,6 +25,8 @@ scenario = Scenario(
     sizes=(0, 0, 2, 2, 2, 3, 8, 8, 8, 9),
     labs=("rate-limiting",),
     scripts=(
+        "limiter 3 0 slow; 1000; do n1 burst 10; 300; kill n3; 500; restart n3; 500",
+        "limiter 1 8 slow; 1000; pause n7; do n1 burst 10; 1500; resume n7; 500",
         "limiter 372 8 slow; 4078; do n1 burst; ask n8 CL.THROTTLE a 0 1 5 3; 900",
         "limiter 1 0 slow; 4000; do n1 burst 14; 5; do n1 burst 3; 1000; do n1 burst 1; 1000",
         "limiter 1 0 slow gap_ms=200; 1000; do n1 burst 14; 900; pause n4; 400; pause n1; 700; resume n1; 300; kill n1; 1000",
@@ -103,12 +105,13 @@ def decisions(s):
     return dict(s.run.cache[key])
 
 
-@rules.present("{node} sent [a burst of ]{count} request[s][, one every {duration}][, near a window boundary]")
+@rules.present("{node} sent [a burst of ]{count} request[s][, one every {duration}][, starting (before|after) a window boundary]")
 def sent(s, node, count, gap):
     v, found = volley(s), sends(s)
     assert v.on == node and count == len(found), len(found)
     assert gap is None or all(gap == b.ns - a.ns for a, b in zip(found, found[1:]))
     assert ("burst" not in s.text or v.gap_ns < 50 * MS) and ("boundary" not in s.text or v.boundary_ns)
+    assert "boundary" not in s.text or ("before" in s.text) == (found[0].ns < v.boundary_ns)
     assert not s.root.command or (s.root.command.do.verb != "burst") == bool(v.boundary_ns)
 
 
@@ -125,17 +128,17 @@ def counts(s, name, node, admitted, queued, rejected):
     assert all(ALGORITHMS[name] in (None, e.algorithm) for e in found) and (name != "shared counter" or found[-1].share == "EXACT")
 
 
-@rules.past("It (holds up to {count} token[s] and gains|has room for {count} and drains) {count} every {duration}")
+@rules.past("It (holds up to {count} token[s] and gains|has room for {count} and drains) {count} every (second|{duration})")
 def bucket_limit(s, tokens, room, count, period):
     e = decisions(s)[s.event.on][-1]
     assert (e.algorithm, e.rule.burst) == (("TOKEN_BUCKET", tokens) if tokens else ("LEAKY_BUCKET", room))
     window_limit(s, count, period)
 
 
-@rules.past("Its limit is {count} every {duration}")
+@rules.past("Its limit is {count} every (second|{duration})")
 def window_limit(s, count, period):
     e = decisions(s)[s.event.on][-1]
-    assert e.reason == "RULE" and count == e.rule["count"] and period == e.rule.period_ns
+    assert e.reason == "RULE" and count == e.rule["count"] and (1000 * MS if period is None else period) == e.rule.period_ns
 
 
 @rules.past("It had no room to track another key")
@@ -146,6 +149,7 @@ def no_room(s):
 @rules.present("(The limiter[s]|{nodes}) [each ]accepted [{count} to ]{count} of {count} request[s]")
 def summary(s, nodes, fewest, most, size):
     found = [decisions(s)[node] for node in nodes or decisions(s)]
+    assert not any(e.gateway for node in sorted(nodes or decisions(s))[1:] for e in decisions(s)[node]), "its gateway may have timed out"
     accepted = [sum(e.outcome != "REFUSED" for e in events) for events in found]
     assert {len(events) for events in found} == {size} and (min(accepted), max(accepted)) == (most if fewest is None else fewest, most)
 
@@ -186,6 +190,13 @@ def checked(s, nodes, count, which, rejected):
     assert nodes_of(found[:count]) == nodes and rejected == sum(e.outcome == "REFUSED" for e in found[:count])
 
 
+@rules.past("{node} lost {count} queued request[s]")
+def lost_queue(s, node, count):
+    start = s.run.events("start", None, s.root, on=node)[-1]
+    queued = s.run.events("limiter.Decision", start, s.root, on=node, outcome="DELAYED")
+    assert count == len(queued) - sum(e.raw.boot == start.raw.boot for e in s.run.events("limiter.Release", start, on=node))
+
+
 @rules.past("The algorithm setting affects only unshared limits with role=gateway")
 def algorithm_ignored(s):
     wanted = re.search(r"algorithm=(\S+)", s.root.line)[1].upper().replace("-", "_")
@@ -214,7 +225,7 @@ def unreachable(s):
 @rules.present("{node} can reach (every gateway|{nodes})")
 def reachable(s, node, nodes):
     gateways = s.world.members("limiter") - generators(s.world)
-    assert node in generators(s.world) and (nodes or gateways) == gateways & s.world.reachable(node)
+    assert node in generators(s.world) and (nodes or gateways) == gateways & s.world.reachable(node) & set(members_at(s.run, node, s.now))
 
 
 @rules.present("Some requests were decided without the owner of the shared counter")
