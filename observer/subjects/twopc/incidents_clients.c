@@ -124,11 +124,11 @@ void twopc_on_client_ended(struct tracker *t, const void *trace)
     x = disconnected ? twopc_cause_of_disconnect(t, node_bit(client->server))
                      : cause_of_no_reply(t, node, node_bit(client->server), request.ns);
     struct incident *change = x || disconnected ? NULL : cause_of_setting(t, node, "patience_ms");
-    if (change && change->root.ordinal < request.ordinal) {
+    if (change && change->root.ordinal < request.ordinal)
         x = change;
-        FOR_NODES (member, t->members)
-            evidence_record(t, OP(TRANSACTION), member, tracker_ago(t, m->took_ns), false);
-    }
+    /* The coordinator may never hear of a transaction whose client times out. */
+    FOR_NODES (member, x && !disconnected && (x == change || x->delays) ? t->members : 0)
+        evidence_record(t, OP(TRANSACTION), member, tracker_ago(t, m->took_ns), false);
     describe_giving_up(t, x, request, disconnected);
 }
 

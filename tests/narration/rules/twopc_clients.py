@@ -158,6 +158,13 @@ def unacknowledged_commits_are_reported(run, statements):
 
 
 @rules.duty
+def client_timeouts_are_evidence(run, statements):
+    for s in statements:
+        if "have not been tested" in s.text and [x.id for x in s.now.incidents.values() if x.kind != "REQUEST"] == [s.incident.id]:
+            assert not [e for e in s.since("teller.Ends") if how_it_ended(run, e) == "timed out" and e.ns - e.took_ns > s.root.ns]
+
+
+@rules.duty
 def requests_end(run, _statements):
     """The rules for these headlines check at every look that the wait is real."""
     for x in run.looks[-1].incidents.values():
