@@ -13,6 +13,12 @@ uint64_t request_sent_ns(const struct tracker *t)
     return command ? command->root.ns : t->now.ns;
 }
 
+bool disk_rejects_writes(const struct tracker *t, uint32_t node)
+{
+    return set_has(t->all, node) &&
+           (t->faults.disks[node - 1].full || t->faults.disks[node - 1].eio);
+}
+
 void report_stale_read(struct tracker *t, struct incident *read, struct incident *cause,
                        const char *key, const char *value, uint32_t writer)
 {
@@ -53,6 +59,8 @@ static void describe_overwrite(struct tracker *t, struct incident *x, const stru
                  t->now.node == lost->writer || t->now.node == lost->winner
                      ? ""
                      : PHRASE(" on %s", NAME(t, t->now.node)));
+        if (lost->winner_is_older)
+            step_append(s, "In real time, the winning write was the earlier one.");
         ARROW(t, x, tracker_input(t), .step = "overwritten", .emphasis = EMPHASIS(NEGATIVE));
     }
     /* One write can lose several fields, so count the writes by their times. */
@@ -76,11 +84,6 @@ void report_overwrite(struct tracker *t, struct overwrite lost)
     describe_overwrite(t, incident_get(t, lost.incident), &lost);
 }
 
-bool has_queued_messages(const struct tracker *t, uint32_t node, node_set senders)
-{
-    return set_has(t->paused, node) && senders & ~t->nodes[node].cut_from;
-}
-
 void report_loss_by_removal(struct tracker *t, struct incident *x, uint32_t writer)
 {
     struct incident_step *s = step_add_harm(t, x, "lost writes", FACT(LOST), node_bit(writer));
@@ -88,4 +91,21 @@ void report_loss_by_removal(struct tracker *t, struct incident *x, uint32_t writ
              NAMES(t, s->subjects));
     incident_harm_headline(x, s, "Removing %s lost at least one acknowledged write",
                            NAMES(t, x->nodes));
+}
+
+void report_loss_unless_queued(struct tracker *t, struct incident *x, uint32_t writer,
+                               uint64_t written_ns)
+{
+    node_set queued = 0;
+    FOR_NODES (node, t->members & t->paused)
+        FOR_NODES (removed, x->nodes) {
+            const struct outage *cut = &t->links[removed][node].cut;
+            queued |= cut->active && cut->from_ns <= written_ns ? 0 : node_bit(node);
+        }
+    if (!queued)
+        report_loss_by_removal(t, x, writer);
+    else if (!t->hides_bug)
+        step_say(step_add_event(x, "queued writes", t->now),
+                 "An acknowledged write was lost, unless it was already waiting in a paused "
+                 "replica's socket.");
 }

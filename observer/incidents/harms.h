@@ -8,6 +8,8 @@
  * waited for a paused node is not stale for missing the writes that were made in the meantime. */
 uint64_t request_sent_ns(const struct tracker *t);
 
+bool disk_rejects_writes(const struct tracker *t, uint32_t node);
+
 /* Reports that the current node returned `value`, although `writer` had acknowledged a newer write
  * before the read began. `read` and `cause` are the incidents that show this, and may be NULL. */
 void report_stale_read(struct tracker *t, struct incident *read, struct incident *cause,
@@ -18,15 +20,16 @@ struct overwrite {
     uint32_t incident, writer;
     uint64_t written_ns;
     uint32_t winner; /* The node that wrote the surviving value without knowing the lost one. */
+    bool winner_is_older; /* In real time, the surviving value was written first. */
 };
 
 /* Reports that last-write-wins has discarded an acknowledged write on the current node. */
 void report_overwrite(struct tracker *t, struct overwrite lost);
 
-/* Returns whether a paused node may still read messages from `senders` after their removal. */
-bool has_queued_messages(const struct tracker *t, uint32_t node, node_set senders);
-
 /* Reports that the removal `x` took the last copy of a write that `writer` had acknowledged. */
 void report_loss_by_removal(struct tracker *t, struct incident *x, uint32_t writer);
+/* Likewise, but only warns if the write may still be waiting in a paused replica's socket. */
+void report_loss_unless_queued(struct tracker *t, struct incident *x, uint32_t writer,
+                               uint64_t written_ns);
 
 #endif

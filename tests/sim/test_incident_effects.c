@@ -297,7 +297,7 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
           "transfer n3", "because n1 went down");
     STORY("raft", {0}, {{"do n1 transfer n3", 4000}}, "transfer n3", "n3 became the leader");
     STORY("cap", {"mode=always"}, {{"link n1 n3 --cut --one-way", 100}, {"ask n3 SET y 2", 500}},
-          "SET y 2", .forbidden = "partition kept");
+          "SET y 2", .forbidden = "could not send");
     STORY("quorum", {0}, {{"ask n4 DEL y", 1000}}, "DEL y", .expected = "found nothing to delete");
     STORY("cap", {"mode=primary"}, {{"kill n3", 500}, {"ask n1 SET y 1", 2000}}, "SET y 1",
           "no known outcome", "the primary did not respond within 800 ms");

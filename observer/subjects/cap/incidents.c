@@ -7,7 +7,7 @@
 #include "cap.pb-c.h"
 #include "incidents/harms.h"
 
-enum { KEYS_MAX = 64, REQUESTS_MAX = 32, COMMANDS_MAX = 16 };
+enum { KEYS_MAX = 64, REQUESTS_MAX = 32, CALLS_MAX = 16 };
 
 /* A version number followed by its writer's ID, so that the higher tag wins. No write has tag 0. */
 __extension__ typedef unsigned __int128 tag;
@@ -35,12 +35,19 @@ struct key {
 #define FOR_REQUESTS(r, k)                                                                         \
     for (struct request *r = (k)->requests; (r) < (k)->requests + REQUESTS_MAX; (r)++)
 
+/* A request as its client sees it. */
+struct call {
+    uint64_t sent_ns;
+    uint32_t incident;
+    bool timed_out;
+};
+
 struct story {
-    node_set in_use;  /* The replicas that have received a request. */
-    node_set writers; /* The replicas that have created a version. */
+    node_set in_use;    /* The replicas that have received a request. */
+    node_set writers;   /* The replicas that have created a version. */
+    bool missed_quorum; /* Some rejection had nothing to do with a primary. */
     struct key keys[KEYS_MAX];
-    /* The incidents of the user's commands to each client, by request number. */
-    uint32_t commands[NODE_SET_SIZE][COMMANDS_MAX];
+    struct call calls[NODE_SET_SIZE][CALLS_MAX]; /* By client and request number. */
 };
 
 static uint32_t hash_of(ProtobufCBinaryData data)
@@ -105,18 +112,36 @@ static uint32_t primary_of(const struct tracker *t, uint32_t replica)
     return 0;
 }
 
-static void find_writes_lost_by_removal(struct tracker *t, struct incident *x)
+static void on_incident_opened(struct tracker *t, struct incident *x)
 {
     struct key *keys = ((struct story *)t->state)->keys;
+    uint32_t target = x->kind == KIND(FAULT) && x->verb && set_size(x->nodes) == 1
+                          ? set_next(x->nodes & t->members, 0)
+                          : 0;
+    if (target && in_mode(t, x->nodes, CAP__WAY__PRIMARY) && primary_of(t, target) == target)
+        step_append(x->steps, "n%u was the primary.", target);
     FOR_NODES (removed, x->verb == VERB(REMOVE) ? x->nodes : 0)
         for (struct key *k = keys; k < keys + KEYS_MAX; k++) {
             const struct request *w = find_held_write(k, removed);
             bool lost = w && w->acknowledged_ns;
             FOR_NODES (node, t->members)
-                lost &= k->held[node] < k->held[removed] && !has_queued_messages(t, node, x->nodes);
+                lost &= k->held[node] < k->held[removed];
             if (lost)
-                report_loss_by_removal(t, x, w->node);
+                report_loss_unless_queued(t, x, w->node, w->made_ns);
         }
+}
+
+static void link_to_call(struct tracker *t, struct incident *x)
+{
+    uint32_t client = t->nodes[t->now.node].input_from;
+    struct call *calls = ((struct story *)t->state)->calls[client];
+    uint64_t sent_ns = x && client && !x->verb ? request_sent_ns(t) : 0;
+    for (struct call *c = calls; sent_ns && c < calls + CALLS_MAX; c++)
+        if (c->sent_ns == sent_ns && c->timed_out)
+            step_append(x->steps, "By the time the replica read the request, n%u had timed out.",
+                        client);
+        else if (c->sent_ns == sent_ns && !c->incident)
+            c->incident = x->id;
 }
 
 /* The request replaces the oldest one whose value no replica holds. */
@@ -127,6 +152,7 @@ static void on_request_started(struct tracker *t, const void *trace)
     struct key *k = find_or_reset_key_slot(t, m->key);
     struct request *spare = NULL;
     story->in_use |= node_bit(t->now.node);
+    link_to_call(t, current_request_incident(t));
     bool up_to_date = k->held[t->now.node] == k->newest && k->newest == k->last_made;
     if (!m->saves && up_to_date && !current_request_incident(t))
         return; /* The read is not listed, and it cannot be stale. */
@@ -177,8 +203,8 @@ static void assign_tag(struct tracker *t, struct key *k, const Cap__Kept *m)
 
 static void resolve_unknown_outcome(struct tracker *t, const struct key *k, const struct request *w)
 {
-    struct incident *x = w->in_doubt ? incident_get(t, w->incident) : NULL;
-    if (x && !x->effect && w->tag == k->newest &&
+    struct incident *x = w ? incident_get(t, w->incident) : NULL;
+    if (x && (w->in_doubt || x->outcome == OUTCOME(UNKNOWN)) && !x->effect && w->tag == k->newest &&
         (w->uses_quorum ? is_majority(t, w->node, w->stored) : set_size(w->stored) > 1))
         step_say(request_resolve(t, x, true), "The write took effect, because %s.",
                  w->uses_quorum ? "a majority had stored it" : "it had been stored and replicated");
@@ -188,17 +214,12 @@ static void resolve_unknown_outcome(struct tracker *t, const struct key *k, cons
 static void describe_stored_write(struct tracker *t, struct incident *x, struct request *w)
 {
     bool late = step_find(x, "reply"), faulty = t->nodes[t->now.node].disk.active;
-    struct incident_step *s = step_add_event(x,
-                                             faulty ? "unsynced"
-                                             : late ? "stored late"
-                                                    : "stored",
-                                             t->now);
+    const char *what = faulty ? "tried to store the value on a slow or faulty disk"
+                       : late ? "stored the value after that reply"
+                              : "stored the value";
+    struct incident_step *s = step_add_event(x, what, t->now);
     w->stored |= faulty ? 0 : node_bit(t->now.node);
-    if (faulty)
-        step_say(s, "%s received the value, but had to write it to a slow or faulty disk.",
-                 NAMES(t, s->nodes));
-    else
-        step_say(s, "%s stored the value%s.", NAMES(t, s->nodes), late ? " after that reply" : "");
+    step_say(s, "%s %s.", NAMES(t, s->nodes), what);
 }
 
 /* A replica has caught up once it has every newest value that is older than the repair. */
@@ -236,15 +257,15 @@ static void on_value_stored(struct tracker *t, const void *trace)
     /* Quorums put concurrent writes in an order that every client agrees with. */
     if (old && w && !old->superseded && old->acknowledged_ns && m->from != node &&
         !(old->uses_quorum && w->uses_quorum) && old->value_hash != w->value_hash)
-        report_overwrite(t, (struct overwrite){DATA(m->key), old->value.text, old->incident,
-                                               old->node, old->made_ns, m->saver});
+        report_overwrite(t,
+                         (struct overwrite){DATA(m->key), old->value.text, old->incident, old->node,
+                                            old->made_ns, m->saver, w->made_ns < old->made_ns});
     if (old)
         old->superseded = true;
     struct incident *x = w ? incident_get(t, w->incident) : NULL;
-    if (x) {
+    if (x)
         describe_stored_write(t, x, w);
-        resolve_unknown_outcome(t, k, w);
-    }
+    resolve_unknown_outcome(t, k, w);
     x = find_reconnecting_repair(t, node, node_bit(m->from), k->newest_ns + 1);
     if (x && k->held[node] == k->newest)
         describe_catching_up(t, x);
@@ -258,8 +279,7 @@ static void describe_divergence(struct tracker *t, struct key *k, const struct r
     if (!x || !apart || !in_mode(t, node_bit(w->node), CAP__WAY__ALWAYS))
         return;
     struct incident_step *s = step_add_event(x, "diverged", t->now);
-    step_say(s, "The partition kept %s from sending the value to %s.", NAME(t, w->node),
-             NAMES(t, apart));
+    step_say(s, "%s could not send the value to %s.", NAME(t, w->node), NAMES(t, apart));
     FOR_NODES (peer, apart) {
         const struct request *other = find_held_write(k, peer);
         if (other && other->acknowledged_ns && !other->superseded &&
@@ -310,6 +330,7 @@ static void on_request_answered(struct tracker *t, const void *trace)
         describe_divergence(t, k, r);
     } else if (r && !m->saves) {
         check_read(t, k, r, m);
+        resolve_unknown_outcome(t, k, find_held_write(k, t->now.node));
         *r = (struct request){0};
     }
 }
@@ -321,10 +342,11 @@ static void on_request_rejected(struct tracker *t, const void *trace)
     struct key *k = find_or_reset_key_slot(t, m->key);
     struct request *r = find_request(t, k, m->call);
     node_set awaited = m->answered ? replicas_of(t, node) : node_bit(primary_of(t, node));
-    bool all_backups = in_mode(t, t->members, CAP__WAY__PRIMARY) == t->members;
+    struct story *story = t->state;
+    story->missed_quorum |= m->answered > 0;
     request_report_rejection(t, awaited, m->took_ns,
-                             all_backups ? "the primary did not respond in time"
-                                         : "too few replicas responded in time");
+                             story->missed_quorum ? "too few replicas responded in time"
+                                                  : "the primary did not respond in time");
     if (!r)
         return;
     struct phrase why = m->answered ? phrase_of("fewer than %u replicas %s", m->needed,
@@ -342,9 +364,10 @@ static void on_client_request(struct tracker *t, const void *trace)
 {
     const Caller__Asks *m = trace;
     struct story *story = t->state;
-    bool commanded = m->n_replicas == 1 && !t->nodes[t->now.node].input_from;
-    story->commands[t->now.node][m->number % COMMANDS_MAX] =
-        commanded ? incident_id(current_request_incident(t)) : 0;
+    struct call call = {
+        t->now.ns, t->nodes[t->now.node].input_from ? 0 : incident_id(current_request_incident(t)),
+        false};
+    story->calls[t->now.node][m->number % CALLS_MAX] = m->n_replicas == 1 ? call : (struct call){0};
 }
 
 /* The client also waits for the reply's return trip, which the replica's own timing leaves out. */
@@ -365,19 +388,21 @@ static void describe_reply(struct tracker *t, struct incident *x, const Caller__
 static void on_client_finished(struct tracker *t, const void *trace)
 {
     const Caller__Told *m = trace;
-    const struct story *story = t->state;
     uint32_t client = t->now.node;
-    struct incident *x = incident_get(t, story->commands[client][m->number % COMMANDS_MAX]);
-    bool commanded = x && incident_age(t, x) >= m->took_ns,
+    struct call *c = &((struct story *)t->state)->calls[client][m->number % CALLS_MAX];
+    /* A later request may have taken the slot. */
+    bool same = tracker_since(t, c->sent_ns) >= m->took_ns,
          silent = m->outcome == CALLER__OUTCOME__SILENT;
-    if (commanded && silent) {
+    struct incident *x = same ? incident_get(t, c->incident) : NULL;
+    c->timed_out |= same && silent;
+    if (x && silent)
         step_say(step_add_event(x, "gave up", t->now),
                  "n%u timed out after %s without an answer from n%u.", client, DURATION(m->took_ns),
                  m->replica);
+    if (x && x->verb && silent)
         incident_result(x, STATE(FAILED), "n%u got no answer", client);
-    } else if (commanded) {
+    else if (x && x->verb)
         describe_reply(t, x, m);
-    }
     x = cause_of_no_reply(t, client, silent ? node_bit(m->replica) : 0, tracker_ago(t, m->took_ns));
     struct incident_step *s = x ? step_add_reaction(x, "clients", t->now) : NULL;
     if (s)
@@ -450,6 +475,6 @@ const struct narrator cap_narrator = {
     .state_size = sizeof(struct story),
     .traces = traces,
     .modeled_settings = (const char *const[]){"way", "primary", "every_ms", "saves", NULL},
-    .opened = find_writes_lost_by_removal,
+    .opened = on_incident_opened,
     .outlook = describe_status,
 };

@@ -31,8 +31,7 @@ struct value {
     struct element elements[ELEMENTS_MAX];
 };
 
-/* A client's change to one element. It is identified by its dot, which is the first three members.
- */
+/* A client's change to one element. The first three members are its dot, which identifies it. */
 struct write {
     uint32_t node, incarnation;
     uint64_t count;
@@ -40,7 +39,7 @@ struct write {
     struct element element;
     uint64_t made, made_ns, acknowledged_ns; /* `made` is the ordinal of an event. */
     node_set informed;
-    bool last_write_wins, increments;
+    bool last_write_wins, increments, leaves_set, hidden;
     bool superseded; /* A later write knew of this one, or its loss has been reported. */
 };
 
@@ -132,10 +131,12 @@ static uint32_t count_divergent_keys(const struct tracker *t)
     return n;
 }
 
+/* A removal can share its dot with an entry that the same update has added. */
 static struct write *find_write(struct story *story, const Eventual__Place *p)
 {
     FOR_WRITES (w, story)
-        if (w->count == p->count && w->node == p->node && w->incarnation == p->life)
+        if (w->count == p->count && w->node == p->node && w->incarnation == p->life &&
+            w->element.name == element_of(p).name)
             return w;
     return NULL;
 }
@@ -159,6 +160,22 @@ static bool lacks(const struct story *story, uint32_t node, const struct write *
            element_value(&story->values[node][w->key], w->element.name) != w->element.value;
 }
 
+static bool anti_entropy_is_on(const struct tracker *t)
+{
+    FOR_NODES (node, t->members & ~t->down)
+        if (tracker_setting(t, node, "board_ms"))
+            return true;
+    return false;
+}
+
+static void await_convergence(struct tracker *t, struct incident *x)
+{
+    struct story *story = t->state;
+    bool helps = !x->outages && (x->verb != VERB(SET) || story->repair || !anti_entropy_is_on(t));
+    x->own_steps = helps && count_divergent_keys(t);
+    story->repair = x->own_steps ? x->id : 0;
+}
+
 static void on_replica_started(struct tracker *t, const void *trace)
 {
     const Eventual__Began *m = trace;
@@ -166,8 +183,18 @@ static void on_replica_started(struct tracker *t, const void *trace)
     memset(story->values[t->now.node], 0, sizeof *story->values);
     for (size_t i = 0; i < m->n_holds; i++)
         (void)record_value(t, m->holds[i]);
-    FOR_WRITES (w, story)
-        w->informed &= has_seen(m->seen, w) ? w->informed : ~node_bit(t->now.node);
+    FOR_WRITES (w, story) {
+        bool found = has_seen(m->seen, w);
+        struct incident *x = w->node == t->now.node ? incident_get(t, w->incident) : NULL;
+        w->informed &= found ? w->informed : ~node_bit(t->now.node);
+        if (x && x->outcome == OUTCOME(UNKNOWN) && !x->effect)
+            step_say(request_resolve(t, x, found),
+                     "After its restart, n%u %s the update on its disk.", w->node,
+                     found ? "found" : "did not find");
+    }
+    struct incident *start = incident_get(t, t->nodes[t->now.node].down.repair);
+    if (start && start->id == t->latest)
+        await_convergence(t, start);
 }
 
 /* Replaces the oldest write, but prefers one that has been superseded. */
@@ -195,17 +222,19 @@ static void on_local_write(struct tracker *t, const void *trace)
             old->superseded = true;
         if (added ||
             !(last_write_wins(p) || element_value(&story->values[t->now.node][key], e.name)))
-            track_write(story, (struct write){.node = t->now.node,
-                                              .incarnation = m->dot->life,
-                                              .count = added ? p->count : m->dot->count,
-                                              .key = key,
-                                              .incident = incident_id(current_request_incident(t)),
-                                              .element = {e.name, added ? e.value : 0},
-                                              .made = t->now.ordinal,
-                                              .made_ns = t->now.ns,
-                                              .informed = node_bit(t->now.node),
-                                              .last_write_wins = last_write_wins(p),
-                                              .increments = m->counts});
+            track_write(story,
+                        (struct write){.node = t->now.node,
+                                       .incarnation = m->dot->life,
+                                       .count = added ? p->count : m->dot->count,
+                                       .key = key,
+                                       .incident = incident_id(current_request_incident(t)),
+                                       .element = {e.name, added ? e.value : 0},
+                                       .made = t->now.ordinal,
+                                       .made_ns = t->now.ns,
+                                       .informed = node_bit(t->now.node),
+                                       .last_write_wins = last_write_wins(p),
+                                       .leaves_set = !added && p->kind == EVENTUAL__KIND__SET,
+                                       .increments = m->counts});
     }
 }
 
@@ -227,15 +256,15 @@ static void on_write_acknowledged(struct tracker *t, const void *trace)
         step_say(step_add_event(request, "unreachable", t->now),
                  "%s accepted the write without being able to reach %s.", NAME(t, t->now.node),
                  NAMES(t, absent));
-    struct incident_step *s = step_add_event(
-        x, set_has(x->nodes, t->now.node) ? "wrote inside" : "wrote outside", t->now);
+    bool inside = set_has(x->nodes, t->now.node);
+    struct incident_step *s = step_add_event(x, inside ? "wrote inside" : "wrote outside", t->now);
     s->about = s->count == 1 ? absent : s->about & absent;
     step_say(s, "%s accepted %s without being able to reach %s.", NAMES(t, s->nodes),
              COUNT(s->count, "write", "writes"), s->about ? NAMES(t, s->about) : "some replicas");
-    incident_result(x, STATE(TOLERATED), "%s",
-                    x->splits && step_find(x, "wrote inside") && step_find(x, "wrote outside")
-                        ? "Both sides kept accepting writes"
-                        : PHRASE("%s kept accepting writes", NAMES(t, s->nodes)));
+    const struct incident_step *other = step_find(x, inside ? "wrote outside" : "wrote inside");
+    incident_result(x, STATE(TOLERATED), "%s kept accepting writes",
+                    x->splits && other ? "Both sides"
+                                       : NAMES(t, s->nodes | (other ? other->nodes : 0)));
 }
 
 static void describe_arrival(struct tracker *t, struct write *w)
@@ -248,6 +277,11 @@ static void describe_arrival(struct tracker *t, struct write *w)
     w->informed |= node_bit(t->now.node);
     if (s)
         step_say(s, "The update reached %s.", NAMES(t, s->nodes));
+    const struct value *v = &((struct story *)t->state)->values[t->now.node][w->key];
+    if (s && w->leaves_set && element_value(v, w->element.name) && !t->hides_bug)
+        step_say(step_add_event(x, "kept", t->now),
+                 "An element stayed in the set, because a removal cancels only the additions that "
+                 "it has observed.");
 }
 
 /* An update can also arrive as a part of a later one, or lose against the replica's own value. */
@@ -270,13 +304,44 @@ static void find_overwritten_write(struct tracker *t, const Eventual__Merged *m,
             w->element.name != element_of(winner).name)
             continue;
         w->superseded = true;
+        const struct write *won = find_write(t->state, winner);
+        struct phrase key = old->field.len
+                                ? phrase_of("%s[%s]", DATA(m->now->key), DATA(old->field))
+                                : phrase_of("%s", DATA(m->now->key));
         if (w->increments || w->element.value != element_of(winner).value)
-            report_overwrite(
-                t, (struct overwrite){old->field.len
-                                          ? PHRASE("%s[%s]", DATA(m->now->key), DATA(old->field))
-                                          : DATA(m->now->key),
-                                      old->deleted ? "(deleted)" : DATA(old->value), w->incident,
-                                      w->node, w->made_ns, winner->node});
+            report_overwrite(t, (struct overwrite){key.text,
+                                                   old->deleted ? "(deleted)" : DATA(old->value),
+                                                   w->incident, w->node, w->made_ns, winner->node,
+                                                   won && won->made_ns < w->made_ns});
+    }
+}
+
+static void describe_hidden_write(struct tracker *t, struct incident *x, const char *key,
+                                  uint32_t writer)
+{
+    if (!x || step_find(x, "hidden"))
+        return;
+    struct incident_step *s = step_add_harm(t, x, "hidden", FACT(LOST), node_bit(writer));
+    step_say(s,
+             "n%u had acknowledged a write to %s, but a concurrent write gave the key another data "
+             "type.",
+             writer, key);
+    incident_harm_headline(x, s, "A type conflict hid an acknowledged write to %s", key);
+}
+
+/* A key keeps the entries of every type, but reads see only one type. */
+static void find_hidden_writes(struct tracker *t, const Eventual__Holds *m, uint32_t from)
+{
+    for (size_t i = 0; i < m->n_places; i++) {
+        const Eventual__Place *p = m->places[i];
+        struct write *w = p->kind == m->kind || p->deleted ? NULL : find_write(t->state, p);
+        if (!w || !w->acknowledged_ns || w->superseded || w->hidden)
+            continue;
+        w->hidden = true;
+        describe_hidden_write(t, incident_get(t, w->incident), DATA(m->key), w->node);
+        describe_hidden_write(t,
+                              find_reconnecting_repair(t, t->now.node, node_bit(from), w->made_ns),
+                              DATA(m->key), w->node);
     }
 }
 
@@ -340,9 +405,11 @@ static void on_reply(struct tracker *t, const struct entry *e)
             r->number != wire_number(e->head.payload, REQUEST_NUMBER))
             continue;
         struct incident *x = incident_get(t, r->incident);
-        if (x && x->outcome != OUTCOME(FAILED))
+        if (x && x->outcome != OUTCOME(FAILED)) {
+            (void)step_add_event(x, "reply", t->now); /* The result precedes the verdict. */
             report_stale_read(t, x, cause_of_silence(t, r->writer, r->node, r->written_ns),
                               r->key.text, request_format_reply(e).text, r->writer);
+        }
         r->node = 0;
     }
 }
@@ -403,6 +470,7 @@ static void on_update_merged(struct tracker *t, const void *trace)
         describe_arrival(t, find_write(story, m->added[i]));
         find_overwritten_write(t, m, m->added[i]);
     }
+    find_hidden_writes(t, m->now, m->from);
     struct incident *x = incident_get(t, story->repair);
     if (!x)
         return;
@@ -428,15 +496,14 @@ static void find_writes_lost_by_removal(struct tracker *t, struct incident *x)
     FOR_WRITES (w, (struct story *)t->state) {
         bool lost = w->acknowledged_ns && w->informed & x->nodes;
         FOR_NODES (node, t->members)
-            lost &= lacks(t->state, node, w) && !has_queued_messages(t, node, x->nodes);
+            lost &= lacks(t->state, node, w);
         if (lost && !w->superseded)
-            report_loss_by_removal(t, x, w->node);
+            report_loss_unless_queued(t, x, w->node, w->made_ns);
     }
 }
 
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
-    struct story *story = t->state;
     struct entry e;
     if (x->verb == VERB(REMOVE))
         find_writes_lost_by_removal(t, x);
@@ -448,18 +515,8 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
         (void)check_read(
             t, (struct read){.incident = x->id, .client = m->client, .number = m->request},
             bytes_of(m->ops[0]->key.data, m->ops[0]->key.len), WHOLE_KEY, 0);
-    if (x->kind == KIND(REQUEST) || x->verb == VERB(CLOCK))
-        return;
-    story->repair =
-        !x->outages && (x->verb != VERB(SET) || story->repair) && count_divergent_keys(t) ? x->id
-                                                                                          : 0;
-    x->own_steps = story->repair != 0;
-}
-
-static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node)
-{
-    (void)node;
-    on_incident_opened(t, x);
+    if (x->kind != KIND(REQUEST) && x->verb != VERB(CLOCK))
+        await_convergence(t, x);
 }
 
 /* The `deal` command reports its results in batches, of which only the last is complete. */
@@ -483,9 +540,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(WORKS), tracker_running(t) & t->members,
           "each replica answers on its own");
     /* Without anti-entropy, nothing guarantees that a missed update will arrive. */
-    bool converges = false;
-    FOR_NODES (node, t->members & ~t->down)
-        converges |= tracker_setting(t, node, "board_ms") != 0;
+    bool converges = anti_entropy_is_on(t);
     if (differing && story->repair == x->id && outlook_works(o))
         o->state = converges ? STATE(UNFOLDING) : STATE(DEGRADED);
     if (story->n_keys < KEYS_MAX && differing)
@@ -517,6 +572,5 @@ const struct narrator eventual_narrator = {
     .modeled_settings = (const char *const[]){"changes", "board_ms", "exchange", "clock", NULL},
     .event = on_event,
     .opened = on_incident_opened,
-    .spawned = on_node_spawned,
     .outlook = describe_status,
 };

@@ -3,7 +3,7 @@
 #include "subjects/kv/kv.h"
 
 #include "base/wire.h"
-#include "incidents/narrator.h"
+#include "incidents/harms.h"
 #include "kv.pb-c.h"
 
 enum { FIELD_LOG = 1, FIELD_LSN = 2 }; /* Field numbers in Append, Durable and Recovered. */
@@ -13,7 +13,7 @@ enum { LOG_WAL = 1, RECORD_CHANGE = 1, RECORDS_MAX = 2048 };
 struct record {
     uint32_t incident;
     uint32_t image; /* The first page image whose latest change is this record, or 0. */
-    bool is_write;  /* The other records mark the end of a checkpoint. */
+    bool is_write;  /* False for the end of a checkpoint, or if a crash prevented the reply. */
 };
 
 struct log_story {
@@ -50,8 +50,11 @@ static void on_append(struct tracker *t, struct log_story *log, struct bytes app
         return;
     struct incident_step *s = step_add_event(x, "appended", t->now);
     s->index = log->appended;
-    step_say(s, "n%u appended record %" PRIu64 " to its write-ahead log.", t->now.node, s->index);
-    if (never_syncs(t, t->now.node) && !t->in_task)
+    step_say(s, "n%u %s record %" PRIu64 " to its write-ahead log.", t->now.node,
+             disk_rejects_writes(t, t->now.node) ? "tried to append" : "appended", s->index);
+    if (x->reads)
+        step_append(s, "The record deletes data that had expired.");
+    else if (never_syncs(t, t->now.node) && !t->in_task)
         step_append(s,
                     "It never calls fsync, so it does not wait for the record to reach the disk.");
     else if (t->in_lab_sandbox)
@@ -165,12 +168,13 @@ static void on_recovered(struct tracker *t, const void *trace)
         bool lost = deleted || (at > m->last_lsn && at > log->in_pages);
         if (lost || at <= m->last_lsn)
             settle_write(t, incident_get(t, r->incident), at, !lost);
-        missing += lost && r->is_write && at <= log->acknowledged;
+        r->is_write &= at <= log->acknowledged;
+        missing += lost && r->is_write;
         exact &= !deleted;
         r->image = r->image > log->image ? 0 : r->image;
         *r = lost || at > m->last_lsn ? (struct record){0} : *r;
     }
-    if (x && !step_find(x, "replayed"))
+    if (x && x->verb != VERB(ADD) && !step_find(x, "replayed"))
         describe_recovery(t, x, m, log->appended, !missing);
     describe_loss(t, x, missing, exact);
     if (down->fault != down->repair)

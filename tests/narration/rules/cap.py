@@ -17,6 +17,12 @@ scenario = Scenario(
     speeds=("slow",) * 30 + ("lab",) * 10 + ("fast",),
     labs=("cap",),
     scripts=(
+        "cap 1 3 slow; 300; set n1-n3 timeout_ms=150; ask n3 GET y; 500; set n1-n3 mode=primary; restart n1-n3; 500; ask n1 SET y 1; 500",
+        "cap 5 0 slow mode=primary; 2000; pause n3; 4100; resume n3; 500",
+        "cap 1 2 slow mode=primary; 300; disk n1,n2 --slow 5s; 9000",
+        "cap 1 0 slow; 300; ask n1 SET y 1; 350; kill n1; 500; ask n2 GET y; 500",
+        "cap 1 0 slow mode=always; 300; pause n2; 10; ask n1 SET y 1; 20; remove n1; 100; resume n2; 500",
+        "cap 1 0 slow mode=always; 300; clock n1 --skew 9s; isolate n1; 10; ask n1 SET y 1; 10; ask n2 SET y 2; 200; heal; 1500",
         "cap 1 0 slow mode=primary; 300; do n7 ask n5,n5 SET y 1; 900",
         "cap 1 3 slow; 300; ask n1 GET y; 150; pause n1; 1500; resume n1; 100",
         "cap 1 1 slow; 300; disk n1 --fail-sync; ask n1 SET y 1; 100; disk n1 --repair; restart n1; 100; ask n1 SET y 2; 100",
@@ -85,7 +91,7 @@ def stored(s, nodes):
     assert nodes == nodes_of(e for e in copies(s) if late == bool(end and end.ordinal < e.ordinal) and not has_bad_disk(s, e))
 
 
-@rules.past("{nodes} received the value, but had to write it to a slow or faulty disk")
+@rules.past("{nodes} tried to store the value on a slow or faulty disk")
 def stored_on_bad_disk(s, nodes):
     assert nodes == nodes_of(e for e in copies(s) if has_bad_disk(s, e))
 
@@ -106,7 +112,7 @@ def took_effect(s, reason):
     assert len(nodes_of(kept)) > (len(replicas_of(s.run, request, request.on)) // 2 if "majority" in reason else 1)
 
 
-@rules.past("The partition kept {node} from sending the value to {nodes}")
+@rules.past("{node} could not send the value to {nodes}")
 def kept_from_sending(s, node, peers):
     world = s.run.world(s.event)
     assert node == request_of(s).on and peers == {peer for peer in world.running & world.members("cap") if world.blocked(node, peer)}
@@ -143,6 +149,18 @@ def overwritten(s, writer, key, value, winner, replica):
     assert exchange(s).words[1:] == [key, old.value] if s.incident.request else store.concerns(s, {writer, s.event.on}, {winner, s.event.from_})
 
 
+@rules.past(store.WINNER_WAS_OLDER)
+def winner_was_older(s):
+    old = held(s.run, s.run.event(s.event.raw.previous), s.event.on, s.event.key)
+    won, lost = (s.so_far("cap.Kept", key=e.key, number=e.number, saver=e.saver)[0] for e in (s.event, old))
+    assert won.ns < lost.ns
+
+
+@rules.past("{node} was the primary")
+def was_primary(s, node):
+    assert mode_of(s.run.world(s.root), node) == "primary" and primary_of(s.run, s.root, node) == node
+
+
 @rules.duty
 def overwrites_are_reported(run, statements):
     for s in store.listed_requests(statements, "WRITE"):
@@ -160,12 +178,12 @@ def requests_end(run, statements):
             assert all(e.ns == s.now.ns or has_bad_disk(s, e) for e in s.since("cap.Refused", call=request_of(s).call)), s.text
 
 
-def writers_lost_with(run, removal):
+def writers_lost_with(run, removal, until):
     """Returns who had acknowledged the values that are newer on a removed replica than on any other."""
     remaining, writers = run.world(removal).members("cap"), set()
     for ack in run.events("cap.Answered", None, removal, saves=True):
         for kept in run.events("cap.Kept", None, removal, on=set(removal.command.remove.nodes), key=ack.key, value=ack.value):
-            survivors = [e for e in run.events("cap.Kept", key=ack.key, on=remaining) if e.ordinal < removal.ordinal or e.value == ack.value]
+            survivors = [e for e in run.events("cap.Kept", None, until, key=ack.key, on=remaining) if e.ordinal < removal.ordinal or e.value == ack.value]
             writers |= {ack.on} if all(tag_of(e) < tag_of(kept) for e in survivors) else set()
     return writers
 
@@ -234,10 +252,27 @@ def awaited(s, e):
 
 
 def client_result(s, client):
-    order = s.run.derived(receipts_of)[s.root.ordinal][0]
-    sent = s.run.events("caller.Asks", order, on=client)[0]
-    assert order.on == client
-    return next(e for e in s.since("caller.Told", on=client, number=sent.number) if e.raw.boot == sent.raw.boot)
+    """Returns how the incident's request has ended for its client, or None."""
+    start = s.run.derived(receipts_of)[s.root.ordinal][0] if s.root.command else s.run.input_of(store.sent_at(s.run, exchange(s)))
+    sent = s.run.events("caller.Asks", start, on=client)[0]
+    assert start.on == client
+    ends = s.run.events("caller.Told", sent, s.now, on=client, number=sent.number)
+    return next((e for e in ends if e.raw.boot == sent.raw.boot and len(sent.replicas) == 1), None)
+
+
+@rules.past("By the time the replica read the request, {node} had timed out")
+def arrived_too_late(s, client):
+    e = client_result(s, client)
+    assert e.outcome == "SILENT" and e.ordinal < s.root.ordinal
+
+
+@rules.duty
+def client_timeouts_are_reported(run, statements):
+    for s in store.listed_requests(statements, "READ") + store.listed_requests(statements, "WRITE"):
+        if (client := exchange(s).start.from_) and (e := client_result(s, client)) and e.outcome == "SILENT":
+            forgotten = len(run.events("caller.Asks", store.sent_at(run, exchange(s)), s.now, on=client)) >= 16
+            restarted = run.events("start", e, s.root, on=client)
+            assert forgotten or restarted or any("timed out" in step.sentence for step in s.incident.steps), s.text
 
 
 @rules.past("{node} asked {text} (for the value of {value}|to set {value} to {value})")

@@ -22,6 +22,12 @@ scenario = Scenario(
     speeds=("slow",) * 40 + ("lab",) * 10 + ("fast",),
     labs=("eventual-consistency",),
     scripts=(
+        "eventual 10284 0 slow changes=false; 4219; do n1 ask SADD s c; ask n2 SET x 101; 3500; ask n2 DEL x s; 1000",
+        "eventual 1 0 slow; 300; isolate n3; 10; ask n3 SET x a; 10; ask n1 INCR x; 10; heal; 1500; ask n3 GET x; 10",
+        "eventual 1 0 slow; 300; ask n1 SADD s a; 200; isolate n1; 10; ask n1 SREM s a; 10; ask n2 SADD s a; 10; heal; 1500",
+        "eventual 1 0 slow; 300; clock n1 --skew 9s; isolate n1; 10; ask n1 SET x 1; 10; ask n2 SET x 2; 10; heal; 1500",
+        "eventual 1 0 slow; 300; disk n1 --slow 2s; 10; ask n1 SET x 1; 100; power n1; 100; restart n1; 100",
+        "eventual 1 0 slow changes=false; 300; pause n1; 10; ask n2 SET x 1; 10; remove n2; 100; resume n1; 300",
         "eventual 1 0 slow; 300; isolate n3; 10; ask n1 SET x 1; 10; ask n3 EXISTS x; 10; ask n3 TYPE x; 10; ask n3 EXISTS x likes; 10",
         "eventual 1 0 slow; 300; ask n1 SET x 1; 200; isolate n3; 10; ask n1 INCR x; 10; ask n3 INCR x; 10; heal; 1500",
         "eventual 1 0 slow; 300; isolate n3; 10; ask n3 HSET h f 1 g 1; 10; ask n1 HSET h f 2; 10; ask n1 HLEN h; 10; heal; 1500",
@@ -155,15 +161,50 @@ def writes_overwritten(s, amount):
 
 @rules.duty
 def overwrites_are_reported(run, statements):
-    for e, _, change, _ in run.derived(overwrites_of):
+    for e, change in [(e, change) for e, _, change, _ in run.derived(overwrites_of)] + run.derived(hidden_writes_of):
         for s in store.listed_requests(statements, "WRITE"):
             assert store.has_fact(s.incident, "LOST") or e.ordinal > s.now.ordinal or change not in changes_of(s), s.text
 
 
-def writers_lost_with(run, removal):
+@rules.past(store.WINNER_WAS_OLDER)
+def winner_was_older(s):
+    made = {dot_of(p): e.ns for e in s.so_far("eventual.Changed") for p in e.added}
+    assert any(made[dot_of(new)] < change.ns for e, _, change, new in s.run.derived(overwrites_of) if e == s.event)
+
+
+def hidden_writes_of(run):
+    """Returns each merge after which a key had another type than an acknowledged update that no client had replaced, with that update."""
+    origins = {dot_of(p): e for e in run.events("eventual.Changed") for p in e.added}
+    hidden = [(e, dot_of(p)) for e in run.events("eventual.Merged") for p in e.now.places if p.kind != e.now.kind and not p.deleted]
+    return [(e, origins[dot]) for e, dot in hidden if was_acknowledged(run, origins[dot], e)
+            if all(dot not in map(dot_of, later.taken) for later in run.events("eventual.Changed", None, e))]
+
+
+@rules.past("({node} had acknowledged a write to {value}, but a concurrent write gave the key another data type"
+            "|A type conflict hid an acknowledged write to {value})")
+def hidden_by_type(s, writer, *keys):
+    hidden = [change for e, change in s.run.derived(hidden_writes_of) if s.root.ordinal < e.ordinal <= s.now.ordinal]
+    assert any(e.now.key in keys and writer in (None, e.on) and (not s.incident.request or e in changes_of(s)) for e in hidden)
+
+
+@rules.past("An element stayed in the set, because a removal cancels only the additions that it has observed")
+def addition_won(s):
+    held = data_of(s.run, s.event.on, s.event)
+    pairs = [(old, new) for e in changes_of(s) if e.now.key in held for old in e.taken for new in held[e.now.key].places]
+    assert any(old.kind == "SET" and old.value == new.value and dot_of(old) != dot_of(new) for old, new in pairs)
+
+
+@rules.past("After its restart, {node} {found|did not find} the update on its disk")
+def update_survived(s, node, result):
+    change = changes_of(s)[0]
+    assert node == change.on and has_seen(s.run, node, change, s.event) == (result == "found")
+    assert result == "found" or not any(has_seen(s.run, e.on, change, e) for e in s.run.events("eventual.Heard", change))
+
+
+def writers_lost_with(run, removal, until):
     changes = [e for e in run.events("eventual.Changed", None, removal) if was_acknowledged(run, e, removal)]
     started = nodes_of(run.events("eventual.Began", None, removal))
-    kept = [e for e in changes if any(has_seen(run, node, e, run.looks[-1]) for node in run.world(removal).nodes & started)]
+    kept = [e for e in changes if any(has_seen(run, node, e, until) for node in run.world(removal).nodes & started)]
     lost = [e for e in changes if e not in kept and any(has_seen(run, node, e, removal) for node in started & set(removal.nodes))]
     return nodes_of(lost) if replay(kept) != replay(kept + lost) else set()
 

@@ -17,6 +17,8 @@ scenario = Scenario(
     speeds=("slow",) * 40 + ("lab",) * 10 + ("fast",),
     labs=("wal",),
     scripts=(
+        "kv 1 0 slow sync=never; 2000; break n1 --at 'durable log=wal' --then kill; 2000; restart n1; 3000; power n1; restart n1; 150",
+        "kv 8 0 slow; traffic off; 2000; ask n1 SET y 1 PX 500; 1200; ask n1 GET y; 100; add; 100; disk n1 --eio; 10; ask n1 SET y 1; 100",
         "kv 1 0 slow; 50; traffic off; 10; do n1 checkpoint; 1500",
         "kv 1 0 slow; 300; disk n1 --slow 1s; 10; do n1 checkpoint; 100; do n1 checkpoint now; 100; do n1 checkpoint; 3000",
         f"kv 1 0 slow segment_bytes=1024; 50; traffic off; 10; ask n1 SET y {LONG}; 10; ask n1 SET z {LONG}; 10; ask n1 SET w {LONG}; 10; "
@@ -71,9 +73,17 @@ def lost_writes(run, recovery):
     return lost, [x for x in lost if all(image.ordinal < x.start.ordinal for image in images)]
 
 
-@rules.past("{node} appended record {count} to its write-ahead log")
-def appended(s, node, lsn):
+@rules.past("{node} {appended|tried to append} record {count} to its write-ahead log")
+def appended(s, node, did, lsn):
     assert (record_of(s).on, record_of(s).lsn) == (node, lsn)
+    faults = {fault for fault, value in s.run.world(s.event).disks.get(node, {}).items() if value}
+    assert faults.isdisjoint({"full", "eio"}) == (did == "appended")
+
+
+@rules.past("The record deletes data that had expired")
+def expired(s):
+    assert store.verb_of(exchange(s)) in (*store.READS, "STRLEN")
+    assert any({"PX", "EX"} & set(x.words) for x in s.run.derived(exchanges_of) if x.start.ordinal < s.root.ordinal)
 
 
 @rules.past("It never calls fsync, so it does not wait for the record to reach the disk",
@@ -161,7 +171,7 @@ def log_complete(s):
 @rules.past("{node} recovered {count} key[s] in {duration}")
 def recovered(s, node, keys, took):
     e = s.since("kv.RecoveryDone", on=node)[0]
-    assert e["keys"] == keys and took == e.ns - s.root.ns
+    assert e["keys"] == keys and took == e.ns - s.root.ns and "add" not in s.root.command
 
 
 def checkpoint_of(s, node):

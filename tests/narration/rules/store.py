@@ -174,6 +174,8 @@ def rivals_of(s, lost):
 # Only a protocol's events show which write won, so each protocol has its own rule for this sentence.
 OVERWRITTEN = ("{node} had acknowledged {value} = {value}, but a concurrent write from {node} overwrote it[ on {node}], "
                "because the later timestamp wins")
+WINNER_WAS_OLDER = "In real time, the winning write was the earlier one"
+MAYBE_QUEUED = "An acknowledged write was lost, unless it was already waiting in a paused replica's socket"
 REMOVED_WITH_WRITE = "{nodes} had acknowledged a write that no remaining replica had received"
 
 
@@ -197,14 +199,19 @@ def check_removals(found, writers_lost_with):
     """Adds rules for a store whose events show who had acknowledged the writes that a removal has destroyed."""
     @found.past(REMOVED_WITH_WRITE)
     def write_is_gone(s, writers):
-        assert writers <= writers_lost_with(s.run, s.root)
+        assert writers <= writers_lost_with(s.run, s.root, s.run.looks[-1])
+
+    @found.past(MAYBE_QUEUED)
+    def write_may_be_queued(s):
+        assert s.run.world(s.root).paused and writers_lost_with(s.run, s.root, s.root)
 
     @found.duty
     def losses_by_removal_are_reported(run, _statements):
-        """No event shows which messages are waiting for a paused node, so the narrator cannot know what it will get."""
+        """No event shows which messages are waiting for a paused node, so a warning is enough in that case."""
         for x in run.looks[-1].incidents.values():
             if x.kind != "REQUEST" and "remove" in (root := run.event(x.event)).command:
-                assert has_fact(x, "LOST") or run.world(root).paused or not writers_lost_with(run, root), x.headline
+                warned = any(MAYBE_QUEUED in step.sentence for step in x.steps)
+                assert has_fact(x, "LOST") or warned or not writers_lost_with(run, root, run.looks[-1]), x.headline
 
 
 @rules.past("Removing {nodes} lost at least one acknowledged write")
