@@ -56,9 +56,9 @@ void kafka_withdraw_step(struct incident *x, const char *key)
 
 void kafka_set_result(const struct tracker *t, struct incident *x, const char *result)
 {
+    bool timed = x->kind != KIND(PROTOCOL) && incident_age(t, x) >= MILLISECONDS(1);
     incident_result(x, x->kind == KIND(REQUEST) ? STATE(DONE) : STATE(RECOVERED), "%s%s", result,
-                    x->kind == KIND(PROTOCOL) ? ""
-                                              : PHRASE(" after %s", DURATION(incident_age(t, x))));
+                    timed ? PHRASE(" after %s", DURATION(incident_age(t, x))) : "");
 }
 
 static void on_command(struct tracker *t, const struct entry *e)
@@ -89,6 +89,8 @@ static void on_start(struct tracker *t)
 static void on_event(struct tracker *t, const struct entry *e)
 {
     struct kafka_story *k = t->state;
+    if (k->split)
+        return;
     k->has_external_clients |= e->head.body == BODY(REQUEST) && e->head.instance == 1;
     if (e->head.body == BODY(ORDER))
         on_command(t, e);
@@ -110,7 +112,7 @@ static void describe_isr_removal(struct tracker *t, uint32_t broker, int32_t par
                                    t, cause_of_no_reply(t, k->partitions[partition].leader,
                                                         node_bit(broker), tracker_ago(t, limit_ns)))
                              : incident_get(t, k->brokers[broker].changed_by);
-    if (!x)
+    if (!x || (lagged && k->missed_record))
         return;
     struct incident_step *s = step_add_reaction(x, lagged ? "lagged" : "out of sync", t->now);
     s->about |= node_bit(broker);
@@ -133,7 +135,8 @@ static void describe_isr_removal(struct tracker *t, uint32_t broker, int32_t par
 
 static void describe_isr_return(struct tracker *t, uint32_t broker, int32_t partition)
 {
-    const struct kafka_story *k = t->state;
+    struct kafka_story *k = t->state;
+    k->fenced &= ~(k->missed_record ? node_bit(broker) : 0);
     struct incident *x = kafka_cause_of_return(t, broker);
     uint64_t fetch = k->requests[broker][k->partitions[partition].leader];
     if (!x)
@@ -174,16 +177,12 @@ static void update_isr(struct tracker *t, struct partition_story *p, node_set in
 static void describe_new_leader(struct tracker *t, struct incident *x, struct partition_story *p,
                                 const Kafka__Led *m)
 {
-    struct incident_step *s = step_add_reaction(x,
-                                                !m->leader ? "leaderless"
-                                                : m->clean ? "leader"
-                                                           : "unclean",
-                                                t->now);
+    p->handover = !m->leader ? "leaderless" : m->clean ? "leader" : "unclean";
+    struct incident_step *s = step_add_reaction(x, p->handover, t->now);
     /* If this partition's leader has changed again, replace the earlier step. */
     if (s->total >> m->partition & 1)
         s = step_replace(x, s->key, t->now);
     s->about |= node_bit(m->leader);
-    p->handover = s->key;
     s->total |= UINT64_C(1) << m->partition;
     s->major = true;
     if (!m->leader) {
@@ -282,27 +281,10 @@ static void draw_last_request(struct tracker *t, struct incident *x, uint32_t cl
     ARROW(t, x, last, .step = "root");
 }
 
-/* Without this step, a successful repair would suggest that every write has survived. */
-static void recall_abandoned_records(struct tracker *t, struct incident *repair)
-{
-    const struct kafka_story *k = t->state;
-    FOR_NODES (client, t->all & ~t->members) {
-        const struct incident *fault = incident_get(t, k->clients[client].stalled);
-        const struct incident_step *lost = fault ? step_find(fault, "gave up") : NULL;
-        if (!lost || fault->repaired_by != repair->id)
-            continue;
-        struct incident_step *s = step_replace(repair, "gave up earlier", t->now);
-        s->nodes = lost->nodes;
-        s->first.node = client;
-        step_say(s, "%s had already given up on %s during the fault.", NAMES(t, lost->nodes),
-                 COUNT(lost->total, "record", "records"));
-    }
-}
-
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
     const struct kafka_story *k = t->state;
-    if (x->kind == KIND(REQUEST))
+    if (x->kind == KIND(REQUEST) || k->split)
         return;
     node_set leaders = 0,
              stopped = x->verb == VERB(CUT) || x->verb == VERB(LINK) ? 0 : ~tracker_running(t);
@@ -317,7 +299,6 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
     if (x->kind == KIND(FAULT) && !x->own_steps)
         FOR_NODES (client, x->nodes & ~t->members)
             draw_last_request(t, x, client);
-    recall_abandoned_records(t, x);
     kafka_track_majority(t, x);
 }
 
@@ -328,36 +309,40 @@ static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node
         k->partitions[i].claimants &= ~node_bit(node);
     k->unregistered |= node_bit(node) & t->members;
     k->controller_resigned |= node == k->controller;
-    recall_abandoned_records(t, x);
     kafka_track_majority(t, x);
 }
 
+static bool is_one_cluster(const struct tracker *t)
+{
+    return !((const struct kafka_story *)t->state)->split;
+}
+
 static const struct trace_handler traces[] = {
-    {&raft__elected__descriptor, kafka_narrate_elected, NULL},
-    {&raft__election_timeout__descriptor, kafka_narrate_election_timeout, NULL},
-    {&raft__stepped_down__descriptor, kafka_narrate_stepped_down, NULL},
-    {&raft__membership__descriptor, kafka_track_voters, NULL},
-    {&history__invoke__descriptor, kafka_track_proposal, NULL},
-    {&history__complete__descriptor, kafka_track_commit, NULL},
-    {&kafka__led__descriptor, on_partition_leader, NULL},
-    {&kafka__in_sync__descriptor, on_isr_changed, NULL},
-    {&kafka__cut__descriptor, kafka_narrate_truncation, NULL},
-    {&kafka__cleaned__descriptor, kafka_narrate_cleaned, NULL},
-    {&kafka__confirmed__descriptor, kafka_track_acknowledgment, NULL},
-    {&kafka__topic__descriptor, kafka_narrate_topic, NULL},
-    {&kafka__appended__descriptor, kafka_narrate_appended, NULL},
-    {&kafka__member__descriptor, kafka_narrate_membership_change, NULL},
-    {&kafka__plan__descriptor, kafka_narrate_assignment, NULL},
-    {&producer__chose__descriptor, kafka_narrate_queued, NULL},
-    {&producer__sent__descriptor, kafka_narrate_sent, NULL},
-    {&producer__confirmed__descriptor, kafka_narrate_acknowledged, NULL},
-    {&producer__failed__descriptor, kafka_narrate_failed, NULL},
-    {&producer__gave_up__descriptor, kafka_narrate_gave_up, NULL},
-    {&consumer__read__descriptor, kafka_narrate_consumer_read, NULL},
-    {&consumer__gave_back__descriptor, kafka_track_revoked_partition, NULL},
-    {&consumer__began__descriptor, kafka_narrate_consumer_began, NULL},
-    {&worker__wrote__descriptor, kafka_narrate_worker_wrote, NULL},
-    {&worker__began__descriptor, kafka_narrate_worker_began, NULL},
+    {&raft__elected__descriptor, kafka_narrate_elected, is_one_cluster},
+    {&raft__election_timeout__descriptor, kafka_narrate_election_timeout, is_one_cluster},
+    {&raft__stepped_down__descriptor, kafka_narrate_stepped_down, is_one_cluster},
+    {&raft__membership__descriptor, kafka_track_voters, is_one_cluster},
+    {&history__invoke__descriptor, kafka_track_proposal, is_one_cluster},
+    {&history__complete__descriptor, kafka_track_commit, is_one_cluster},
+    {&kafka__led__descriptor, on_partition_leader, is_one_cluster},
+    {&kafka__in_sync__descriptor, on_isr_changed, is_one_cluster},
+    {&kafka__cut__descriptor, kafka_narrate_truncation, is_one_cluster},
+    {&kafka__cleaned__descriptor, kafka_narrate_cleaned, is_one_cluster},
+    {&kafka__confirmed__descriptor, kafka_track_acknowledgment, is_one_cluster},
+    {&kafka__topic__descriptor, kafka_narrate_topic, is_one_cluster},
+    {&kafka__appended__descriptor, kafka_narrate_appended, is_one_cluster},
+    {&kafka__member__descriptor, kafka_narrate_membership_change, is_one_cluster},
+    {&kafka__plan__descriptor, kafka_narrate_assignment, is_one_cluster},
+    {&producer__chose__descriptor, kafka_narrate_queued, is_one_cluster},
+    {&producer__sent__descriptor, kafka_narrate_sent, is_one_cluster},
+    {&producer__confirmed__descriptor, kafka_narrate_acknowledged, is_one_cluster},
+    {&producer__failed__descriptor, kafka_narrate_failed, is_one_cluster},
+    {&producer__gave_up__descriptor, kafka_narrate_gave_up, is_one_cluster},
+    {&consumer__read__descriptor, kafka_narrate_consumer_read, is_one_cluster},
+    {&consumer__gave_back__descriptor, kafka_track_revoked_partition, is_one_cluster},
+    {&consumer__began__descriptor, kafka_narrate_consumer_began, is_one_cluster},
+    {&worker__wrote__descriptor, kafka_narrate_worker_wrote, is_one_cluster},
+    {&worker__began__descriptor, kafka_narrate_worker_began, is_one_cluster},
     {0},
 };
 

@@ -54,7 +54,7 @@ struct batch_story {
     uint32_t producer; /* This is 0 once the producer is done with the batch. */
     uint32_t number, partition, broker, failures;
     int64_t offset, producer_id, producer_epoch, sequence;
-    uint32_t checksum, appended_by;
+    uint32_t appended_by;
     int32_t epoch; /* The leader epoch in which the batch was appended. */
     bool consumed, needs_followers;
     uint32_t unresolved;   /* The number of attempts that the broker may have appended. */
@@ -101,11 +101,12 @@ struct kafka_story {
     } topic_commands[NARRATED_COMMANDS];
     /* The latest requests to append to the metadata log. */
     struct metadata_proposal {
-        uint64_t received, client, request;
+        uint64_t event, client, request;
         uint32_t node, checksum;
     } proposals[NARRATED_PROPOSALS];
     size_t n_topic_commands, n_proposals, n_batches;
     uint64_t last_record;  /* The number of the latest committed metadata record. */
+    bool missed_record;    /* The run does not show some record in full. */
     uint32_t last_session; /* The broker whose session that record began or ended, or 0. */
     struct partition_story partitions[NARRATED_PARTITIONS];
     struct kafka_client_story clients[NODE_SET_SIZE];
@@ -114,6 +115,8 @@ struct kafka_story {
     int64_t group_processed[NARRATED_PARTITIONS];
     struct broker_story brokers[NODE_SET_SIZE];
     node_set voters; /* The controller quorum, which adding or removing a broker does not change. */
+    node_set founders; /* The voters in the first committed entry of the Raft log. */
+    bool split;        /* Added brokers have begun another Raft log, so nothing more is narrated. */
     node_set suspected, fenced;
     node_set unregistered; /* The brokers that have restarted and cannot serve requests yet. */
     node_set outdated;     /* The brokers that do not know that the topic has been deleted. */
@@ -145,12 +148,6 @@ static inline struct kafka_client_story *current_client(const struct tracker *t)
 static inline uint32_t partition_bit(uint32_t partition)
 {
     return partition < NARRATED_PARTITIONS ? UINT32_C(1) << partition : 0;
-}
-
-/* Either incident may be NULL. */
-static inline struct incident *newer_incident(struct incident *a, struct incident *b)
-{
-    return incident_id(a) > incident_id(b) ? a : b;
 }
 
 /* Formats a bit mask as "partition 0", "partitions 0 and 2" or "five partitions". */

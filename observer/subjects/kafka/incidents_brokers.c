@@ -45,18 +45,36 @@ struct incident *kafka_cause_of_return(const struct tracker *t, uint32_t broker)
     FOR_NODES (peer, t->members) {
         struct incident *repair = find_reconnecting_repair(t, broker, node_bit(peer), absent_ns);
         if (repair && repair->verb != VERB(RESTART) && repair->verb != VERB(RESUME))
-            x = newer_incident(x, repair);
+            x = incident_later(x, repair);
     }
     return kafka_incident_for_effect(t, x ? x : incident_get(t, k->brokers[broker].changed_by));
 }
 
 /* --- the controller --- */
 
+static void report_second_cluster(struct tracker *t)
+{
+    struct incident *x = incident_open(t, KIND(PROTOCOL), "Split brain");
+    step_say(step_add_event(x, "split", t->now), "n%u started a separate metadata log.",
+             t->now.node);
+    incident_result(x, STATE(UNTESTED), "The brokers formed a second Raft cluster");
+    for (uint32_t id = x->id; id > 0; id--)
+        if ((x = incident_get(t, id)) && x->kind == KIND(REQUEST) &&
+            x->outlook.state == STATE(UNFOLDING))
+            incident_result(x, STATE(ENDED), "Orrery stopped following this request");
+}
+
 void kafka_track_voters(struct tracker *t, const void *trace)
 {
     const Raft__Membership *m = trace;
+    struct kafka_story *k = t->state;
     if (m->members)
-        ((struct kafka_story *)t->state)->voters = set_of(m->members->voters, m->members->n_voters);
+        k->voters = set_of(m->members->voters, m->members->n_voters);
+    k->split = m->index == 1 && k->founders && k->founders != k->voters;
+    if (k->split)
+        report_second_cluster(t);
+    else if (m->index == 1 && m->committed)
+        k->founders = k->voters;
     kafka_track_majority(t, NULL);
 }
 
@@ -137,7 +155,7 @@ static void describe_deposed_controller(struct tracker *t, uint32_t rival)
     uint64_t since_ns = tracker_ago(t, MILLISECONDS(AFTERMATH_MS));
     struct incident *x = find_reconnecting_repair(t, rival, node_bit(t->now.node), since_ns);
     struct incident *fault = cause_of_no_reply(t, t->now.node, node_bit(rival), t->now.ns);
-    x = newer_incident(x, fault);
+    x = incident_later(x, fault);
     if (!x)
         return;
     k->election = x->id;
@@ -192,7 +210,7 @@ static void check_session(struct tracker *t, uint32_t broker)
     struct incident *x = cause_of_silence(t, broker, k->monitor, since_ns);
     x = x ? x : cause_of_no_reply(t, k->monitor, node_bit(broker), last.ns);
     x = x ? x
-          : newer_incident(cause_of_setting(t, k->monitor, "session_ms"),
+          : incident_later(cause_of_setting(t, k->monitor, "session_ms"),
                            cause_of_setting(t, broker, "alive_ms"));
     b->silenced_by = incident_id(x);
     b->last_heartbeat = last;

@@ -121,6 +121,13 @@ void kafka_narrate_sent(struct tracker *t, const void *trace)
     b->needs_followers = m->acks == -1;
     b->unresolved++;
     current_client(t)->sending = b;
+    bool blind = !m->acks && !set_has(tracker_reachable(t, t->now.node), m->broker);
+    struct incident *x = blind ? cause_of_silence(t, t->now.node, m->broker, t->now.ns) : NULL;
+    if (x && !step_find(x, "blind"))
+        step_say(step_add_event(x, "blind", t->now),
+                 "n%u sent a batch to n%u, which was unavailable. With acks=0, a producer never "
+                 "learns whether a batch was lost.",
+                 t->now.node, m->broker);
 }
 
 /* The tracker does not keep settings whose values are text. */
@@ -189,7 +196,7 @@ void kafka_narrate_appended(struct tracker *t, const void *trace)
     if (!m->follower && m->leader_epoch >= p->epoch)
         kafka_check_leader_log(t, p, m->offset);
     for (struct batch_story *b = k->batches; b < k->batches + NARRATED_BATCHES; b++) {
-        bool same = m->follower ? b->offset == m->offset && b->checksum == m->checksum
+        bool same = m->follower ? b->offset == m->offset && b->epoch == m->leader_epoch
                     : m->sequence >= 0
                         ? b->producer_id == m->producer && b->producer_epoch == m->epoch &&
                               b->sequence == m->sequence
@@ -209,16 +216,27 @@ void kafka_narrate_appended(struct tracker *t, const void *trace)
         int64_t earlier = b->epoch == m->leader_epoch ? b->offset : -1;
         b->consumed = false;
         b->offset = m->offset;
-        b->checksum = m->checksum;
         b->epoch = m->leader_epoch;
         b->appended_by = t->now.node;
         struct incident_step *s = step_replace(x, "appended", t->now);
         step_say(s, "n%u, %s, appended the batch at offset %" PRId64 ".", t->now.node,
                  t->now.node == p->leader ? "the leader" : "unaware that it had been replaced",
                  m->offset);
-        if (earlier >= 0)
-            step_append(s, "This retry duplicated the batch at offset %" PRId64 ".", earlier);
+        if (earlier < 0)
+            continue;
+        step_append(s, "This retry duplicated the batch at offset %" PRId64 ".", earlier);
+        if ((x = incident_get(t, b->stalled)) && !step_find(x, "duplicated"))
+            step_say(step_add_reaction(x, "duplicated", t->now),
+                     "n%u appended a retried batch a second time, which duplicated its records.",
+                     t->now.node);
     }
+}
+
+static struct incident *cause_of_minimum(const struct tracker *t, uint32_t broker)
+{
+    const struct kafka_story *k = t->state;
+    return k->overrides[MIN_IN_SYNC].present ? incident_get(t, k->minimum_set_by)
+                                             : cause_of_setting(t, broker, "min_insync_replicas");
 }
 
 /* Returns the incident in which a write that `fault` had stalled became possible again. */
@@ -227,16 +245,19 @@ static struct incident *cause_of_successful_retry(const struct tracker *t,
                                                   struct incident *fault)
 {
     const struct kafka_story *k = t->state;
-    struct incident *x = newer_incident(
+    struct incident *x = incident_later(
         incident_get(t, k->partitions[b->partition % NARRATED_PARTITIONS].failover),
         find_reconnecting_repair(t, t->now.node, node_bit(b->broker), fault->root.ns));
+    if (step_find(fault, "rejected"))
+        x = incident_later(x, b->needs_followers ? cause_of_minimum(t, b->broker)
+                                                 : cause_of_setting(t, t->now.node, NULL));
     return incident_id(x) >= fault->id ? x : kafka_incident_for_effect(t, fault);
 }
 
 /* An ordinary write shows that the cluster works, but it would distract from a broker's return. */
 static bool is_new_write_relevant(const struct tracker *t, const struct incident *x)
 {
-    if (step_find(x, "written") || step_find(x, "failed") ||
+    if (step_find(x, "written") || step_find(x, "failed") || step_find(x, "rejected") ||
         (x->kind == KIND(REPAIR) && (!x->nodes || (x->nodes & t->members))))
         return false;
     return !x->nodes || (x->nodes & (t->members | node_bit(t->now.node)));
@@ -299,11 +320,8 @@ static struct incident *cause_of_missing_replicas(const struct tracker *t,
 {
     const struct kafka_story *k = t->state;
     const struct partition_story *p = &k->partitions[b->partition % NARRATED_PARTITIONS];
-    struct incident *change = k->overrides[MIN_IN_SYNC].present
-                                  ? incident_get(t, k->minimum_set_by)
-                                  : cause_of_setting(t, b->broker, "min_insync_replicas");
-    return newer_incident(
-        too_few ? change : NULL,
+    return incident_later(
+        too_few ? cause_of_minimum(t, b->broker) : NULL,
         cause_of_no_reply(t, b->broker, (too_few ? p->replicas : p->in_sync) & ~node_bit(b->broker),
                           b->sent.ns));
 }
@@ -338,14 +356,16 @@ void kafka_narrate_failed(struct tracker *t, const void *trace)
     if (!x)
         return;
     b->stalled = current_client(t)->stalled = x->id;
-    if (step_find(x, "failed"))
+    const char *key = too_few ? "rejected" : "failed";
+    if (step_find(x, key))
         return;
     kafka_withdraw_step(x, "written");
-    struct incident_step *s = step_add_reaction(x, "failed", t->now);
+    struct incident_step *s = step_add_reaction(x, key, t->now);
+    s->major = too_few;
     describe_failed_write(t, s, b, error);
-    if (replication)
+    if (replication && !too_few)
         step_append(s, "With acks=all, n%u could not acknowledge it alone.", b->broker);
-    ARROW(t, x, b->sent.ordinal, .step = "failed");
+    ARROW(t, x, b->sent.ordinal, .step = key);
 }
 
 void kafka_resolve_unknown_outcome(struct tracker *t, const struct batch_story *b)

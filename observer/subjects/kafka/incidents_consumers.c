@@ -43,13 +43,13 @@ static struct incident *cause_of_membership_change(const struct tracker *t, cons
             t, cause_of_no_reply(t, t->now.node, node_bit(member), tracker_ago(t, m->silent_ns)));
     /* A consumer that is too slow leaves and rejoins endlessly, so one incident covers all that. */
     if (c->overran)
-        return newer_incident(incident_get(t, k->overruns),
-                              newer_incident(cause_of_setting(t, member, "max_poll_interval_ms"),
+        return incident_later(incident_get(t, k->overruns),
+                              incident_later(cause_of_setting(t, member, "max_poll_interval_ms"),
                                              cause_of_setting(t, member, "record_ms_max")));
     if (m->what == KAFKA__MEMBER__WHAT__LEFT)
         return incident_get(t, c->leaving);
     /* A command to join may have had to wait for a repair. */
-    return newer_incident(incident_get(t, c->joining),
+    return incident_later(incident_get(t, c->joining),
                           find_reconnecting_repair(t, member, node_bit(t->now.node), c->joined_ns));
 }
 
@@ -188,7 +188,7 @@ static void on_record_processed(struct tracker *t, uint32_t partition, int64_t o
     const struct tracked_link *link = &t->links[k->partitions[partition].leader][node];
     bool repaired = t->nodes[node].paused.repair == t->latest || link->cut.repair == t->latest;
     struct incident *x = repaired ? incident_get(t, t->latest) : NULL;
-    if (!x || step_find(x, "read"))
+    if (!x || step_find(x, "read") || step_find(x, "resumed"))
         return;
     struct incident_step *s = step_add_reaction(x, "read", t->now);
     s->minor = !removed;
@@ -249,8 +249,9 @@ static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_
     s->major = s->reaction = true;
     step_say(s, "n%u resumed partition %u at %s %" PRId64 "%s.", t->now.node, partition,
              committed ? "the committed offset," : "offset", offset,
-             offset < reached
-                 ? PHRASE(", so it had to process the records up to offset %" PRId64 " again",
+             offset == reached - 1 ? ", so that record had to be processed again"
+             : offset < reached
+                 ? PHRASE(", so the records up to offset %" PRId64 " had to be processed again",
                           reached - 1)
              : !reached ? ""
              : offset > reached

@@ -45,7 +45,8 @@ static void report_loss(struct tracker *t, struct partition_story *p,
             b->appended_by != range.broker || b->offset < range.from || b->offset >= range.to)
             continue;
         s = step_add_harm(t, x, "lost records", FACT(LOST), node_bit(range.broker));
-        step_say(s, "n%u took over the partition without this batch.", p->acting_leader);
+        step_say(s, "n%u %s without this batch.", p->acting_leader,
+                 p->acting_leader == range.broker ? "restarted" : "took over the partition");
         incident_harm_headline(x, s, "n%u acknowledged the write, but it was lost", range.broker);
     }
 }
@@ -110,7 +111,7 @@ void kafka_track_log_ends(struct tracker *t, const struct entry *view)
     const struct kafka_story *k = t->state;
     const Kafka__NodeView *m =
         tracker_unpack(t, &kafka__node_view__descriptor, wire_bytes(view->head.payload, VIEW_BODY));
-    for (size_t i = 0; m && *k->topic.text && i < m->n_partitions; i++) {
+    for (size_t i = 0; m && !k->split && *k->topic.text && i < m->n_partitions; i++) {
         const Kafka__PartitionView *log = m->partitions[i];
         struct partition_story *p = kafka_find_partition(t, log->topic, log->partition);
         if (!p || !is_offset(log->end) || log->end >= p->ends[t->now.node])

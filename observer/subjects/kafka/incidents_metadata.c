@@ -13,6 +13,7 @@
 #include <string.h>
 
 #define RECORD(name) KAFKA_METADATA__CHANGE__KIND_##name
+#define EDIT(name)   KAFKA_METADATA__AMEND__OPERATION__##name
 
 static const struct {
     const char *of_topic, *of_broker;
@@ -136,14 +137,18 @@ static void on_topic_deleted(struct tracker *t, uint32_t broker, const char *nam
 static void on_topic_configured(struct tracker *t, uint32_t broker,
                                 const KafkaMetadata__Configure *m)
 {
+    struct kafka_story *k = t->state;
+    bool followed = kafka_follows_topic(k, m->topic);
+    if (followed && !k->topic_exists) /* The brokers reject the record. */
+        return;
     struct incident *x =
         m->n_configs
             ? find_command(t, broker,
                            PHRASE("%s %s=%s", m->topic, m->configs[0]->name, m->configs[0]->value))
             : NULL;
     finish_command(t, x, CLAUSE("updated the settings of the topic %s", m->topic));
-    if (kafka_follows_topic(t->state, m->topic))
-        configure_topic(t->state, m->configs, m->n_configs, incident_id(x));
+    if (followed)
+        configure_topic(k, m->configs, m->n_configs, incident_id(x));
 }
 
 /* The brokers ignore a record that comes from a former monitor or is about an earlier session. */
@@ -177,23 +182,36 @@ static void apply_record(struct tracker *t, const KafkaMetadata__Change *m)
     } else if (m->kind_case == RECORD(AMEND) && kafka_follows_topic(k, m->amend->topic)) {
         for (size_t i = 0; i < m->amend->n_edits; i++) {
             const KafkaMetadata__Amend__Edit *edit = m->amend->edits[i];
-            override_setting(k, edit->name,
-                             edit->operation == KAFKA_METADATA__AMEND__OPERATION__SET ? edit->value
-                                                                                      : NULL);
+            bool removes = edit->operation == EDIT(DELETE);
+            /* Of the edits to a list, only those that name compaction matter here. */
+            if (removes || edit->operation == EDIT(SET) || strstr(edit->value, "compact"))
+                override_setting(k, edit->name,
+                                 removes                             ? NULL
+                                 : edit->operation == EDIT(SUBTRACT) ? ""
+                                                                     : edit->value);
         }
     }
 }
 
-/* History events abbreviate long values, so the record comes from the message that proposed it. */
-static const KafkaMetadata__Change *unpack_record(struct tracker *t, uint64_t received)
+/* Reads a record from the message that proposed it, or from its Invoke event. */
+static const KafkaMetadata__Change *unpack_record(struct tracker *t, uint64_t event)
 {
     struct entry e;
     struct bytes words[5];
-    if (!timeline_get(t->timeline, received, &e))
+    if (!timeline_get(t->timeline, event, &e))
         return NULL;
-    const Orrery__Receive *m = tracker_unpack(t, &orrery__receive__descriptor, e.head.payload);
-    if (!m || !m->ask || resp_parse(bytes_of(m->ask->body.data, m->ask->body.len), words, 5) != 5)
-        return NULL;
+    if (e.head.body == BODY(TRACE)) {
+        const History__Invoke *m =
+            tracker_unpack(t, &history__invoke__descriptor, trace_body(e.head.payload));
+        if (!m || m->n_ops != 2)
+            return NULL;
+        words[2] = bytes_of(m->ops[1]->value.data, m->ops[1]->value.len);
+    } else {
+        const Orrery__Receive *m = tracker_unpack(t, &orrery__receive__descriptor, e.head.payload);
+        if (!m || !m->ask ||
+            resp_parse(bytes_of(m->ask->body.data, m->ask->body.len), words, 5) != 5)
+            return NULL;
+    }
     return tracker_unpack(t, &kafka_metadata__change__descriptor, words[2]);
 }
 
@@ -201,11 +219,16 @@ void kafka_track_proposal(struct tracker *t, const void *trace)
 {
     const History__Invoke *m = trace;
     struct kafka_story *k = t->state;
-    const KafkaMetadata__Change *change = m->n_ops == 2 ? unpack_record(t, tracker_input(t)) : NULL;
+    if (m->n_ops != 2 || !m->ops[1]->value.len)
+        return;
+    /* An Invoke event abbreviates a long record, but only the level `full` reports messages. */
+    uint64_t event = unpack_record(t, tracker_input(t)) ? tracker_input(t) : t->now.ordinal;
+    const KafkaMetadata__Change *change = unpack_record(t, event);
+    k->missed_record |= !change;
     if (!change)
         return;
     k->proposals[k->n_proposals++ % NARRATED_PROPOSALS] =
-        (struct metadata_proposal){tracker_input(t), m->client, m->request, t->now.node,
+        (struct metadata_proposal){event, m->client, m->request, t->now.node,
                                    crc32c(0, m->ops[1]->value.data, m->ops[1]->value.len)};
     if (fences_broker(k, change) && !set_has(k->suspected, change->leaves->node))
         kafka_narrate_suspicion(t, change->leaves->node);
@@ -224,7 +247,7 @@ static uint64_t find_proposal(const struct tracker *t, const History__Complete *
         if (op->absent
                 ? p->node == t->now.node && p->client == m->client && p->request == m->request
                 : p->checksum == checksum)
-            return p->received;
+            return p->event;
     }
     return 0;
 }
@@ -237,7 +260,7 @@ void kafka_track_commit(struct tracker *t, const void *trace)
         int64_t number;
         bool is_new =
             resp_number(bytes_of(m->ops[i]->key.data + 1, m->ops[i]->key.len - 1), &number) &&
-            (uint64_t)number > k->last_record;
+            number > (int64_t)k->last_record;
         const KafkaMetadata__Change *change =
             is_new ? unpack_record(t, find_proposal(t, m, m->ops[i])) : NULL;
         if (change) {

@@ -254,6 +254,7 @@ static void describe_working_brokers(const struct tracker *t, const struct incid
     if (retrying)
         outlook_append(o, "%s %s still retrying failed writes.", NAMES(t, retrying),
                        agree(retrying, "is", "are"));
+    lagging &= ~k->fenced;
     if (lagging)
         outlook_append(o, "%s %s not fully in sync yet.", NAMES(t, lagging),
                        agree(lagging, "is", "are"));
@@ -262,6 +263,7 @@ static void describe_working_brokers(const struct tracker *t, const struct incid
                        agree(absent, "it is", "they are"));
     if (o->state == STATE(RECOVERED) && !x->has_result && (x->nodes & offline))
         o->state = STATE(DONE); /* The repair has not brought its broker back. */
+    offline = k->fenced & t->members;
     if (offline)
         outlook_append(o, "%s %s still offline.", NAMES(t, offline), agree(offline, "is", "are"));
     if (kafka_needs_controller(t) && set_size(t->members) > 1)
@@ -379,6 +381,12 @@ static void describe_missing_reaction(const struct tracker *t, const struct inci
 void kafka_describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     const struct kafka_story *k = t->state;
+    if (k->split) {
+        outlook_say(
+            o, STATE(UNTESTED),
+            "The brokers formed a second Raft cluster, so Orrery cannot tell which requests work.");
+        return;
+    }
     struct health h = assess_partitions(t);
     node_set lost = 0;
     FOR_NODES (node, t->all & ~t->members)

@@ -38,6 +38,13 @@ scenario = Scenario(
         ("cut $,n4/others", "heal"),
     ),
     scripts=(
+        "kafka 1 0 slow; 4000; do n2 forget lamps; do n1 config lamps retention.ms=5000; 1000",
+        "kafka 18 0 slow producer.enable_idempotence=false; 5000; link n1 n4 --delay 1500ms; 2000; heal; 1500",
+        "kafka 1 1 slow; 4000; add 2; 650; do n2 send a 1; 1000; kill n1; 500",
+        "kafka 11 0 slow producer.acks=1; 5000; cut n2,n5/others; 3000",
+        "kafka 17 0 slow producer.acks=0; 5000; pause n1; 1000",
+        "kafka 26 0 slow; 5000; set n1-n3 broker_session_timeout_ms=50; 2000",
+        "kafka 31 0 slow; 5000; do n1 config lamps min.insync.replicas=4; 1500; set n4 acks=1; 1000",
         "kafka 4481 0 slow default_replication_factor=2; 891; power n3; 1500",
         "kafka 3426 5 lab; 4295; power n1 --lose half; 150; do n6 delete hall; 10; restart n1-n5; 3080",
         "kafka 1 sandbox producer-acks; followers acks=0; link n1 all --cut; leader",

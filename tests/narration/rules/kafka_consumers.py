@@ -102,12 +102,13 @@ def processed(s, node, partition):
     return [offset for e in s.run.events(kind, deletion, s.event, on=readers, partition=partition) for offset in e.offsets or [e.offset]]
 
 
-@rules.past("{node} resumed partition {count} at {the committed offset,|offset} {count}[, so it had to process the records up to offset {count} again"
+@rules.past("{node} resumed partition {count} at {the committed offset,|offset} {count}[, so (that record|the records up to offset {count}) had to be processed again"
             "|, although processing had stopped at offset {count}|, {exactly} where processing had stopped]")
 def resumed(s, node, partition, source, offset, repeated, stopped, exactly):
     assert (s.event.on, s.event.partition, s.event.bookmark, s.event.offset) == (node, partition, source != "offset", offset)
     done = processed(s, node, partition)
     ends = {done[-1] + 1, max(done) + 1} if done else {0}
+    repeated = offset if "that record" in s.text else repeated
     assert repeated is None or (offset <= repeated and repeated + 1 in ends)
     assert stopped is None or (stopped < offset and stopped in ends)
     assert not exactly or offset in ends

@@ -7,6 +7,7 @@ from rules import common_requests, kafka_brokers, kafka_state as k
 from run import MS, Record
 
 rules = Rules()
+rules.timeless("With acks=0, a producer never learns whether a batch was lost")
 DEFINITE_ERRORS = ("NOT_ENOUGH_REPLICAS", "MESSAGE_TOO_LARGE", "INVALID_RECORD")
 WRITE_SETTINGS = ("min_insync_replicas", "request_timeout_ms")
 
@@ -112,9 +113,30 @@ def duplicated(s, offset):
     assert offset < s.event.offset and {offset, s.event.offset} <= {e.offset for e in appends(s) if e.on == s.event.on}
 
 
+@rules.past("{node} appended a retried batch a second time, which duplicated its records")
+def fault_duplicated(s, node):
+    e = s.run.event(s.run.event(s.run.input_of(s.event).raw.cause).raw.previous)
+    first, = history(s.run, "Chose", key_of(e), e)
+    assert s.event.on == node and len(history(s.run, "Sent", key_of(e), s.event)) > 1
+    assert s.run.events("kafka.Record", first, s.event, on=node, client=f"n{e.on}", key=first.key, value=first.value)
+
+
+@rules.past("{node} sent a batch to {node}, which was unavailable")
+def sent_in_vain(s, node, broker):
+    assert (s.event.on, s.event.broker, s.event.acks) == (node, broker, 0) and broker not in s.run.world(s.event).reachable(node)
+    k.check_cause(s, {node, broker})
+
+
+@rules.duty
+def blind_writes_are_reported(run, statements):
+    if any(e.broker not in run.world(e).running for e in run.events("producer.Sent", acks=0)) and not k.second_cluster(run):
+        assert any("which was unavailable" in s.text for s in statements)
+
+
 @rules.past("{nodes} fetched the batch from the leader")
 def replicated(s, nodes):
-    assert any(nodes <= {e.on for e in s.since("kafka.Appended", checksum=a.checksum, offset=a.offset, follower=True)} for a in appends(s))
+    assert any(nodes <= {e.on for e in s.since("kafka.Appended", partition=a.partition, leader_epoch=a.leader_epoch, offset=a.offset, follower=True)}
+               for a in appends(s))
 
 
 @rules.past("{node} received the acknowledgment from {node}")
@@ -134,9 +156,11 @@ def write_worked(s, node, broker, which, partition):
     e = attempt(s.run, s.event)
     assert s.event.took_ns and (e.on, e.broker, e.partition) == (node, broker, partition)
     assert e.attempt > 1 if which == "retried" else e.attempt == 1 and e.ordinal > s.root.ordinal
+    if any("NOT_ENOUGH" in step.sentence for step in s.incident.steps) and which == "retried":
+        assert e.acks == -1, "the change of acks explains this success"
 
 
-@rules.past("{node} was writing again after {duration}")
+@rules.past("{node} was writing again[ after {duration}]")
 def writing_again(s, node, after):
     k.took(s, after, s.since("producer.Confirmed", on=node))
 
@@ -146,7 +170,7 @@ def failed(s, node, error, broker, partition):
     e = attempt(s.run, s.event)
     assert (e.on, s.event.why, e.broker, e.partition) == (node, error, broker, partition)
     assert not is_write(s) or s.event.ordinal == own(s, "Failed")[0].ordinal
-    k.check_cause(s, k.brokers(s) if "alone" in s.paragraph else {node, broker}, WRITE_SETTINGS)
+    k.check_cause(s, k.brokers(s) if "alone" in s.paragraph or "NOT_ENOUGH" in error else {node, broker}, WRITE_SETTINGS)
 
 
 @rules.past("{node}'s write to partition {count} failed, because it had no connection to {node}",
@@ -160,7 +184,7 @@ def unanswered(s, node, partition, broker, waited=None):
 def needed_followers(s, broker):
     e = attempt(s.run, s.event)
     assert (e.acks, e.broker) == (-1, broker)
-    assert "NOT_ENOUGH" in s.event.why or any(k.partitions(s.run, at)[e.partition].in_sync - {broker} for at in (e, s.event))
+    assert "NOT_ENOUGH" not in s.event.why and any(k.partitions(s.run, at)[e.partition].in_sync - {broker} for at in (e, s.event))
 
 
 @rules.past("The request failed {count}[ times], most recently (with the error {word}|because no response arrived)")
@@ -168,9 +192,9 @@ def failed_again(s, count, error):
     assert count == len(own(s, "Failed")) and own(s, "Failed")[-1].why == (error or "no answer came")
 
 
-@rules.past("{nodes} gave up on {count} record[s] that had not been acknowledged", "{nodes} had already given up on {count} record[s] during the fault")
+@rules.past("{nodes} gave up on {count} record[s] that had not been acknowledged")
 def gave_up(s, nodes, count):
-    events = own(s, "GaveUp") if is_write(s) else (s.so_far if "already" in s.text else s.since)("producer.GaveUp", on=nodes)
+    events = own(s, "GaveUp") if is_write(s) else s.since("producer.GaveUp", on=nodes)
     total = sum(len(e.numbers) for e in events)
     assert {e.on for e in events} == nodes and (count == total if is_write(s) else count <= total)
 
@@ -258,10 +282,12 @@ def cluster_lost(s, count):
     k.check_cause(s, k.brokers(s), kafka_brokers.SESSION_SETTINGS)
 
 
-@rules.past("{node} {took over the partition without this batch|acknowledged the write, but it was lost}")
+@rules.past("{node} {took over the partition without this batch|restarted without this batch|acknowledged the write, but it was lost}")
 def batch_lost(s, node, what):
     e, = (e for e in s.run.derived(losses_of) if key_of(e) == key_of(own(s, "Confirmed")[0]))
-    assert node == (e.leader if "took" in what else e.broker)
+    assert node == (e.leader if "without" in what else e.broker)
+    assert "without" not in what or ("restarted" in what) == (e.leader == e.broker)
+    assert "restarted" not in what or s.since("start", on=node)
 
 
 @rules.past("{nodes} truncated {count} [{acknowledged} ]record[s] that the new leader did not have", "{nodes} discarded {count} {acknowledged} record[s]")
@@ -273,5 +299,7 @@ def truncated(s, nodes, count, acknowledged):
 
 @rules.duty
 def losses_are_reported(run, statements):
+    if k.second_cluster(run):
+        return
     lost, reported = run.derived(losses_of), k.final_count(statements, r"acknowledged (\w+) records? that")
     assert sum(len(e.numbers) for e in lost if e.ns < run.looks[-1].ns - 2000 * MS) <= reported <= sum(len(e.numbers) for e in lost), (reported, len(lost))

@@ -176,6 +176,7 @@ def retrying(s, nodes):
 
 @rules.present("{nodes} (is|are) not fully in sync yet", "{nodes} cannot catch up while (it is|they are) cut off from a leader")
 def behind(s, nodes):
+    assert "yet" not in s.text or not nodes & k.offline(s.run, s.now)
     for node in nodes:
         assert any(node in p.replicas - p.in_sync and (node in s.world.reachable(p.leader)) == ("yet" in s.text) for p in state(s).values())
 
