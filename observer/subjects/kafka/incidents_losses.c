@@ -26,6 +26,9 @@ static void report_loss(struct tracker *t, struct partition_story *p,
     struct incident *x = incident_get(t, restart > p->failover ? restart : p->failover);
     x = x ? x : incident_open(t, KIND(PROTOCOL), "Lost records");
     p->failover = x->id;
+    /* A former leader keeps losing writes because of the fault that cost it its session. */
+    struct incident *deposed = incident_get(t, k->brokers[range.broker].changed_by);
+    x = range.lost && deposed && set_has(k->fenced, range.broker) ? deposed : x;
     range.lost = true;
     add_range(p, range);
     struct incident_step *s =

@@ -224,7 +224,9 @@ def set_command(s, actor, text, nodes):
 @rules.past("{nodes} {switched to|must restart to use|would need an empty disk to use|will use} {word}={text}")
 def setting_changed(s, nodes, change, key, value):
     assert nodes <= set(command(s, "set").nodes) and f"{key}={value.split()[0].rstrip(',')}" in s.incident.steps[0].sentence
-    assert change != "switched to" or nodes <= before(s).running & {e.on for e in s.run.events("setting", s.root)}
+    starting = {e.on for e in s.run.events("start", s.root) if any(m.key == key for m in e.instances[0].settings)
+                and not s.run.events("spawn", s.root, e, node=e.on)}
+    assert change != "switched to" or nodes <= before(s).running & ({e.on for e in s.run.events("setting", s.root)} | starting)
 
 
 rules.timeless("Requests that Orrery delivers directly do not use this link",

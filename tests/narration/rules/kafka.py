@@ -38,6 +38,7 @@ scenario = Scenario(
         ("cut $,n4/others", "heal"),
     ),
     scripts=(
+        "kafka 10339 0 slow consumer.group_id=g producer.acks=1; 4026; cut n3,n4/others; 6030; restart n1; 3000",
         "kafka 1 0 slow; 4000; do n2 forget lamps; do n1 config lamps retention.ms=5000; 1000",
         "kafka 18 0 slow producer.enable_idempotence=false; 5000; link n1 n4 --delay 1500ms; 2000; heal; 1500",
         "kafka 1 1 slow; 4000; add 2; 650; do n2 send a 1; 1000; kill n1; 500",

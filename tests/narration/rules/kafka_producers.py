@@ -258,7 +258,8 @@ def losses_of(run):
         leader = leaders.get(e.partition)
         for a in acknowledged if leader and (e.on == leader.on or kind == "producer.Confirmed") else ():
             if a["partition"] == e["partition"] and a["batch"] and logs[leader.on, e.partition].get(a["offset"]) != a["batch"]:
-                if a.offset >= leader.start and leader.epoch > a.batch[0] and not run.events("start", leader, e, on=leader.on):
+                current = kind == "producer.Confirmed" or not run.events("start", leader, e, on=leader.on)
+                if a.offset >= leader.start and leader.epoch > a.batch[0] and current:
                     lost.append(Record(a, ordinal=e.ordinal, ns=e.ns, leader=leader.on))
                     a["batch"] = None
     return lost
