@@ -154,7 +154,7 @@ static void changes_and_commands_show_their_results(void **state)
         struct timed_command commands[COMMANDS_MAX];
     } cases[] = {
         {"raft", "not a member", {{"add", 2000}}},
-        {"raft", "had six voters", {{"add", 100}, {"do n2 members n1 n2 n3 n4 n5 n6", 3000}}},
+        {"raft", "change took", {{"add", 100}, {"do n2 members n1 n2 n3 n4 n5 n6", 3000}}},
         {"raft",
          "election interrupted",
          {{"add", 2000}, {"do n2 members n1 n2 n3 n4 n5 n6", 3000}}},

@@ -53,7 +53,8 @@ static struct incident *cause_of_failed_ping(const struct tracker *t, uint32_t t
     struct incident *x = find_blocking_fault(t, t->now.node, target);
     x = x ? x : cause_of_no_reply(t, t->now.node, node_bit(target), sent_ns);
     /* A ping is never resent, so even the last moment of a partition is enough to lose it. */
-    return x || cut->to_ns < sent_ns ? x : incident_get(t, cut->fault);
+    x = x || cut->to_ns < sent_ns ? x : incident_get(t, cut->fault);
+    return x ? x : cause_of_setting(t, t->now.node, "ping_timeout_ms");
 }
 
 /* Returns whether the steps of `x` follow `member`. The first call chooses the member. If a node
@@ -142,7 +143,7 @@ static void on_ack_received(struct tracker *t, const Gossip__Ack *m)
                       : "The reply arrived after all",
              node, p->target);
     if (!x->has_result)
-        incident_result(x, STATE(TOLERATED), "%s showed that n%u was alive",
+        incident_result(x, state_when_working(x), "%s showed that n%u was alive",
                         m->about ? "An indirect probe" : "A late reply", p->target);
 }
 
@@ -214,11 +215,18 @@ static void describe_first_suspicion(struct tracker *t, struct incident *x, cons
                                               : PHRASE("after %s", DURATION(incident_age(t, x))));
 }
 
+/* The latest ping may not be the probe's, because a node also pings members that seem dead. */
+static void on_unanswered(struct tracker *t, const void *trace)
+{
+    const Gossip__Unanswered *m = trace;
+    if (node_bit(m->about))
+        ((struct story *)t->state)->pings[t->now.node][m->about].ns = tracker_ago(t, m->waited_ns);
+}
+
 /* Returns the ID of the incident that explains the failure. */
 static uint32_t on_probe_failed(struct tracker *t, const Gossip__Belief *m)
 {
     struct incident *x = cause_of_failed_ping(t, m->about);
-    x = x ? x : cause_of_setting(t, t->now.node, "ping_timeout_ms");
     x = x ? x : incident_open(t, KIND(PROTOCOL), "False suspicion");
     (void)step_add_reaction(x,
                             set_has(tracker_running(t), m->about) && m->rank == RANK(SUSPECTED)
@@ -284,10 +292,9 @@ static void describe_death(struct tracker *t, struct incident *x, const Gossip__
                                     : step_assert(step_add_event(x, "dead", t->now),
                                                   FACT(DECLARED_DEAD), node_bit(m->about));
     if (m->why == GOSSIP__REASON__EXPIRED)
-        step_say(s, "%s got no refutation from n%u %s, so %s declared it dead.", NAMES(t, s->nodes),
-                 m->about,
-                 s->count == 1 ? PHRASE("within %s", DURATION(m->limit_ns)) : "before the timeout",
-                 agree(s->nodes, NAMES(t, s->nodes), "they"));
+        step_say(s, "%s got no refutation from n%u %s, and therefore declared it dead.",
+                 NAMES(t, s->nodes), m->about,
+                 s->count == 1 ? PHRASE("within %s", DURATION(m->limit_ns)) : "before the timeout");
     else
         step_say(s, "%s declared n%u dead.", NAMES(t, s->nodes), m->about);
     if (s->count == 1)
@@ -361,28 +368,18 @@ static void on_member_alive(struct tracker *t, uint32_t member, const struct bel
     band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns, PHRASE("alive again after %s", took.text));
 }
 
-/* Describes how the other nodes came to share the first suspicion. The step's `about` holds those
- * that heard of it. */
+/* Describes how the other nodes came to share the first suspicion. */
 static void on_member_suspected(struct tracker *t, struct incident *x, const Gossip__Belief *m)
 {
-    const struct incident_step *first = step_find(x, "outcome");
     bool hearsay = m->why == GOSSIP__REASON__HEARSAY;
     band_set(x, t->now.node, BAND(WAITING), t->now.ns, 0, PHRASE("suspects n%u", m->about))->faint =
         hearsay;
-    if (first && first->first.node == t->now.node)
+    if (!hearsay)
         return;
     struct incident_step *s = step_add_event(x, "suspicion spread", t->now);
-    s->about |= hearsay ? node_bit(t->now.node) : 0;
-    node_set probed = s->nodes & ~s->about;
     s->minor = true;
-    step_say(s, "%s", "");
-    if (s->about)
-        step_append(s, "%s heard through gossip that n%u was suspected.", NAMES(t, s->about),
-                    m->about);
-    if (probed)
-        step_append(s, "%s suspected n%u after %s failed.", NAMES(t, probed), m->about,
-                    agree(probed, "its own probe", "their own probes"));
-    if (hearsay && set_size(s->about) == 1)
+    step_say(s, "%s heard through gossip that n%u was suspected.", NAMES(t, s->nodes), m->about);
+    if (s->count == 1)
         ARROW(t, x, tracker_input(t), .step = "suspicion spread",
               .label = PHRASE("n%u is suspected", m->about));
 }
@@ -400,18 +397,6 @@ static void describe_quick_restart(struct tracker *t, uint32_t member)
         ARROW(t, x, tracker_input(t), .step = s->key, .label = PHRASE("n%u is alive", member));
 }
 
-/* A node that was cut off suspected healthy peers, and it spreads that belief after the repair. */
-static void describe_outdated_report(struct tracker *t, struct incident *repair,
-                                     const Gossip__Belief *m)
-{
-    if (!repair || !set_has(tracker_running(t), m->about) || step_find(repair, "outdated"))
-        return;
-    step_say(step_add_event(repair, "outdated", t->now),
-             "n%u had an outdated membership list, so it wrongly told n%u that n%u %s.", m->from,
-             t->now.node, m->about, m->rank == RANK(DEAD) ? "was dead" : "might have failed");
-    ARROW(t, repair, tracker_input(t), .step = "outdated");
-}
-
 /* Describes a new suspicion or death under the incident `b->incident`. */
 static void on_member_doubted(struct tracker *t, const Gossip__Belief *m, const struct belief *b)
 {
@@ -421,10 +406,8 @@ static void on_member_doubted(struct tracker *t, const Gossip__Belief *m, const 
     if (!x && !wrong)
         return;
     x = x ? x : incident_open(t, KIND(PROTOCOL), "False suspicion");
-    bool outside = !is_cut_off(x, t->now.node), bystander = x->splits && !is_cut_off(x, m->about);
-    if (hearsay && outside && bystander && is_cut_off(x, m->from))
-        describe_outdated_report(t, incident_get(t, x->repaired_by), m);
-    bool detects = outside && !bystander && !step_find(x, "known");
+    bool detects = !is_cut_off(x, t->now.node) && (!x->splits || is_cut_off(x, m->about)) &&
+                   !step_find(x, "known");
     bool followed = detects && follow_member(t, x, m->about, m->incarnation);
     node_set lost = detects && dead ? gossip_lost_members(t, x) : 0;
     if (followed && dead)
@@ -457,6 +440,20 @@ static void set_departed(struct tracker *t, uint32_t node, bool departed)
     gossip_refresh_updates(t);
 }
 
+static void describe_departure(struct tracker *t, const Gossip__Belief *m)
+{
+    uint32_t *command = &((struct story *)t->state)->commands[m->about];
+    struct incident *x = incident_get(t, *command);
+    bool left = m->rank == RANK(LEFT);
+    if (m->why == GOSSIP__REASON__ORDERED) {
+        *command = t->nodes[t->now.node].serving;
+    } else if (x && m->about != t->now.node && left == set_has(x->nodes, m->about)) {
+        struct incident_step *s = step_add_event(x, step_key_of_node(m->about), t->now);
+        step_say(s, "%s learned that n%u had %s.", NAMES(t, s->nodes), m->about,
+                 left ? "left" : "been removed");
+    }
+}
+
 static void on_member_state(struct tracker *t, const void *trace)
 {
     const Gossip__Belief *m = trace;
@@ -481,6 +478,8 @@ static void on_member_state(struct tracker *t, const void *trace)
         describe_quick_restart(t, m->about);
     if (m->rank == was)
         return;
+    if (m->rank > RANK(DEAD))
+        describe_departure(t, m);
     b->since_ns = t->now.ns;
     if (story->probes[node].target == m->about)
         story->probes[node].example = 0;
@@ -503,11 +502,13 @@ static void on_member_state(struct tracker *t, const void *trace)
 static void on_self_announcement(struct tracker *t, const void *trace)
 {
     const Gossip__Said *m = trace;
-    const struct story *story = t->state;
+    struct story *story = t->state;
     uint32_t node = t->now.node;
     struct incident *x = incident_get(t, t->nodes[node].down.repair);
     if (set_has(story->departed, node) != (m->rank == RANK(LEFT)))
         set_departed(t, node, m->rank == RANK(LEFT));
+    if (m->cause == GOSSIP__CAUSE__GONE)
+        story->commands[node] = t->nodes[node].serving;
     if (m->cause == GOSSIP__CAUSE__STARTED &&
         incident_id(x) > incident_id(cause_of_setting(t, node, "membership"))) {
         struct incident_step *s = step_add_event(x, "announced", t->now);
@@ -537,8 +538,8 @@ static void on_self_announcement(struct tracker *t, const void *trace)
                  !followed && step_find(x, "refuted") ? "also " : "");
     else
         step_say(
-            s, "n%u learned that n%u had %s, and refuted this%s.", node, m->told_by,
-            dead ? "marked it as dead" : "suspected it",
+            s, "n%u learned from n%u that it was %s, and refuted this%s.", node, m->told_by,
+            dead ? "considered dead" : "suspected",
             followed
                 ? PHRASE(" by raising its incarnation number to %u, which overrides older reports",
                          m->incarnation)
@@ -555,12 +556,9 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
                        : x->verb != VERB(LINK) && x->verb != VERB(ADD);
     node_set lost =
         x->verb == VERB(RESTART) || set_size(x->nodes) > 1 ? 0 : gossip_lost_members(t, x);
-    node_set certain = gossip_believers(t, lost, DEAD),
-             suspicious = gossip_believers(t, lost, SUSPECTED);
+    node_set certain = gossip_believers(t, lost, DEAD);
     if (certain)
         step_append(x->steps, "%s already considered %s dead.", NAMES(t, certain), NAMES(t, lost));
-    if (suspicious)
-        step_append(x->steps, "%s already suspected %s.", NAMES(t, suspicious), NAMES(t, lost));
 }
 
 static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node)
@@ -574,6 +572,7 @@ static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node
 
 static const struct trace_handler traces[] = {
     {&gossip__belief__descriptor, on_member_state, NULL},
+    {&gossip__unanswered__descriptor, on_unanswered, NULL},
     {&gossip__said__descriptor, on_self_announcement, NULL},
     {&gossip__told__descriptor, gossip_on_rumor_published, NULL},
     {&gossip__heard__descriptor, gossip_on_rumor_received, NULL},

@@ -37,8 +37,9 @@ struct story {
     struct belief beliefs[NODE_SET_SIZE][NODE_SET_SIZE];  /* Indexed by [observer][member]. */
     struct event_ref pings[NODE_SET_SIZE][NODE_SET_SIZE]; /* The latest, by [sender][target]. */
     struct probe probes[NODE_SET_SIZE];
-    node_set detecting; /* The nodes on which `membership` is turned on. */
-    node_set departed;  /* The nodes that have left, or know that they are banned. */
+    uint32_t commands[NODE_SET_SIZE]; /* The latest `leave` or `forget` for each member. */
+    node_set detecting;               /* The nodes on which `membership` is turned on. */
+    node_set departed;                /* The nodes that have left, or know that they are banned. */
     struct update updates[UPDATES_MAX];
     size_t n_updates;
 };

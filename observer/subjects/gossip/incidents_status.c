@@ -66,7 +66,7 @@ static void append_beliefs(const struct tracker *t, struct outlook *o, node_set 
             if (!observers)
                 continue;
             if (++listed > BELIEFS_LISTED || strlen(o->waiting) > STATUS_LENGTH_MAX) {
-                outlook_append(o, "There are further suspicions or reports of deaths.");
+                outlook_append(o, "The other suspicions are not listed here.");
                 return;
             }
             FOR_NODES (other, unlisted)
@@ -121,10 +121,9 @@ static void describe_accuracy(const struct tracker *t, const struct incident *x,
         outlook_append(o, "No running node is suspected now.");
     }
     if (all && !x->splits)
-        outlook_append(o, "This %s has caused %s so far%s.",
+        outlook_append(o, "This %s has caused %s so far.",
                        x->kind == KIND(CHANGE) ? "change" : "fault",
-                       COUNT(all->count, "false suspicion", "false suspicions"),
-                       all->count > 1 ? ", and the numbered steps follow the first one" : "");
+                       COUNT(all->count, "false suspicion", "false suspicions"));
     else if (x->outages)
         outlook_explain_silence(t, x, o, "it has not made any probe time out");
 }
@@ -150,6 +149,12 @@ void gossip_describe_status(const struct tracker *t, const struct incident *x, s
         outlook_append(o, "%s %s no peer left to exchange messages with.", NAMES(t, alone),
                        agree(alone, "has", "have"));
     }
+    const struct incident_step *added = x->verb == VERB(ADD) ? step_find(x, "announced") : NULL;
+    if (added && (added->nodes & group) &&
+        !(gossip_believers(t, added->nodes, ALIVE | SUSPECTED | DEAD) & ~added->nodes))
+        outlook_append(
+            o, "No other running node lists %s as a member. A new node joins through a seed node.",
+            NAMES(t, added->nodes));
     node_set stopped = t->members & ~running;
     if (x->kind == KIND(REPAIR) && stopped)
         outlook_append(o, "%s %s not running.", NAMES(t, stopped), agree(stopped, "is", "are"));

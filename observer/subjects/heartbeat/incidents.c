@@ -23,6 +23,7 @@ struct suspicion {
 struct story {
     node_set peers[NODE_SET_SIZE][DEAD + 1];                   /* Indexed by [observer][state]. */
     struct suspicion suspicions[NODE_SET_SIZE][NODE_SET_SIZE]; /* Indexed by [observer][peer]. */
+    uint32_t added_by[NODE_SET_SIZE];
     uint32_t start, false_suspicion;
     uint64_t false_suspicion_ns;
 };
@@ -103,12 +104,17 @@ static struct incident *get_false_suspicion_incident(struct tracker *t)
     return x;
 }
 
-/* Returns `x`, or a later change to the peer's heartbeats or to the current node's detector. */
+/* Returns `x`, or a change to the ring, the peer's heartbeats or the current node's detector. */
 static struct incident *find_detector_change(const struct tracker *t, uint32_t peer,
                                              struct incident *x)
 {
     static const char *const limits[] = {"timeout_ms", "phi", "margin_ms", "transport"};
     uint32_t node = t->now.node;
+    struct incident *added = incident_get(t, ((const struct story *)t->state)->added_by[node]);
+    if (added && t->nodes[peer].started_ns < added->root.ns &&
+        !t->links[node][peer].heard.ordinal &&
+        tracker_setting(t, node, "watch") == HEARTBEAT__WATCH__RING)
+        return added;
     struct incident *changes[] = {
         cause_of_setting(t, node, limits[tracker_setting(t, node, "detector") % 4]),
         cause_of_setting(t, node, "detector"), cause_of_setting(t, peer, "interval_ms"),
@@ -165,7 +171,10 @@ static void describe_suspicion(struct tracker *t, struct incident *x, uint32_t p
                  s->total ? PHRASE(" of %s", DURATION(s->total)) : "",
                  agree(s->nodes, "it", "they"),
                  s->nodes == s->about ? "a crash" : agree(s->about, peers.text, "those peers"));
-    if (mistaken && !reverse && set_size(s->about) == 1)
+    if (x->verb == VERB(ADD))
+        step_append(s,
+                    "Nothing tells a new node's predecessors on the ring to send it heartbeats.");
+    else if (mistaken && !reverse && set_size(s->about) == 1)
         step_append(s, "This was a false positive, because n%u had not crashed.", peer);
     /* The detector ignores a heartbeat that a newer one has overtaken. */
     if (!reverse && b->ever_heard && t->links[peer][node].heard.ns < since_ns + timeout_ns / 10)
@@ -517,6 +526,8 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
 static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node)
 {
     struct story *story = t->state;
+    if (x->verb == VERB(ADD))
+        story->added_by[node] = x->id;
     memset(story->peers[node], 0, sizeof story->peers[node]);
     FOR_NODES (peer, t->all)
         story->suspicions[node][peer].connection_closed = false;

@@ -6,6 +6,7 @@
 #include <string.h>
 
 enum { TIMER_LATENESS_MS = 50 }; /* A real timer may fire this long after it is due. */
+enum { FORWARDING_MS = 3000 };   /* A stalled connection times out after this long. */
 
 /* Returns whether a vote answers a campaign before the one for `term`. */
 static bool is_outdated_vote(const Raft__Vote *vote, uint64_t term)
@@ -192,7 +193,7 @@ static void on_timeout(struct tracker *t, const void *trace)
                  : find_or_open_timeout_incident(t, m);
     if (x && outsider) {
         struct incident_step *s = step_add_reaction(x, "outsider", t->now);
-        s->minor = true;
+        s->major = true;
         step_say(s,
                  "%s timed out and campaigned, because the leader sends heartbeats only to the "
                  "members of its group.",
@@ -348,7 +349,7 @@ static void describe_victory(struct tracker *t, struct incident *x, const Raft__
     band_set(x, winner, BAND(LEADING), t->now.ns, 0, PHRASE("leader of term %" PRIu64, m->term));
     band_set(x, 0, BAND(MEASURE), x->root.ns, t->now.ns,
              PHRASE("%s after %s", winner == r->leader ? "reelected" : "new leader", took.text));
-    r->unaware = tracker_reachable(t, winner) & ~node_bit(winner);
+    r->unaware = tracker_reachable(t, winner) & configured_nodes(r) & ~node_bit(winner);
 }
 
 static void on_elected(struct tracker *t, const void *trace)
@@ -417,7 +418,7 @@ static void on_timer(struct tracker *t, const void *trace)
     fail_requested_campaign(t, PHRASE("heard from the leader, n%u,", r->leader));
     r->unaware &= ~node_bit(node);
     server->campaign = 0;
-    if (x) {
+    if (x && x->id != server->rejoins) {
         struct incident_step *s = step_add_event(x, "followed", server->heartbeat);
         s->minor = true;
         step_say(s, "%s heard from the new leader and followed it.", NAMES(t, s->nodes));
@@ -445,6 +446,8 @@ static void on_event(struct tracker *t, const struct entry *e)
 {
     struct raft_story *r = t->state;
     uint32_t kind = e->head.kind;
+    if (r->forwarded)
+        raft_end_forwarding(t, MILLISECONDS(FORWARDING_MS));
     if (t->nodes[e->node].serving)
         raft_follow_commands(t, e);
     if (r->split)
@@ -485,6 +488,7 @@ static void update_after_action(struct tracker *t, struct incident *x)
     const struct incident *election = incident_get(t, r->election);
     node_set lost = r->leader ? configured_nodes(r) & ~present & ~r->absent : 0;
     r->leading &= t->all & ~t->down;
+    raft_end_forwarding(t, 0);
     if (leader_has_quorum(t))
         r->election = 0;
     else if ((!r->election && lost) || (r->committed.voters && r->no_majority != !electable) ||

@@ -54,6 +54,7 @@ struct raft_story {
     struct raft_server_story servers[NODE_SET_SIZE];
     struct raft_configuration committed, requested;
     uint32_t reconfiguration, snapshot; /* The latest `members` and `snapshot` commands. */
+    uint32_t forwarded;                 /* The command that is on its way to the leader. */
     node_set leading;                   /* Nodes that believe that they are the leader. */
     node_set absent;  /* Nodes that the leader could not reach after the latest fault or repair. */
     node_set unaware; /* Nodes that have not heard from the new leader. */
@@ -118,6 +119,7 @@ void raft_explain_failure(struct tracker *t, struct incident *x);
 void raft_settle_writes(struct tracker *t, const Raft__Committed *m);
 void raft_find_founders(struct tracker *t, const struct entry *e);
 void raft_follow_commands(struct tracker *t, const struct entry *e);
+void raft_end_forwarding(struct tracker *t, uint64_t min_age_ns);
 void raft_abandon_membership_change(struct tracker *t);
 void raft_narrate_membership(struct tracker *t, const void *trace);
 void raft_narrate_log(struct tracker *t, const struct entry *e);

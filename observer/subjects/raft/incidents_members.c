@@ -64,7 +64,18 @@ static void begin_change(struct tracker *t, struct incident *x)
         incident_result(x, STATE(UNFOLDING), "The membership change is not complete yet");
 }
 
-/* A follower never resends a command, so the incident ends here unless the leader receives it. */
+/* A follower never resends a command, and a lost one may leave no event. */
+void raft_end_forwarding(struct tracker *t, uint64_t min_age_ns)
+{
+    struct raft_story *r = t->state;
+    struct incident *x = unfinished_incident(t, r->forwarded);
+    if (x && incident_age(t, x) < min_age_ns)
+        return;
+    if (x)
+        incident_result(x, STATE(ENDED), "%s", PHRASE("%s", x->outlook.headline));
+    r->forwarded = 0;
+}
+
 static void describe_forwarding(struct tracker *t, struct incident *x, node_set leader)
 {
     bool reachable = (tracker_reachable(t, t->now.node) & leader) != 0;
@@ -73,10 +84,13 @@ static void describe_forwarding(struct tracker *t, struct incident *x, node_set 
     step_say(s, "n%u forwarded the command to %s, which it took to be the leader.", t->now.node,
              NAMES(t, leader));
     ARROW(t, x, t->now.ordinal, .step = "forwarded");
-    if (!x->has_result)
-        incident_result(x, reachable ? STATE(ENDED) : STATE(FAILED),
-                        "%s has not received the command that n%u forwarded", NAMES(t, leader),
-                        t->now.node);
+    if (x->has_result)
+        return;
+    raft_end_forwarding(t, 0);
+    ((struct raft_story *)t->state)->forwarded = x->id;
+    incident_result(x, reachable ? STATE(UNFOLDING) : STATE(FAILED),
+                    "%s has not received the command that n%u forwarded", NAMES(t, leader),
+                    t->now.node);
 }
 
 void raft_follow_commands(struct tracker *t, const struct entry *e)
@@ -88,6 +102,8 @@ void raft_follow_commands(struct tracker *t, const struct entry *e)
         forwarded || e->head.body == BODY(ORDER) ? current_request_incident(t) : NULL;
     if (!x)
         return;
+    if (x->id == r->forwarded && set_has(r->leading, e->node))
+        r->forwarded = 0;
     if (r->split)
         x->has_result |= !x->asks; /* Report only that the command has arrived. */
     else if (e->head.body == BODY(SEND))
@@ -145,10 +161,7 @@ void raft_narrate_membership(struct tracker *t, const void *trace)
         step_say(step_replace(x, "voters", t->now),
                  "n%u committed the new configuration, in which %s %s.", node, NAMES(t, c.voters),
                  agree(c.voters, "votes", "vote"));
-        incident_result(
-            x, STATE(DONE), "The Raft group had %s%s after %s",
-            COUNT(set_size(c.voters), "voter", "voters"),
-            c.learners ? PHRASE(" and %s", COUNT(set_size(c.learners), "learner", "learners")) : "",
-            DURATION(incident_age(t, x)));
+        incident_result(x, STATE(DONE), "The membership change took %s",
+                        DURATION(incident_age(t, x)));
     }
 }

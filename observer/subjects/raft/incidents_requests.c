@@ -112,7 +112,7 @@ void raft_explain_failure(struct tracker *t, struct incident *x)
     if (!timeline_get(t->timeline, tracker_input(t), &input) || input.head.body != BODY(WAKE))
         return; /* The error is not a timeout. */
     request_explain(x, CLAUSE("%s within %s",
-                              x->reads ? "it could not confirm that its data was current"
+                              x->reads ? "it could not rule out a stale read"
                               : x->outcome == OUTCOME(UNKNOWN) ? "it did not see the write commit"
                                                                : "no leader accepted the write",
                               request_timeout(t).text));
@@ -177,8 +177,9 @@ static void on_forward(struct tracker *t, const Raft__Forward *m, node_set leade
         q->in_transit++;
         struct incident_step *s = step_add_event(x, "forwarded", t->now);
         s->about |= leader;
-        step_say(s, "As a follower, n%u forwarded the write to %s%s.", q->node, NAMES(t, s->about),
-                 s->count > set_size(s->about) ? ", and resent it" : "");
+        step_say(s, "As a follower, n%u %s the write to %s.", q->node,
+                 s->count > set_size(s->about) ? "repeatedly forwarded" : "forwarded",
+                 NAMES(t, s->about));
         ARROW(t, x, t->now.ordinal, .step = "forwarded", .count_repeats = true);
     }
 }
@@ -223,20 +224,6 @@ static void mention_slow_reply(const struct tracker *t, struct incident_step *s)
         step_append(s, "It had to wait for a reply over a slow link.");
 }
 
-static void mention_slow_disks(const struct tracker *t, const struct incident *x,
-                               struct incident_step *s, node_set holders)
-{
-    node_set syncing = 0;
-    FOR_NODES (node, t->in_task ? 0 : holders) {
-        const struct outage *disk = &t->nodes[node].disk;
-        if (disk->active && disk->from_ns < x->root.ns && incident_age(t, x) < disk->delay_ns)
-            syncing |= node_bit(node);
-    }
-    if (syncing)
-        step_append(s, "That majority did not include %s, so the slow %s did not delay the commit.",
-                    NAMES(t, syncing), agree(syncing, "disk", "disks"));
-}
-
 static void describe_fate(struct tracker *t, const struct raft_request_story *q,
                           struct raft_entry_story entry, bool committed)
 {
@@ -260,7 +247,6 @@ static void describe_fate(struct tracker *t, const struct raft_request_story *q,
              "Once a majority had stored entry %" PRIu64 ", n%u committed it.", entry.index,
              t->now.node);
     mention_slow_reply(t, s);
-    mention_slow_disks(t, x, s, entry.holders);
     struct incident *repair = incident_get(t, t->latest);
     if (!x->background && repair && repair->kind == KIND(REPAIR) && repair->id > x->id)
         step_say(step_replace(repair, "pending write", t->now),

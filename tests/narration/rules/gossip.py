@@ -18,6 +18,10 @@ scenario = Scenario(
     sizes=(0, 2, 3, 4, 4, 5, 5, 6, 7),
     labs=("gossip",),
     scripts=(
+        "gossip 38 5 slow indirect_probes=1 exchange_ms=0 ping_timeout_ms=38; 4307; cut n3/others --one-way; 80; isolate n4; 6000; "
+        "set n1 interval_ms=51; 400; heal; 2000",
+        "gossip 2 6 slow; 4000; kill n1-n3; 200; add; 3000",
+        "gossip 2 4 slow; 4000; set all ping_timeout_ms=10; 2000; do n1 forget n4; 2000",
         "gossip 1 5 lab seeds=0; 4000; kill n5; 6000",
         "gossip 1 4 slow; 4000; cut n1,n2/others; do n1 tell x; 2000; restart n1,n2; 500; heal; 60000",
         "gossip 1 4 slow; 4000; do n3 leave; 2000; do n1 tell x; 60000",
@@ -104,15 +108,14 @@ def suspected_after(s, node, wrongly, member, took):
     assert was_running(s, e) or (took and not wrongly)
 
 
-@rules.past("{nodes} heard through gossip that {node} was suspected", "{nodes} suspected {node} after {its own probe|their own probes} failed")
-def suspicion_spread(s, nodes, member, probed=None):
-    assert nodes <= nodes_of(changes(s, "SUSPECTED", about=member, why="UNANSWERED" if probed else "HEARSAY"))
+@rules.past("{nodes} heard through gossip that {node} was suspected")
+def suspicion_spread(s, nodes, member):
+    assert nodes <= nodes_of(changes(s, "SUSPECTED", about=member, why="HEARSAY"))
 
 
-@rules.past("{nodes} got no refutation from {node} (within {duration}|before the timeout), so ({node}|they) declared it dead")
-def not_refuted(s, nodes, member, limit, declarer):
+@rules.past("{nodes} got no refutation from {node} (within {duration}|before the timeout), and therefore declared it dead")
+def not_refuted(s, nodes, member, limit):
     assert nodes <= nodes_of(e for e in changes(s, "DEAD", about=member, why="EXPIRED") if limit is None or limit == e.limit_ns)
-    assert declarer is None or nodes == {declarer}
 
 
 @rules.past("{Between them, |}{nodes} {wrongly |}declared {nodes} dead[ after {duration}]")
@@ -140,16 +143,9 @@ def death_known(s, nodes, members, took):
                for e in s.since("move", of=members, to=DEAD) if took == e.ns - s.root.ns)
 
 
-@rules.past("{nodes} already {considered|suspected} {node}[ dead]")
-def already_believed(s, nodes, how, member):
-    assert nodes == believers(s, {member}, DEAD if how == "considered" else SUSPECTED, at=s.root)
-
-
-@rules.past("{node} had an outdated membership list, so it wrongly told {node} that {node} {was dead|might have failed}")
-def outdated_report(s, sender, node, member, report):
-    e = s.event
-    assert (e.from_, e.on, e.about, e.rank) == (sender, node, member, "DEAD" if "dead" in report else "SUSPECTED") and was_running(s, e)
-    assert any(w.blocked(member, sender) for w in s.run.worlds(s.run.events("start")[0], s.root))
+@rules.past("{nodes} already considered {node} dead")
+def already_believed(s, nodes, member):
+    assert nodes == believers(s, {member}, DEAD, at=s.root)
 
 
 @rules.past("{nodes} announced that (it was|they were) alive")
@@ -165,7 +161,7 @@ def quick_restart(s, nodes, member):
     assert member in targets(s) and nodes <= {e.on for e in news if belief(s.run, e, e.on, member).to == ALIVE}
 
 
-@rules.past("{node} learned that {node} had {marked it as dead|suspected it}, and refuted this"
+@rules.past("{node} learned from {node} that it was {considered dead|suspected}, and refuted this"
             "[ by raising its incarnation number to {count}, which overrides older reports]")
 def refuted(s, node, accuser, report, incarnation):
     e = s.event
@@ -275,7 +271,7 @@ def current_beliefs(s, nodes, how, members):
     assert all(nodes == believers(s, {member}, DEAD if how == "consider" else SUSPECTED) for member in members)
 
 
-@rules.present("There are further suspicions or reports of deaths")
+@rules.present("The other suspicions are not listed here")
 def further_beliefs(s):
     kinds = {(state, frozenset(nodes)) for state in (SUSPECTED, DEAD) for m in s.world.running if (nodes := believers(s, {m}, state))}
     assert len(kinds) > s.paragraph.count(" consider") + s.paragraph.count(" suspects ")
@@ -285,12 +281,11 @@ def is_only_action(s):
     return all(x is s.incident or x.kind == "REQUEST" for x in s.now.incidents.values())
 
 
-@rules.present("This (fault|change) has caused {count} false suspicion[s] so far[, and the numbered steps follow the first one]")
+@rules.present("This (fault|change) has caused {count} false suspicion[s] so far")
 def false_suspicions(s, count):
     s = latest_action(s)
     false = [e for e in accusations(s) if was_running(s, e)]
     assert count == len(false) if is_only_action(s) else count <= len(false)
-    assert "first" not in s.text or {step.event for step in s.incident.steps} & {e.ordinal for e in false[:len(false) - count + 1]}
 
 
 @rules.present("it has not made any probe time out")
@@ -298,3 +293,11 @@ def no_probe_failed(s):
     s = latest_action(s)
     before = s.run.world(offset(s.root, -1))
     assert not is_only_action(s) or not [e for e in accusations(s) if before.link(e.on, e.about) != s.world.link(e.on, e.about)]
+
+
+@rules.present("No other running node lists {nodes} as a member")
+def not_joined(s, nodes):
+    assert nodes <= targets(latest_action(s)) and believers(s, nodes, ALIVE, SUSPECTED, DEAD) <= nodes
+
+
+rules.timeless("A new node joins through a seed node")

@@ -110,3 +110,10 @@ def announced_on_command(s, node, change, name):
 @rules.past("{node} marked {node} as removed at your request")
 def banned(s, node, member):
     assert (s.event.on, s.event.about, s.event.rank) == (node, member, "FORGOTTEN") and s.root.command.do.words[0] == f"n{member}"
+
+
+@rules.past("{nodes} learned that {node} had {left|been removed}")
+def departure_spread(s, nodes, member, how):
+    command = s.root.command.do
+    assert command.verb == "leave" and member in targets(s) if how == "left" else (command.verb, command.words[0]) == ("forget", f"n{member}")
+    assert nodes <= nodes_of(s.since("gossip.Belief", about=member, rank="LEFT" if how == "left" else "FORGOTTEN"))

@@ -19,6 +19,8 @@ scenario = Scenario(
     sizes=(0, 0, 0, 2, 3, 3, 5, 6),
     labs=("heartbeat",),
     scripts=(
+        "heartbeat 1 6 slow watch=ring; 4000; add; 7000",
+        "heartbeat 1 4 slow watch=ring neighbors=1; 4000; add 2; 7000; restart n4; 2000",
         "heartbeat 1 2 slow transport=tcp; 4000; cut n2/n1 --one-way; 1; link all all --duplicate 50%; 2000",
         "heartbeat 1323 3 slow; 4100; set n3 watch=ring neighbors=1; 80; kill n1; 80; set all watch=all; 4000",
         "heartbeat 2499 0 lab; 4452; set n4 interval_ms=1500 timeout_ms=4000; 2000; pause n2; 400; resume n2; 2000",
@@ -66,11 +68,19 @@ def links_needed(s, move):
     return [(move.of, move.on)] + [(move.on, move.of)] * over_tcp
 
 
+def is_unknown_successor(run, e):
+    """Returns whether the suspect has never learned that its monitor on the ring exists."""
+    return (setting(run, e, e.on, "watch") == "ring" and e.on not in run.events("start", None, e, on=e.of)[-1].members
+            and not run.events("receive", None, e, on=e.of, from_=e.on))
+
+
 def can_explain(s, e):
     """Returns whether the incident's action can have contributed to a suspicion."""
     worlds = s.run.worlds(e.heard, e)
     if not verb_of(s):
-        return any(hears(w, e.on, e.of) for w in worlds)
+        return any(hears(w, e.on, e.of) for w in worlds) and not is_unknown_successor(s.run, e)
+    if verb_of(s) == "add":
+        return e.on in targets(s) and is_unknown_successor(s.run, e)
     if verb_of(s) == "set":
         return bool({e.on, e.of} & targets(s))
     if verb_of(s) == "resume":
@@ -129,6 +139,11 @@ def timed_out(s, nodes, some, peers, timeout, suspect):
 @rules.past(f"{{nodes}} saw the TCP connection close, so (it|they) suspected {PEERS} at once")
 def connection_closed(s, *pairs):
     check_moves([e for e in explained(s) if e.closed and s.run.input_of(e).raw.kind == "link"], *pairs)
+
+
+@rules.past("Nothing tells a new node's predecessors on the ring to send it heartbeats")
+def ring_has_grown(s):
+    assert verb_of(s) == "add" and explained(s) and not any(e.heard.number for e in explained(s))
 
 
 def had_crashed(s, e):

@@ -21,6 +21,9 @@ scenario = Scenario(
     speeds=("slow",) * 20 + ("lab",) * 9 + ("fast",),  # The traffic of a fast run takes long to check.
     labs=("raft",),
     scripts=(
+        "raft 1 0 slow; 2000; do n2 transfer n3; 10; 500; hold n2; do n2 transfer n1; 9000",
+        "raft 1 3 slow; 4000; add 2; 3000; do n1 members n3 n4 n5; 1000",
+        "raft 1 0 slow initial_voters=3; 2000; do n1 members n1 n2 n3 learners n4; 500",
         "raft 1 3 slow keep_bytes=0; 2000; kill n3; 10; ask n1 SET x 1; 200; do n1 snapshot; 200; restart n3; 1000",
         "raft 4311 4 slow initial_voters=1; 4346; do leader members n1 n2 n3 n4; 80; isolate n1; 1000",
         "raft 1 0 slow; 2000; pause n2; 10; isolate n2; 900; resume n2; 100; do n3,n4 campaign; 1; kill n3,n4; 6000",

@@ -5,6 +5,7 @@ from rules.common_requests import command_rejected, receipts_of
 from rules.raft_model import cited, configuration, just_before, last_victory, leaders
 from run import MS
 
+CONNECTION_TIMEOUT = 3000 * MS
 rules = Rules()
 rules.timeless("A learner receives the log but does not vote", "Send the command again to finish the change")
 
@@ -67,6 +68,7 @@ def forwarded(s, node, leader):
 @rules.present("{node} has not received the command that {node} forwarded")
 def not_received(s, leader, node):
     send = forwarded(s, node, leader)
+    assert s.incident.state != "ENDED" or s.now.ns - s.root.ns >= CONNECTION_TIMEOUT or len(s.since("operator")) > 1 or s.world.ns >= s.root.ns
     assert not any(e.raw.cause == send.ordinal for e in s.since("receive", name="leader_order"))
 
 
@@ -142,9 +144,9 @@ def change_committed(s, leader, voters):
     assert cited(s, "Membership", leader) in completions(s) and voters == requested(s)[0]
 
 
-@rules.past("The Raft group had {count} voter[s][ and {count} learner[s]] after {duration}")
-def change_done(s, voters, learners, took):
-    assert (voters, learners or 0) == tuple(map(len, requested(s))) and took == completions(s)[0].ns - s.root.ns
+@rules.past("The membership change took {duration}")
+def change_done(s, took):
+    assert took == completions(s)[0].ns - s.root.ns
 
 
 @rules.past("{node} won an election before the requested configuration was in its log", "An election interrupted the membership change")
@@ -179,4 +181,4 @@ def commands_and_requests_end(run, _statements):
             commits = [e for e in run.events("raft.Committed") if e.ns > deadline + ("members" in line) * 3 * timeout and e.on in x.nodes]
             assert len(commits) < 20, x.headline
         else:
-            assert end.ns < max(deadline, x.steps[-1].at_ns + timeout), x.headline
+            assert end.ns < max(deadline, x.steps[-1].at_ns + timeout + CONNECTION_TIMEOUT * ("forwarded" in x.headline)), x.headline

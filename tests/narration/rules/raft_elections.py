@@ -180,6 +180,7 @@ def won_repeatedly(s, count, winner):
 def followed(s, nodes):
     victory = last_victory(s.run, s.event)
     assert (s.event.from_, s.event.message.term) == (victory.on, victory.term) and victory.ordinal > s.root.ordinal
+    assert nodes <= group(s.run, victory) | group(s.run, just_before(victory))
     for node in nodes:  # A node draws a new timeout when it accepts a leader.
         inputs = map(s.run.input_of, s.run.events("raft.Timer", victory, s.now, on=node))
         assert any(e.from_ == victory.on and e.name in ("append_entries", "install_snapshot") for e in inputs)
@@ -227,3 +228,10 @@ def the_last_new_leader_is_reported(run, statements):
         if command.automatic and not command.in_attempt and not command.command.do:
             return  # A sandbox hides its preparations for the next attempt.
         assert any((s.step and s.step.event == e.ordinal) or f"most recently n{e.on}" in s.text for s in statements), e.ordinal
+
+
+@rules.duty
+def campaigns_of_added_nodes_stay_explained(run, statements):
+    for s in statements:
+        if "only to the members of its group" in s.text and (final := run.looks[-1].incidents.get(s.incident.id)):
+            assert any(step.event == s.step.event for step in final.steps)

@@ -64,7 +64,7 @@ def request_timeout(s, limit):
     assert limit == s.run.world(start).settings[start.on]["request_timeout_ms"] * MS
 
 
-@rules.past("{it could not confirm that its data was current|it did not see the write commit|no leader accepted the write} within {duration}")
+@rules.past("{it could not rule out a stale read|it did not see the write commit|no leader accepted the write} within {duration}")
 def request_timed_out(s, what, limit):
     x = exchange(s)
     assert limit == s.run.world(x.end).settings[x.end.on]["request_timeout_ms"] * MS <= x.end.ns - x.start.ns and "no leader" in x.reply
@@ -83,8 +83,8 @@ def check_sends(s, node, recipients, matches, repeated=False):
     assert recipients <= {e.to[0] for e in sends} and len(sends) >= len(recipients) + repeated
 
 
-@rules.past("As a follower, {node} forwarded the write to {nodes}[, and {resent} it]")
-def forwarded(s, node, recipients, resent):
+@rules.past("As a follower, {node} [{repeatedly} ]forwarded the write to {nodes}")
+def forwarded(s, node, resent, recipients):
     command = frame(exchange(s))
     check_sends(s, node, recipients, lambda e: e.name == "forward" and command in e.body, bool(resent))
 
@@ -134,11 +134,6 @@ def slow_reply(s):
     ends = [s.event] if s.event.counted else s.since("reply", on=s.event.on) + s.since("send", on=s.event.on, name="read_index_answer")
     links = [s.run.world(e).link(a, b) for e in map(s.run.input_of, ends) if e.name == "appended" for a, b in ((e.on, e.from_), (e.from_, e.on))]
     assert any(link.get("delay_ns", 0) > 20 * MS for link in links)
-
-
-@rules.past("That majority did not include {nodes}, so the slow disk[s] did not delay the commit")
-def slow_disk_bypassed(s, nodes):
-    assert not nodes & stored_by(s, s.step.index) and all(s.run.world(s.event).disks[node]["slow_ns"] for node in nodes)
 
 
 @rules.past("{node}, the leader of a later term, committed a different entry instead, so entry {count} of term {count} can never commit")
