@@ -35,6 +35,11 @@ void record_do_command(struct tracker *t, const Orrery__Operator *o, node_set no
     outlook_set_headline(&x->outlook, "%s %s not received \"%s\"", NAMES(t, nodes),
                          agree(nodes, "has", "have"), x->request.text);
     x->outlook.state = nodes & ~t->down ? STATE(UNFOLDING) : STATE(FAILED);
+    const Orrery__Start *start = timeline_start(t->timeline, set_next(nodes & ~t->down, 0));
+    if (start && start->level == ORRERY__LEVEL__LEVEL_OFF) { /* No event will show the receipt. */
+        x->outlook.state = STATE(ENDED);
+        outlook_set_headline(&x->outlook, "The command \"%s\" was sent", x->request.text);
+    }
     FOR_NODES (node, nodes & ~t->down) {
         struct tracked_node *n = &t->nodes[node];
         n->commands[n->commands_sent++ % TRACKED_INCIDENTS_MAX] = x->id;
@@ -126,11 +131,12 @@ void requests_on_command_rejected(struct tracker *t, const struct entry *e)
         return;
     struct incident_step *s = step_add_event(x, "refused", t->now);
     const Orrery__Instance *instance = timeline_instance(t->timeline, e);
-    why.len -= why.base[why.len - 1] == '.';
+    struct clause stored = clause_of("%.*s", (int)why.len, (const char *)why.base);
+    const char *reason = wording_display_term(instance ? instance->protocol : NULL, stored.text);
+    int length = (int)strlen(reason);
     /* Within quotation marks, an example keeps the node IDs that a command needs. */
-    step_say(s, "%s rejected the command: \"%s\".", NAMES(t, s->nodes),
-             wording_display_term(instance ? instance->protocol : NULL,
-                                  CLAUSE("%.*s", (int)why.len, (const char *)why.base)));
+    step_say(s, "%s rejected the command: \"%.*s\".", NAMES(t, s->nodes),
+             length - (length && reason[length - 1] == '.'), reason);
     incident_result(x, STATE(FAILED), "%s rejected \"%s\"", NAMES(t, s->nodes), x->request.text);
 }
 

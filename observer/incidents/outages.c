@@ -23,6 +23,10 @@ void outage_end(struct tracker *t, struct outage *o, const struct incident *repa
     outlook_say(&fault->outlook, fault->outlook.state, "%s after %s.",
                 repair ? "This fault was repaired" : "Another fault followed this one",
                 DURATION(incident_age(t, fault)));
+    /* A later disk fault may have taken over the outage of a disk that still fails. */
+    FOR_NODES (node, repair && fault->verb == VERB(DISK) ? fault->nodes & t->all : 0)
+        if (t->nodes[node].disk.fault > fault->id && disk_fails(&t->faults.disks[node - 1]))
+            fault->outlook.waiting[0] = 0;
     fault->changed = true;
     fault->repaired_by = o->repair;
 }

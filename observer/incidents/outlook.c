@@ -165,14 +165,17 @@ static void compute_earlier_fault_outlook(const struct tracker *t, const struct 
 {
     const struct outlook *own = x->has_last_outlook ? &x->last_outlook : &x->outlook;
     o->state = own->state;
+    bool still_hurts = false;
+    for (size_t i = 0; i < x->n_steps && (x->delays || x->verb == VERB(DISK)); i++)
+        still_hurts |= x->steps[i].reaction && x->steps[i].last_ns > t->latest_ns;
     /* Detecting a fault does not end the blockage that it caused. */
-    if (is_unresolved(o) ||
+    if (is_unresolved(o) || (o->state == STATE(TOLERATED) && still_hurts) ||
         (o->state == STATE(DETECTED) && x->last_outlook.state == STATE(BLOCKED))) {
         o->state = x->outlook.state;
         compute_outlook(t, x, o);
     }
     /* A fault that was never tested cannot be blamed for the failures after a later action. */
-    bool untested = own->state == STATE(UNTESTED) && is_unresolved(o);
+    bool untested = own->state == STATE(UNTESTED) && !still_hurts && is_unresolved(o);
     o->state = untested ? own->state : o->state;
     if (untested || !is_unresolved(o))
         outlook_say(o, o->state, "This fault is still in effect.");

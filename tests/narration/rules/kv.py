@@ -17,6 +17,7 @@ scenario = Scenario(
     speeds=("slow",) * 40 + ("lab",) * 10 + ("fast",),
     labs=("wal",),
     scripts=(
+        "kv 1 0 slow; 312; disk n1 --eio; 3500; disk n1 --slow 2s; restart n1; 400",
         "kv 1 0 slow sync=never; 2000; break n1 --at 'durable log=wal' --then kill; 2000; restart n1; 3000; power n1; restart n1; 150",
         "kv 8 0 slow; traffic off; 2000; ask n1 SET y 1 PX 500; 1200; ask n1 GET y; 100; add; 100; disk n1 --eio; 10; ask n1 SET y 1; 100",
         "kv 1 0 slow; 50; traffic off; 10; do n1 checkpoint; 1500",
