@@ -31,6 +31,7 @@ struct story {
     node_set ring, handing_off; /* During a handoff, the nodes of the old and the new ring. */
     uint32_t commands[NODE_SET_SIZE][2]; /* The incidents that told a node to JOIN and to LEAVE. */
     uint32_t migration;                  /* The incident of the latest ring change. */
+    bool user_wrote;
 };
 
 static struct key *find_key(struct story *story, uint32_t hash)
@@ -68,7 +69,7 @@ static uint32_t take_inventory(struct tracker *t)
         struct incident_step *s = step_add_harm(t, x, "lost keys", FACT(LOST), key->holders);
         struct phrase lost = phrase_of("%s%s", story->overflow.hash ? "at least " : "",
                                        COUNT(s->count, "key", "keys"));
-        step_say(s, "%s existed only on %s. The leave command migrates a node's keys first.",
+        step_say(s, "%s existed only on %s. A removed node cannot hand over its keys.",
                  clause_capitalized(lost.text).text, NAMES(t, s->subjects));
         incident_harm_headline(x, s, "Removing %s lost %s", NAMES(t, x->nodes), lost.text);
     }
@@ -133,7 +134,7 @@ static void on_keys_stored(struct tracker *t, const void *trace)
     struct phrase keys = phrase_count(s->total, noun, PHRASE("%ss", noun));
     step_say(s, "%s %s %s from %s.", NAMES(t, s->nodes),
              story->copies > 1 ? "received" : "took over", keys.text,
-             s->nodes == s->about ? "each other" : NAMES(t, s->about));
+             s->nodes & s->about ? "their previous owners" : NAMES(t, s->about));
     ARROW(t, x, t->links[m->from % NODE_SET_SIZE][t->now.node].heard.ordinal, .step = "moved",
           .count_repeats = true);
 }
@@ -170,9 +171,10 @@ static void on_migration_finished(struct tracker *t, const void *trace)
         step_say(step_add_reaction(repair, "handoff", t->now), "The pending handoff finished.");
 }
 
-static struct call *call_slot(const struct tracker *t, uint64_t number)
+static struct incident *find_request(const struct tracker *t, uint32_t node, uint64_t number)
 {
-    return &((struct story *)t->state)->calls[t->now.node][number % CALLS_MAX];
+    const struct call *c = &((struct story *)t->state)->calls[node][number % CALLS_MAX];
+    return c->number == number ? incident_get(t, c->incident) : NULL;
 }
 
 static void on_key_lookup(struct tracker *t, const void *trace)
@@ -180,7 +182,10 @@ static void on_key_lookup(struct tracker *t, const void *trace)
     const Hashing__Asked *m = trace;
     struct incident *x = current_request_incident(t);
     node_set owners = set_of(m->owners, m->n_owners);
-    *call_slot(t, m->call) = (struct call){m->call, incident_id(x), m->place};
+    struct story *story = t->state;
+    story->user_wrote |= x && !x->reads && !x->background;
+    story->calls[t->now.node][m->call % CALLS_MAX] =
+        (struct call){m->call, incident_id(x), m->place};
     struct phrase forwarded = phrase_of(", so n%u had to forward the request", t->now.node);
     if (x && owners)
         step_say(step_add_event(x, "owner", t->now), "The hash of key %s belongs to %s%s.",
@@ -191,13 +196,13 @@ static void on_key_lookup(struct tracker *t, const void *trace)
 static void on_request_answered(struct tracker *t, const void *trace)
 {
     const Hashing__Answered *m = trace;
-    const struct call *c = call_slot(t, m->call);
-    struct incident *x = c->number == m->call && m->absent ? incident_get(t, c->incident) : NULL;
-    node_set holders = find_key(t->state, c->hash)->holders;
-    if (!x || !x->reads || !holders || (holders & t->all))
+    struct story *story = t->state;
+    struct incident *x = m->absent ? find_request(t, t->now.node, m->call) : NULL;
+    const struct key *key = find_key(story, story->calls[t->now.node][m->call % CALLS_MAX].hash);
+    if (!x || !x->reads || key == &story->overflow || !key->holders || (key->holders & t->all))
         return;
     struct incident_step *s = step_add_harm(t, x, "stale", FACT(STALE), node_bit(t->now.node));
-    step_say(s, "The key was lost with the removal of %s.", NAMES(t, holders));
+    step_say(s, "The key was lost with the removal of %s.", NAMES(t, key->holders));
     incident_harm_headline(x, s, "%s found no value, because the key was lost", x->request.text);
 }
 
@@ -209,10 +214,11 @@ static bool is_listed_or_follows_removal(const struct tracker *t)
 static void on_request_rejected(struct tracker *t, const void *trace)
 {
     const Hashing__Refused *m = trace;
-    const struct call *c = call_slot(t, m->call);
-    struct incident *x = c->number == m->call ? incident_get(t, c->incident) : NULL;
+    struct incident *x = find_request(t, t->now.node, m->call);
     if (!m->silent)
         return;
+    if (x && m->perhaps && step_find(x, "resolved"))
+        x->effect = EFFECT(APPLIED);
     request_fail(t, x, m->perhaps ? OUTCOME(UNKNOWN) : OUTCOME(FAILED),
                  m->silent == t->now.node ? "it timed out"
                                           : PHRASE("n%u did not respond", m->silent));
@@ -232,9 +238,27 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
     x->own_steps = x->verb == VERB(ADD) || x->verb == VERB(REMOVE);
 }
 
-/* A node logs a join or leave command only if it accepts it. */
+/* The owner's answer shows that a write took effect, even if the answer is lost or late. */
+static void on_answer_sent(struct tracker *t, const struct entry *e)
+{
+    const Hashing__Message *m = tracker_unpack_message(t, &hashing__message__descriptor, e);
+    if (!m || m->kind_case != HASHING__MESSAGE__KIND_ANSWER || m->answer->absent ||
+        (m->answer->outcome != HASHING__OUTCOME__DONE &&
+         m->answer->outcome != HASHING__OUTCOME__PERHAPS))
+        return;
+    struct incident *x = find_request(t, set_next(send_recipients(e), 0), m->answer->call);
+    if (x && !x->reads && !x->background)
+        step_say(x->outcome == OUTCOME(UNKNOWN) ? request_resolve(t, x, true)
+                                                : step_add_event(x, "resolved", t->now),
+                 "n%u replied after applying the write.", e->node);
+}
+
 static void on_event(struct tracker *t, const struct entry *e)
 {
+    if (e->head.body == BODY(SEND) && e->head.kind == HASHING__MESSAGE__KIND_ANSWER &&
+        ((struct story *)t->state)->user_wrote)
+        on_answer_sent(t, e);
+    /* A node logs a join or leave command only if it accepts it. */
     struct incident *x = e->head.body == BODY(APPEND) ? current_request_incident(t) : NULL;
     bool leaves = x && strcmp(x->order.text, "leave") == 0;
     if (!x || (!leaves && strcmp(x->order.text, "join") != 0) || t->nodes[e->node].input_from ||

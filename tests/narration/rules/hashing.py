@@ -25,13 +25,15 @@ scenario = Scenario(
         "hashing 1 0 slow; 3000; kill n1; 100; remove n3; 1000; restart n1; 3000; ask n2 GET photo:1; 1000",
         "hashing 1 0 slow; 3000; do n3 leave; 10; do n3 leave; 10; do n4 leave; 10; add; 3000; set n1 replicas=2; 10; set n1 part_ms=1; 3000",
         "hashing 1 0 slow; 3000; remove n3; 1000; ask n2 GET photo:1; 1000",
+        "hashing 1 0 slow; 3000; pause n3; 100; ask n1 SET x 1; 2000; resume n3; 1000; ask n1 GET x; 500",
+        "hashing 1 0 slow replicas=2; 3000; kill n4; 100; ask n1 SET x 1; 2000; ask n1 GET x; 500",
         "hashing 1 2 slow; 3000; add 2; 150; remove n1; 3000",
         "hashing 1 0 lab; 3000; pause n2; 20; do n3 leave; 2000; resume n2; 2000; set n2 algorithm=jump; 500",
         "hashing 1 0 slow; 1; kill n2; 2000; restart n2; 2000; do n1 where x; disk n3 --slow 5s; ask n3 SET x 1; 2000",
         "hashing 1 0 slow; 3000; do n3 leave; 80; do n3 join; 3000; set all algorithm=jump; set all virtual_nodes=10; 2000",
     ))
 rules = Rules(common.rules, store.without_stale_reads)
-rules.timeless("The leave command migrates a node's keys first")
+rules.timeless("A removed node cannot hand over its keys")
 PLACEMENT = {"algorithm": "way", "virtual_nodes": "points", "replicas": "copies", "load": "load"}
 
 
@@ -58,7 +60,7 @@ def holders_at(run, at):
     for e in sorted(run.events("hashing.Kept", None, at) + run.events("hashing.Dropped", None, at), key=lambda e: e.ordinal):
         for held in e.held:
             nodes = holders.get(held.key, set())
-            holders[held.key] = nodes | {e.on} if e.why else (nodes & run.world(e).nodes if e.deleted else nodes) - {e.on}
+            holders[held.key] = nodes & run.world(e).nodes | {e.on} if e.why else (nodes & run.world(e).nodes if e.deleted else nodes) - {e.on}
     return holders
 
 
@@ -101,12 +103,12 @@ def replaced(s):
     assert (newest_ring(s).number, newest_ring(s).keeper) > (announcement(s).ring.number, announcement(s).ring.keeper)
 
 
-@rules.past("{nodes} {took over|received} {count} key[ {replica}][s] from ({nodes}|each other)")
+@rules.past("{nodes} {took over|received} {count} key[ {replica}][s] from ({nodes}|their previous owners)")
 def moved(s, nodes, verb, count, replica, sources):
     batches = moves(s)
     receivers, senders = nodes_of(batches), {e.from_ for e in batches}
     assert count == sum(len(e.held) for e in batches) and bool(replica) == (announcement(s).ring.now.copies > 1)
-    assert (nodes, sources or nodes) == (receivers, senders)
+    assert nodes == receivers and (sources == senders if sources else senders <= set(announcement(s).ring.before.nodes))
     assert verb != "took over" or not replica  # The sender of a replica may keep its own.
 
 
@@ -178,6 +180,23 @@ def ring_changes_are_reported(run, statements):
 def owners_of_request(s, key, owners, node):
     assert is_shown_as(s.event.key, key) and key == s.incident.request.text.split()[1] and owners == set(s.event.owners)
     assert node == (None if s.event.on in owners else s.event.on)
+
+
+def appliers(s):
+    """Returns the owners that have answered the incident's write after logging it."""
+    asked = s.run.events("hashing.Asked", exchange(s).invoke, on=exchange(s).start.on)[0]
+    answers = [e for e in s.since("send", name="answer") if e.message.call == asked.call and not e.message.absent]
+    return {e.on for e in answers if e.message.outcome in ("DONE", "PERHAPS") and s.run.events("append", asked, e, on=e.on)}
+
+
+@rules.past("{node} replied after applying the write", "{request} took effect, but the client was not told")
+def applied(s, subject):
+    assert subject in appliers(s) if s.step else appliers(s)
+
+
+@rules.duty
+def late_effects_are_reported(_run, statements):
+    assert not any(appliers(s) for s in statements if "had no known outcome" in s.text and s.incident.steps[0].sentence.startswith("You"))
 
 
 @rules.past("{node} found that {value} belongs to {nodes}")
