@@ -107,6 +107,9 @@ static void a_lost_write_sets_the_headline(void **state)
     STORY("quorum", {"sloppy=true"},
           {{"kill n1,n2,n3", 10}, {"ask n4 SET y 1", 1500}, {"remove n4", 10}, {"remove n5", 500}},
           "removed n5", "Removing n5 lost");
+    STORY("quorum", {"sloppy=true", "hint_window_ms=2000"},
+          {{"cut n2,n3/others", 10}, {"ask n4 SET y 1", 6000}, {"remove n1", 500}}, "removed",
+          "Removing n1 lost");
 }
 
 static void a_safe_run_reports_no_harm(void **state)
@@ -183,6 +186,9 @@ static void a_stale_read_sets_the_headline(void **state)
            {"do n1 ask SREM s a", 500},
            {"do n3 ask SISMEMBER s a", 500}},
           "SISMEMBER s a", "returned 1, which was stale");
+    STORY("quorum", {"r=1"},
+          {{"ask n1 SET y 1 N 2", 1000}, {"set all replicas=n3,n4,n5", 500}, {"ask n4 GET y", 500}},
+          "replicas=n3,n4,n5", "stale read");
     STORY("quorum", {"r=1", "w=1"}, {{"isolate n1", 3000}, {"ask n1 GET x", 500}}, "isolated",
           "stale read");
     STORY("quorum", {"r=1", "w=1"},

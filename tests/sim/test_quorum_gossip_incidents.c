@@ -31,7 +31,6 @@ static const struct {
     const char *protocol, *text;
     struct timed_command commands[COMMANDS_MAX];
 } cases[] = {
-    {"quorum", "background writes from n4 to n3", {{"kill n4", 3000}}},
     {"quorum", "got a connection error, because", {{"pause n4", 1}, {"kill n2", 2000}}},
     {"quorum", "n4 is isolated.", {{"isolate n4", 500}, {"kill n2", 2000}}},
     {"quorum", "No node has reacted to this fault", {{"link n1 n2 --cut", 3000}}},

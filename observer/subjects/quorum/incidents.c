@@ -5,9 +5,6 @@
 
 enum { AFTERMATH_MS = 3000 };
 
-static const char unsent_write[] =
-    "A write must first read the current version, so no replica was sent the new value.";
-
 static struct coordinator *coordinator_of(const struct tracker *t, uint32_t node)
 {
     return &((struct story *)t->state)->nodes[node % NODE_SET_SIZE];
@@ -104,21 +101,6 @@ static void on_event(struct tracker *t, const struct entry *e)
     ARROW(t, incident_get(t, c->example_in), e->ordinal, .step = c->example_step, .label = label);
 }
 
-/* A sandbox sends its background requests only to running nodes. */
-static void track_background_coordinator(struct tracker *t, const struct incident *request,
-                                         uint32_t *coordinator)
-{
-    struct incident *x = incident_get(t, t->latest);
-    const struct tracked_node *old = &t->nodes[*coordinator];
-    if (x && request->asks && !t->scripted && !set_has(tracker_running(t), *coordinator) &&
-        (old->down.fault == x->id || old->paused.fault == x->id) && !step_find(x, "moved"))
-        step_say(
-            step_add_event(x, "moved", t->now),
-            "Any node can coordinate a request, so Orrery moved its background %s from n%u to n%u.",
-            request->reads ? "reads" : "writes", *coordinator, t->now.node);
-    *coordinator = t->now.node;
-}
-
 static void on_request_started(struct tracker *t, const void *trace)
 {
     const Quorum__Asked *m = trace;
@@ -158,7 +140,7 @@ static void on_request_started(struct tracker *t, const void *trace)
                        "To report that the key does not exist, it needs N - W + 1 = %u replies.",
                        c->needed_if_missing);
     if (x->background)
-        track_background_coordinator(t, x, c->reads ? &story->reader : &story->writer);
+        *(c->reads ? &story->reader : &story->writer) = t->now.node;
 }
 
 static void on_write_sent(struct tracker *t, const void *trace)
@@ -173,19 +155,18 @@ static void on_write_sent(struct tracker *t, const void *trace)
                  t->now.node, NAMES(t, set_of(m->replicas, m->n_replicas)));
 }
 
-/* Shows a request that the repair `x` has unblocked. The user's request takes precedence. */
+/* Shows a request of the user's that the repair `x` has unblocked. */
 static void describe_waiting_request(struct tracker *t, struct incident *x, struct call *c,
                                      node_set answered)
 {
     const struct incident *request = incident_get(t, c->incident);
-    if (!request || find_reconnecting_repair(t, t->now.node, answered, x->root.ns) != x ||
-        (request->background && (!x->blocked_before || step_find(x, "waiting"))))
+    if (!request || request->background ||
+        find_reconnecting_repair(t, t->now.node, answered, x->root.ns) != x)
         return;
     struct incident_step *s = step_replace(x, "waiting", t->now);
     s->reaction = true;
-    step_say(s, "The %srequest %s, which had been waiting on n%u, succeeded with replies from %s.",
-             request->background ? "background " : "", request->request.text, t->now.node,
-             NAMES(t, answered));
+    step_say(s, "The request %s, which had been waiting on n%u, succeeded with replies from %s.",
+             request->request.text, t->now.node, NAMES(t, answered));
     draw_request(t, x, c, "waiting");
 }
 
@@ -233,13 +214,15 @@ static void on_write_acknowledged(struct tracker *t, const void *trace)
         return;
     w->acknowledged_ns = t->now.ns;
     w->holders |= COUNTED(m);
-    w->hints &= m->n_nodes ? 0 : COUNTED(m);
     add_example_request(t, c, COUNTED(m), m->took_ns);
     /* A write that does not know of every earlier one counts fewer versions than the picture. */
     if (x)
-        step_say(step_add_event(x, "quorum", t->now),
-                 "%s stored the write%s, which completed the quorum.", NAMES(t, COUNTED(m)),
-                 w->position == m->writes ? PHRASE(" as version v%" PRIu64, m->writes) : "");
+        step_say(step_add_event(x, "quorum", t->now), "%s stored the write%s, which completed %s.",
+                 NAMES(t, COUNTED(m)),
+                 w->position == m->writes ? PHRASE(" as version v%" PRIu64, m->writes) : "",
+                 m->n_substitutes && tracker_setting(t, t->now.node, "sloppy")
+                     ? "a sloppy quorum that counts substitutes"
+                     : "the quorum");
 }
 
 static void on_read_answered(struct tracker *t, const void *trace)
@@ -248,6 +231,18 @@ static void on_read_answered(struct tracker *t, const void *trace)
     struct call *c = find_request(t, t->now.node, m->call);
     if (c && !quorum_describe_read(t, c, m) && c->reads)
         add_example_request(t, c, COUNTED(m), m->took_ns);
+}
+
+static void on_trial_finished(struct tracker *t, const void *trace)
+{
+    const Quorum__Raced *m = trace;
+    struct incident *x = incident_get(t, t->nodes[m->writer % NODE_SET_SIZE].last_command);
+    if (!x || x->outlook.state == STATE(FAILED) || t->in_task)
+        return;
+    struct incident_step *s = step_add_event(x, "trials", t->now);
+    s->total += m->old != 0;
+    incident_result(x, STATE(DONE), "%" PRIu64 " of %u trial reads returned a stale value",
+                    s->total, s->count);
 }
 
 /* Adds the first failed request to its cause, or to a repair that was not enough. */
@@ -261,8 +256,6 @@ static void add_failed_request(struct tracker *t, struct incident *x, struct cal
     step_say(s, "n%u %s, so a %s%s failed after %s.", t->now.node, shortfall, what,
              c->asked.ordinal < x->root.ordinal ? " that was already in progress" : "",
              DURATION(tracker_since(t, c->asked.ns)));
-    if (!c->reads && !c->write)
-        step_append(s, "%s", unsent_write);
     draw_request(t, x, c, "failed");
     band_set(x, t->now.node, BAND(WAITING), c->asked.ns, t->now.ns, "waiting for a quorum");
     if (x->kind != KIND(REPAIR))
@@ -301,10 +294,21 @@ static void on_request_failed(struct tracker *t, const void *trace)
     struct clause shortfall = format_shortfall(t, c, m);
     request_explain(x, CLAUSE("it %s", shortfall.text));
     if (x && !c->reads && !c->write)
-        step_say(step_add_event(x, "sent", t->now), "%s", unsent_write);
+        step_say(
+            step_add_event(x, "sent", t->now),
+            "A write must first read the current version, so no replica was sent the new value.");
     node_set silent = (quorum_replicas(t, node, c->n) | coordinator_of(t, node)->former) &
                       ~(c->repairs ? 0 : set_of(m->nodes, m->n_nodes));
     struct incident *fault = cause_of_no_reply(t, node, silent, c->asked.ns);
+    /* The latest fault is not to blame if only the earlier ones rule out a strict quorum. */
+    node_set earlier = 0;
+    FOR_NODES (peer, tracker_setting(t, node, "sloppy") || c->repairs ? 0 : silent) {
+        const struct incident *own = cause_of_no_reply(t, node, node_bit(peer), c->asked.ns);
+        earlier |= own && own != fault ? node_bit(peer) : 0;
+    }
+    if (set_size(earlier & quorum_replicas(t, node, c->n)) + m->needed > c->n &&
+        set_size(silent & ~earlier) + m->needed <= c->n)
+        fault = cause_of_no_reply(t, node, earlier, c->asked.ns);
     add_failed_request(t, fault, c, shortfall.text);
     x = latest_action_if_before(t, c->asked.ns);
     if (x && (x->kind == KIND(REPAIR) ||
@@ -315,7 +319,6 @@ static void on_request_failed(struct tracker *t, const void *trace)
 
 static void describe_hint_or_repair(struct tracker *t, struct incident *x, const Quorum__Stored *m)
 {
-    struct story *story = t->state;
     const char *key = m->owner ? "hint" : "read repair";
     /* The sentence names one coordinator, so it covers only that coordinator's requests. */
     if (!x || (step_find(x, key) && step_find(x, key)->total != m->coordinator))
@@ -323,20 +326,15 @@ static void describe_hint_or_repair(struct tracker *t, struct incident *x, const
     struct incident_step *s = step_add_reaction(x, key, t->now);
     s->total = m->coordinator;
     s->about |= node_bit(m->owner);
-    if (!m->owner) {
-        step_say(
-            s,
-            "A read by n%u found a write missing on %s, so it was sent there. This is read repair.",
-            m->coordinator, NAMES(t, s->nodes));
-        return;
-    }
-    step_say(s, "n%u could not get a timely acknowledgment from %s, so %s stored %s.",
-             m->coordinator, NAMES(t, s->about), NAMES(t, s->nodes),
-             s->count == 1 ? "a hint" : "hints");
-    if (!story->defines_hint && !x->background)
-        story->defines_hint = x->id;
-    if (story->defines_hint == x->id)
-        step_append(s, "A hint is a copy of a write, to be delivered later.");
+    if (m->owner)
+        step_say(s,
+                 "n%u could not get a timely acknowledgment from %s, so %s stored %s for later "
+                 "delivery.",
+                 m->coordinator, NAMES(t, s->about), NAMES(t, s->nodes),
+                 s->count == 1 ? "a copy as a hint" : "copies as hints");
+    else
+        step_say(s, "A read through n%u copied a missing write to %s. This is read repair.",
+                 m->coordinator, NAMES(t, s->nodes));
 }
 
 static void on_stored(struct tracker *t, const void *trace)
@@ -393,6 +391,8 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
         node->calls[node->last_call % CALLS_MAX] =
             (struct call){.number = node->last_call, .incident = x->id};
     }
+    if (x->verb == VERB(ADD))
+        step_append(x->steps, "Running coordinators keep their replicas, so no data moves.");
     if (x->verb == VERB(REMOVE))
         quorum_report_removal(t, x);
     if (!t->in_lab_sandbox && x->kind == KIND(FAULT) && x->steps[0].mark &&
@@ -408,6 +408,7 @@ static const struct trace_handler traces[] = {
     {&quorum__stored__descriptor, on_stored, has_incidents_to_update},
     {&quorum__confirmed__descriptor, on_write_acknowledged, NULL},
     {&quorum__answered__descriptor, on_read_answered, has_incidents_to_update},
+    {&quorum__raced__descriptor, on_trial_finished, NULL},
     {&quorum__failed__descriptor, on_request_failed, NULL},
     {&quorum__handed_off__descriptor, on_hint_delivered, NULL},
     {&quorum__forgotten__descriptor, quorum_on_hint_expired, NULL},

@@ -17,7 +17,7 @@ struct write {
     uint32_t node, incarnation, key, incident, w;
     uint64_t sent_ns, acknowledged_ns;
     node_set targets, holders; /* The nodes that may have received it, and may have stored it. */
-    node_set hints; /* The substitutes that acknowledged it, until a replica has stored it. */
+    node_set stored;           /* The holders that have it as a replica, and not only as a hint. */
     bool deletes, lost;
 };
 
@@ -38,6 +38,7 @@ struct coordinator {
     uint64_t last_hint;      /* The event in which a replica received this node's latest hint. */
     node_set members;        /* The members at the time when the node started. */
     node_set listed, former; /* The settings `replicas` and `former`. */
+    uint32_t moved_by;       /* The latest incident that set `replicas` or `n`. */
 };
 
 struct story {
@@ -47,7 +48,6 @@ struct story {
     uint32_t reader, writer;   /* The coordinators of the latest background read and write. */
     node_set readers, writers; /* The coordinators of all requests so far. */
     bool has_trials;           /* A `race` or `series` command has run. */
-    uint32_t defines_hint;     /* The incident that explains what a hint is. */
     uint64_t drawn_until_ns;   /* Every displayed request has ended by this time. */
 };
 

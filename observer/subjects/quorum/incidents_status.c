@@ -21,6 +21,8 @@ void quorum_track_replicas(struct tracker *t, const struct entry *e)
         node_set named = 0;
         for (const char *at = strchr(given->value, 'n'); at; at = strchr(at + 1, 'n'))
             named |= node_bit(strtoul(at + 1, NULL, 10));
+        if (m && (strcmp(given->key, "n") == 0 || strcmp(given->key, "replicas") == 0))
+            node->moved_by = incident_id(cause_of_setting(t, e->node, NULL));
         node->listed = strcmp(given->key, "replicas") == 0 ? named : node->listed;
         node->former = strcmp(given->key, "former") == 0 ? named & node->members : node->former;
     }

@@ -3,6 +3,8 @@
 
 #include "base/crc32c.h"
 
+enum { CONNECTION_LOST_MS = 3500 }; /* A connection across a cut has timed out by then. */
+
 uint32_t quorum_hash_key(ProtobufCBinaryData key)
 {
     return key.len ? crc32c(0, key.data, key.len) : 0;
@@ -46,7 +48,6 @@ void quorum_record_write(struct tracker *t, struct call *c, const Quorum__Writes
                        .w = c->needed,
                        .sent_ns = t->now.ns,
                        .targets = set_of(m->replicas, m->n_replicas) & ~t->down,
-                       .hints = t->all,
                        .deletes = c->deletes};
 }
 
@@ -56,19 +57,22 @@ void quorum_record_holder(struct tracker *t, const Quorum__Stored *m)
     for (struct write *w = find_latest_write(t, quorum_hash_key(m->key)); w;
          w = quorum_find_write(t, w->previous)) {
         w->holders |= node_bit(t->now.node);
-        w->hints = m->owner ? w->hints : 0;
+        w->stored |= m->owner ? 0 : node_bit(t->now.node);
         if (w->acknowledged_ns)
             return;
     }
 }
 
-/* A message that is still on its way disappears with its sender. */
+/* A message that is still on its way disappears with its sender or its connection. */
 static bool may_survive(const struct tracker *t, const struct write *w)
 {
     FOR_NODES (replica, w->targets & t->all) {
         const struct tracked_link *link = &t->links[w->node][replica];
         uint64_t due_ns = w->sent_ns + (link->degraded.from_ns < w->sent_ns ? link->delay_ns : 0);
-        if (set_has(t->all, w->node) || link->heard.ns > due_ns)
+        uint64_t cut_until_ns = link->cut.active ? t->now.ns : link->cut.to_ns;
+        bool dropped = link->cut.from_ns < w->sent_ns &&
+                       cut_until_ns > w->sent_ns + MILLISECONDS(CONNECTION_LOST_MS);
+        if (!dropped && (set_has(t->all, w->node) || link->heard.ns > due_ns))
             return true;
     }
     return (w->holders & t->all) != 0;
@@ -89,25 +93,28 @@ static void describe_expiry(struct tracker *t, struct incident *x, uint32_t writ
     if (!x || step_find(x, "expired"))
         return;
     struct incident_step *s = step_add_harm(t, x, "expired", FACT(LOST), node_bit(writer));
-    step_say(s,
-             "n%u had acknowledged a write to key %s, but its hints expired before any replica had "
-             "stored it.",
-             writer, key);
-    incident_harm_headline(x, s, "An acknowledged write expired before it reached a replica");
+    step_say(
+        s, "n%u had acknowledged a write to key %s, but no replica had it when its hints expired.",
+        writer, key);
+    incident_harm_headline(x, s, "An acknowledged write was lost when its hints expired");
 }
 
 void quorum_on_hint_expired(struct tracker *t, const void *trace)
 {
     const Quorum__Forgotten *m = trace;
     struct write *w = m->owner ? find_acknowledged_write(t, quorum_hash_key(m->key)) : NULL;
-    if (!w || !set_has(w->hints, t->now.node))
+    if (!w || !set_has(w->holders & ~w->stored, t->now.node))
         return;
-    w->hints &= t->all & ~node_bit(t->now.node);
-    if (w->hints)
+    struct incident *x = cause_of_no_reply(t, t->now.node, node_bit(m->owner), w->sent_ns);
+    if (x && !step_find(x, "dropped"))
+        step_say(step_add_event(x, "dropped", t->now), "n%u dropped an expired hint for n%u.",
+                 t->now.node, m->owner);
+    w->holders &= t->all & ~node_bit(t->now.node);
+    if (w->holders)
         return;
+    w->lost = true;
     describe_expiry(t, incident_get(t, w->incident), w->node, DATA(m->key));
-    describe_expiry(t, cause_of_no_reply(t, t->now.node, node_bit(m->owner), w->sent_ns), w->node,
-                    DATA(m->key));
+    describe_expiry(t, x, w->node, DATA(m->key));
 }
 
 /* Version numbers do not order concurrent writes, so look for the write itself. */
@@ -146,6 +153,9 @@ static void describe_stale_read(struct tracker *t, const struct call *c, const Q
     if (disjoint)
         cause = incident_later(cause, incident_later(cause_of_setting(t, t->now.node, "r"),
                                                      cause_of_setting(t, missed->node, "w")));
+    struct incident *moved =
+        incident_get(t, ((struct story *)t->state)->nodes[t->now.node].moved_by);
+    cause = !cause && moved && moved->root.ns > missed->sent_ns ? moved : cause;
     if (c->trial)
         cause = incident_get(t, t->nodes[missed->node].last_command);
     report_stale_read(t, x, c->reads ? cause : NULL, DATA(m->key), c->reads ? value : "0",
@@ -168,10 +178,9 @@ bool quorum_describe_read(struct tracker *t, const struct call *c, const Quorum_
     const struct write *w = find_expected_write(t, c, m, chosen);
     bool stale = w && !was_read(w, m);
     struct incident *x = w && !stale ? incident_get(t, w->incident) : NULL;
-    bool failed = x && x->outcome == OUTCOME(UNKNOWN) && !w->acknowledged_ns;
-    if (failed && !x->effect)
+    if (x && x->outcome == OUTCOME(UNKNOWN) && !w->acknowledged_ns && !x->effect)
         step_say(request_resolve(t, x, true),
-                 "n%u later read this version, because a failed write is not rolled back.",
+                 "n%u later read this version, because an unacknowledged write is not rolled back.",
                  t->now.node);
     /* A deletion ends after its first phase if it finds no value. */
     if (m->for_write && (chosen || !c->deletes))
@@ -194,8 +203,6 @@ bool quorum_describe_read(struct tracker *t, const struct call *c, const Quorum_
                         "The writes did not know of each other, so every value survived. GET "
                         "returns only %s, which need not be the newest.",
                         value.text);
-        else if (failed && chosen && !w->deletes)
-            step_append(s, "That write had failed, but a failed write is not rolled back.");
     }
     if (stale)
         describe_stale_read(t, c, m, w, value.text);

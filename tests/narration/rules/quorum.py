@@ -32,13 +32,17 @@ scenario = Scenario(
         "quorum 1 0 slow w=3; 200; kill n3; 500; ask n4 SET y 1; 2000; ask n5 GET y; 500; set all r=3 w=1; 2000",
         "quorum 1 0 slow r=1 w=1; 200; pause n2; ask n1 SET y 1; 50; remove n1; resume n2; 1000",
         "quorum 1 0 slow r=1 w=1 replicas=n1,n2,n4 former=n1,n2,n3; 2000; isolate n3; 100; ask n3 GET x; 2000",
-        "quorum 1 0 slow; 2000; kill n5; 10; cut n5/n2; 2000",
+        "quorum 1 0 slow; 2000; link n4 all --delay 2s; 2300; pause n1; 3000",
+        "quorum 12 0 slow; 4000; ask n1 SET y 1; 1000; set all replicas=n3,n4,n5; 2000; ask n4 GET y; 1000",
+        "quorum 1 0 slow; 200; traffic off; do n4 race 3 n5 0; 3000",
+        "quorum 1 0 slow sloppy=true hint_window_ms=3000; 900; traffic off; kill n2,n3; 100; ask n4 SET y 1; 1500; remove n1; 5000",
+        "quorum 1 0 slow sloppy=true hint_window_ms=2000; 900; traffic off; cut n2,n3/others; 100; ask n4 SET y 1; 6000; remove n1; 500",
         "quorum 3132 6 fast store_ms=300 replicas=n1,n2,n4; 687; add 2; 400",
         f"quorum 1 0 lab {LAB}; 2000; set all w=2; 100; pause n1,n2; 1000; pause n3; 3000; resume all; 2000",
     ))
 rules = Rules(common.rules, store.without_stale_reads, quorum_status.rules)
 rules.drop(store.removed_with_write)  # The clients' history lacks the writes of `race` and `series`.
-rules.timeless("This is (read repair|hinted handoff)", "A hint is a copy of a write, to be delivered later")
+rules.timeless("This is (read repair|hinted handoff)")
 
 
 @rules.present("{node} needs {a reply from R|an acknowledgment from W} = {count} of the {count} replicas[ or their {substitutes}]")
@@ -65,9 +69,10 @@ def sent_write(s, node, replicas):
     assert node == call(s).node and replicas == set(call(s).write.replicas) == replicas_of(s.run, call(s))
 
 
-@rules.past("{nodes} stored the write[ as version v{count}], which completed the quorum")
-def stored(s, nodes, version):
+@rules.past("{nodes} stored the write[ as version v{count}], which completed (the quorum|a {sloppy} quorum that counts substitutes)")
+def stored(s, nodes, version, sloppy):
     c = call(s)
+    assert bool(sloppy) == bool(c.confirmed.substitutes and s.run.world(c.confirmed).settings[c.node]["sloppy"])
     assert nodes == c.counted <= nodes_of(s.run.events("quorum.Stored", c.write, c.confirmed, coordinator=c.node, call=c.asked.call))
     assert len(nodes) >= c.asked.needed and version in (None, c.confirmed.writes)
 
@@ -90,22 +95,18 @@ def chosen_sibling(s, value):
     assert value in call(s).values and call(s).exchange.value in (None, value)
 
 
-@rules.past("That write had failed, but a failed write is not rolled back")
-def read_failed_write(s):
-    assert not any(w.confirmed for w in sources_of(s.run, call(s)) if not w.write.version.deleted)
-
-
-@rules.past("{node} later read this version, because a failed write is not rolled back", "{request} took effect, but the client was not told")
+@rules.past("{node} later read this version, because an unacknowledged write is not rolled back",
+            "{request} took effect, but the client was not told")
 def failed_write_was_read(s, subject):
     c = call(s)
     readers = {e.on for e in s.since("quorum.Answered", key=c.asked.key) if c.write.version in e.versions}
     assert readers and not c.confirmed and (not s.step or subject in readers)
 
 
-@rules.past("Any node can coordinate a request, so Orrery moved its background {read|write}s from {node} to {node}")
-def moved_traffic(s, noun, old, new):
-    used = [e.nodes for e in s.run.events("operator", None, s.event, automatic=True) if (" ask GET " if noun == "read" else " ask SET ") in e.line]
-    assert used[-2:] == [[old], [new]] and old not in s.run.world(s.event).running and affects(s, {old})
+@rules.past("Running coordinators keep their replicas, so no data moves")
+def added(s):
+    for e in s.run.events("quorum.Writes", s.root):
+        assert set(e.replicas) <= before(s).nodes | before(s).settings.keys() or s.run.events("start", s.root, e, on=e.on)
 
 
 @rules.past("It is {one|not one} of the {count} replicas")
@@ -143,7 +144,7 @@ def recovered(s):
     assert {c.noun for c in ended_since(s) if not c.failed} == {"read", "write"} and s.incident.kind == "REPAIR"
 
 
-@rules.past("The [background ]request {request}, which had been waiting on {node}, succeeded with replies from {nodes}")
+@rules.past("The request {request}, which had been waiting on {node}, succeeded with replies from {nodes}")
 def unblocked(s, text, node, nodes):
     c = call(s)
     assert (text.split(), node, nodes) == (c.exchange.words, c.node, c.counted) and c.exchange.accepted and affects(s, nodes, {node})
@@ -177,6 +178,10 @@ def example_failed(s, _shortfall, noun, already, took):
         assert any(before(s).settings[c.node][key] != settings_of(s.run, c)[key] for key in ("w" if c.write else "r", "timeout_ms"))
     elif s.incident.kind != "REPAIR":
         assert affects(s, replicas_of(s.run, c) - (set() if "repair" in s.text else c.counted), {c.node})
+        slow = {peer for peer in replicas_of(s.run, c) - c.counted if not affects(s, {peer}, {c.node})
+                and all(w.link(c.node, peer).get("delay_ns", 0) > c.failed.ns - c.asked.ns for w in s.run.worlds(s.root, c.failed))}
+        spare = c.asked.n - c.failed.needed  # The quorum survives this many silent replicas.
+        assert already or not c.asked.strict or not len(slow) > spare >= len(replicas_of(s.run, c) - c.counted - slow)
 
 
 @rules.past("A {read|write} on {node} failed for lack of a quorum")
@@ -194,14 +199,14 @@ def stores_since(s, coordinator, **fields):
     return s.since("quorum.Stored", coordinator=coordinator, **own, **fields)
 
 
-@rules.past("{node} could not get a timely acknowledgment from {nodes}, so {nodes} stored {a hint|hints}")
+@rules.past("{node} could not get a timely acknowledgment from {nodes}, so {nodes} stored (a copy|copies) as {a hint|hints} for later delivery")
 def hinted(s, coordinator, owners, substitutes, amount):
     hints = stores_since(s, coordinator, owner=owners, on=substitutes)
     assert nodes_of(hints) == substitutes and {e.owner for e in hints} == owners and len(hints) > (amount == "hints")
     assert s.incident.request or all(affects(s, {owner}, {coordinator}) for owner in owners)
 
 
-@rules.past("A read by {node} found a write missing on {nodes}, so it was sent there")
+@rules.past("A read through {node} copied a missing write to {nodes}")
 def repaired(s, coordinator, nodes):
     assert nodes <= nodes_of(stores_since(s, coordinator, purpose="REPAIR")) and (s.incident.request or affects(s, nodes, {coordinator}))
 
@@ -243,6 +248,12 @@ def trial_wrote(s, node, key, value, nodes):
     assert call(s).asked.pair and (node, key.strip('"'), value, nodes) == (s.event.on, s.event.key, s.event.version.value, set(s.event.replicas))
 
 
+@rules.past("{count} of {count} trial reads returned a stale value")
+def trial_results(s, old, count):
+    results = s.since("quorum.Raced", writer=set(s.root.nodes))
+    assert any(len(part := results[i:i + count]) == count and sum(e.old for e in part) == old for i in range(len(results)))
+
+
 @rules.past("The read was stale, because {node} had already acknowledged a newer write")
 def stale(s, writer):
     assert writer in {w.node for w in missed_by(s.run, call(s))}
@@ -260,7 +271,8 @@ def stale_example(s, key, node, value, writer):
     stale(s, writer)
     assert is_shown_as(c.asked.key, key) and node == c.node and value in (c.values or ["no value"])
     if "set" in s.root.command:
-        assert missed_by(s.run, c)[-1].asked.needed + c.asked.needed <= c.asked.n
+        w = missed_by(s.run, c)[-1]
+        assert w.asked.needed + c.asked.needed <= c.asked.n or set(w.write.replicas) != replicas_of(s.run, c)
     else:
         assert c.asked.pair if "do" in s.root.command else affects(s, c.counted, {writer})
 
@@ -292,6 +304,7 @@ def lost_by_removal(run, removal):
     """Returns each key's newest acknowledged write if no remaining node ever receives its value."""
     def survives(w):
         receipts = [e for e in deliveries_of(run, w) if e.on in run.world(removal).nodes]
+        receipts = [e for e in receipts if not (e.message.owner and run.events("quorum.Forgotten", e, removal, on=e.on, key=w.asked.key))]
         return any(v.value == w.asked.value for e in receipts for entry in e.message.versions for v in entry.get("values", ()))
     return [w for w in newest_acknowledged(run, removal) if not survives(w)]
 
@@ -302,17 +315,24 @@ def removed_with_write(s, writers):
 
 
 def expired_writes(run, at):
-    """Returns the writes that no replica has stored, although every substitute that acknowledged them has dropped its hint."""
-    dropped = [w for w in newest_acknowledged(run, at) if w.counted <= nodes_of(run.events("quorum.Forgotten", w.confirmed, at, key=w.asked.key))]
-    return [w for w in dropped if not w.confirmed.nodes and not run.events("quorum.Stored", w.write, at, key=w.asked.key, owner=0)]
+    """Returns the writes whose last copy on a remaining node was a hint that has been dropped."""
+    def has_expired(w):
+        copies = run.events("quorum.Stored", w.write, at, key=w.asked.key, on=run.world(at).nodes)
+        return copies and all(e.owner and run.events("quorum.Forgotten", e, at, key=e.key, on=e.on) for e in copies)
+    return [w for w in newest_acknowledged(run, at) if has_expired(w)]
 
 
-@rules.past("{node} had acknowledged a write to key {value}, but its hints expired before any replica had stored it")
+@rules.past("{node} dropped an expired hint for {node}")
+def dropped_hint(s, node, owner):
+    assert s.since("quorum.Forgotten", on=node, owner=owner, ordinal=s.event.ordinal) and affects(s, {owner}, {node})
+
+
+@rules.past("{node} had acknowledged a write to key {value}, but no replica had it when its hints expired")
 def expired(s, node, key):
     assert any(w.node == node and is_shown_as(w.asked.key, key) for w in expired_writes(s.run, s.event))
 
 
-@rules.past("An acknowledged write expired before it reached a replica")
+@rules.past("An acknowledged write was lost when its hints expired")
 def expired_headline(s):
     assert any(expired_writes(s.run, e) for e in s.since("quorum.Forgotten"))
 
@@ -321,7 +341,7 @@ def expired_headline(s):
 def losses_are_reported(run, statements):
     """A running coordinator may still deliver a write to the remaining replicas."""
     reported = any(s.step and s.step.fact == "LOST" for s in statements)
-    gone = expired_writes(run, run.looks[-1])
+    gone = [w for e in run.events("quorum.Forgotten", None, run.looks[-1]) for w in expired_writes(run, e) if w.asked.key == e.key]
     assert all(store.has_fact(s.incident, "LOST") for s in store.listed_requests(statements, "WRITE") if gone and call(s) in gone)
     for removal in (e for e in run.events("operator") if "remove" in e.command):
         remaining = run.world(removal).nodes

@@ -96,7 +96,10 @@ def no_reaction(s, kind):
     """A failure, a hint or a handoff is a reaction if the action changed whether its nodes could reach each other."""
     if kind == "fault":
         pairs = [(e.coordinator, e.owner) for e in s.since("quorum.Stored") if e.owner and s.since("quorum.Asked", on=e.coordinator, call=e.call)]
-        pairs += [(c.node, peer) for c in ended_since(s) if c.failed and c.asked.ns > s.root.ns for peer in replicas_of(s.run, c) - c.counted]
+        for c in (c for c in ended_since(s) if c.failed and c.asked.ns > s.root.ns):
+            silenced = {peer for peer in replicas_of(s.run, c) - c.counted if affects(s, {peer}, {c.node})}
+            if len(c.counted | silenced) >= c.failed.needed:  # Otherwise the request would have failed without this fault.
+                pairs += [(c.node, peer) for peer in silenced]
     else:
         pairs = [(e.on, e.owner) for e in s.since("quorum.HandedOff")]
     assert s.incident.kind == "REQUEST" or all((b in before(s).reachable(a)) == (b in s.run.world(s.root).reachable(a)) for a, b in pairs)
