@@ -5,7 +5,6 @@
 
 #include <string.h>
 
-enum { SEND_TO = 1, SEND_BODY = 4, DROP_TO = 3 }; /* Field numbers in event.proto. */
 enum { SEARCH_MAX = 20000 }; /* The maximum number of past events that a search reads. */
 
 node_set send_recipients(const struct entry *send)

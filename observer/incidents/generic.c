@@ -4,9 +4,6 @@
 
 #include "timeline/sentence.h"
 
-/* Field numbers in event.proto. */
-enum { LINK_PEER = 1, LINK_UP = 2, LINK_REASON = 3, DROP_REASON = 1, DROP_TO = 3 };
-enum { DURABLE_SYNC_NS = 3, RECOVERED_LAST = 9, RECOVERED_EMPTY = 12 };
 /* The maximum number of example messages that are drawn for one step of an incident. */
 enum { EXAMPLES_MAX = 6 };
 enum { SILENCE_MS = 2000 }; /* How far back to look for the fault that silenced a connection. */

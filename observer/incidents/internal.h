@@ -3,6 +3,7 @@
 #define ORRERY_INCIDENTS_INTERNAL_H
 
 #include "base/wire.h"
+#include "history.pb-c.h"
 #include "incidents/incidents.h"
 #include "incidents/narrator.h"
 
@@ -99,6 +100,12 @@ bool incident_is_request_after_action(const struct tracker *t, const struct inci
  * the next one begins. */
 struct outlook outlook_save(const struct tracker *t, struct incident *x);
 struct outlook outlook_now(const struct tracker *t, const struct incident *x);
+
+/* The functions below are defined in request_text.c. */
+struct phrase request_format(struct tracker *t, const struct tracked_request *r,
+                             const History__Invoke *m);
+bool request_is_conditional(struct tracker *t, const struct tracked_request *r);
+bool reply_is_nil(struct bytes reply);
 
 /* The functions below are defined in requests.c. */
 void requests_on_invoke(struct tracker *t, const struct entry *e);

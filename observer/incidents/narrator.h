@@ -13,6 +13,7 @@
 #include "base/arena.h"
 #include "cluster/faults.h"
 #include "incidents/claims.h"
+#include "incidents/event_fields.h"
 #include "timeline/roles.h"
 
 #include <inttypes.h>

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-enum { ORDER_NUMBER = 3, REFUSED_WHY = 1 };
+enum { REFUSED_WHY = 1 }; /* A field number in every protocol's OrderRefused. */
 enum { COMMAND_STEPS_MAX = 4 };
 
 static struct phrase join_words(const char *first, char *const *words, size_t n)

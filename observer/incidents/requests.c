@@ -2,7 +2,6 @@
 #include "incidents/internal.h"
 
 #include "cluster/cluster.h"
-#include "codec/resp.h"
 #include "history.pb-c.h"
 
 #include <ctype.h>
@@ -10,9 +9,7 @@
 
 /* Protobuf field numbers. */
 enum { HISTORY_CLIENT = 1, HISTORY_REQUEST = 2, HISTORY_OUTCOME = 3, INVOKE_OPS = 3, OP_NAME = 1 };
-enum { REPLY_BODY = 4, SEND_ASK = 5, QUESTION_BODY = 5 };
-enum { REQUEST_CLIENT = 1, REQUEST_NUMBER = 2, REQUEST_BODY = 4 };
-enum { PROBED_SLOTS = 4, ELEMENTS_SHOWN = 6, REQUEST_WORDS_MAX = 32 };
+enum { PROBED_SLOTS = 4 };
 enum { LISTED_EVERY_MS = 200, LISTED_BURST = 10 };
 
 /* Limits the rate of request incidents with a leaky bucket. Skipped requests fill the bucket too,
@@ -229,71 +226,6 @@ struct incident *current_request_incident(const struct tracker *t)
     return incident_get(t, t->nodes[t->now.node].serving);
 }
 
-size_t request_parse(struct tracker *t, const struct entry *e, struct bytes *words, uint32_t max)
-{
-    if (e->head.body == BODY(REQUEST)) {
-        int n = resp_parse(wire_bytes(e->head.payload, REQUEST_BODY), words, max);
-        return n > 0 ? (size_t)n : 0;
-    }
-    const Orrery__Order *m = e->head.body == BODY(ORDER)
-                                 ? tracker_unpack(t, &orrery__order__descriptor, e->head.payload)
-                                 : NULL;
-    size_t n = 0;
-    for (; m && strcmp(m->verb, "ask") == 0 && n < m->n_words && n < max; n++)
-        words[n] = bytes_str(m->words[n]);
-    return n;
-}
-
-/* Returns the number of the client's own words, or 0 if they are not known. The history has only a
- * request's operations, in which SETNX looks like SET. */
-static size_t read_words(struct tracker *t, const struct tracked_request *r,
-                         struct bytes words[REQUEST_WORDS_MAX])
-{
-    struct entry e;
-    return timeline_get(t->timeline, r->input, &e) &&
-                   (e.head.body == BODY(REQUEST)
-                        ? wire_number(e.head.payload, REQUEST_CLIENT) == r->client &&
-                              wire_number(e.head.payload, REQUEST_NUMBER) == r->number
-                        : !r->client)
-               ? request_parse(t, &e, words, REQUEST_WORDS_MAX)
-               : 0;
-}
-
-static bool is_conditional(struct tracker *t, const struct tracked_request *r)
-{
-    struct bytes words[REQUEST_WORDS_MAX];
-    size_t n = read_words(t, r, words);
-    for (size_t i = 3; i < n; i++)
-        if (resp_word_is(words[i], "nx") || resp_word_is(words[i], "xx"))
-            return true;
-    return n && (resp_word_is(words[0], "setnx") || resp_word_is(words[0], "msetnx"));
-}
-
-static struct phrase format_request(struct tracker *t, const struct tracked_request *r,
-                                    const History__Invoke *m)
-{
-    struct bytes words[REQUEST_WORDS_MAX];
-    size_t n = read_words(t, r, words);
-    if (!n && m->n_ops != 1)
-        return phrase_of("a batch of %s", COUNT(m->n_ops, "operation", "operations"));
-    if (!n) {
-        const History__Op *op = m->ops[0];
-        if (strcmp(op->f, "incr") == 0 && op->number != 1)
-            return phrase_of("INCRBY %s %" PRId64, DATA(op->key), op->number);
-        words[0] = bytes_str(op->f);
-        words[1] = bytes_of(op->key.data, op->key.len);
-        words[2] = bytes_of(op->value.data, op->value.len);
-        n = op->value.len ? 3 : op->key.len ? 2 : 1;
-    }
-    struct clause text = clause_of("%s", phrase_untrusted(words[0], 16).text);
-    for (char *c = text.text; *c; c++)
-        *c = (char)toupper((unsigned char)*c);
-    size_t shown = 1;
-    for (; shown < n && strlen(text.text) < PHRASE_SIZE / 2; shown++)
-        text = clause_of("%s %s", text.text, phrase_value(words[shown]).text);
-    return phrase_of("%s%s", text.text, shown < n ? " ..." : "");
-}
-
 static void classify_request(struct tracked_request *r, struct bytes invoke)
 {
     struct wire w = wire_of(invoke);
@@ -352,9 +284,9 @@ static struct incident *close_request(struct tracker *t, struct tracked_request 
     }
     /* The replies to `ask` and `do` bypass the link to the clients, so they cannot test it. */
     bool bypasses = client_link_is_faulty(t, r->node) && (!r->client || r->client == CLIENT_YOURS);
-    bool is_evidence =
-        r->started_ns &&
-        (outcome == OUTCOME(SUCCEEDED) ? !bypasses : r->infallible && !is_conditional(t, r));
+    bool is_evidence = r->started_ns && (outcome == OUTCOME(SUCCEEDED)
+                                             ? !bypasses
+                                             : r->infallible && !request_is_conditional(t, r));
     request_record(t, x,
                    !is_evidence ? 0
                    : r->reads   ? OP(READ)
@@ -408,7 +340,7 @@ void requests_on_invoke(struct tracker *t, const struct entry *e)
     const History__Invoke *m = x ? tracker_unpack(t, &history__invoke__descriptor, body) : NULL;
     if (!m)
         return;
-    request_describe_start(t, x, format_request(t, r, m).text, r->reads);
+    request_describe_start(t, x, request_format(t, r, m).text, r->reads);
     if (t->narrator->opened)
         t->narrator->opened(t, x);
 }
@@ -491,34 +423,6 @@ static struct tracked_request *find_request_of_node(struct tracker *t, node_set 
     return NULL;
 }
 
-static bool is_nil(struct bytes reply)
-{
-    return reply.len > 1 && (reply.base[0] == '_' || memcmp(reply.base, "$-", 2) == 0 ||
-                             memcmp(reply.base, "*-", 2) == 0);
-}
-
-struct phrase request_format_reply(const struct entry *e)
-{
-    struct bytes b = wire_bytes(e->head.payload, REPLY_BODY), parts[ELEMENTS_SHOWN];
-    const uint8_t *end = b.len ? memchr(b.base, '\r', b.len) : NULL;
-    if (!end || end == b.base)
-        return phrase_of("a result");
-    size_t line = (size_t)(end - b.base);
-    if (is_nil(b))
-        return phrase_of("no value");
-    if (b.base[0] == '+' || b.base[0] == ':')
-        return phrase_untrusted(bytes_of(b.base + 1, line - 1), 24);
-    if (b.base[0] == '$' && b.len >= line + 4)
-        return phrase_value(bytes_of(end + 2, b.len - line - 4));
-    int n = resp_parse(b, parts, ELEMENTS_SHOWN);
-    if (n <= 0)
-        return phrase_of("%s", n ? "a list" : "no elements");
-    struct phrase p = {""};
-    for (int i = 0; i < n; i++)
-        p = phrase_of("%s%s%s", p.text, i ? ", " : "", phrase_untrusted(parts[i], 10).text);
-    return phrase_quote_if_ambiguous(PHRASE("[%s]", p.text));
-}
-
 /* Describes a request that has no Invoke event, because it is malformed or touches no key. */
 static void describe_untracked_request(struct tracker *t, const struct entry *e, const char *error)
 {
@@ -550,7 +454,7 @@ static void on_plain_reply(struct tracker *t, struct tracked_request *r, const s
     struct bytes reply = wire_bytes(e->head.payload, REPLY_BODY);
     /* A Raft node that learns a write's result from a snapshot emits no Complete event. That event
      * is needed only to judge an empty result or a list of results. */
-    bool is_empty = is_nil(reply) || bytes_equal(reply, bytes_str(":0\r\n"));
+    bool is_empty = reply_is_nil(reply) || bytes_equal(reply, bytes_str(":0\r\n"));
     bool acknowledges = !r->reads && reply.len && !is_empty && reply.base[0] != '*';
     bool completes = r->pending && (r->ends_with_reply || acknowledges);
     struct incident *x = incident_get(t, r->incident);

@@ -7,8 +7,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Field numbers in event.proto. */
-enum { SEND_BODY = 4, RECEIVE_BODY = 6, SPAWN_NODE = 1, SPAWN_BASE_LATENCY_NS = 7, MOVE_OF = 2 };
 enum { ARENA_SIZE = 4 << 20 };
 enum {
     EDITION_WITH_ACTORS = 3

@@ -39,7 +39,7 @@ OBSERVER_DOORS = {("observer/viewers/filter.c", "core/pattern.h"), ("observer/ti
                   # A broker proposes a metadata record with a Redis command, which its narrator reads.
                   ("observer/subjects/kafka/incidents_metadata.c", "codec/resp.h"),
                   # Incidents quote a client's request and its reply, which are in the Redis protocol.
-                  ("observer/incidents/requests.c", "codec/resp.h"),
+                  ("observer/incidents/request_text.c", "codec/resp.h"),
                   # Incidents read the defaults and parse the settings with the same code as a node.
                   ("observer/incidents/settings.c", "core/listing.h"), ("observer/incidents/settings.c", "core/settings.h"),
                   # In a tab one file exports, as the command does, and has the page from elsewhere.

@@ -13,7 +13,6 @@
 
 enum { KEYS_MAX = 64, WRITES_MAX = 64, READS_MAX = 16, ELEMENTS_MAX = 16, WORDS_MAX = 64 };
 enum { WORDS_SHOWN = 6 };
-enum { REQUEST_CLIENT = 1, REQUEST_NUMBER = 2 }; /* Field numbers in Request and Reply. */
 
 /* What a request reveals about a key. */
 enum scope { WRITE_ONLY, WHOLE_KEY, ONE_ELEMENT, ELEMENT_COUNT, EXISTENCE };

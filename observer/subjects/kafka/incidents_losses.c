@@ -5,8 +5,6 @@
 #include "base/wire.h"
 #include "kafka.pb-c.h"
 
-enum { VIEW_BODY = 1 };
-
 static void add_range(struct partition_story *p, struct acknowledged_range range)
 {
     for (struct acknowledged_range *r = p->ranges; r < p->ranges + NARRATED_RANGES; r++)

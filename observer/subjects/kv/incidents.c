@@ -7,7 +7,7 @@
 #include "kv.pb-c.h"
 
 enum { FIELD_LOG = 1, FIELD_LSN = 2 }; /* Field numbers in Append, Durable and Recovered. */
-enum { FIELD_TYPE = 3, RECOVERED_BODY = 4, RECOVERED_HEAD = 10, PAGE_LSN = 2 };
+enum { FIELD_TYPE = 3, PAGE_LSN = 2 };
 enum { LOG_WAL = 1, RECORD_CHANGE = 1, RECORDS_MAX = 2048 };
 
 struct record {

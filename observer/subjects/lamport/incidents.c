@@ -9,7 +9,6 @@
 #include <string.h>
 
 enum { SENT_MAX = 509, ORDERS_MAX = 64, ORDER_STEPS = 3 };
-enum { VIEW_BODY = 1 }; /* A field number in orrery.View. */
 
 struct lock_request {
     uint32_t incident;

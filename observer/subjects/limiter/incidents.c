@@ -12,7 +12,6 @@ enum { ALGORITHMS = 5, OUTCOMES = 3, BURSTS_MAX = 16, NUMBERS_TRACKED = 16384 };
  * than this before the latest request. */
 enum { EVIDENCE_MS = 4000 };
 enum { SOURCE = 1 };                       /* Only the bursts of this node are followed. */
-enum { DROP_TO = 3 };                      /* A field number in event.proto. */
 enum { STEADY_GAP_NS = MILLISECONDS(50) }; /* Requests this far apart are not called a burst. */
 /* A burst's start time can be this late on real processes, so its requests can seem early. */
 enum { START_LAG_NS = MILLISECONDS(10) };

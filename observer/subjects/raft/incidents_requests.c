@@ -6,7 +6,7 @@
 #include "base/wire.h"
 
 /* Field numbers in event.proto and machine.proto. */
-enum { REQUEST_BODY = 4, COMMAND_CALLS = 4, CALL_FRAME = 1 };
+enum { COMMAND_CALLS = 4, CALL_FRAME = 1 };
 enum { WORDS_MAX = 64 };
 
 #define FOR_REQUESTS(q, r)                                                                         \

@@ -9,14 +9,7 @@
 #include <string.h>
 
 /* Protobuf field numbers. The transaction ID is the first field of every message. */
-enum {
-    SEND_BODY = 4,
-    RECEIVE_BODY = 6,
-    FIELD_TRANSACTION = 1,
-    VOTE_CHOICE = 2,
-    DECISION_ACKNOWLEDGE = 2
-};
-enum { LINK_PEER = 1, LINK_UP = 2, MOVE_MACHINE = 1, MOVE_OF = 2, MOVE_TO = 4 };
+enum { FIELD_TRANSACTION = 1, VOTE_CHOICE = 2, DECISION_ACKNOWLEDGE = 2 };
 /* The states in Move events, as in node/protocols/twopc/state.h. */
 enum { TRANSACTION_OPEN = 1, TRANSACTION_VOTING = 2, PARTICIPANT_PREPARED = 2 };
 
