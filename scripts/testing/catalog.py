@@ -59,6 +59,8 @@ SIM_SEEDS_IN_CI = 250
 SIM_SEEDS_TO_CATCH_A_BUG = 1000
 SIM_SEEDS_SANITIZED = 25
 SIM_SEEDS_SANITIZED_IN_CI = 5
+NARRATION_SEEDS = 10
+NARRATION_SEEDS_IN_CI = 100
 TASK_VARIANTS_IN_CI = 4
 SANDBOX_ON_REAL_PROCESSES_IN_CI = "rate-limiting"
 
@@ -146,6 +148,7 @@ class Catalog:
             *self.labs(),
             *self.programs("sim"),
             *self.simulations(),
+            *self.narration(),
             *self.own_nodes(),
             *self.platforms(),
             *self.assignments(),
@@ -214,6 +217,13 @@ class Catalog:
             for bug in self.unpinned_bugs(protocol):
                 command = [*sim, "--seeds", str(SIM_SEEDS_TO_CATCH_A_BUG), "--first", "--flaw", bug]
                 yield Test(f"sim/{protocol}/{bug}", command, Suite.DEFAULT, exit_code=1)
+
+    def narration(self) -> Iterator[Test]:
+        audit: list[str | Path] = [sys.executable, "-B", self.root / "tests/narration/audit.py", "--player", self.build / "tests/narration_player"]
+        for protocol in (name for name in self.protocols if self.find(f"tests/narration/rules/{name}.py")):
+            for part, suite, seeds in (("first", Suite.DEFAULT, NARRATION_SEEDS), ("more", Suite.EXTENDED, NARRATION_SEEDS_IN_CI)):
+                command = [*audit, protocol, "--seeds", str(seeds), "--shrink"]
+                yield Test(f"sim/narration/{protocol}/{part}-seeds", command, suite, needs=("release:narration_player",))
 
     def own_nodes(self) -> Iterator[Test]:
         for script in self.find("tests/programs/check.py"):
