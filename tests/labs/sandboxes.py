@@ -155,7 +155,7 @@ class Rules(unittest.TestCase):
         self.assertEqual(next(len(bands) for bands in periods if bands), 2)
 
     def test_an_example_command_keeps_its_node_ids(self) -> None:
-        self.assertIn('63 bytes each, such as "ask n1 SET x 2"', incidents("cap", f"do n4 ask n1 SET x {'a' * 64}", "write"))
+        self.assertIn('63 bytes each, such as: ask n1 SET x 2"', incidents("cap", f"do n4 ask n1 SET x {'a' * 64}", "write"))
 
     def test_a_no_vote_ends_a_run_of_successes(self) -> None:
         told = incidents("two-phase-commit", "disk n1 --slow 300ms", "pay", "do n2 veto", "pay")
@@ -169,7 +169,9 @@ class Rules(unittest.TestCase):
         for fault, repair in (("--loss 20%", "--loss 0%"), ("--jitter 50ms", "--jitter 0")):
             lines = (f"link n1 n2 {fault}", "burst", f"link n1 n2 {repair}", "burst")
             self.assertIn("This fault was repaired", incidents(lab, *lines))
-            self.assertNotIn("This fault was repaired", incidents(lab, "link n1 n2 --delay 200ms", *lines))
+            delay, second_fault, *_ = incidents(lab, "link n1 n2 --delay 200ms", *lines).split("\n\n")
+            self.assertIn("This fault is still in effect", delay)
+            self.assertIn("This fault was repaired", second_fault)
 
     def test_a_refused_request_ends_the_attempt(self) -> None:
         lab, _ = self.variant("do n1 burst 10", "do n1 burst many")

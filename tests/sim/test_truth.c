@@ -189,6 +189,8 @@ static void rare_cases_agree_with_the_run(void **state)
         const char *protocol;
         uint64_t seed;
     } cases[] = {
+        {"raft", 54},      /* Another entry commits at the index of a lost write. */
+        {"kv", 37},        /* The power fails under sync=never. */
         {"kafka", 2156},   /* A disk error is pending. */
         {"kafka", 2453},   /* A leader is stranded. */
         {"kafka", 3241},   /* No append follows a loss. */
