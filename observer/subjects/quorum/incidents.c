@@ -114,7 +114,7 @@ static void on_request_started(struct tracker *t, const void *trace)
     x = x && x->operations && !x->outcome && !*x->outlook.waiting ? x : NULL;
     *c = (struct call){.number = m->call,
                        .incident = incident_id(x),
-                       .key = quorum_hash_key(m->key),
+                       .key = crc32c(0, m->key.data, m->key.len),
                        .n = m->n,
                        .needed = m->needed,
                        .asked = t->now,
@@ -191,8 +191,9 @@ static void add_example_request(struct tracker *t, struct call *c, node_set answ
     step_say(s, "n%u completed a %s%s in %s.", t->now.node, key,
              s->about ? PHRASE(" without %s", NAMES(t, s->about)) : "", DURATION(took_ns));
     if (set_size(answered) >= c->needed) /* An injected bug may count too few. */
-        step_append(s, "%s replied, which met %c = %u.", NAMES(t, answered), c->reads ? 'R' : 'W',
-                    c->needed);
+        step_append(s, "%s replied, which met %c = %u%s.", NAMES(t, answered), c->reads ? 'R' : 'W',
+                    c->needed,
+                    tracker_setting(t, t->now.node, "sloppy") ? " in a sloppy quorum" : "");
     draw_request(t, x, c, key);
     if (other && x->kind == KIND(REPAIR))
         incident_result(x, STATE(RECOVERED), "Reads and writes succeeded after the repair");
@@ -278,9 +279,11 @@ static struct clause format_shortfall(const struct tracker *t, const struct call
         missing_key ? PHRASE("N - W + 1 = %u replies to report a missing key", c->needed_if_missing)
         : c->write  ? COUNT(m->needed, "acknowledgment", "acknowledgments")
                     : COUNT(m->needed, "reply", "replies"),
-        !answered                           ? "got none in time"
-        : answered == node_bit(t->now.node) ? "had only its own"
-                                            : PHRASE("heard from only %s", NAMES(t, answered)));
+        !answered ? "got none in time"
+        : answered == node_bit(t->now.node)
+            ? "had only its own"
+            : PHRASE("heard from only %s%s", set_has(answered, t->now.node) ? "itself and " : "",
+                     NAMES(t, answered & ~node_bit(t->now.node))));
 }
 
 static void on_request_failed(struct tracker *t, const void *trace)
@@ -293,6 +296,7 @@ static void on_request_failed(struct tracker *t, const void *trace)
     struct incident *x = incident_get(t, c->incident);
     struct clause shortfall = format_shortfall(t, c, m);
     request_explain(x, CLAUSE("it %s", shortfall.text));
+    quorum_resolve_write(t, quorum_find_write(t, c->write));
     if (x && !c->reads && !c->write)
         step_say(
             step_add_event(x, "sent", t->now),

@@ -2,6 +2,7 @@
 #ifndef ORRERY_SUBJECTS_QUORUM_INCIDENTS_H
 #define ORRERY_SUBJECTS_QUORUM_INCIDENTS_H
 
+#include "base/crc32c.h"
 #include "incidents/harms.h"
 #include "quorum.pb-c.h"
 
@@ -18,6 +19,7 @@ struct write {
     uint64_t sent_ns, acknowledged_ns;
     node_set targets, holders; /* The nodes that may have received it, and may have stored it. */
     node_set stored;           /* The holders that have it as a replica, and not only as a hint. */
+    uint32_t reader;           /* A coordinator that has read the value, or 0. */
     bool deletes, lost;
 };
 
@@ -57,10 +59,10 @@ void quorum_track_replicas(struct tracker *t, const struct entry *start_or_setti
 void quorum_describe_role(const struct tracker *t, struct incident_step *s, uint32_t node);
 void quorum_describe_status(const struct tracker *t, const struct incident *x, struct outlook *o);
 
-uint32_t quorum_hash_key(ProtobufCBinaryData key);
 /* Returns NULL if the write has been forgotten. */
 struct write *quorum_find_write(const struct tracker *t, uint64_t serial);
 void quorum_record_write(struct tracker *t, struct call *c, const Quorum__Writes *m);
+void quorum_resolve_write(struct tracker *t, const struct write *w);
 void quorum_record_holder(struct tracker *t, const Quorum__Stored *m);
 /* Says what a read or the first phase of a write has found, and returns whether it was stale. */
 bool quorum_describe_read(struct tracker *t, const struct call *c, const Quorum__Answered *m);

@@ -1,14 +1,7 @@
 /* Follows the recent writes to each key, to say what a read returned and which writes were lost. */
 #include "subjects/quorum/incidents.h"
 
-#include "base/crc32c.h"
-
 enum { CONNECTION_LOST_MS = 3500 }; /* A connection across a cut has timed out by then. */
-
-uint32_t quorum_hash_key(ProtobufCBinaryData key)
-{
-    return key.len ? crc32c(0, key.data, key.len) : 0;
-}
 
 struct write *quorum_find_write(const struct tracker *t, uint64_t serial)
 {
@@ -54,7 +47,7 @@ void quorum_record_write(struct tracker *t, struct call *c, const Quorum__Writes
 /* The event does not name the versions that were stored, so it may include any recent write. */
 void quorum_record_holder(struct tracker *t, const Quorum__Stored *m)
 {
-    for (struct write *w = find_latest_write(t, quorum_hash_key(m->key)); w;
+    for (struct write *w = find_latest_write(t, crc32c(0, m->key.data, m->key.len)); w;
          w = quorum_find_write(t, w->previous)) {
         w->holders |= node_bit(t->now.node);
         w->stored |= m->owner ? 0 : node_bit(t->now.node);
@@ -85,6 +78,11 @@ void quorum_report_removal(struct tracker *t, struct incident *x)
         if (!w->lost && w == find_acknowledged_write(t, w->key) && !may_survive(t, w)) {
             w->lost = true;
             report_loss_by_removal(t, x, w->node);
+            if (!t->hides_bug && !set_has(t->down, w->node) &&
+                t->nodes[w->node].down.to_ns < w->sent_ns)
+                step_say(step_add_event(x, "remembered", t->now),
+                         "The value may return as a sibling if n%u writes that key again.",
+                         w->node);
         }
 }
 
@@ -102,7 +100,8 @@ static void describe_expiry(struct tracker *t, struct incident *x, uint32_t writ
 void quorum_on_hint_expired(struct tracker *t, const void *trace)
 {
     const Quorum__Forgotten *m = trace;
-    struct write *w = m->owner ? find_acknowledged_write(t, quorum_hash_key(m->key)) : NULL;
+    struct write *w =
+        m->owner ? find_acknowledged_write(t, crc32c(0, m->key.data, m->key.len)) : NULL;
     if (!w || !set_has(w->holders & ~w->stored, t->now.node))
         return;
     struct incident *x = cause_of_no_reply(t, t->now.node, node_bit(m->owner), w->sent_ns);
@@ -129,8 +128,8 @@ static bool was_read(const struct write *w, const Quorum__Answered *m)
 
 /* Returns the newest write that the read either found or should have found. A deletion leaves no
  * trace once its tombstone has expired, so only a value contradicts it. */
-static const struct write *find_expected_write(struct tracker *t, const struct call *c,
-                                               const Quorum__Answered *m, bool has_value)
+static struct write *find_expected_write(struct tracker *t, const struct call *c,
+                                         const Quorum__Answered *m, bool has_value)
 {
     for (struct write *w = find_latest_write(t, c->key); w; w = quorum_find_write(t, w->previous)) {
         if (was_read(w, m))
@@ -167,6 +166,15 @@ static void describe_stale_read(struct tracker *t, const struct call *c, const Q
                     missed->w, c->needed);
 }
 
+void quorum_resolve_write(struct tracker *t, const struct write *w)
+{
+    struct incident *x = w && w->reader ? incident_get(t, w->incident) : NULL;
+    if (x && !w->acknowledged_ns && !x->effect)
+        step_say(request_resolve(t, x, true),
+                 "n%u has read this version, and an unacknowledged write is not rolled back.",
+                 w->reader);
+}
+
 bool quorum_describe_read(struct tracker *t, const struct call *c, const Quorum__Answered *m)
 {
     /* GET returns the first value with the highest counter. */
@@ -175,13 +183,13 @@ bool quorum_describe_read(struct tracker *t, const struct call *c, const Quorum_
     for (size_t i = 0; i < m->n_versions; i++)
         if (!m->versions[i]->deleted && (!values++ || m->versions[i]->counter > chosen->counter))
             chosen = m->versions[i];
-    const struct write *w = find_expected_write(t, c, m, chosen);
+    struct write *w = find_expected_write(t, c, m, chosen);
     bool stale = w && !was_read(w, m);
     struct incident *x = w && !stale ? incident_get(t, w->incident) : NULL;
-    if (x && x->outcome == OUTCOME(UNKNOWN) && !w->acknowledged_ns && !x->effect)
-        step_say(request_resolve(t, x, true),
-                 "n%u later read this version, because an unacknowledged write is not rolled back.",
-                 t->now.node);
+    if (x)
+        w->reader = t->now.node;
+    if (x && x->outcome == OUTCOME(UNKNOWN))
+        quorum_resolve_write(t, w);
     /* A deletion ends after its first phase if it finds no value. */
     if (m->for_write && (chosen || !c->deletes))
         return false;

@@ -5,7 +5,7 @@ from grammar import Rules
 from rules import common, quorum_status, store
 from rules.common_actions import before
 from rules.common_requests import is_shown_as
-from rules.quorum_calls import (call, calls_of, covers, deliveries_of, ended_since, messages_of, missed_by, replica_sets,
+from rules.quorum_calls import (call, call_at, calls_of, covers, deliveries_of, ended_since, messages_of, missed_by, replica_sets,
                                 replicas_of, settings_of, sources_of)
 from rules.quorum_status import affects
 from statement import nodes_of
@@ -22,6 +22,9 @@ scenario = Scenario(
     labs=("quorum",),
     sizes=(0, 0, 0, 3, 4, 6),
     scripts=(
+        "quorum 5 0 slow w=3; 5000; disk n2 --slow 6s; 100; ask n1 SET x 7; 2000",
+        "quorum 1 0 slow r=1 w=1 hinted_handoff=false; 50; traffic off; kill n2,n3; 100; ask n4 SET y 1; 900; remove n1; restart n2,n3; 2000; "
+        "ask n4 SET y 2; 900; ask n5 GET y; 900",
         "quorum 1 0 slow timeout_ms=150 r=1 w=1; 400; ask n1 SET x 1; 400; clock n1 --skew 1s; 1000; ask n5 SET y 2; 400",
         "quorum 1 0 slow; 2000; remove n2; 100; restart n4; 2000; kill n3; 3000",  # The nodes disagree about the replicas.
         "quorum 1 0 slow; 2000; ask n4 SET y 1; 10; ask n4 SET y 2 W 3; 10; ask n4 SIBLINGS y; 2000; remove n1,n2,n3; 2000",
@@ -95,12 +98,20 @@ def chosen_sibling(s, value):
     assert value in call(s).values and call(s).exchange.value in (None, value)
 
 
-@rules.past("{node} later read this version, because an unacknowledged write is not rolled back",
+@rules.past("{node} has read this version, and an unacknowledged write is not rolled back",
             "{request} took effect, but the client was not told")
 def failed_write_was_read(s, subject):
     c = call(s)
     readers = {e.on for e in s.since("quorum.Answered", key=c.asked.key) if c.write.version in e.versions}
     assert readers and not c.confirmed and (not s.step or subject in readers)
+
+
+@rules.duty
+def failed_writes_that_were_read_are_resolved(_run, statements):
+    for s in statements:
+        if "had no known outcome" in s.text and (c := call(s)) and c.write and c.failed:
+            assert not any(list(e.versions) == [c.write.version] for e in s.run.events("quorum.Answered", c.write, c.failed, key=c.asked.key)
+                           if not missed_by(s.run, call_at(s.run, e.ordinal))), s.text
 
 
 @rules.past("Running coordinators keep their replicas, so no data moves")
@@ -128,9 +139,10 @@ def example(s, node, noun, absent, took):
     assert did_without(s, c, absent or set()) and not missed_by(s.run, c)
 
 
-@rules.past("{nodes} replied, which met {R|W} = {count}")
-def met_quorum(s, nodes, letter, size):
+@rules.past("{nodes} replied, which met {R|W} = {count}[ in a {sloppy} quorum]")
+def met_quorum(s, nodes, letter, size, sloppy):
     c = call(s)
+    assert bool(sloppy) == s.run.world(c.end).settings[c.node]["sloppy"]
     assert nodes == c.counted and len(nodes) >= size == c.asked.needed and letter == c.noun[0].upper()
 
 
@@ -152,10 +164,10 @@ def unblocked(s, text, node, nodes):
 
 
 @rules.past("(it|{node}) needed [N - W + 1 = ]{count} {reply|replies|acknowledgment|acknowledgments|replies to report a missing key} "
-            "but (got none in time|had only its {own}|heard from only {nodes})")
-def shortfall(s, node, needed, what, own, nodes):
+            "but (got none in time|had only its {own}|heard from only [{itself} and ]{nodes})")
+def shortfall(s, node, needed, what, own, itself, nodes):
     c = call(s)
-    heard = {c.node} if own else nodes or set()
+    heard = ({c.node} if own or itself else set()) ^ (nodes or set())
     assert node in (None, c.node) and heard == set(c.failed.nodes) and len(heard) < needed and ("ack" in what) == bool(c.write)
     if "missing" in what:
         needs_for_missing_key(s, needed)
@@ -301,10 +313,12 @@ def newest_acknowledged(run, at):
 
 
 def lost_by_removal(run, removal):
-    """Returns each key's newest acknowledged write if no remaining node ever receives its value."""
+    """Returns each key's newest acknowledged write if no remaining node receives its value until its coordinator writes again."""
     def survives(w):
         receipts = [e for e in deliveries_of(run, w) if e.on in run.world(removal).nodes]
         receipts = [e for e in receipts if not (e.message.owner and run.events("quorum.Forgotten", e, removal, on=e.on, key=w.asked.key))]
+        rewrite = next(iter(run.events("quorum.Writes", removal, on=w.node, key=w.asked.key)), None)
+        receipts = [e for e in receipts if not rewrite or e.raw.cause < rewrite.ordinal]
         return any(v.value == w.asked.value for e in receipts for entry in e.message.versions for v in entry.get("values", ()))
     return [w for w in newest_acknowledged(run, removal) if not survives(w)]
 
@@ -312,6 +326,12 @@ def lost_by_removal(run, removal):
 @rules.past(store.REMOVED_WITH_WRITE)
 def removed_with_write(s, writers):
     assert writers <= {w.node for w in lost_by_removal(s.run, s.root)}
+
+
+@rules.past("The value may return as a sibling if {node} writes that key again")
+def remembered(s, node):
+    assert node in s.run.world(s.root).nodes
+    assert any(w.node == node and not s.run.events("exit", w.write, s.root, node=node) for w in lost_by_removal(s.run, s.root))
 
 
 def expired_writes(run, at):
