@@ -50,14 +50,9 @@ struct story {
     struct call calls[NODE_SET_SIZE][CALLS_MAX]; /* By client and request number. */
 };
 
-static uint32_t hash_of(ProtobufCBinaryData data)
-{
-    return data.len ? crc32c(0, data.data, data.len) : 0;
-}
-
 static struct key *find_or_reset_key_slot(const struct tracker *t, ProtobufCBinaryData name)
 {
-    uint32_t hash = hash_of(name);
+    uint32_t hash = crc32c(0, name.data, name.len);
     struct key *keys = ((struct story *)t->state)->keys, *k = &keys[hash % KEYS_MAX];
     for (uint32_t i = 1; i < KEYS_MAX && k->hash && k->hash != hash; i++)
         k = &keys[(hash + i) % KEYS_MAX];
@@ -165,7 +160,7 @@ static void on_request_started(struct tracker *t, const void *trace)
     *(spare ? spare : k->requests) =
         (struct request){.node = t->now.node,
                          .incident = incident_id(current_request_incident(t)),
-                         .value_hash = hash_of(m->value),
+                         .value_hash = crc32c(0, m->value.data, m->value.len),
                          .call = m->call,
                          .started_ns = m->saves ? t->now.ns : request_sent_ns(t),
                          .writes = m->saves,
@@ -180,7 +175,7 @@ static bool has_failed(const struct tracker *t, const struct request *r)
 /* Links a new version to the oldest request for its value, unless that has failed. */
 static void assign_tag(struct tracker *t, struct key *k, const Cap__Kept *m)
 {
-    uint32_t node = t->now.node, value = hash_of(m->value);
+    uint32_t node = t->now.node, value = crc32c(0, m->value.data, m->value.len);
     struct request *w = NULL, *lost = find_held_write(k, node);
     if (lost) /* A crash erased an unsynced write, so its tag is in use again. */
         *lost = (struct request){0};
@@ -201,10 +196,10 @@ static void assign_tag(struct tracker *t, struct key *k, const Cap__Kept *m)
                  node);
 }
 
-static void resolve_unknown_outcome(struct tracker *t, const struct key *k, const struct request *w)
+static void resolve_unknown_outcome(struct tracker *t, const struct request *w)
 {
     struct incident *x = w ? incident_get(t, w->incident) : NULL;
-    if (x && (w->in_doubt || x->outcome == OUTCOME(UNKNOWN)) && !x->effect && w->tag == k->newest &&
+    if (x && (w->in_doubt || x->outcome == OUTCOME(UNKNOWN)) && !x->effect &&
         (w->uses_quorum ? is_majority(t, w->node, w->stored) : set_size(w->stored) > 1))
         step_say(request_resolve(t, x, true), "The write took effect, because %s.",
                  w->uses_quorum ? "a majority had stored it" : "it had been stored and replicated");
@@ -265,7 +260,7 @@ static void on_value_stored(struct tracker *t, const void *trace)
     struct incident *x = w ? incident_get(t, w->incident) : NULL;
     if (x)
         describe_stored_write(t, x, w);
-    resolve_unknown_outcome(t, k, w);
+    resolve_unknown_outcome(t, w);
     x = find_reconnecting_repair(t, node, node_bit(m->from), k->newest_ns + 1);
     if (x && k->held[node] == k->newest)
         describe_catching_up(t, x);
@@ -304,7 +299,7 @@ static void check_read(struct tracker *t, struct key *k, const struct request *r
             latest = w;
     if (!latest)
         return;
-    uint32_t value = hash_of(m->value);
+    uint32_t value = crc32c(0, m->value.data, m->value.len);
     bool stale = m->absent;
     FOR_REQUESTS (w, k) {
         if (!w->tag || m->absent || w->value_hash != value)
@@ -330,7 +325,7 @@ static void on_request_answered(struct tracker *t, const void *trace)
         describe_divergence(t, k, r);
     } else if (r && !m->saves) {
         check_read(t, k, r, m);
-        resolve_unknown_outcome(t, k, find_held_write(k, t->now.node));
+        resolve_unknown_outcome(t, find_held_write(k, t->now.node));
         *r = (struct request){0};
     }
 }
@@ -357,7 +352,7 @@ static void on_request_rejected(struct tracker *t, const void *trace)
                     paused ? "it timed out after being paused"
                            : PHRASE("%s within %s", why.text, DURATION(m->took_ns)));
     r->writes = r->in_doubt = m->perhaps;
-    resolve_unknown_outcome(t, k, r);
+    resolve_unknown_outcome(t, r);
 }
 
 static void on_client_request(struct tracker *t, const void *trace)
@@ -395,6 +390,9 @@ static void on_client_finished(struct tracker *t, const void *trace)
          silent = m->outcome == CALLER__OUTCOME__SILENT;
     struct incident *x = same ? incident_get(t, c->incident) : NULL;
     c->timed_out |= same && silent;
+    uint64_t sent_ns = tracker_ago(t, m->took_ns);
+    if (silent && sent_ns > t->latest_ns && set_has(tracker_reachable(t, client), m->replica))
+        evidence_record(t, m->saves ? OP(WRITE) : OP(READ), m->replica, sent_ns, false);
     if (x && silent)
         step_say(step_add_event(x, "gave up", t->now),
                  "n%u timed out after %s without an answer from n%u.", client, DURATION(m->took_ns),
@@ -403,7 +401,7 @@ static void on_client_finished(struct tracker *t, const void *trace)
         incident_result(x, STATE(FAILED), "n%u got no answer", client);
     else if (x && x->verb)
         describe_reply(t, x, m);
-    x = cause_of_no_reply(t, client, silent ? node_bit(m->replica) : 0, tracker_ago(t, m->took_ns));
+    x = cause_of_no_reply(t, client, silent ? node_bit(m->replica) : 0, sent_ns);
     struct incident_step *s = x ? step_add_reaction(x, "clients", t->now) : NULL;
     if (s)
         step_say(s, "%s got no answer to %s.", NAMES(t, s->nodes),

@@ -17,6 +17,8 @@ scenario = Scenario(
     speeds=("slow",) * 30 + ("lab",) * 10 + ("fast",),
     labs=("cap",),
     scripts=(
+        "cap 3 0 slow; 4000; ask n1 SET x 1; 250; isolate n1; 2000",
+        "cap 1 0 slow; 300; link n6 all --delay 2s; 9000",
         "cap 1 3 slow; 300; set n1-n3 timeout_ms=150; ask n3 GET y; 500; set n1-n3 mode=primary; restart n1-n3; 500; ask n1 SET y 1; 500",
         "cap 5 0 slow mode=primary; 2000; pause n3; 4100; resume n3; 500",
         "cap 1 2 slow mode=primary; 300; disk n1,n2 --slow 5s; 9000",
@@ -110,6 +112,23 @@ def queried(s, node):
 def took_effect(s, reason):
     request, kept = request_of(s), [e for e in copies(s) if e.ordinal <= s.event.ordinal]
     assert len(nodes_of(kept)) > (len(replicas_of(s.run, request, request.on)) // 2 if "majority" in reason else 1)
+
+
+@rules.duty
+def writes_on_a_majority_are_resolved(run, statements):
+    for s in statements:
+        if "had no known outcome" in s.text and mode_of(run.world(request := request_of(s)), request.on) == "sure":
+            if s.since("cap.Refused", on=request.on, call=request.call, perhaps=True):
+                stored_on = nodes_of(e for e in copies(s) if not has_bad_disk(s, e))
+                assert 2 * len(stored_on) <= len(replicas_of(run, request, request.on)), s.text
+
+
+@rules.duty
+def client_timeouts_are_evidence(_run, statements):
+    for s in (s for s in statements if s.text.startswith("The latest ")):
+        for claim in (claim for claim in s.incident.claims if claim.verdict == "WORKS" and claim.evidence):
+            for e in s.since("caller.Told", outcome="SILENT", replica=set(claim.nodes), saves=claim.operation == "WRITE"):
+                assert e.ordinal < claim.evidence or e.ns - e.took_ns <= s.world.ns or e.replica not in s.world.reachable(e.on), s.text
 
 
 @rules.past("{node} could not send the value to {nodes}")

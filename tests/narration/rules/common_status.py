@@ -64,6 +64,8 @@ def recent_failure(s, subject, how):
     for claim in claims_behind(s, subject, "FAILING"):
         for node in claim.nodes if s.run.protocol in STORES else ():
             ended = [x for x in ended_since(s, s.root.ordinal) if x.start.on == node]
+            if "failed" in how and s.run.protocol == "cap" and s.since("caller.Told", outcome="SILENT", replica=node):
+                continue
             assert any("taken" in how and (x.end or x.complete).ns - x.start.ns > 5000 * MS if succeeded(x) else "failed" in how for x in ended)
 
 
