@@ -53,6 +53,18 @@ static struct incident *find_command(const struct tracker *t, node_set joined, n
     return x;
 }
 
+/* Ends the join and leave commands of these nodes that have no ring change of their own. */
+static void end_commands(struct tracker *t, node_set nodes, Orrery__Incident__State state)
+{
+    FOR_NODES (node, nodes) {
+        struct incident *x = find_command(t, node_bit(node), 0);
+        x = incident_later(x, find_command(t, 0, node_bit(node)));
+        if (x && x->verb == VERB(DO) && x->outlook.state == STATE(UNFOLDING) &&
+            !step_find(x, "ring"))
+            incident_result(x, state, "n%u asked to %s the cluster", node, x->order.text);
+    }
+}
+
 /* Reports the keys that only removed nodes had, and returns how many keys remain. Call this only
  * between handoffs, when no key is on its way from a removed node. */
 static uint32_t take_inventory(struct tracker *t)
@@ -93,6 +105,7 @@ static void on_ring_adopted(struct tracker *t, const void *trace)
     story->version = m->number;
     story->keeper = m->keeper;
     story->copies = m->now->copies;
+    end_commands(t, story->ring ^ ring, STATE(DONE));
     story->ring = ring;
     if (!m->before)
         return;
@@ -229,6 +242,7 @@ static void on_request_rejected(struct tracker *t, const void *trace)
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
     struct story *story = t->state;
+    end_commands(t, x->verb == VERB(REMOVE) ? x->nodes : 0, STATE(ENDED));
     FOR_NODES (node, x->verb == VERB(REMOVE) ? x->nodes : 0)
         story->commands[node][LEAVE] = x->id;
     FOR_NODES (node, x->verb == VERB(ADD) ? ~t->all : 0)
@@ -250,13 +264,14 @@ static void on_answer_sent(struct tracker *t, const struct entry *e)
     if (x && !x->reads && !x->background)
         step_say(x->outcome == OUTCOME(UNKNOWN) ? request_resolve(t, x, true)
                                                 : step_add_event(x, "resolved", t->now),
-                 "n%u replied after applying the write.", e->node);
+                 "n%u applied the write.", e->node);
 }
 
 static void on_event(struct tracker *t, const struct entry *e)
 {
+    struct story *story = t->state;
     if (e->head.body == BODY(SEND) && e->head.kind == HASHING__MESSAGE__KIND_ANSWER &&
-        ((struct story *)t->state)->user_wrote)
+        story->user_wrote)
         on_answer_sent(t, e);
     /* A node logs a join or leave command only if it accepts it. */
     struct incident *x = e->head.body == BODY(APPEND) ? current_request_incident(t) : NULL;
@@ -264,9 +279,12 @@ static void on_event(struct tracker *t, const struct entry *e)
     if (!x || (!leaves && strcmp(x->order.text, "join") != 0) || t->nodes[e->node].input_from ||
         !set_has(x->nodes, e->node))
         return;
-    ((struct story *)t->state)->commands[e->node][leaves] = x->id;
+    end_commands(t, node_bit(e->node), STATE(ENDED));
+    story->commands[e->node][leaves] = x->id;
+    x->outlives_node = true;
     if (!x->has_result)
-        incident_result(x, STATE(DONE), "n%u asked to %s the cluster", e->node, x->order.text);
+        incident_result(x, set_has(story->ring, e->node) == leaves ? STATE(UNFOLDING) : STATE(DONE),
+                        "n%u asked to %s the cluster", e->node, x->order.text);
 }
 
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)

@@ -22,6 +22,7 @@ scenario = Scenario(
     labs=("consistent-hashing",),
     sizes=(0, 0, 2, 3, 6),
     scripts=(
+        "hashing 1 0 slow; 3000; kill n1; 100; do n3 leave; 2000; do n4 leave; 500; restart n1; 4000",
         "hashing 1 0 slow; 3000; kill n1; 100; remove n3; 1000; restart n1; 3000; ask n2 GET photo:1; 1000",
         "hashing 1 0 slow; 3000; do n3 leave; 10; do n3 leave; 10; do n4 leave; 10; add; 3000; set n1 replicas=2; 10; set n1 part_ms=1; 3000",
         "hashing 1 0 slow; 3000; remove n3; 1000; ask n2 GET photo:1; 1000",
@@ -76,6 +77,15 @@ def moves(s):
 def accepted(s, node, verb):
     order = next(e for e in s.run.derived(receipts_of)[s.root.ordinal] if e.on == node)
     assert order.verb == verb and not s.since("hashing.OrderRefused", on=node, ns=order.ns)
+
+
+@rules.duty
+def membership_commands_wait_for_the_ring(run, statements):
+    for s in statements:
+        if " asked to " in s.text and len(s.root.nodes) == 1 and (rings := s.so_far("hashing.Follows")):
+            first = max((e.ring.number for e in rings if e.ordinal < s.root.ordinal), default=0)
+            met = [(s.root.nodes[0] in e.ring.now.nodes) == ("join" in s.text) for e in rings if e.ring.number >= first]
+            assert {"DONE": any(met) or not first, "UNFOLDING": not all(met)}.get(s.incident.state, True), s.text
 
 
 @rules.past("{node} announced version {count} of the key placement[, which includes {nodes}][(, without| but not) {nodes}]")
@@ -156,8 +166,14 @@ def read_lost_key(s, subject):
     assert x.accepted and x.value is None and subject == (holders if s.step else " ".join(x.words))
 
 
+def end_of_cluster(run):
+    """Nodes that are added after the last member's removal form another cluster, which the narrator does not follow."""
+    return next((e for e in run.events("operator") if "add" in e.command and not run.world(run.event(e.ordinal - 1)).members("hashing")), run.looks[-1])
+
+
 @rules.duty
 def harm_is_reported(run, statements):
+    statements = [s for s in statements if s.now.ordinal <= run.derived(end_of_cluster).ordinal]
     last = statements[-1] if statements else None
     if last and lost_keys(run, last.now) and not is_handing_off(last):
         assert any(s.step and s.step.fact == "LOST" for s in statements)
@@ -170,7 +186,7 @@ def harm_is_reported(run, statements):
 @rules.duty
 def ring_changes_are_reported(run, statements):
     shown = {s.event.ring.number for s in statements if s.step and " announced " in s.text}
-    rings = [e.ring for e in run.events("hashing.Follows", None, run.looks[-1]) if e.ring.before]
+    rings = [e.ring for e in run.events("hashing.Follows", None, end_of_cluster(run)) if e.ring.before]
     if " sandbox " in run.script[0]:  # The lab's setup, which is hidden, brings the removed server back.
         rings = [ring for ring in rings if not set(ring.now.nodes) - set(ring.before.nodes)]
     assert shown >= {ring.number for ring in rings}
@@ -189,7 +205,7 @@ def appliers(s):
     return {e.on for e in answers if e.message.outcome in ("DONE", "PERHAPS") and s.run.events("append", asked, e, on=e.on)}
 
 
-@rules.past("{node} replied after applying the write", "{request} took effect, but the client was not told")
+@rules.past("{node} applied the write", "{request} took effect, but the client was not told")
 def applied(s, subject):
     assert subject in appliers(s) if s.step else appliers(s)
 
