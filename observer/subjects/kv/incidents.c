@@ -220,6 +220,8 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
     uint32_t node = set_next(x->nodes, 0);
     const struct log_story *log = node_log_state(t, node);
     x->own_steps = x->verb == VERB(RESTART);
+    if (x->verb == VERB(ADD))
+        step_append(x->steps, "The nodes share no data, so a new node starts empty.");
     if (x->kind != KIND(FAULT) || set_size(x->nodes) != 1 || !(x->nodes & t->down) ||
         t->nodes[node].down.fault != x->id || x->verb == VERB(DISK) || !log->appended_in)
         return;

@@ -228,6 +228,12 @@ def unsynced_records(s, count=0):
     assert count == sum(e.lsn > durable for e in in_process(s.run, "append", last, log=WAL)) and not never_syncs(s.run, last, last.on)
 
 
+@rules.past("The nodes share no data, so a new node starts empty")
+def starts_empty(s):
+    for spawn in s.since("spawn", because=s.root.raw.seq):
+        assert not any(e["keys"] for e in s.since("kv.RecoveryDone", on=spawn.node)[:1])
+
+
 @rules.present("each node has its own store, which no other node can serve")
 def store_unavailable(s):
     assert s.parse_nodes(s.text) == s.world.members("kv") - s.world.running
