@@ -4,12 +4,12 @@
 
 #include "base/crc32c.h"
 #include "base/wire.h"
-#include "codec/resp.h"
 #include "eventual.pb-c.h"
 #include "history.pb-c.h"
 #include "incidents/harms.h"
 
 #include <string.h>
+#include <strings.h>
 
 enum { KEYS_MAX = 64, WRITES_MAX = 64, READS_MAX = 16, ELEMENTS_MAX = 16, WORDS_MAX = 64 };
 enum { WORDS_SHOWN = 6 };
@@ -61,11 +61,6 @@ struct story {
     struct value values[NODE_SET_SIZE][KEYS_MAX];
 };
 
-static uint32_t hash_text(const void *text, size_t length)
-{
-    return length ? crc32c(0, text, length) : 0;
-}
-
 /* Returns the key's index, or `n_keys` if it is unknown. */
 static uint32_t find_key(const struct story *story, uint32_t hash)
 {
@@ -84,8 +79,8 @@ static struct element element_of(const Eventual__Place *p)
 {
     if (p->kind == EVENTUAL__KIND__COUNTER)
         return (struct element){p->node ^ p->life, (uint32_t)p->sum | 1U << 31};
-    uint32_t value = hash_text(p->value.data, p->value.len);
-    return (struct element){last_write_wins(p) ? hash_text(p->field.data, p->field.len) : value,
+    uint32_t value = crc32c(0, p->value.data, p->value.len);
+    return (struct element){last_write_wins(p) ? crc32c(0, p->field.data, p->field.len) : value,
                             p->deleted ? 0 : value | 1U << 31};
 }
 
@@ -101,7 +96,7 @@ static uint32_t element_value(const struct value *v, uint32_t name)
 static uint32_t record_value(struct tracker *t, const Eventual__Holds *m)
 {
     struct story *story = t->state;
-    uint32_t hash = hash_text(m->key.data, m->key.len), key = find_key(story, hash);
+    uint32_t hash = crc32c(0, m->key.data, m->key.len), key = find_key(story, hash);
     if (key == KEYS_MAX)
         return key;
     story->n_keys += key == story->n_keys;
@@ -364,7 +359,7 @@ static bool check_read(struct tracker *t, struct read r, struct bytes name, enum
                        uint32_t element)
 {
     struct story *story = t->state;
-    uint32_t key = find_key(story, hash_text(name.base, name.len));
+    uint32_t key = find_key(story, crc32c(0, name.base, name.len));
     const struct value *v = &story->values[t->now.node][key % KEYS_MAX];
     uint64_t sent_ns = request_sent_ns(t);
     int size = v->n;
@@ -428,9 +423,10 @@ static const struct command {
 static void on_request(struct tracker *t, struct read r, const struct bytes *words, size_t n)
 {
     const struct command *c = commands;
-    while (c->name && !resp_word_is(words[0], c->name))
+    while (c->name && (words[0].len != strlen(c->name) ||
+                       strncasecmp((const char *)words[0].base, c->name, words[0].len) != 0))
         c++;
-    if (!c->name || (n == 2 && resp_word_is(words[0], "del")))
+    if (!c->name || (n == 2 && strcmp(c->name, "DEL") == 0))
         return;
     struct phrase text = phrase_of("%s", c->name);
     for (size_t i = 1; i < n && i <= WORDS_SHOWN; i++)
@@ -439,7 +435,7 @@ static void on_request(struct tracker *t, struct read r, const struct bytes *wor
     r.incident =
         incident_id(request_follow(t, r.client, r.number, text.text, reads ? OP(READ) : OP(WRITE)));
     for (size_t i = 1; reads && r.incident && i < n && (i == 1 || c->scope == EXISTENCE); i++)
-        if (check_read(t, r, words[i], c->scope, hash_text(words[n - 1].base, words[n - 1].len)))
+        if (check_read(t, r, words[i], c->scope, crc32c(0, words[n - 1].base, words[n - 1].len)))
             return;
 }
 
