@@ -192,8 +192,6 @@ static void describe_new_leader(struct tracker *t, struct incident *x, struct pa
     step_say(s, "The leadership of %s moved to %s, which %s %s.", PARTITIONS(s->total),
              NAMES(t, s->about), agree(s->about, "was", "were"),
              m->clean ? "in sync" : "not in sync and may lack acknowledged records");
-    if (t->nodes[p->leader].down.repair == x->id && !step_find(x, "fenced"))
-        step_append(s, "A broker gives up its leadership when it restarts.");
 }
 
 /* Another broker may report the election first, and the winner may even be down. */
@@ -341,7 +339,7 @@ static const struct trace_handler traces[] = {
     {&consumer__read__descriptor, kafka_narrate_consumer_read, is_one_cluster},
     {&consumer__gave_back__descriptor, kafka_track_revoked_partition, is_one_cluster},
     {&consumer__began__descriptor, kafka_narrate_consumer_began, is_one_cluster},
-    {&worker__wrote__descriptor, kafka_narrate_worker_wrote, is_one_cluster},
+    {&worker__sent__descriptor, kafka_narrate_worker_sent, is_one_cluster},
     {&worker__began__descriptor, kafka_narrate_worker_began, is_one_cluster},
     {0},
 };

@@ -6,7 +6,7 @@
 #include "incidents/narrator.h"
 
 enum { NARRATED_PARTITIONS = 32, NARRATED_BATCHES = 64, NARRATED_COMMANDS = 16 };
-enum { NARRATED_RANGES = 16, NARRATED_PROPOSALS = 256 };
+enum { NARRATED_RANGES = 16, NARRATED_ATTEMPTS = 8, NARRATED_PROPOSALS = 256 };
 /* For this long after a fault is repaired, the brokers may still react to it. */
 enum { AFTERMATH_MS = 5000 };
 
@@ -24,6 +24,7 @@ struct partition_story {
     int64_t ends[NODE_SET_SIZE];      /* Each broker's log end offset. */
     uint32_t acting_leader;           /* The latest leader that knows of its election. */
     int64_t takeovers[NODE_SET_SIZE]; /* Where the log of each former leader's successor ended. */
+    node_set uncommitted[NODE_SET_SIZE]; /* The producers with open transactions in each log. */
     uint32_t leader;
     int32_t epoch;
     node_set in_sync, replicas;
@@ -59,6 +60,7 @@ struct batch_story {
     bool consumed, needs_followers;
     uint32_t unresolved;   /* The number of attempts that the broker may have appended. */
     struct event_ref sent; /* The latest attempt to send the batch. */
+    uint64_t attempts[NARRATED_ATTEMPTS]; /* On a slow link, several can be in flight. */
 };
 
 /* A command whose records the producer has not sent yet. Its incident follows the first record. */
@@ -75,15 +77,16 @@ struct kafka_client_story {
     /* For each partition, the offset after the last processed record. */
     int64_t processed[NARRATED_PARTITIONS];
     struct phrase member_id;
+    int64_t producer_id;
     uint64_t joined_ns;
     uint32_t stalled; /* The ID of the fault that explains the producer's latest failure. */
     char acks;        /* The first character of the producer's setting. */
-    bool is_consumer;
+    bool is_consumer, has_sent;
     bool overran; /* The consumer last left its group because it exceeded its poll interval. */
     bool revoked; /* The consumer has given up a partition since its latest assignment. */
 };
 
-enum topic_setting { MIN_IN_SYNC, UNCLEAN_ELECTION, COMPACTION, TOPIC_SETTINGS };
+enum topic_setting { MIN_IN_SYNC, UNCLEAN_ELECTION, TOPIC_SETTINGS };
 
 /* The narrator tracks the partitions of one topic. This is the first producer's topic, or else the
  * first one that is not internal. */
@@ -110,7 +113,7 @@ struct kafka_story {
     uint32_t last_session; /* The broker whose session that record began or ended, or 0. */
     struct partition_story partitions[NARRATED_PARTITIONS];
     struct kafka_client_story clients[NODE_SET_SIZE];
-    node_set producers;
+    node_set producers, transactional;
     node_set group, joined; /* The consumers that use a group, and those that are members now. */
     int64_t group_processed[NARRATED_PARTITIONS];
     struct broker_story brokers[NODE_SET_SIZE];
@@ -216,7 +219,7 @@ void kafka_narrate_consumer_read(struct tracker *t, const void *trace);
 void kafka_narrate_cleaned(struct tracker *t, const void *trace);
 void kafka_track_revoked_partition(struct tracker *t, const void *trace);
 void kafka_narrate_consumer_began(struct tracker *t, const void *trace);
-void kafka_narrate_worker_wrote(struct tracker *t, const void *trace);
+void kafka_narrate_worker_sent(struct tracker *t, const void *trace);
 void kafka_narrate_worker_began(struct tracker *t, const void *trace);
 
 void kafka_describe_status(const struct tracker *t, const struct incident *x, struct outlook *o);

@@ -302,6 +302,14 @@ void kafka_narrate_fencing(struct tracker *t, uint32_t broker)
                                agree(s->subjects, "it was", "they were"));
     }
     describe_expired_session(t, x, s, broker);
+    /* No broker reports the state of a partition whose only replica is offline. */
+    for (int i = 0; i < NARRATED_PARTITIONS; i++)
+        if (k->partitions[i].replicas == node_bit(broker)) {
+            s = step_add_reaction(x, "leaderless", t->now);
+            s->total |= UINT64_C(1) << i;
+            s->major = true;
+            step_say(s, "No in-sync replica was left to lead %s.", PARTITIONS(s->total));
+        }
     if (again || !step_find(x, "leader"))
         kafka_set_result(t, x, PHRASE("n%u was marked offline", broker));
 }

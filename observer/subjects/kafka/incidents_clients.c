@@ -114,20 +114,24 @@ void kafka_narrate_sent(struct tracker *t, const void *trace)
         return;
     b = b ? b : start_tracking_batch(t, m);
     b->broker = m->broker;
-    b->producer_id = m->producer;
+    b->producer_id = current_client(t)->producer_id = m->producer;
     b->producer_epoch = m->epoch;
     b->sequence = m->sequence;
     b->sent = t->now;
     b->needs_followers = m->acks == -1;
     b->unresolved++;
     current_client(t)->sending = b;
-    bool blind = !m->acks && !set_has(tracker_reachable(t, t->now.node), m->broker);
-    struct incident *x = blind ? cause_of_silence(t, t->now.node, m->broker, t->now.ns) : NULL;
-    if (x && !step_find(x, "blind"))
-        step_say(step_add_event(x, "blind", t->now),
-                 "n%u sent a batch to n%u, which was unavailable. With acks=0, a producer never "
-                 "learns whether a batch was lost.",
-                 t->now.node, m->broker);
+    current_client(t)->has_sent = true;
+    if (m->acks || set_has(tracker_reachable(t, t->now.node), m->broker))
+        return;
+    struct incident *both[] = {incident_get(t, b->incident),
+                               cause_of_silence(t, t->now.node, m->broker, t->now.ns)};
+    for (size_t i = 0; i < 2; i++)
+        if (both[i] && !step_find(both[i], "blind"))
+            step_say(step_add_event(both[i], "blind", t->now),
+                     "n%u was unavailable when n%u sent it a batch. With acks=0, a producer never "
+                     "learns whether a batch was lost.",
+                     m->broker, t->now.node);
 }
 
 /* The tracker does not keep settings whose values are text. */
@@ -155,6 +159,8 @@ void kafka_track_client_start(struct tracker *t, uint32_t node)
     c->is_consumer = strcmp(m->protocol, "consumer") == 0;
     bool joins = c->is_consumer && *find_text(m->settings, m->n_settings, "group_id", "");
     k->producers |= produces ? node_bit(node) : 0;
+    if (produces && *find_text(m->settings, m->n_settings, "transactional_id", ""))
+        k->transactional |= node_bit(node);
     k->group = joins ? k->group | node_bit(node) : k->group & ~node_bit(node);
     k->joined &= ~node_bit(node);
     c->uses = produces && kafka_follows_topic(k, topic) ? UINT32_MAX : 0;
@@ -178,9 +184,18 @@ void kafka_narrate_client_event(struct tracker *t, const struct entry *e)
     if (e->head.body != BODY(SEND) || !c->sending)
         return;
     c->sending->sent = t->now;
+    c->sending->attempts[c->sending->failures % NARRATED_ATTEMPTS] = e->ordinal;
     ARROW(t, incident_get(t, c->sending->incident), e->ordinal, .step = "sent",
           .count_repeats = true);
     c->sending = NULL;
+}
+
+static bool was_sent_in(const struct batch_story *b, uint64_t event)
+{
+    for (size_t i = 0; event && i <= b->failures && i < NARRATED_ATTEMPTS; i++)
+        if (b->attempts[i] == event)
+            return true;
+    return false;
 }
 
 void kafka_narrate_appended(struct tracker *t, const void *trace)
@@ -193,6 +208,11 @@ void kafka_narrate_appended(struct tracker *t, const void *trace)
     if (!p || !is_offset(m->offset))
         return;
     p->ends[t->now.node] = m->offset + m->count;
+    /* A batch without a sequence number is the marker that ends a transaction. */
+    node_set *open = &p->uncommitted[t->now.node];
+    FOR_NODES (node, k->transactional)
+        if (k->clients[node].has_sent && k->clients[node].producer_id == m->producer)
+            *open = m->sequence < 0 ? *open & ~node_bit(node) : *open | node_bit(node);
     if (!m->follower && m->leader_epoch >= p->epoch)
         kafka_check_leader_log(t, p, m->offset);
     for (struct batch_story *b = k->batches; b < k->batches + NARRATED_BATCHES; b++) {
@@ -200,7 +220,7 @@ void kafka_narrate_appended(struct tracker *t, const void *trace)
                     : m->sequence >= 0
                         ? b->producer_id == m->producer && b->producer_epoch == m->epoch &&
                               b->sequence == m->sequence
-                        : b->incident == served || b->sent.ordinal == cause;
+                        : b->incident == served || was_sent_in(b, cause);
         struct incident *x =
             same && b->partition == (uint32_t)m->partition ? incident_get(t, b->incident) : NULL;
         if (!x || (m->follower && x->outlook.state != STATE(UNFOLDING)))
@@ -225,10 +245,13 @@ void kafka_narrate_appended(struct tracker *t, const void *trace)
         if (earlier < 0)
             continue;
         step_append(s, "This retry duplicated the batch at offset %" PRId64 ".", earlier);
-        if ((x = incident_get(t, b->stalled)) && !step_find(x, "duplicated"))
-            step_say(step_add_reaction(x, "duplicated", t->now),
-                     "n%u appended a retried batch a second time, which duplicated its records.",
-                     t->now.node);
+        if (!(x = incident_get(t, b->stalled)) || step_find(x, "duplicated"))
+            continue;
+        s = step_add_reaction(x, "duplicated", t->now);
+        s->major = true;
+        step_say(s, "n%u appended a retried batch a second time.", t->now.node);
+        if (x->kind == KIND(FAULT))
+            incident_result(x, STATE(DETECTED), "A retry created duplicate records");
     }
 }
 

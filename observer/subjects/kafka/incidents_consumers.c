@@ -213,9 +213,10 @@ void kafka_narrate_consumer_read(struct tracker *t, const void *trace)
         }
 }
 
-void kafka_narrate_worker_wrote(struct tracker *t, const void *trace)
+/* A result can take effect even if the worker crashes before the acknowledgment arrives. */
+void kafka_narrate_worker_sent(struct tracker *t, const void *trace)
 {
-    const Worker__Wrote *m = trace;
+    const Worker__Sent *m = trace;
     on_record_processed(t, m->partition, m->n_offsets ? m->offsets[m->n_offsets - 1] : -1,
                         "record");
 }
@@ -240,6 +241,9 @@ static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_
         *processed_offset_slot(t, partition) = offset;
     if (!x || x->id < t->latest)
         return;
+    struct incident *crash = incident_get(t, t->nodes[t->now.node].down.fault);
+    if (x->hidden && crash && crash->repaired_by == x->id) /* A lab does not show its repairs. */
+        x = crash;
     const struct incident_step *known = step_find(x, "resumed");
     /* Describe only one partition, preferably one in which records are repeated or skipped. */
     if ((!reached && x->kind == KIND(PROTOCOL)) || (known && (known->total || reached == offset)))
@@ -249,7 +253,7 @@ static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_
     s->major = s->reaction = true;
     step_say(s, "n%u resumed partition %u at %s %" PRId64 "%s.", t->now.node, partition,
              committed ? "the committed offset," : "offset", offset,
-             offset == reached - 1 ? ", so that record had to be processed again"
+             offset == reached - 1 ? ", so one record had to be processed again"
              : offset < reached
                  ? PHRASE(", so the records up to offset %" PRId64 " had to be processed again",
                           reached - 1)
@@ -259,8 +263,6 @@ static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_
                  : ", exactly where processing had stopped");
     if (!committed && offset < reached)
         step_append(s, "It had no committed offset to resume from.");
-    if (offset < reached && kafka_topic_setting(t, k->partitions[partition].leader, COMPACTION))
-        step_append(s, "It reads only the records that compaction has kept.");
     ARROW(t, x, tracker_input(t), .step = "resumed");
     if (!x->has_result)
         kafka_set_result(t, x, CLAUSE("n%u resumed reading", t->now.node));
@@ -280,6 +282,7 @@ void kafka_narrate_cleaned(struct tracker *t, const void *trace)
             c->processed[m->partition] > m->offset)
             continue;
         struct incident *x = cause_of_no_reply(t, t->now.node, node_bit(node), t->now.ns);
+        x = !x && tracker_setting(t, node, "paused") ? cause_of_setting(t, node, "paused") : x;
         if (x)
             step_say(step_replace(x, "tombstone", t->now),
                      "The log cleaner removed the tombstone at offset %" PRId64

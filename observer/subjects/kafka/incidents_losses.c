@@ -47,7 +47,7 @@ static void report_loss(struct tracker *t, struct partition_story *p,
             continue;
         s = step_add_harm(t, x, "lost records", FACT(LOST), node_bit(range.broker));
         step_say(s, "n%u %s without this batch.", p->acting_leader,
-                 p->acting_leader == range.broker ? "restarted" : "took over the partition");
+                 p->acting_leader == range.broker ? "restarted" : "had taken over the partition");
         incident_harm_headline(x, s, "n%u acknowledged the write, but it was lost", range.broker);
     }
 }

@@ -20,7 +20,6 @@ static const struct {
 } setting_names[TOPIC_SETTINGS] = {
     [MIN_IN_SYNC] = {"min.insync.replicas", "min_insync_replicas"},
     [UNCLEAN_ELECTION] = {"unclean.leader.election.enable", "unclean_leader_election_enable"},
-    [COMPACTION] = {"cleanup.policy", "cleanup_policy"},
 };
 
 uint64_t kafka_topic_setting(const struct tracker *t, uint32_t broker, enum topic_setting which)
@@ -38,9 +37,7 @@ static void override_setting(struct kafka_story *k, const char *name, const char
             continue;
         k->overrides[i].present = value;
         if (value)
-            k->overrides[i].value = strcmp(value, "true") == 0 || strstr(value, "compact")
-                                        ? 1
-                                        : strtoull(value, NULL, 10);
+            k->overrides[i].value = strcmp(value, "true") == 0 ? 1 : strtoull(value, NULL, 10);
     }
 }
 
@@ -183,12 +180,8 @@ static void apply_record(struct tracker *t, const KafkaMetadata__Change *m)
         for (size_t i = 0; i < m->amend->n_edits; i++) {
             const KafkaMetadata__Amend__Edit *edit = m->amend->edits[i];
             bool removes = edit->operation == EDIT(DELETE);
-            /* Of the edits to a list, only those that name compaction matter here. */
-            if (removes || edit->operation == EDIT(SET) || strstr(edit->value, "compact"))
-                override_setting(k, edit->name,
-                                 removes                             ? NULL
-                                 : edit->operation == EDIT(SUBTRACT) ? ""
-                                                                     : edit->value);
+            if (removes || edit->operation == EDIT(SET))
+                override_setting(k, edit->name, removes ? NULL : edit->value);
         }
     }
 }

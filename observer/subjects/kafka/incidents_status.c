@@ -291,6 +291,18 @@ static void describe_hindered_clients(const struct tracker *t, node_set lost, st
         outlook_append(o, "%s cannot reach some of the leaders.", NAMES(t, cut_off));
 }
 
+/* Returns the producers with an open transaction in a read_committed consumer's partition. */
+static node_set find_blocking_producers(const struct tracker *t)
+{
+    const struct kafka_story *k = t->state;
+    node_set open = 0;
+    FOR_NODES (node, k->transactional ? t->all & ~k->producers : 0)
+        for (int i = 0; i < NARRATED_PARTITIONS; i++)
+            if ((k->clients[node].uses >> i & 1) && tracker_setting(t, node, "isolation_level"))
+                open |= k->partitions[i].uncommitted[k->partitions[i].leader];
+    return open;
+}
+
 /* Describes the clients outside the group. The `lost` ones are stopped or cannot reach a broker. */
 static void describe_clients(const struct tracker *t, const struct incident *x, node_set lost,
                              struct outlook *o)
@@ -307,17 +319,15 @@ static void describe_clients(const struct tracker *t, const struct incident *x, 
         outlook_append(o, "%s cannot write.", NAMES(t, writers));
     if (idle)
         outlook_append(o, "%s %s not reading.", NAMES(t, idle), agree(idle, "is", "are"));
-    else if (readers && t->in_lab_sandbox)
-        outlook_append(o, "%s can reach a broker to fetch records.", NAMES(t, readers));
-    if ((own & readers) && k->topic_exists &&
-        kafka_topic_setting(t, set_next(t->members & tracker_running(t), 0), COMPACTION))
-        outlook_append(o, "The log cleaner keeps running, so it can remove unread records.");
-    else if (own & readers)
+    if (own & readers)
         outlook_append(o, "Without a consumer group, no broker expects heartbeats, and no other "
                           "consumer takes over.");
-    else if ((own & writers) && !t->in_lab_sandbox)
-        outlook_append(o, "Brokers do not expect heartbeats from producers.");
-    if (o->state != STATE(UNFOLDING) && (own & (readers | (writers & tracker_running(t)))))
+    node_set open = find_blocking_producers(t) & (lost | ~t->all);
+    if (open)
+        outlook_append(o, "%s left %s open, which blocks read_committed consumers until %s out.",
+                       NAMES(t, open), agree(open, "a transaction", "transactions"),
+                       agree(open, "it ends or times", "they end or time"));
+    if (o->state != STATE(UNFOLDING) && (own & (open | readers | (writers & tracker_running(t)))))
         o->state = STATE(BLOCKED);
     /* A lab's cluster works only if records are both produced and consumed. */
     if (t->in_lab_sandbox && (writers || idle) && outlook_works(o))
@@ -403,10 +413,8 @@ void kafka_describe_status(const struct tracker *t, const struct incident *x, st
     describe_clients(t, x, lost, o);
     if (k->group && h.all)
         describe_group(t, h.all, lost, o);
-    if (x->id == k->overruns && outlook_works(o)) {
+    if (x->id == k->overruns && outlook_works(o))
         o->state = STATE(DEGRADED);
-        outlook_append(o, "Each slow record makes the consumer group rebalance again.");
-    }
     if (!x->hidden && x->id == t->latest && x->kind != KIND(CHANGE) && x->verb != VERB(DISK) &&
         x->verb != VERB(CLOCK))
         describe_missing_reaction(t, x, o);

@@ -64,6 +64,8 @@ static struct clause format_decision_reason(const struct tracker *t, const struc
     case TWOPC__REASON__IN_LOG:
         return clause_of("found the decision in its log");
     default:
+        if (t->now.node == txn->coordinator && m->outcome == TWOPC__OUTCOME__COMMITTED)
+            return clause_of("had every vote and had stored its decision in the Raft group");
         return clause_of("read the decision from the Raft group");
     }
 }

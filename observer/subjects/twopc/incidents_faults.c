@@ -88,6 +88,8 @@ void twopc_describe_inquiry(struct tracker *t, struct transaction *txn)
     if (!set_has(txn->in_doubt, node))
         return; /* The request waited for a slow disk until after the doubt had ended. */
     struct incident *x = cause_of_no_reply(t, node, node_bit(txn->coordinator), t->now.ns);
+    if (x && x->verb == VERB(DISK) && !set_has(x->nodes, txn->coordinator))
+        return; /* A participant's disk delays its vote, but does not withhold the decision. */
     struct incident *earlier = incident_get(t, txn->blocked);
     /* The first fault that blocks the transaction stays responsible until it is repaired. */
     if (x && !(earlier && (x->delays || (earlier->outages && !earlier->delays)))) {

@@ -15,7 +15,8 @@ scenario = Scenario(
     speeds=("slow",) * 6 + ("lab",) * 3 + ("fast",),
     settings=(
         "producer.acks={0|1|1}", "producer.acks=1", "producer.enable_idempotence=false", "producer.delivery_timeout_ms=2500",
-        "producer.autostart=false", "producer.transactional_id=t-", "min_insync_replicas={2|3}", "auto_leader_rebalance_enable=true",
+        "producer.autostart=false", "producer.transactional_id=t- consumer.isolation_level=read-committed",
+        "min_insync_replicas={2|3}", "auto_leader_rebalance_enable=true",
         "default_replication_factor={1|2} unclean_leader_election_enable={true|false}", "replica_lag_time_max_ms=1500",
         "consumer.group_id=g", "consumer.group_id=g consumer.{autostart=false|group_instance_id=i|auto_commit_interval_ms=4000}",
         "consumer.group_id=g consumer.partition_assignment_strategy=cooperative-sticky",
@@ -38,9 +39,15 @@ scenario = Scenario(
         ("cut $,n4/others", "heal"),
     ),
     scripts=(
+        "kafka 3 0 slow producer.transactional_id=t- consumer.isolation_level=read-committed; 5000; kill n4; 2000; restart n4; 2000",
+        "kafka 48 0 slow default_replication_factor=1; 5000; kill n2; 2000",
+        "kafka 2 sandbox exactly-once; order crash=after; order guarantee=at-most-once crash=before",
+        "kafka 1 1 lab cleanup_policy=compact segment_bytes=100 delete_retention_ms=500 min_cleanable_dirty_ratio=0.1;"
+        "4000; set n4,n5 paused=true; 1000; do n2 delete hall; do n2 send 30; 15000",
         "kafka 10339 0 slow consumer.group_id=g producer.acks=1; 4026; cut n3,n4/others; 6030; restart n1; 3000",
         "kafka 1 0 slow; 4000; do n2 forget lamps; do n1 config lamps retention.ms=5000; 1000",
         "kafka 18 0 slow producer.enable_idempotence=false; 5000; link n1 n4 --delay 1500ms; 2000; heal; 1500",
+        "kafka 18 0 slow producer.enable_idempotence=false; 5000; link n1 n4 --delay 1500ms; 5000",
         "kafka 1 1 slow; 4000; add 2; 650; do n2 send a 1; 1000; kill n1; 500",
         "kafka 11 0 slow producer.acks=1; 5000; cut n2,n5/others; 3000",
         "kafka 17 0 slow producer.acks=0; 5000; pause n1; 1000",

@@ -130,7 +130,9 @@ def back_in_sync(s, nodes, after):
 
 @rules.past(f"No in-sync replica was left to lead {k.PARTITIONS}")
 def leaderless(s, *named):
-    assert k.names_some_of({c.partition for c in changes(s) if not c.leader}, *named)
+    fencings = k.during(s, k.records(s.run, "leaves"))
+    stranded = {i for r in fencings for i, p in k.partitions(s.run, r).items() if p.in_sync == {r.subject}}
+    assert k.names_some_of(stranded | {c.partition for c in changes(s) if not c.leader}, *named)
 
 
 @rules.past(f"The leadership of {k.PARTITIONS} moved to {{nodes}}, which (was|were) {{in sync|not in sync and may lack acknowledged records}}")
@@ -138,11 +140,6 @@ def leadership_moved(s, first, second, count, nodes, how):
     found = [c for c in changes(s) if c.leader in nodes - {c.old.leader} and c.clean == (how == "in sync")]
     assert {c.leader for c in found} == nodes and k.names_some_of({c.partition for c in found}, first, second, count)
     k.check_cause(s, k.brokers(s), SESSION_SETTINGS)
-
-
-@rules.past("A broker gives up its leadership when it restarts")
-def restart_explains_move(s):
-    assert any(c.old.leader != c.leader and k.during(s, k.records(s.run, "joins", subject=c.old.leader)) for c in changes(s))
 
 
 @rules.past(f"{{nodes}} took over {k.PARTITIONS}[ after {{duration}}]")

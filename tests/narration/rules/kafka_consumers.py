@@ -54,11 +54,6 @@ def overran(s, nodes, count):
     k.check_cause(s, (), POLL_SETTINGS)
 
 
-@rules.present("Each slow record makes the consumer group rebalance again")
-def keeps_overrunning(s):
-    assert any(m.get("record_ms_max", 0) > m.get("max_poll_interval_ms", 0) for m in s.world.settings.values())
-
-
 @rules.past("{nodes} gave up partitions and started another rebalance of the consumer group")
 def next_round(s, nodes):
     membership_events(s, nodes, "JOINED")
@@ -90,25 +85,26 @@ def position_changed(s, node, partition, offset):
 
 @rules.past("{node} {was processing records again|resumed reading}[ after {duration}]")
 def reading_again(s, node, what, after):
-    kinds = ("consumer.Began", "worker.Began") if "resumed" in what else ("consumer.Read", "worker.Wrote")
+    kinds = ("consumer.Began", "worker.Began") if "resumed" in what else ("consumer.Read", "worker.Sent")
     k.took(s, after, [e for kind in kinds for e in s.since(kind, on=node)])
 
 
 def processed(s, node, partition):
     """Returns the offsets that the client or its group had processed before the step."""
     readers = {node} | (s.world.settings.keys() if s.world.protocols[node] == "consumer" and s.world.settings[node]["group_id"].strip('"') else set())
-    kind = "worker.Wrote" if s.world.protocols[node] == "worker" else "consumer.Read"
+    kind = "worker.Sent" if s.world.protocols[node] == "worker" else "consumer.Read"
     deletion = [None, *k.until(k.records(s.run, "delete", subject=k.topic(s.run)), s.event)][-1]
     return [offset for e in s.run.events(kind, deletion, s.event, on=readers, partition=partition) for offset in e.offsets or [e.offset]]
 
 
-@rules.past("{node} resumed partition {count} at {the committed offset,|offset} {count}[, so (that record|the records up to offset {count}) had to be processed again"
+@rules.past("{node} resumed partition {count} at {the committed offset,|offset} {count}[, so (one record|the records up to offset {count}) had to be processed again"
             "|, although processing had stopped at offset {count}|, {exactly} where processing had stopped]")
 def resumed(s, node, partition, source, offset, repeated, stopped, exactly):
     assert (s.event.on, s.event.partition, s.event.bookmark, s.event.offset) == (node, partition, source != "offset", offset)
     done = processed(s, node, partition)
     ends = {done[-1] + 1, max(done) + 1} if done else {0}
-    repeated = offset if "that record" in s.text else repeated
+    ends |= {e.offset for e in s.run.events("worker.Began", None, s.event, on=node)[-2:-1] if e.offset > max(ends)}  # An earlier skip.
+    repeated = offset if "one record" in s.text else repeated
     assert repeated is None or (offset <= repeated and repeated + 1 in ends)
     assert stopped is None or (stopped < offset and stopped in ends)
     assert not exactly or offset in ends
@@ -119,12 +115,7 @@ def no_committed_offset(s):
     assert s.event.bookmark is False
 
 
-@rules.past("It reads only the records that compaction has kept", "The log cleaner keeps running, so it can remove unread records")
-def compacted(s):
-    assert any("compact" in k.topic_setting(s, "cleanup.policy", broker) for broker in k.brokers(s))
-
-
 @rules.past("The log cleaner removed the tombstone at offset {count} before {node} had read it")
 def missed_tombstone(s, offset, node):
     assert (s.event.why, s.event.offset) == ("DELETED", offset) and offset not in processed(s, node, s.event.partition)
-    k.check_cause(s, {node, s.event.on})
+    k.check_cause(s, {node, s.event.on}, ("paused",))

@@ -113,7 +113,7 @@ def duplicated(s, offset):
     assert offset < s.event.offset and {offset, s.event.offset} <= {e.offset for e in appends(s) if e.on == s.event.on}
 
 
-@rules.past("{node} appended a retried batch a second time, which duplicated its records")
+@rules.past("{node} appended a retried batch a second time")
 def fault_duplicated(s, node):
     e = s.run.event(s.run.event(s.run.input_of(s.event).raw.cause).raw.previous)
     first, = history(s.run, "Chose", key_of(e), e)
@@ -121,8 +121,14 @@ def fault_duplicated(s, node):
     assert s.run.events("kafka.Record", first, s.event, on=node, client=f"n{e.on}", key=first.key, value=first.value)
 
 
-@rules.past("{node} sent a batch to {node}, which was unavailable")
-def sent_in_vain(s, node, broker):
+@rules.past("A retry created duplicate records")
+def duplicates_exist(s):
+    copies = collections.Counter((e.on, e.partition, e.checksum) for e in s.so_far("kafka.Appended", follower=False))
+    assert any(copies[e.on, e.partition, e.checksum] > 1 for e in s.since("kafka.Appended", follower=False))
+
+
+@rules.past("{node} was unavailable when {node} sent it a batch")
+def sent_in_vain(s, broker, node):
     assert (s.event.on, s.event.broker, s.event.acks) == (node, broker, 0) and broker not in s.run.world(s.event).reachable(node)
     k.check_cause(s, {node, broker})
 
@@ -130,7 +136,7 @@ def sent_in_vain(s, node, broker):
 @rules.duty
 def blind_writes_are_reported(run, statements):
     if any(e.broker not in run.world(e).running for e in run.events("producer.Sent", acks=0)) and not k.second_cluster(run):
-        assert any("which was unavailable" in s.text for s in statements)
+        assert any("was unavailable when" in s.text for s in statements)
 
 
 @rules.past("{nodes} fetched the batch from the leader")
@@ -283,7 +289,7 @@ def cluster_lost(s, count):
     k.check_cause(s, k.brokers(s), kafka_brokers.SESSION_SETTINGS)
 
 
-@rules.past("{node} {took over the partition without this batch|restarted without this batch|acknowledged the write, but it was lost}")
+@rules.past("{node} {had taken over the partition without this batch|restarted without this batch|acknowledged the write, but it was lost}")
 def batch_lost(s, node, what):
     e, = (e for e in s.run.derived(losses_of) if key_of(e) == key_of(own(s, "Confirmed")[0]))
     assert node == (e.leader if "without" in what else e.broker)

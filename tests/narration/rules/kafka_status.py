@@ -7,7 +7,6 @@ from rules import common_status, kafka_consumers, kafka_producers, kafka_state a
 from run import MS
 
 rules = Rules()
-rules.timeless("Brokers do not expect heartbeats from producers")
 
 
 def state(s):
@@ -192,10 +191,10 @@ def client_lost(s, nodes, what):
     assert nodes <= s.world.members("producer" if what == "write" else "consumer") and not any(connected(s, node) for node in nodes)
 
 
-@rules.present("{nodes} {is not reading|are not reading|can reach a broker to fetch records}")
-def readers(s, nodes, what):
+@rules.present("{nodes} (is|are) not reading")
+def readers(s, nodes):
     assert nodes <= s.world.members("consumer") | s.world.members("worker")
-    assert all(bool(connected(s, node) and not s.world.settings[node].get("paused")) == ("can" in what) for node in nodes)
+    assert all(not connected(s, node) or s.world.settings[node].get("paused") for node in nodes)
 
 
 @rules.present("Without a consumer group, no broker expects heartbeats, and no other consumer takes over")
@@ -231,3 +230,27 @@ def no_reaction(s, _reason):
     if sum(x.kind in ("FAULT", "REPAIR", "CHANGE") for x in s.now.incidents.values()) == 1 and s.incident.kind == "FAULT":
         timeouts = s.so_far("kafka.Broker", alive=False) + s.so_far("kafka.Member", what="EXPIRED") + s.so_far("producer.Failed", why="no answer came")
         assert not timeouts or k.until(timeouts, s.root)
+
+
+def blocks_consumers(s, node):
+    """The producer's latest batch in some leader's log has no marker after it, and a read_committed consumer reads that log."""
+    ids = {e.producer for e in s.so_far("writer.Named", on=node)}
+    careful = [c for c in s.world.members("consumer") if "uncommitted" not in s.world.settings[c]["isolation_level"]]
+    for i in set().union(*(used_by(s, c) for c in careful)) & set(state(s)):
+        where = dict(topic=k.topic(s.run), partition=i, producer=ids)
+        for e in s.so_far("kafka.Appended", on=state(s)[i].leader, **where)[-1:]:
+            if not s.so_far("kafka.Marker", offset=e.offset, **where):
+                return True
+    return False
+
+
+@rules.present("{nodes} left (a transaction|transactions) open, which blocks read_committed consumers until (it ends or times|they end or time) out")
+def left_open(s, nodes):
+    assert all(blocks_consumers(s, node) and not connected(s, node) for node in nodes)
+
+
+@rules.duty
+def open_transactions_are_reported(run, statements):
+    for s in statements if run.events("writer.Named") else ():
+        if s.new and "cannot write" in s.text and "read_committed" not in s.paragraph:
+            assert not any(blocks_consumers(s, node) for node in s.parse_nodes(s.text))

@@ -35,6 +35,7 @@ scenario = Scenario(
     sizes=(0,) * 8 + (1, 2, 3, 5),
     labs=("two-phase-commit",),
     scripts=(
+        "twopc 1 0 slow vote_timeout_ms=8000; 1000; disk n2,n3 --slow 1500ms; 4000",
         f"{IN_DOUBT}; do n2 decide 1 commit; 500; restart n1; 3000",
         f"{IN_DOUBT}; link n1 n2 --cut; 1000; restart n1; 3000; heal; 3000",
         "twopc 1 0 slow variant=presumed-commit; 1000; break n1 --at 'twopc.Logged record=COLLECTING'; 2000; restart n1; 1000",

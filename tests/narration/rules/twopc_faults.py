@@ -103,6 +103,7 @@ def asked(s, nodes, how, coordinator):
 
 @rules.past(f"{WHO} (was|were) left in doubt about T{{count}}")
 def left_in_doubt(s, nodes, number):
+    assert "disk" not in s.root.command or transaction(s, number).coordinator in s.incident.nodes
     check_subject(nodes, nodes_of(inquiries(s, transaction(s, number))) & (nodes or s.world.nodes))
 
 

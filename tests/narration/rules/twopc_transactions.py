@@ -145,7 +145,14 @@ REASONS = {"had every vote": "ALL_YES", "found a deadlock": "DEADLOCKED", "found
 
 @rules.past("{node} {" + "|".join(REASONS) + "}")
 def plain_reason(s, node, reason):
-    decision(s, node, REASONS[reason])
+    txn = decision(s, node, REASONS[reason])
+    assert "Raft" not in reason or (node, s.event.outcome) != (txn.coordinator, "COMMITTED"), "the coordinator made this decision"
+
+
+@rules.past("{node} had every vote and had stored its decision in the Raft group")
+def stored_in_raft(s, node):
+    txn = decision(s, node, "KEPT")
+    assert node == txn.coordinator and {e.on for e in txn.events("Voted") if e.vote != "NO"} == set(txn.events("Collecting")[0].participants)
 
 
 @rules.past("{node} received a no vote from {node}")
