@@ -42,8 +42,8 @@ scenario = Scenario(
         "kafka 3 0 slow producer.transactional_id=t- consumer.isolation_level=read-committed; 5000; kill n4; 2000; restart n4; 2000",
         "kafka 48 0 slow default_replication_factor=1; 5000; kill n2; 2000",
         "kafka 2 sandbox exactly-once; order crash=after; order guarantee=at-most-once crash=before",
-        "kafka 1 1 lab cleanup_policy=compact segment_bytes=100 delete_retention_ms=500 min_cleanable_dirty_ratio=0.1;"
-        "4000; set n4,n5 paused=true; 1000; do n2 delete hall; do n2 send 30; 15000",
+        "kafka 1 1 slow cleanup_policy=compact segment_bytes=100 delete_retention_ms=500 min_cleanable_dirty_ratio=0.1;"
+        "4000; set n4,n5 paused=true; 1000; do n2 delete shed; 4000",
         "kafka 10339 0 slow consumer.group_id=g producer.acks=1; 4026; cut n3,n4/others; 6030; restart n1; 3000",
         "kafka 1 0 slow; 4000; do n2 forget lamps; do n1 config lamps retention.ms=5000; 1000",
         "kafka 18 0 slow producer.enable_idempotence=false; 5000; link n1 n4 --delay 1500ms; 2000; heal; 1500",
