@@ -242,6 +242,9 @@ static void on_breaker_transition(struct tracker *t, const void *trace)
         step_say(s, "The half-open %s on %s opened again.", agree(s->nodes, "breaker", "breakers"),
                  NAMES(t, s->nodes));
     }
+    if (m->state == BREAKER__STATE__FORCED_OPEN && (x = current_request_incident(t)))
+        outlook_say(&x->outlook, x->outlook.state,
+                    "While a breaker is forced open, it rejects every call.");
     b->state = m->state;
     b->since_ns = t->now.ns;
     b->until_ns = m->state == BREAKER__STATE__OPEN ? m->until_ns : 0;

@@ -357,7 +357,7 @@ static void on_member_alive(struct tracker *t, uint32_t member, const struct bel
     if (x->outages || (x->id != t->latest && x->outlook.state == STATE(RECOVERED)))
         return;
     node_set revived = step_add_event(x, "revived", t->now)->about |= node_bit(member);
-    revived &= tracker_running(t);
+    revived &= tracker_running(t) & (x->verb == VERB(RESUME) ? x->nodes : t->all);
     if (!set_has(revived, member) || (revived & gossip_wrongly_suspected(t)))
         return;
     struct phrase took = phrase_duration(incident_age(t, x));

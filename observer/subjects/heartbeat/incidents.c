@@ -228,6 +228,7 @@ static void on_peer_suspected(struct tracker *t, uint32_t peer, struct suspicion
     bool early = n->clock.fault && (heard.ordinal == n->input
                                         ? n->clock.from_ns > since_ns && n->paused.to_ns < since_ns
                                         : tracker_since(t, heard.ns) < timeout_ns / 10 * 9);
+    early = early && !cause_of_silence(t, peer, node, heard.ns);
     bool woke = !closed && !early && due_ns >= n->paused.from_ns && due_ns <= n->paused.to_ns;
     /* TCP needs both directions of a link. */
     struct incident *x = tracker_setting(t, peer, "transport") == HEARTBEAT__TRANSPORT__TCP
@@ -273,7 +274,10 @@ static void on_peer_dead(struct tracker *t, uint32_t peer, struct suspicion *b)
     struct phrase peers = add_peer(
         t, s, peer, tracker_since(t, b->began_ns) < limit_ns + limit_ns / 100 ? limit_ns : 0);
     const char *although =
-        !wrong ? "" : agree(s->about, ", although it was running", ", although they were running");
+        !wrong ? ""
+        : t->nodes[peer].down.fault == x->id
+            ? " despite the restart"
+            : agree(s->about, ", although it was running", ", although they were running");
     step_say(s, "The suspicion lasted %s, so %s declared %s dead%s.",
              s->total ? DURATION(s->total) : "too long", NAMES(t, s->nodes), peers.text, although);
     if (!reverse || !step_find(x, "not dead"))
@@ -448,7 +452,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     node_set missed = all.peers[TRUSTED] | all.peers[SUSPECTED] | all.peers[DEAD];
     /* A suspicion that a slow or lossy link causes is a mistake, so it is no detection. */
     Orrery__Incident__State settled = !x->has_result || !x->outages ? state_when_working(x)
-                                      : x->delays                   ? STATE(DEGRADED)
+                                      : x->delays && !x->harm       ? STATE(DEGRADED)
                                                                     : STATE(DETECTED);
     uint64_t left_ns = c.declared_ns > t->now.ns ? c.declared_ns - t->now.ns : 0;
     if (tracker_setting(t, set_next(unaware, 0), "detector") == HEARTBEAT__DETECTOR__LINK)

@@ -6,6 +6,7 @@
 #include "incidents/narrator.h"
 #include "lamport.pb-c.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 enum { SENT_MAX = 509, ORDERS_MAX = 64, ORDER_STEPS = 3 };
@@ -30,7 +31,7 @@ struct story {
     struct followed messages[SENT_MAX], orders[NODE_SET_SIZE][ORDERS_MAX];
     Lamport__Happened sent[NODE_SET_SIZE]; /* The latest sends. Their pointers are not valid. */
     uint32_t store;                        /* The process that placed the latest order. */
-    bool uses_lock, has_skew;
+    bool uses_lock, has_skew, has_notes;
 };
 
 /* Returns the command that the node is handling, unless its message has already left. */
@@ -175,7 +176,24 @@ static void compare_wall_clocks(struct tracker *t, const Lamport__Happened *m)
 
 static bool wants_timestamps(const struct tracker *t)
 {
-    return ((const struct story *)t->state)->has_skew || current_request_incident(t);
+    const struct story *story = t->state;
+    return story->has_skew || story->has_notes || current_request_incident(t);
+}
+
+/* Returns the oldest command "note WORD after MS" that is due on the current node. */
+static struct incident *find_delayed_note(const struct tracker *t, const char *word)
+{
+    struct phrase prefix = phrase_of("note %s after ", word);
+    size_t length = strlen(prefix.text);
+    for (size_t i = 0; i < t->n_incidents; i++) {
+        struct incident *x = t->incidents[i];
+        if (!x->has_result && x->nodes == node_bit(t->now.node) &&
+            x->root.ns >= t->nodes[t->now.node].started_ns &&
+            strncmp(x->request.text, prefix.text, length) == 0 &&
+            incident_age(t, x) >= MILLISECONDS(strtoull(x->request.text + length, NULL, 10)))
+            return x;
+    }
+    return NULL;
 }
 
 /* Describes a local event or a message that the user asked for. */
@@ -193,6 +211,8 @@ static void on_timestamp(struct tracker *t, const void *trace)
                                           : "note") &&
              strstr(x->request.text, m->word))
         incident_conclude_with_event(t, x, "stamped", STATE(DONE))->total = m->number;
+    else if (!m->n_to && !m->from && (x = find_delayed_note(t, m->word)))
+        incident_conclude_with_event(t, x, "stamped", STATE(DONE));
 }
 
 /* The first state that a restarted process reports contains the counter that it has recovered. */
@@ -297,6 +317,7 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
                      NAMES(t, order->steps->about & x->nodes & gone));
     }
     story->has_skew |= x->verb == VERB(CLOCK);
+    story->has_notes |= strcmp(x->order.text, "note") == 0;
     story->waiting &= ~gone;
     story->holding &= ~gone;
 }
@@ -355,6 +376,8 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
                         : story->waiting
                             ? "a new request must queue behind one that is still waiting"
                             : NULL);
+    if (o->state == STATE(UNFOLDING) && x->kind == KIND(REPAIR) && !story->waiting)
+        o->state = STATE(RECOVERED);
     if (!(story->waiting | story->holding))
         outlook_suggest(o, PHRASE("Let n%u request the lock", set_next(running, 0)),
                         PHRASE("do n%u request", set_next(running, 0)));

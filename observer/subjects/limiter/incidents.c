@@ -332,6 +332,17 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
                reached != gateways || set_size(reached) == 1 ? NAMES(t, reached) : "every gateway"),
         .noun = "round trip", .scope = PHRASE("to %s", NAMES(t, reached)),
         .since_ns = story->evidence_since_ns);
+    node_set counting = 0, apart = 0;
+    FOR_NODES (node, reached)
+        if (tracker_setting(t, node, "share") == LIMITER__SHARE__LOCAL &&
+            node - tracker_setting(t, node, "shared_from") < tracker_setting(t, node, "sharers"))
+            counting |= node_bit(node);
+    FOR_NODES (node, counting)
+        apart |= counting & t->nodes[node].cut_to & ~node_bit(node);
+    if (apart)
+        outlook_append(
+            o, "Some counts cannot reach %s, so the gateways can exceed their shared limit.",
+            NAMES(t, apart));
     if (latest_action_if_before(t, story->unanswered_ns) && outlook_works(o)) {
         outlook_append(o, "Some requests were decided without the owner of the shared counter.");
         o->state = STATE(DEGRADED);

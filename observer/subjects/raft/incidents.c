@@ -296,6 +296,8 @@ static void describe_competing_candidates(struct tracker *t, struct incident *x,
             x->arrows[i].emphasis = EMPHASIS(FAINT);
         }
     bool retried = step_find(x, "retry") && term > r->term + 1;
+    if (retried)
+        step_remove(x, "gave up");
     if (!won_at_once && server->timed_out.ordinal > x->root.ordinal)
         step_say(step_replace(x, "retry", server->timed_out),
                  "%sn%u started an election for term %" PRIu64 ".",
@@ -395,6 +397,10 @@ static void on_elected(struct tracker *t, const void *trace)
                  winner, m->term, NAMES(t, set_of(m->granted, m->n_granted)));
         draw_campaign(t, latest, winner, "meanwhile", EMPHASIS(FAINT));
     }
+    /* If a repair came too late to save the old leader, that node is the one that must catch up. */
+    if (x && r->servers[winner].rejoins > x->id &&
+        set_has(r->leading & tracker_reachable(t, winner), r->leader))
+        r->servers[r->leader].rejoins = r->servers[winner].rejoins;
     r->leader = winner;
     r->term = m->term;
     r->elected = incident_id(x);

@@ -158,9 +158,10 @@ void raft_narrate_membership(struct tracker *t, const void *trace)
                  "voters.",
                  node);
     } else if (!c.outgoing && m->committed && has_requested_members(r, node)) {
-        step_say(step_replace(x, "voters", t->now),
-                 "n%u committed the new configuration, in which %s %s.", node, NAMES(t, c.voters),
-                 agree(c.voters, "votes", "vote"));
+        struct incident_step *s = step_replace(x, "voters", t->now);
+        s->major = true;
+        step_say(s, "n%u committed the new configuration, in which %s %s.", node,
+                 NAMES(t, c.voters), agree(c.voters, "votes", "vote"));
         incident_result(x, STATE(DONE), "The membership change took %s",
                         DURATION(incident_age(t, x)));
     }

@@ -114,7 +114,8 @@ void raft_explain_failure(struct tracker *t, struct incident *x)
     request_explain(x, CLAUSE("%s within %s",
                               x->reads ? "it could not rule out a stale read"
                               : x->outcome == OUTCOME(UNKNOWN) ? "it did not see the write commit"
-                                                               : "no leader accepted the write",
+                              : step_find(x, "session") ? "it did not see the session entry commit"
+                                                        : "no leader accepted the write",
                               request_timeout(t).text));
     FOR_REQUESTS (q, r)
         if (q->incident == x->id && !x->effect && is_gone(t, q))

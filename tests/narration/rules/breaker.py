@@ -25,6 +25,7 @@ scenario = Scenario(
     speeds=("slow",) * 10 + ("lab",) * 4 + ("fast purchase_rate=6 view_rate=2",),
     labs=("circuit-breaker",),
     scripts=(
+        "breaker 5 0 slow breaker=in-stock; 1000; do n4 breaker forced-open; 1000",
         "breaker 1 0 slow; 3000; link n6 n7 --delay 2s; 6000; heal; 7000; set n1 timeout_ms=150; 1000",
         "breaker 1 5 slow database_errors=100 purchase_rate=0; 500; do n1 buy 1; 450; pause n5; 500",
         "breaker 1 0 slow breaker=everywhere; 1000; kill n5; 6000; restart n5; 6000",
@@ -169,6 +170,9 @@ def closed(s, node, why):
     assert (s.event.why == "WAITED") == ("waited" in why)
     assert "waited" in why or (any(e.outcome == "ANSWERED" for e in window) and (len(window) == 1) == why.startswith("a call"))
     assert s.incident.kind != "REPAIR" or any(root_repairs(s, hops(way)) for way in [chain(s, node, s.event), *routes(s).values()] if node in way)
+
+
+rules.timeless("While a breaker is forced open, it rejects every call")
 
 
 @rules.past("{node}'s circuit breaker was set to {text}")

@@ -18,6 +18,7 @@ scenario = Scenario(
     sizes=(0, 2, 3, 4, 4, 5, 5, 6, 7),
     labs=("gossip",),
     scripts=(
+        "gossip 5 8 slow indirect_probes=0; 4000; link n1 n2 --loss 100%; 20000; pause n5; 15000; resume n5; 1000",
         "gossip 38 5 slow indirect_probes=1 exchange_ms=0 ping_timeout_ms=38; 4307; cut n3/others --one-way; 80; isolate n4; 6000; "
         "set n1 interval_ms=51; 400; heal; 2000",
         "gossip 2 6 slow; 4000; kill n1-n3; 200; add; 3000",
@@ -200,6 +201,7 @@ def alive_again(s, members, connected, took):
         doubts = wrong_beliefs(s, e) if connected else believing(s, SUSPECTED, DEAD, at=e)
         return (members or s.run.world(e).nodes) <= {r.of for r in every if r.ordinal <= e.ordinal} - {member for _, member in doubts}
     every = revivals(s)
+    assert verb_of(s) != "resume" or not members or members <= targets(s)
     assert any(recovered(e) for e in every if took == e.ns - s.root.ns)
 
 

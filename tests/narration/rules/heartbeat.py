@@ -19,6 +19,9 @@ scenario = Scenario(
     sizes=(0, 0, 0, 2, 3, 3, 5, 6),
     labs=("heartbeat",),
     scripts=(
+        "heartbeat 20038 0 slow interval_ms=126; 425; link n1 all --bandwidth 500; 12901; hold n4; 150; deliver; 10; clock n1 --skew -5s; 5000",
+        "heartbeat 3 0 slow transport=tcp; 4000; kill n2; 2990; restart n2; 1000",
+        "heartbeat 6 0 slow dead_after_ms=1000; 4000; link n1 n2 --delay 4s; 9000",
         "heartbeat 1 6 slow watch=ring; 4000; add; 7000",
         "heartbeat 1 4 slow watch=ring neighbors=1; 4000; add 2; 7000; restart n4; 2000",
         "heartbeat 1 2 slow transport=tcp; 4000; cut n2/n1 --one-way; 1; link all all --duplicate 50%; 2000",
@@ -180,12 +183,19 @@ def suspected_again(s, nodes, count):
     assert count == len(later) or sum(x.kind != "PROTOCOL" or x is s.incident for x in s.now.incidents.values()) > 1
 
 
-@rules.past(f"The suspicion lasted ({{duration}}|too long), so {{nodes}} declared {PEERS} dead[, although {{it was|they were}} running]")
+@rules.past(f"The suspicion lasted ({{duration}}|too long), so {{nodes}} declared {PEERS} dead"
+            "[{, although it was running|, although they were running| despite the restart}]")
 def declared_dead(s, lasted, nodes, some, peers, running):
     began = {e.ordinal for e in explained(s)}
     deaths = [(e, belief(s.run, offset(e, -1), e.on, e.of)) for e in s.since("move", to=DEAD)
               if (e.of in s.run.world(e).running) == bool(running)]
     check_moves([e for e, start in deaths if start.ordinal in began and (lasted is None or lasted == e.ns - start.ns)], nodes, some, peers)
+
+
+@rules.past("{nodes} (was|were) declared dead despite the restart")
+def declared_dead_after_restart(s, peers):
+    suspicions.declared_dead_while_running(s, peers)
+    assert all(stops(s, peer) and s.since("spawn", node=peer) for peer in peers)
 
 
 def recoveries(s):

@@ -16,6 +16,8 @@ scenario = Scenario(
     sizes=(0, 0, 0, 0, 0, 1, 2, 5),
     labs=("lamport-clock",),
     scripts=(
+        "lamport 1 0 slow; 1000; do n1 note a after 900; do n1 note a after 300; 100; do n1 note b; 2000",
+        "lamport 3 0 slow hold_ms=0; 1000; do n1,n2 request; 1000; kill n1; 1000; restart n1; 5000",
         "lamport 1 0 slow; 1000; do n1,n2 request; 10; add; 50; do n4 send n1 hello; 2000",
         "lamport 1 0 lab; 1000; link all all --duplicate 50%; do n1 order; 30; heal; 900; pause n2; do n1 order; 900; resume n2; 900",
         "lamport 1 0 slow hold_ms=0; 1000; disk n2 --full; do n2 request; 500; set n2 adds=200; do n2 note a; 500",
@@ -278,3 +280,12 @@ def orders_that_die_are_explained(run, _statements):
         if x.state == "ENDED" and x.headline.startswith("The item") and (last := run.event(x.steps[-1].event)).to:
             exits = [e.node for e in run.events("exit", last)[:1] if e.signal and e.node in run.world(last).running & run.world(e).down]
             assert exits != last.to, x.headline
+
+
+@rules.duty
+def notes_have_results(run, _statements):
+    for x in run.looks[-1].incidents.values():
+        if 'received the command "note' in x.headline and len(x.nodes) == 1:
+            root = run.event(x.event)
+            notes = run.events("lamport.Happened", root, on=x.nodes[0], what="DO", word=root.command.do.words[0])
+            assert not any(run.world(e) is run.world(root) for e in notes), x.headline

@@ -25,6 +25,7 @@ scenario = Scenario(
     sizes=(0, 0, 2, 2, 2, 3, 8, 8, 8, 9),
     labs=("rate-limiting",),
     scripts=(
+        "limiter 3 8 slow share=local; 1000; cut n7/n8; 500; do n1 burst 30; 1000",
         "limiter 3 0 slow; 1000; do n1 burst 10; 300; kill n3; 500; restart n3; 500",
         "limiter 1 8 slow; 1000; pause n7; do n1 burst 10; 1500; resume n7; 500",
         "limiter 372 8 slow; 4078; do n1 burst; ask n8 CL.THROTTLE a 0 1 5 3; 900",
@@ -231,6 +232,12 @@ def reachable(s, node, nodes):
 @rules.present("Some requests were decided without the owner of the shared counter")
 def degraded(s):
     assert s.run.events("limiter.Decision", None if s.incident.kind == "REQUEST" else s.root, s.now, reason="OWNER_SILENT")
+
+
+@rules.present("Some counts cannot reach {nodes}, so the gateways can exceed their shared limit")
+def counts_cut_off(s, nodes):
+    sharers = {n for n, c in s.world.settings.items() if c["share"] == "local" and 0 <= n - c["shared_from"] < c["sharers"]}
+    assert nodes <= sharers and all(any(s.world.blocked(peer, node) for peer in sharers - {node}) for node in nodes)
 
 
 @rules.duty

@@ -21,6 +21,10 @@ scenario = Scenario(
     speeds=("slow",) * 20 + ("lab",) * 9 + ("fast",),  # The traffic of a fast run takes long to check.
     labs=("raft",),
     scripts=(
+        "raft 11 0 slow; 4000; ask leader SET x 1; 1000; isolate leader; 10; ask leader INCR x; 300; heal; 1000",
+        "raft 13 3 slow; 4000; disk followers --slow 7s; 100; ask leader SET x 3; 6000",
+        "raft 19 0 slow initial_voters=3; 4000; do leader members n4 n5; 2000",
+        "raft 17 0 slow; 4000; kill n2; 4510; do n3 campaign; 1000",
         "raft 1 0 slow; 2000; do n2 transfer n3; 10; 500; hold n2; do n2 transfer n1; 9000",
         "raft 1 3 slow; 4000; add 2; 3000; do n1 members n3 n4 n5; 1000",
         "raft 1 0 slow initial_voters=3; 2000; do n1 members n1 n2 n3 learners n4; 500",

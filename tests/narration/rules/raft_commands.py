@@ -182,3 +182,10 @@ def commands_and_requests_end(run, _statements):
             assert len(commits) < 20, x.headline
         else:
             assert end.ns < max(deadline, x.steps[-1].at_ns + timeout + CONNECTION_TIMEOUT * ("forwarded" in x.headline)), x.headline
+
+
+@rules.duty
+def new_voters_stay_visible(run, statements):
+    for s in statements:
+        if "committed the new configuration" in s.text and (x := run.looks[-1].incidents.get(s.incident.id)):
+            assert any(step.sentence == s.paragraph for step in x.steps), x.headline
