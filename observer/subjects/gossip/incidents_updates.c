@@ -55,8 +55,8 @@ static void describe_update(const struct tracker *t, struct incident *x)
         outlook_append(o, "%s has not reached %s.", *o->waiting ? "It also" : "The update",
                        NAMES(t, missing));
     if (spreads && !repairs)
-        outlook_append(o,
-                       "Anti-entropy is off, so a node that gossip misses normally stays stale.");
+        outlook_append(
+            o, "Anti-entropy is off, so a node usually stays stale if gossip does not reach it.");
 }
 
 void gossip_refresh_updates(const struct tracker *t)

@@ -172,8 +172,8 @@ static void describe_suspicion(struct tracker *t, struct incident *x, uint32_t p
                  agree(s->nodes, "it", "they"),
                  s->nodes == s->about ? "a crash" : agree(s->about, peers.text, "those peers"));
     if (x->verb == VERB(ADD))
-        step_append(s,
-                    "Nothing tells a new node's predecessors on the ring to send it heartbeats.");
+        step_append(
+            s, "When a node joins the ring, its predecessors are not told to send it heartbeats.");
     else if (mistaken && !reverse && set_size(s->about) == 1)
         step_append(s, "This was a false positive, because n%u had not crashed.", peer);
     /* The detector ignores a heartbeat that a newer one has overtaken. */

@@ -319,7 +319,7 @@ void kafka_narrate_acknowledged(struct tracker *t, const void *trace)
     ARROW(t, x, b->sent.ordinal, .step = key);
     ARROW(t, x, tracker_input(t), .step = key, .emphasis = EMPHASIS(POSITIVE));
     if (!x->has_result && x->kind == KIND(REPAIR) && (fault || x->nodes == node_bit(t->now.node)))
-        kafka_set_result(t, x, CLAUSE("n%u was writing again", t->now.node));
+        kafka_set_result(t, x, CLAUSE("n%u resumed writing", t->now.node));
 }
 
 static void describe_failed_write(struct tracker *t, struct incident_step *s,

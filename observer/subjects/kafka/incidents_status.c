@@ -155,7 +155,7 @@ static bool claim_partitions(const struct tracker *t, const struct incident *x,
            CLAUSE("only %s may become the leader, and %s unavailable",
                   NAMES(t, h->hopeless.brokers), agree(h->hopeless.brokers, "it is", "they are")));
     WRITES(BLOCKED, h->stuck.partitions,
-           CLAUSE("%s can send heartbeats but cannot work with a majority of the brokers",
+           CLAUSE("%s can send heartbeats but cannot coordinate with a majority of the brokers",
                   NAMES(t, h->stuck.brokers)),
            .scope = acks);
     WRITES(WAITING, h->leaderless.partitions,

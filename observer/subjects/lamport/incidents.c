@@ -91,7 +91,7 @@ static void append_priority(const struct tracker *t, struct incident_step *s, ui
                     next, timestamp, other);
     else if (next > t->now.node && timestamp == other)
         step_append(s,
-                    "The lower timestamp wins, but n%u also had %" PRIu64
+                    "The lower timestamp wins, but n%u also had timestamp %" PRIu64
                     ", so the lower node number broke the tie.",
                     next, other);
 }

@@ -344,7 +344,8 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
             o, "Some counts cannot reach %s, so the gateways can exceed their shared limit.",
             NAMES(t, apart));
     if (latest_action_if_before(t, story->unanswered_ns) && outlook_works(o)) {
-        outlook_append(o, "Some requests were decided without the owner of the shared counter.");
+        outlook_append(
+            o, "Some requests were admitted or rejected without the shared counter's owner.");
         o->state = STATE(DEGRADED);
     }
 }

@@ -208,8 +208,8 @@ bool quorum_describe_read(struct tracker *t, const struct call *c, const Quorum_
                               : "no value");
         if (values > 1)
             step_append(s,
-                        "The writes did not know of each other, so every value survived. GET "
-                        "returns only %s, which need not be the newest.",
+                        "The writes were concurrent, so every value survived. GET "
+                        "returns only %s, which may not be the newest.",
                         value.text);
     }
     if (stale)

@@ -325,7 +325,8 @@ static void describe_victory(struct tracker *t, struct incident *x, const Raft__
         step_say(step_replace(x, "reelected", t->now),
                  "In a later election, n%u won term %" PRIu64 ".", winner, m->term);
         incident_result(x, x->kind == KIND(REQUEST) ? STATE(DONE) : x->outlook.state,
-                        "A leader was elected %s, most recently n%u", TIMES(more + 1), winner);
+                        "A leader was elected %s, and n%u won the latest election", TIMES(more + 1),
+                        winner);
         return;
     }
     node_set granted = set_of(m->granted, m->n_granted), others = granted & ~node_bit(winner);

@@ -75,7 +75,7 @@ def update_lost(s):
     assert not holders(s)
 
 
-@rules.present("Anti-entropy is off, so a node that gossip misses normally stays stale")
+@rules.present("Anti-entropy is off, so a node usually stays stale if gossip does not reach it")
 def anti_entropy_off(s):
     assert not any(s.world.settings[node]["exchange_ms"] for node in s.world.running & s.world.settings.keys())
 

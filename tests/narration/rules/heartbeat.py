@@ -144,7 +144,7 @@ def connection_closed(s, *pairs):
     check_moves([e for e in explained(s) if e.closed and s.run.input_of(e).raw.kind == "link"], *pairs)
 
 
-@rules.past("Nothing tells a new node's predecessors on the ring to send it heartbeats")
+@rules.past("When a node joins the ring, its predecessors are not told to send it heartbeats")
 def ring_has_grown(s):
     assert verb_of(s) == "add" and explained(s) and not any(e.heard.number for e in explained(s))
 

@@ -166,7 +166,7 @@ def write_worked(s, node, broker, which, partition):
         assert e.acks == -1, "the change of acks explains this success"
 
 
-@rules.past("{node} was writing again[ after {duration}]")
+@rules.past("{node} resumed writing[ after {duration}]")
 def writing_again(s, node, after):
     k.took(s, after, s.since("producer.Confirmed", on=node))
 

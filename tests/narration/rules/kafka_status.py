@@ -76,7 +76,7 @@ def no_candidate(s, nodes):
     assert holds(s, lambda p: eligible(s, p) <= nodes) and all(unavailable(s, node) for node in nodes)
 
 
-@rules.present("{nodes} can send heartbeats but cannot work with a majority of the brokers")
+@rules.present("{nodes} can send heartbeats but cannot coordinate with a majority of the brokers")
 def stuck(s, nodes):
     assert holds(s, lambda p: p.leader in nodes) and nodes <= s.world.running
     assert not any(k.has_majority(s.run, s.now, node) or s.world.blocked(node, k.monitor(s)) for node in nodes)

@@ -106,7 +106,7 @@ def lower_timestamp(s, rival, own, other):
     assert s.event.number == own < other == rival_timestamp(s, rival)
 
 
-@rules.past("The lower timestamp wins, but {node} also had {count}, so the lower node number broke the tie")
+@rules.past("The lower timestamp wins, but {node} also had timestamp {count}, so the lower node number broke the tie")
 def tie(s, rival, timestamp):
     assert s.event.number == timestamp == rival_timestamp(s, rival) and s.event.on < rival
 

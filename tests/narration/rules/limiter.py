@@ -229,7 +229,7 @@ def reachable(s, node, nodes):
     assert node in generators(s.world) and (nodes or gateways) == gateways & s.world.reachable(node) & set(members_at(s.run, node, s.now))
 
 
-@rules.present("Some requests were decided without the owner of the shared counter")
+@rules.present("Some requests were admitted or rejected without the shared counter's owner")
 def degraded(s):
     assert s.run.events("limiter.Decision", None if s.incident.kind == "REQUEST" else s.root, s.now, reason="OWNER_SILENT")
 

@@ -87,13 +87,13 @@ def found(s, nodes, different, node, nothing, siblings, version):
     assert (nothing == "nothing to delete") == (c.asked.verb == "DELETE") and (not different or len(set(c.read.had)) > 1)
 
 
-@rules.past("The writes did not know of each other, so every value survived")
+@rules.past("The writes were concurrent, so every value survived")
 def concurrent(s):
     writes = [w.write for w in sources_of(s.run, call(s))]
     assert len(writes) > 1 and not any(covers(a.seen, b.version) for a in writes for b in writes)
 
 
-@rules.past("GET returns only {value}, which need not be the newest")
+@rules.past("GET returns only {value}, which may not be the newest")
 def chosen_sibling(s, value):
     assert value in call(s).values and call(s).exchange.value in (None, value)
 

@@ -170,7 +170,7 @@ def won_after(s, winner, how, took, stepped_down):
     assert not stepped_down or s.since("raft.SteppedDown", on=winner)
 
 
-@rules.past("A leader was elected {count}[ times], most recently {node}")
+@rules.past("A leader was elected {count}[ times], and {node} won the latest election")
 def won_repeatedly(s, count, winner):
     first = next(step for step in s.incident.steps if "became the leader" in step.sentence)
     assert s.run.events("raft.Elected", s.run.event(first.event), s.now)[count - 1].on == winner
@@ -227,7 +227,7 @@ def the_last_new_leader_is_reported(run, statements):
         command = run.events("operator", None, e)[-1]
         if command.automatic and not command.in_attempt and not command.command.do:
             return  # A sandbox hides its preparations for the next attempt.
-        assert any((s.step and s.step.event == e.ordinal) or f"most recently n{e.on}" in s.text for s in statements), e.ordinal
+        assert any((s.step and s.step.event == e.ordinal) or f"n{e.on} won the latest" in s.text for s in statements), e.ordinal
 
 
 @rules.duty

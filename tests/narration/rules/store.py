@@ -174,7 +174,7 @@ def rivals_of(s, lost):
 # Only a protocol's events show which write won, so each protocol has its own rule for this sentence.
 OVERWRITTEN = ("{node} had acknowledged {value} = {value}, but a concurrent write from {node} overwrote it[ on {node}], "
                "because the later timestamp wins")
-WINNER_WAS_OLDER = "In real time, the winning write was the earlier one"
+WINNER_WAS_OLDER = "The winning write had actually happened first"
 MAYBE_QUEUED = "An acknowledged write was lost, unless it was already waiting in a paused replica's socket"
 REMOVED_WITH_WRITE = "{nodes} had acknowledged a write that no remaining replica had received"
 
