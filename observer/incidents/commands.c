@@ -262,7 +262,7 @@ void commands_handle_event(struct tracker *t, const struct entry *e)
     t->automatic = o->automatic && !o->in_attempt;
     if (o->command->verb_case == VERB(SET) || o->command->verb_case == VERB(DO))
         nodes &= exposed_nodes(t);
-    if (!t->oversized && nodes)
+    if (!t->oversized && (nodes || o->command->verb_case == VERB(ADD)))
         dispatch_command(t, o, nodes, actor, e->head.seq);
     else if (t->oversized && !o->automatic)
         record_untracked_command(t, o, actor);

@@ -43,7 +43,7 @@ static void describe_new_connection(struct tracker *t, const struct entry *e)
         return;
     s->reaction = true;
     step_say(s, "%s %s connected to %s%s.", NAMES(t, s->nodes), agree(s->nodes, "was", "were"),
-             step_format_peers(t, s).text, t->latest == t->adding ? "" : " again");
+             step_format_peers(t, s).text, t->adding ? "" : " again");
 }
 
 static void describe_lost_connection(struct tracker *t, const struct entry *e)
@@ -90,7 +90,8 @@ static void describe_undelivered_message(struct tracker *t, const struct entry *
         const struct tracked_node *n = &t->nodes[to];
         const struct outage *cut = &t->links[e->node][to].cut;
         const struct outage *o = n->down.active ? &n->down : cut->active ? cut : &n->paused;
-        if (!o->active || o->fault != t->latest)
+        /* A send that a breakpoint has held up keeps its earlier time. */
+        if (!o->active || o->fault != t->latest || t->now.ns < o->from_ns)
             continue;
         struct incident_step *s =
             add_generic_event(t, incident_get(t, o->fault), "undelivered", node_bit(to));
@@ -151,15 +152,15 @@ static void describe_first_message_on_link(struct tracker *t, const struct entry
     if (!s)
         return;
     s->reaction = !timed;
+    const char *again = t->adding ? "" : " again"; /* An added node may be new to its peer. */
     if (timed)
         step_say(s, "A message from %s then took %s to reach %s.", NAMES(t, sender),
                  DURATION(took_ns), NAMES(t, s->nodes));
     else if (s->nodes & s->about)
         step_say(s, "Messages %s %s got through%s.", s->nodes == s->about ? "between" : "from",
-                 NAMES(t, s->about), x->verb == VERB(ADD) ? "" : " again");
+                 NAMES(t, s->about), again);
     else
-        step_say(s, "%s heard from %s%s.", NAMES(t, s->nodes), NAMES(t, s->about),
-                 x->verb == VERB(ADD) ? "" : " again");
+        step_say(s, "%s heard from %s%s.", NAMES(t, s->nodes), NAMES(t, s->about), again);
 }
 
 static void on_slow_sync(struct tracker *t, const struct entry *e)

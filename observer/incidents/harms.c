@@ -60,7 +60,7 @@ static void describe_overwrite(struct tracker *t, struct incident *x, const stru
                      ? ""
                      : PHRASE(" on %s", NAME(t, t->now.node)));
         if (lost->winner_is_older)
-            step_append(s, "In real time, the winning write was the earlier one.");
+            step_append(s, "The winning write had actually happened first.");
         ARROW(t, x, tracker_input(t), .step = "overwritten", .emphasis = EMPHASIS(NEGATIVE));
     }
     /* One write can lose several fields, so count the writes by their times. */

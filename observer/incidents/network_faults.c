@@ -283,7 +283,7 @@ static void describe_link_fault(struct incident_step *s, const Orrery__LinkFault
     if (f->jitter_ns)
         step_append(s, "The delay varies by about %s.", DURATION(f->jitter_ns));
     if (f->loss > 0)
-        step_append(s, "The packet loss is %.3g%%.", 100 * f->loss);
+        step_append(s, "The packet loss was set to %.3g%%.", 100 * f->loss);
     if (f->duplicate > 0)
         step_append(s, "About %.3g%% of the packets are duplicated.", 100 * f->duplicate);
     if (f->reorder > 0)
@@ -401,8 +401,9 @@ void handle_network_command(struct tracker *t, const Orrery__Operator *o, const 
     /* A lab's sandbox resets its links before an attempt, which makes earlier evidence obsolete. */
     if (!x->outages && !c.repaired && !c.eased &&
         !(t->in_lab_sandbox && o->automatic && x->verb == VERB(LINK)))
-        action_report_no_effect(x, x->kind == KIND(REPAIR) ? "There was nothing to repair."
-                                                           : "This affected no further messages.");
+        action_report_no_effect(x, x->kind == KIND(REPAIR)
+                                       ? "There was nothing to repair."
+                                       : "No additional messages were affected.");
     else if (x->verb == VERB(LINK) && !command->link->cut && !c.reconnected)
         action_note_degradation(t, x);
     else

@@ -174,10 +174,11 @@ static void compute_earlier_fault_outlook(const struct tracker *t, const struct 
         o->state = x->outlook.state;
         compute_outlook(t, x, o);
     }
-    /* A fault that was never tested cannot be blamed for the failures after a later action. */
-    bool untested = own->state == STATE(UNTESTED) && !still_hurts && is_unresolved(o);
-    o->state = untested ? own->state : o->state;
-    if (untested || !is_unresolved(o))
+    /* A later action gets the blame if this fault was never tested, or if it can only delay. */
+    bool blameless = (own->state == STATE(UNTESTED) && !still_hurts && is_unresolved(o)) ||
+                     (x->delays && o->state == STATE(BLOCKED) && own->state == STATE(DEGRADED));
+    o->state = blameless ? own->state : o->state;
+    if (blameless || !is_unresolved(o))
         outlook_say(o, o->state, "This fault is still in effect.");
     memcpy(o->headline, own->headline, sizeof o->headline);
     if (own->state == STATE(BLOCKED) && !x->blocked_before && outlook_works(o) &&

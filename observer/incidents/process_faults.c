@@ -22,7 +22,8 @@ struct phrase format_names_with_role(const struct tracker *t, node_set nodes)
     const char *role = roles_name(&t->nodes[set_next(nodes, 0)].roles);
     node_set alike = 0;
     FOR_NODES (node, t->all)
-        if (strcmp(roles_name(&t->nodes[node].roles), role) == 0)
+        if (strcmp(roles_name(&t->nodes[node].roles), role) == 0 ||
+            strcmp(t->nodes[node].roles.fixed, role) == 0)
             alike |= node_bit(node);
     if (set_size(nodes) != 1 || !*role || alike == exposed_nodes(t))
         return phrase_names(t->timeline, nodes);

@@ -110,7 +110,7 @@ void request_describe_start(struct tracker *t, struct incident *x, const char *t
                     "Orrery delivered it directly, so it bypassed the faulty link to the clients.");
     if (x->queued_ns)
         step_append(x->steps,
-                    "The request waited %s for %s to resume, and the times here start then.",
+                    "The request waited %s for %s to resume. The times shown exclude that wait.",
                     DURATION(x->queued_ns), node);
     if (client && !set_has(t->members, client))
         ARROW(t, x, tracker_input(t), .step = "root", .label = text);
@@ -208,6 +208,7 @@ void request_report_rejection(struct tracker *t, node_set peers, uint64_t waited
     struct incident_step *s = step_add_reaction(x, "rejected", t->now);
     step_say(s, "%s rejected %s, because %s.", NAMES(t, s->nodes),
              COUNT(s->count, "request", "requests"), because);
+    step_append(s, "A rejected write may still take effect.");
     if (s->count > 1)
         return;
     band_set(x, node, BAND(WAITING), tracker_ago(t, waited_ns), t->now.ns, "waiting for a reply");
@@ -499,7 +500,9 @@ void requests_on_reply(struct tracker *t, const struct entry *e)
     }
     if (to_node)
         r = find_request_of_node(t, send_recipients(e), wire_number(reply, HISTORY_REQUEST));
-    struct phrase error = phrase_untrusted(bytes_of(text.base + 1, text.len - 3), 90);
+    size_t length = text.len - strlen("-\r\n");
+    length -= text.base[length] == '.'; /* The sentence that quotes it has its own period. */
+    struct phrase error = phrase_untrusted(bytes_of(text.base + 1, length), 90);
     if (!r && !to_node)
         describe_untracked_request(t, e, error.text);
     struct incident *x =

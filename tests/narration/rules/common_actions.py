@@ -2,7 +2,7 @@
 
 from grammar import Rules
 from run import Record
-from world import CLIENTS, documented_settings
+from world import CLIENTS, documented_settings, parse_settings
 
 rules = Rules()
 ACTOR = "{You|Orrery|The lab|Your breakpoint|A breakpoint}"
@@ -59,7 +59,7 @@ def process_changed(s, nodes, did):
         assert any(nodes <= set(e.command[VERBS[did]].nodes) for e in s.so_far("operator") if VERBS[did] in e.command)
 
 
-@rules.past("Nothing changed", "There was nothing to repair", "This affected no further messages", "(It was|They were) not (paused|running)")
+@rules.past("Nothing changed", "There was nothing to repair", "No additional messages were affected", "(It was|They were) not (paused|running)")
 def nothing_changed(s):
     def state(w):
         return w.running, w.paused, [(w.disks.get(a) or {}, w.blocked(a, b) or w.link(a, b)) for a in w.nodes for b in w.nodes | {CLIENTS}]
@@ -144,7 +144,7 @@ def jitter(s, amount):
     assert amount == command(s, "link").jitter_ns
 
 
-@rules.past("The packet loss is {count}%", "About {count}% of the packets are {duplicate|reorder}(d|ed)")
+@rules.past("The packet loss was set to {count}%", "About {count}% of the packets are {duplicate|reorder}(d|ed)")
 def share_of_packets(s, percent, fault="loss"):
     assert percent == round(100 * command(s, "link")[fault])
 
@@ -224,7 +224,7 @@ def set_command(s, actor, text, nodes):
 @rules.past("{nodes} {switched to|must restart to use|would need an empty disk to use|will use} {word}={text}")
 def setting_changed(s, nodes, change, key, value):
     assert nodes <= set(command(s, "set").nodes) and f"{key}={value.split()[0].rstrip(',')}" in s.incident.steps[0].sentence
-    starting = {e.on for e in s.run.events("start", s.root) if any(m.key == key for m in e.instances[0].settings)
+    starting = {e.on for e in s.run.events("start", s.root) if key in parse_settings(e.instances[0].protocol, e.instances[0].settings)
                 and not s.run.events("spawn", s.root, e, node=e.on)}
     assert change != "switched to" or nodes <= before(s).running & ({e.on for e in s.run.events("setting", s.root)} | starting)
 

@@ -227,11 +227,14 @@ def received_after_pause(s, node):
     assert exchange(s).start.on == node
 
 
-@rules.past("(The request|{request}) waited {duration} for {node} to resume[, and the times here start then]")
+@rules.past("(The request|{request}) waited {duration} for {node} to resume")
 def waited_for_resume(s, _text, waited, node):
     start = exchange(s).start
     asked = next(e for e in s.so_far("operator") if e.raw.seq == start.request)
     assert start.on == node and waited == start.ns - asked.ns and node in s.run.world(asked).paused
+
+
+rules.timeless("The times shown exclude that wait", "A rejected write may still take effect")
 
 
 def receivers(s):
