@@ -33,7 +33,7 @@ struct key {
 };
 
 #define FOR_REQUESTS(r, k)                                                                         \
-    for (struct request *r = (k)->requests; (r) < (k)->requests + REQUESTS_MAX; (r)++)
+    for (struct request * (r) = (k)->requests; (r) < (k)->requests + REQUESTS_MAX; (r)++)
 
 /* A request as its client sees it. */
 struct call {
@@ -120,7 +120,7 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
             const struct request *w = find_held_write(k, removed);
             bool lost = w && w->acknowledged_ns;
             FOR_NODES (node, t->members)
-                lost &= k->held[node] < k->held[removed];
+                lost = lost && k->held[node] < k->held[removed];
             if (lost)
                 report_loss_unless_queued(t, x, w->node, w->made_ns);
         }

@@ -43,7 +43,7 @@ struct write {
 };
 
 #define FOR_WRITES(w, story)                                                                       \
-    for (struct write *w = (story)->writes; (w) < (story)->writes + WRITES_MAX; (w)++)
+    for (struct write * (w) = (story)->writes; (w) < (story)->writes + WRITES_MAX; (w)++)
 
 /* A stale read whose reply has not been sent. */
 struct read {

@@ -77,7 +77,7 @@ static inline struct story *story_of(const struct tracker *t)
 }
 
 #define FOR_TRANSACTIONS(txn, t)                                                                   \
-    for (struct transaction *txn = story_of(t)->transactions;                                      \
+    for (struct transaction * (txn) = story_of(t)->transactions;                                   \
          (txn) < story_of(t)->transactions + TRANSACTIONS_MAX; (txn)++)
 
 static inline uint32_t coordinator_of(const struct tracker *t)
