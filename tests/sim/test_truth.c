@@ -198,6 +198,7 @@ static void rare_cases_agree_with_the_run(void **state)
         {"cap", 2391},     /* A write succeeds because its packets skip a long delay. */
         {"quorum", 2047},  /* One write gets through heavy packet loss. */
         {"quorum", 2402},  /* A write succeeds before a slow disk holds up the next one. */
+        {"quorum", 1494},  /* A read succeeds only because a substitute has its key. */
         {"lamport", 2355}, /* A lock is granted on a message that was sent before a hold. */
     };
     struct tally tally = {0};

@@ -276,7 +276,7 @@ static void on_peer_dead(struct tracker *t, uint32_t peer, struct suspicion *b)
     const char *although =
         !wrong ? ""
         : t->nodes[peer].down.fault == x->id
-            ? " despite the restart"
+            ? ", although the outage was over"
             : agree(s->about, ", although it was running", ", although they were running");
     step_say(s, "The suspicion lasted %s, so %s declared %s dead%s.",
              s->total ? DURATION(s->total) : "too long", NAMES(t, s->nodes), peers.text, although);

@@ -229,6 +229,8 @@ static void on_write_acknowledged(struct tracker *t, const void *trace)
 static void on_read_answered(struct tracker *t, const void *trace)
 {
     const Quorum__Answered *m = trace;
+    if (m->n_substitutes)
+        ((struct story *)t->state)->substitute_read_ns = t->now.ns;
     struct call *c = find_request(t, t->now.node, m->call);
     if (c && !quorum_describe_read(t, c, m) && c->reads)
         add_example_request(t, c, COUNTED(m), m->took_ns);

@@ -44,6 +44,7 @@ struct coordinator {
 };
 
 struct story {
+    uint64_t substitute_read_ns; /* When a read last needed a substitute. */
     struct coordinator nodes[NODE_SET_SIZE];
     struct write writes[WRITES_MAX];
     uint64_t n_writes, latest_writes[KEYS_MAX];

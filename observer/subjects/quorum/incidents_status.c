@@ -164,6 +164,8 @@ static void claim_availability(const struct tracker *t, const struct incident *x
                      format_sizes(p, p.working).text),
               .caveat = (stalling & replicas) && set_size(prompt) < p.r
                             ? "a read can get stuck behind a write to a faulty disk"
+                        : story->substitute_read_ns > x->root.ns
+                            ? "a read needed a substitute, which has only some of the keys"
                             : NULL);
         improvising |= (p.working | p.blocked) == (OP(READ) | OP(WRITE)) ? 0 : group;
     }

@@ -184,7 +184,7 @@ def suspected_again(s, nodes, count):
 
 
 @rules.past(f"The suspicion lasted ({{duration}}|too long), so {{nodes}} declared {PEERS} dead"
-            "[{, although it was running|, although they were running| despite the restart}]")
+            "[{, although it was running|, although they were running|, although the outage was over}]")
 def declared_dead(s, lasted, nodes, some, peers, running):
     began = {e.ordinal for e in explained(s)}
     deaths = [(e, belief(s.run, offset(e, -1), e.on, e.of)) for e in s.since("move", to=DEAD)
@@ -192,7 +192,7 @@ def declared_dead(s, lasted, nodes, some, peers, running):
     check_moves([e for e, start in deaths if start.ordinal in began and (lasted is None or lasted == e.ns - start.ns)], nodes, some, peers)
 
 
-@rules.past("{nodes} (was|were) declared dead despite the restart")
+@rules.past("{nodes} (was|were) declared dead, although the outage was over")
 def declared_dead_after_restart(s, peers):
     suspicions.declared_dead_while_running(s, peers)
     assert all(stops(s, peer) and s.since("spawn", node=peer) for peer in peers)

@@ -73,6 +73,11 @@ def missing_key(s):
     assert any(m["r"] <= len(reachable_replicas(s, node)) <= m["n"] - m["w"] for node, m in s.world.settings.items())
 
 
+@rules.past("a read needed a substitute, which has only some of the keys")
+def read_from_substitute(s):
+    assert any(e.substitutes for e in s.so_far("quorum.Answered"))
+
+
 @rules.present("a read can get stuck behind a write to a faulty disk")
 def faulty_disk(s):
     assert any(s.world.disks.get(replica) for node in started(s) for replica in replica_sets(s.run, node, s.now)[0])
