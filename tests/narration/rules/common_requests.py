@@ -83,7 +83,8 @@ def exchange(s):
     if e.command:
         e = s.run.derived(receipts_of)[e.ordinal][0] if e.command.do else s.run.events("request", client=USER, request=e.raw.seq)[0]
     if e.raw.protocol == "caller":  # The command went to a client, which passed it on to a server.
-        e = next(x.start for x in known.values() if x.start.from_ == e.on and x.start.raw.cause > e.ordinal and x.words == e.words[1:])
+        e = next(x.start for x in known.values() if x.start.from_ == e.on and x.start.raw.cause > e.ordinal and x.words == e.words[1:]
+                 and x.start.on in s.incident.nodes)
     while e.ordinal not in known and e.ordinal != s.run.input_of(e).ordinal:
         e = s.run.event(e.raw.previous)
     return known[e.ordinal]

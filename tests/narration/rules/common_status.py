@@ -61,8 +61,9 @@ def recent_success(s, subject):
 
 @rules.present("Some recent {text} have {failed|failed or taken more than 5 s|taken more than 5 s}")
 def recent_failure(s, subject, how):
+    named = set(map(int, re.findall(r"\bn(\d+)", subject))) or s.world.nodes
     for claim in claims_behind(s, subject, "FAILING"):
-        for node in claim.nodes if s.run.protocol in STORES else ():
+        for node in named & set(claim.nodes) if s.run.protocol in STORES else ():
             ended = [x for x in ended_since(s, s.root.ordinal) if x.start.on == node]
             if "failed" in how and s.run.protocol == "cap" and s.since("caller.Told", outcome="SILENT", replica=node):
                 continue
