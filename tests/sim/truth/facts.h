@@ -64,6 +64,13 @@ static inline uint64_t payment_behind(const struct truth_case *c, uint64_t ordin
 {
     struct timeline *t = session_timeline(c->scene.session);
     for (struct entry e; timeline_get(t, ordinal, &e);) {
+        if (e.head.body == ORRERY__EVENT__BODY_OPERATOR) {
+            Orrery__Event *m = orrery__event__unpack(NULL, e.event.len, e.event.base);
+            const char *payee = strstr(m->operator_->line, " b=");
+            uint64_t amount = payee ? strtoul(payee + strlen(" b="), NULL, 10) : 0;
+            orrery__event__free_unpacked(m, NULL);
+            return amount;
+        }
         const Teller__Begins *begun =
             e.head.body == ORRERY__EVENT__BODY_TRACE
                 ? trace_as(&teller__begins__descriptor, schema_name(timeline_trace_type(t, &e)),
