@@ -218,15 +218,6 @@ struct incident_step *step_add_event(struct incident *x, const char *key, struct
     return s;
 }
 
-struct incident_step *step_move_to_event(struct incident *x, const char *key,
-                                         struct event_ref event)
-{
-    struct incident_step *s = step_add_event(x, key, event);
-    s->first = event;
-    s->nodes = node_bit(event.node);
-    return s;
-}
-
 struct incident_step *step_add_reaction(struct incident *x, const char *key, struct event_ref event)
 {
     struct incident_step *s = step_add_event(x, key, event);

@@ -193,10 +193,6 @@ struct incident_step *step_add_event(struct incident *x, const char *key, struct
 const char *step_key_of_node(uint32_t node);
 /* Like step_add_event(), but first discards the step's earlier contents. */
 struct incident_step *step_replace(struct incident *x, const char *key, struct event_ref event);
-/* Like step_add_event(), but makes the step link to this event instead of the earlier ones. The
- * step's count still includes the earlier events. */
-struct incident_step *step_move_to_event(struct incident *x, const char *key,
-                                         struct event_ref event);
 /* Like step_add_event(), for an event that shows a node reacting to the incident. */
 struct incident_step *step_add_reaction(struct incident *x, const char *key,
                                         struct event_ref event);

@@ -305,9 +305,9 @@ static struct tracked_request *open_request(struct tracker *t, uint64_t client, 
     n->last_do_ask = client ? n->last_do_ask : number;
     t->pending_requests++;
     struct tracked_request *r = find_slot(t, client, number, true);
-    r->incident = incident_id(begin_serving(t, "Request", find_ask(t, client, number)));
+    struct tracked_ask *ask = find_ask(t, client, number);
+    r->incident = incident_id(begin_serving(t, "Request", ask));
     r->sender = n->input_from;
-    const struct tracked_ask *ask = find_ask(t, client, number);
     r->input = ask ? ask->received.ordinal : n->input;
     r->started_ns = t->now.ns;
     r->pending = true;
@@ -385,7 +385,7 @@ static void describe_result(struct tracker *t, struct incident *x)
     request_fail(t, x, x->outcome, declined ? "its condition did not hold" : NULL);
     if (!declined)
         return;
-    step_say(step_find_for_update(x, "reply"),
+    step_say(step_add_event(x, "reply", t->now),
              "%s returned %s and changed nothing, because the request's condition did not hold.",
              NAME(t, t->now.node), x->answer.text);
     request_draw_reply(t, x, x->answer.text);
