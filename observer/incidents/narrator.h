@@ -223,7 +223,6 @@ struct tracker {
     struct node_settings settings[NODE_SET_SIZE];
     struct stored_claim *claims;
     uint64_t latest_ns; /* When the latest fault, repair or change took effect. */
-    uint64_t base_latency_ns;
     bool ever_degraded, ever_succeeded, custom_timing;
     uint64_t listing_debt_ns;
     struct request_counts unlisted;

@@ -158,7 +158,7 @@ struct phrase settings_find_doubt(const struct tracker *t)
     }
     /* With no time for two round trips, a success may have been a request that needed fewer. */
     uint64_t timeout_ns = t->custom_timing ? settings_shortest_timeout_ns(t) : 0;
-    bool is_tight = timeout_ns && timeout_ns / 4 <= t->base_latency_ns;
+    bool is_tight = timeout_ns && timeout_ns / 4 <= timeline_info(t->timeline)->base_latency_ns;
     if (!t->custom_timing || (t->ever_succeeded && !is_tight))
         return (struct phrase){""};
     return phrase_of("the timeouts %s",

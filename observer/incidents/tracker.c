@@ -243,7 +243,6 @@ static void dispatch_observer_event(struct tracker *t, const struct entry *e)
         uint64_t node = wire_number(e->head.payload, SPAWN_NODE);
         if (node_bit(node))
             handle_process_spawn(t, (uint32_t)node);
-        t->base_latency_ns = wire_number(e->head.payload, SPAWN_BASE_LATENCY_NS);
         t->oversized |= node >= NODE_SET_SIZE;
     }
 }
