@@ -121,6 +121,7 @@ struct tracked_link {
 
 struct tracked_node {
     uint32_t boot;
+    node_set members; /* The membership with which this incarnation's protocol started. */
     /* The ordinal of the input event that the node is handling, such as a received message. */
     uint64_t input;
     uint32_t input_from; /* The sender, if the current input is a message. */

@@ -139,6 +139,9 @@ static void register_incarnation(struct tracker *t, const struct entry *e)
     commands_drop_before_start(t);
     if (!start || !start->n_instances)
         return;
+    const Orrery__Instance *instance = start->instances[0];
+    n->members = instance->n_members ? set_of(instance->members, instance->n_members)
+                                     : set_of(start->members, start->n_members);
     choose_narrator(t, start);
     t->actor_unknown |= t->scripted && start->edition < EDITION_WITH_ACTORS;
     assign_trace_handlers(t, e->node);
