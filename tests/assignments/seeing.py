@@ -67,6 +67,11 @@ class Failures(Program):
         self.assertRegex(self.orrery(0, f"why e{culprit} no-election-restriction.orr"), r"was elected leader of term \d+")
         self.assertNotIn("error 11", self.orrery(0, "incidents no-election-restriction.orr"))
 
+    def test_refused_requests_are_counted(self):
+        self.build("raft-election")
+        self.orrery(0, "try raft-persistence --scenario restarts --faults none --for 3s --sim --seed 1 --headless --record calm.orr -- ./node")
+        self.assertRegex(self.orrery(0, "incidents calm.orr"), r"not listed: \d+, of which [1-9]\d* failed")
+
 
 class BuiltInStore(Case):
     def test_each_conflicting_operation_gets_a_bar(self):
@@ -95,6 +100,44 @@ class Sandbox(Program):
         self.assertIn("not graded", report)
         self.assertNotIn(f"restart {leader}", report)
 
+    def test_an_election_without_a_winner_is_not_done(self):
+        self.build("raft-election")
+        self.start("raft-election -- ./node fixed-timeout")
+        self.wait_for(r"still unfolding: n\d started an election\n.*\n.*more elections")
+
+    def test_a_bad_network_gets_no_promise_or_credit_for_an_election(self):
+        self.build("raft-election")
+        self.start("raft-election --nodes 3 -- ./node")
+        self.wait_for("won the first election")
+        self.orrery(0, "link all all --loss 100%")
+        self.wait_for("(?s)Packet loss.*more elections")
+        self.orrery(0, "heal")
+        self.wait_for("Network repair .* became the leader")
+        self.orrery(0, "link all all --delay 900ms")
+        self.wait_for("has not elected a new leader")
+
+    def test_a_timeout_is_an_unknown_outcome_and_belongs_to_the_nodes_own_fault(self):
+        self.build("two-phase-commit")
+        self.start("two-phase-commit -- ./node")
+        for line in ["pause n1", "kill n2"]:
+            self.orrery(0, line)
+        self.orrery(0, "ask n1 transfer")
+        self.wait_for("cannot tell whether the request took effect")
+        self.wait_for(r"You paused n1.\n.*one request to n1 overlapped")
+
+    def test_a_transaction_in_doubt_is_reported(self):
+        self.build("two-phase-commit")
+        self.start("two-phase-commit -- ./node")
+        self.orrery(0, "break n1 --at 'receive from=2' --then kill")
+        self.orrery(0, "ask n1 transfer n2 n3 5")
+        self.wait_for("n2 and n3 prepared transaction 1 but have not reported its outcome")
+
+    def test_the_release_of_a_lock_is_mentioned(self):
+        self.build("lamport-lock")
+        self.start("lamport-lock -- ./node")
+        self.orrery(0, "ask n1 lock")
+        self.wait_for("then releases it")
+
     def test_a_challenge_takes_n0_and_checks_the_users_requests(self):
         self.build("gossip-broadcast")
         self.start("3c --nodes 2 -- ./node no-retry")
@@ -117,7 +160,7 @@ class Sandbox(Program):
         self.wait_for("answered the write request")
         for line in ["kill n1", "restart n1", "ask n1 read 4"]:
             self.orrery(0, line)
-        self.wait_for("Violation")
+        self.assertNotIn("succeeded", self.wait_for("Violation").string)
         self.finish(1)
 
     def test_two_dashes_without_a_program_only_end_the_flags(self):
