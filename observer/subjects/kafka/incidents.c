@@ -8,6 +8,7 @@
 #include "producer.pb-c.h"
 #include "raft.pb-c.h"
 #include "worker.pb-c.h"
+#include "writer.pb-c.h"
 
 #include <string.h>
 
@@ -68,8 +69,9 @@ static void on_command(struct tracker *t, const struct entry *e)
     struct incident *x = current_request_incident(t);
     if (!m || !x)
         return;
-    if (set_has(t->members, e->node))
-        kafka_track_topic_command(t, x, m);
+    /* A change is identified by its topic, and by its number of partitions or its first setting. */
+    if (set_has(t->members, e->node) && m->n_words)
+        kafka_await_result(t, x, PHRASE("%s %s", m->words[0], m->n_words > 1 ? m->words[1] : "0"));
     else if (set_has(k->producers, e->node))
         kafka_narrate_send_command(t, x, m);
     else if (set_has(k->group, e->node) && !m->n_words)
@@ -341,6 +343,8 @@ static const struct trace_handler traces[] = {
     {&consumer__began__descriptor, kafka_narrate_consumer_began, is_one_cluster},
     {&worker__sent__descriptor, kafka_narrate_worker_sent, is_one_cluster},
     {&worker__began__descriptor, kafka_narrate_worker_began, is_one_cluster},
+    {&writer__ended__descriptor, kafka_narrate_transaction_end, is_one_cluster},
+    {&writer__fenced__descriptor, kafka_narrate_fenced_producer, is_one_cluster},
     {0},
 };
 

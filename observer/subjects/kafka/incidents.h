@@ -28,9 +28,8 @@ struct partition_story {
     uint32_t leader;
     int32_t epoch;
     node_set in_sync, replicas;
-    node_set claimants; /* The brokers that consider themselves the leader. */
-    node_set
-        evicted; /* In-sync replicas whose sessions have ended, until a replica reports that. */
+    node_set claimants;   /* The brokers that consider themselves the leader. */
+    node_set evicted;     /* In-sync replicas whose sessions have just ended. */
     uint32_t vacated_by;  /* The incident that explains the next change of the leader. */
     uint32_t failover;    /* The incident in which the partition last lost or changed its leader. */
     const char *handover; /* That incident's step, until the new leader learns of its election. */
@@ -101,19 +100,19 @@ struct kafka_story {
     struct {
         uint32_t incident;
         struct phrase result; /* Identifies the change that the command asks for. */
-    } topic_commands[NARRATED_COMMANDS];
+    } commands[NARRATED_COMMANDS];
     /* The latest requests to append to the metadata log. */
     struct metadata_proposal {
         uint64_t event, client, request;
         uint32_t node, checksum;
     } proposals[NARRATED_PROPOSALS];
-    size_t n_topic_commands, n_proposals, n_batches;
+    size_t n_commands, n_proposals, n_batches;
     uint64_t last_record;  /* The number of the latest committed metadata record. */
     bool missed_record;    /* The run does not show some record in full. */
     uint32_t last_session; /* The broker whose session that record began or ended, or 0. */
     struct partition_story partitions[NARRATED_PARTITIONS];
     struct kafka_client_story clients[NODE_SET_SIZE];
-    node_set producers, transactional;
+    node_set producers, transactional, fenced_producers;
     node_set group, joined; /* The consumers that use a group, and those that are members now. */
     int64_t group_processed[NARRATED_PARTITIONS];
     struct broker_story brokers[NODE_SET_SIZE];
@@ -177,7 +176,9 @@ void kafka_narrate_truncation(struct tracker *t, const void *trace);
 
 /* Returns the topic's own value, or else that of the broker. */
 uint64_t kafka_topic_setting(const struct tracker *t, uint32_t broker, enum topic_setting which);
-void kafka_track_topic_command(struct tracker *t, const struct incident *x, const Orrery__Order *m);
+void kafka_await_result(struct tracker *t, const struct incident *x, const char *result);
+/* Returns the oldest unfinished command to `node` that awaits this result, or NULL. */
+struct incident *kafka_find_command(const struct tracker *t, uint32_t node, const char *result);
 void kafka_narrate_topic(struct tracker *t, const void *trace);
 void kafka_track_proposal(struct tracker *t, const void *trace);
 void kafka_track_commit(struct tracker *t, const void *trace);
@@ -208,6 +209,8 @@ void kafka_narrate_sent(struct tracker *t, const void *trace);
 void kafka_narrate_appended(struct tracker *t, const void *trace);
 void kafka_narrate_acknowledged(struct tracker *t, const void *trace);
 void kafka_narrate_failed(struct tracker *t, const void *trace);
+void kafka_narrate_transaction_end(struct tracker *t, const void *trace);
+void kafka_narrate_fenced_producer(struct tracker *t, const void *trace);
 void kafka_narrate_gave_up(struct tracker *t, const void *trace);
 /* Reports that an unacknowledged batch took effect, if a consumer has read it. */
 void kafka_resolve_unknown_outcome(struct tracker *t, const struct batch_story *b);

@@ -4,6 +4,7 @@
 #include "kafka.pb-c.h"
 #include "producer.pb-c.h"
 #include "sim/world/modules.h"
+#include "writer.pb-c.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -18,12 +19,41 @@ static struct batch_story *find_batch(const struct tracker *t, const uint32_t *n
     return NULL;
 }
 
+/* A producer ends its transactions in the order of the commands, unless a restart discards them. */
+#define TRANSACTION_END(t) PHRASE("end %u", (t)->nodes[(t)->now.node].boot)
+
+void kafka_narrate_transaction_end(struct tracker *t, const void *trace)
+{
+    const Writer__Ended *m = trace;
+    struct incident *x = kafka_find_command(t, t->now.node, TRANSACTION_END(t));
+    if (x)
+        incident_result(
+            x, m->committed || !strcmp(x->order.text, "abort") ? STATE(DONE) : STATE(FAILED),
+            "n%u %s its transaction", t->now.node, m->committed ? "committed" : "aborted");
+}
+
+void kafka_narrate_fenced_producer(struct tracker *t, const void *trace)
+{
+    const Writer__Fenced *m = trace;
+    struct incident *x = kafka_find_command(t, t->now.node, TRANSACTION_END(t));
+    x = x ? x : incident_open(t, KIND(PROTOCOL), "Fencing");
+    ((struct kafka_story *)t->state)->fenced_producers |= node_bit(t->now.node);
+    step_say(step_add_event(x, "fenced", t->now),
+             "n%u got the error %s. Either its transaction had timed out, or a newer producer had "
+             "taken over its transactional ID.",
+             t->now.node, m->why);
+    incident_result(x, STATE(FAILED), "n%u was fenced and stopped writing", t->now.node);
+}
+
 void kafka_narrate_send_command(struct tracker *t, struct incident *x, const Orrery__Order *m)
 {
     struct kafka_client_story *c = current_client(t);
     size_t records = strcmp(m->verb, "delete") == 0 ? m->n_words
                      : m->n_words == 1              ? strtoul(m->words[0], NULL, 10)
                                                     : m->n_words / 2;
+    if (!m->n_words && strcmp(m->verb, "begin") != 0 &&
+        !tracker_setting(t, t->now.node, "by_itself"))
+        kafka_await_result(t, x, TRANSACTION_END(t));
     if (!records)
         return;
     c->queued[c->n_queued++ % NARRATED_COMMANDS] =
@@ -163,6 +193,7 @@ void kafka_track_client_start(struct tracker *t, uint32_t node)
         k->transactional |= node_bit(node);
     k->group = joins ? k->group | node_bit(node) : k->group & ~node_bit(node);
     k->joined &= ~node_bit(node);
+    k->fenced_producers &= ~node_bit(node);
     c->uses = produces && kafka_follows_topic(k, topic) ? UINT32_MAX : 0;
     c->acks = *find_text(m->settings, m->n_settings, "acks", usual.acks);
     c->joining = c->leaving = 0;
@@ -268,10 +299,13 @@ static struct incident *cause_of_successful_retry(const struct tracker *t,
                                                   struct incident *fault)
 {
     const struct kafka_story *k = t->state;
-    struct incident *x = incident_later(
-        incident_get(t, k->partitions[b->partition % NARRATED_PARTITIONS].failover),
-        find_reconnecting_repair(t, t->now.node, node_bit(b->broker), fault->root.ns));
-    if (step_find(fault, "rejected"))
+    const struct partition_story *p = &k->partitions[b->partition % NARRATED_PARTITIONS];
+    bool rejected = step_find(fault, "rejected");
+    node_set needed = node_bit(t->now.node) | (rejected ? p->in_sync : 0);
+    struct incident *x =
+        incident_later(incident_get(t, p->failover),
+                       find_reconnecting_repair(t, b->broker, needed, fault->root.ns));
+    if (rejected)
         x = incident_later(x, b->needs_followers ? cause_of_minimum(t, b->broker)
                                                  : cause_of_setting(t, t->now.node, NULL));
     return incident_id(x) >= fault->id ? x : kafka_incident_for_effect(t, fault);
@@ -369,7 +403,8 @@ void kafka_narrate_failed(struct tracker *t, const void *trace)
         step_say(step_add_reaction(x, "failed", t->now), "The request failed %s, most recently %s.",
                  TIMES(b->failures),
                  error ? PHRASE("with the error %s", error) : "because no response arrived");
-    x = error ? NULL : cause_of_no_reply(t, t->now.node, node_bit(b->broker), b->sent.ns);
+    uint64_t since_ns = set_has(t->down, b->broker) ? t->now.ns : b->sent.ns;
+    x = error ? NULL : cause_of_no_reply(t, t->now.node, node_bit(b->broker), since_ns);
     bool too_few = strstr(m->why, "NOT_ENOUGH_REPLICAS");
     struct incident *replication = !x && b->needs_followers && (!error || too_few)
                                        ? cause_of_missing_replicas(t, b, too_few)

@@ -77,7 +77,8 @@ static void describe_membership_change(struct tracker *t, struct incident *x,
     s->about |= node_bit(member);
     struct phrase who =
         member ? phrase_names(t->timeline, s->about) : phrase_untrusted(bytes_str(m->client), 32);
-    if (expired && set_has(k->joined, member))
+    if (expired && member && *k->clients[member].member_id.text &&
+        strcmp(k->clients[member].member_id.text, m->member) != 0)
         who = phrase_of("an earlier session of %s", who.text);
     bool silent = s->count == 1 &&
                   m->silent_ns >= MILLISECONDS(tracker_setting(t, member, "session_timeout_ms"));
@@ -175,8 +176,7 @@ static int64_t *processed_offset_slot(const struct tracker *t, uint32_t partitio
 }
 
 /* Describes a client's first record after the repair that let it fetch again. */
-static void on_record_processed(struct tracker *t, uint32_t partition, int64_t offset,
-                                const char *noun)
+static void on_record_processed(struct tracker *t, uint32_t partition, int64_t offset)
 {
     const struct kafka_story *k = t->state;
     uint32_t node = t->now.node;
@@ -192,9 +192,9 @@ static void on_record_processed(struct tracker *t, uint32_t partition, int64_t o
         return;
     struct incident_step *s = step_add_reaction(x, "read", t->now);
     s->minor = !removed;
-    step_say(s, "n%u continued reading partition %u and processed the %s at offset %" PRId64 "%s.",
-             node, partition, noun, offset,
-             removed ? ", although it was no longer in the group" : "");
+    step_say(s,
+             "n%u continued reading partition %u and processed the record at offset %" PRId64 "%s.",
+             node, partition, offset, removed ? ", although it was no longer in the group" : "");
     ARROW(t, x, link->heard.ordinal, .step = "read");
     if (!x->has_result && !removed)
         kafka_set_result(t, x, PHRASE("n%u was processing records again", node));
@@ -204,7 +204,7 @@ void kafka_narrate_consumer_read(struct tracker *t, const void *trace)
 {
     const Consumer__Read *m = trace;
     struct kafka_story *k = t->state;
-    on_record_processed(t, m->partition, m->offset, m->tombstone ? "tombstone" : "record");
+    on_record_processed(t, m->partition, m->offset);
     for (struct batch_story *b = k->batches; b < k->batches + NARRATED_BATCHES; b++)
         if (b->offset == m->offset && b->partition == m->partition &&
             b->epoch == k->partitions[m->partition % NARRATED_PARTITIONS].epoch) {
@@ -217,8 +217,7 @@ void kafka_narrate_consumer_read(struct tracker *t, const void *trace)
 void kafka_narrate_worker_sent(struct tracker *t, const void *trace)
 {
     const Worker__Sent *m = trace;
-    on_record_processed(t, m->partition, m->n_offsets ? m->offsets[m->n_offsets - 1] : -1,
-                        "record");
+    on_record_processed(t, m->partition, m->n_offsets ? m->offsets[m->n_offsets - 1] : -1);
 }
 
 static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_t offset,
@@ -234,7 +233,8 @@ static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_
     /* On a partition that the client was already reading, its offset may have gone out of range. */
     if (c->uses & partition_bit(partition))
         x = offset > reached && t->nodes[t->now.node].last_command < t->latest
-                ? cause_of_setting(t, t->now.node, "paused")
+                ? incident_later(cause_of_setting(t, t->now.node, "paused"),
+                                 find_reconnecting_repair(t, t->now.node, t->members, 0))
                 : NULL;
     c->uses |= partition_bit(partition);
     if (offset > reached) /* Records are skipped only once. */
@@ -264,6 +264,11 @@ static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_
     if (!committed && offset < reached)
         step_append(s, "It had no committed offset to resume from.");
     ARROW(t, x, tracker_input(t), .step = "resumed");
+    /* With transactions, a gap may be a marker. In a group, another member may have read it. */
+    if (reached && offset > reached && !k->transactional && !set_has(k->group, t->now.node))
+        incident_harm_headline(x, step_add_harm(t, x, s->key, FACT(LOST), node_bit(t->now.node)),
+                               "n%u skipped %s", t->now.node,
+                               offset - reached > 1 ? "several records" : "a record");
     if (!x->has_result)
         kafka_set_result(t, x, CLAUSE("n%u resumed reading", t->now.node));
 }
@@ -282,12 +287,17 @@ void kafka_narrate_cleaned(struct tracker *t, const void *trace)
             c->processed[m->partition] > m->offset)
             continue;
         struct incident *x = cause_of_no_reply(t, t->now.node, node_bit(node), t->now.ns);
-        x = !x && tracker_setting(t, node, "paused") ? cause_of_setting(t, node, "paused") : x;
-        if (x)
-            step_say(step_replace(x, "tombstone", t->now),
-                     "The log cleaner removed the tombstone at offset %" PRId64
-                     " before n%u had read it.",
-                     m->offset, node);
+        if (!x && tracker_setting(t, node, "paused")) /* A lab does not show its own commands. */
+            x = t->in_lab_sandbox ? incident_open(t, KIND(PROTOCOL), "Compaction")
+                                  : cause_of_setting(t, node, "paused");
+        if (!x)
+            continue;
+        step_say(step_replace(x, "tombstone", t->now),
+                 "The log cleaner removed the tombstone at offset %" PRId64
+                 " before n%u had read it.",
+                 m->offset, node);
+        if (!t->hides_bug)
+            incident_result(x, STATE(DETECTED), "A tombstone expired before n%u had read it", node);
     }
 }
 

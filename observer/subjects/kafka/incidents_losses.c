@@ -33,8 +33,9 @@ static void report_loss(struct tracker *t, struct partition_story *p,
         step_add_harm(t, x, "lost records", FACT(LOST), node_bit(range.broker));
     s->total += (uint64_t)(range.to - range.from);
     s->about |= node_bit(p->acting_leader);
-    step_say(s, "%s acknowledged %s that %s did not have after taking over.", NAMES(t, s->subjects),
-             COUNT(s->total, "record", "records"), NAMES(t, s->about));
+    step_say(s, "%s acknowledged %s that the new %s, %s, did not have.", NAMES(t, s->subjects),
+             COUNT(s->total, "record", "records"), agree(s->about, "leader", "leaders"),
+             NAMES(t, s->about));
     if (set_size(s->about | s->subjects) == 1)
         step_say(s, "n%u acknowledged %s that it no longer had after restarting.", range.broker,
                  COUNT(s->total, "record", "records"));
@@ -46,16 +47,32 @@ static void report_loss(struct tracker *t, struct partition_story *p,
             b->appended_by != range.broker || b->offset < range.from || b->offset >= range.to)
             continue;
         s = step_add_harm(t, x, "lost records", FACT(LOST), node_bit(range.broker));
-        step_say(s, "n%u %s without this batch.", p->acting_leader,
-                 p->acting_leader == range.broker ? "restarted" : "had taken over the partition");
+        step_say(s, "n%u became the leader without this batch.", p->acting_leader);
         incident_harm_headline(x, s, "n%u acknowledged the write, but it was lost", range.broker);
+    }
+}
+
+/* Reports the batches from `offset` on that were sent with acks=0. */
+static void report_silent_losses(struct tracker *t, const struct partition_story *p, int64_t offset)
+{
+    const struct kafka_story *k = t->state;
+    for (const struct batch_story *b = k->batches; b < k->batches + NARRATED_BATCHES; b++) {
+        struct incident *x = incident_get(t, b->incident);
+        if (!x || x->outcome != OUTCOME(UNKNOWN) || x->outlook.state != STATE(DONE) ||
+            b->partition != p - k->partitions || b->offset < offset || t->hides_bug)
+            continue;
+        step_say(step_add_event(x, "lost records", t->now),
+                 "n%u became the leader without this batch.", t->now.node);
+        incident_result(x, STATE(FAILED), "The batch was lost, and the producer was not told");
     }
 }
 
 void kafka_check_leader_log(struct tracker *t, struct partition_story *p, int64_t offset)
 {
-    if (p->acting_leader != t->now.node)
+    if (p->acting_leader != t->now.node) {
         p->takeovers[p->acting_leader] = offset;
+        report_silent_losses(t, p, offset);
+    }
     p->acting_leader = t->now.node;
     for (struct acknowledged_range *r = p->in_flight; r < p->in_flight + NARRATED_RANGES; r++)
         r->lost |= r->from >= offset;

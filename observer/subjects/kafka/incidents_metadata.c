@@ -55,25 +55,22 @@ static void configure_topic(struct kafka_story *k, KafkaMetadata__Config **confi
             p->vacated_by = k->overrides[UNCLEAN_ELECTION].value ? command : p->vacated_by;
 }
 
-/* A change is identified by its topic, and by the new number of partitions or the first setting. */
-void kafka_track_topic_command(struct tracker *t, const struct incident *x, const Orrery__Order *m)
+void kafka_await_result(struct tracker *t, const struct incident *x, const char *result)
 {
     struct kafka_story *k = t->state;
-    size_t slot = k->n_topic_commands++ % NARRATED_COMMANDS;
-    k->topic_commands[slot].incident = x->id;
-    k->topic_commands[slot].result =
-        phrase_of("%s %s", m->n_words ? m->words[0] : "", m->n_words > 1 ? m->words[1] : "0");
+    size_t slot = k->n_commands++ % NARRATED_COMMANDS;
+    k->commands[slot].incident = x->id;
+    k->commands[slot].result = phrase_of("%s", result);
 }
 
-/* Returns the oldest unfinished command to `broker` that asks for this change, or NULL. */
-static struct incident *find_command(const struct tracker *t, uint32_t broker, const char *result)
+struct incident *kafka_find_command(const struct tracker *t, uint32_t node, const char *result)
 {
     const struct kafka_story *k = t->state;
     for (size_t i = 0; i < NARRATED_COMMANDS; i++) {
-        size_t slot = (k->n_topic_commands + i) % NARRATED_COMMANDS;
-        struct incident *x = incident_get(t, k->topic_commands[slot].incident);
-        if (x && !x->has_result && set_has(x->nodes, broker) &&
-            strcmp(k->topic_commands[slot].result.text, result) == 0)
+        size_t slot = (k->n_commands + i) % NARRATED_COMMANDS;
+        struct incident *x = incident_get(t, k->commands[slot].incident);
+        if (x && !x->has_result && set_has(x->nodes, node) &&
+            strcmp(k->commands[slot].result.text, result) == 0)
             return x;
     }
     return NULL;
@@ -92,7 +89,8 @@ void kafka_narrate_topic(struct tracker *t, const void *trace)
 {
     const Kafka__Topic *m = trace;
     struct kafka_story *k = t->state;
-    struct incident *x = find_command(t, t->now.node, PHRASE("%s %u", m->name, m->partitions));
+    struct incident *x =
+        kafka_find_command(t, t->now.node, PHRASE("%s %u", m->name, m->partitions));
     if (x && !m->gone)
         finish_command(t, x,
                        CLAUSE(strcmp(x->order.text, "topic") == 0 ? "created the topic %s with %s"
@@ -119,7 +117,7 @@ static void on_topic_created(struct tracker *t, const KafkaMetadata__Topic *m)
 static void on_topic_deleted(struct tracker *t, uint32_t broker, const char *name)
 {
     struct kafka_story *k = t->state;
-    struct incident *x = find_command(t, broker, PHRASE("%s 0", name));
+    struct incident *x = kafka_find_command(t, broker, PHRASE("%s 0", name));
     finish_command(t, x, CLAUSE("deleted the topic %s with all of its records", name));
     if (!kafka_follows_topic(k, name) || !k->topic_exists)
         return;
@@ -138,11 +136,11 @@ static void on_topic_configured(struct tracker *t, uint32_t broker,
     bool followed = kafka_follows_topic(k, m->topic);
     if (followed && !k->topic_exists) /* The brokers reject the record. */
         return;
-    struct incident *x =
-        m->n_configs
-            ? find_command(t, broker,
-                           PHRASE("%s %s=%s", m->topic, m->configs[0]->name, m->configs[0]->value))
-            : NULL;
+    struct incident *x = m->n_configs
+                             ? kafka_find_command(t, broker,
+                                                  PHRASE("%s %s=%s", m->topic, m->configs[0]->name,
+                                                         m->configs[0]->value))
+                             : NULL;
     finish_command(t, x, CLAUSE("updated the settings of the topic %s", m->topic));
     if (followed)
         configure_topic(k, m->configs, m->n_configs, incident_id(x));

@@ -17,7 +17,6 @@ struct health {
     struct problem thin;    /* There are fewer in-sync replicas than min.insync.replicas. */
     struct problem growing; /* Likewise, but enough replicas are catching up. */
     struct problem lagging; /* A replica is out of sync, but it can reach the leader. */
-    struct problem absent;  /* A replica is out of sync and cannot reach the leader. */
     node_set silent;        /* The brokers whose sessions have expired or will expire. */
     node_set producers;     /* The producers that are running. */
     uint64_t all;           /* Every partition of the topic. */
@@ -102,7 +101,6 @@ static struct health assess_partitions(const struct tracker *t)
         if (set_size(p->in_sync) < minimum)
             add_problem(can_grow ? &h.growing : &h.thin, i, leader);
         add_problem(&h.lagging, i, p->replicas & ~p->in_sync & present);
-        add_problem(&h.absent, i, p->replicas & ~p->in_sync & ~present);
     }
     return h;
 }
@@ -199,11 +197,8 @@ static void describe_lost_majority(const struct tracker *t, const struct inciden
                    "Until %s%s can reach each other, no leader or in-sync replica can be replaced.",
                    COUNT(set_size(k->voters) / 2 + 1, "broker", "brokers"),
                    t->members & ~k->voters ? " of the controller quorum" : "");
-    if (x->id != k->majority_lost_by)
-        return;
-    outlook_set_headline(o, "The brokers lost their majority");
-    if (k->fenced & ~x->nodes)
-        outlook_append(o, "%s had already been marked offline.", NAMES(t, k->fenced & ~x->nodes));
+    if (x->id == k->majority_lost_by)
+        outlook_set_headline(o, "The brokers lost their majority");
 }
 
 static void describe_pending_failover(const struct tracker *t, const struct health *h,
@@ -241,8 +236,7 @@ static void describe_working_brokers(const struct tracker *t, const struct incid
 {
     const struct kafka_story *k = t->state;
     node_set retrying = 0, offline = k->fenced & t->members & ~tracker_reachable(t, k->monitor);
-    node_set lagging = h->lagging.brokers & ~offline,
-             absent = h->absent.brokers & ~offline & tracker_running(t);
+    node_set lagging = h->lagging.brokers & ~offline;
     for (const struct batch_story *b = k->batches; b < k->batches + NARRATED_BATCHES; b++)
         if (b->failures && (partition_bit(b->partition) &
                             kafka_partitions_led_by(k, tracker_reachable(t, b->producer))))
@@ -258,9 +252,6 @@ static void describe_working_brokers(const struct tracker *t, const struct incid
     if (lagging)
         outlook_append(o, "%s %s not fully in sync yet.", NAMES(t, lagging),
                        agree(lagging, "is", "are"));
-    else if (absent)
-        outlook_append(o, "%s cannot catch up while %s cut off from a leader.", NAMES(t, absent),
-                       agree(absent, "it is", "they are"));
     if (o->state == STATE(RECOVERED) && !x->has_result && (x->nodes & offline))
         o->state = STATE(DONE); /* The repair has not brought its broker back. */
     offline = k->fenced & t->members;
@@ -309,7 +300,7 @@ static void describe_clients(const struct tracker *t, const struct incident *x, 
 {
     const struct kafka_story *k = t->state;
     node_set readers = t->all & ~t->members & ~k->producers & ~k->group,
-             writers = lost & k->producers;
+             writers = (lost | (k->fenced_producers & t->all)) & k->producers;
     node_set own = x->outages ? x->nodes & lost : 0, idle = lost & readers;
     FOR_NODES (node, x->outages ? lost & tracker_running(t) : 0)
         own |= link_changed_by(&t->links[set_next(t->members, 0)][node], x) ? node_bit(node) : 0;

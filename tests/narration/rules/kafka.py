@@ -39,6 +39,14 @@ scenario = Scenario(
         ("cut $,n4/others", "heal"),
     ),
     scripts=(
+        "kafka 24 0 slow producer.autostart=false producer.transactional_id=t- producer.transaction_timeout_ms=1500; 4000; do n4 begin;"
+        "do n4 send a 1; do n4 commit; do n4 begin; do n4 abort; do n4 begin; do n4 send a 2; 5000; do n4 commit; 500; kill n7; 100",
+        "kafka 2 sandbox log-compaction; delete retention=500 offline=3",
+        "kafka 2 sandbox producer-acks; leader acks=0",
+        "kafka 3 sandbox consumer-groups; kill n1; restart n1; add",
+        "kafka 29 0 slow; 4000; disk n1-n3 --slow 3s; 2000; kill n2; 200",
+        "kafka 28 1 slow retention_ms=1000 segment_bytes=100; 4000; pause n4; 8000; resume n4; 2000",
+        "kafka 40161 1 slow min_insync_replicas=3; 4000; add 2; 3000",
         "kafka 3 0 slow producer.transactional_id=t- consumer.isolation_level=read-committed; 5000; kill n4; 2000; restart n4; 2000",
         "kafka 48 0 slow default_replication_factor=1; 5000; kill n2; 2000",
         "kafka 2 sandbox exactly-once; order crash=after; order guarantee=at-most-once crash=before",

@@ -71,10 +71,10 @@ def rebalanced(s, after):
     k.took(s, after, s.since("kafka.Plan"))
 
 
-@rules.past("{node} continued reading partition {count} and processed the {record|tombstone} at offset {count}[, although it was no longer in the group]")
-def read(s, node, partition, what, offset):
+@rules.past("{node} continued reading partition {count} and processed the record at offset {count}[, although it was no longer in the group]")
+def read(s, node, partition, offset):
     e = s.event
-    assert (e.on, e.partition, bool(e.tombstone), (e.offsets or [e.offset])[-1]) == (node, partition, what == "tombstone", offset)
+    assert (e.on, e.partition, (e.offsets or [e.offset])[-1]) == (node, partition, offset)
     assert "although" not in s.text or not is_member(s.run, e, node)
 
 
@@ -89,25 +89,40 @@ def reading_again(s, node, what, after):
     k.took(s, after, [e for kind in kinds for e in s.since(kind, on=node)])
 
 
-def processed(s, node, partition):
-    """Returns the offsets that the client or its group had processed before the step."""
+def processed(s, node, partition, at):
+    """Returns the offsets that the client or its group had processed before an event."""
     readers = {node} | (s.world.settings.keys() if s.world.protocols[node] == "consumer" and s.world.settings[node]["group_id"].strip('"') else set())
     kind = "worker.Sent" if s.world.protocols[node] == "worker" else "consumer.Read"
-    deletion = [None, *k.until(k.records(s.run, "delete", subject=k.topic(s.run)), s.event)][-1]
-    return [offset for e in s.run.events(kind, deletion, s.event, on=readers, partition=partition) for offset in e.offsets or [e.offset]]
+    deletion = [None, *k.until(k.records(s.run, "delete", subject=k.topic(s.run)), at)][-1]
+    return [offset for e in s.run.events(kind, deletion, at, on=readers, partition=partition) for offset in e.offsets or [e.offset]]
 
 
 @rules.past("{node} resumed partition {count} at {the committed offset,|offset} {count}[, so (one record|the records up to offset {count}) had to be processed again"
             "|, although processing had stopped at offset {count}|, {exactly} where processing had stopped]")
 def resumed(s, node, partition, source, offset, repeated, stopped, exactly):
     assert (s.event.on, s.event.partition, s.event.bookmark, s.event.offset) == (node, partition, source != "offset", offset)
-    done = processed(s, node, partition)
+    done = processed(s, node, partition, s.event)
     ends = {done[-1] + 1, max(done) + 1} if done else {0}
     ends |= {e.offset for e in s.run.events("worker.Began", None, s.event, on=node)[-2:-1] if e.offset > max(ends)}  # An earlier skip.
     repeated = offset if "one record" in s.text else repeated
     assert repeated is None or (offset <= repeated and repeated + 1 in ends)
     assert stopped is None or (stopped < offset and stopped in ends)
     assert not exactly or offset in ends
+
+
+@rules.past("{node} skipped {a record|several records}")
+def skipped(s, node, how_many):
+    gaps = []
+    for e in s.since("consumer.Began", on=node) + s.since("worker.Began", on=node):
+        done = processed(s, node, e.partition, e)
+        gaps += [e.offset - done[-1] - 1] if done and e.offset - 1 not in done else []
+    assert max(gaps) >= (1 if how_many == "a record" else 2)
+
+
+@rules.duty
+def skips_lead(run, statements):
+    skipping = {s.incident.id for s in statements if "although processing had stopped" in s.text and "worker" in s.event.raw.trace_type}
+    assert skipping <= {s.incident.id for s in statements if " skipped " in s.text} or run.events("writer.Named")
 
 
 @rules.past("It had no committed offset to resume from")
@@ -117,5 +132,18 @@ def no_committed_offset(s):
 
 @rules.past("The log cleaner removed the tombstone at offset {count} before {node} had read it")
 def missed_tombstone(s, offset, node):
-    assert (s.event.why, s.event.offset) == ("DELETED", offset) and offset not in processed(s, node, s.event.partition)
+    assert (s.event.why, s.event.offset) == ("DELETED", offset) and offset not in processed(s, node, s.event.partition, s.event)
     k.check_cause(s, {node, s.event.on}, ("paused",))
+
+
+@rules.past("A tombstone expired before {node} had read it")
+def tombstone_expired(s, node):
+    assert any(e.offset not in processed(s, node, e.partition, e) and s.so_far("consumer.Began", on=node, partition=e.partition)
+               for e in s.since("kafka.Cleaned", why="DELETED"))
+
+
+@rules.duty
+def missed_tombstones_are_reported(run, statements):
+    for e in run.events("kafka.Cleaned", why="DELETED") if "sandbox" in run.script[0] else ():
+        if any(m.get("paused") for m in run.world(e).settings.values()) and all(r.offset < e.offset for r in run.events("consumer.Read", None, e)):
+            assert any("tombstone at offset" in s.text for s in statements)

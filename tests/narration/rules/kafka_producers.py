@@ -183,6 +183,7 @@ def failed(s, node, error, broker, partition):
             "{node}'s write to partition {count} on {node} timed out after {duration}")
 def unanswered(s, node, partition, broker, waited=None):
     failed(s, node, "no answer came", broker, partition)
+    assert waited or not (s.root.command and s.root.command.disk and s.root.command.disk.slow_ns), "a slow disk closes no connection"
     assert waited == s.event.ns - attempt(s.run, s.event).ns if waited else s.run.input_of(s.event).peer == broker
 
 
@@ -195,7 +196,8 @@ def needed_followers(s, broker):
 
 @rules.past("The request failed {count}[ times], most recently (with the error {word}|because no response arrived)")
 def failed_again(s, count, error):
-    assert count == len(own(s, "Failed")) and own(s, "Failed")[-1].why == (error or "no answer came")
+    failures = k.until(own(s, "Failed"), k.second_cluster(s.run) or s.now)  # The account says that it ends there.
+    assert count == len(failures) and failures[-1].why == (error or "no answer came")
 
 
 @rules.past("{nodes} gave up on {count} record[s] that had not been acknowledged")
@@ -271,7 +273,7 @@ def losses_of(run):
     return lost
 
 
-@rules.past("{nodes} acknowledged {count} record[s] that {nodes} did not have after taking over")
+@rules.past("{nodes} acknowledged {count} record[s] that the new leader[s], {nodes}, did not have")
 def records_lost(s, brokers, count, leaders):
     lost = [e for e in k.during(s, s.run.derived(losses_of)) if e.broker in brokers and e.leader in leaders]
     assert ({e.broker for e in lost}, {e.leader for e in lost}) == (brokers, leaders) and count <= sum(len(e.numbers) for e in lost)
@@ -289,12 +291,43 @@ def cluster_lost(s, count):
     k.check_cause(s, k.brokers(s), kafka_brokers.SESSION_SETTINGS)
 
 
-@rules.past("{node} {had taken over the partition without this batch|restarted without this batch|acknowledged the write, but it was lost}")
+@rules.past("{node} {became the leader without this batch|acknowledged the write, but it was lost}")
 def batch_lost(s, node, what):
+    if own(s, "Sent")[-1].acks == 0:
+        assert node == s.event.on == k.partitions(s.run, s.event)[s.event.partition].leader
+        return lost_silently(s)
     e, = (e for e in s.run.derived(losses_of) if key_of(e) == key_of(own(s, "Confirmed")[0]))
     assert node == (e.leader if "without" in what else e.broker)
-    assert "without" not in what or ("restarted" in what) == (e.leader == e.broker)
-    assert "restarted" not in what or s.since("start", on=node)
+
+
+@rules.past("The batch was lost, and the producer was not told")
+def lost_silently(s):
+    a = appends(s)[-1]
+    holders = {e.on for e in s.since("kafka.Appended", topic=a.topic, partition=a.partition, leader_epoch=a.leader_epoch, offset=a.offset)}
+    holders -= {e.node for e in s.since("exit") if e.lost_bytes}
+    assert own(s, "Sent")[-1].acks == 0
+    assert any(e.epoch > a.leader_epoch and e.leader == e.on not in holders for e in s.since("kafka.Led", topic=a.topic, partition=a.partition))
+
+
+@rules.past("{node} {committed|aborted} its transaction")
+def transaction_ended(s, node, verb):
+    assert s.root.command.do.verb in (("commit", "abort") if verb == "aborted" else ("commit",)) and node in s.root.nodes
+    assert s.since("writer.Ended", on=node, committed=verb == "committed")
+
+
+@rules.past("{node} was fenced and stopped writing", "{node} got the error {word}")
+def fenced(s, node, error=None):
+    assert any(error in (None, e.why) for e in s.since("writer.Fenced", on=node))
+
+
+@rules.past("Either its transaction had timed out, or a newer producer had taken over its transactional ID")
+def epoch_replaced(s):
+    assert any(e.epoch > s.event.epoch or e.producer != s.event.producer for e in s.so_far("kafka.Transaction", id=s.event.id))
+
+
+@rules.duty
+def fencing_is_reported(run, statements):
+    assert all(any(f"n{e.on} was fenced" in s.text for s in statements) for e in run.events("writer.Fenced", None, k.second_cluster(run)))
 
 
 @rules.past("{nodes} truncated {count} [{acknowledged} ]record[s] that the new leader did not have", "{nodes} discarded {count} {acknowledged} record[s]")

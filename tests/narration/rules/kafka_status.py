@@ -128,7 +128,7 @@ def majority_lost(s):
     assert k.any_majority(s.run, k.before_root(s)) and not all(k.any_majority(s.run, w) for w in s.run.worlds(s.root, s.now))
 
 
-@rules.present("{nodes} (had already been marked|is still|are still) offline")
+@rules.present("{nodes} (is|are) still offline")
 def still_offline(s, nodes):
     assert nodes <= k.offline(s.run, s.now)
 
@@ -173,11 +173,11 @@ def retrying(s, nodes):
         assert node in s.world.running and any(e.raw.trace_type == "producer.Failed" for e in latest.values())
 
 
-@rules.present("{nodes} (is|are) not fully in sync yet", "{nodes} cannot catch up while (it is|they are) cut off from a leader")
+@rules.present("{nodes} (is|are) not fully in sync yet")
 def behind(s, nodes):
-    assert "yet" not in s.text or not nodes & k.offline(s.run, s.now)
+    assert not nodes & k.offline(s.run, s.now)
     for node in nodes:
-        assert any(node in p.replicas - p.in_sync and (node in s.world.reachable(p.leader)) == ("yet" in s.text) for p in state(s).values())
+        assert any(node in p.replicas - p.in_sync and node in s.world.reachable(p.leader) for p in state(s).values())
 
 
 @rules.present(f"{{nodes}} (is|are) waiting to reach {{node}}, the leader of {k.PARTITIONS}", "{nodes} cannot reach some of the leaders")
@@ -188,7 +188,8 @@ def cut_off(s, nodes, leader=None, *named):
 
 @rules.present("{nodes} cannot {write|reach the coordinator to join the group}")
 def client_lost(s, nodes, what):
-    assert nodes <= s.world.members("producer" if what == "write" else "consumer") and not any(connected(s, node) for node in nodes)
+    assert nodes <= s.world.members("producer" if what == "write" else "consumer")
+    assert all(not connected(s, node) or since_start(s, node, "writer.Fenced") for node in nodes)
 
 
 @rules.present("{nodes} (is|are) not reading")
