@@ -344,7 +344,7 @@ static void on_decided(struct tracker *t, const void *trace)
     if (m->why == TWOPC__REASON__IN_LOG || (m->why == TWOPC__REASON__NO_RECORD && !asker))
         x = incident_get(t, t->nodes[t->now.node].down.repair);
     if (x && x->id != txn->example_in && !(x->outages && txn->decided.ordinal))
-        twopc_describe_decision(t, x, "decided", txn, m);
+        twopc_describe_decision(t, x, txn->in_doubt ? "decided" : "announced", txn, m);
     record_outcome(t, txn, m->outcome);
 }
 

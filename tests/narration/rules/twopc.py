@@ -62,6 +62,7 @@ scenario = Scenario(
         "twopc 1 0 slow; 1000; disk n1 --slow 1500ms; 3000",
         "twopc 2 0 fast; 1000; link all all --delay 600ms; 9000",
         "twopc 1 0 slow; 1600; link n5 n1 --delay 4s; 7000",
+        "twopc 3 0 slow; 4000; disk n1 --slow 3s; 3000; power n1; 500; restart n1; 1000",
         "twopc 1097 0 slow; 4278; disk n4,n1 --fail-sync; 1000",
         "twopc 1362 0 slow; 4375; isolate n1; 900; heal n1; pause n1; 600",
         "twopc 1 0 slow; 1000; break n1 --at 'twopc.Logging record=END'; 1500; restart n1; 500",

@@ -131,7 +131,7 @@ def doubt_ended(s, nodes, outcome, number, waited):
     assert abs(waited.ns - max(waits.values())) <= waited.error + 1e6 and disturbs(s, txn.coordinator, waits)
 
 
-@rules.past("{node} had no acknowledgment from {nodes} and resent its decision to {commit|abort} T{count}")
+@rules.past("{node} had no acknowledgment from {nodes}, so it resent its decision to {commit|abort} T{count}")
 def resent(s, node, peers, outcome, number):
     txn = transaction(s, number)
     for peer in peers:
@@ -268,6 +268,14 @@ def recovery_from_log_is_reported(run, statements):
     for e in run.events("twopc.Decided", why="IN_LOG"):
         restarts = [x for x in run.looks[-1].incidents.values() if run.event(x.event).raw.seq == run.events("spawn", None, e, node=e.on)[-1].because]
         assert (e.on, e.raw.boot) in cited or not any("restart" in run.event(x.event).command for x in restarts)
+
+
+@rules.duty
+def a_finished_transaction_hides_no_decision(run, _statements):
+    for x in run.looks[-1].incidents.values():
+        decisions = [run.event(step.event) for step in x.steps if ", so it " in step.sentence]
+        if len(decisions) == 1 and (e := decisions[0]).why == "IN_LOG" and not run.events("twopc.Finished", e, transaction=e.transaction):
+            assert not any("received the decision" in step.sentence for step in x.steps)
 
 
 @rules.duty
