@@ -24,6 +24,8 @@ static const struct {
     {{"kill n2", "link n1 n2 --cut"}, 1000, 1000, "because n2 is not running"},
     {{"kill n2", "isolate n2", "restart n2"}, 1000, 1000, "but it could not reach the leader"},
     {{"isolate n2", "heal"}, 2000, 2000, "n2 had raised its term"},
+    {{"cut n1,n2/n3,n4,n5", "ask n1 SET x 1", "heal"}, 400, 3000, "n1 and n2 discarded"},
+    {{"do n1 members n2 n3 n4"}, 0, 2000, "n1 was no longer a voter"},
     {{"kill n1", "restart n1"}, 100, 2000, "won the election for term"},
     {{"link n1 n2 --delay 500ms", "heal"}, 500, 2000, "n1 stepped down as the leader"},
     {{"kill n1,n2,n3", "kill n4"}, 2000, 2000, "n5 campaigned, could not collect"},

@@ -84,8 +84,7 @@ static struct incident *find_or_open_timeout_incident(struct tracker *t,
     struct raft_story *r = t->state;
     uint32_t node = t->now.node;
     struct incident *x = incident_get(t, r->servers[node].stranded_by);
-    /* A node that still waits for an earlier leader is not reacting to the loss of the latest one.
-     */
+    /* A node that waits for an earlier leader is not reacting to the loss of the latest one. */
     if (!x && r->election > r->servers[node].rejoins && m->leader && m->leader != r->leader)
         return cause_of_silence(t, m->leader, node, since_ns);
     x = x ? x : incident_get(t, r->election);
@@ -204,7 +203,7 @@ static void on_timeout(struct tracker *t, const void *trace)
     } else if (x && server->campaign == x->id) {
         describe_repeated_timeout(t, x);
     } else if (x && !reaches_majority(t, t->now.node) && !step_find(x, "elected") &&
-               !step_find(x, "retry")) {
+               !step_find(x, "retry") && !r->no_majority) {
         struct incident_step *s = step_add_reaction(x, "minority", t->now);
         s->minor = true;
         step_say(s, "%s timed out and campaigned, but could not reach a majority.",

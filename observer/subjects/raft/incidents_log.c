@@ -103,13 +103,12 @@ static void update_catch_up_progress(struct tracker *t, const struct entry *e, s
             tracker_unpack(t, &orrery__truncate__descriptor, e->head.payload);
         if (!m || m->log != RAFT_LOG_ENTRIES || !m->suffix)
             return;
-        struct incident_step *s = step_replace(x, "overwritten", t->now);
+        struct incident_step *s = step_add_event(x, "overwritten", t->now);
         s->major = true;
-        s->index = m->lsn;
+        s->index = s->index ? s->index : m->lsn;
         step_say(step_assert(s, FACT(DISCARDED), s->nodes),
-                 "n%u discarded its entries from index %" PRIu64
-                 " on, because they did not match the leader's log.",
-                 e->node, m->lsn);
+                 "%s discarded the entries that conflicted with the leader's log.",
+                 NAMES(t, s->nodes));
     } else if (e->head.body == BODY(SEND) && e->head.kind == RAFT__MESSAGE__KIND_APPENDED) {
         const Raft__Message *m = tracker_unpack_message(t, &raft__message__descriptor, e);
         if (!m || m->kind_case != RAFT__MESSAGE__KIND_APPENDED || m->appended->term != r->term ||

@@ -81,7 +81,7 @@ static void describe_forwarding(struct tracker *t, struct incident *x, node_set 
     bool reachable = (tracker_reachable(t, t->now.node) & leader) != 0;
     struct incident_step *s = step_replace(x, "forwarded", t->now);
     s->minor = true;
-    step_say(s, "n%u forwarded the command to %s, which it took to be the leader.", t->now.node,
+    step_say(s, "n%u forwarded the command to %s, its last known leader.", t->now.node,
              NAMES(t, leader));
     ARROW(t, x, t->now.ordinal, .step = "forwarded");
     if (x->has_result)
@@ -161,7 +161,7 @@ void raft_narrate_membership(struct tracker *t, const void *trace)
         struct incident_step *s = step_replace(x, "voters", t->now);
         s->major = true;
         step_say(s, "n%u committed the new configuration, in which %s %s.", node,
-                 NAMES(t, c.voters), agree(c.voters, "votes", "vote"));
+                 NAMES(t, c.voters), agree(c.voters, "is the only voter", "are the voters"));
         incident_result(x, STATE(DONE), "The membership change took %s",
                         DURATION(incident_age(t, x)));
     }

@@ -83,7 +83,7 @@ void raft_narrate_request(struct tracker *t, struct incident *x)
         step_append(x->steps, "At that time, %s.", obstacle.text);
     else if (t->now.node == r->leader)
         step_append(x->steps, "n%u was the leader.", r->leader);
-    if (*obstacle.text && !x->verb)
+    if (*obstacle.text && !x->verb && !t->hides_bug)
         step_append(x->steps, "A request waits for up to %s.", request_timeout(t).text);
     forget_settled_requests(t, r->n_requests == RAFT_REQUESTS_MAX);
     uint32_t reads = 1;
@@ -111,6 +111,7 @@ void raft_explain_failure(struct tracker *t, struct incident *x)
     struct entry input;
     if (!timeline_get(t->timeline, tracker_input(t), &input) || input.head.body != BODY(WAKE))
         return; /* The error is not a timeout. */
+    evidence_record(t, x->operations, t->now.node, x->root.ns, false);
     request_explain(x, CLAUSE("%s within %s",
                               x->reads ? "it could not rule out a stale read"
                               : x->outcome == OUTCOME(UNKNOWN) ? "it did not see the write commit"
@@ -178,8 +179,9 @@ static void on_forward(struct tracker *t, const Raft__Forward *m, node_set leade
         q->in_transit++;
         struct incident_step *s = step_add_event(x, "forwarded", t->now);
         s->about |= leader;
+        s->minor = s->about != leader;
         step_say(s, "As a follower, n%u %s the write to %s.", q->node,
-                 s->count > set_size(s->about) ? "repeatedly forwarded" : "forwarded",
+                 s->count > 1 && !s->minor ? "repeatedly forwarded" : "forwarded",
                  NAMES(t, s->about));
         ARROW(t, x, t->now.ordinal, .step = "forwarded", .count_repeats = true);
     }
@@ -239,7 +241,7 @@ static void describe_fate(struct tracker *t, const struct raft_request_story *q,
     s->term = entry.term;
     if (!committed) {
         step_say(step_assert(s, FACT(DISCARDED), entry.holders),
-                 "n%u, the leader of a later term, committed a different entry instead, so entry "
+                 "n%u, the leader of a later term, committed a different entry, so entry "
                  "%" PRIu64 " of term %" PRIu64 " can never commit.",
                  t->now.node, entry.index, entry.term);
         return;

@@ -202,7 +202,7 @@ void raft_describe_status(const struct tracker *t, const struct incident *x, str
     if (electable)
         WRITES(WAITING, t->members & tracker_running(t),
                campaigning ? "a candidate collects a majority of the votes"
-                           : "a node's election timeout runs out and it wins an election");
+                           : "a node's election timeout runs out and that node wins an election");
     else
         describe_lost_majority(t, x, o);
     if (electable && 2 * set_size(electable) <= set_size(r->committed.voters))

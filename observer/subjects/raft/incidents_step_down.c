@@ -46,13 +46,15 @@ static struct incident *find_cause(const struct tracker *t, const Raft__SteppedD
     struct incident *x = incident_get(t, r->servers[node].rejoins);
     if (m->why == RAFT__RESIGNATION__NOT_A_MEMBER)
         return incident_get(t, r->reconfiguration);
-    if (m->why == RAFT__RESIGNATION__NO_QUORUM)
-        return x ? x
-                 : cause_of_no_reply(t, node, configured_nodes(r),
-                                     tracker_ago(t, r->servers[node].timeout_ns));
+    if (m->why == RAFT__RESIGNATION__NO_QUORUM) {
+        uint64_t since_ns = tracker_ago(t, r->servers[node].timeout_ns);
+        /* An absent minority does not explain why the majority was silent. */
+        node_set majority = reaches_majority(t, node) ? tracker_reachable(t, node) : 0;
+        x = x ? x : cause_of_no_reply(t, node, configured_nodes(r) & majority, since_ns);
+        return x ? x : cause_of_no_reply(t, node, configured_nodes(r), since_ns);
+    }
     x = x ? x : incident_get(t, r->servers[from].rejoins);
-    /* The leader may have heard of the term secondhand, so look for the candidate that started it.
-     */
+    /* The leader may have heard of the term secondhand, so look for its candidate. */
     FOR_NODES (candidate, r->servers[from].campaign ? node_bit(from) : t->members)
         if (r->servers[candidate].term > m->term)
             x = incident_later(x, incident_get(t, r->servers[candidate].campaign));
@@ -60,8 +62,7 @@ static struct incident *find_cause(const struct tracker *t, const Raft__SteppedD
         x, incident_get(t, r->election || node == r->leader ? r->election : r->elected));
 }
 
-/* Once the target campaigns, the incident is about that node, and the election decides the outcome.
- */
+/* Once the target campaigns, the incident is about that node and ends with its election. */
 static void fail_transfer(struct tracker *t, const char *reason)
 {
     const struct raft_story *r = t->state;
@@ -95,9 +96,10 @@ void raft_narrate_step_down(struct tracker *t, const void *trace)
     if (!x || step_find(x, key))
         return;
     struct incident_step *s = step_add_reaction(x, key, t->now);
+    s->major = m->why == RAFT__RESIGNATION__NOT_A_MEMBER;
     step_say(s, "n%u %s, so it stepped down as the leader.", node, format_reason(t, m).text);
     if (r->servers[from].campaign_term > r->term && !step_find(x, "timeout"))
-        step_append(s, "n%u had raised its term with every election that it started.", from);
+        step_append(s, "n%u had raised its term by campaigning.", from);
     if (from)
         ARROW(t, x, tracker_input(t), .step = key);
     else if (!had_won)

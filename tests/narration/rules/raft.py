@@ -22,7 +22,10 @@ scenario = Scenario(
     labs=("raft",),
     scripts=(
         "raft 11 0 slow; 4000; ask leader SET x 1; 1000; isolate leader; 10; ask leader INCR x; 300; heal; 1000",
-        "raft 13 3 slow; 4000; disk followers --slow 7s; 100; ask leader SET x 3; 6000",
+        "raft 13 3 slow; 4000; disk followers --slow 7s; 100; ask leader INCR x; 6000",
+        "raft 11 0 slow; 4000; cut n1,n5/others; 10; ask n5 SET x 2; 2000; heal; 1000",
+        "raft 40160 sandbox raft; failover 'timeouts=election_ms_min=200 election_ms_max=400' delay=2ms; "
+        "+778ms link n2 all --loss 50%; pause n3; failover 'timeouts=election_ms_min=200 election_ms_max=400' delay=60ms; failover",
         "raft 19 0 slow initial_voters=3; 4000; do leader members n4 n5; 2000",
         "raft 17 0 slow; 4000; kill n2; 4510; do n3 campaign; 1000",
         "raft 1 0 slow; 2000; do n2 transfer n3; 10; 500; hold n2; do n2 transfer n1; 9000",

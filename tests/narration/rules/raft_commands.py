@@ -57,7 +57,7 @@ def gave_up(s, node, how, leader):
     assert how or s.run.input_of(e).from_ == leader
 
 
-@rules.past("{node} forwarded the command to {node}, which it took to be the leader")
+@rules.past("{node} forwarded the command to {node}, its last known leader")
 def forwarded(s, node, leader):
     receipt = next(e for e in receipts(s) if e.on == node)
     send = s.run.event(receipt.ordinal + 1)
@@ -139,7 +139,7 @@ def joint(s, leader):
     assert cited(s, "Membership", leader).members.outgoing and is_requested(s, s.event.members)
 
 
-@rules.past("{node} committed the new configuration, in which {nodes} vote[s]")
+@rules.past("{node} committed the new configuration, in which {nodes} (is the only voter|are the voters)")
 def change_committed(s, leader, voters):
     assert cited(s, "Membership", leader) in completions(s) and voters == requested(s)[0]
 

@@ -202,7 +202,7 @@ def stepped_down(s, node, reason):
         check_cause(s)
 
 
-@rules.past("{node} had raised its term with every election that it started")
+@rules.past("{node} had raised its term by campaigning")
 def raised_term(s, node):
     assert node == s.event.from_ and s.event.term < s.run.events("raft.Candidacy", None, s.event, on=node, pre=False)[-1].term <= term_of(s.run, node, s.event)
 

@@ -143,7 +143,7 @@ def slow_reply(s):
     assert any(link.get("delay_ns", 0) > 20 * MS for link in links)
 
 
-@rules.past("{node}, the leader of a later term, committed a different entry instead, so entry {count} of term {count} can never commit")
+@rules.past("{node}, the leader of a later term, committed a different entry, so entry {count} of term {count} can never commit")
 def replaced(s, node, index, term):
     assert leaders(s.run, cited(s, "Committed", node))[node].term > term and not is_committed(s.run, index, term)
     assert any((e.lsn, decode(e.body)[1]) == (index, term) for e in records(s, exchange(s)))
@@ -190,11 +190,11 @@ def installed(s, nodes):
     assert nodes == nodes_of(installations(s, nodes))
 
 
-@rules.past("{node} discarded its entries from index {count} on, because they did not match the leader's log")
-def truncated(s, node, index):
-    sender = s.run.input_of(s.event).from_
-    assert (s.event.on, s.event.lsn, s.event.suffix) == (node, index, True)
-    assert entry_term(s.run, node, index, s.event) not in (None, entry_term(s.run, sender, index, s.event))
+@rules.past("{nodes} discarded the entries that conflicted with the leader's log")
+def truncated(s, nodes):
+    def conflicts(e):
+        return entry_term(s.run, e.on, e.lsn, e) not in (None, entry_term(s.run, s.run.input_of(e).from_, e.lsn, e))
+    assert nodes == nodes_of(filter(conflicts, s.since("truncate", on=nodes, log=ENTRIES, suffix=True)))
 
 
 def commit_index(s, at):

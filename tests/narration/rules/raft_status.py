@@ -3,6 +3,7 @@
 import re
 
 from grammar import Rules
+from rules.common_requests import exchanges_of
 from rules.raft_model import configuration, electable, group, just_before, last_victory, leader, leaders, reaches_majority, term_of
 
 rules = Rules()
@@ -27,6 +28,14 @@ def leader_connected(s, node, reached, total, noun):
     assert node == leader(s.run, s.now) and reaches_majority(s.run, node, s.now) and (noun != "node" or voters == s.world.nodes)
     assert (noun == "new voter") == bool(configuration(s.run, s.now).outgoing)
     assert (reached or len(voters), total or len(voters)) == (len(voters & s.world.reachable(node)), len(voters))
+
+
+@rules.present("Writes have not been tested since the last change")
+def untested(s):
+    since = max(action(s).ns, last_victory(s.run, s.now).ns)
+    for x in s.run.derived(exchanges_of):
+        if x.end and since < x.start.ns and x.end.ns < s.now.ns and "no leader" in x.reply:
+            assert x.words[0] not in ("SET", "INCR", "DEL")
 
 
 @rules.present("it will step down when {node} replies with a higher term")
@@ -70,7 +79,7 @@ def suggestion(s, node, voters):
     assert node == leader(s.run, s.now) and configuration(s.run, s.now).voters != s.parse_nodes(voters) <= s.world.nodes
 
 
-@rules.present("a candidate collects a majority of the votes", "a node's election timeout runs out and it wins an election")
+@rules.present("a candidate collects a majority of the votes", "a node's election timeout runs out and that node wins an election")
 def election_needed(s):
     victory, nodes = last_victory(s.run, s.now), electable(s.run, s.now)
     assert nodes and not (victory and victory.on in nodes & leaders(s.run, s.now).keys())
