@@ -357,8 +357,9 @@ void request_fail(struct tracker *t, struct incident *x, Orrery__IncidentRequest
 /* Records whether an unacknowledged write took effect, and returns the step that should say why. */
 struct incident_step *request_resolve(struct tracker *t, struct incident *x, bool took_effect);
 /* Reports that the current node rejected a request after waiting for `peers`. This adds a step to
- * the incident of the fault that caused the wait. `because` is the reason to display. */
-void request_report_rejection(struct tracker *t, node_set peers, uint64_t waited_ns,
+ * the incident of the fault that caused the wait. `in_doubt` marks a write that may still take
+ * effect, and `because` is the reason to display. */
+void request_report_rejection(struct tracker *t, node_set peers, uint64_t waited_ns, bool in_doubt,
                               const char *because);
 /* Returns the latest fault, repair or change if it happened before `ns`, and otherwise NULL. */
 struct incident *latest_action_if_before(const struct tracker *t, uint64_t ns);

@@ -196,7 +196,7 @@ struct incident_step *request_resolve(struct tracker *t, struct incident *x, boo
     return s;
 }
 
-void request_report_rejection(struct tracker *t, node_set peers, uint64_t waited_ns,
+void request_report_rejection(struct tracker *t, node_set peers, uint64_t waited_ns, bool in_doubt,
                               const char *because)
 {
     uint32_t node = t->now.node;
@@ -208,7 +208,9 @@ void request_report_rejection(struct tracker *t, node_set peers, uint64_t waited
     struct incident_step *s = step_add_reaction(x, "rejected", t->now);
     step_say(s, "%s rejected %s, because %s.", NAMES(t, s->nodes),
              COUNT(s->count, "request", "requests"), because);
-    step_append(s, "A rejected write may still take effect.");
+    s->total += in_doubt;
+    if (s->total)
+        step_append(s, "A rejected write may still take effect.");
     if (s->count > 1)
         return;
     band_set(x, node, BAND(WAITING), tracker_ago(t, waited_ns), t->now.ns, "waiting for a reply");

@@ -264,7 +264,7 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
     STORY("eventual", {0}, {{"disk n1 --full", 10}, {"ask n1 SADD s a", 500}}, "SADD s a",
           "got no answer", "cannot tell");
     STORY("eventual", {0}, {{"cut n1/n2 --one-way", 10}, {"ask n2 SET x a", 500}}, "SET x a",
-          .forbidden = "without being able");
+          .forbidden = "unreachable");
     STORY("hashing", {"first=2"}, {{"do n4 join", 100}, {"do n3 join", 3000}}, "\"join\" to n3",
           "of 24 keys");
     STORY("hashing", {0}, {{"cut n2/others", 20}, {"do n3 leave", 3000}}, "leave",
@@ -303,7 +303,7 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
           "transfer n3", "because n1 went down");
     STORY("raft", {0}, {{"do n1 transfer n3", 4000}}, "transfer n3", "n3 became the leader");
     STORY("cap", {"mode=always"}, {{"link n1 n3 --cut --one-way", 100}, {"ask n3 SET y 2", 500}},
-          "SET y 2", .forbidden = "could not send");
+          "SET y 2", .forbidden = "from sending");
     STORY("quorum", {0}, {{"ask n4 DEL y", 1000}}, "DEL y", .expected = "found nothing to delete");
     STORY("cap", {"mode=primary"}, {{"kill n3", 500}, {"ask n1 SET y 1", 2000}}, "SET y 1",
           "no known outcome", "the primary did not respond within 800 ms");

@@ -70,7 +70,7 @@ static const struct {
     {"quorum", {"kill n2", "kill n3"}, {"blocked", "heard from only n1"}},
     {"quorum", {"kill n2", "restart n2"}, {"hinted handoff", "n2 acknowledged a missed write"}},
     {"quorum", {"pause n3", "resume n3"}, {"The first queued write reached n3"}},
-    {"quorum", {"kill n1,n2", "ask n4 SET x 1"}, {"no replica was sent the new value"}},
+    {"quorum", {"kill n1,n2", "ask n4 SET x 1"}, {"the new value was never sent"}},
     {"quorum", {"isolate n1"}, {"tolerated", "through n1 cannot succeed"}},
     {"quorum",
      {"link n1 all --delay 2s", "kill n2"},

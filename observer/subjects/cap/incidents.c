@@ -85,24 +85,16 @@ static node_set in_mode(const struct tracker *t, node_set nodes, Cap__Way mode)
 }
 
 /* A replica keeps the membership that it started with, and ignores every other node. */
-static node_set replicas_of(const struct tracker *t, uint32_t node)
-{
-    const Orrery__Start *m = timeline_start_of(t->timeline, node, t->nodes[node].boot);
-    if (m && m->n_instances && m->instances[0]->n_members)
-        return set_of(m->instances[0]->members, m->instances[0]->n_members);
-    return m ? set_of(m->members, m->n_members) : 0;
-}
-
 static bool is_majority(const struct tracker *t, uint32_t node, node_set nodes)
 {
-    return 2 * set_size(nodes & replicas_of(t, node)) > set_size(replicas_of(t, node));
+    return 2 * set_size(nodes & t->nodes[node].members) > set_size(t->nodes[node].members);
 }
 
 static uint32_t primary_of(const struct tracker *t, uint32_t replica)
 {
     uint64_t place = tracker_setting(t, replica, "primary");
-    FOR_NODES (node, replicas_of(t, replica))
-        if (--place == 0 || !set_next(replicas_of(t, replica), node))
+    FOR_NODES (node, t->nodes[replica].members)
+        if (--place == 0 || !set_next(t->nodes[replica].members, node))
             return node;
     return 0;
 }
@@ -114,7 +106,7 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
                           ? set_next(x->nodes & t->members, 0)
                           : 0;
     if (target && in_mode(t, x->nodes, CAP__WAY__PRIMARY) && primary_of(t, target) == target)
-        step_append(x->steps, "n%u was the primary.", target);
+        step_append(x->steps, "It was the primary.");
     FOR_NODES (removed, x->verb == VERB(REMOVE) ? x->nodes : 0)
         for (struct key *k = keys; k < keys + KEYS_MAX; k++) {
             const struct request *w = find_held_write(k, removed);
@@ -274,7 +266,8 @@ static void describe_divergence(struct tracker *t, struct key *k, const struct r
     if (!x || !apart || !in_mode(t, node_bit(w->node), CAP__WAY__ALWAYS))
         return;
     struct incident_step *s = step_add_event(x, "diverged", t->now);
-    step_say(s, "%s could not send the value to %s.", NAME(t, w->node), NAMES(t, apart));
+    step_say(s, "The network kept %s from sending the value to %s.", NAME(t, w->node),
+             NAMES(t, apart));
     FOR_NODES (peer, apart) {
         const struct request *other = find_held_write(k, peer);
         if (other && other->acknowledged_ns && !other->superseded &&
@@ -336,17 +329,18 @@ static void on_request_rejected(struct tracker *t, const void *trace)
     uint32_t node = t->now.node;
     struct key *k = find_or_reset_key_slot(t, m->key);
     struct request *r = find_request(t, k, m->call);
-    node_set awaited = m->answered ? replicas_of(t, node) : node_bit(primary_of(t, node));
+    node_set awaited = m->answered ? t->nodes[node].members : node_bit(primary_of(t, node));
     struct story *story = t->state;
     story->missed_quorum |= m->answered > 0;
-    request_report_rejection(t, awaited, m->took_ns,
+    request_report_rejection(t, awaited, m->took_ns, m->perhaps,
                              story->missed_quorum ? "too few replicas responded in time"
                                                   : "the primary did not respond in time");
     if (!r)
         return;
-    struct phrase why = m->answered ? phrase_of("fewer than %u replicas %s", m->needed,
-                                                m->perhaps ? "acknowledged the write" : "responded")
-                                    : phrase_of("the primary did not respond");
+    struct phrase why = m->answered
+                            ? phrase_of("fewer than %s %s", COUNT(m->needed, "replica", "replicas"),
+                                        m->perhaps ? "acknowledged the write" : "responded")
+                            : phrase_of("the primary did not respond");
     bool paused = t->nodes[node].paused.to_ns > tracker_ago(t, m->took_ns);
     request_explain(incident_get(t, r->incident),
                     paused ? "it timed out after being paused"
@@ -421,12 +415,12 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     node_set stopped = t->in_lab_sandbox ? story->in_use & t->members & ~running : 0;
     FOR_NODES (node, running) {
         node_set primary = set_has(backups, node) ? node_bit(primary_of(t, node)) : 0, present = 0;
-        FOR_NODES (peer, tracker_reachable(t, node) & replicas_of(t, node))
-            present |= set_has(replicas_of(t, peer), node) ? node_bit(peer) : 0;
+        FOR_NODES (peer, tracker_reachable(t, node) & t->nodes[node].members)
+            present |= set_has(t->nodes[peer].members, node) ? node_bit(peer) : 0;
         blocked |=
             (primary ? present & primary : is_majority(t, node, present)) ? 0 : node_bit(node);
         primaries |= primary;
-        ignored |= ~replicas_of(t, node);
+        ignored |= ~t->nodes[node].members;
         apart |= running & ~present;
     }
     uint32_t primary = set_next(primaries, 0);

@@ -248,13 +248,14 @@ static void on_write_acknowledged(struct tracker *t, const void *trace)
         return;
     if (request)
         step_say(step_add_event(request, "unreachable", t->now),
-                 "%s accepted the write without being able to reach %s.", NAME(t, t->now.node),
-                 NAMES(t, absent));
+                 "%s accepted the write while %s %s unreachable.", NAME(t, t->now.node),
+                 NAMES(t, absent), agree(absent, "was", "were"));
     bool inside = set_has(x->nodes, t->now.node);
     struct incident_step *s = step_add_event(x, inside ? "wrote inside" : "wrote outside", t->now);
     s->about = s->count == 1 ? absent : s->about & absent;
-    step_say(s, "%s accepted %s without being able to reach %s.", NAMES(t, s->nodes),
-             COUNT(s->count, "write", "writes"), s->about ? NAMES(t, s->about) : "some replicas");
+    step_say(s, "%s accepted %s while %s %s unreachable.", NAMES(t, s->nodes),
+             COUNT(s->count, "write", "writes"), s->about ? NAMES(t, s->about) : "some replicas",
+             agree(s->about, "was", "were"));
     const struct incident_step *other = step_find(x, inside ? "wrote outside" : "wrote inside");
     incident_result(x, STATE(TOLERATED), "%s kept accepting writes",
                     x->splits && other ? "Both sides"
@@ -278,12 +279,13 @@ static void describe_arrival(struct tracker *t, struct write *w)
                  "it has observed.");
 }
 
-/* An update can also arrive as a part of a later one, or lose against the replica's own value. */
+/* An update can also arrive as a part of a later one, or lose against the replica's own value. With
+ * a hidden bug, seeing its dot does not prove that it arrived. */
 static void on_dots_seen(struct tracker *t, const void *trace)
 {
-    const node_set self = node_bit(t->now.node);
+    const node_set self = t->hides_bug ? 0 : node_bit(t->now.node);
     FOR_WRITES (w, (struct story *)t->state)
-        if (w->made && !(w->informed & self) && has_seen(((const Eventual__Heard *)trace)->seen, w))
+        if (w->made && (self & ~w->informed) && has_seen(((const Eventual__Heard *)trace)->seen, w))
             describe_arrival(t, w);
 }
 
@@ -510,6 +512,8 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
         (void)check_read(
             t, (struct read){.incident = x->id, .client = m->client, .number = m->request},
             bytes_of(m->ops[0]->key.data, m->ops[0]->key.len), WHOLE_KEY, 0);
+    if (x->operations && t->nodes[t->now.node].disk.active)
+        outlook_append(&x->outlook, "A replica replies only after syncing its log to the disk.");
     if (x->kind != KIND(REQUEST) && x->verb != VERB(CLOCK))
         await_convergence(t, x);
 }

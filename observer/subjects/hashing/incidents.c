@@ -147,7 +147,7 @@ static void on_keys_stored(struct tracker *t, const void *trace)
     struct phrase keys = phrase_count(s->total, noun, PHRASE("%ss", noun));
     step_say(s, "%s %s %s from %s.", NAMES(t, s->nodes),
              story->copies > 1 ? "received" : "took over", keys.text,
-             s->nodes & s->about ? "their previous owners" : NAMES(t, s->about));
+             s->nodes & s->about ? "other nodes" : NAMES(t, s->about));
     ARROW(t, x, t->links[m->from % NODE_SET_SIZE][t->now.node].heard.ordinal, .step = "moved",
           .count_repeats = true);
 }
@@ -201,9 +201,8 @@ static void on_key_lookup(struct tracker *t, const void *trace)
         (struct call){m->call, incident_id(x), m->place};
     struct phrase forwarded = phrase_of(", so n%u had to forward the request", t->now.node);
     if (x && owners)
-        step_say(step_add_event(x, "owner", t->now), "The hash of key %s belongs to %s%s.",
-                 DATA(m->key), NAMES(t, owners),
-                 set_has(owners, t->now.node) ? "" : forwarded.text);
+        step_say(step_add_event(x, "owner", t->now), "The key %s hashes to %s%s.", DATA(m->key),
+                 NAMES(t, owners), set_has(owners, t->now.node) ? "" : forwarded.text);
 }
 
 static void on_request_answered(struct tracker *t, const void *trace)
@@ -215,7 +214,7 @@ static void on_request_answered(struct tracker *t, const void *trace)
     if (!x || !x->reads || key == &story->overflow || !key->holders || (key->holders & t->all))
         return;
     struct incident_step *s = step_add_harm(t, x, "stale", FACT(STALE), node_bit(t->now.node));
-    step_say(s, "The key was lost with the removal of %s.", NAMES(t, key->holders));
+    step_say(s, "The key was lost in the removal of %s.", NAMES(t, key->holders));
     incident_harm_headline(x, s, "%s found no value, because the key was lost", x->request.text);
 }
 
@@ -235,7 +234,7 @@ static void on_request_rejected(struct tracker *t, const void *trace)
     request_fail(t, x, m->perhaps ? OUTCOME(UNKNOWN) : OUTCOME(FAILED),
                  m->silent == t->now.node ? "it timed out"
                                           : PHRASE("n%u did not respond", m->silent));
-    request_report_rejection(t, node_bit(m->silent), m->took_ns,
+    request_report_rejection(t, node_bit(m->silent), m->took_ns, m->perhaps,
                              "an owner of the key did not respond");
 }
 
@@ -314,7 +313,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
           "the coordinator has heard from every node");
     CLAIM(t, x, o, operations, VERDICT(BLOCKED), stopped ? running : 0,
           PHRASE("a stopped node still owns its keys%s",
-                 story->copies > 1 || story->handing_off ? "" : ", and they have no other replica"),
+                 story->copies > 1 || story->handing_off ? "" : ", which have no other replica"),
           .scope = CLAUSE("of the keys on %s", NAMES(t, stopped)), .partitions = (uint64_t)stopped);
     CLAIM(t, x, o, operations, VERDICT(BLOCKED), alike, "no request can cross a network partition",
           .scope = CLAUSE("that %s must forward to %s", NAMES(t, alike), NAMES(t, beyond)),

@@ -3,6 +3,8 @@
 #include "subjects/quorum/incidents.h"
 #include "subjects/quorum/quorum.h"
 
+#include "base/wire.h"
+
 enum { AFTERMATH_MS = 3000 };
 
 static struct coordinator *coordinator_of(const struct tracker *t, uint32_t node)
@@ -77,12 +79,31 @@ static void describe_queued_write(struct tracker *t, const struct entry *receive
                         t->now.node, DURATION(incident_age(t, x)));
 }
 
+/* A write that is waiting behind a partition may be the last copy after a removal. */
+static void on_message_dropped(struct tracker *t, const struct entry *e)
+{
+    node_set to = node_bit(wire_number(e->head.payload, DROP_TO));
+    struct entry send;
+    if (!timeline_get(t->timeline, e->cause, &send) ||
+        send.head.kind != QUORUM__MESSAGE__KIND_STORE)
+        return;
+    const Quorum__Message *m = tracker_unpack_message(t, &quorum__message__descriptor, &send);
+    const struct call *c = m ? find_message_request(t, m, send.node, 0) : NULL;
+    struct write *w = c ? quorum_find_write(t, c->write) : NULL;
+    if (!w || send.head.mono_ns < w->sent_ns)
+        return;
+    w->targets &= ~to;
+    quorum_check_survival(t, w);
+}
+
 static void on_event(struct tracker *t, const struct entry *e)
 {
     if (e->head.body == BODY(START) || e->head.body == BODY(SETTING))
         quorum_track_replicas(t, e);
     if (e->head.body == BODY(RECEIVE) && e->head.kind == QUORUM__MESSAGE__KIND_STORE)
         describe_queued_write(t, e);
+    if (e->head.body == BODY(DROP))
+        on_message_dropped(t, e);
     if (e->head.body != BODY(SEND) || t->now.ns > ((struct story *)t->state)->drawn_until_ns)
         return;
     const Quorum__Message *m = tracker_unpack_message(t, &quorum__message__descriptor, e);
@@ -200,7 +221,8 @@ static void add_example_request(struct tracker *t, struct call *c, node_set answ
     else if (other && other->about == s->about && x->outlook.state == STATE(TOLERATED))
         incident_result(x, STATE(TOLERATED), "A read and a write reached their quorums without %s",
                         NAMES(t, s->about));
-    else if (!x->has_result && cause_of_no_reply(t, t->now.node, s->about, t->now.ns) == x)
+    else if (!x->has_result && !t->hides_bug &&
+             cause_of_no_reply(t, t->now.node, s->about, t->now.ns) == x)
         incident_result(x, STATE(TOLERATED), "A %s reached its quorum without %s", key,
                         NAMES(t, s->about));
 }
@@ -218,12 +240,13 @@ static void on_write_acknowledged(struct tracker *t, const void *trace)
     add_example_request(t, c, COUNTED(m), m->took_ns);
     /* A write that does not know of every earlier one counts fewer versions than the picture. */
     if (x)
-        step_say(step_add_event(x, "quorum", t->now), "%s stored the write%s, which completed %s.",
+        step_say(step_add_event(x, "quorum", t->now), "%s stored the write%s%s.",
                  NAMES(t, COUNTED(m)),
                  w->position == m->writes ? PHRASE(" as version v%" PRIu64, m->writes) : "",
-                 m->n_substitutes && tracker_setting(t, t->now.node, "sloppy")
-                     ? "a sloppy quorum that counts substitutes"
-                     : "the quorum");
+                 t->hides_bug || set_size(COUNTED(m)) < c->needed ? ""
+                 : m->n_substitutes && tracker_setting(t, t->now.node, "sloppy")
+                     ? ", which completed a sloppy quorum that counts substitutes"
+                     : ", which completed the quorum");
 }
 
 static void on_read_answered(struct tracker *t, const void *trace)
@@ -300,9 +323,8 @@ static void on_request_failed(struct tracker *t, const void *trace)
     request_explain(x, CLAUSE("it %s", shortfall.text));
     quorum_resolve_write(t, quorum_find_write(t, c->write));
     if (x && !c->reads && !c->write)
-        step_say(
-            step_add_event(x, "sent", t->now),
-            "A write must first read the current version, so no replica was sent the new value.");
+        step_say(step_add_event(x, "sent", t->now),
+                 "The version lookup failed, so the new value was never sent to a replica.");
     node_set silent = (quorum_replicas(t, node, c->n) | coordinator_of(t, node)->former) &
                       ~(c->repairs ? 0 : set_of(m->nodes, m->n_nodes));
     struct incident *fault = cause_of_no_reply(t, node, silent, c->asked.ns);
@@ -333,10 +355,8 @@ static void describe_hint_or_repair(struct tracker *t, struct incident *x, const
     s->total = m->coordinator;
     s->about |= node_bit(m->owner);
     if (m->owner)
-        step_say(s,
-                 "n%u could not get a timely acknowledgment from %s, so %s stored %s for later "
-                 "delivery.",
-                 m->coordinator, NAMES(t, s->about), NAMES(t, s->nodes),
+        step_say(s, "%s did not respond to n%u in time, so %s stored %s for later delivery.",
+                 NAMES(t, s->about), m->coordinator, NAMES(t, s->nodes),
                  s->count == 1 ? "a copy as a hint" : "copies as hints");
     else
         step_say(s, "A read through n%u copied a missing write to %s. This is read repair.",
@@ -398,7 +418,7 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
             (struct call){.number = node->last_call, .incident = x->id};
     }
     if (x->verb == VERB(ADD))
-        step_append(x->steps, "Running coordinators keep their replicas, so no data moves.");
+        step_append(x->steps, "The running nodes keep their replica set, so no data moves.");
     if (x->verb == VERB(REMOVE))
         quorum_report_removal(t, x);
     if (!t->in_lab_sandbox && x->kind == KIND(FAULT) && x->steps[0].mark &&

@@ -20,6 +20,7 @@ struct write {
     node_set targets, holders; /* The nodes that may have received it, and may have stored it. */
     node_set stored;           /* The holders that have it as a replica, and not only as a hint. */
     uint32_t reader;           /* A coordinator that has read the value, or 0. */
+    uint32_t removal;          /* The latest incident that removed one of these nodes. */
     bool deletes, lost;
 };
 
@@ -38,7 +39,6 @@ struct coordinator {
     struct call calls[CALLS_MAX];
     uint64_t last_call;
     uint64_t last_hint;      /* The event in which a replica received this node's latest hint. */
-    node_set members;        /* The members at the time when the node started. */
     node_set listed, former; /* The settings `replicas` and `former`. */
     uint32_t moved_by;       /* The latest incident that set `replicas` or `n`. */
 };
@@ -68,6 +68,7 @@ void quorum_record_holder(struct tracker *t, const Quorum__Stored *m);
 /* Says what a read or the first phase of a write has found, and returns whether it was stale. */
 bool quorum_describe_read(struct tracker *t, const struct call *c, const Quorum__Answered *m);
 void quorum_on_hint_expired(struct tracker *t, const void *trace);
+void quorum_check_survival(struct tracker *t, struct write *w);
 void quorum_report_removal(struct tracker *t, struct incident *x);
 
 #endif

@@ -15,7 +15,7 @@ void quorum_track_replicas(struct tracker *t, const struct entry *e)
     if (!start || !start->n_instances)
         return;
     if (!m)
-        *node = (struct coordinator){.members = set_of(start->members, start->n_members)};
+        *node = (struct coordinator){0};
     for (size_t i = 0; i < (m ? m->n_settings : start->instances[0]->n_settings); i++) {
         const Orrery__KeyValue *given = m ? m->settings[i] : start->instances[0]->settings[i];
         node_set named = 0;
@@ -24,7 +24,8 @@ void quorum_track_replicas(struct tracker *t, const struct entry *e)
         if (m && (strcmp(given->key, "n") == 0 || strcmp(given->key, "replicas") == 0))
             node->moved_by = incident_id(cause_of_setting(t, e->node, NULL));
         node->listed = strcmp(given->key, "replicas") == 0 ? named : node->listed;
-        node->former = strcmp(given->key, "former") == 0 ? named & node->members : node->former;
+        node->former =
+            strcmp(given->key, "former") == 0 ? named & t->nodes[e->node].members : node->former;
     }
 }
 
@@ -33,9 +34,9 @@ node_set quorum_replicas(const struct tracker *t, uint32_t node, uint64_t n)
     const struct coordinator *c = &((const struct story *)t->state)->nodes[node];
     node_set first = 0;
     n = n ? n : tracker_setting(t, node, "n");
-    FOR_NODES (member, c->members)
+    FOR_NODES (member, t->nodes[node].members)
         first |= set_size(first) < n ? node_bit(member) : 0;
-    return set_size(c->listed) == n ? c->listed & c->members : first;
+    return set_size(c->listed) == n ? c->listed & t->nodes[node].members : first;
 }
 
 void quorum_describe_role(const struct tracker *t, struct incident_step *s, uint32_t node)
@@ -61,7 +62,7 @@ static struct prospects assess(const struct tracker *t, uint32_t node)
     const struct coordinator *c = &((const struct story *)t->state)->nodes[node];
     struct prospects p = {.r = (uint32_t)tracker_setting(t, node, "r"),
                           .w = (uint32_t)tracker_setting(t, node, "w")};
-    node_set present = tracker_reachable(t, node) & c->members;
+    node_set present = tracker_reachable(t, node) & t->nodes[node].members;
     uint32_t strict = set_size(present & quorum_replicas(t, node, 0));
     if (c->former && set_size(present & c->former) < strict)
         strict = set_size(present & c->former);

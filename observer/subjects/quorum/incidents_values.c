@@ -1,8 +1,6 @@
 /* Follows the recent writes to each key, to say what a read returned and which writes were lost. */
 #include "subjects/quorum/incidents.h"
 
-enum { CONNECTION_LOST_MS = 3500 }; /* A connection across a cut has timed out by then. */
-
 struct write *quorum_find_write(const struct tracker *t, uint64_t serial)
 {
     struct write *w = &((struct story *)t->state)->writes[serial % WRITES_MAX];
@@ -56,34 +54,40 @@ void quorum_record_holder(struct tracker *t, const Quorum__Stored *m)
     }
 }
 
-/* A message that is still on its way disappears with its sender or its connection. */
+/* A message that is still on its way disappears with its sender. */
 static bool may_survive(const struct tracker *t, const struct write *w)
 {
     FOR_NODES (replica, w->targets & t->all) {
         const struct tracked_link *link = &t->links[w->node][replica];
         uint64_t due_ns = w->sent_ns + (link->degraded.from_ns < w->sent_ns ? link->delay_ns : 0);
-        uint64_t cut_until_ns = link->cut.active ? t->now.ns : link->cut.to_ns;
-        bool dropped = link->cut.from_ns < w->sent_ns &&
-                       cut_until_ns > w->sent_ns + MILLISECONDS(CONNECTION_LOST_MS);
+        bool dropped = link->cut.active && link->cut.from_ns < w->sent_ns &&
+                       t->nodes[w->node].down.from_ns > w->sent_ns;
         if (!dropped && (set_has(t->all, w->node) || link->heard.ns > due_ns))
             return true;
     }
     return (w->holders & t->all) != 0;
 }
 
+void quorum_check_survival(struct tracker *t, struct write *w)
+{
+    struct incident *x = incident_get(t, w->removal);
+    if (!x || w->lost || w != find_acknowledged_write(t, w->key) || may_survive(t, w))
+        return;
+    w->lost = true;
+    report_loss_by_removal(t, x, w->node);
+    if (!t->hides_bug && !set_has(t->down, w->node) && t->nodes[w->node].down.to_ns < w->sent_ns)
+        step_say(step_add_event(x, "remembered", t->now),
+                 "The value may return as a sibling if n%u writes that key again.", w->node);
+}
+
 void quorum_report_removal(struct tracker *t, struct incident *x)
 {
     struct write *all = ((struct story *)t->state)->writes;
-    for (struct write *w = all; w < all + WRITES_MAX; w++)
-        if (!w->lost && w == find_acknowledged_write(t, w->key) && !may_survive(t, w)) {
-            w->lost = true;
-            report_loss_by_removal(t, x, w->node);
-            if (!t->hides_bug && !set_has(t->down, w->node) &&
-                t->nodes[w->node].down.to_ns < w->sent_ns)
-                step_say(step_add_event(x, "remembered", t->now),
-                         "The value may return as a sibling if n%u writes that key again.",
-                         w->node);
-        }
+    for (struct write *w = all; w < all + WRITES_MAX; w++) {
+        if (w->acknowledged_ns && x->nodes & (w->holders | w->targets | node_bit(w->node)))
+            w->removal = x->id;
+        quorum_check_survival(t, w);
+    }
 }
 
 static void describe_expiry(struct tracker *t, struct incident *x, uint32_t writer, const char *key)
@@ -171,7 +175,7 @@ void quorum_resolve_write(struct tracker *t, const struct write *w)
     struct incident *x = w && w->reader ? incident_get(t, w->incident) : NULL;
     if (x && !w->acknowledged_ns && !x->effect)
         step_say(request_resolve(t, x, true),
-                 "n%u has read this version, and an unacknowledged write is not rolled back.",
+                 "n%u read this version, because an unacknowledged write is not rolled back.",
                  w->reader);
 }
 

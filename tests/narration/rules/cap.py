@@ -128,10 +128,11 @@ def client_timeouts_are_evidence(_run, statements):
     for s in (s for s in statements if s.text.startswith("The latest ")):
         for claim in (claim for claim in s.incident.claims if claim.verdict == "WORKS" and claim.evidence):
             for e in s.since("caller.Told", outcome="SILENT", replica=set(claim.nodes), saves=claim.operation == "WRITE"):
-                assert e.ordinal < claim.evidence or e.ns - e.took_ns <= s.world.ns or e.replica not in s.world.reachable(e.on), s.text
+                later = s.run.events("cap.Answered", e, s.now, on=e.replica, saves=e.saves)
+                assert later or e.ordinal < claim.evidence or e.ns - e.took_ns <= s.world.ns or e.replica not in s.world.reachable(e.on), s.text
 
 
-@rules.past("{node} could not send the value to {nodes}")
+@rules.past("The network kept {node} from sending the value to {nodes}")
 def kept_from_sending(s, node, peers):
     world = s.run.world(s.event)
     assert node == request_of(s).on and peers == {peer for peer in world.running & world.members("cap") if world.blocked(node, peer)}
@@ -175,8 +176,9 @@ def winner_was_older(s):
     assert won.ns < lost.ns
 
 
-@rules.past("{node} was the primary")
-def was_primary(s, node):
+@rules.past("It was the primary")
+def was_primary(s):
+    node, = s.step.nodes
     assert mode_of(s.run.world(s.root), node) == "primary" and primary_of(s.run, s.root, node) == node
 
 
@@ -229,7 +231,7 @@ def caught_up(s, nodes, after):
         assert newest.ns >= s.root.ns or nodes <= nodes_of(s.so_far("cap.Kept", key=key, number=newest.number))
 
 
-@rules.past("(fewer than {count} replicas {responded|acknowledged the write}|the primary did not respond) within {duration}")
+@rules.past("(fewer than {count} replica[s] {responded|acknowledged the write}|the primary did not respond) within {duration}")
 def timed_out(s, needed, phase, waited):
     request = request_of(s)
     end = s.since("cap.Refused", on=request.on, call=request.call)[0]

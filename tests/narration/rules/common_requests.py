@@ -235,7 +235,7 @@ def waited_for_resume(s, _text, waited, node):
     assert start.on == node and waited == start.ns - asked.ns and node in s.run.world(asked).paused
 
 
-rules.timeless("The times shown exclude that wait", "A rejected write may still take effect")
+rules.timeless("The times shown exclude that wait")
 
 
 def receivers(s):

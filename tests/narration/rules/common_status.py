@@ -54,7 +54,7 @@ def claim_from_rules(s, subject, verb, _reason=None):
 def recent_success(s, subject):
     for claim in claims_behind(s, subject, "WORKS", "UNTESTED"):
         for node in claim.nodes if claim.evidence and s.run.protocol in STORES else ():
-            ended = [x for x in ended_since(s, s.root.ordinal) if x.start.on == node and x.start.ns >= s.root.ns]
+            ended = [x for x in ended_since(s, 0) if x.start.on == node and x.start.ns >= s.root.ns]
             alike = [x for x in ended if succeeded(x) or (OPERATIONS.get(x.words[0]) == claim.operation and x.invoke and not (x.reply or "").startswith("-ERR"))]
             assert succeeded(max(alike, key=lambda x: (x.end or x.complete or x.start).ordinal))
 

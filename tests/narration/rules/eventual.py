@@ -33,6 +33,7 @@ scenario = Scenario(
         "eventual 1 0 slow; 300; isolate n3; 10; ask n3 HSET h f 1 g 1; 10; ask n1 HSET h f 2; 10; ask n1 HLEN h; 10; heal; 1500",
         "eventual 1 0 slow; 300; kill n1,n2; 10; ask n3 SET x 1; 10; restart n1; 100; ask n1 DEL likes x; 100",
         "eventual 1 0 slow; 300; pause n1,n3; 10; ask n2 SET x 1; 300; remove n2; 100; resume n1,n3; 300",
+        "eventual 1 0 slow; 300; disk n1 --slow 3s; 1500; ask n1 GET x; 7000",
     ),
 )
 TIMED = ("LATEST", "MAP")
@@ -219,12 +220,18 @@ def update_reached(s, nodes):
     assert change.on not in nodes and all(any(has_seen(s.run, node, change, e) for e in merges if e.on == node) for node in nodes)
 
 
+@rules.past("A replica replies only after syncing its log to the disk")
+def waits_for_disk(s):
+    x = exchange(s)
+    assert not x.accepted or s.run.events("durable", x.start, x.end, on=x.start.on)
+
+
 def unreachable(run, e):
     world = run.world(e)
     return {peer for peer in world.members("eventual") if peer not in world.running or world.blocked(e.on, peer)}
 
 
-@rules.past("{node} accepted the write without being able to reach {nodes}")
+@rules.past("{node} accepted the write while {nodes} (was|were) unreachable")
 def accepted_alone(s, node, peers):
     assert node == s.event.on and s.event.dot == changes_of(s)[0].dot and peers == unreachable(s.run, s.event)
 
@@ -233,7 +240,7 @@ def writes_during_fault(s, nodes):
     return [e for e in s.since("eventual.Confirmed", on=nodes) if unreachable(s.run, e) and store.concerns(s, {e.on}, unreachable(s.run, e))]
 
 
-@rules.past("{nodes} accepted {count} write[s] without being able to reach ({nodes}|some replicas)", "{nodes} kept accepting writes")
+@rules.past("{nodes} accepted {count} write[s] while ({nodes}|some replicas) (was|were) unreachable", "{nodes} kept accepting writes")
 def accepted_writes(s, nodes, count=1, peers=None):
     writes = [e for e in writes_during_fault(s, nodes) if not peers or peers <= unreachable(s.run, e)]
     assert nodes_of(writes) == nodes and count <= len(writes)

@@ -32,6 +32,7 @@ scenario = Scenario(
         "hashing 1 0 lab; 3000; pause n2; 20; do n3 leave; 2000; resume n2; 2000; set n2 algorithm=jump; 500",
         "hashing 1 0 slow; 1; kill n2; 2000; restart n2; 2000; do n1 where x; disk n3 --slow 5s; ask n3 SET x 1; 2000",
         "hashing 1 0 slow; 3000; do n3 leave; 80; do n3 join; 3000; set all algorithm=jump; set all virtual_nodes=10; 2000",
+        "hashing 1 0 slow; 4000; set all algorithm=remainder; 480; remove n5; 900",
     ))
 rules = Rules(common.rules, store.without_stale_reads)
 rules.timeless("A removed node cannot hand over its keys")
@@ -113,7 +114,7 @@ def replaced(s):
     assert (newest_ring(s).number, newest_ring(s).keeper) > (announcement(s).ring.number, announcement(s).ring.keeper)
 
 
-@rules.past("{nodes} {took over|received} {count} key[ {replica}][s] from ({nodes}|their previous owners)")
+@rules.past("{nodes} {took over|received} {count} key[ {replica}][s] from ({nodes}|other nodes)")
 def moved(s, nodes, verb, count, replica, sources):
     batches = moves(s)
     receivers, senders = nodes_of(batches), {e.from_ for e in batches}
@@ -142,7 +143,13 @@ def resumed_handoff(s):
 
 
 def lost_by(s):
-    at = s.run.event(next(step.event for step in s.incident.steps if step.fact == "LOST"))
+    """The loss grows if the previous owners drop their copies after the removal, so count at the end of each handoff too."""
+    first = s.run.event(next(step.event for step in s.incident.steps if step.fact == "LOST"))
+    ends = {e.number: e for e in reversed(s.so_far("hashing.Settled"))}.values()
+    return {key: nodes for at in (first, *ends) if at.ordinal >= first.ordinal for key, nodes in lost_at(s, at).items()}
+
+
+def lost_at(s, at):
     lost = {key: nodes for key, nodes in lost_keys(s.run, at).items() if nodes & set(s.root.nodes) and not nodes & s.run.world(s.root).nodes}
     written = {e.key for e in s.run.events("hashing.Asked", verb="SET") if e.ordinal > s.root.ordinal}
     assert not any(e.key in lost.keys() - written for e in s.run.events("hashing.Answered", at, verb="GET", absent=False, by=s.world.nodes))
@@ -159,7 +166,7 @@ def removal_lost(s, nodes, count):
     assert command_to(s, "remove", nodes) and count == len(lost_by(s))
 
 
-@rules.past("The key was lost with the removal of {nodes}", "{request} found no value, because the key was lost")
+@rules.past("The key was lost in the removal of {nodes}", "{request} found no value, because the key was lost")
 def read_lost_key(s, subject):
     x = exchange(s)
     holders = lost_keys(s.run, x.end)[x.words[1]]
@@ -192,7 +199,7 @@ def ring_changes_are_reported(run, statements):
     assert shown >= {ring.number for ring in rings}
 
 
-@rules.past("The hash of key {value} belongs to {nodes}[, so {node} had to forward the request]")
+@rules.past("The key {value} hashes to {nodes}[, so {node} had to forward the request]")
 def owners_of_request(s, key, owners, node):
     assert is_shown_as(s.event.key, key) and key == s.incident.request.text.split()[1] and owners == set(s.event.owners)
     assert node == (None if s.event.on in owners else s.event.on)
@@ -256,7 +263,7 @@ def no_ring(s):
     assert not s.so_far("hashing.Follows")
 
 
-@rules.present("a stopped node still owns its keys[, and they have no {other} replica]")
+@rules.present("a stopped node still owns its keys[, which have no {other} replica]")
 def stopped_owner(s, no_other):
     layout = newest_ring(s).now
     assert s.parse_nodes(s.text) == set(layout.nodes) - s.world.running and s.text.startswith("Reads") == (layout.copies == 1)

@@ -40,6 +40,7 @@ scenario = Scenario(
         "quorum 1 0 slow; 200; traffic off; do n4 race 3 n5 0; 3000",
         "quorum 1 0 slow sloppy=true hint_window_ms=3000; 900; traffic off; kill n2,n3; 100; ask n4 SET y 1; 1500; remove n1; 5000",
         "quorum 1 0 slow sloppy=true hint_window_ms=2000; 900; traffic off; cut n2,n3/others; 100; ask n4 SET y 1; 6000; remove n1; 500",
+        "quorum 1 0 slow r=1 w=1 hinted_handoff=false; 900; traffic off; 500; cut n4/n2,n3; 10; ask n4 SET y 1; 600; remove n1; 5000",
         "quorum 3132 6 fast store_ms=300 replicas=n1,n2,n4; 687; add 2; 400",
         f"quorum 1 0 lab {LAB}; 2000; set all w=2; 100; pause n1,n2; 1000; pause n3; 3000; resume all; 2000",
     ))
@@ -98,7 +99,7 @@ def chosen_sibling(s, value):
     assert value in call(s).values and call(s).exchange.value in (None, value)
 
 
-@rules.past("{node} has read this version, and an unacknowledged write is not rolled back",
+@rules.past("{node} read this version, because an unacknowledged write is not rolled back",
             "{request} took effect, but the client was not told")
 def failed_write_was_read(s, subject):
     c = call(s)
@@ -114,7 +115,7 @@ def failed_writes_that_were_read_are_resolved(_run, statements):
                            if not missed_by(s.run, call_at(s.run, e.ordinal))), s.text
 
 
-@rules.past("Running coordinators keep their replicas, so no data moves")
+@rules.past("The running nodes keep their replica set, so no data moves")
 def added(s):
     for e in s.run.events("quorum.Writes", s.root):
         assert set(e.replicas) <= before(s).nodes | before(s).settings.keys() or s.run.events("start", s.root, e, on=e.on)
@@ -201,7 +202,7 @@ def detected(s, noun, node):
     assert any(c.failed and (c.noun, c.node) == (noun, node) for c in ended_since(s))
 
 
-@rules.past("A write must first read the current version, so no replica was sent the new value")
+@rules.past("The version lookup failed, so the new value was never sent to a replica")
 def unsent(s):
     assert call(s).failed and call(s).noun == "write" and not call(s).write
 
@@ -211,8 +212,8 @@ def stores_since(s, coordinator, **fields):
     return s.since("quorum.Stored", coordinator=coordinator, **own, **fields)
 
 
-@rules.past("{node} could not get a timely acknowledgment from {nodes}, so {nodes} stored (a copy|copies) as {a hint|hints} for later delivery")
-def hinted(s, coordinator, owners, substitutes, amount):
+@rules.past("{nodes} did not respond to {node} in time, so {nodes} stored (a copy|copies) as {a hint|hints} for later delivery")
+def hinted(s, owners, coordinator, substitutes, amount):
     hints = stores_since(s, coordinator, owner=owners, on=substitutes)
     assert nodes_of(hints) == substitutes and {e.owner for e in hints} == owners and len(hints) > (amount == "hints")
     assert s.incident.request or all(affects(s, {owner}, {coordinator}) for owner in owners)
@@ -359,10 +360,13 @@ def expired_headline(s):
 
 @rules.duty
 def losses_are_reported(run, statements):
-    """A running coordinator may still deliver a write to the remaining replicas."""
+    """A running coordinator may still deliver a write to the remaining replicas, until its messages are dropped."""
     reported = any(s.step and s.step.fact == "LOST" for s in statements)
     gone = [w for e in run.events("quorum.Forgotten", None, run.looks[-1]) for w in expired_writes(run, e) if w.asked.key == e.key]
     assert all(store.has_fact(s.incident, "LOST") for s in store.listed_requests(statements, "WRITE") if gone and call(s) in gone)
     for removal in (e for e in run.events("operator") if "remove" in e.command):
         remaining = run.world(removal).nodes
-        assert reported or all(w.node in remaining and remaining & set(w.write.replicas) for w in lost_by_removal(run, removal))
+        for w in () if reported else lost_by_removal(run, removal):
+            sends = {e.ordinal for e in messages_of(run, w, "send", "store", removal)}
+            dropped = {e.to for e in run.events("drop", w.write, run.looks[-1]) if e.raw.cause in sends and w in newest_acknowledged(run, e)}
+            assert w.node in remaining and remaining & set(w.write.replicas) - dropped

@@ -225,6 +225,11 @@ def rejected_requests(s, nodes, count, _reason):
     assert set(servers) == nodes and len(nodes) <= count <= len(servers)
 
 
+@rules.past("A rejected write may still take effect")
+def rejected_write_is_in_doubt(s):
+    assert s.since(f"{s.run.protocol}.Refused", on=set(s.step.nodes), perhaps=True)
+
+
 @rules.past("{node} rejected a request {duration} after the {fault|change}")
 def first_rejection(s, node, after, kind):
     at = next(step.at_ns for step in s.incident.steps if " rejected " in step.sentence)
