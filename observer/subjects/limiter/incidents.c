@@ -5,9 +5,12 @@
 #include "incidents/narrator.h"
 #include "limiter.pb-c.h"
 
+#include <strings.h>
+
 #define DECISION(outcome) LIMITER__OUTCOME__##outcome
 
 enum { ALGORITHMS = 5, OUTCOMES = 3, BURSTS_MAX = 16, NUMBERS_TRACKED = 16384 };
+enum { NUMBER_FIELD = 1 }; /* Reading Request.number is cheaper than unpacking it all. */
 /* The traffic generator reports no timeouts, so an answer is evidence only if it came no earlier
  * than this before the latest request. */
 enum { EVIDENCE_MS = 4000 };
@@ -22,6 +25,8 @@ static const char *const algorithms[ALGORITHMS] = {"token bucket", "leaky bucket
 struct burst {
     Limiter__Volley volley; /* Its key is not valid. */
     uint32_t incident, boot, sent;
+    uint64_t began; /* The latest Volley event. Bursts that are due together send in this order. */
+    enum { WHOLE, FIRST_HALF, BOTH_HALVES } part; /* A window boundary can split a burst. */
     uint64_t input, next_ns; /* The input that started the burst, and when a request is due next. */
     node_set owners; /* A gateway may time out on a request that the owner of its counter admits. */
     uint32_t counts[NODE_SET_SIZE][OUTCOMES];
@@ -57,12 +62,13 @@ static void describe_requests(struct tracker *t, const struct burst *b, uint32_t
     struct phrase sent = phrase_count(n, "request", "requests");
     if (n > 1 && b->volley.gap_ns < STEADY_GAP_NS)
         sent = phrase_of("a burst of %s", sent.text);
-    else if (n > 1 && t->nodes[SOURCE].paused.to_ns < x->root.ns)
+    else if (n > 1 && b->part != BOTH_HALVES && t->nodes[SOURCE].paused.to_ns < x->root.ns)
         sent = phrase_of("%s, one every %s", sent.text, DURATION(b->volley.gap_ns));
     step_say(step_find_for_update(x, "root"), "n%u sent %s%s.", SOURCE, sent.text,
-             !b->volley.boundary_ns                       ? ""
-             : x->steps->first.ns < b->volley.boundary_ns ? ", starting before a window boundary"
-                                                          : ", starting after a window boundary");
+             !b->volley.boundary_ns   ? ""
+             : b->part == BOTH_HALVES ? " across a window boundary"
+             : b->part == FIRST_HALF  ? ", starting before a window boundary"
+                                      : ", starting after a window boundary");
     if (x->outlook.state == STATE(UNFOLDING) || x->outlook.state == STATE(ENDED))
         incident_result(x, x->outlook.state, "n%u sent %s", SOURCE, sent.text);
 }
@@ -73,14 +79,29 @@ static void on_burst(struct tracker *t, const void *trace)
     struct story *story = t->state;
     if (t->now.node != SOURCE || !find_gateways(t))
         return;
-    struct incident *x = m->boundary_ns ? incident_get(t, t->nodes[t->now.node].last_command)
+    for (struct burst *b = story->bursts; b < story->bursts + BURSTS_MAX; b++)
+        if (b->part == FIRST_HALF && b->volley.boundary_ns == m->boundary_ns &&
+            t->now.ns >= m->boundary_ns && b->sent == b->volley.requests &&
+            m->requests - b->sent <= 1) {
+            b->part = BOTH_HALVES;
+            b->volley.requests += m->requests;
+            b->input = tracker_input(t);
+            b->began = t->now.ordinal;
+            b->next_ns = t->now.ns;
+            return;
+        }
+    /* Only the command "burst" takes effect at once. The others wait for a window boundary. */
+    struct incident *x = m->boundary_ns ? incident_get(t, t->nodes[SOURCE].last_command)
                                         : current_request_incident(t);
-    x = x && !x->has_result ? x : request_open_incident(t, "Burst");
+    if (!x || x->has_result || (strcasecmp(x->order.text, "burst") == 0) != !m->boundary_ns)
+        x = request_open_incident(t, "Burst");
     struct burst *b = &story->bursts[story->n_bursts++ % BURSTS_MAX];
     *b = (struct burst){.incident = incident_id(x),
                         .boot = t->nodes[t->now.node].boot,
                         .input = tracker_input(t),
+                        .began = t->now.ordinal,
                         .next_ns = t->now.ns,
+                        .part = t->now.ns < m->boundary_ns ? FIRST_HALF : WHOLE,
                         .volley = *m};
     /* A summary recording has no send events, so assume that the numbers are consecutive. */
     for (uint32_t i = 0; i < m->requests && i < NUMBERS_TRACKED; i++)
@@ -102,12 +123,11 @@ static void assign_to_burst(struct tracker *t, uint64_t number)
     uint64_t input = tracker_input(t);
     uint64_t until_ns = t->now.ns + (timeline_info(t->timeline)->simulated ? 0 : START_LAG_NS);
     struct burst *due = NULL;
-    for (size_t age = 1; age <= story->n_bursts && age <= BURSTS_MAX; age++) {
-        struct burst *b = &story->bursts[(story->n_bursts - age) % BURSTS_MAX];
+    for (struct burst *b = story->bursts; b < story->bursts + BURSTS_MAX; b++)
         if (b->sent < b->volley.requests && b->boot == t->nodes[SOURCE].boot &&
-            (b->next_ns <= until_ns || b->input == input))
-            due = due && due->input == input ? due : b;
-    }
+            (b->next_ns <= until_ns || b->input == input) &&
+            (!due || (b->began > due->began) == (b->input == input || due->input == input)))
+            due = b; /* The oldest burst goes first, unless this input has just started one. */
     story->batch_size = story->batch_input == input ? story->batch_size + 1 : 0;
     story->batch_input = input;
     /* If a batch has a steady request, it comes first, so the others move up by one. */
@@ -146,8 +166,9 @@ static void summarize_burst(const struct tracker *t, struct incident *x, const s
         incident_result(x, STATE(DONE), "%s%s accepted %s%u of %u request%s",
                         everyone ? agree(limiters, "The limiter", "The limiters")
                                  : NAMES(t, limiters),
-                        agree(limiters, "", " each"), fewest < most ? PHRASE("%u to ", fewest) : "",
-                        most, checked, checked == 1 ? "" : "s");
+                        fewest < most ? "" : agree(limiters, "", " each"),
+                        fewest < most ? PHRASE("between %u and ", fewest) : "", most, checked,
+                        checked == 1 ? "" : "s");
 }
 
 static void append_limit(struct incident_step *s, const Limiter__Decision *m)
@@ -166,6 +187,19 @@ static void append_limit(struct incident_step *s, const Limiter__Decision *m)
         step_append(s, "Its limit is %s.", rate.text);
 }
 
+static struct incident_step *describe_timeout(struct tracker *t, struct incident *x,
+                                              const Limiter__Decision *m)
+{
+    const char *verb = m->outcome == DECISION(REFUSED) ? "rejected" : "admitted";
+    struct incident_step *s = step_add_reaction(x, verb, t->now);
+    s->major = true;
+    step_say(s,
+             "%s timed out waiting for the owner of the shared counter, and %s %s without "
+             "checking the limit.",
+             NAMES(t, s->nodes), verb, COUNT(s->count, "request", "requests"));
+    return s;
+}
+
 static void add_to_burst(struct tracker *t, const Limiter__Decision *m)
 {
     uint32_t node = t->now.node;
@@ -175,8 +209,14 @@ static void add_to_burst(struct tracker *t, const Limiter__Decision *m)
     struct incident *x = b && m->number >= b->volley.first ? incident_get(t, b->incident) : NULL;
     if (!x || (unsigned)m->algorithm >= ALGORITHMS || (unsigned)m->outcome >= OUTCOMES)
         return;
-    struct incident_step *s = step_add_event(x, step_key_of_node(node), t->now);
     uint32_t *n = b->counts[node];
+    if (m->reason == LIMITER__REASON__OWNER_SILENT) {
+        step_append(describe_timeout(t, x, m), "A late decision by the owner is ignored.");
+        if (b->volley.requests == 1 && !n[m->outcome]++)
+            summarize_burst(t, x, b);
+        return;
+    }
+    struct incident_step *s = step_add_event(x, step_key_of_node(node), t->now);
     n[m->outcome]++;
     b->owners |= m->gateway && b->volley.requests > 1 ? node_bit(node) : 0;
     s->total |= 1u << m->algorithm;   /* The algorithm can change during a burst. */
@@ -198,15 +238,10 @@ static void on_counter_owner_timeout(struct tracker *t, const Limiter__Decision 
     uint64_t asked_ns =
         tracker_ago(t, MILLISECONDS(tracker_setting(t, t->now.node, "ask_timeout_ms")));
     struct incident *x = cause_of_no_reply(t, t->now.node, node_bit(m->owner), asked_ns);
-    const char *verb = m->outcome == DECISION(REFUSED) ? "rejected" : "admitted";
     x = incident_later(x, cause_of_setting(t, t->now.node, x ? "fail_open" : "ask_timeout_ms"));
     ((struct story *)t->state)->unanswered_ns = asked_ns;
-    struct incident_step *s = x ? step_add_reaction(x, verb, t->now) : NULL;
-    if (s)
-        step_say(s,
-                 "%s timed out waiting for the owner of the shared counter, and %s %s without "
-                 "checking the limit.",
-                 NAMES(t, s->nodes), verb, COUNT(s->count, "request", "requests"));
+    if (x)
+        (void)describe_timeout(t, x, m);
 }
 
 /* Requests that waited for a repair arrive together, so the limiter treats them as a burst. */
@@ -221,12 +256,12 @@ static bool waited_for_repair(struct tracker *t, const struct incident *x)
 static void on_decision(struct tracker *t, const void *trace)
 {
     const Limiter__Decision *m = trace;
+    add_to_burst(t, m);
     if (m->reason == LIMITER__REASON__OWNER_SILENT) {
         on_counter_owner_timeout(t, m);
         return;
     }
     ((struct story *)t->state)->queued[t->now.node] += m->outcome == DECISION(DELAYED);
-    add_to_burst(t, m);
     struct incident *x = incident_get(t, t->latest);
     bool changed =
         x && x->verb == VERB(SET) && x->nodes & (node_bit(t->now.node) | node_bit(SOURCE));
@@ -251,9 +286,17 @@ static void on_release(struct tracker *t, const void *trace)
     *queued -= *queued > 0;
 }
 
-static void describe_lost_queues(struct tracker *t, struct incident *x)
+static void describe_lost_requests(struct tracker *t, struct incident *x)
 {
-    uint32_t *queued = ((struct story *)t->state)->queued;
+    struct story *story = t->state;
+    uint32_t *queued = story->queued;
+    /* A new setting can make a gateway ignore the requests that are on their way to it. */
+    for (size_t i = 0; x->verb == VERB(SET) && x->nodes != node_bit(SOURCE) && i < BURSTS_MAX;
+         i++) {
+        struct incident *burst = incident_get(t, story->bursts[i].incident);
+        if (burst && burst->outlook.state == STATE(UNFOLDING))
+            incident_result(burst, STATE(ENDED), "%s", CLAUSE("%s", burst->outlook.headline));
+    }
     FOR_NODES (node, x->nodes & (x->verb == VERB(RESTART) ? t->all : t->down | ~t->all)) {
         if (queued[node])
             step_append(x->steps, "n%u lost %s.", node,
@@ -262,17 +305,18 @@ static void describe_lost_queues(struct tracker *t, struct incident *x)
     }
 }
 
-static uint64_t request_number(struct tracker *t, const struct entry *e)
+static uint64_t request_number(const struct entry *e)
 {
-    if (e->head.body != BODY(SEND) || e->head.kind != LIMITER__MESSAGE__KIND_REQUEST)
+    if (e->node != SOURCE || e->head.body != BODY(SEND) ||
+        e->head.kind != LIMITER__MESSAGE__KIND_REQUEST)
         return 0;
-    const Limiter__Message *m = tracker_unpack_message(t, &limiter__message__descriptor, e);
-    return m && m->kind_case == LIMITER__MESSAGE__KIND_REQUEST ? m->request->number : 0;
+    struct bytes message = wire_bytes(e->head.payload, SEND_BODY);
+    return wire_number(wire_bytes(message, LIMITER__MESSAGE__KIND_REQUEST), NUMBER_FIELD);
 }
 
 static void on_drop(struct tracker *t, const struct entry *drop, const struct entry *send)
 {
-    uint64_t number = send->node == SOURCE ? request_number(t, send) : 0;
+    uint64_t number = request_number(send);
     const struct burst *b = ((struct story *)t->state)->burst_of[number % NUMBERS_TRACKED];
     struct incident *x = number && b ? incident_get(t, b->incident) : NULL;
     if (!x)
@@ -290,13 +334,13 @@ static void on_event(struct tracker *t, const struct entry *e)
 {
     struct story *story = t->state;
     struct entry send;
-    uint64_t number = request_number(t, e);
+    uint64_t number = request_number(e);
     if (e->head.body == BODY(SEND))
         story->foreign_sends[e->ordinal % NUMBERS_TRACKED] =
             e->node != SOURCE && (!t->nodes[e->node].input_from || story->foreign_inputs[e->node]);
     else if (e->head.body == BODY(RECEIVE))
         story->foreign_inputs[e->node] = story->foreign_sends[e->cause % NUMBERS_TRACKED];
-    if (number && e->node == SOURCE) {
+    if (number) {
         story->evidence_since_ns = tracker_ago(t, MILLISECONDS(EVIDENCE_MS));
         assign_to_burst(t, number);
     }
@@ -312,10 +356,8 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     const struct story *story = t->state;
     node_set gateways = find_gateways(t);
     uint32_t source = set_next(t->members & ~gateways, 0);
-    const Orrery__Start *start =
-        source ? timeline_start_of(t->timeline, source, t->nodes[source].boot) : NULL;
     /* A gateway that was added after the generator started gets no requests. */
-    node_set used = start ? gateways & set_of(start->members, start->n_members) : gateways;
+    node_set used = gateways & t->nodes[source].members;
     node_set reached = used & tracker_reachable(t, source), lost = used & ~reached;
     outlook_say(o, state_when_working(x), "%s", source ? "" : "No node generates traffic.");
     if (!source)
@@ -344,8 +386,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
             o, "Some counts cannot reach %s, so the gateways can exceed their shared limit.",
             NAMES(t, apart));
     if (latest_action_if_before(t, story->unanswered_ns) && outlook_works(o)) {
-        outlook_append(
-            o, "Some requests were admitted or rejected without the shared counter's owner.");
+        outlook_append(o, "Some requests timed out waiting for the shared counter.");
         o->state = STATE(DEGRADED);
     }
 }
@@ -364,7 +405,7 @@ const struct narrator limiter_narrator = {
         (const char *const[]){"algorithm", "limit", "window_ms", "burst", "queue", "meter",
                               "fail_open", "shape", "load", "volley", "every_ms", "gap_ms", NULL},
     .event = on_event,
-    .opened = describe_lost_queues,
+    .opened = describe_lost_requests,
     .outlook = describe_status,
     .crash_ends_requests = true,
     .own_arrows = true,

@@ -35,6 +35,10 @@ scenario = Scenario(
         "limiter 1 8 slow; 1000; pause n7; do n1 burst 4; 200; set all sharers=0; 1000",
         "limiter 1 9 slow load=7 gap_ms=200 sharers=4; 1000; set n6 role=traffic; do n1 burst 6; do n6 burst 2; 3000",
         "limiter 1 2 slow keys=1; 1000; do n1 burst 6; 10; do n1 burst 3 b; 500; do n1 burst 3; 50; kill n2; 3000",
+        "limiter 1 2 slow; 4424; do n1 behind; pause n1; do n1 burst 8 b; 6000; resume n1; 500",
+        "limiter 1 2 slow; 80; do n1 burst 1; set n2 role=traffic; 3000",
+        "limiter 1 8 slow shape=silent; 500; pause n7; do n1 burst 1; do n1 burst 1; 1000",
+        "limiter 1 8 lab share=local; 663; do n1 behind; 400; do n1 straddle; 2400",
         "limiter 1 3 slow; 1000; remove n1; 500",
     ),
 )
@@ -70,6 +74,10 @@ def bursts_of(run):
                     batch = [e for e in batch if e not in found[v.ordinal]] or [Record(ordinal=0)]
         for owner, e in zip(reversed(owners), reversed(batch)):
             found[owner].append(e)
+    for v, second in itertools.combinations(volleys, 2):  # The two halves around a window boundary count as one burst.
+        if v.ns < v.boundary_ns == second.boundary_ns <= second.ns and v.on == second.on and second.requests - v.requests in (0, 1):
+            if len(found[v.ordinal]) == v.requests and found[v.ordinal][-1].ordinal < second.ordinal:
+                found[v.ordinal] += found.pop(second.ordinal, [])
     return found
 
 
@@ -96,6 +104,13 @@ def checks(s, **fields):
     return s.since("limiter.Decision", reason={"RULE", "NO_ROOM"}, **fields)
 
 
+def timeouts(s):
+    """Returns the decisions about the incident's burst that gateways made without the counter's owner."""
+    ordinals = {e.ordinal for e in sends(s)}
+    received = {(e.on, e.message.number) for e in s.since("receive", name="request") if e.raw.cause in ordinals}
+    return [e for e in s.since("limiter.Decision", reason="OWNER_SILENT", client=0) if (e.on, e.number) in received]
+
+
 def decisions(s):
     """Maps each limiter to its decisions about the incident's burst."""
     key = "decisions", s.incident.id, s.now.ordinal
@@ -106,13 +121,14 @@ def decisions(s):
     return dict(s.run.cache[key])
 
 
-@rules.present("{node} sent [a burst of ]{count} request[s][, one every {duration}][, starting (before|after) a window boundary]")
+@rules.present("{node} sent [a burst of ]{count} request[s][, one every {duration}][(, starting before|, starting after| across) a window boundary]")
 def sent(s, node, count, gap):
     v, found = volley(s), sends(s)
     assert v.on == node and count == len(found), len(found)
     assert gap is None or all(gap == b.ns - a.ns for a, b in zip(found, found[1:]))
     assert ("burst" not in s.text or v.gap_ns < 50 * MS) and ("boundary" not in s.text or v.boundary_ns)
-    assert "boundary" not in s.text or ("before" in s.text) == (found[0].ns < v.boundary_ns)
+    assert "boundary" not in s.text or ("after" not in s.text) == (found[0].ns < v.boundary_ns)
+    assert "across" not in s.text or found[-1].ns >= v.boundary_ns
     assert not s.root.command or (s.root.command.do.verb != "burst") == bool(v.boundary_ns)
 
 
@@ -147,7 +163,7 @@ def no_room(s):
     assert decisions(s)[s.event.on][-1].reason == "NO_ROOM"
 
 
-@rules.present("(The limiter[s]|{nodes}) [each ]accepted [{count} to ]{count} of {count} request[s]")
+@rules.present("(The limiter[s]|{nodes}) [each ]accepted [between {count} and ]{count} of {count} request[s]")
 def summary(s, nodes, fewest, most, size):
     found = [decisions(s)[node] for node in nodes or decisions(s)]
     assert not any(e.gateway for node in sorted(nodes or decisions(s))[1:] for e in decisions(s)[node]), "its gateway may have timed out"
@@ -157,7 +173,7 @@ def summary(s, nodes, fewest, most, size):
 
 @rules.present("The request was {accepted|rejected|rejected by some of the limiters}")
 def single_request(s, how):
-    rejected = {e.outcome == "REFUSED" for events in decisions(s).values() for e in events}
+    rejected = {e.outcome == "REFUSED" for events in (*decisions(s).values(), timeouts(s)) for e in events}
     assert len(sends(s)) == 1 and rejected == {"accepted": {False}, "rejected": {True}}.get(how, {False, True})
 
 
@@ -177,9 +193,16 @@ def undelivered(s, node, which, nodes):
 @rules.past("{nodes} timed out waiting for the owner of the shared counter, and {admitted|rejected} {count} request[s] without checking the limit")
 def owner_silent(s, nodes, verb, count):
     found = s.since("limiter.Decision", on=nodes, reason="OWNER_SILENT", outcome="ADMITTED" if verb == "admitted" else "REFUSED")
+    if s.incident.kind == "REQUEST":
+        found = [e for e in timeouts(s) if e in found]
+        assert (nodes, count) == (nodes_of(found), len(found))
+        return
     found = [e for e in found if root_hinders(s, [(e.on, e.owner)]) or root_sets(s, [e.on], "fail_open", "ask_timeout_ms")]
     assert nodes_of(found) == nodes
     check_count(s, count, found)
+
+
+rules.timeless("A late decision by the owner is ignored")
 
 
 @rules.past("{nodes} checked [a total of ]{count} request[s] {after the change|that had been sent before the repair}, and rejected {count}")
@@ -229,7 +252,7 @@ def reachable(s, node, nodes):
     assert node in generators(s.world) and (nodes or gateways) == gateways & s.world.reachable(node) & set(members_at(s.run, node, s.now))
 
 
-@rules.present("Some requests were admitted or rejected without the shared counter's owner")
+@rules.present("Some requests timed out waiting for the shared counter")
 def degraded(s):
     assert s.run.events("limiter.Decision", None if s.incident.kind == "REQUEST" else s.root, s.now, reason="OWNER_SILENT")
 
@@ -243,11 +266,12 @@ def counts_cut_off(s, nodes):
 @rules.duty
 def counts_are_complete(run, statements):
     """The final counts of each burst must include the requests that arrived late."""
-    final = {(s.incident.id, s.step.event): s for s in statements if s.step and " admitted " in s.text and s.incident.kind == "REQUEST"}
+    final = {(s.incident.id, s.step.event): s for s in statements if s.step and re.match("The .* admitted ", s.text) and s.incident.kind == "REQUEST"}
     for s in final.values():
         x = run.looks[-1].incidents.get(s.incident.id)
         if x and any(step.sentence == s.paragraph for step in x.steps):
             assert len(decisions(s)[s.event.on]) == len(decisions(dataclasses.replace(s, now=run.looks[-1]))[s.event.on]), s.text
+            assert not timeouts(dataclasses.replace(s, now=run.looks[-1])) or any("timed out" in step.sentence for step in x.steps)
 
 
 @rules.duty
