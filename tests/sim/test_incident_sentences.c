@@ -28,10 +28,10 @@ static const struct {
      {"SET x 1 failed", "could not reach a leader", "need 3 of the 5 voters"}},
     {"gossip", {"link n1 all --cut", "kill n2"}, {"detected", "n1 has no peer left"}},
     {"gossip", {"pause n2", "isolate n3"}, {"n3 was declared dead, although"}},
-    {"gossip", {"pause n2", "do n3 tell news"}, {"blocked", "not reached n2, which is paused"}},
+    {"gossip", {"pause n2", "do n3 tell news"}, {"blocked", "n2 is paused and has not"}},
     {"gossip",
      {"set all exchange_ms=0 retransmits=1", "do n3 tell news"},
-     {"has not reached", "stays stale"}},
+     {"not received the update", "stays stale"}},
     {"heartbeat", {"link n1 n2 --delay 500ms"}, {"n1 waited", "within its timeout"}},
     {"heartbeat",
      {"link n1 n2 --delay 2s"},
@@ -59,7 +59,7 @@ static const struct {
     {"twopc", {"do n3 veto"}, {"n3 voted no, so", "received a no vote from n3"}},
     {"twopc", {"pause n3"}, {"got no reply to an operation on n3"}},
     {"twopc", {"kill n3"}, {"connection to n3, so it aborted"}},
-    {"gossip", {"isolate n3", "do n3 tell news"}, {"blocked", "which are partitioned"}},
+    {"gossip", {"isolate n3", "do n3 tell news"}, {"blocked", "n8 are partitioned"}},
     {"quorum", {"ask n4 SET y 70", "ask n5 GET y"}, {"GET y returned 70", "found version v1"}},
     {"quorum", {"isolate n1", "ask n1 GET x"}, {"needed two replies but had only its own"}},
     {"kafka",
@@ -285,7 +285,7 @@ static void a_repair_mentions_an_update_until_it_has_spread(void **state)
     begin_watchable(&s, "gossip", 1);
     (void)after(&s, "isolate n3", 500);
     (void)after(&s, "do n3 tell news", 4000);
-    assert_non_null(strstr(after(&s, "heal", 50)->waiting, "\"news\" has not reached"));
+    assert_non_null(strstr(after(&s, "heal", 50)->waiting, "not received the update \"news\""));
     run(&s, 30000);
     assert_null(strstr(focus_of(s.view.incidents)->waiting, "news"));
     end_run(&s);

@@ -37,11 +37,9 @@ static struct service *service(const struct tracker *t, uint32_t node)
 static void on_event(struct tracker *t, const struct entry *e)
 {
     struct story *story = t->state;
-    const Orrery__Start *start =
-        e->head.body == BODY(START) ? timeline_start_of(t->timeline, e->node, e->boot) : NULL;
-    if (!start)
+    if (e->head.body != BODY(START))
         return;
-    node_set members = set_of(start->members, start->n_members);
+    node_set members = t->nodes[e->node].members;
     uint32_t position = set_size(members & (node_bit(e->node) - 1));
     *service(t, e->node) = (struct service){
         .position = position, .callee = position % CHAIN_LENGTH ? set_next(members, e->node) : 0};
@@ -51,8 +49,8 @@ static void on_event(struct tracker *t, const struct entry *e)
         return;
     story->client = e->node;
     story->edges = 0;
-    for (size_t i = 1; i < start->n_members; i += CHAIN_LENGTH)
-        story->edges |= node_bit(start->members[i]);
+    FOR_NODES (node, members)
+        story->edges |= position++ % CHAIN_LENGTH == 1 ? node_bit(node) : 0;
 }
 
 /* Returns the latest action if it has set the key to `least` or more. */
@@ -151,10 +149,11 @@ static void on_call_rejected(struct tracker *t, const void *trace)
         return;
     struct incident_step *s = step_add_event(x, "pool full", t->now);
     s->total += m->kind == BREAKER__KIND__LOOK;
+    struct phrase views = phrase_count(s->total, "page view", "page views");
     step_say(s, "Unfinished calls filled the thread %s of %s, which rejected %s%s.",
              agree(s->nodes, "pool", "pools"), NAMES(t, s->nodes),
-             COUNT(s->count, "request", "requests"),
-             s->total ? PHRASE(", including %s", COUNT(s->total, "page view", "page views")) : "");
+             s->total == s->count ? views.text : COUNT(s->count, "request", "requests"),
+             s->total && s->total < s->count ? PHRASE(", including %s", views.text) : "");
     if (!x->has_result)
         incident_result(x, STATE(DETECTED), "n%u ran out of threads after %s", t->now.node,
                         DURATION(incident_age(t, x)));
@@ -389,8 +388,8 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
           .noun = "page view",
           .doubt = r.broken | r.slow ? "it shares a thread pool with purchases" : NULL);
     if (r.idle)
-        outlook_append(o, "No purchase reaches the breaker on %s, which reacts only to calls.",
-                       NAMES(t, r.idle));
+        outlook_append(o, "Purchases cannot reach the %s on %s.",
+                       agree(r.idle, "breaker", "breakers"), NAMES(t, r.idle));
     if (r.rejecting && o->state != STATE(BLOCKED))
         o->state = STATE(DEGRADED);
 }

@@ -152,9 +152,10 @@ void gossip_describe_status(const struct tracker *t, const struct incident *x, s
     const struct incident_step *added = x->verb == VERB(ADD) ? step_find(x, "announced") : NULL;
     if (added && (added->nodes & group) &&
         !(gossip_believers(t, added->nodes, ALIVE | SUSPECTED | DEAD) & ~added->nodes))
-        outlook_append(
-            o, "No other running node lists %s as a member. A new node joins through a seed node.",
-            NAMES(t, added->nodes));
+        outlook_append(o,
+                       "No other running node has %s in its membership list. A new node joins "
+                       "through a seed node.",
+                       NAMES(t, added->nodes));
     node_set stopped = t->members & ~running;
     if (x->kind == KIND(REPAIR) && stopped)
         outlook_append(o, "%s %s not running.", NAMES(t, stopped), agree(stopped, "is", "are"));

@@ -19,8 +19,8 @@ static void append_missing(const struct tracker *t, struct outlook *o, node_set 
                            node_set nodes, const char *reason)
 {
     if (nodes &= *missing)
-        outlook_append(o, "The update has not reached %s, which %s %s.", NAMES(t, nodes),
-                       agree(nodes, "is", "are"), reason);
+        outlook_append(o, "%s %s %s and %s not received the update.", NAMES(t, nodes),
+                       agree(nodes, "is", "are"), reason, agree(nodes, "has", "have"));
     *missing &= ~nodes;
 }
 
@@ -52,8 +52,8 @@ static void describe_update(const struct tracker *t, struct incident *x)
     append_missing(t, o, &missing, ~reachable_by_gossip(t, holders, t->all & ~t->down),
                    "partitioned from the informed nodes");
     if (missing)
-        outlook_append(o, "%s has not reached %s.", *o->waiting ? "It also" : "The update",
-                       NAMES(t, missing));
+        outlook_append(o, "%s %s not received %s.", NAMES(t, missing),
+                       agree(missing, "has", "have"), *o->waiting ? "it either" : "the update");
     if (spreads && !repairs)
         outlook_append(
             o, "Anti-entropy is off, so a node usually stays stale if gossip does not reach it.");
@@ -163,6 +163,6 @@ void gossip_append_pending_update(const struct tracker *t, const struct incident
         update && update->id < x->id ? step_find(update, "reached") : NULL;
     node_set missing = s ? reachable_by_gossip(t, s->about, tracker_running(t)) & ~s->nodes : 0;
     if (missing)
-        outlook_append(o, "The update %s has not reached %s.", update->request.text,
-                       NAMES(t, missing));
+        outlook_append(o, "%s %s not received the update %s.", NAMES(t, missing),
+                       agree(missing, "has", "have"), update->request.text);
 }

@@ -51,9 +51,10 @@ static struct phrase add_peer(const struct tracker *t, struct incident_step *s, 
     s->about |= node_bit(peer);
     s->total = s->count == 1 || s->total == value ? value : 0;
     uint32_t n = set_size(s->nodes);
-    if (s->nodes != s->about)
+    if (!(s->nodes & s->about))
         return step_format_peers(t, s);
-    return phrase_of("%s", s->count >= n * (n - 1) ? "each other" : "some of their peers");
+    return phrase_of("%s", s->nodes == s->about && s->count >= n * (n - 1) ? "each other"
+                                                                           : "some of their peers");
 }
 
 /* An isolated node also suspects its peers. Its side of the story gets separate steps. */
@@ -354,7 +355,7 @@ static void on_first_heartbeat(struct tracker *t, uint32_t peer)
     x->background = true;
     s->about |= node_bit(peer);
     step_say(s, "The first heartbeats from %s arrived.", NAMES(t, s->about));
-    incident_result(x, STATE(DONE), "%s began to send heartbeats", NAMES(t, s->about));
+    incident_result(x, STATE(DONE), "The nodes began to send heartbeats");
     if (s->count <= DRAWN_MAX)
         ARROW(t, x, tracker_input(t), .step = "first", .label = "heartbeat");
 }
@@ -429,11 +430,9 @@ static struct census summarize_beliefs(const struct tracker *t, const struct inc
 static void append_unheard_peers(const struct tracker *t, uint32_t node, struct outlook *o)
 {
     const node_set *peers = ((const struct story *)t->state)->peers[node];
-    const Orrery__Start *start =
-        node ? timeline_start_of(t->timeline, node, t->nodes[node].boot) : NULL;
-    node_set unheard = start ? set_of(start->members, start->n_members) & t->members : 0;
-    unheard &= (~tracker_running(t) | t->nodes[node].cut_from) &
-               ~(peers[TRUSTED] | peers[SUSPECTED] | peers[DEAD]);
+    node_set unheard = t->nodes[node].members & t->members &
+                       (~tracker_running(t) | t->nodes[node].cut_from) &
+                       ~(peers[TRUSTED] | peers[SUSPECTED] | peers[DEAD]);
     if (unheard && tracker_setting(t, node, "watch") == HEARTBEAT__WATCH__ALL)
         outlook_append(o,
                        "Since its restart, n%u has not heard from %s. It waits %s for a first "

@@ -280,10 +280,8 @@ static void on_event(struct tracker *t, const struct entry *e)
 {
     struct story *story = t->state;
     uint32_t body = e->head.body, sent = body == BODY(SEND) ? e->head.kind : 0;
-    const Orrery__Start *start =
-        body == BODY(START) ? timeline_start_of(t->timeline, e->node, e->boot) : NULL;
-    if (start)
-        story->peers[e->node] = set_of(start->members, start->n_members);
+    if (body == BODY(START))
+        story->peers[e->node] = t->nodes[e->node].members;
     story->peers[e->node] |= node_bit(t->nodes[e->node].input_from);
     if (sent == LAMPORT__MESSAGE__KIND_REQUEST)
         describe_blocked_lock_request(t, send_recipients(e));

@@ -103,13 +103,13 @@ def bulkhead_headline(s, node):
     bulkhead_rejections(s, {node})
 
 
-@rules.past("Unfinished calls filled the thread pool[s] of {nodes}, which rejected {count} request[s][, including {count} page view[s]]")
+@rules.past("Unfinished calls filled the thread pool[s] of {nodes}, which rejected {count} (request|page view)[s][, including {count} page view[s]]")
 def pools_full(s, nodes, count, views):
     rejected = [e for e in s.since("breaker.TurnedAway", on=nodes, outcome="NO_SEAT") if explains(s, e, "NO_SEAT")]
     assert nodes_of(rejected) == nodes and "kill" not in s.root.command
     batches = [e for e in s.since("order") if len(effects(s.run, e, "breaker.Asked")) > 1]
     check_count(s, count, rejected, batches)
-    check_count(s, views or 0, [e for e in rejected if e.kind == "LOOK"], batches)
+    check_count(s, views or count * ("page view" in s.text), [e for e in rejected if e.kind == "LOOK"], batches)
 
 
 @rules.past("{node} ran out of threads after {duration}")
@@ -275,7 +275,7 @@ def database_errors(s):
     assert any(s.world.settings[route[-1]]["database_errors"] and position(s, route[-1], s.now) % 4 == 0 for route in routes(s).values())
 
 
-@rules.present("No purchase reaches the breaker[s] on {nodes}, which react[s] only to calls")
+@rules.present("Purchases cannot reach the breaker[s] on {nodes}")
 def idle(s, nodes):
     for node in nodes:
         ways = [hops(route[:route.index(node) + 1]) for route in routes(s).values() if node in route]

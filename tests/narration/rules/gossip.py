@@ -297,7 +297,7 @@ def no_probe_failed(s):
     assert not is_only_action(s) or not [e for e in accusations(s) if before.link(e.on, e.about) != s.world.link(e.on, e.about)]
 
 
-@rules.present("No other running node lists {nodes} as a member")
+@rules.present("No other running node has {nodes} in its membership list")
 def not_joined(s, nodes):
     assert nodes <= targets(latest_action(s)) and believers(s, nodes, ALIVE, SUSPECTED, DEAD) <= nodes
 

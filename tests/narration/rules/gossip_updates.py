@@ -59,8 +59,8 @@ def reached(s, _text, count, total, took):
     assert count == len(first) and total == len(s.run.world(deliveries(s)[0]).nodes) and took == max(e.ns for e in first) - s.root.ns
 
 
-@rules.present("(The update|It also) has not reached {nodes}"
-               "[, which (is|are) {down|paused|no longer in the group|partitioned from the informed nodes}]")
+@rules.present("{nodes} [(is|are) {down|paused|no longer in the group|partitioned from the informed nodes} and ]"
+               "(has|have) not received (the update|it either)")
 def not_reached(s, nodes, reason):
     world, informed = s.world, holders(s)
     assert informed and not nodes & nodes_of(deliveries(s))
@@ -80,8 +80,8 @@ def anti_entropy_off(s):
     assert not any(s.world.settings[node]["exchange_ms"] for node in s.world.running & s.world.settings.keys())
 
 
-@rules.present(f"{UPDATE} has not reached {{nodes}}")
-def pending_after_repair(s, text, nodes):
+@rules.present(f"{{nodes}} (has|have) not received {UPDATE}")
+def pending_after_repair(s, nodes, text):
     assert any(not nodes & nodes_of(deliveries(s, command)) for command in earlier_commands(s, text))
 
 

@@ -103,11 +103,12 @@ def explained(s):
 
 
 def check_moves(moves, nodes, some, peers):
-    check_pairs([(e.on, e.of) for e in moves], nodes, peers or nodes, some)
+    unnamed = {e.of for e in moves if e.on in nodes} if some else nodes
+    check_pairs([(e.on, e.of) for e in moves], nodes, peers or unnamed, some)
 
 
-@rules.past("The first heartbeats from {nodes} arrived", "{nodes} began to send heartbeats")
-def first_heartbeats(s, peers):
+@rules.past("The first heartbeats from {nodes} arrived", "The nodes began to send heartbeats")
+def first_heartbeats(s, peers=frozenset()):
     assert s.root.ordinal == s.run.events("move", from_=UNKNOWN, to=ALIVE)[0].ordinal
     assert peers <= {e.of for e in s.since("move", from_=UNKNOWN, to=ALIVE)}
 
