@@ -28,7 +28,8 @@ struct story {
     struct key known[KEY_SLOTS], overflow; /* `overflow` takes the keys that do not fit. */
     struct call calls[NODE_SET_SIZE][CALLS_MAX];
     uint32_t version, keeper, copies;
-    node_set ring, handing_off; /* During a handoff, the nodes of the old and the new ring. */
+    uint32_t keepers[NODE_SET_SIZE]; /* The coordinator whose ring each node uses. */
+    node_set ring, handing_off;      /* During a handoff, the nodes of the old and the new ring. */
     uint32_t commands[NODE_SET_SIZE][2]; /* The incidents that told a node to JOIN and to LEAVE. */
     uint32_t migration;                  /* The incident of the latest ring change. */
     bool user_wrote;
@@ -92,6 +93,7 @@ static void on_ring_adopted(struct tracker *t, const void *trace)
 {
     const Hashing__Ring *m = ((const Hashing__Follows *)trace)->ring;
     struct story *story = t->state;
+    story->keepers[t->now.node] = m ? m->keeper : 0;
     /* After a removal, the next coordinator may reuse a number. */
     if (!m || !m->now || m->number + (m->keeper > story->keeper) <= story->version)
         return;
@@ -164,7 +166,8 @@ static void on_migration_finished(struct tracker *t, const void *trace)
 {
     const Hashing__Settled *m = trace;
     struct story *story = t->state;
-    if (!story->handing_off || m->number != story->version)
+    if (!story->handing_off || m->number != story->version ||
+        story->keepers[t->now.node] != story->keeper)
         return;
     story->handing_off = 0;
     uint32_t on_ring = set_size(story->ring);

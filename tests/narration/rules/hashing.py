@@ -33,6 +33,7 @@ scenario = Scenario(
         "hashing 1 0 slow; 1; kill n2; 2000; restart n2; 2000; do n1 where x; disk n3 --slow 5s; ask n3 SET x 1; 2000",
         "hashing 1 0 slow; 3000; do n3 leave; 80; do n3 join; 3000; set all algorithm=jump; set all virtual_nodes=10; 2000",
         "hashing 1 0 slow; 4000; set all algorithm=remainder; 480; remove n5; 900",
+        "hashing 1 0 slow; 4000; do n4 leave; cut n2/others --one-way; do n4 join; 3500; remove n1; heal; 1500",
     ))
 rules = Rules(common.rules, store.without_stale_reads)
 rules.timeless("A removed node cannot hand over its keys")
@@ -145,7 +146,7 @@ def resumed_handoff(s):
 def lost_by(s):
     """The loss grows if the previous owners drop their copies after the removal, so count at the end of each handoff too."""
     first = s.run.event(next(step.event for step in s.incident.steps if step.fact == "LOST"))
-    ends = {e.number: e for e in reversed(s.so_far("hashing.Settled"))}.values()
+    ends = [e for follows in s.so_far("hashing.Follows") if follows.on == follows.ring.keeper for e in settled(s, follows.ring)[:1]]
     return {key: nodes for at in (first, *ends) if at.ordinal >= first.ordinal for key, nodes in lost_at(s, at).items()}
 
 
