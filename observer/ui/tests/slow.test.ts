@@ -159,4 +159,16 @@ describe('a live timeline', () => {
     it('does not lag when replies arrive promptly', async () => {
         expect((await simulateFrames(50, 100, 1)).filter((frame) => frame.late > 0)).toEqual([]);
     });
+
+    it.each([false, true])('jumps to an event that is newer than the last frame (recorded: %s)', (recorded) => {
+        const status = { nowNs: 1000n };
+        const looking = new Looking({ status, clock: { now: () => Number(status.nowNs) } } as unknown as Session);
+        looking.reset(recorded);
+        looking.tick(0, 0);
+        status.nowNs = 3000n;
+        looking.goTo(2000);
+        expect(looking.at).toBe(2000);
+        looking.goTo(4000);
+        expect(looking.at).toBe(3000);
+    });
 });

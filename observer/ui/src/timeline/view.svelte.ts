@@ -56,9 +56,13 @@ export class Looking {
         return this.live ? 0 : this.now - this.at;
     }
 
+    private readClock(ms: number): void {
+        this.now = this.recorded ? Math.max(this.now, Number(this.session.status?.nowNs ?? this.session.story[0]?.atNs ?? 0)) : this.session.clock.now(ms);
+    }
+
     /** Once a frame; ms is the page's clock. */
     tick(ms: number, since: number): void {
-        this.now = this.recorded ? Math.max(this.now, Number(this.session.status?.nowNs ?? this.session.story[0]?.atNs ?? 0)) : this.session.clock.now(ms);
+        this.readClock(ms);
         if (this.live) {
             this.at = this.now;
             if (this.whole) this.span = this.wholeSpan();
@@ -89,6 +93,8 @@ export class Looking {
     }
 
     goTo(ns: number): void {
+        // The page lists an event as soon as it arrives, so the event may be newer than the last frame.
+        if (ns > this.now) this.readClock(performance.now());
         const at = Math.max(0, Math.min(this.now, ns));
         const view = this.view;
         this.live = false;

@@ -192,7 +192,6 @@ export class Attempts {
     open(attempt: SandboxAttempt | undefined): void {
         const account = this.accountOf(attempt);
         if (!attempt || !account) return this.viewer.close();
-        this.looking.tick(performance.now(), 0);
         this.viewer.open(account);
         this.looking.goTo(Math.max(attempt.toNs, replayEndNs(account)));
     }
