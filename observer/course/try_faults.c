@@ -71,6 +71,8 @@ static void undo_manual_faults(struct try_faults *f)
     struct cluster *c = session_cluster(f->session);
     char line[40];
     inject(f, "heal");
+    if (f->repairs_disks)
+        inject(f, "disk all --well");
     if (c->ops->held(c))
         inject(f, "hold --off");
     for (uint32_t i = 1; i <= f->options->nodes; i++) {

@@ -9,6 +9,7 @@
 
 #include "base/check.h"
 #include "base/roster.h"
+#include "check/checker.h"
 #include "cluster/program.h"
 #include "cluster/units.h"
 #include "io/ending.h"
@@ -195,12 +196,20 @@ static void handle_notice(struct run *r, const struct notice *n)
 }
 
 /* Marks the test as broken if a node exits with an error that no command caused. The node has
- * already reported the reason. */
+ * already reported the reason, unless that is a disk fault, after which a sandbox continues. */
 static void handle_exit(struct run *r, const struct entry *e)
 {
     Orrery__Exit *exit = orrery__exit__unpack(NULL, e->head.payload.len, e->head.payload.base);
-    if (exit && exit->node <= r->roster.nodes && exit->code != 0 && exit->because == 0)
-        r->broken = true;
+    if (exit && exit->node <= r->roster.nodes && exit->code != 0 && exit->because == 0) {
+        const struct witness *w = check_witness(r->check, exit->node);
+        bool disk_failed = w && w->disk_faulty;
+        char line[120];
+        (void)snprintf(line, sizeof line, "%s shut down after a disk error",
+                       timeline_lane(session_timeline(r->session), exit->node));
+        if (disk_failed && !r->broken)
+            print_progress(r, line);
+        r->broken |= !(disk_failed && r->options->sandbox);
+    }
     orrery__exit__free_unpacked(exit, NULL);
 }
 
@@ -253,6 +262,14 @@ static const char *find_stuck_reason(const struct run *r)
     return NULL;
 }
 
+static bool has_failing_disk(const struct run *r)
+{
+    for (uint32_t i = 0; i < r->check->n; i++)
+        if (r->check->witnesses[i].disk_faulty)
+            return true;
+    return false;
+}
+
 static void on_tick(void *ctx)
 {
     struct run *r = ctx;
@@ -260,6 +277,7 @@ static void on_tick(void *ctx)
         return;
     if (r->client->ticked)
         r->client->ticked(r->client->ctx, r->session, r->phase > NOTICE_STARTED);
+    r->faults.repairs_disks = r->options->sandbox && has_failing_disk(r);
     const char *stuck = find_stuck_reason(r);
     if (stuck)
         cli_fail(0, "%s", stuck);

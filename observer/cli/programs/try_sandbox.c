@@ -119,6 +119,8 @@ static int report_result(void *ctx, const struct try_result *result)
     bool failed = try_result_verdict(result) == VERDICT_REFUTED;
     putchar('\n');
     try_report_print(result->check);
+    if (result->broken)
+        printf("\nThe sandbox ended early, because a node could not continue.");
     printf("\n%s Sandbox runs are not graded.\n", failed ? "A check failed." : "No check failed.");
     try_report_print_replay(result->check, result->recording);
     return failed ? EXIT_RUN_FAILED : EXIT_DONE;
