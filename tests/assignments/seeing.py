@@ -35,9 +35,16 @@ class Program(Case):
         self.addCleanup(self.sandbox.terminate)
         self.assertTrue(any("all nodes are ready" in printed for printed in self.sandbox.stdout))
 
-    def wait_for(self, pattern):
+    def play(self, line, *commands):
+        """Gives the commands while time stands still at 1.5 s, so that the machine's speed cannot change the run."""
+        self.start(f"--pace 0 {line}")
+        self.wait_for("pace 0", "timeline --from 1 --pattern operator")
+        for command in [*commands, "pace 1"]:
+            self.orrery(0, command)
+
+    def wait_for(self, pattern, command="incidents"):
         deadline = time.monotonic() + 60
-        while not (found := re.search(pattern, text := self.orrery(0, "incidents"))):
+        while not (found := re.search(pattern, text := self.orrery(0, command))):
             self.assertLess(time.monotonic(), deadline, text)
             time.sleep(0.05)  # This polls the narration.
         return found
@@ -102,41 +109,73 @@ class Sandbox(Program):
 
     def test_an_election_without_a_winner_is_not_done(self):
         self.build("raft-election")
-        self.start("raft-election -- ./node fixed-timeout")
+        self.start("raft-election --pace 0 -- ./node fixed-timeout")
         self.wait_for(r"still unfolding: n\d started an election\n.*\n.*more elections")
 
-    def test_a_bad_network_gets_no_promise_or_credit_for_an_election(self):
+    def test_a_repair_gets_the_credit_after_failed_elections(self):
         self.build("raft-election")
-        self.start("raft-election --nodes 3 -- ./node")
-        self.wait_for("won the first election")
-        self.orrery(0, "link all all --loss 100%")
-        self.wait_for("(?s)Packet loss.*more elections")
-        self.orrery(0, "heal")
-        self.wait_for("Network repair .* became the leader")
-        self.orrery(0, "link all all --delay 900ms")
-        self.wait_for("has not elected a new leader")
+        self.orrery(0, "try raft-election --scenario failover --nodes 2 --faults partition --for 20s --sim --seed 1 --headless --record cut.orr -- ./node")
+        self.assertRegex(self.orrery(0, "incidents cut.orr"), r"more elections(?s:.*)Network repair .* became the leader")
+
+    def test_a_slow_network_gets_no_promise_of_an_election(self):
+        self.build("raft-election")
+        self.play("raft-election --nodes 3 -- ./node", "link all all --delay 900ms")
+        self.wait_for('has not reported a new "elected" event')
 
     def test_a_timeout_is_an_unknown_outcome_and_belongs_to_the_nodes_own_fault(self):
         self.build("two-phase-commit")
-        self.start("two-phase-commit -- ./node")
-        for line in ["pause n1", "kill n2"]:
-            self.orrery(0, line)
-        self.orrery(0, "ask n1 transfer")
+        self.play("two-phase-commit -- ./node", "pause n1", "kill n2", "ask n1 transfer")
         self.wait_for("cannot tell whether the request took effect")
         self.wait_for(r"You paused n1.\n.*one request to n1 overlapped")
 
     def test_a_transaction_in_doubt_is_reported(self):
         self.build("two-phase-commit")
-        self.start("two-phase-commit -- ./node")
-        self.orrery(0, "break n1 --at 'receive from=2' --then kill")
-        self.orrery(0, "ask n1 transfer n2 n3 5")
+        self.play("two-phase-commit -- ./node", "break n1 --at 'receive from=2' --then kill", "ask n1 transfer n2 n3 5")
         self.wait_for("n2 and n3 prepared transaction 1 but have not reported its outcome")
 
     def test_the_release_of_a_lock_is_mentioned(self):
         self.build("lamport-lock")
-        self.start("lamport-lock -- ./node")
-        self.orrery(0, "ask n1 lock")
+        self.play("lamport-lock -- ./node", "ask n1 lock")
         self.wait_for("then releases it")
+
+    def test_an_unreported_leader_is_not_denied(self):
+        self.build("raft-election")
+        node = self.folder / "node"
+        node.write_bytes(node.read_bytes().replace(b"elected\0", b"unknown\0"))
+        self.play("raft-replication --nodes 3 -- ./node", "clock n1 --skew 1s", *(f"ask n{i} write 0 {i}" for i in (1, 2, 3)))
+        self.assertIn('has not reported an "elected" event', self.wait_for("acknowledged the request").string)
+
+    def test_a_full_disk_ends_only_the_node(self):
+        self.build("raft-election")
+        self.play("raft -- ./node", "disk all --full", "ask leader write 0 2")
+        self.wait_for("could not write to the disk and shut down")
+        self.assertIn("shut down after a disk error", self.finish(0))
+
+    def test_finishing_repairs_a_full_disk(self):
+        self.build("write-ahead-log")
+        self.play("write-ahead-log -- ./node", "disk n1 --full", "ask n1 write 4")
+        self.wait_for("could not write to the disk and shut down")
+        self.assertRegex(self.finish(0), r"disk error(?s:.*)disk.*\n.*restart n1")
+
+    def test_the_report_explains_an_exit(self):
+        source = '#include "mistake.h"\nstatic void quit(void *context) { (void)context; exit(7); }\n'
+        self.write("node.c", source + 'int main(void) { node_after(200, quit, NULL); return node_run(); }\n')
+        subprocess.run(["cc", "-I", ROOT / "tests/assignments", "node.c", "-o", "node"], cwd=self.folder, check=True)
+        self.assertRegex(self.orrery(1, "sandbox echo --nodes 1 --headless --seed 1 -- ./node"), r"(?s)the program on n1 exited.* 7\b.*ended early")
+
+    def test_requests_decide_the_state_of_an_unrepaired_fault(self):
+        self.build("id-generator")
+        self.play("id-generator -- ./node", "pause n2")
+        self.wait_for("untested: n2 was paused")
+        for node, state in [("n1", "done"), ("n2", "degraded")]:
+            self.orrery(0, f"ask {node} generate")
+            self.wait_for(f"{state}: n2 was paused")
+
+    def test_suspecting_a_running_node_is_a_false_positive(self):
+        self.build("failure-detector")
+        self.play("failure-detector --nodes 3 -- ./node", "kill n3", "cut n1")
+        self.wait_for(r"false positive: n[12] suspected (n[12]), although \1 was running")
+        self.wait_for(r"Crash .* detected: n\d suspected n3")
 
     def test_a_challenge_takes_n0_and_checks_the_users_requests(self):
         self.build("gossip-broadcast")
