@@ -11,6 +11,8 @@ static void add_result(struct tracker *t, struct incident *x, const struct entry
     size_t i = 0, last = r->kind == RESULT_LIST ? sizeof keys / sizeof *keys - 1 : 1;
     while (i < last && step_find(x, keys[i]))
         i++;
+    if (r->when == RESULT_AT_END)
+        (void)step_add_event(x, "end", t->now); /* A step without a sentence is not displayed. */
     if (r->kind == RESULT_WARNING)
         step_describe_event(t, step_replace(x, "warning", t->now), e);
     else if (r->kind == RESULT_FAILURE || x->verb == VERB(DO))
@@ -20,18 +22,48 @@ static void add_result(struct tracker *t, struct incident *x, const struct entry
         step_describe_event(t, step_replace(x, keys[i], t->now), e);
 }
 
-void model_narrate_trace(struct tracker *t, const struct entry *e)
+/* Returns what an event of this type means for the command or setting `x`, or NULL. */
+static const struct model_result *find_result(const struct tracker *t, const struct incident *x,
+                                              const char *type)
 {
-    struct incident *x = incident_later(incident_get(t, t->nodes[e->node].last_command),
-                                        cause_of_setting(t, e->node, NULL));
-    const struct schema_type *type = x ? timeline_trace_type(t->timeline, e) : NULL;
-    if (!type || x->id < t->latest || x->hidden || x->outlook.state == STATE(FAILED))
-        return;
     const char *verb = x->verb == VERB(DO) ? x->order.text : "set";
     for (const struct model_result *r = t->narrator->results; r->verb; r++)
-        if ((*r->verb == '*' || strcmp(r->verb, verb) == 0) &&
-            strcmp(r->type, schema_name(type)) == 0) {
-            add_result(t, x, e, r);
-            return;
-        }
+        if ((*r->verb == '*' || strcmp(r->verb, verb) == 0) && strcmp(r->type, type) == 0 &&
+            (r->when != RESULT_AT_ONCE || x == current_request_incident(t)))
+            return r;
+    return NULL;
+}
+
+/* Returns the command whose work ends with an event of this type, or NULL. */
+static struct incident *find_unfinished_command(const struct tracker *t, const char *type)
+{
+    const struct model_result *r = t->narrator->results;
+    while (r->verb && (r->when != RESULT_AT_END || strcmp(r->type, type) != 0))
+        r++;
+    for (size_t i = r->verb ? t->n_incidents : 0; i-- > 0;) {
+        struct incident *x = t->incidents[i];
+        if (x->root.ns < t->nodes[t->now.node].started_ns)
+            break;
+        if (set_has(x->nodes, t->now.node) && step_find(x, "received") &&
+            !step_find(x, "refused") && find_result(t, x, type))
+            return find_result(t, x, type) == r && !step_find(x, "end") ? x : NULL;
+    }
+    return NULL;
+}
+
+void model_narrate_trace(struct tracker *t, const struct entry *e)
+{
+    const struct tracked_node *n = &t->nodes[e->node];
+    struct incident *x =
+        incident_later(incident_get(t, n->last_command), cause_of_setting(t, e->node, NULL));
+    const struct schema_type *type = x ? timeline_trace_type(t->timeline, e) : NULL;
+    if (!type)
+        return;
+    struct incident *command = current_request_incident(t);
+    command = command ? command : find_unfinished_command(t, schema_name(type));
+    x = command ? command : x;
+    const struct model_result *r = find_result(t, x, schema_name(type));
+    if (r && x->id > n->down.repair && !x->hidden && x->outlook.state != STATE(FAILED) &&
+        !step_find(x, "end"))
+        add_result(t, x, e, r);
 }

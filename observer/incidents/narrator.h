@@ -49,6 +49,11 @@ struct model_result {
         RESULT_WARNING, /* The work continues, so the event does not set the headline. */
         RESULT_FAILURE,
     } kind;
+    enum {
+        RESULT_AT_ONCE, /* The event counts only while the model is handling the command. */
+        RESULT_ONGOING, /* It counts until the next command or setting. */
+        RESULT_AT_END,  /* It counts once, even after other commands and settings. */
+    } when;
 };
 
 /* The callbacks and options with which a protocol describes its incidents. All members are

@@ -201,6 +201,40 @@ static void changes_and_commands_show_their_results(void **state)
     }
 }
 
+static void a_models_result_belongs_to_its_own_command(void **state)
+{
+    static const struct {
+        const char *protocol, *command, *text;
+        size_t steps;
+        struct timed_command commands[COMMANDS_MAX];
+    } cases[] = {
+        {"backpropagation", "\"step\"", "updated the weights", 2, {{"do n1 step", 1000}}},
+        {"backpropagation",
+         "train 9",
+         "Training ended after 9 updates",
+         3,
+         {{"do n1 train 9", 100}, {"set n1 optimizer=adam", 10}, {"do n1 nudge", 3000}}},
+        {"attention",
+         "\"test\"",
+         "On unseen sequences",
+         2,
+         {{"pause n1", 10}, {"do n1 test", 10}, {"do n1 guess", 10}, {"resume n1", 100}}},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct scene s;
+        size_t steps = 0;
+        play(&s, cases[i].protocol, 1, cases[i].commands);
+        end_run(&s);
+        for (size_t k = 0; k < s.view.incidents->n_incidents; k++) {
+            const Orrery__Incident *x = s.view.incidents->incidents[k];
+            steps += mentions(x, cases[i].command) && mentions(x, cases[i].text) ? x->n_steps : 0;
+        }
+        assert_int_equal(steps, cases[i].steps);
+        view_free(&s.view);
+    }
+}
+
 /* The last case sends more commands than the tracker keeps. */
 static void identical_commands_are_told_apart(void **state)
 {
@@ -242,6 +276,7 @@ int main(void)
         cmocka_unit_test(a_rejected_request_does_not_wait_for_a_paused_node),
         cmocka_unit_test(a_setting_is_validated_with_the_earlier_changes),
         cmocka_unit_test(changes_and_commands_show_their_results),
+        cmocka_unit_test(a_models_result_belongs_to_its_own_command),
         cmocka_unit_test(identical_commands_are_told_apart),
     };
     struct lab lab = {0};

@@ -14,11 +14,16 @@ static const struct setting_alias aliases[] = {
 };
 
 static const struct model_result results[] = {
-    {"read", "attention.Guess", RESULT_TREND}, {"predict", "attention.Guess", RESULT_TREND},
-    {"look", "attention.Look", RESULT_TREND},  {"guess", "attention.Guess", RESULT_TREND},
-    {"learn", "attention.Step", RESULT_TREND}, {"write", "attention.Written", RESULT_LIST},
-    {"test", "attention.Test", RESULT_TREND},  {"set", "attention.Step", RESULT_TREND},
-    {"set", "attention.Guess", RESULT_TREND},  {0},
+    {"read", "attention.Guess", RESULT_TREND, RESULT_ONGOING},
+    {"predict", "attention.Guess", RESULT_TREND, RESULT_ONGOING},
+    {"look", "attention.Look", RESULT_TREND, RESULT_ONGOING},
+    {"guess", "attention.Guess", RESULT_TREND, RESULT_AT_ONCE},
+    {"learn", "attention.Step", RESULT_TREND, RESULT_ONGOING},
+    {"write", "attention.Written", RESULT_LIST, RESULT_ONGOING},
+    {"test", "attention.Test", RESULT_TREND, RESULT_AT_ONCE},
+    {"set", "attention.Step", RESULT_TREND, RESULT_ONGOING},
+    {"set", "attention.Guess", RESULT_TREND, RESULT_ONGOING},
+    {0},
 };
 
 static const struct narrator narrator = {.model = "the model", .results = results};

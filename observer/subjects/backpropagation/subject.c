@@ -13,19 +13,19 @@ static const struct setting_alias aliases[] = {
 };
 
 static const struct model_result results[] = {
-    {"multiply", "backpropagation.Multiply", RESULT_TREND},
-    {"phase", "backpropagation.Layer", RESULT_TREND},
-    {"example", "backpropagation.Loss", RESULT_TREND},
-    {"step", "backpropagation.Step", RESULT_TREND},
-    {"train", "backpropagation.Step", RESULT_TREND},
-    {"train", "backpropagation.Trained", RESULT_TREND},
-    {"nudge", "backpropagation.Nudge", RESULT_TREND},
-    {"forward", "backpropagation.Loss", RESULT_TREND},
-    {"back", "backpropagation.Layer", RESULT_TREND},
-    {"update", "backpropagation.Step", RESULT_TREND},
-    {"set", "backpropagation.Step", RESULT_TREND},
-    {"set", "backpropagation.Network", RESULT_TREND},
-    {"*", "backpropagation.Broken", RESULT_FAILURE},
+    {"multiply", "backpropagation.Multiply", RESULT_TREND, RESULT_AT_ONCE},
+    {"phase", "backpropagation.Layer", RESULT_TREND, RESULT_AT_ONCE},
+    {"example", "backpropagation.Loss", RESULT_TREND, RESULT_AT_ONCE},
+    {"step", "backpropagation.Step", RESULT_TREND, RESULT_AT_ONCE},
+    {"train", "backpropagation.Step", RESULT_TREND, RESULT_ONGOING},
+    {"train", "backpropagation.Trained", RESULT_TREND, RESULT_AT_END},
+    {"nudge", "backpropagation.Nudge", RESULT_TREND, RESULT_AT_ONCE},
+    {"forward", "backpropagation.Loss", RESULT_TREND, RESULT_ONGOING},
+    {"back", "backpropagation.Layer", RESULT_TREND, RESULT_ONGOING},
+    {"update", "backpropagation.Step", RESULT_TREND, RESULT_ONGOING},
+    {"set", "backpropagation.Step", RESULT_TREND, RESULT_ONGOING},
+    {"set", "backpropagation.Network", RESULT_TREND, RESULT_ONGOING},
+    {"*", "backpropagation.Broken", RESULT_FAILURE, RESULT_ONGOING},
     {0},
 };
 
