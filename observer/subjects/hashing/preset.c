@@ -7,7 +7,8 @@ const struct preset hashing_preset = {
     .latency_ms = 100,
     .pace = 0.25,
     .formed_ms = 1500,
-    .settings = {"retry_ms=500"},
+    /* Reaching a restarted owner takes two retries, which must fit into a request's timeout. */
+    .settings = {"retry_ms=250"},
     .setup = {{800, "do n1 fill photo 24"}},
     .busy_settings = {"snapshot_bytes=1048576"},
     .traffic = {"do {node} ask SET photo:{n} v{n}", "do {node} ask GET photo:{n}"},
