@@ -109,11 +109,18 @@ static void on_drop(struct tracker *t, const struct entry *e)
 {
     uint64_t to = wire_number(e->head.payload, DROP_TO);
     if (wire_number(e->head.payload, DROP_REASON) != ORRERY__DROP_REASON__DROP_LOSS ||
-        !node_bit(to) || !node_bit(e->head.peer) || !t->links[e->head.peer][to].loses)
+        !node_bit(to) || !node_bit(e->head.peer))
         return;
-    struct incident *x = incident_get(t, t->links[e->head.peer][to].degraded.fault);
-    struct incident_step *s =
-        x && x->loses_packets ? add_generic_event(t, x, "lost", node_bit(e->head.peer)) : NULL;
+    const struct tracked_link *link = &t->links[e->head.peer][to];
+    struct incident *x = incident_get(t, link->degraded.fault);
+    if (x && x->verb == VERB(HOLD) && link->holds && !link->loses) {
+        step_say(step_replace(x, "discarded held", t->now),
+                 "A held message from %s to %s was discarded.", NAME(t, e->head.peer), NAME(t, to));
+        ARROW(t, x, t->now.ordinal, .step = "discarded held");
+    }
+    struct incident_step *s = x && x->loses_packets && link->loses
+                                  ? add_generic_event(t, x, "lost", node_bit(e->head.peer))
+                                  : NULL;
     if (s)
         step_say(s, "The network began to lose messages from %s.", NAMES(t, s->about));
 }
@@ -138,9 +145,10 @@ static void describe_first_message_on_link(struct tracker *t, const struct entry
         step_add_event(x, "queued", t->now)->count == 1) {
         struct display_style style;
         timeline_message_style(t->timeline, &send, &style);
-        step_append(x->steps,
-                    "At least one %s message that %s had sent during the fault arrived afterward.",
-                    style.label, NAMES(t, sender));
+        step_append(
+            x->steps,
+            "At least one \"%s\" message that %s had sent during the fault arrived afterward.",
+            style.label, NAMES(t, sender));
     }
     bool changes_links = x->verb == VERB(HEAL) || x->verb == VERB(LINK) || x->verb == VERB(HOLD);
     bool timed = link->degraded.fault == x->id || (changes_links && link->cut.repair != x->id);
@@ -157,7 +165,10 @@ static void describe_first_message_on_link(struct tracker *t, const struct entry
         step_say(s, "A message from %s then took %s to reach %s.", NAMES(t, sender),
                  DURATION(took_ns), NAMES(t, s->nodes));
     else if (s->nodes & s->about)
-        step_say(s, "Messages %s %s got through%s.", s->nodes == s->about ? "between" : "from",
+        step_say(s, "Messages %s %s got through%s.",
+                 s->nodes != s->about     ? "from"
+                 : set_size(s->nodes) > 2 ? "among"
+                                          : "between",
                  NAMES(t, s->about), again);
     else
         step_say(s, "%s heard from %s%s.", NAMES(t, s->nodes), NAMES(t, s->about), again);
@@ -169,7 +180,7 @@ static void on_slow_sync(struct tracker *t, const struct entry *e)
     struct incident *x = incident_get(t, disk->fault);
     uint64_t took_ns = wire_number(e->head.payload, DURABLE_SYNC_NS);
     if (x && disk->delay_ns && took_ns >= disk->delay_ns && !step_find(x, "sync"))
-        step_say(step_add_event(x, "sync", t->now), "The next sync on %s took %s.",
+        step_say(step_add_event(x, "sync", t->now), "A sync on %s then took %s.",
                  NAMES(t, node_bit(e->node)), DURATION(took_ns));
 }
 

@@ -278,6 +278,8 @@ static inline uint64_t tracker_input(const struct tracker *t)
     return t->nodes[t->now.node].input;
 }
 
+/* Returns whether a timer led to the current event, as it does when a request times out. */
+bool tracker_input_is_timer(const struct tracker *t);
 /* Returns the value of a node's integer, boolean or enum setting, or 0 if it has no such setting.
  * `key` is the field's name in the protocol's schema. */
 uint64_t tracker_setting(const struct tracker *t, uint32_t node, const char *key);

@@ -158,6 +158,20 @@ static void compute_outlook(const struct tracker *t, const struct incident *x, s
         compute_generic_outlook(t, x, o);
 }
 
+/* A node that a disk error has shut down stays down after the disk's repair. */
+static void describe_lasting_fault(const struct tracker *t, const struct incident *x,
+                                   struct outlook *o)
+{
+    bool repaired = x->verb == VERB(DISK);
+    node_set down = x->nodes & t->all & t->down;
+    FOR_NODES (node, x->nodes & t->all)
+        repaired &= !t->nodes[node].disk.active;
+    if (repaired && down)
+        outlook_say(o, o->state, "%s %s down.", NAMES(t, down), agree(down, "is", "are"));
+    else
+        outlook_say(o, o->state, "This fault is still in effect.");
+}
+
 /* Updates the status of an earlier fault that is still active. The fault keeps its headline, so
  * that it is not blamed for the effects of later actions. */
 static void compute_earlier_fault_outlook(const struct tracker *t, const struct incident *x,
@@ -179,7 +193,7 @@ static void compute_earlier_fault_outlook(const struct tracker *t, const struct 
                      (x->delays && o->state == STATE(BLOCKED) && own->state == STATE(DEGRADED));
     o->state = blameless ? own->state : o->state;
     if (blameless || !is_unresolved(o))
-        outlook_say(o, o->state, "This fault is still in effect.");
+        describe_lasting_fault(t, x, o);
     memcpy(o->headline, own->headline, sizeof o->headline);
     if (own->state == STATE(BLOCKED) && !x->blocked_before && outlook_works(o) &&
         (o->n_claims || !own->n_claims)) {

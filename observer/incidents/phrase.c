@@ -67,19 +67,25 @@ struct clause clause_capitalized(const char *text)
     return c;
 }
 
-struct phrase phrase_names(struct timeline *timeline, node_set set)
+struct phrase phrase_names_joined(struct timeline *timeline, node_set set, const char *conjunction)
 {
     uint32_t size = set_size(set), named = 0;
     struct phrase p = {"no node"};
     FOR_NODES (node, set) {
         const char *name = timeline_lane(timeline, node);
         if (size > NAMES_MAX && named == 2)
-            return phrase_of("%s and %s", p.text, COUNT(size - named, "other", "other nodes"));
+            return phrase_of("%s%s%s", p.text, conjunction,
+                             COUNT(size - named, "other", "other nodes"));
         named++;
         p = named == 1 ? phrase_of("%s", name)
-                       : phrase_of("%s%s%s", p.text, named == size ? " and " : ", ", name);
+                       : phrase_of("%s%s%s", p.text, named == size ? conjunction : ", ", name);
     }
     return p;
+}
+
+struct phrase phrase_names(struct timeline *timeline, node_set set)
+{
+    return phrase_names_joined(timeline, set, " and ");
 }
 
 struct phrase phrase_names_among(struct timeline *timeline, node_set set, node_set all)

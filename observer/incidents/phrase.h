@@ -39,6 +39,7 @@ struct phrase {
 
 struct phrase phrase_of(const char *format, ...) __attribute__((format(printf, 1, 2)));
 struct phrase phrase_names(struct timeline *timeline, node_set set);
+struct phrase phrase_names_joined(struct timeline *timeline, node_set set, const char *conjunction);
 /* Like phrase_names(), but a shortened list says so if it covers `all`. */
 struct phrase phrase_names_among(struct timeline *timeline, node_set set, node_set all);
 struct phrase phrase_duration(uint64_t ns);
@@ -66,6 +67,8 @@ struct clause clause_capitalized(const char *text);
 #define NAMES(t, set) (phrase_names_among((t)->timeline, (set), (t)->all).text)
 #define NAME(t, node) NAMES((t), node_bit(node))
 #define DURATION(ns)  (phrase_duration(ns).text) /* For example, "347 ms" or "3.2 s". */
+/* Formats a set after a negative, as in "no reply from n1, n3 or n4". */
+#define ANY_OF(t, set) (phrase_names_joined((t)->timeline, (set), " or ").text)
 /* Formats a count with its noun, as in "one entry". */
 #define COUNT(n, one, many) (phrase_count((n), (one), (many)).text)
 #define TIMES(n)            ((n) == 1 ? "once" : (n) == 2 ? "twice" : COUNT((n), "time", "times"))

@@ -170,7 +170,8 @@ static void record_unexpected_exit(struct tracker *t, const Orrery__Exit *exit)
         x->nodes |= node;
         struct incident_step *s = step_add_reaction(x, "exit", t->now);
         s->nodes |= node;
-        step_say(s, "%s could not write to the disk and shut down.", NAMES(t, s->nodes));
+        step_say(s, "%s shut down, because %s could not write to the disk.", NAMES(t, s->nodes),
+                 agree(s->nodes, "it", "they"));
         outlook_set_headline(&x->outlook, "%s shut down after a disk error", NAMES(t, s->nodes));
     } else {
         x = action_open_incident(t, KIND(FAULT), exit->unseen ? "Lost contact" : "Crash", node);

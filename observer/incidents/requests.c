@@ -273,6 +273,12 @@ static struct tracked_request *find_request(struct tracker *t, struct bytes body
                      false);
 }
 
+bool tracker_input_is_timer(const struct tracker *t)
+{
+    struct entry input;
+    return timeline_get(t->timeline, tracker_input(t), &input) && input.head.body == BODY(WAKE);
+}
+
 /* Counts a request once, although both its reply and its Complete event end it. */
 static struct incident *close_request(struct tracker *t, struct tracked_request *r,
                                       Orrery__IncidentRequest__Outcome outcome)
@@ -287,9 +293,11 @@ static struct incident *close_request(struct tracker *t, struct tracked_request 
     }
     /* The replies to `ask` and `do` bypass the link to the clients, so they cannot test it. */
     bool bypasses = client_link_is_faulty(t, r->node) && (!r->client || r->client == CLIENT_YOURS);
-    bool is_evidence = r->started_ns && (outcome == OUTCOME(SUCCEEDED)
-                                             ? !bypasses
-                                             : r->infallible && !request_is_conditional(t, r));
+    bool is_evidence =
+        r->started_ns &&
+        (outcome == OUTCOME(SUCCEEDED)
+             ? !bypasses
+             : tracker_input_is_timer(t) || (r->infallible && !request_is_conditional(t, r)));
     request_record(t, x,
                    !is_evidence ? 0
                    : r->reads   ? OP(READ)
@@ -530,10 +538,12 @@ static void abandon_request(struct tracker *t, struct incident *x, const char *r
              x->verb == VERB(ASK) ? "receive the request" : "finish");
     if (x->outcome == OUTCOME(UNKNOWN))
         step_append(s, "The client cannot tell whether the request took effect.");
-    incident_result(x, STATE(FAILED), "%s got no answer, because %s",
+    incident_result(x, STATE(FAILED), "%s %s, because %s",
                     !*x->request.text                       ? "A request"
                     : x->verb == VERB(DO) && !x->operations ? "The command"
                                                             : x->request.text,
+                    x->operations && (x->nodes & t->all & ~t->members) ? "did not finish"
+                                                                       : "got no answer",
                     x->reason.text);
     x->outlook.waiting[0] = 0;
 }

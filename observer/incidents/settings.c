@@ -161,7 +161,7 @@ struct phrase settings_find_doubt(const struct tracker *t)
     bool is_tight = timeout_ns && timeout_ns / 4 <= timeline_info(t->timeline)->base_latency_ns;
     if (!t->custom_timing || (t->ever_succeeded && !is_tight))
         return (struct phrase){""};
-    return phrase_of("the timeouts %s",
+    return phrase_of("the timing settings %s",
                      t->in_lab_sandbox ? "have been adjusted" : "differ from the defaults");
 }
 

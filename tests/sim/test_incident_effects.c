@@ -60,6 +60,26 @@ static void check_story(const struct story *story)
 
 #define STORY(...) check_story(&(struct story){.protocol = __VA_ARGS__})
 
+static void a_timeout_is_evidence_for_any_kind_of_write(void **state)
+{
+    (void)state;
+    const char *const protocols[] = {"raft", "quorum"};
+    for (size_t i = 0; i < sizeof protocols / sizeof *protocols; i++)
+        STORY(protocols[i], {0},
+              {{"traffic off", 1000},
+               {"ask n1 SET x 1", 1000},
+               {"disk n2-n5 --slow 9s", 100},
+               {"ask n1 DEL x", 7000}},
+              "every sync", .expected = "Some recent writes", .nodes = 5);
+}
+
+static void a_discarded_message_is_reported(void **state)
+{
+    (void)state;
+    STORY("heartbeat", {0}, {{"hold n1 n2", 1500}, {"deliver --drop", 100}}, "held back",
+          .expected = "A held message from n1 to n2 was discarded");
+}
+
 static void a_lost_write_sets_the_headline(void **state)
 {
     (void)state;
@@ -351,7 +371,7 @@ static void sentences_use_the_settings_in_effect(void **state)
           {{"kill n2", 5000}, {"kill n1", 3000}}, "killed n1",
           .expected = "only n1 and n2 may become the leader", .nodes = 5);
     STORY("kafka", {"producer.acks=0"}, {{"kill n1", 4000}}, "killed n1",
-          .forbidden = "timeouts differ");
+          .forbidden = "timing settings differ");
 }
 
 static void a_changed_setting_is_linked_to_its_result(void **state)
@@ -386,6 +406,8 @@ static void a_changed_setting_is_linked_to_its_result(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_timeout_is_evidence_for_any_kind_of_write),
+        cmocka_unit_test(a_discarded_message_is_reported),
         cmocka_unit_test(a_lost_write_sets_the_headline),
         cmocka_unit_test(a_safe_run_reports_no_harm),
         cmocka_unit_test(a_stale_read_sets_the_headline),

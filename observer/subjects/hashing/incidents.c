@@ -311,7 +311,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
                        coordinator);
     else if (awaited)
         outlook_append(o, "The handoff of keys is unfinished, and the coordinator cannot reach %s.",
-                       NAMES(t, awaited));
+                       ANY_OF(t, awaited));
     CLAIM(t, x, o, operations, VERDICT(WAITING), story->ring ? 0 : running,
           "the coordinator has heard from every node");
     CLAIM(t, x, o, operations, VERDICT(BLOCKED), stopped ? running : 0,

@@ -437,7 +437,7 @@ static void append_unheard_peers(const struct tracker *t, uint32_t node, struct 
         outlook_append(o,
                        "Since its restart, n%u has not heard from %s. It waits %s for a first "
                        "heartbeat before it suspects a peer.",
-                       node, NAMES(t, unheard),
+                       node, ANY_OF(t, unheard),
                        DURATION(MILLISECONDS(tracker_setting(t, node, "dead_after_ms"))));
 }
 

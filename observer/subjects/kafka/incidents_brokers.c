@@ -228,16 +228,13 @@ static void describe_expired_session(struct tracker *t, struct incident *x, stru
     s->about |= node_bit(broker);
     s->nodes = node_bit(k->monitor);
     s->major = true;
-    uint32_t first = set_next(s->about, 0);
     step_say(s,
              "n%u, %s, %s no heartbeat from %s within the %s session timeout, so it %s %s offline.",
              k->monitor,
              k->monitor == k->controller && !k->controller_resigned
                  ? "the controller"
                  : "the broker in charge of tracking heartbeats",
-             x->kind == KIND(REPAIR) ? "had received" : "got",
-             set_size(s->about) == 2 ? PHRASE("n%u or n%u", first, set_next(s->about, first))
-                                     : NAMES(t, s->about),
+             x->kind == KIND(REPAIR) ? "had received" : "got", ANY_OF(t, s->about),
              DURATION(b->timeout_ns ? b->timeout_ns : kafka_session_timeout(t)),
              set_has(k->fenced, broker) ? "marked" : "proposed marking",
              agree(s->about, NAMES(t, s->about), "them"));

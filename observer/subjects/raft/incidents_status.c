@@ -40,7 +40,7 @@ static void explain_lack_of_reaction(const struct tracker *t, const struct incid
     }
     if (x->verb == VERB(KILL) || x->verb == VERB(PAUSE)) {
         outlook_explain_silence(
-            t, x, o, CLAUSE("the leader does not need replies from %s", NAMES(t, x->nodes)));
+            t, x, o, CLAUSE("the leader does not need replies from %s", ANY_OF(t, x->nodes)));
     } else if (!ends) {
         if (stopped_ends)
             outlook_explain_silence(t, x, o,

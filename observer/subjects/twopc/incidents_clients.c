@@ -82,7 +82,7 @@ static void describe_giving_up(struct tracker *t, struct incident *x, struct eve
              : s->total           ? "after timeouts and connection failures"
              : t->nodes[node].paused.to_ns > request.ns
                  ? "after a timeout"
-                 : PHRASE("because no reply from %s arrived in time", NAMES(t, s->about)));
+                 : PHRASE("because no reply from %s arrived in time", ANY_OF(t, s->about)));
 }
 
 void twopc_on_client_ended(struct tracker *t, const void *trace)

@@ -144,7 +144,7 @@ void twopc_describe_retransmission(struct tracker *t, const struct transaction *
     s->about |= to;
     s->minor = x->own_steps;
     step_say(s, "n%u had no acknowledgment from %s, so it resent its decision to %s T%u.",
-             t->now.node, NAMES(t, s->about),
+             t->now.node, ANY_OF(t, s->about),
              txn->outcome == TWOPC__OUTCOME__COMMITTED ? "commit" : "abort", txn->id);
     ARROW(t, x, t->now.ordinal, .step = "resent", .count_repeats = s->count > set_size(s->about));
 }

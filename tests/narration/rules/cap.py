@@ -17,6 +17,7 @@ scenario = Scenario(
     speeds=("slow",) * 30 + ("lab",) * 10 + ("fast",),
     labs=("cap",),
     scripts=(
+        "cap 6 0 slow; 4000; disk n1-n3 --full; ask n4 SET y 1; 3000; disk all --repair; restart n1; 2000",
         "cap 3 0 slow; 4000; ask n1 SET x 1; 250; isolate n1; 2000",
         "cap 1 0 slow; 300; link n6 all --delay 2s; 9000",
         "cap 1 3 slow; 300; set n1-n3 timeout_ms=150; ask n3 GET y; 500; set n1-n3 mode=primary; restart n1-n3; 500; ask n1 SET y 1; 500",

@@ -54,6 +54,12 @@ def messages_lost(s, nodes):
     assert nodes <= {e.from_ for e in s.since("drop", reason="DROP_LOSS")}
 
 
+@rules.past("A held message from {node} to {node} was discarded")
+def held_message_discarded(s, sender, receiver):
+    assert (s.event.raw.kind, s.event.from_, s.event.to) == ("drop", sender, receiver)
+    assert any(e.command.deliver and e.command.deliver.drop for e in s.run.events("operator", s.root, s.event))
+
+
 @rules.past("At least one {text} message that {node} had sent during the fault arrived afterward")
 def queued_message(s, _name, node):
     assert any(s.run.world(s.run.event(e.raw.cause)).blocked(node, e.on) for e in s.since("receive", from_=node) if e.raw.cause < s.root.ordinal)
@@ -71,12 +77,12 @@ def contact(s, nodes, peers):
     assert not s.text.endswith("again") or all(s.run.events("spawn", None, s.root, node=node) for node in nodes)
 
 
-@rules.past("Messages {between|from} {nodes} got through[ again]")
+@rules.past("Messages {among|between|from} {nodes} got through[ again]")
 def senders_heard(s, direction, senders):
-    contact(s, senders if direction == "between" else set(s.step.nodes), senders)
+    contact(s, senders if direction != "from" else set(s.step.nodes), senders)
 
 
-@rules.past("The next sync on {node} took {duration}")
+@rules.past("A sync on {node} then took {duration}")
 def slow_sync(s, node, took):
     assert s.event.on == node and took == s.event.sync_ns
 
@@ -99,7 +105,7 @@ def unsynced(s, nodes, count):
     assert all(losses) and sum(losses) == count
 
 
-@rules.past("{nodes} could not write to the disk and shut down", "{nodes} shut down after a disk error", "{nodes} was restarted, but then shut down")
+@rules.past("{nodes} shut down, because (it|they) could not write to the disk", "{nodes} shut down after a disk error", "{nodes} was restarted, but then shut down")
 def disk_error(s, nodes):
     assert nodes <= {e.node for e in s.since("exit", signal=0) if e.code and s.run.world(e).disks.get(e.node)}
 

@@ -120,8 +120,10 @@ def fault_lasts(s):
     verb = next(iter(s.root.command), None)
     if verb in ("cut", "link", "hold"):
         assert any(s.world.link(a, b) for a in s.incident.nodes for b in s.world.nodes | {CLIENTS}) or any(s.world.link(a, b) for a in s.world.nodes for b in s.incident.nodes)
+    elif s.incident.label.startswith("Disk"):
+        assert any(s.world.disks.get(node) for node in s.incident.nodes)
     elif verb != "clock":
-        assert any(node not in s.world.running or s.world.disks.get(node) for node in s.world.nodes & set(s.incident.nodes))
+        assert set(s.incident.nodes) & (s.world.nodes - s.world.running)
 
 
 @rules.past("the system recovered later")
@@ -148,7 +150,7 @@ def setting_differs(s, key):
     assert any(first[node].get(key) != s.world.settings[node].get(key) for node in first) if key else s.so_far("setting")
 
 
-@rules.present("the timeouts (differ from the defaults|have been adjusted)")
+@rules.present("the timing settings (differ from the defaults|have been adjusted)")
 def custom_timeouts(s):
     assert any("_ms" in setting.key for e in [e.instances[0] for e in s.so_far("start")] + s.so_far("setting") for setting in e.settings)
 

@@ -37,10 +37,9 @@ def elected(s, node, after=None):
     k.check_cause(s, k.brokers(s))
 
 
-@rules.past("{node}, {the controller|the broker in charge of tracking heartbeats}, (got|had received) no heartbeat from {nodes}[ or {node}] "
+@rules.past("{node}, {the controller|the broker in charge of tracking heartbeats}, (got|had received) no heartbeat from {nodes} "
             "within the {duration} session timeout, so it {marked|proposed marking} ({node}|them) offline")
-def session_expired(s, monitor, role, silent, other, timeout, verb, same):
-    silent |= {other} - {None}
+def session_expired(s, monitor, role, silent, timeout, verb, same):
     source = s.run.derived(k.metadata_of if verb == "marked" else k.proposals_of)
     found = [r for r in k.during(s, source) if r.kind == "leaves" and r.by == monitor and r.subject in silent]
     assert {r.subject for r in found} == silent and (same is None or {same} == silent)

@@ -227,7 +227,7 @@ def unacknowledged(s):
     assert appends(s) and not own(s, "Confirmed")
 
 
-@rules.past("The write got no answer, because {clause}", "The client cannot tell whether the request took effect")
+@rules.past("The write (got no answer|did not finish), because {clause}", "The client cannot tell whether the request took effect")
 def producer_stopped(s, _reason=None):
     assert s.since("exit", node=own(s, "Sent")[0].on) and not own(s, "Confirmed")
 
