@@ -3,6 +3,7 @@
 
 #include "cluster/aliases.h"
 #include "cluster/command.h"
+#include "sim/world/modules.h"
 
 #include <math.h>
 #include <string.h>
@@ -255,6 +256,8 @@ void commands_handle_event(struct tracker *t, const struct entry *e)
     t->shutting_down = o && !o->command && strcmp(o->line, "end") == 0;
     if (!o || !o->command || o->command->verb_case == VERB(PACE))
         return;
+    if (t->narrator->model && sim_module_refuses(o->command, NULL, 0))
+        return; /* The command was recorded before it was rejected. */
     size_t n = 0;
     const uint32_t *listed = command_nodes(o->command, &n);
     node_set nodes = listed && n && listed[0] ? set_of(listed, n) & t->all : t->all;

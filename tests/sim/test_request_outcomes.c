@@ -235,6 +235,18 @@ static void a_models_result_belongs_to_its_own_command(void **state)
     }
 }
 
+static void a_fault_that_a_model_rejects_has_no_incident(void **state)
+{
+    struct scene s;
+    (void)state;
+    play(&s, "backpropagation", 1, (struct timed_command[]){{"do n1 step", 10}, {0}});
+    assert_false(act(&s, "kill n1"));
+    assert_false(act(&s, "disk n1 --full"));
+    end_run(&s);
+    assert_int_equal(s.view.incidents->n_incidents, 1);
+    view_free(&s.view);
+}
+
 /* The last case sends more commands than the tracker keeps. */
 static void identical_commands_are_told_apart(void **state)
 {
@@ -277,6 +289,7 @@ int main(void)
         cmocka_unit_test(a_setting_is_validated_with_the_earlier_changes),
         cmocka_unit_test(changes_and_commands_show_their_results),
         cmocka_unit_test(a_models_result_belongs_to_its_own_command),
+        cmocka_unit_test(a_fault_that_a_model_rejects_has_no_incident),
         cmocka_unit_test(identical_commands_are_told_apart),
     };
     struct lab lab = {0};
