@@ -21,8 +21,7 @@ struct try_faults {
     size_t n_lines, played, commands;
     nsec started_ns; /* When the clients started. */
     bool started, recovering, ended;
-    bool
-        repairs_disks; /* Set this to have the disks repaired along with the other manual faults. */
+    bool repairs_disks; /* Undoing the manual faults must also repair the disks. */
 };
 
 void try_faults_init(struct try_faults *f, const struct try_options *o, struct session *s,

@@ -148,13 +148,13 @@ class Sandbox(Program):
     def test_a_full_disk_ends_only_the_node(self):
         self.build("raft-election")
         self.play("raft -- ./node", "disk all --full", "ask leader write 0 2")
-        self.wait_for("could not write to the disk and shut down")
+        self.wait_for("could not write to the disk")
         self.assertIn("shut down after a disk error", self.finish(0))
 
     def test_finishing_repairs_a_full_disk(self):
         self.build("write-ahead-log")
         self.play("write-ahead-log -- ./node", "disk n1 --full", "ask n1 write 4")
-        self.wait_for("could not write to the disk and shut down")
+        self.wait_for("could not write to the disk")
         self.assertRegex(self.finish(0), r"disk error(?s:.*)disk.*\n.*restart n1")
 
     def test_the_report_explains_an_exit(self):
