@@ -370,6 +370,11 @@ static void sentences_use_the_settings_in_effect(void **state)
     STORY("kafka", {"default_replication_factor=2", "unclean_leader_election_enable=true"},
           {{"kill n2", 5000}, {"kill n1", 3000}}, "killed n1",
           .expected = "only n1 and n2 may become the leader", .nodes = 5);
+    STORY("kafka", {"consumer.group_id=g"}, {{"kill n7", 5000}}, "killed n7",
+          .expected = "n6 resumed partition 1");
+    STORY("kafka", {"producer.transactional_id=t-", "producer.transaction_records=100"},
+          {{"kill n4", 1000}, {"restart n4", 3000}}, "restarted n4",
+          .expected = "aborted n4's open transaction");
     STORY("kafka", {"producer.acks=0"}, {{"kill n1", 4000}}, "killed n1",
           .forbidden = "timing settings differ");
 }

@@ -187,13 +187,12 @@ static void describe_new_leader(struct tracker *t, struct incident *x, struct pa
     s->about |= node_bit(m->leader);
     s->total |= UINT64_C(1) << m->partition;
     s->major = true;
-    if (!m->leader) {
+    if (!m->leader)
         step_say(s, "No in-sync replica was left to lead %s.", PARTITIONS(s->total));
-        return;
-    }
-    step_say(s, "The leadership of %s moved to %s, which %s %s.", PARTITIONS(s->total),
-             NAMES(t, s->about), agree(s->about, "was", "were"),
-             m->clean ? "in sync" : "not in sync and may lack acknowledged records");
+    else
+        step_say(s, "The leadership of %s moved to %s, which %s %s.", PARTITIONS(s->total),
+                 NAMES(t, s->about), agree(s->about, "was", "were"),
+                 m->clean ? "in sync" : "not in sync and may lack acknowledged records");
 }
 
 /* Another broker may report the election first, and the winner may even be down. */
@@ -233,7 +232,7 @@ static void update_leader(struct tracker *t, struct partition_story *p, const Ka
         struct incident *x = !p->leader || set_has(p->evicted, p->leader)
                                  ? incident_get(t, p->vacated_by)
                                  : kafka_cause_of_return(t, m->leader);
-        band_end(incident_get(t, p->failover), p->leader, BAND(LEADING), t->now.ns);
+        band_end_everywhere(t, p->leader, BAND(LEADING));
         p->failover = incident_id(x);
         if (x)
             describe_new_leader(t, x, p, m);
@@ -333,6 +332,7 @@ static const struct trace_handler traces[] = {
     {&kafka__appended__descriptor, kafka_narrate_appended, is_one_cluster},
     {&kafka__member__descriptor, kafka_narrate_membership_change, is_one_cluster},
     {&kafka__plan__descriptor, kafka_narrate_assignment, is_one_cluster},
+    {&kafka__transaction__descriptor, kafka_narrate_abandoned_transaction, is_one_cluster},
     {&producer__chose__descriptor, kafka_narrate_queued, is_one_cluster},
     {&producer__sent__descriptor, kafka_narrate_sent, is_one_cluster},
     {&producer__confirmed__descriptor, kafka_narrate_acknowledged, is_one_cluster},

@@ -25,7 +25,8 @@ struct partition_story {
     uint32_t acting_leader;           /* The latest leader that knows of its election. */
     int64_t takeovers[NODE_SET_SIZE]; /* Where the log of each former leader's successor ended. */
     node_set uncommitted[NODE_SET_SIZE]; /* The producers with open transactions in each log. */
-    uint32_t leader;
+    int64_t read_to;                     /* The offset after the record that was processed last. */
+    uint32_t leader, reader;
     int32_t epoch;
     node_set in_sync, replicas;
     node_set claimants;   /* The brokers that consider themselves the leader. */
@@ -38,8 +39,7 @@ struct partition_story {
 struct broker_story {
     uint64_t epoch;             /* The number of the metadata record that registered the broker. */
     struct event_ref suspected; /* When the monitor proposed marking the broker offline. */
-    /* The latest silence that exceeded the session timeout, and the fault that explains it. */
-    struct event_ref last_heartbeat;
+    /* The session timeout that the latest long silence exceeded, and the fault behind it. */
     uint64_t timeout_ns;
     uint32_t silenced_by;
     bool was_running;
@@ -77,10 +77,10 @@ struct kafka_client_story {
     int64_t processed[NARRATED_PARTITIONS];
     struct phrase member_id;
     int64_t producer_id;
-    uint64_t joined_ns;
+    uint64_t joined_ns, sent_ns;
     uint32_t stalled; /* The ID of the fault that explains the producer's latest failure. */
     char acks;        /* The first character of the producer's setting. */
-    bool is_consumer, has_sent;
+    bool is_consumer;
     bool overran; /* The consumer last left its group because it exceeded its poll interval. */
     bool revoked; /* The consumer has given up a partition since its latest assignment. */
 };
@@ -147,6 +147,12 @@ static inline struct kafka_client_story *current_client(const struct tracker *t)
     return &((struct kafka_story *)t->state)->clients[t->now.node];
 }
 
+static inline bool kafka_has_run_since(const struct tracker *t, uint32_t node, uint64_t ns)
+{
+    const struct tracked_node *n = &t->nodes[node];
+    return set_has(tracker_running(t), node) && n->paused.to_ns <= ns && n->started_ns <= ns;
+}
+
 static inline uint32_t partition_bit(uint32_t partition)
 {
     return partition < NARRATED_PARTITIONS ? UINT32_C(1) << partition : 0;
@@ -210,6 +216,7 @@ void kafka_narrate_appended(struct tracker *t, const void *trace);
 void kafka_narrate_acknowledged(struct tracker *t, const void *trace);
 void kafka_narrate_failed(struct tracker *t, const void *trace);
 void kafka_narrate_transaction_end(struct tracker *t, const void *trace);
+void kafka_narrate_abandoned_transaction(struct tracker *t, const void *trace);
 void kafka_narrate_fenced_producer(struct tracker *t, const void *trace);
 void kafka_narrate_gave_up(struct tracker *t, const void *trace);
 /* Reports that an unacknowledged batch took effect, if a consumer has read it. */

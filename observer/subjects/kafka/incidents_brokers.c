@@ -202,7 +202,6 @@ static void check_session(struct tracker *t, uint32_t broker)
 {
     struct kafka_story *k = t->state;
     struct broker_story *b = &k->brokers[broker];
-    const struct tracked_node *n = &t->nodes[broker];
     struct event_ref last = k->heartbeats[broker][k->monitor];
     uint64_t timeout_ns = kafka_session_timeout(t), since_ns = tracker_ago(t, timeout_ns);
     if (last.ns > since_ns || set_has(k->suspected, broker))
@@ -213,10 +212,8 @@ static void check_session(struct tracker *t, uint32_t broker)
           : incident_later(cause_of_setting(t, k->monitor, "session_ms"),
                            cause_of_setting(t, broker, "alive_ms"));
     b->silenced_by = incident_id(x);
-    b->last_heartbeat = last;
     b->timeout_ns = timeout_ns;
-    b->was_running = set_has(tracker_running(t), broker) && n->paused.to_ns <= since_ns &&
-                     n->started_ns <= since_ns;
+    b->was_running = kafka_has_run_since(t, broker, since_ns);
 }
 
 /* Says that the session of `broker` has expired, and what the monitor did about it. */
@@ -243,10 +240,12 @@ static void describe_expired_session(struct tracker *t, struct incident *x, stru
     if (s->subjects)
         step_append(s, "%s %s still running.", NAMES(t, s->subjects),
                     agree(s->subjects, "was", "were"));
-    if (x->kind != KIND(FAULT) || set_size(s->about) > 1 || !b->last_heartbeat.ordinal)
+    struct event_ref last = k->heartbeats[broker][k->monitor];
+    if (x->kind != KIND(FAULT) || set_size(s->about) > 1 ||
+        last.ns <= t->nodes[k->monitor].started_ns || last.ns + b->timeout_ns > b->suspected.ns)
         return;
-    ARROW(t, x, b->last_heartbeat.ordinal, .step = s->key, .label = "last heartbeat");
-    band_set(x, k->monitor, BAND(WAITING), b->last_heartbeat.ns, b->suspected.ns,
+    ARROW(t, x, last.ordinal, .step = s->key, .label = "last heartbeat");
+    band_set(x, k->monitor, BAND(WAITING), last.ns, b->suspected.ns,
              PHRASE("no heartbeat from n%u", broker));
 }
 
@@ -302,6 +301,7 @@ void kafka_narrate_fencing(struct tracker *t, uint32_t broker)
                                agree(s->subjects, "it was", "they were"));
     }
     describe_expired_session(t, x, s, broker);
+    band_end_everywhere(t, broker, BAND(LEADING));
     /* No broker reports the state of a partition whose only replica is offline. */
     for (int i = 0; i < NARRATED_PARTITIONS; i++)
         if (k->partitions[i].replicas == node_bit(broker)) {

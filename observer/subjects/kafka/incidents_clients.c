@@ -32,6 +32,22 @@ void kafka_narrate_transaction_end(struct tracker *t, const void *trace)
             "n%u %s its transaction", t->now.node, m->committed ? "committed" : "aborted");
 }
 
+void kafka_narrate_abandoned_transaction(struct tracker *t, const void *trace)
+{
+    const Kafka__Transaction *m = trace;
+    const struct kafka_story *k = t->state;
+    FOR_NODES (node, m->state == KAFKA__TRANSACTION__STATE__PREPARE_ABORT ? t->all : 0) {
+        const struct kafka_client_story *c = &k->clients[node];
+        const struct outage *down = &t->nodes[node].down;
+        struct incident *x = kafka_incident_for_effect(t, incident_get(t, down->fault));
+        if (x && c->sent_ns && c->sent_ns <= down->from_ns && c->producer_id == m->producer)
+            step_say(step_replace(x, "aborted", t->now),
+                     "The coordinator aborted n%u's open transaction, so read_committed consumers "
+                     "skip its records.",
+                     node);
+    }
+}
+
 void kafka_narrate_fenced_producer(struct tracker *t, const void *trace)
 {
     const Writer__Fenced *m = trace;
@@ -151,7 +167,7 @@ void kafka_narrate_sent(struct tracker *t, const void *trace)
     b->needs_followers = m->acks == -1;
     b->unresolved++;
     current_client(t)->sending = b;
-    current_client(t)->has_sent = true;
+    current_client(t)->sent_ns = t->now.ns;
     if (m->acks || set_has(tracker_reachable(t, t->now.node), m->broker))
         return;
     struct incident *both[] = {incident_get(t, b->incident),
@@ -242,7 +258,7 @@ void kafka_narrate_appended(struct tracker *t, const void *trace)
     /* A batch without a sequence number is the marker that ends a transaction. */
     node_set *open = &p->uncommitted[t->now.node];
     FOR_NODES (node, k->transactional)
-        if (k->clients[node].has_sent && k->clients[node].producer_id == m->producer)
+        if (k->clients[node].sent_ns && k->clients[node].producer_id == m->producer)
             *open = m->sequence < 0 ? *open & ~node_bit(node) : *open | node_bit(node);
     if (!m->follower && m->leader_epoch >= p->epoch)
         kafka_check_leader_log(t, p, m->offset);
@@ -422,7 +438,7 @@ void kafka_narrate_failed(struct tracker *t, const void *trace)
     s->major = too_few;
     describe_failed_write(t, s, b, error);
     if (replication && !too_few)
-        step_append(s, "With acks=all, n%u could not acknowledge it alone.", b->broker);
+        step_append(s, "With acks=all, n%u had to wait for its in-sync followers.", b->broker);
     ARROW(t, x, b->sent.ordinal, .step = key);
 }
 

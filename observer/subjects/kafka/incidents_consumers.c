@@ -77,8 +77,9 @@ static void describe_membership_change(struct tracker *t, struct incident *x,
     s->about |= node_bit(member);
     struct phrase who =
         member ? phrase_names(t->timeline, s->about) : phrase_untrusted(bytes_str(m->client), 32);
-    if (expired && member && *k->clients[member].member_id.text &&
-        strcmp(k->clients[member].member_id.text, m->member) != 0)
+    const char *id = k->clients[member].member_id.text;
+    bool earlier = expired && member && *id && strcmp(id, m->member) != 0;
+    if (earlier)
         who = phrase_of("an earlier session of %s", who.text);
     bool silent = s->count == 1 &&
                   m->silent_ns >= MILLISECONDS(tracker_setting(t, member, "session_timeout_ms"));
@@ -90,8 +91,12 @@ static void describe_membership_change(struct tracker *t, struct incident *x,
     else
         step_say(s, "%s %s the consumer group.", who.text, verb);
     ARROW(t, x, t->links[member][t->now.node].heard.ordinal, .step = verb);
-    if ((x->kind == KIND(PROTOCOL) || x->kind == KIND(REQUEST)) && x->id != k->overruns)
-        incident_result(x, STATE(DONE), "%s",
+    if (expired && !earlier && kafka_has_run_since(t, member, tracker_ago(t, m->silent_ns)))
+        incident_harm_headline(x, step_add_harm(t, x, verb, FACT(DECLARED_DEAD), node_bit(member)),
+                               "n%u was removed from the group, although it was running", member);
+    bool fault = expired && x->kind == KIND(FAULT);
+    if ((fault || x->kind == KIND(PROTOCOL) || x->kind == KIND(REQUEST)) && x->id != k->overruns)
+        incident_result(x, fault ? STATE(DETECTED) : STATE(DONE), "%s",
                         expired ? CLAUSE("The group coordinator removed %s", who.text)
                                 : CLAUSE("%s %s the consumer group", who.text, verb));
 }
@@ -178,10 +183,12 @@ static int64_t *processed_offset_slot(const struct tracker *t, uint32_t partitio
 /* Describes a client's first record after the repair that let it fetch again. */
 static void on_record_processed(struct tracker *t, uint32_t partition, int64_t offset)
 {
-    const struct kafka_story *k = t->state;
+    struct kafka_story *k = t->state;
     uint32_t node = t->now.node;
     if (partition >= NARRATED_PARTITIONS || !is_offset(offset))
         return;
+    k->partitions[partition].reader = node;
+    k->partitions[partition].read_to = offset + 1;
     bool removed = set_has(k->group & ~k->joined, node);
     int64_t *processed = processed_offset_slot(t, partition);
     *processed = removed && *processed > offset ? *processed : offset + 1;
@@ -217,6 +224,8 @@ void kafka_narrate_consumer_read(struct tracker *t, const void *trace)
 void kafka_narrate_worker_sent(struct tracker *t, const void *trace)
 {
     const Worker__Sent *m = trace;
+    current_client(t)->producer_id = m->producer;
+    current_client(t)->sent_ns = t->now.ns;
     on_record_processed(t, m->partition, m->n_offsets ? m->offsets[m->n_offsets - 1] : -1);
 }
 
@@ -245,11 +254,13 @@ static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_
     if (x->hidden && crash && crash->repaired_by == x->id) /* A lab does not show its repairs. */
         x = crash;
     const struct incident_step *known = step_find(x, "resumed");
-    /* Describe only one partition, preferably one in which records are repeated or skipped. */
-    if ((!reached && x->kind == KIND(PROTOCOL)) || (known && (known->total || reached == offset)))
+    /* Describe only one partition, preferably with repeated or skipped records, or a new owner. */
+    uint64_t interest =
+        reached != offset ? 2 : reached && k->partitions[partition].reader != t->now.node;
+    if ((!reached && x->kind == KIND(PROTOCOL)) || (known && known->total >= interest))
         return;
     struct incident_step *s = step_replace(x, "resumed", t->now);
-    s->total = reached != offset;
+    s->total = interest;
     s->major = s->reaction = true;
     step_say(s, "n%u resumed partition %u at %s %" PRId64 "%s.", t->now.node, partition,
              committed ? "the committed offset," : "offset", offset,
@@ -263,6 +274,9 @@ static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_
                  : ", exactly where processing had stopped");
     if (!committed && offset < reached)
         step_append(s, "It had no committed offset to resume from.");
+    if (offset < reached && !c->is_consumer &&
+        tracker_setting(t, t->now.node, "processing_guarantee") == WORKER__GUARANTEE__AT_LEAST_ONCE)
+        step_append(s, "With at-least-once processing, this can duplicate results.");
     ARROW(t, x, tracker_input(t), .step = "resumed");
     /* With transactions, a gap may be a marker. In a group, another member may have read it. */
     if (reached && offset > reached && !k->transactional && !set_has(k->group, t->now.node))

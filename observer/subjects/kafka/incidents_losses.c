@@ -27,6 +27,7 @@ static void report_loss(struct tracker *t, struct partition_story *p,
     /* A former leader keeps losing writes because of the fault that cost it its session. */
     struct incident *deposed = incident_get(t, k->brokers[range.broker].changed_by);
     x = range.lost && deposed && set_has(k->fenced, range.broker) ? deposed : x;
+    bool overtaken = !range.lost && p->read_to > range.from;
     range.lost = true;
     add_range(p, range);
     struct incident_step *s =
@@ -41,6 +42,10 @@ static void report_loss(struct tracker *t, struct partition_story *p,
                  COUNT(s->total, "record", "records"));
     incident_harm_headline(x, s, "The cluster lost %s",
                            COUNT(s->total, "acknowledged record", "acknowledged records"));
+    if (overtaken)
+        step_say(step_add_harm(t, x, "read ahead", FACT(LOST), node_bit(range.broker)),
+                 "A consumer had already read past the new end of the log, so it may skip or "
+                 "repeat records.");
     for (const struct batch_story *b = k->batches; b < k->batches + NARRATED_BATCHES; b++) {
         x = incident_get(t, b->incident);
         if (!x || x->outcome != OUTCOME(SUCCEEDED) || b->partition != partition ||
@@ -64,6 +69,12 @@ static void report_silent_losses(struct tracker *t, const struct partition_story
         step_say(step_add_event(x, "lost records", t->now),
                  "n%u became the leader without this batch.", t->now.node);
         incident_result(x, STATE(FAILED), "The batch was lost, and the producer was not told");
+        if (!(x = incident_get(t, p->failover)) || x->harm == FACT(LOST))
+            continue;
+        struct incident_step *s =
+            step_add_harm(t, x, "unacknowledged", FACT(LOST), node_bit(b->appended_by));
+        step_say(s, "n%u was missing data that had been sent with acks=0.", t->now.node);
+        incident_harm_headline(x, s, "The cluster lost data that was sent with acks=0");
     }
 }
 
@@ -164,9 +175,8 @@ void kafka_narrate_truncation(struct tracker *t, const void *trace)
         harms ? step_add_harm(t, x, "truncated acknowledged", FACT(LOST), node_bit(node))
               : step_add_reaction(x, "truncated", t->now);
     s->total += harms ? acknowledged : m->count;
-    struct phrase records =
-        harms ? phrase_count(s->total, "acknowledged record", "acknowledged records")
-              : phrase_count(s->total, "record", "records");
+    const char *noun = harms ? "acknowledged record" : "record";
+    struct phrase records = phrase_count(s->total, noun, PHRASE("%ss", noun));
     step_say(s, "%s truncated %s that the new leader did not have.", NAMES(t, s->nodes),
              records.text);
     incident_harm_headline(x, s, "%s discarded %s", NAMES(t, s->nodes), records.text);

@@ -124,6 +124,8 @@ static void on_topic_deleted(struct tracker *t, uint32_t broker, const char *nam
     k->topic_exists = false;
     k->deletion = incident_id(x);
     k->outdated = t->members;
+    FOR_NODES (node, t->members)
+        band_end_everywhere(t, node, BAND(LEADING));
     memset(k->partitions, 0, sizeof k->partitions);
     for (struct batch_story *b = k->batches; b < k->batches + NARRATED_BATCHES; b++)
         b->offset = -1;

@@ -304,7 +304,7 @@ static void describe_clients(const struct tracker *t, const struct incident *x, 
     node_set own = x->outages ? x->nodes & lost : 0, idle = lost & readers;
     FOR_NODES (node, x->outages ? lost & tracker_running(t) : 0)
         own |= link_changed_by(&t->links[set_next(t->members, 0)][node], x) ? node_bit(node) : 0;
-    FOR_NODES (node, readers)
+    FOR_NODES (node, readers | (k->group & t->all))
         idle |= tracker_setting(t, node, "paused") ? node_bit(node) : 0;
     if (writers)
         outlook_append(o, "%s cannot write.", NAMES(t, writers));

@@ -39,6 +39,10 @@ scenario = Scenario(
         ("cut $,n4/others", "heal"),
     ),
     scripts=(
+        "kafka 60077 5 slow; 7049; kill n1,n3; 80; restart n1-n5; 30; cut n4/others --one-way; 3000",
+        "kafka 18 0 slow; 5000; power n1-n3; 1000; restart n1-n3; 3000",
+        "kafka 32 0 slow consumer.group_id=g; 5000; isolate n6; 3000",
+        "kafka 1 0 slow; 4000; kill n1; 2000; do n2 forget lamps; 1000",
         "kafka 24 0 slow producer.autostart=false producer.transactional_id=t- producer.transaction_timeout_ms=1500; 4000; do n4 begin;"
         "do n4 send a 1; do n4 commit; do n4 begin; do n4 abort; do n4 begin; do n4 send a 2; 5000; do n4 commit; 500; kill n7; 100",
         "kafka 2 sandbox log-compaction; delete retention=500 offline=3",

@@ -1,7 +1,9 @@
 """The sentences about Kafka's controller, broker sessions, partitions and topics."""
 
-from grammar import Rules
-from rules import kafka_state as k
+import re
+
+from grammar import Rules, parse_count
+from rules import common_diagrams, kafka_state as k
 from run import MS
 
 rules = Rules()
@@ -147,6 +149,21 @@ def took_over(s, nodes, first, second, count, after):
     found = [e for e in s.since("kafka.Led", topic=k.topic(s.run), on=nodes) if e.leader == e.on]
     found = k.until(found, k.took(s, after, found))
     assert {e.on for e in found} == nodes and k.names_some_of({e.partition for e in found}, first, second, count)
+
+
+@rules.duty
+def band_labels_are_true(run, _):
+    for x, band, until_ns in common_diagrams.bands_of(run, "LEADING", "WAITING"):
+        numbers = {int(digits) for digits in re.findall(r"\d+", band.label)}
+        if band.style == "LEADING":
+            every = run.derived(k.changes_of)[1:]
+            for c in [c for c in every if c.ns <= band.from_ns][-1:] + [c for c in every if band.from_ns < c.ns < until_ns]:
+                led = k.led_by(run, c, {band.node})
+                true = len(led) >= parse_count(band.label.split()[1]) if band.label.endswith("partitions") else numbers <= led
+                assert true or band.from_ns == until_ns, (x.event, band)
+        elif band.label.startswith(("no heartbeat from", "waiting for n")):
+            heard = run.events("receive", on=band.node, from_=numbers, name="alive" if "heartbeat" in band.label else "append_entries")
+            assert heard and not any(band.from_ns < e.ns < until_ns for e in heard), (x.event, band)
 
 
 @rules.past("The change was committed to the metadata log", "The brokers updated the settings of the topic {word}",

@@ -46,6 +46,24 @@ def expired(s, coordinator, earlier, nodes, silence):
     k.check_cause(s, nodes | {e.on for e in events})
 
 
+def ran_while_silent(run, e):
+    """The expired member's process has run without interruption since it last joined."""
+    joined = run.events("kafka.Member", None, e, client=e.client, what="JOINED")[-1]
+    return joined.member == e.member and all(int(e.client[1:]) in w.running for w in run.worlds(joined, e))
+
+
+@rules.past("{node} was removed from the group, although it was running")
+def false_expiry(s, node):
+    assert any(node in s.run.world(e).running for e in membership_events(s, {node}, "EXPIRED"))
+
+
+@rules.duty
+def false_expiries_lead(run, statements):
+    for s in statements:
+        if s.step and s.text.startswith("The group coordinator") and ran_while_silent(run, s.event):
+            assert s.step.severity == "HARM", s.text
+
+
 @rules.past("{nodes} left the group {count}[ times], because processing a record took longer than max_poll_interval_ms",
             "{nodes} exceeded the poll interval {count}[ times]")
 def overran(s, nodes, count):
@@ -123,6 +141,11 @@ def skipped(s, node, how_many):
 def skips_lead(run, statements):
     skipping = {s.incident.id for s in statements if "although processing had stopped" in s.text and "worker" in s.event.raw.trace_type}
     assert skipping <= {s.incident.id for s in statements if " skipped " in s.text} or run.events("writer.Named")
+
+
+@rules.past("With at-least-once processing, this can duplicate results")
+def duplicate_results(s):
+    assert s.run.world(s.event).settings[s.event.on]["processing_guarantee"] == "at-least-once" and "again" in s.paragraph
 
 
 @rules.past("It had no committed offset to resume from")

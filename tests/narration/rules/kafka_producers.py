@@ -176,7 +176,7 @@ def failed(s, node, error, broker, partition):
     e = attempt(s.run, s.event)
     assert (e.on, s.event.why, e.broker, e.partition) == (node, error, broker, partition)
     assert not is_write(s) or s.event.ordinal == own(s, "Failed")[0].ordinal
-    k.check_cause(s, k.brokers(s) if "alone" in s.paragraph or "NOT_ENOUGH" in error else {node, broker}, WRITE_SETTINGS)
+    k.check_cause(s, k.brokers(s) if "followers" in s.paragraph or "NOT_ENOUGH" in error else {node, broker}, WRITE_SETTINGS)
 
 
 @rules.past("{node}'s write to partition {count} failed, because it had no connection to {node}",
@@ -187,7 +187,7 @@ def unanswered(s, node, partition, broker, waited=None):
     assert waited == s.event.ns - attempt(s.run, s.event).ns if waited else s.run.input_of(s.event).peer == broker
 
 
-@rules.past("With acks=all, {node} could not acknowledge it alone")
+@rules.past("With acks=all, {node} had to wait for its in-sync followers")
 def needed_followers(s, broker):
     e = attempt(s.run, s.event)
     assert (e.acks, e.broker) == (-1, broker)
@@ -307,6 +307,38 @@ def lost_silently(s):
     holders -= {e.node for e in s.since("exit") if e.lost_bytes}
     assert own(s, "Sent")[-1].acks == 0
     assert any(e.epoch > a.leader_epoch and e.leader == e.on not in holders for e in s.since("kafka.Led", topic=a.topic, partition=a.partition))
+
+
+@rules.past("{node} was missing data that had been sent with acks=0", "The cluster lost data that was sent with acks=0")
+def failover_lost_silently(s, leader=None):
+    steps = [step for x in s.now.incidents.values() if x.headline.startswith("The batch was lost") for step in x.steps]
+    assert any(step.event > s.root.ordinal and leader in (None, s.run.event(step.event).on) for step in steps if "without" in step.sentence)
+    k.check_cause(s, k.brokers(s), kafka_brokers.SESSION_SETTINGS)
+
+
+def read_ahead(run, loss):
+    reads = k.in_order(*(run.events(kind, None, loss, partition=loss.partition) for kind in ("consumer.Read", "worker.Sent")))
+    return reads and (reads[-1].offsets or [reads[-1].offset])[-1] >= loss.offset
+
+
+@rules.past("A consumer had already read past the new end of the log, so it may skip or repeat records")
+def consumer_ahead(s):
+    assert any(read_ahead(s.run, e) for e in k.during(s, s.run.derived(losses_of)))
+
+
+@rules.duty
+def effects_of_losses_are_reported(run, statements):
+    def says(words):
+        return any(words in s.text for s in statements)
+    assert says("The cluster lost") or not says("The batch was lost")
+    for e in () if k.second_cluster(run) or says("read past") else run.derived(losses_of):
+        assert e.ordinal == e.raw.ordinal or not read_ahead(run, e), e.raw.text
+
+
+@rules.past("The coordinator aborted {node}'s open transaction, so read_committed consumers skip its records")
+def transaction_abandoned(s, node):
+    crash = s.run.events("exit", None, s.event, node=node)[-1]
+    assert s.event.state == "PREPARE_ABORT" and s.run.events("writer.Named", None, crash, on=node, producer=s.event.producer)
 
 
 @rules.past("{node} {committed|aborted} its transaction")

@@ -126,7 +126,7 @@ def changes_of(run):
     for e in topic_events(run, "kafka.Led", "kafka.InSync"):
         old = state.get(e.partition, Record(epoch=-1, in_sync=set(), replicas=set()))
         if e.kind == "delete":
-            changes.append(Record(ordinal=e.ordinal, state=(state := {})))
+            changes.append(Record(ordinal=e.ordinal, ns=e.ns, state=(state := {})))
         elif e.epoch > old.epoch if "epoch" in e else e.on == old.leader:
             new = Record({**old, **e}, in_sync=set(e.in_sync), replicas=old.replicas | set(e.in_sync), old=old)
             changes.append(Record(new, state=(state := {**state, e.partition: new})))
