@@ -1,7 +1,7 @@
 title: Vanishing gradients
 promise: See why the early layers of a deep network can stop learning, and how ReLU helps.
 revision: 3
-seconds: 47
+seconds: 59
 
 terms:
   - {name: saturation, say: "The state of a neuron whose sum lies on a flat part of its activation function, so that it passes back almost no gradient."}
