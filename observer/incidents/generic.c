@@ -98,7 +98,7 @@ static void describe_undelivered_message(struct tracker *t, const struct entry *
         if (s && o == cut)
             step_say(s, "%s from %s did not get through%s.",
                      s->nodes & s->about ? "Some messages" : "Messages", NAMES(t, s->nodes),
-                     s->nodes & s->about ? "" : PHRASE(" to %s", NAMES(t, s->about)));
+                     s->nodes & s->about ? "" : PHRASE(" to %s", ANY_OF(t, s->about)));
         else if (s)
             step_say(s, "%s sent messages to %s, which could not %s them.", NAMES(t, s->nodes),
                      NAMES(t, s->about), o == &n->down ? "receive" : "read");

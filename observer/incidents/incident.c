@@ -38,6 +38,8 @@ __attribute__((format(printf, 3, 0))) static void write_at(char *sentence, size_
     int length = vsnprintf(sentence + at, INCIDENT_SENTENCE_SIZE - at, format, args);
     if (end > 0 && at + (size_t)length >= INCIDENT_SENTENCE_SIZE)
         sentence[end] = 0; /* Omit a further sentence that does not fit. */
+    if (strncmp(sentence + at, "all ", strlen("all ")) == 0) /* As in "all eight nodes". */
+        sentence[at] = 'A';
     make_printable(sentence + at);
 }
 

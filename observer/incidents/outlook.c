@@ -47,9 +47,10 @@ void outlook_append_requests(const struct tracker *t, const struct incident *x, 
     uint64_t succeeded = t->requests.succeeded - x->requests_before.succeeded;
     uint64_t failed = t->requests.failed - x->requests_before.failed;
     if (succeeded || failed)
-        outlook_append(o, "Since this %s, %s succeeded and %s failed.", action_noun(x),
+        outlook_append(o, "Since this %s, %s succeeded and %s failed%s.", action_noun(x),
                        COUNT(succeeded, "client request has", "client requests have"),
-                       failed ? COUNT(failed, "has", "have") : "none has");
+                       failed ? COUNT(failed, "has", "have") : "none has",
+                       failed ? " or gone unanswered" : "");
     if (failed && x->kind == KIND(REPAIR))
         outlook_append(o, "A failed request may have been sent before the repair.");
 }

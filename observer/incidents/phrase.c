@@ -92,8 +92,7 @@ struct phrase phrase_names_among(struct timeline *timeline, node_set set, node_s
 {
     if (set != all || set_size(set) <= NAMES_MAX)
         return phrase_names(timeline, set);
-    return phrase_of("%s and all %s", timeline_lane(timeline, set_next(set, 0)),
-                     COUNT(set_size(set) - 1, "", "other nodes"));
+    return phrase_of("all %s", COUNT(set_size(set), "", "nodes"));
 }
 
 bool begins_node_name(const char *text, const char *at)

@@ -531,20 +531,19 @@ void requests_on_reply(struct tracker *t, const struct entry *e)
 static void abandon_request(struct tracker *t, struct incident *x, const char *reason)
 {
     struct incident_step *s = step_add_event(x, "abandoned", t->now);
+    bool on_client = x->operations && t->members && (x->nodes & t->all & ~t->members);
     s->nodes = x->nodes;
     request_explain(x, reason);
     x->outcome = !x->operations ? OUTCOME(PENDING) : x->reads ? OUTCOME(FAILED) : OUTCOME(UNKNOWN);
     step_say(s, "%s before it could %s.", x->reason.text,
              x->verb == VERB(ASK) ? "receive the request" : "finish");
-    if (x->outcome == OUTCOME(UNKNOWN))
+    if (x->outcome == OUTCOME(UNKNOWN) && !on_client)
         step_append(s, "The client cannot tell whether the request took effect.");
     incident_result(x, STATE(FAILED), "%s %s, because %s",
                     !*x->request.text                       ? "A request"
                     : x->verb == VERB(DO) && !x->operations ? "The command"
                                                             : x->request.text,
-                    x->operations && (x->nodes & t->all & ~t->members) ? "did not finish"
-                                                                       : "got no answer",
-                    x->reason.text);
+                    on_client ? "did not finish" : "got no answer", x->reason.text);
     x->outlook.waiting[0] = 0;
 }
 

@@ -25,7 +25,7 @@ NUMBERS = {word: i for i, word in enumerate("no one two three four five six seve
 NUMBERS.update(none=0, a=1, an=1, once=1, twice=2)
 PLACEHOLDERS = {
     "node": r"n\d+",
-    "nodes": r"no node|n\d+(?:, n\d+)*(?: (?:and|or) (?:n\d+|(?:all )?\w+ other nodes))?",
+    "nodes": r"no node|all \w+ nodes|n\d+(?:, n\d+)*(?: (?:and|or) (?:n\d+|\w+ other nodes))?",
     "count": r"-?\d+|" + "|".join(NUMBERS),
     "duration": r"\d+(?:\.\d+)? m?s",
     "request": r'[A-Z][A-Z.]{2,}(?: "[^"]*"| [^\s,"]+){0,7}?|[aA] batch of \w+ operations',

@@ -43,10 +43,10 @@ class Statement:
 
     def parse_nodes(self, text):
         named = frozenset(map(int, re.findall(r"\bn(\d+)", text)))
-        if not (others := re.search(r"(\w+) other nodes", text)):
+        if not (others := re.fullmatch(r"all (\w+) nodes", text) or re.search(r"(\w+) other nodes", text)):
             return named
         size = len(named) + parse_count(others[1])
-        candidates = {w.nodes for w in self.run.worlds(self.root, self.now)} if " all " in text else set()
+        candidates = {w.nodes for w in self.run.worlds(self.root, self.now)} if text.startswith("all ") else set()
         candidates = candidates or ({frozenset(self.step.nodes)} if self.step and self.paragraph.startswith(text) else ())
         fitting = [nodes for nodes in candidates if len(nodes) == size and named <= nodes]
         if len(fitting) != 1:

@@ -169,7 +169,7 @@ static void changes_and_commands_show_their_results(void **state)
          "finished a checkpoint", /* The starting node misses the first command. */
          {{"restart n1", 1}, {"do n1 ask GET a", 500}, {"do n1 checkpoint", 500}}},
         {"kv", "nothing to repair", {{"disk n1 --repair", 100}}},
-        {"gossip", "n1 and all seven other nodes", {{"set all fanout=1", 100}}},
+        {"gossip", "All eight nodes switched", {{"set all fanout=1", 100}}},
         {"raft", "n2 has not received GET k", {{"pause n2", 10}, {"ask n2 GET k", 100}}},
         {"kv",
          "You sent GET b to n1. The request waited 1 s",

@@ -88,7 +88,7 @@ def next_request_agrees_with_claim(run, _statements):
                 assert claim.verdict != ("BLOCKED" if x.accepted else "WORKS"), (look.ns / 1e9, claim.reason, x.words, x.reply)
 
 
-@rules.past("Since this {fault|repair|change}, {count} client request[s] (has|have) succeeded and {count} (has|have) failed")
+@rules.past("Since this {fault|repair|change}, {count} client request[s] (has|have) succeeded and {count} (has|have) failed[ or gone unanswered]")
 def request_counts(s, kind, successes, failures):
     """Requests that touch no key, such as PING, are not counted."""
     action = latest_action(s)
