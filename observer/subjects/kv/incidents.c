@@ -252,7 +252,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
           PHRASE("%s %s running", NAMES(t, running), agree(running, "is", "are")),
           .scope = stopped ? PHRASE("on %s", NAMES(t, running)) : NULL);
     CLAIM(t, x, o, OP(READ) | OP(WRITE), VERDICT(BLOCKED), stopped,
-          "the nodes do not share their data");
+          "no replica can take over from a node that is not running");
     if (limited)
         outlook_append(o, "A write to %s fails if it adds data beyond the memory limit.",
                        NAMES(t, limited));

@@ -86,8 +86,8 @@ static void append_priority(const struct tracker *t, struct incident_step *s, ui
     uint64_t other = story->requests[next].timestamp;
     if (next && timestamp < other)
         step_append(s,
-                    "It came before n%u, because the lower timestamp wins (%" PRIu64
-                    " against %" PRIu64 ").",
+                    "It went ahead of n%u, because the lower timestamp wins (%" PRIu64
+                    " versus %" PRIu64 ").",
                     next, timestamp, other);
     else if (next > t->now.node && timestamp == other)
         step_append(s,
@@ -102,7 +102,9 @@ static void describe_lock_acquired(struct tracker *t, struct incident *x, const 
     uint32_t node = t->now.node, place = x ? step_add_event(x, "entries", t->now)->count : 0;
     if (x && (place == 1 || (x->kind == KIND(REQUEST) && x->outlook.state != STATE(DONE))))
         incident_result(x, x->kind == KIND(REQUEST) ? STATE(DONE) : STATE(RECOVERED),
-                        "n%u acquired the lock after %s", node, DURATION(incident_age(t, x)));
+                        x->kind == KIND(REQUEST) ? "n%u acquired the lock after %s"
+                                                 : "n%u acquired the lock %s after the repair",
+                        node, DURATION(incident_age(t, x)));
     if (!x || place > 3)
         return;
     struct incident_step *s = step_add_event(x, keys[place - 1], t->now);
@@ -374,7 +376,8 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
                         : story->waiting
                             ? "a new request must queue behind one that is still waiting"
                             : NULL);
-    if (o->state == STATE(UNFOLDING) && x->kind == KIND(REPAIR) && !story->waiting)
+    if (o->state == STATE(UNFOLDING) && x->kind == KIND(REPAIR) &&
+        (!story->waiting || x->has_result))
         o->state = STATE(RECOVERED);
     if (!(story->waiting | story->holding))
         outlook_suggest(o, PHRASE("Let n%u request the lock", set_next(running, 0)),

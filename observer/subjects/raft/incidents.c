@@ -367,6 +367,8 @@ static void on_elected(struct tracker *t, const void *trace)
                  "The new nodes outnumbered the others, so they formed a second Raft group and "
                  "elected n%u.",
                  winner);
+    FOR_NODES (node, r->split ? r->leading : 0) /* The narration stops after a split. */
+        band_end_everywhere(t, node, BAND(LEADING));
     if (r->split)
         return;
     r->leading |= node_bit(winner);

@@ -55,7 +55,7 @@ void raft_narrate_commit(struct tracker *t, const void *trace)
         s->term = m->term;
         step_say(step_assert(s, FACT(COMMITTED), s->nodes),
                  "n%u committed entry %" PRIu64 " without %s.", t->now.node, r->tolerated_index,
-                 NAMES(t, r->absent));
+                 ANY_OF(t, r->absent));
         r->tolerated = 0;
     }
 }

@@ -48,6 +48,17 @@ static void describe_prepare(struct tracker *t, struct incident *x, const struct
                  moves.text);
 }
 
+static void draw_doubt(const struct tracker *t, struct incident *x, const struct transaction *txn,
+                       uint32_t node, uint64_t to_ns)
+{
+    uint64_t voted_ns = txn->voted_ns[node], started_ns = t->nodes[node].started_ns;
+    const struct change *c = txn->changes;
+    while (c->node != node && c + 1 < txn->changes + CHANGES_MAX)
+        c++;
+    band_set(x, node, BAND(WAITING), started_ns > voted_ns ? started_ns : voted_ns, to_ns,
+             c->node == node && !to_ns ? PHRASE("in doubt, %s is locked", c->account) : "in doubt");
+}
+
 static void describe_votes(struct tracker *t, struct incident *x, const struct transaction *txn)
 {
     struct incident_step *s = step_replace(x, "votes", txn->first_vote);
@@ -55,13 +66,8 @@ static void describe_votes(struct tracker *t, struct incident *x, const struct t
     s->last_ns = txn->last_vote_ns;
     step_say(s, "%s voted yes, which is a promise not to abort on %s own.",
              subject_of(t, s->nodes).text, agree(s->nodes, "its", "their"));
-    FOR_NODES (node, txn->in_doubt & ~t->down) {
-        const struct change *c = txn->changes;
-        while (c->node != node && c + 1 < txn->changes + CHANGES_MAX)
-            c++;
-        band_set(x, node, BAND(WAITING), txn->voted_ns[node], 0,
-                 c->node == node ? PHRASE("in doubt, %s is locked", c->account) : "in doubt");
-    }
+    FOR_NODES (node, txn->in_doubt & ~t->down)
+        draw_doubt(t, x, txn, node, 0);
 }
 
 static void draw_vote(struct tracker *t, struct incident *x, uint64_t event, uint64_t choice,
@@ -388,7 +394,7 @@ static void describe_end_of_doubt(struct tracker *t, struct incident *x,
     if (!s || !txn->voted_ns[node])
         return;
     if (x->id != txn->blocked)
-        band_set(x, node, BAND(WAITING), txn->voted_ns[node], t->now.ns, "in doubt");
+        draw_doubt(t, x, txn, node, t->now.ns);
     /* The event's own `doubt_ns` includes the time to write the vote, and a restart resets it. */
     uint64_t doubt_ns = tracker_since(t, txn->voted_ns[node]);
     s->total = doubt_ns > s->total ? doubt_ns : s->total;

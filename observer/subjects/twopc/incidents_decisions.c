@@ -83,6 +83,9 @@ static void explain_wait(const struct tracker *t, const struct incident *x, stru
                     agree(late, "its vote", "their votes"));
     else if (txn->voting && x->verb == VERB(PAUSE) && (x->nodes & silent))
         step_append(s, "It cannot tell a paused participant from a slow one.");
+    if (m->why == TWOPC__REASON__KEPT && m->outcome == TWOPC__OUTCOME__ABORTED)
+        step_append(s,
+                    "A participant in doubt had proposed an abort, and the first proposal wins.");
     if (x->id != txn->request || t->in_task)
         return;
     if (t->in_lab_sandbox && m->why == TWOPC__REASON__WORK_FAILED && silent)

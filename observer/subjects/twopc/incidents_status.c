@@ -136,8 +136,9 @@ static void describe_doubt(const struct tracker *t, const struct incident *x, st
 static const char *why_unnoticed(const struct tracker *t, const struct incident *x)
 {
     struct scope scope = twopc_scope(t, x);
-    if (uses_raft(t) || !set_has(t->all, coordinator_of(t)) || x->kind == KIND(CHANGE) ||
-        (x->kind == KIND(FAULT) && !x->outages))
+    /* A lab restores its own delays after a repair, which hides what the repair changed. */
+    if (uses_raft(t) || !set_has(t->all, coordinator_of(t)) ||
+        (x->kind == KIND(FAULT) ? !x->outages : t->in_lab_sandbox))
         return NULL;
     FOR_NODES (from, scope.affected ? 0 : t->all)
         FOR_NODES (to, t->all)

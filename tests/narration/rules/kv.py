@@ -234,7 +234,7 @@ def starts_empty(s):
         assert not any(e["keys"] for e in s.since("kv.RecoveryDone", on=spawn.node)[:1])
 
 
-@rules.present("the nodes do not share their data")
+@rules.present("no replica can take over from a node that is not running")
 def store_unavailable(s):
     assert s.parse_nodes(s.text) == s.world.members("kv") - s.world.running
 

@@ -3,6 +3,7 @@
 from cases import Scenario
 from grammar import Rules
 from rules import common
+from rules.common_diagrams import bands_of
 from rules.services import claimed, effects, is_calm, members_at, receipts, root_hinders, root_repairs, unfolding_requests
 from statement import nodes_of
 
@@ -24,6 +25,7 @@ scenario = Scenario(
         "lamport 1 0 slow; 1000; do n1 order; 10; do n1 order; 3000; do n1 order; 50; kill n2; 3000",
         "lamport 1 0 slow; 1000; pause n2; do n1 order; 500; restart n1; 500; do n1 order; 500; resume n2; 3000",
         "lamport 1 0 slow; 1000; pause n2; do n1,n2 request; 500; kill n1; 500; resume n2; 3000; restart n1; 4000",
+        "lamport 1 0 slow hold_ms=0; 1000; isolate n1; do n2 request; 500; heal; 1000; do n3 request; 500",
         "lamport 1 0 slow; 1000; add; 500; kill n4; do n1 request; 1000",
         "lamport 1 0 slow; 1000; clock n2 --skew -1s; clock n3 --skew -5s; do n2 send n3 hello; 500",
         "lamport 1 0 fast; 1000; do n1,n2 request; 1000; disk n1 --slow 200ms; do n1 request; 2000",
@@ -90,8 +92,9 @@ def acquired(s, node, waited):
     assert any(e.ordinal == s.event.ordinal and waited == e.ns - asked.ns for asked, e in entries(s, node))
 
 
-@rules.past("{node} acquired the lock after {duration}")
+@rules.past("{node} acquired the lock after {duration}", "{node} acquired the lock {duration} after the repair")
 def acquired_headline(s, node, after):
+    assert ("repair" in s.text) == (s.incident.kind != "REQUEST")
     assert after == entries(s, node)[0][1].ns - s.root.ns
 
 
@@ -101,7 +104,7 @@ def rival_timestamp(s, rival):
     return e.number
 
 
-@rules.past(r"It came before {node}, because the lower timestamp wins \({count} against {count}\)")
+@rules.past(r"It went ahead of {node}, because the lower timestamp wins \({count} versus {count}\)")
 def lower_timestamp(s, rival, own, other):
     assert s.event.number == own < other == rival_timestamp(s, rival)
 
@@ -289,3 +292,17 @@ def notes_have_results(run, _statements):
             root = run.event(x.event)
             notes = run.events("lamport.Happened", root, on=x.nodes[0], what="DO", word=root.command.do.words[0])
             assert not any(run.world(e) is run.world(root) for e in notes), x.headline
+
+
+@rules.duty
+def a_repair_ends_when_the_lock_is_granted(run, _statements):
+    assert not any(x.state == "UNFOLDING" and x.headline.endswith("after the repair") for x in run.looks[-1].incidents.values())
+
+
+@rules.duty
+def bands_show_the_lock(run, _statements):
+    for x, band, until_ns in bands_of(run, "LEADING", "WAITING"):
+        if state := {"holds the lock": "Entered", "waiting for the lock": "Asked"}.get(band.label):
+            began = [e for e in run.events(f"lamport.{state}", on=band.node) if e.ns <= band.from_ns][-1]
+            ends = run.events("lamport.Left" if state == "Entered" else "lamport.Entered", began, on=band.node)
+            assert all(until_ns <= e.ns for e in ends + run.events("exit", began, node=band.node)), (x.event, band)

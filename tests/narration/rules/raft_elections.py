@@ -2,7 +2,8 @@
 
 import re
 
-from grammar import Rules
+from grammar import Duration, Rules
+from rules.common_diagrams import bands_of
 from rules.raft_model import (VOTES, check_cause, cited, configuration, decode, group, is_majority, just_before, last_victory, leaders,
                               reaches_majority, recent, term_of)
 from run import MS
@@ -235,3 +236,15 @@ def campaigns_of_added_nodes_stay_explained(run, statements):
     for s in statements:
         if "only to the members of its group" in s.text and (final := run.looks[-1].incidents.get(s.incident.id)):
             assert any(step.event == s.step.event for step in final.steps)
+
+
+@rules.duty
+def bands_show_leaders_and_timeouts(run, _statements):
+    for x, band, until_ns in bands_of(run, "LEADING", "WAITING"):
+        if band.style == "LEADING":
+            victory, = run.events("raft.Elected", on=band.node, term=int(band.label.removeprefix("leader of term ")))
+            ends = run.events("raft.SteppedDown", victory, on=band.node) + run.events("exit", victory, node=band.node)
+            assert victory.ns == band.from_ns and all(until_ns <= e.ns for e in ends), (x.event, band)
+        elif band.label.startswith("timeout "):
+            timers = [e for e in run.events("raft.Timer", on=band.node) if e.ns < until_ns]
+            assert Duration(band.label.removeprefix("timeout ")) == timers[-1].timeout_ns, (x.event, band)

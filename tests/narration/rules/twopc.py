@@ -47,6 +47,8 @@ scenario = Scenario(
         "twopc 1 0 slow; 300; ask n1 SET c 1; ask n1 GET c; ask n1 GET z; ask n2 GET b; do n6 ask n2 PING; 1500",
         "twopc 1 0 slow; 300; do n2 veto now; do n4 veto; do n4 veto; 2000; pause n4; do n4 veto; 100; kill n4; 100",
         "twopc 1 0 slow; 1000; kill n1; 1000",
+        "twopc 1 0 slow; 1900; kill n2; 500; restart n2; 2000",
+        "twopc 1 sandbox two-phase-commit; cut n2/n3; link n1 all --delay 500ms; pay; heal; pay",
         "twopc 3247 3 fast; 4373; ask n1 BEGIN; break n2 --at twopc.Voted --then pause; 7000; ask n1 INCR c; 6000",
         "twopc 3141 0 lab lazy_ack=true; 4352; link n4 all --delay 900ms; 5900; cut n4,n5/others; 1500",
         "twopc 1 0 slow; 300; set n1 decision_log=raft; 10; pause n2; 40",

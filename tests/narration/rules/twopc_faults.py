@@ -3,6 +3,7 @@
 import re
 
 from grammar import Rules
+from rules.common_diagrams import bands_of
 from rules.common_status import latest_action
 from rules.twopc_transactions import IN_DOUBT, OUTCOMES, WHO, Transaction, check_subject, connected, timer_of, transaction
 from run import MS, Record
@@ -299,3 +300,29 @@ def mixed_outcome(s, number, committed, aborted):
     txn = transaction(s, number)
     assert committed == nodes_of(txn.events("Finished", outcome="COMMITTED") or txn.events("Decided", outcome="COMMITTED"))
     assert aborted == nodes_of(txn.events("Finished", outcome="ABORTED") or txn.events("Decided", outcome="ABORTED"))
+
+
+def periods_of_doubt(run):
+    """Returns when each participant had a yes vote in its log but no outcome. A crash alone does not end such a period."""
+    starts = [(e, e.transaction) for e in run.events("twopc.Voted", vote="YES")]
+    starts += [(e, number) for e in run.events("twopc.Recovered") for number in e.in_doubt]
+    periods = []
+    for e, number in starts:
+        since = run.events("exit", None, e, node=e.on)[-1] if e.in_doubt else e
+        ends = run.events("twopc.Finished", e, on=e.on, transaction=number) + run.looks[-1:]
+        ends += [boot for boot in run.events("twopc.Recovered", e, on=e.on) if number not in boot.in_doubt]
+        periods.append(Record(node=e.on, number=number, from_ns=since.ns, to_ns=min(end.ns for end in ends)))
+    return sorted(periods, key=lambda p: p.from_ns)
+
+
+@rules.duty
+def bands_show_the_doubt(run, _statements):
+    """A band without a node lasts while any participant is in doubt about the same transaction."""
+    for x, band, until_ns in bands_of(run, "WAITING", "MEASURE"):
+        if label := re.fullmatch("in doubt(?:, (.*) is locked)?", band.label):
+            covered = {}
+            for p in run.derived(periods_of_doubt):
+                if band.node in (0, p.node) and p.from_ns <= covered.get(p.number, band.from_ns) <= p.to_ns:
+                    covered[p.number] = p.to_ns
+            numbers = {number for number, ns in covered.items() if ns >= until_ns}
+            assert numbers and (not label[1] or run.events("twopc.Changed", on=band.node, transaction=numbers, key=label[1])), (x.event, band)

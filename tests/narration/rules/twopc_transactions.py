@@ -147,12 +147,18 @@ REASONS = {"had every vote": "ALL_YES", "found a deadlock": "DEADLOCKED", "found
 def plain_reason(s, node, reason):
     txn = decision(s, node, REASONS[reason])
     assert "Raft" not in reason or (node, s.event.outcome) != (txn.coordinator, "COMMITTED"), "the coordinator made this decision"
+    assert "Raft" not in reason or s.event.outcome == "COMMITTED" or "proposed an abort" in s.paragraph
 
 
 @rules.past("{node} had every vote and had stored its decision in the Raft group")
 def stored_in_raft(s, node):
     txn = decision(s, node, "KEPT")
     assert node == txn.coordinator and {e.on for e in txn.events("Voted") if e.vote != "NO"} == set(txn.events("Collecting")[0].participants)
+
+
+@rules.past("A participant in doubt had proposed an abort, and the first proposal wins")
+def abort_proposed(s):
+    assert (s.event.why, s.event.outcome) == ("KEPT", "ABORTED") and transaction(s).moves(1, to=IN_DOUBT)
 
 
 @rules.past("{node} received a no vote from {node}")
