@@ -68,7 +68,7 @@ static const struct {
     {"gossip", {"kill n2"}, {"pinged n2 and got no reply", "declared it dead"}},
     {"gossip", {"pause n2"}, {"heard through gossip that n2 was suspected"}},
     {"quorum", {"kill n2", "kill n3"}, {"blocked", "heard from only n1"}},
-    {"quorum", {"kill n2", "restart n2"}, {"hinted handoff", "n2 acknowledged a missed write"}},
+    {"quorum", {"kill n2", "restart n2"}, {"hinted handoff", "n2 received a write"}},
     {"quorum", {"pause n3", "resume n3"}, {"The first queued write reached n3"}},
     {"quorum", {"kill n1,n2", "ask n4 SET x 1"}, {"the new value was never sent"}},
     {"quorum", {"isolate n1"}, {"tolerated", "through n1 cannot succeed"}},

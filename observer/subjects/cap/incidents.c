@@ -352,11 +352,9 @@ static void on_request_rejected(struct tracker *t, const void *trace)
 static void on_client_request(struct tracker *t, const void *trace)
 {
     const Caller__Asks *m = trace;
-    struct story *story = t->state;
-    struct call call = {
-        t->now.ns, t->nodes[t->now.node].input_from ? 0 : incident_id(current_request_incident(t)),
-        false};
-    story->calls[t->now.node][m->number % CALLS_MAX] = m->n_replicas == 1 ? call : (struct call){0};
+    struct call *c = &((struct story *)t->state)->calls[t->now.node][m->number % CALLS_MAX];
+    struct incident *x = t->nodes[t->now.node].input_from ? NULL : current_request_incident(t);
+    *c = m->n_replicas == 1 ? (struct call){t->now.ns, incident_id(x), false} : (struct call){0};
 }
 
 /* The client also waits for the reply's return trip, which the replica's own timing leaves out. */
@@ -391,6 +389,10 @@ static void on_client_finished(struct tracker *t, const void *trace)
         step_say(step_add_event(x, "gave up", t->now),
                  "n%u timed out after %s without an answer from n%u.", client, DURATION(m->took_ns),
                  m->replica);
+    if (x && x->verb && silent && m->saves && x->outcome != OUTCOME(FAILED)) {
+        x->effect = x->outcome == OUTCOME(SUCCEEDED) ? EFFECT(APPLIED) : x->effect;
+        x->outcome = OUTCOME(UNKNOWN);
+    }
     if (x && x->verb && silent)
         incident_result(x, STATE(FAILED), "n%u got no answer", client);
     else if (x && x->verb)
@@ -438,7 +440,8 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     CLAIM(t, x, o, OP(WRITE), VERDICT(WORKS), backups & ~agreed, "writes go to the primary",
           .doubt = "the replicas disagree about which node that is");
     CLAIM(t, x, o, OP(READ), VERDICT(WORKS), backups, "each replica answers reads on its own");
-    CLAIM(t, x, o, both, VERDICT(WORKS), available, "each replica answers on its own",
+    CLAIM(t, x, o, both, VERDICT(WORKS), available,
+          PHRASE("each %sreplica answers on its own", available == running ? "" : "AP "),
           .scope = stopped ? PHRASE("through %s", NAMES(t, available)) : NULL);
     CLAIM(t, x, o, both, VERDICT(BLOCKED), stopped,
           PHRASE("%s not running", agree(stopped, "it is", "they are")));

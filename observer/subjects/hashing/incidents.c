@@ -30,6 +30,7 @@ struct story {
     uint32_t version, keeper, copies;
     uint32_t keepers[NODE_SET_SIZE]; /* The coordinator whose ring each node uses. */
     node_set ring, handing_off;      /* During a handoff, the nodes of the old and the new ring. */
+    node_set asking;                 /* The nodes that are waiting to join or leave. */
     uint32_t commands[NODE_SET_SIZE][2]; /* The incidents that told a node to JOIN and to LEAVE. */
     uint32_t migration;                  /* The incident of the latest ring change. */
     bool user_wrote;
@@ -108,6 +109,7 @@ static void on_ring_adopted(struct tracker *t, const void *trace)
     story->keeper = m->keeper;
     story->copies = m->now->copies;
     end_commands(t, story->ring ^ ring, STATE(DONE));
+    story->asking &= ~(story->ring ^ ring);
     story->ring = ring;
     if (!m->before)
         return;
@@ -283,9 +285,11 @@ static void on_event(struct tracker *t, const struct entry *e)
         return;
     end_commands(t, node_bit(e->node), STATE(ENDED));
     story->commands[e->node][leaves] = x->id;
+    story->asking &= ~node_bit(e->node);
+    story->asking |= node_bit(e->node) & (leaves ? story->ring : ~story->ring);
     x->outlives_node = true;
     if (!x->has_result)
-        incident_result(x, set_has(story->ring, e->node) == leaves ? STATE(UNFOLDING) : STATE(DONE),
+        incident_result(x, set_has(story->asking, e->node) ? STATE(UNFOLDING) : STATE(DONE),
                         "n%u asked to %s the cluster", e->node, x->order.text);
 }
 
@@ -293,15 +297,18 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
 {
     const struct story *story = t->state;
     node_set running = tracker_running(t) & t->members, stopped = story->ring & ~running, alike = 0,
-             beyond = 0;
+             beyond = 0, awaited = 0;
+    uint32_t coordinator = set_next(t->members, 0), waiter = 0;
     unsigned operations = story->copies > 1 ? OP(WRITE) : OP(READ) | OP(WRITE);
     FOR_NODES (node, running) {
         node_set missing = story->ring & running & ~tracker_reachable(t, node);
         beyond = beyond ? beyond : missing;
         alike |= missing && missing == beyond ? node_bit(node) : 0;
+        if (!awaited && (node == coordinator || set_has(story->handing_off, node))) {
+            waiter = node;
+            awaited = (story->handing_off | story->asking) & t->all & ~tracker_reachable(t, node);
+        }
     }
-    uint32_t coordinator = set_next(t->members, 0);
-    node_set awaited = story->handing_off & t->all & ~tracker_reachable(t, coordinator);
     for (size_t i = 0; i < CLUSTER_SETTINGS && !set_has(x->nodes, coordinator); i++)
         if (cause_of_setting(t, set_next(x->nodes, 0), settings[i]) == x)
             outlook_set_headline(o, "The cluster takes this setting only from n%u, the coordinator",
@@ -310,7 +317,8 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
         outlook_append(o, "The key placement cannot change without n%u, the coordinator.",
                        coordinator);
     else if (awaited)
-        outlook_append(o, "The handoff of keys is unfinished, and the coordinator cannot reach %s.",
+        outlook_append(o, "The rebalancing is unfinished, and %s cannot reach %s.",
+                       waiter == coordinator ? "the coordinator" : NAME(t, waiter),
                        ANY_OF(t, awaited));
     CLAIM(t, x, o, operations, VERDICT(WAITING), story->ring ? 0 : running,
           "the coordinator has heard from every node");

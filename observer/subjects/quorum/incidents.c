@@ -71,12 +71,10 @@ static void describe_queued_write(struct tracker *t, const struct entry *receive
         m->store->purpose != QUORUM__PURPOSE__WRITE)
         return;
     struct incident_step *s = step_add_reaction(x, "queued writes", t->now);
-    step_say(s, "%s received %s that had been sent before the repair.", NAMES(t, s->nodes),
-             COUNT(s->count, "write", "writes"));
+    step_say(s, "%s received data that had been sent before the repair.", NAMES(t, s->nodes));
     ARROW(t, x, t->now.ordinal, .step = "queued writes", .count_repeats = true);
     if (s->count == 1)
-        incident_result(x, STATE(RECOVERED), "The first queued write reached n%u after %s",
-                        t->now.node, DURATION(incident_age(t, x)));
+        incident_result(x, STATE(RECOVERED), "The first queued write reached n%u", t->now.node);
 }
 
 /* A write that is waiting behind a partition may be the last copy after a removal. */
@@ -186,8 +184,8 @@ static void describe_waiting_request(struct tracker *t, struct incident *x, stru
         return;
     struct incident_step *s = step_replace(x, "waiting", t->now);
     s->reaction = true;
-    step_say(s, "The request %s, which had been waiting on n%u, succeeded with replies from %s.",
-             request->request.text, t->now.node, NAMES(t, answered));
+    step_say(s, "The request %s, which had been waiting on n%u, succeeded.", request->request.text,
+             t->now.node);
     draw_request(t, x, c, "waiting");
 }
 
@@ -278,8 +276,8 @@ static void add_failed_request(struct tracker *t, struct incident *x, struct cal
     const char *what = c->reads ? "read" : "write";
     if (!x || step_find(x, "failed"))
         return;
-    struct incident_step *s = step_add_reaction(x, "failed", t->now);
-    step_say(s, "n%u %s, so a %s%s failed after %s.", t->now.node, shortfall, what,
+    step_say(step_add_reaction(x, "failed", t->now), "n%u %s, so a %s%s failed after %s.",
+             t->now.node, shortfall, what,
              c->asked.ordinal < x->root.ordinal ? " that was already in progress" : "",
              DURATION(tracker_since(t, c->asked.ns)));
     draw_request(t, x, c, "failed");
@@ -355,8 +353,8 @@ static void describe_hint_or_repair(struct tracker *t, struct incident *x, const
     s->total = m->coordinator;
     s->about |= node_bit(m->owner);
     if (m->owner)
-        step_say(s, "%s did not respond to n%u in time, so %s stored %s for later delivery.",
-                 NAMES(t, s->about), m->coordinator, NAMES(t, s->nodes),
+        step_say(s, "n%u considered %s unavailable, so %s stored %s for later delivery.",
+                 m->coordinator, NAMES(t, s->about), NAMES(t, s->nodes),
                  s->count == 1 ? "a copy as a hint" : "copies as hints");
     else
         step_say(s, "A read through n%u copied a missing write to %s. This is read repair.",
@@ -402,8 +400,7 @@ static void on_hint_delivered(struct tracker *t, const void *trace)
     step_say(s, "%s delivered the data that %s had kept for %s. This is hinted handoff.",
              NAMES(t, s->nodes), agree(s->nodes, "it", "they"), NAMES(t, s->about));
     if (s->count == 1 && !step_find(x, "queued writes"))
-        incident_result(x, STATE(RECOVERED), "%s acknowledged a missed write after %s",
-                        NAMES(t, s->about), DURATION(incident_age(t, x)));
+        incident_result(x, STATE(RECOVERED), "n%u received a write that it had missed", m->owner);
     ARROW(t, x, coordinator_of(t, t->now.node)->last_hint, .step = "handoff",
           .count_repeats = true);
     ARROW(t, x, tracker_input(t), .step = "handoff", .count_repeats = true);

@@ -128,6 +128,7 @@ static void claim_availability(const struct tracker *t, const struct incident *x
              replicas = 0;
     node_set stalling = 0; /* The nodes whose disks may hold up a reply beyond the timeout. */
     bool absence = false;  /* Some node can read a key, but cannot show that one is missing. */
+    bool delays = false;   /* The random delay of `store_ms` may exceed the timeout. */
     struct prospects all[NODE_SET_SIZE] = {0};
     FOR_NODES (node, running) {
         const struct tracked_node *n = &t->nodes[node];
@@ -138,6 +139,8 @@ static void claim_availability(const struct tracker *t, const struct incident *x
             stalling |= node_bit(node);
         all[node] = assess(t, node);
         replicas |= own;
+        delays |=
+            10 * tracker_setting(t, node, "store_ms") > tracker_setting(t, node, "timeout_ms");
         absence |= (all[node].working & OP(READ)) &&
                    set_size(own & tracker_reachable(t, node)) + all[node].w <=
                        tracker_setting(t, node, "n");
@@ -163,6 +166,7 @@ static void claim_availability(const struct tracker *t, const struct incident *x
               CLAUSE("enough replicas are reachable %sfor %s",
                      group == running ? "" : PHRASE("from %s ", NAMES(t, group)),
                      format_sizes(p, p.working).text),
+              .doubt = delays ? "storing a write can take longer than the timeout" : NULL,
               .caveat = (stalling & replicas) && set_size(prompt) < p.r
                             ? "a read can get stuck behind a write to a faulty disk"
                         : story->substitute_read_ns > x->root.ns
@@ -201,7 +205,7 @@ void quorum_describe_status(const struct tracker *t, const struct incident *x, s
         claim_availability(t, x, o);
     }
     if (x->outages && (x->verb == VERB(PAUSE) || x->verb == VERB(CUT) || x->verb == VERB(LINK)))
-        outlook_explain_silence(t, x, o, "these nodes send no heartbeats");
+        outlook_explain_silence(t, x, o, "the nodes send no heartbeats");
     else if (x->verb == VERB(HEAL) && !step_find(x, "latency"))
         outlook_explain_silence(t, x, o, NULL);
 }

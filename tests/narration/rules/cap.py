@@ -18,6 +18,10 @@ scenario = Scenario(
     labs=("cap",),
     scripts=(
         "cap 6 0 slow; 4000; disk n1-n3 --full; ask n4 SET y 1; 3000; disk all --repair; restart n1; 2000",
+        "cap 1 sandbox cap; pause n1; write; resume n1; write",
+        "cap 1 0 slow; 300; do n6 ask n1 SET y 1; 200; cut n6/n1; 4000; heal; 1000",
+        "cap 1 0 slow; 300; disk n1 --slow 4s; do n6 ask n1 SET y 1; 6000",
+        "cap 1 0 slow; 300; set n1 mode=always; restart n1; 500",
         "cap 3 0 slow; 4000; ask n1 SET x 1; 250; isolate n1; 2000",
         "cap 1 0 slow; 300; link n6 all --delay 2s; 9000",
         "cap 1 3 slow; 300; set n1-n3 timeout_ms=150; ask n3 GET y; 500; set n1-n3 mode=primary; restart n1-n3; 500; ask n1 SET y 1; 500",
@@ -307,6 +311,8 @@ def client_sent(s, client, replicas, read, written, value):
 def client_timed_out(s, client, waited=None, replica=None):
     e = client_result(s, client)
     assert e.outcome == "SILENT" and (not replica or (waited == e.took_ns and replica == e.replica))
+    if not s.step and e.saves and s.incident.state_label == "failed":  # A timeout alone leaves the outcome unknown.
+        assert s.since("cap.Refused", on=e.replica, perhaps=False)
 
 
 @rules.past("{node} got the reply")
@@ -367,8 +373,9 @@ def primaries_differ(s):
     assert len({mode_of(s.world, node) == "primary" and primary_of(s.run, s.now, node) for node in running}) > 1
 
 
-@rules.present("each replica answers {reads on|on} its own")
-def answers_alone(s, what):
+@rules.present("each [{AP} ]replica answers {reads on|on} its own")
+def answers_alone(s, only_ap, what):
+    assert only_ap or what != "on" or all(mode_of(s.world, node) == "always" for node in s.world.running & s.world.members("cap"))
     claimed(s, "always" if what == "on" else "primary")
 
 

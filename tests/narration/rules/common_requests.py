@@ -181,7 +181,7 @@ def answered_directly(s, node, text):
 @rules.duty
 def every_ask_is_listed(run, statements):
     listed = {exchange(s).start.ordinal for s in statements if s.step and s.text.startswith("You sent") and s.root.on}
-    for x in run.derived(exchanges_of):
+    for x in (x for x in run.derived(exchanges_of) if x.start.ordinal <= run.looks[-1].ordinal):
         assert x.start.client != USER or not x.end or x.start.ordinal in listed or x.start.raw.protocol == "twopc", x.words
 
 

@@ -29,6 +29,8 @@ scenario = Scenario(
         "hashing 1 0 slow; 3000; remove n3; 1000; ask n2 GET photo:1; 1000",
         "hashing 1 0 slow; 3000; pause n3; 100; ask n1 SET x 1; 2000; resume n3; 1000; ask n1 GET x; 500",
         "hashing 1 0 slow replicas=2; 3000; kill n4; 100; ask n1 SET x 1; 2000; ask n1 GET x; 500",
+        "hashing 1 0 slow; 3000; cut n2/n4; 100; do n4 leave; 3000",
+        "hashing 1 0 slow; 3000; cut n1/n3; 100; do n3 leave; 3000",
         "hashing 1 2 slow; 3000; add 2; 150; remove n1; 3000",
         "hashing 1 0 lab; 3000; pause n2; 20; do n3 leave; 2000; resume n2; 2000; set n2 algorithm=jump; 500",
         "hashing 1 0 slow; 1; kill n2; 2000; restart n2; 2000; do n1 where x; disk n3 --slow 5s; ask n3 SET x 1; 2000",
@@ -254,10 +256,31 @@ def is_handing_off(s):
     return newest_ring(s).before and not settled(s, newest_ring(s))
 
 
-@rules.present("a handoff is in progress", "The handoff of keys is unfinished, and the coordinator cannot reach {nodes}")
-def handing_off(s, nodes=frozenset()):
-    ring = newest_ring(s)
-    assert is_handing_off(s) and nodes <= {*ring.now.nodes, *ring.before.nodes} - s.world.reachable(min(s.world.nodes))
+@rules.present("a handoff is in progress")
+def handing_off(s):
+    assert is_handing_off(s)
+
+
+def rebalancing_nodes(s):
+    """Returns the nodes that are part of a handoff, or that are waiting to join or leave."""
+    ring = newest_ring(s) if s.so_far("hashing.Follows") else None
+    wishes = {e.on: e.verb for e in s.so_far("order", verb={"join", "leave"}) if not s.so_far("hashing.OrderRefused", on=e.on, ns=e.ns)}
+    asking = {node for node, verb in wishes.items() if bool(ring and node in ring.now.nodes) == (verb == "leave")}
+    return asking | ({*ring.now.nodes, *ring.before.nodes} if ring and is_handing_off(s) else set())
+
+
+@rules.present("The rebalancing is unfinished, and (the coordinator|{node}) cannot reach {nodes}")
+def stalled(s, node, nodes):
+    assert nodes <= rebalancing_nodes(s) - s.world.reachable(node or min(s.world.nodes)) and node in {None, *rebalancing_nodes(s)}
+
+
+@rules.duty
+def stalls_are_reported(_run, statements):
+    for s in statements:
+        if "must forward" in s.text and (coordinator := min(s.world.nodes)) in s.world.running:
+            nodes = rebalancing_nodes(s) & s.world.running
+            waiters = {coordinator} | (nodes & set(newest_ring(s).now.nodes) if is_handing_off(s) else set())
+            assert "rebalancing is unfinished" in s.incident.waiting or all(nodes <= s.world.reachable(node) for node in waiters), s.text
 
 
 @rules.present("the coordinator has heard from every node")

@@ -41,6 +41,7 @@ scenario = Scenario(
         "quorum 1 0 slow sloppy=true hint_window_ms=3000; 900; traffic off; kill n2,n3; 100; ask n4 SET y 1; 1500; remove n1; 5000",
         "quorum 1 0 slow sloppy=true hint_window_ms=2000; 900; traffic off; cut n2,n3/others; 100; ask n4 SET y 1; 6000; remove n1; 500",
         "quorum 1 0 slow r=1 w=1 hinted_handoff=false; 900; traffic off; 500; cut n4/n2,n3; 10; ask n4 SET y 1; 600; remove n1; 5000",
+        "quorum 60019 6 slow r=1 w=1 sloppy=true store_ms=2500; 4416; traffic off; do n2 ask SET y 101; remove n4,n5; 3900; ask n3 SET y 105; 3000",
         "quorum 3132 6 fast store_ms=300 replicas=n1,n2,n4; 687; add 2; 400",
         f"quorum 1 0 lab {LAB}; 2000; set all w=2; 100; pause n1,n2; 1000; pause n3; 3000; resume all; 2000",
     ))
@@ -157,10 +158,10 @@ def recovered(s):
     assert {c.noun for c in ended_since(s) if not c.failed} == {"read", "write"} and s.incident.kind == "REPAIR"
 
 
-@rules.past("The request {request}, which had been waiting on {node}, succeeded with replies from {nodes}")
-def unblocked(s, text, node, nodes):
+@rules.past("The request {request}, which had been waiting on {node}, succeeded")
+def unblocked(s, text, node):
     c = call(s)
-    assert (text.split(), node, nodes) == (c.exchange.words, c.node, c.counted) and c.exchange.accepted and affects(s, nodes, {node})
+    assert (text.split(), node) == (c.exchange.words, c.node) and c.exchange.accepted and affects(s, c.counted, {node})
     assert c.exchange.start.ordinal < s.root.ordinal or node in before(s).paused
 
 
@@ -212,8 +213,8 @@ def stores_since(s, coordinator, **fields):
     return s.since("quorum.Stored", coordinator=coordinator, **own, **fields)
 
 
-@rules.past("{nodes} did not respond to {node} in time, so {nodes} stored (a copy|copies) as {a hint|hints} for later delivery")
-def hinted(s, owners, coordinator, substitutes, amount):
+@rules.past("{node} considered {nodes} unavailable, so {nodes} stored (a copy|copies) as {a hint|hints} for later delivery")
+def hinted(s, coordinator, owners, substitutes, amount):
     hints = stores_since(s, coordinator, owner=owners, on=substitutes)
     assert nodes_of(hints) == substitutes and {e.owner for e in hints} == owners and len(hints) > (amount == "hints")
     assert s.incident.request or all(affects(s, {owner}, {coordinator}) for owner in owners)
@@ -230,9 +231,9 @@ def handed_off(s, substitutes, owners):
     assert nodes_of(hints) == substitutes and {e.owner for e in hints} == owners and affects(s, owners, substitutes)
 
 
-@rules.past("{node} acknowledged a missed write after {duration}")
-def caught_up(s, node, after):
-    assert any(after == e.ns - s.root.ns for e in s.since("quorum.HandedOff", owner=node))
+@rules.past("{node} received a write that it had missed")
+def caught_up(s, node):
+    assert s.since("quorum.HandedOff", owner=node)
 
 
 def queued_writes(s):
@@ -241,14 +242,14 @@ def queued_writes(s):
     return [e for e in receipts if e.on in old.paused - new.paused or old.blocked(e.from_, e.on) > new.blocked(e.from_, e.on)]
 
 
-@rules.past("{nodes} received {count} write[s] that had been sent before the repair")
-def received_queued(s, nodes, count):
-    assert len(queued_writes(s)) >= count and nodes_of(queued_writes(s)[:count]) == nodes
+@rules.past("{nodes} received data that had been sent before the repair")
+def received_queued(s, nodes):
+    assert nodes <= nodes_of(queued_writes(s))
 
 
-@rules.past("The first queued write reached {node} after {duration}")
-def first_queued(s, node, after):
-    assert (node, after) == (queued_writes(s)[0].on, queued_writes(s)[0].ns - s.root.ns)
+@rules.past("The first queued write reached {node}")
+def first_queued(s, node):
+    assert node == queued_writes(s)[0].on
 
 
 @rules.past("{node} began to coordinate the write of {value} = {value}, which needs {count} of {count} replicas")

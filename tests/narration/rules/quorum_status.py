@@ -78,6 +78,11 @@ def read_from_substitute(s):
     assert any(e.substitutes for e in s.so_far("quorum.Answered"))
 
 
+@rules.present("storing a write can take longer than the timeout")
+def random_delay(s):
+    assert any(settings["store_ms"] for settings in s.world.settings.values())
+
+
 @rules.present("a read can get stuck behind a write to a faulty disk")
 def faulty_disk(s):
     assert any(s.world.disks.get(replica) for node in started(s) for replica in replica_sets(s.run, node, s.now)[0])
@@ -93,10 +98,10 @@ def no_repair(s):
     assert not any(s.world.settings[e.on]["read_repair" if e.verb == "READ" else "hinted_handoff"] for e in s.so_far("quorum.Asked"))
 
 
-rules.timeless("these nodes send no heartbeats")
+rules.timeless("the nodes send no heartbeats")
 
 
-@rules.present("No node has reacted to this {fault|repair}( yet|, because these nodes send no heartbeats)")
+@rules.present("No node has reacted to this {fault|repair}( yet|, because the nodes send no heartbeats)")
 def no_reaction(s, kind):
     """A failure, a hint or a handoff is a reaction if the action changed whether its nodes could reach each other."""
     if kind == "fault":
