@@ -198,7 +198,8 @@ static void on_recovered(struct tracker *t, const struct entry *e)
     s->total += n->recovered_records;
     s->minor = true;
     n->recovered_records = 0;
-    step_say(s, "%s read %s back from %s.", NAMES(t, s->nodes),
+    step_say(s, "%s read %s%s back from %s.", NAMES(t, s->nodes),
+             agree(s->nodes, "", "a total of "),
              COUNT(s->total, "storage record", "storage records"),
              agree(s->nodes, "its disk", "their disks"));
 }

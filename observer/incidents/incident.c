@@ -287,7 +287,7 @@ struct phrase step_format_peers(const struct tracker *t, const struct incident_s
                      every_pair                ? ""
                      : set_size(s->about) == 2 ? "one or both of "
                                                : "some of ",
-                     NAMES(t, s->about));
+                     phrase_names(t->timeline, s->about).text);
 }
 
 void step_say(struct incident_step *s, const char *format, ...)

@@ -402,6 +402,8 @@ static void on_client_finished(struct tracker *t, const void *trace)
     if (s)
         step_say(s, "%s got no answer to %s.", NAMES(t, s->nodes),
                  COUNT(s->count, "request", "requests"));
+    if (x && !x->has_result && x->verb == VERB(CUT))
+        incident_result(x, STATE(DETECTED), "A request from %s timed out", NAME(t, t->now.node));
 }
 
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)

@@ -17,6 +17,7 @@ scenario = Scenario(
     speeds=("slow",) * 30 + ("lab",) * 10 + ("fast",),
     labs=("cap",),
     scripts=(
+        "cap 82 sandbox cap; cut n4/n1; write; heal; write",
         "cap 6 0 slow; 4000; disk n1-n3 --full; ask n4 SET y 1; 3000; disk all --repair; restart n1; 2000",
         "cap 1 sandbox cap; pause n1; write; resume n1; write",
         "cap 1 0 slow; 300; do n6 ask n1 SET y 1; 200; cut n6/n1; 4000; heal; 1000",
@@ -330,6 +331,11 @@ def client_succeeded(s, client, did, value, took):
 def client_got_error(s, client, took):
     e = client_result(s, client)
     assert e.outcome == "REFUSED" and took == e.took_ns
+
+
+@rules.past("A request from {node} timed out")
+def cut_caused_timeout(s, client):
+    assert s.since("caller.Told", on=client, outcome="SILENT")
 
 
 @rules.past("{nodes} got no answer to {count} request[s]")
