@@ -219,8 +219,9 @@ static void add_to_burst(struct tracker *t, const Limiter__Decision *m)
     struct incident_step *s = step_add_event(x, step_key_of_node(node), t->now);
     n[m->outcome]++;
     b->owners |= m->gateway && b->volley.requests > 1 ? node_bit(node) : 0;
-    s->total |= 1u << m->algorithm;   /* The algorithm can change during a burst. */
-    s->major = node > 1 + ALGORITHMS; /* These gateways show the effect of sharing a limit. */
+    s->total |= 1u << m->algorithm;    /* The algorithm can change during a burst. */
+    s->major = node > 1 + ALGORITHMS;  /* These gateways show the effect of sharing a limit. */
+    s->minor = node == 1 + ALGORITHMS; /* Those gateways also run its algorithm. */
     const char *name = s->total != 1u << m->algorithm      ? "limiter"
                        : m->share == LIMITER__SHARE__EXACT ? "shared counter"
                                                            : algorithms[m->algorithm];
@@ -240,8 +241,9 @@ static void on_counter_owner_timeout(struct tracker *t, const Limiter__Decision 
     struct incident *x = cause_of_no_reply(t, t->now.node, node_bit(m->owner), asked_ns);
     x = incident_later(x, cause_of_setting(t, t->now.node, x ? "fail_open" : "ask_timeout_ms"));
     ((struct story *)t->state)->unanswered_ns = asked_ns;
-    if (x)
-        (void)describe_timeout(t, x, m);
+    if (x && describe_timeout(t, x, m)->count == 1 && x->kind == KIND(FAULT))
+        incident_result(x, STATE(DEGRADED), "n%u timed out waiting for the shared counter",
+                        t->now.node);
 }
 
 /* Requests that waited for a repair arrive together, so the limiter treats them as a burst. */
@@ -325,7 +327,7 @@ static void on_drop(struct tracker *t, const struct entry *drop, const struct en
     const char *lost = b->volley.requests == 1 ? "the request" : "some requests";
     s->about |= node_bit(wire_number(drop->head.payload, DROP_TO));
     step_say(s, "n%u could not deliver %s to %s, and it does not retry.", send->node, lost,
-             NAMES(t, s->about));
+             ANY_OF(t, s->about));
     if (!step_find(x, "decided") && !(send_recipients(send) & ~s->about))
         incident_result(x, STATE(FAILED), "%s never received %s", NAMES(t, s->about), lost);
 }
@@ -366,8 +368,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
           set_has(tracker_running(t), source)
               ? agree(lost, "it is unreachable", "they are unreachable")
               : PHRASE("n%u is not running", source),
-          .verb = "be answered", .tolerable = reached != 0,
-          .scope = PHRASE("to %s", NAMES(t, lost)));
+          .verb = "be answered", .scope = PHRASE("to %s", NAMES(t, lost)));
     CLAIM(
         t, x, o, OP(REQUEST), VERDICT(WORKS), reached,
         CLAUSE("n%u can reach %s", source,
@@ -384,11 +385,11 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     if (apart)
         outlook_append(
             o, "Some counts cannot reach %s, so the gateways can exceed their shared limit.",
-            NAMES(t, apart));
-    if (latest_action_if_before(t, story->unanswered_ns) && outlook_works(o)) {
+            ANY_OF(t, apart));
+    bool timeouts = latest_action_if_before(t, story->unanswered_ns) && outlook_works(o);
+    if (timeouts)
         outlook_append(o, "Some requests timed out waiting for the shared counter.");
-        o->state = STATE(DEGRADED);
-    }
+    o->state = timeouts || (apart && outlook_works(o)) ? STATE(DEGRADED) : o->state;
 }
 
 static const struct trace_handler traces[] = {

@@ -25,6 +25,7 @@ scenario = Scenario(
     sizes=(0, 0, 2, 2, 2, 3, 8, 8, 8, 9),
     labs=("rate-limiting",),
     scripts=(
+        "limiter 7 8 slow; 4000; link n7 n8 --delay 2s; 500; clock n4 --skew 5s; 2000; heal; 500",
         "limiter 3 8 slow share=local; 1000; cut n7/n8; 500; do n1 burst 30; 1000",
         "limiter 3 0 slow; 1000; do n1 burst 10; 300; kill n3; 500; restart n3; 500",
         "limiter 1 8 slow; 1000; pause n7; do n1 burst 10; 1500; resume n7; 500",
@@ -107,8 +108,11 @@ def checks(s, **fields):
 def timeouts(s):
     """Returns the decisions about the incident's burst that gateways made without the counter's owner."""
     ordinals = {e.ordinal for e in sends(s)}
-    received = {(e.on, e.message.number) for e in s.since("receive", name="request") if e.raw.cause in ordinals}
-    return [e for e in s.since("limiter.Decision", reason="OWNER_SILENT", client=0) if (e.on, e.number) in received]
+
+    def is_in_burst(e):  # A restarted generator uses the same numbers again.
+        causes = [r.raw.cause for r in s.run.events("receive", s.root, e, on=e.on, name="request") if r.message.number == e.number]
+        return causes and causes[-1] in ordinals
+    return list(filter(is_in_burst, s.since("limiter.Decision", reason="OWNER_SILENT", client=0)))
 
 
 def decisions(s):
@@ -202,6 +206,11 @@ def owner_silent(s, nodes, verb, count):
     check_count(s, count, found)
 
 
+@rules.past("{node} timed out waiting for the shared counter")
+def owner_silent_headline(s, node):
+    assert any(root_hinders(s, [(node, e.owner)]) for e in s.since("limiter.Decision", on=node, reason="OWNER_SILENT"))
+
+
 rules.timeless("A late decision by the owner is ignored")
 
 
@@ -278,3 +287,9 @@ def counts_are_complete(run, statements):
 def requests_end(run, _statements):
     for x in unfolding_requests(run):
         assert not is_calm(run, run.event(x.steps[0].event)), x.headline
+
+
+@rules.duty
+def losses_are_not_tolerated(_run, statements):
+    for s in statements:
+        assert s.incident.state != "TOLERATED" or not re.search("cannot be answered|can exceed their shared limit", s.text), s.text
