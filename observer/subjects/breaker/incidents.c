@@ -33,12 +33,28 @@ static struct service *service(const struct tracker *t, uint32_t node)
     return &((struct story *)t->state)->services[node];
 }
 
+static bool has_breaker(const struct tracker *t, uint32_t node)
+{
+    const struct service *s = service(t, node);
+    uint64_t place = tracker_setting(t, node, "breaker");
+    if (place == BREAKER__PLACE__BY_CHAIN && s->position > CHAIN_LENGTH)
+        place = BREAKER__PLACE__IN_STOCK;
+    return s->callee && (place == BREAKER__PLACE__EVERYWHERE ||
+                         place == BREAKER__PLACE__IN_EDGE + (s->position - 1) % CHAIN_LENGTH);
+}
+
 /* A node derives its role from the members that it knows when it starts. */
 static void on_event(struct tracker *t, const struct entry *e)
 {
     struct story *story = t->state;
+    if (e->head.body == BODY(SETTING) && !has_breaker(t, e->node))
+        band_end_everywhere(t, e->node, BAND(SUSPECTING));
     if (e->head.body != BODY(START))
         return;
+    struct incident *x = incident_get(t, t->nodes[e->node].down.repair);
+    if (x && service(t, e->node)->state != BREAKER__STATE__CLOSED && has_breaker(t, e->node))
+        step_say(step_add_event(x, step_key_of_node(e->node), t->now),
+                 "The restart reset n%u's circuit breaker to closed.", e->node);
     node_set members = t->nodes[e->node].members;
     uint32_t position = set_size(members & (node_bit(e->node) - 1));
     *service(t, e->node) = (struct service){
@@ -122,19 +138,19 @@ static void on_call_finished(struct tracker *t, const void *trace)
         describe_full_bulkhead(t, cause_of_setting(t, node, "max_concurrent_calls"));
     if (!m->attempts || (m->outcome != CALL(FAILED) && m->outcome != CALL(LATE)))
         return;
-    /* Report only the calls that are closest to the cause. */
+    /* Report only the calls that are closest to the cause and began before the breaker opened. */
     bool closest =
         !service(t, callee)->callee || cause_of_no_reply(t, node, node_bit(callee), since_ns);
     struct incident *x = closest ? find_cause(t, m->outcome, m->held_ns) : NULL;
     if (x && x->kind != KIND(CHANGE) && m->outcome == CALL(FAILED) && m->by != node)
         return; /* The callee has answered with an error, so it was reachable. */
-    if (!x || (step_find(x, "failed") && set_has(step_find(x, "failed")->nodes, node)))
+    if (!x || (x->id == service(t, node)->tripped && service(t, node)->since_ns < since_ns) ||
+        (step_find(x, "failed") && set_has(step_find(x, "failed")->nodes, node)))
         return;
     struct incident_step *s = step_add_event(x, "failed", t->now);
-    s->about |= node_bit(callee);
     s->total += m->outcome == CALL(LATE);
     step_say(s, "Calls from %s to %s %s.", NAMES(t, s->nodes),
-             s->nodes & s->about ? "the next service" : NAMES(t, s->about),
+             agree(s->nodes, PHRASE("n%u", callee), "the next service"),
              s->total < s->count ? "failed" : "timed out");
     band_set(x, node, BAND(WAITING), since_ns, t->now.ns, PHRASE("waiting for n%u", callee));
 }
@@ -228,14 +244,16 @@ static void on_breaker_transition(struct tracker *t, const void *trace)
     const Breaker__Turned *m = trace;
     struct service *b = service(t, t->now.node);
     struct incident *x = incident_get(t, b->tripped);
+    band_end_everywhere(t, t->now.node, BAND(SUSPECTING));
     if (m->why == BREAKER__WHY__ORDERED || m->state == BREAKER__STATE__CLOSED) {
-        band_end_everywhere(t, t->now.node, BAND(SUSPECTING));
         if (x && m->why != BREAKER__WHY__ORDERED)
             describe_breaker_closed(t, x, m->why == BREAKER__WHY__RATE);
         b->tripped = 0;
     } else if (b->state == BREAKER__STATE__CLOSED) {
         describe_breaker_opened(t, b);
     } else if (x && m->state == BREAKER__STATE__OPEN) {
+        band_resume(has_breaker(t, t->now.node) ? x : NULL, t->now.node, BAND(SUSPECTING),
+                    t->now.ns);
         struct incident_step *s =
             step_add_event(incident_later(x, incident_get(t, b->cause)), "reopened", t->now);
         step_say(s, "The half-open %s on %s opened again.", agree(s->nodes, "breaker", "breakers"),
@@ -293,16 +311,6 @@ static void on_request_finished(struct tracker *t, const void *trace)
         incident_result(x, s->total ? STATE(FAILED) : STATE(DONE), "%s", result.text);
 }
 
-static bool has_breaker(const struct tracker *t, uint32_t node)
-{
-    const struct service *s = service(t, node);
-    uint64_t place = tracker_setting(t, node, "breaker");
-    if (place == BREAKER__PLACE__BY_CHAIN && s->position > CHAIN_LENGTH)
-        place = BREAKER__PLACE__IN_STOCK;
-    return s->callee && (place == BREAKER__PLACE__EVERYWHERE ||
-                         place == BREAKER__PLACE__IN_EDGE + (s->position - 1) % CHAIN_LENGTH);
-}
-
 /* Jitter and reordering let some messages arrive early. */
 static uint64_t shortest_delay_ns(const struct tracked_link *l)
 {
@@ -313,7 +321,7 @@ static uint64_t shortest_delay_ns(const struct tracked_link *l)
 struct routes {
     node_set broken, slow, usable; /* The frontends, by the condition of their chains. */
     node_set unreachable;
-    node_set rejecting, idle; /* The breakers that will reject the next purchase or never see it. */
+    node_set rejecting; /* The breakers that will reject the next purchase. */
     const char *doubt;
 };
 
@@ -322,14 +330,12 @@ static void follow_route(const struct tracker *t, struct routes *r, uint32_t fro
 {
     uint64_t round_trip_ns = 0;
     const char *doubt = r->doubt;
-    bool broken = false, arrives = true, rejected = false;
+    bool broken = false, rejected = false;
     for (uint32_t node = edge; node; from = node, node = service(t, node)->callee) {
         const struct service *s = service(t, node);
-        node_set breaker = has_breaker(t, node) ? node_bit(node) & tracker_running(t) : 0;
+        node_set breaker = has_breaker(t, node) ? node_bit(node) : 0;
         r->unreachable |= broken ? 0 : node_bit(node) & ~tracker_reachable(t, from);
         broken |= !set_has(tracker_reachable(t, from), node);
-        arrives &= set_has(tracker_running(t), node) && !t->links[from][node].cut.active;
-        r->idle |= arrives ? 0 : breaker;
         round_trip_ns += 2 * timeline_info(t->timeline)->base_latency_ns +
                          shortest_delay_ns(&t->links[from][node]) +
                          shortest_delay_ns(&t->links[node][from]);
@@ -387,9 +393,6 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     CLAIM(t, x, o, OP(READ), VERDICT(WORKS), edges, "a page view needs only the frontend",
           .noun = "page view",
           .doubt = r.broken | r.slow ? "it shares a thread pool with purchases" : NULL);
-    if (r.idle)
-        outlook_append(o, "Purchases cannot reach the %s on %s.",
-                       agree(r.idle, "breaker", "breakers"), NAMES(t, r.idle));
     if (r.rejecting && o->state != STATE(BLOCKED))
         o->state = STATE(DEGRADED);
 }

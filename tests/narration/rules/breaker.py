@@ -3,6 +3,7 @@
 from cases import Scenario
 from grammar import Rules
 from rules import common
+from rules.common_diagrams import bands_of, worlds_during
 from rules.services import (check_count, claimed, effects, faults_on, is_calm, members_at, receipts, root_hinders, root_repairs, root_sets,
                             unfolding_requests)
 from run import MS
@@ -25,7 +26,8 @@ scenario = Scenario(
     speeds=("slow",) * 10 + ("lab",) * 4 + ("fast purchase_rate=6 view_rate=2",),
     labs=("circuit-breaker",),
     scripts=(
-        "breaker 5 0 slow breaker=in-stock; 1000; do n4 breaker forced-open; 1000",
+        "breaker 5 0 slow breaker=in-stock; 1000; do n4 breaker forced-open; 1000; restart n4; 500",
+        "breaker 8 0 slow max_attempts=3; 4000; set n9 database_errors=60; 5000; set all breaker=nowhere; 6000",
         "breaker 1 0 slow; 3000; link n6 n7 --delay 2s; 6000; heal; 7000; set n1 timeout_ms=150; 1000",
         "breaker 1 5 slow database_errors=100 purchase_rate=0; 500; do n1 buy 1; 450; pause n5; 500",
         "breaker 1 0 slow breaker=everywhere; 1000; kill n5; 6000; restart n5; 6000",
@@ -172,6 +174,12 @@ def closed(s, node, why):
     assert s.incident.kind != "REPAIR" or any(root_repairs(s, hops(way)) for way in [chain(s, node, s.event), *routes(s).values()] if node in way)
 
 
+@rules.past("The restart reset {node}'s circuit breaker to closed")
+def reset(s, node):
+    assert (s.event.raw.kind, s.event.on) == ("start", node)
+    assert s.run.events("breaker.Turned", s.run.events("start", None, s.event, on=node)[-2], s.event, on=node)[-1].state != "CLOSED"
+
+
 rules.timeless("While a breaker is forced open, it rejects every call")
 
 
@@ -248,11 +256,14 @@ def too_slow(s, timeout):
         assert base + sum(fault[3] for fault in faults_on(s.world, way) if "delay_ns" in fault) > timeout.ns - timeout.error
 
 
+def has_breaker(world, node, index):
+    places = ("everywhere", (None, "in-edge", "in-orders", "in-stock")[index % 4], index % 4 == 3 and index > 4 and "by-chain")
+    return world.settings[node]["breaker"] in places
+
+
 def breaker_of(s, node):
     """Returns the latest transition of a node's breaker, {} if it has made none, or None if the node has no breaker."""
-    index, place = position(s, node, s.now), s.world.settings[node]["breaker"]
-    places = ("everywhere", (None, "in-edge", "in-orders", "in-stock")[index % 4], index % 4 == 3 and index > 4 and "by-chain")
-    if place not in places or len(chain(s, node, s.now)) == 1:
+    if not has_breaker(s.world, node, position(s, node, s.now)) or len(chain(s, node, s.now)) == 1:
         return None
     return ([{}] + s.run.events("breaker.Turned", s.so_far("start", on=node)[-1], s.now, on=node))[-1]
 
@@ -275,13 +286,6 @@ def database_errors(s):
     assert any(s.world.settings[route[-1]]["database_errors"] and position(s, route[-1], s.now) % 4 == 0 for route in routes(s).values())
 
 
-@rules.present("Purchases cannot reach the breaker[s] on {nodes}")
-def idle(s, nodes):
-    for node in nodes:
-        ways = [hops(route[:route.index(node) + 1]) for route in routes(s).values() if node in route]
-        assert breaker_of(s, node) is not None and all(any(a not in s.world.running or s.world.blocked(a, b) for a, b in way) for way in ways)
-
-
 rules.timeless("a page view needs only the frontend", "it shares a thread pool with purchases")
 
 
@@ -297,3 +301,12 @@ def requests_end(run, _statements):
     for x in unfolding_requests(run):
         timeout = max(w.settings[1]["timeout_ms"] for w in run.worlds(run.events("start", on=1)[0], run.looks[-1]))
         assert not is_calm(run, run.event(x.event)) or run.looks[-1].ns - x.at_ns < timeout * MS, x.headline
+
+
+@rules.duty
+def bands_show_open_breakers(run, _statements):
+    for x, band, until_ns in bands_of(run, "SUSPECTING"):
+        e = [e for e in run.events("breaker.Turned", on=band.node) if e.ns < until_ns or e.ns == band.from_ns][-1]
+        assert (band.label, e.state, e.ns) == ("breaker open", "OPEN", band.from_ns), (x.event, band)
+        index = members_at(run, e.on, e).index(e.on)
+        assert all(has_breaker(w, e.on, index) for w in worlds_during(run, band, until_ns)), (x.event, band)
