@@ -4,10 +4,12 @@
  * The status line lists the others. */
 #include "subjects/gossip/gossip.h"
 
+#include "base/wire.h"
 #include "subjects/gossip/incidents.h"
 
 /* The most arrows for a step about the followed member, and for any other step. */
 enum { DRAWN_MAX = 16, SUMMARY_DRAWN_MAX = 3 };
+enum { MEMBER_LEFT = 4 }; /* In the "member" state machine, only "forgotten" follows this state. */
 
 /* Returns whether `node` is on the smaller side of the partition `x`. The steps describe a
  * partition as the larger side sees it. */
@@ -169,6 +171,11 @@ static void on_event(struct tracker *t, const struct entry *e)
     bool sends = e->head.body == BODY(SEND);
     if (e->head.body == BODY(START) || e->head.body == BODY(SETTING)) {
         on_settings(t, e);
+    } else if (e->head.body == BODY(MOVE) && wire_number(e->head.payload, MOVE_OF) == e->node) {
+        story->departed &= ~node_bit(e->node);
+        if (wire_number(e->head.payload, MOVE_TO) >= MEMBER_LEFT)
+            story->departed |= node_bit(e->node);
+        gossip_refresh_updates(t);
     } else if (sends && e->head.kind == GOSSIP__MESSAGE__KIND_PING) {
         /* A ping that a message has triggered is part of the sender's indirect probe. */
         if (t->nodes[e->node].input_from)
@@ -207,7 +214,7 @@ static void describe_first_suspicion(struct tracker *t, struct incident *x, cons
     if (m->rank != RANK(SUSPECTED))
         return;
     step_say(step_assert(step_add_event(x, "outcome", t->now), FACT(SUSPECTED), node_bit(m->about)),
-             "%s brought no reply in time, so n%u suspected n%u.",
+             "%s got no reply in time, so n%u suspected n%u.",
              indirect ? "The indirect probes" : "A probe", node, m->about);
     incident_result(x, STATE(DETECTED), "n%u %ssuspected n%u %s", node, x->delays ? "wrongly " : "",
                     m->about,
@@ -344,13 +351,9 @@ static void on_member_alive(struct tracker *t, uint32_t member, const struct bel
         return;
     bool followed = follow_member(t, x, member, before->incarnation);
     struct incident_step *s = step_add_event(x, followed ? "alive" : "others alive", t->now);
-    s->about |= node_bit(member);
-    if (followed)
-        s->subjects = s->about; /* The picture follows the same member. */
-    if (set_size(s->about) == 1 || set_size(s->nodes) == 1)
-        step_say(s, "%s marked %s as alive again.", NAMES(t, s->nodes), NAMES(t, s->about));
-    else /* The headline names these nodes, together with the one that the steps follow. */
-        step_say(s, "%s", "");
+    s->subjects = followed ? node_bit(member) : 0; /* The picture follows the same member. */
+    if (followed)                                  /* The headline names the other members. */
+        step_say(s, "%s marked n%u as alive again.", NAMES(t, s->nodes), member);
     if (s->count <= (followed ? DRAWN_MAX : SUMMARY_DRAWN_MAX))
         ARROW(t, x, tracker_input(t), .step = s->key, .label = PHRASE("n%u is alive", member));
     /* A node that returns later must not change a recovery time that has been reported. */
@@ -432,14 +435,6 @@ static Gossip__Rank set_rank(struct tracker *t, uint32_t node, uint32_t member, 
     return before;
 }
 
-static void set_departed(struct tracker *t, uint32_t node, bool departed)
-{
-    struct story *story = t->state;
-    story->departed =
-        departed ? story->departed | node_bit(node) : story->departed & ~node_bit(node);
-    gossip_refresh_updates(t);
-}
-
 static void describe_departure(struct tracker *t, const Gossip__Belief *m)
 {
     uint32_t *command = &((struct story *)t->state)->commands[m->about];
@@ -461,8 +456,6 @@ static void on_member_state(struct tracker *t, const void *trace)
     uint32_t node = t->now.node;
     if (!node_bit(m->about))
         return;
-    if (m->about == node) /* The node has learned that it is banned. */
-        set_departed(t, node, true);
     struct belief *b = &story->beliefs[node][m->about], before = *b;
     const struct belief *source = m->why == GOSSIP__REASON__HEARSAY && node_bit(m->from)
                                       ? &story->beliefs[m->from][m->about]
@@ -505,8 +498,6 @@ static void on_self_announcement(struct tracker *t, const void *trace)
     struct story *story = t->state;
     uint32_t node = t->now.node;
     struct incident *x = incident_get(t, t->nodes[node].down.repair);
-    if (set_has(story->departed, node) != (m->rank == RANK(LEFT)))
-        set_departed(t, node, m->rank == RANK(LEFT));
     if (m->cause == GOSSIP__CAUSE__GONE)
         story->commands[node] = t->nodes[node].serving;
     if (m->cause == GOSSIP__CAUSE__STARTED &&
@@ -534,8 +525,7 @@ static void on_self_announcement(struct tracker *t, const void *trace)
         ARROW(t, x, tracker_input(t), .step = key,
               .label = PHRASE("n%u is %s", node, dead ? "dead" : "suspected"));
     if (s->count > 1)
-        step_say(s, "%s %srefuted reports that they were suspected or dead.", NAMES(t, s->nodes),
-                 !followed && step_find(x, "refuted") ? "also " : "");
+        step_say(s, "%s refuted reports that they were suspected or dead.", NAMES(t, s->nodes));
     else
         step_say(
             s, "n%u learned from n%u that it was %s, and refuted this%s.", node, m->told_by,
@@ -567,7 +557,8 @@ static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node
     ((struct story *)t->state)->probes[node] = (struct probe){0};
     FOR_NODES (member, t->all)
         (void)set_rank(t, node, member, RANK(LEFT));
-    set_departed(t, node, false);
+    ((struct story *)t->state)->departed &= ~node_bit(node);
+    gossip_refresh_updates(t);
 }
 
 static const struct trace_handler traces[] = {

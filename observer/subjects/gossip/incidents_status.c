@@ -95,7 +95,7 @@ static void describe_detection(const struct tracker *t, node_set lost, struct ou
     else if (!pending && connected_among(t, witnesses))
         outlook_say(o, o->state, "The remaining nodes keep gossiping without %s.", NAMES(t, lost));
     else if (pending && !(gossip_believers(t, pending, SUSPECTED | DEAD) & ~lost))
-        outlook_append(o, "No other node will suspect %s until a probe fails.", NAMES(t, pending));
+        outlook_append(o, "No other node will suspect %s until a probe fails.", ANY_OF(t, pending));
     else if (set_size(pending) == 1 && !gossip_believers(t, pending, DEAD))
         outlook_append(o, "%s will be declared dead unless it refutes the suspicion in time.",
                        NAMES(t, pending));
@@ -155,7 +155,7 @@ void gossip_describe_status(const struct tracker *t, const struct incident *x, s
         outlook_append(o,
                        "No other running node has %s in its membership list. A new node joins "
                        "through a seed node.",
-                       NAMES(t, added->nodes));
+                       ANY_OF(t, added->nodes));
     node_set stopped = t->members & ~running;
     if (x->kind == KIND(REPAIR) && stopped)
         outlook_append(o, "%s %s not running.", NAMES(t, stopped), agree(stopped, "is", "are"));

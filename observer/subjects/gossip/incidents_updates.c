@@ -96,8 +96,7 @@ void gossip_on_rumor_published(struct tracker *t, const void *trace)
     band_set(x, t->now.node, BAND(INFORMED), t->now.ns, 0, "has the update");
     struct update *slot = &story->updates[story->n_updates++ % UPDATES_MAX];
     struct incident *untracked = incident_get(t, slot->incident);
-    if (untracked &&
-        untracked != x) { /* Close the incident of the old rumor whose slot is being reused. */
+    if (untracked && untracked != x) { /* An old update loses its slot, so its incident ends. */
         outlook_say(&untracked->outlook, STATE(DONE), "%s", "");
         step_remove(untracked, "reached");
     }
@@ -136,9 +135,16 @@ void gossip_on_rumor_received(struct tracker *t, const void *trace)
         return;
     describe_catch_up(t, x);
     if (set_has(all->subjects & ~all->nodes, t->now.node)) {
-        struct incident_step *s = step_add_event(x, m->hops <= 1 ? "direct" : "indirect", t->now);
+        struct entry input;
+        bool synced = timeline_get(t->timeline, tracker_input(t), &input) &&
+                      input.head.body == BODY(RECEIVE) &&
+                      input.head.kind == GOSSIP__MESSAGE__KIND_EXCHANGE;
+        const char *key = synced ? "synced" : m->hops <= 1 ? "direct" : "indirect";
+        struct incident_step *s = step_add_event(x, key, t->now);
         s->total = m->hops > s->total ? m->hops : s->total;
-        if (m->hops <= 1)
+        if (synced)
+            step_say(s, "%s received the update in a full state exchange.", NAMES(t, s->nodes));
+        else if (m->hops <= 1)
             step_say(s, "%s received the update directly from %s.", NAMES(t, s->nodes),
                      agree(x->steps->about, NAMES(t, x->steps->about), "a publisher"));
         else

@@ -157,7 +157,8 @@ static void describe_suspicion(struct tracker *t, struct incident *x, uint32_t p
     uint64_t since_ns = b->silent_since_ns;
     const struct outage *down = &t->nodes[peer].down;
     bool reverse = is_reverse(t, x, peer);
-    bool mistaken = !down->active && down->repair < x->id && down->to_ns <= since_ns && !t->in_task;
+    bool mistaken = !down->active && !t->in_task && down->to_ns <= since_ns &&
+                    (!down->to_ns || down->to_ns + timeout_ns < x->root.ns);
     bool silenced = x->nodes == node_bit(peer) && (x->splits || !set_has(tracker_running(t), peer));
     const char *key = !timeout_ns ? "closed" : reverse ? "suspected others" : "suspected";
     struct incident_step *s =
@@ -184,8 +185,11 @@ static void describe_suspicion(struct tracker *t, struct incident *x, uint32_t p
         band_set(
             x, node, BAND(WAITING), since_ns, t->now.ns,
             PHRASE("no heartbeat from n%u for %s", peer, DURATION(tracker_since(t, since_ns))));
-        band_set(x, node, BAND(SUSPECTING), t->now.ns, 0,
-                 PHRASE("suspects %s", step_format_peers(t, s).text));
+        const struct story *story = t->state;
+        node_set own = node_bit(peer);
+        FOR_NODES (other, story->peers[node][SUSPECTED])
+            own |= story->suspicions[node][other].incident == x->id ? node_bit(other) : 0;
+        band_set(x, node, BAND(SUSPECTING), t->now.ns, 0, PHRASE("suspects %s", NAMES(t, own)));
     }
     if (x->kind == KIND(PROTOCOL)) {
         incident_result(x, STATE(DETECTED), "%s %s suspected while running", NAMES(t, s->about),
@@ -316,7 +320,6 @@ static void on_peer_trusted(struct tracker *t, uint32_t peer, struct suspicion *
     struct incident *cause = incident_get(t, b->incident);
     struct incident *repair = find_reconnecting_repair(t, node, node_bit(peer), b->silent_since_ns);
     struct incident *x = repair && repair->id >= b->incident ? repair : cause;
-    band_end(cause, node, BAND(SUSPECTING), t->now.ns);
     /* A longer timeout can end a suspicion without a heartbeat. */
     if (!x || !b->by_heartbeat || b->trusted_in == x->id || (x != repair && step_find(x, "again")))
         return;
@@ -328,12 +331,7 @@ static void on_peer_trusted(struct tracker *t, uint32_t peer, struct suspicion *
         x->outlook.state = STATE(RECOVERED);
     if (x != repair)
         return;
-    node_set cleared = 0;
-    FOR_NODES (other, s->about)
-        if (((struct story *)t->state)->suspicions[node][other].trusted_in == x->id)
-            cleared |= node_bit(other);
-    band_set(x, node, BAND(SUSPECTING), b->began_ns, t->now.ns,
-             PHRASE("suspects %s", NAMES(t, cleared)));
+    band_set(x, node, BAND(SUSPECTING), b->began_ns, t->now.ns, PHRASE("suspects n%u", peer));
     node_set back = s->about & tracker_running(t); /* An old heartbeat is no recovery. */
     if (!set_has(back, peer) || (reverse && step_find(x, "trusted")))
         return;
@@ -372,6 +370,8 @@ static void on_event(struct tracker *t, const struct entry *e)
     for (uint32_t state = TRUSTED; state <= DEAD; state++)
         story->peers[e->node][state] &= ~node_bit(move->of);
     story->peers[e->node][move->to] |= node_bit(move->of);
+    if (move->from >= SUSPECTED && move->to < SUSPECTED)
+        band_end(incident_get(t, b->incident), e->node, BAND(SUSPECTING), t->now.ns);
     if (move->to == SUSPECTED)
         on_peer_suspected(t, move->of, b);
     else if (move->to == DEAD)
@@ -503,7 +503,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
     if (unnoticed && tracker_setting(t, set_next(unnoticed, 0), "watch") == HEARTBEAT__WATCH__RING)
         outlook_append(
             o, "No running node suspects %s. On a ring, only a node's successors monitor it.",
-            NAMES(t, unnoticed));
+            ANY_OF(t, unnoticed));
     else if (x->kind == KIND(FAULT) && o->state == STATE(TOLERATED))
         outlook_explain_silence(t, x, o, NULL);
 }

@@ -18,6 +18,8 @@ scenario = Scenario(
     sizes=(0, 2, 3, 4, 4, 5, 5, 6, 7),
     labs=("gossip",),
     scripts=(
+        "gossip 1 2 lab; 1000; disk all --slow 5s; restart all; 100; do n1 leave; 6000",
+        "gossip 7 8 slow retransmits=1; 4000; do n1 tell a; 25000",
         "gossip 5 8 slow indirect_probes=0; 4000; link n1 n2 --loss 100%; 20000; pause n5; 15000; resume n5; 1000",
         "gossip 38 5 slow indirect_probes=1 exchange_ms=0 ping_timeout_ms=38; 4307; cut n3/others --one-way; 80; isolate n4; 6000; "
         "set n1 interval_ms=51; 400; heal; 2000",
@@ -94,7 +96,7 @@ def shown_alive(s, how, member):
     assert member == (ack.message.about if "indirect" in how else ack.from_)
 
 
-@rules.past("{The indirect probes|A probe} brought no reply in time, so {node} suspected {node}")
+@rules.past("{The indirect probes|A probe} got no reply in time, so {node} suspected {node}")
 def probe_failed(s, probes, node, member):
     failure = s.run.events("gossip.Unanswered", None, s.event, on=node, about=member)[-1]
     assert (s.event.on, s.event.about, s.event.rank, s.event.ns) == (node, member, "SUSPECTED", failure.ns) and can_explain(s, node, member)
@@ -170,7 +172,7 @@ def refuted(s, node, accuser, report, incarnation):
     assert incarnation in (None, e.incarnation) and can_revive(s, accuser, node)
 
 
-@rules.past("{nodes} [also ]refuted reports that they were suspected or dead")
+@rules.past("{nodes} refuted reports that they were suspected or dead")
 def others_refuted(s, nodes):
     assert nodes <= {e.on for e in s.since("gossip.Said", cause="REFUTED") if e.against.rank in ("SUSPECTED", "DEAD")}
 

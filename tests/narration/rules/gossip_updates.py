@@ -42,14 +42,23 @@ def published(s, nodes, text):
     assert nodes == {e.on for e in publications(s) if e.text == (text or "")}
 
 
+def is_from_exchange(s, e):
+    return s.run.input_of(e).name == "exchange"
+
+
+@rules.past("{nodes} received the update in a full state exchange")
+def received_in_exchange(s, nodes):
+    assert nodes == {e.on for e in first_deliveries(s) if e.from_ and is_from_exchange(s, e)}
+
+
 @rules.past("{nodes} received the update directly from ({node}|a publisher)")
 def received_directly(s, nodes, origin):
-    assert nodes == {e.on for e in first_deliveries(s) if e.hops == 1 and origin in (None, e.from_)}
+    assert nodes == {e.on for e in first_deliveries(s) if e.hops == 1 and origin in (None, e.from_) and not is_from_exchange(s, e)}
 
 
 @rules.past("{nodes} received the update indirectly, in [at most ]{count} hops")
 def received_indirectly(s, nodes, hops):
-    relayed = [e for e in first_deliveries(s) if e.get("hops", 0) > 1]
+    relayed = [e for e in first_deliveries(s) if e.get("hops", 0) > 1 and not is_from_exchange(s, e)]
     assert nodes == nodes_of(relayed) and hops == max(e.hops for e in relayed)
 
 

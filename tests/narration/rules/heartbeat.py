@@ -6,6 +6,7 @@ from dataclasses import replace
 from cases import Scenario
 from grammar import Rules
 from rules import common, suspicions
+from rules.common_diagrams import bands_of
 from rules.suspicions import (ALIVE, DEAD, SUSPECTED, UNKNOWN, belief, believers, believing, changes_link, check_pairs, hears, offset, setting,
                               stops, targets, verb_of)
 from run import MS
@@ -19,6 +20,8 @@ scenario = Scenario(
     sizes=(0, 0, 0, 2, 3, 3, 5, 6),
     labs=("heartbeat",),
     scripts=(
+        "heartbeat 60168 3 slow; 3748; link n1 n3 --loss 100%; 560; restart n3; 10; link all all --loss 60%; 1801",
+        "heartbeat 1 5 slow; 1000; cut n1,n2/others; 2000; heal; 1000; kill n2; 2000; set all watch=ring neighbors=1; 500",
         "heartbeat 20038 0 slow interval_ms=126; 425; link n1 all --bandwidth 500; 12901; hold n4; 150; deliver; 10; clock n1 --skew -5s; 5000",
         "heartbeat 3 0 slow transport=tcp; 4000; kill n2; 2990; restart n2; 1000",
         "heartbeat 6 0 slow dead_after_ms=1000; 4000; link n1 n2 --delay 4s; 9000",
@@ -321,3 +324,10 @@ def no_reaction(s):
     others = [x for x in s.now.incidents.values() if x is not s.incident]
     for e in explained(s):
         assert any(x.event <= e.ordinal and any(step.reaction for step in x.steps) and can_explain(replace(s, incident=x), e) for x in others)
+
+
+@rules.duty
+def bands_show_silence(run, _statements):
+    for x, band, until_ns in bands_of(run, "WAITING"):
+        if silent := re.match(r"no heartbeat from n(\d+)", band.label):
+            assert not any(band.from_ns < e.ns < until_ns for e in run.events("heartbeat.Gap", on=band.node, peer=int(silent[1]))), (x.event, band)

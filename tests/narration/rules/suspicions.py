@@ -2,8 +2,10 @@
 
 import bisect
 import itertools
+import re
 
 from grammar import Rules
+from rules.common_diagrams import bands_of
 from run import MS, Record
 
 rules = Rules()
@@ -117,3 +119,15 @@ def incidents_end(run, _statements):
     last = run.looks[-1]
     if last.ns - max((e.ns for e in run.events("operator")), default=0) >= UNFOLDING_MAX and not run.world(last).paused:
         assert not [x.headline for x in last.incidents.values() if x.state == "UNFOLDING"]
+
+
+@rules.duty
+def bands_show_beliefs(run, _statements):
+    """A heartbeat detector still suspects a peer that it has declared dead, but SWIM tells the two apart."""
+    states = {"suspects": {SUSPECTED, DEAD} if run.protocol == "heartbeat" else {SUSPECTED}, "considers": {DEAD}}
+    for x, band, until_ns in bands_of(run, "SUSPECTING", "WAITING", "INFORMED"):
+        if allowed := states.get((band.label or "").split(" ")[0]):
+            for peer in re.findall(r"n(\d+)", band.label):
+                history = run.derived(histories_of)[band.node, int(peer)]
+                first = [e for e in history if e.ns <= band.from_ns][-1]
+                assert {e.to for e in history if e is first or band.from_ns < e.ns < until_ns} <= allowed, (x.event, band)
