@@ -155,7 +155,7 @@ static void handle_set_command(struct tracker *t, const Orrery__Set *set, node_s
     bool is_setup = t->automatic && !t->scripted;
     struct incident *x = is_setup ? NULL : action_open_incident(t, KIND(CHANGE), "Setting", nodes);
     FOR_NODES (node, nodes)
-        t->settings[node].command = incident_id(x);
+        settings_on_command(t, node, set, incident_id(x));
     if (!x)
         return;
     const char *protocol = t->settings[set_next(nodes, 0)].protocol;

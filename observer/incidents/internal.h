@@ -27,6 +27,7 @@ void label_copy(char into[INCIDENT_LABEL_SIZE], const char *text);
 
 /* The functions below are defined in settings.c. */
 void settings_on_start(struct tracker *t, const Orrery__Instance *instance);
+void settings_on_command(struct tracker *t, uint32_t node, const Orrery__Set *set, uint32_t id);
 void settings_on_change(struct tracker *t, const struct entry *e);
 /* Returns how the settings might make requests fail, or an empty phrase. */
 struct phrase settings_find_doubt(const struct tracker *t);

@@ -183,8 +183,9 @@ struct node_settings {
     const char *unusual; /* A changed setting that is not in narrator.modeled_settings, or NULL. */
     bool helper_changed; /* A setting of one of the node's helper protocols has been changed. */
     uint32_t command;    /* The incident of the latest `set` command. */
-    uint32_t
-        set_by[TRACKED_SETTINGS_MAX]; /* For each field number, the incident that changed it. */
+    /* For each field number, the incident that changed it, and the one that is about to. A paused
+     * node receives several commands at once. */
+    uint32_t set_by[TRACKED_SETTINGS_MAX], requested_by[TRACKED_SETTINGS_MAX];
 };
 
 struct tracker {

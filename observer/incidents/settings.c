@@ -118,6 +118,19 @@ void settings_on_start(struct tracker *t, const Orrery__Instance *instance)
     s->unusual = find_unusual(t, s, s->initial);
 }
 
+void settings_on_command(struct tracker *t, uint32_t node, const Orrery__Set *set, uint32_t id)
+{
+    struct node_settings *s = &t->settings[node];
+    s->command = id;
+    for (size_t i = 0; i < set->n_settings; i++) {
+        const char *given = set->settings[i];
+        const ProtobufCFieldDescriptor *f =
+            find_field(s, PHRASE("%.*s", (int)strcspn(given, "="), given));
+        if (f && f->id < TRACKED_SETTINGS_MAX)
+            s->requested_by[f->id] = id;
+    }
+}
+
 void settings_on_change(struct tracker *t, const struct entry *e)
 {
     struct node_settings *s = &t->settings[t->now.node];
@@ -138,7 +151,8 @@ void settings_on_change(struct tracker *t, const struct entry *e)
     for (const ProtobufCFieldDescriptor *f = type->fields; f < type->fields + type->n_fields; f++) {
         if (f->id >= TRACKED_SETTINGS_MAX || field_bits(before, f) == field_bits(s->current, f))
             continue;
-        s->set_by[f->id] = s->command;
+        s->set_by[f->id] = s->requested_by[f->id] ? s->requested_by[f->id] : s->command;
+        s->requested_by[f->id] = 0;
         if (t->in_lab_sandbox && set_has(t->members, t->now.node) &&
             (strstr(f->name, "timeout") || strstr(f->name, "election"))) {
             t->custom_timing = true;

@@ -127,7 +127,9 @@ void twopc_on_client_ended(struct tracker *t, const void *trace)
     if (change && change->root.ordinal < request.ordinal)
         x = change;
     /* The coordinator may never hear of a transaction whose client times out. */
-    FOR_NODES (member, x && !disconnected && (x == change || x->delays) ? t->members : 0)
+    const struct incident *fault = x ? x : latest_action_if_before(t, request.ns);
+    FOR_NODES (member,
+               fault && !disconnected && (fault == change || fault->delays) ? t->members : 0)
         evidence_record(t, OP(TRANSACTION), member, tracker_ago(t, m->took_ns), false);
     describe_giving_up(t, x, request, disconnected);
 }

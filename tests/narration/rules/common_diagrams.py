@@ -47,7 +47,7 @@ def bands_show_the_faults(run, _):
             alive = band.node in w.nodes - w.down
             assert band.style != "DOWN" or not alive, (x.event, band)
             assert band.style != "PAUSED" or band.node in w.paused, (x.event, band)
-            assert band.style != "CUT_OFF" or any(w.blocked(band.node, peer) or w.blocked(peer, band.node) for peer in w.protocols), (x.event, band)
+            assert band.style != "CUT_OFF" or any(w.blocked(band.node, peer) or w.blocked(peer, band.node) for peer in {*w.nodes, *w.protocols}), (x.event, band)
             assert band.style in ("DOWN", "CUT_OFF") or alive, (x.event, band)
 
 

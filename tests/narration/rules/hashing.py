@@ -22,6 +22,7 @@ scenario = Scenario(
     labs=("consistent-hashing",),
     sizes=(0, 0, 2, 3, 6),
     scripts=(
+        "hashing 1 2 slow; 4000; pause n1; set n1,n2 replicas=3; set n1,n2 timeout_ms=3000; resume n1; 2000",
         "hashing 1 0 slow; 4000; ask n2 GET x; 500; restart n3; 6000; ask n2 GET x; 2000",
         "hashing 1 0 slow; 3000; kill n1; 100; do n3 leave; 2000; do n4 leave; 500; restart n1; 4000",
         "hashing 1 0 slow; 3000; kill n1; 100; remove n3; 1000; restart n1; 3000; ask n2 GET photo:1; 1000",

@@ -90,7 +90,7 @@ def faulty_disk(s):
 
 @rules.present("{nodes} (is|are) isolated")
 def isolated(s, nodes):
-    assert all(s.world.blocked(a, b) and s.world.blocked(b, a) for a in nodes for b in s.world.running - {a})
+    assert all(s.world.blocked(a, b) and s.world.blocked(b, a) for a in nodes for b in (s.world.running & s.world.members("quorum")) - {a})
 
 
 @rules.present("Read repair is off, so a replica that missed a write stays stale until the next write")

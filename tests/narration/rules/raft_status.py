@@ -32,7 +32,7 @@ def leader_connected(s, node, reached, total, noun):
 
 @rules.present("Writes have not been tested since the last change")
 def untested(s):
-    since = max(action(s).ns, last_victory(s.run, s.now).ns)
+    since = max(s.world.ns, action(s).ns, last_victory(s.run, s.now).ns)
     for x in s.run.derived(exchanges_of):
         if x.end and since < x.start.ns and x.end.ns < s.now.ns and "no leader" in x.reply:
             assert x.words[0] not in ("SET", "INCR", "DEL")

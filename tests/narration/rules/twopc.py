@@ -35,6 +35,8 @@ scenario = Scenario(
     sizes=(0,) * 8 + (1, 2, 3, 5),
     labs=("two-phase-commit",),
     scripts=(
+        "twopc 70132 2 fast; 4226; hold n2 --only Ack; 12000",
+        "twopc 1 sandbox two-phase-commit; crash; +15ms kill n5",
         "twopc 1 0 slow vote_timeout_ms=8000; 1000; disk n2,n3 --slow 1500ms; 4000",
         f"{IN_DOUBT}; do n2 decide 1 commit; 500; restart n1; 3000",
         f"{IN_DOUBT}; link n1 n2 --cut; 1000; restart n1; 3000; heal; 3000",

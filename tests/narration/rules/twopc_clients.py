@@ -98,7 +98,7 @@ def own_number(s):
     return int(found[1]) if (found := re.fullmatch(r"T(\d+)", s.incident.request.text)) else None
 
 
-@rules.past("The client cannot tell whether the (write|request) took effect", f"{REQUEST} got no answer, because {{clause}}")
+@rules.past("The client cannot tell whether the (write|request) took effect", f"{REQUEST} (got no answer|did not finish), because {{clause}}")
 def no_answer(s, number=None, _request=None, _reason=None):
     assert not s.incident.request or not was_told(s, number or own_number(s))
 
