@@ -64,7 +64,7 @@ static void report_silent_losses(struct tracker *t, const struct partition_story
     for (const struct batch_story *b = k->batches; b < k->batches + NARRATED_BATCHES; b++) {
         struct incident *x = incident_get(t, b->incident);
         if (!x || x->outcome != OUTCOME(UNKNOWN) || x->outlook.state != STATE(DONE) ||
-            b->partition != p - k->partitions || b->offset < offset || t->hides_bug)
+            b->partition != (uint32_t)(p - k->partitions) || b->offset < offset || t->hides_bug)
             continue;
         step_say(step_add_event(x, "lost records", t->now),
                  "n%u became the leader without this batch.", t->now.node);
