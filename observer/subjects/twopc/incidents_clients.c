@@ -128,8 +128,8 @@ void twopc_on_client_ended(struct tracker *t, const void *trace)
         x = change;
     /* The coordinator may never hear of a transaction whose client times out. */
     const struct incident *fault = x ? x : latest_action_if_before(t, request.ns);
-    FOR_NODES (member,
-               fault && !disconnected && (fault == change || fault->delays) ? t->members : 0)
+    bool slowed = fault && (fault == change || fault->delays || fault->verb == VERB(DISK));
+    FOR_NODES (member, slowed && !disconnected ? t->members : 0)
         evidence_record(t, OP(TRANSACTION), member, tracker_ago(t, m->took_ns), false);
     describe_giving_up(t, x, request, disconnected);
 }

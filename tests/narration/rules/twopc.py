@@ -35,6 +35,7 @@ scenario = Scenario(
     sizes=(0,) * 8 + (1, 2, 3, 5),
     labs=("two-phase-commit",),
     scripts=(
+        "twopc 70284 0 lab variant=presumed-commit; 4300; do n6 pay a b=5; 2900; disk n4,n1 --slow 5s; 10; ask n1 MSET a 1 b 1; 13000",
         "twopc 70132 2 fast; 4226; hold n2 --only Ack; 12000",
         "twopc 1 sandbox two-phase-commit; crash; +15ms kill n5",
         "twopc 1 0 slow vote_timeout_ms=8000; 1000; disk n2,n3 --slow 1500ms; 4000",
