@@ -35,7 +35,8 @@ export function membershipLabels(member: Member): string[] {
     const [dead, suspected] = [countWithStatus(Rank.DEAD), countWithStatus(Rank.SUSPECTED)];
     if (dead > 0) return [`considers ${many(dead, 'peer')} dead`, many(dead, 'dead peer')];
     if (suspected > 0) return [`suspects ${many(suspected, 'peer')}`, many(suspected, 'suspect')];
-    return [member.membership ? `knows ${many(countWithStatus(Rank.ALIVE), 'peer')}` : ''];
+    const peers = many(countWithStatus(Rank.ALIVE), 'peer');
+    return member.membership ? [`knows ${peers}`, peers] : [''];
 }
 
 /** Marks a node whose links are all slow, because a large cluster is drawn without its links. */
