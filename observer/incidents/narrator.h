@@ -256,6 +256,13 @@ static inline node_set tracker_running(const struct tracker *t)
     return t->all & ~t->down & ~t->paused;
 }
 
+/* Returns whether the node has been running without a pause or a restart since `ns`. */
+static inline bool tracker_has_run_since(const struct tracker *t, uint32_t node, uint64_t ns)
+{
+    const struct tracked_node *n = &t->nodes[node];
+    return set_has(tracker_running(t), node) && n->paused.to_ns <= ns && n->started_ns <= ns;
+}
+
 static inline uint64_t tracker_since(const struct tracker *t, uint64_t ns)
 {
     return t->now.ns > ns ? t->now.ns - ns : 0;
@@ -279,8 +286,8 @@ static inline uint64_t tracker_input(const struct tracker *t)
     return t->nodes[t->now.node].input;
 }
 
-/* Returns whether a timer led to the current event, as it does when a request times out. */
-bool tracker_input_is_timer(const struct tracker *t);
+/* Returns whether that input has this kind of body, such as BODY(WAKE) for a timeout. */
+bool tracker_input_is(const struct tracker *t, uint32_t body);
 /* Returns the value of a node's integer, boolean or enum setting, or 0 if it has no such setting.
  * `key` is the field's name in the protocol's schema. */
 uint64_t tracker_setting(const struct tracker *t, uint32_t node, const char *key);

@@ -273,12 +273,6 @@ static struct tracked_request *find_request(struct tracker *t, struct bytes body
                      false);
 }
 
-bool tracker_input_is_timer(const struct tracker *t)
-{
-    struct entry input;
-    return timeline_get(t->timeline, tracker_input(t), &input) && input.head.body == BODY(WAKE);
-}
-
 /* Counts a request once, although both its reply and its Complete event end it. */
 static struct incident *close_request(struct tracker *t, struct tracked_request *r,
                                       Orrery__IncidentRequest__Outcome outcome)
@@ -297,7 +291,7 @@ static struct incident *close_request(struct tracker *t, struct tracked_request 
         r->started_ns &&
         (outcome == OUTCOME(SUCCEEDED)
              ? !bypasses
-             : tracker_input_is_timer(t) || (r->infallible && !request_is_conditional(t, r)));
+             : tracker_input_is(t, BODY(WAKE)) || (r->infallible && !request_is_conditional(t, r)));
     request_record(t, x,
                    !is_evidence ? 0
                    : r->reads   ? OP(READ)

@@ -74,6 +74,12 @@ const void *tracker_unpack_message(struct tracker *t, const ProtobufCMessageDesc
         t, type, wire_bytes(head->payload, head->body == BODY(SEND) ? SEND_BODY : RECEIVE_BODY));
 }
 
+bool tracker_input_is(const struct tracker *t, uint32_t body)
+{
+    struct entry input;
+    return timeline_get(t->timeline, tracker_input(t), &input) && input.head.body == body;
+}
+
 static uint8_t find_handler(const struct narrator *narrator, const char *type)
 {
     const char *dot = strchr(type, '.');

@@ -152,13 +152,12 @@ static void on_ack_received(struct tracker *t, const Gossip__Ack *m)
 static void on_settings(struct tracker *t, const struct entry *e)
 {
     struct story *story = t->state;
-    const Orrery__Start *start = timeline_start_of(t->timeline, e->node, e->boot);
     story->detecting &= ~node_bit(e->node);
     story->detecting |= tracker_setting(t, e->node, "membership") ? node_bit(e->node) : 0;
     story->probes[e->node].example = 0;
     /* With seeds=0, a node starts with every member marked as alive, and no event says so. */
-    if (start && e->head.body == BODY(START) && !tracker_setting(t, e->node, "seeds"))
-        FOR_NODES (member, set_of(start->members, start->n_members) & ~node_bit(e->node)) {
+    if (e->head.body == BODY(START) && !tracker_setting(t, e->node, "seeds"))
+        FOR_NODES (member, t->nodes[e->node].members & ~node_bit(e->node)) {
             story->believers[member][RANK(ALIVE)] |= node_bit(e->node);
             story->beliefs[e->node][member].generation = 1;
         }

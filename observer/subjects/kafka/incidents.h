@@ -147,12 +147,6 @@ static inline struct kafka_client_story *current_client(const struct tracker *t)
     return &((struct kafka_story *)t->state)->clients[t->now.node];
 }
 
-static inline bool kafka_has_run_since(const struct tracker *t, uint32_t node, uint64_t ns)
-{
-    const struct tracked_node *n = &t->nodes[node];
-    return set_has(tracker_running(t), node) && n->paused.to_ns <= ns && n->started_ns <= ns;
-}
-
 static inline uint32_t partition_bit(uint32_t partition)
 {
     return partition < NARRATED_PARTITIONS ? UINT32_C(1) << partition : 0;

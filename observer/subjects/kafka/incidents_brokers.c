@@ -213,7 +213,7 @@ static void check_session(struct tracker *t, uint32_t broker)
                            cause_of_setting(t, broker, "alive_ms"));
     b->silenced_by = incident_id(x);
     b->timeout_ns = timeout_ns;
-    b->was_running = kafka_has_run_since(t, broker, since_ns);
+    b->was_running = tracker_has_run_since(t, broker, since_ns);
 }
 
 /* Says that the session of `broker` has expired, and what the monitor did about it. */

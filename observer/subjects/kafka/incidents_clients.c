@@ -375,11 +375,10 @@ void kafka_narrate_acknowledged(struct tracker *t, const void *trace)
 static void describe_failed_write(struct tracker *t, struct incident_step *s,
                                   const struct batch_story *b, const char *error)
 {
-    struct entry input;
     if (error)
         step_say(s, "n%u got the error %s from n%u for a write to partition %u.", b->producer,
                  error, b->broker, b->partition);
-    else if (timeline_get(t->timeline, tracker_input(t), &input) && input.head.body == BODY(LINK))
+    else if (tracker_input_is(t, BODY(LINK)))
         step_say(s, "n%u's write to partition %u failed, because it had no connection to n%u.",
                  b->producer, b->partition, b->broker);
     else

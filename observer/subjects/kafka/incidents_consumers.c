@@ -91,7 +91,7 @@ static void describe_membership_change(struct tracker *t, struct incident *x,
     else
         step_say(s, "%s %s the consumer group.", who.text, verb);
     ARROW(t, x, t->links[member][t->now.node].heard.ordinal, .step = verb);
-    if (expired && !earlier && kafka_has_run_since(t, member, tracker_ago(t, m->silent_ns)))
+    if (expired && !earlier && tracker_has_run_since(t, member, tracker_ago(t, m->silent_ns)))
         incident_harm_headline(x, step_add_harm(t, x, verb, FACT(DECLARED_DEAD), node_bit(member)),
                                "n%u was removed from the group, although it was running", member);
     bool fault = expired && x->kind == KIND(FAULT);

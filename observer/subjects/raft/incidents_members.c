@@ -8,13 +8,10 @@
 void raft_find_founders(struct tracker *t, const struct entry *e)
 {
     struct raft_story *r = t->state;
-    const Orrery__Start *start = timeline_start_of(t->timeline, e->node, e->boot);
     uint64_t founders = tracker_setting(t, e->node, "founders");
-    if (!start || !start->n_instances || !set_has(t->members, e->node))
+    if (!set_has(t->members, e->node))
         return;
-    const Orrery__Instance *own = start->instances[0];
-    FOR_NODES (node, own->n_members ? set_of(own->members, own->n_members)
-                                    : set_of(start->members, start->n_members))
+    FOR_NODES (node, t->nodes[e->node].members)
         if ((!founders || node <= founders) && set_size(r->committed.voters) < RAFT_VOTERS_MAX)
             r->committed.voters |= node_bit(node);
 }

@@ -108,8 +108,8 @@ static bool is_gone(const struct tracker *t, const struct raft_request_story *q)
 void raft_explain_failure(struct tracker *t, struct incident *x)
 {
     struct raft_story *r = t->state;
-    if (!tracker_input_is_timer(t))
-        return;
+    if (!tracker_input_is(t, BODY(WAKE)))
+        return; /* The error is not a timeout. */
     request_explain(x, CLAUSE("%s within %s",
                               x->reads ? "it could not rule out a stale read"
                               : x->outcome == OUTCOME(UNKNOWN) ? "it did not see the write commit"
