@@ -183,6 +183,8 @@ class Sandbox(Program):
         self.assertIn("n0", self.orrery(0, "cut n0"))
         self.orrery(0, "ask n0 broadcast 42")
         self.wait_for("n1 has not returned 42")
+        # Finishing heals the network, which would save a message that is still in flight.
+        self.wait_for("from n0 to n1 was dropped", "timeline --from 1 --pattern drop")
         self.assertIn("The value 42 stopped at n0", self.finish(1))
 
     def test_commands_take_names_that_look_like_other_nodes(self):
