@@ -1,5 +1,5 @@
 # cmake -DUI= -DDIR= -DNPM= -DFOR_TESTS= -P: installs npm's packages in DIR, unless they are there already.
-# Two thirds of them serve only tests and benchmarks, so a user's first build leaves those out.
+# Most of them serve only tests, benchmarks and the static site, so a user's first build leaves those out.
 set(record ${DIR}/node_modules/.orrery)
 file(SHA256 ${UI}/package-lock.json everything)
 set(wanted ${everything})

@@ -72,7 +72,12 @@ print_notices_of_modules() {
 build_site() {
     build_for_tab orrery.wasm || return 1
     print_notices_of_modules >"$build/page/notices.txt"
-    (cd "$build/page" && node --max-semi-space-size=64 scripts/site.mjs "$build/tab/observer/tab" "$build/bin/orrery" "$root" data notices.txt site) >"$build/site.log" 2>&1 || {
+    (
+        # An ordinary build leaves out the packages of the editor and its interpreters.
+        cmake -DUI="$root/observer/ui" -DDIR="$build/page" -DNPM=npm -DFOR_TESTS=ON -P "$root/cmake/page_packages.cmake" &&
+            cd "$build/page" &&
+            node --max-semi-space-size=64 scripts/site.mjs "$build/tab/observer/tab" "$build/bin/orrery" "$root" data notices.txt site
+    ) >"$build/site.log" 2>&1 || {
         explain_failure "$build" "$build/site.log"
         return 1
     }
