@@ -18,7 +18,7 @@ const { world, block, endStep, exit, flush, greet, random32, refuse, writeAll, w
 const STDIN_PATHS = ['/dev/stdin', '/dev/fd/0'];
 const SPINS_MAX = 2000;
 const { readSync, writeSync, openSync, createReadStream } = fs;
-const { setImmediate } = timers;
+const { setImmediate, setTimeout: realSetTimeout } = timers;
 
 let stdin = null;
 
@@ -75,7 +75,7 @@ function earliest() {
 
 class Timeout {
     constructor(callback, ms, args, repeat) {
-        if (typeof callback !== 'function') throw new TypeError('The "callback" argument must be a function');
+        if (typeof callback !== 'function') realSetTimeout(callback); // This throws Node's own error.
         this.id = ++sequence;
         this.delayUs = (ms >= 1 && ms < 2 ** 31 ? Math.trunc(ms) : 1) * 1000;
         this.cleared = false;
@@ -172,7 +172,7 @@ function replaceTimers() {
     };
     AbortSignal.timeout = (ms) => {
         const controller = new AbortController();
-        new Timeout(() => controller.abort(new DOMException('The operation timed out', 'TimeoutError')), ms, []);
+        new Timeout(() => controller.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError')), ms, []);
         return controller.signal;
     };
 }
@@ -207,7 +207,37 @@ function replaceClocks() {
     process.hrtime.bigint = () => BigInt(readClockUs()) * 1000n;
 }
 
+// These functions read the real clock unless they are given a time.
+function supplyDefaultTimes() {
+    const formats = Intl.DateTimeFormat.prototype;
+    const { format, formatToParts } = Object.getOwnPropertyDescriptors(formats);
+    Object.defineProperty(formats, 'format', {
+        get() {
+            return (date = Date.now()) => format.get.call(this)(date);
+        },
+    });
+    formats.formatToParts = function (date = Date.now()) {
+        return formatToParts.value.call(this, date);
+    };
+    const { mark, measure } = performance;
+    const timed = {
+        mark: (name, options) => mark.call(performance, name, { startTime: performance.now(), ...options }),
+        measure(name, start, end) {
+            const options = typeof start === 'object' ? { end, ...start } : { start, end };
+            if (options.duration === undefined) options.end ??= performance.now();
+            return measure.call(performance, name, options);
+        },
+    };
+    Object.defineProperties(performance, Object.getOwnPropertyDescriptors(timed));
+}
+
+function redirectOwnSignals() {
+    const { kill, pid } = process;
+    process.kill = (target, signal) => kill(target === process.pid ? pid : target, signal);
+}
+
 function replaceRandomness() {
+    const { randomInt } = crypto;
     const random = () => ((random32() >>> 5) * 2 ** 26 + (random32() >>> 6)) / 2 ** 53;
     const fill = (target, offset = 0, size = (target.length ?? target.byteLength) - offset) => {
         const width = target.BYTES_PER_ELEMENT ?? 1;
@@ -235,6 +265,7 @@ function replaceRandomness() {
         randomBytes: (size, callback) => deliver(fill(Buffer.alloc(size)), callback),
         randomInt(...args) {
             const callback = typeof args.at(-1) === 'function' ? args.pop() : null;
+            randomInt(...args); // The original rejects an invalid range.
             const [min, max] = args.length > 1 ? args : [0, args[0]];
             return deliver(min + Math.floor(random() * (max - min)), callback);
         },
@@ -426,6 +457,8 @@ if (process.env.ORRERY_STEP) {
     if (process.env.ORRERY_REPLAY) require('./replay.cjs');
     replaceTimers();
     replaceClocks();
+    supplyDefaultTimes();
+    redirectOwnSignals();
     replaceRandomness();
     replaceStreams();
     refuseBackgroundReads();

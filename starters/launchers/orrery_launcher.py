@@ -26,7 +26,7 @@ from orrery_world import RESET_STATUS, Substitute, real_read, real_write, refusa
 PRELOADED = ("collections", "copy", "dataclasses", "enum", "inspect", "logging", "queue", "traceback")
 STREAMS = {0: 0, "/dev/stdin": 0, "/dev/fd/0": 0, 1: 1, "/dev/stdout": 1, "/dev/fd/1": 1}
 
-real_open, real_getpid = io.open, os.getpid
+real_open, real_getpid, real_kill = io.open, os.getpid, os.kill
 
 
 class Stream(io.RawIOBase):
@@ -73,16 +73,17 @@ BinaryReader = type("BufferedReader", (SharedReader, io.BufferedReader), {})
 TextReader = type("TextIOWrapper", (SharedReader, io.TextIOWrapper), {})
 
 
-def open_file(file: Any, mode: str = "r", buffering: int = -1, *args: Any, **kwargs: Any) -> Any:
+def open_file(file: Any, mode: str = "r", buffering: int = -1, encoding: Optional[str] = None, errors: Optional[str] = None,
+              newline: Optional[str] = None, *args: Any, **kwargs: Any) -> Any:
     fd = STREAMS.get(file if isinstance(file, int) else str(file))
     if fd is None:
-        return real_open(file, mode, buffering, *args, **kwargs)
+        return real_open(file, mode, buffering, encoding, errors, newline, *args, **kwargs)
     raw = Stream(fd)
     binary: Any = raw if buffering == 0 else io.BufferedWriter(raw) if raw.fd else BinaryReader(raw)
     if "b" in mode:
         return binary
     wrapper: Any = io.TextIOWrapper if fd else TextReader
-    text = wrapper(binary, "utf-8", line_buffering=buffering == 1, write_through=buffering == 0)
+    text = wrapper(binary, encoding or "utf-8", errors, newline, line_buffering=buffering == 1, write_through=buffering == 0)
     replace(text, mode=mode)
     return text
 
@@ -141,6 +142,8 @@ class Epoll(Poll, io.IOBase):
 
 
 def select_streams(readers: Any, writers: Any, errors: Any, timeout: Optional[float] = None) -> Any:
+    if timeout is not None and timeout < 0:
+        raise ValueError("timeout must be non-negative")
     refuse_pipes(readers, timeout)
     stdin = [file for file in readers if descriptor(file) == 0]
     world.poll(0 if writers else timeout, until_input=bool(stdin))
@@ -172,7 +175,7 @@ def replace_streams() -> None:
     for name in ("stdout", "__stdout__"):
         setattr(sys, name, open_file(1, "w", 0 if unbuffered else -1) if name == "stdout" else sys.stdout)
     replace(builtins, open=open_file)
-    replace(io, open=open_file)
+    replace(io, open=builtins.open)
     replace(os,
             read=lambda fd, size: world.read(size) if fd == 0 else real_read(fd, size),
             write=lambda fd, data: world.write(data) if fd == 1 else real_write(fd, data))
@@ -187,7 +190,12 @@ def replace_clocks() -> None:
     def with_wall_time(convert: Callable[[float], Any]) -> Callable[..., Any]:
         return lambda seconds=None: convert(time.time() if seconds is None else seconds)
 
-    strftime = time.strftime
+    def sleep(seconds: float) -> None:
+        if seconds < 0:
+            raise ValueError("sleep length must be non-negative")
+        world.poll(seconds, until_input=False)
+
+    strftime, asctime = time.strftime, time.asctime
     for name in ("monotonic", "perf_counter", "process_time", "thread_time"):
         replace(time, **{name: lambda: world.clock_us() / 1e6, name + "_ns": lambda: world.clock_us() * 1000})
     replace(time,
@@ -195,10 +203,11 @@ def replace_clocks() -> None:
             time_ns=lambda: world.clock_us(wall=True) * 1000,
             clock_gettime=lambda clock: clock_us(clock) / 1e6,
             clock_gettime_ns=lambda clock: clock_us(clock) * 1000,
-            sleep=lambda seconds: world.poll(seconds, until_input=False),
+            sleep=sleep,
             gmtime=with_wall_time(time.gmtime),
             localtime=with_wall_time(time.localtime),
             ctime=with_wall_time(time.ctime),
+            asctime=lambda moment=None: asctime(moment or time.localtime()),
             strftime=lambda pattern, moment=None: strftime(pattern, moment or time.localtime()))
 
 
@@ -219,21 +228,21 @@ def explain_equal_times() -> None:
 def replace_datetime() -> None:
     import datetime
 
-    class VirtualDatetime(datetime.datetime, metaclass=Substitute):
-        _original = datetime.datetime
+    def substitute(original: Any, **constructors: Any) -> None:
+        def describe(moment: Any) -> str:
+            return ("datetime." if type(moment) is virtual else "") + original.__repr__(moment)
 
-        @classmethod
-        def now(cls, tz: Any = None) -> Any:
-            return cls.fromtimestamp(time.time(), tz)
+        # pickle finds a class by its name. Constants such as datetime.min still belong to the original class.
+        virtual = Substitute(original.__name__, (original,), {"_original": original, "__module__": "datetime", "__repr__": describe})
+        replace(virtual, **{name: classmethod(function) for name, function in constructors.items()})
+        copyreg.pickle(original, lambda moment: (virtual, tuple(moment.__reduce__()[1])))
+        setattr(datetime, original.__name__, virtual)
 
-        @classmethod
-        def utcnow(cls) -> Any:
-            return cls.now(datetime.timezone.utc).replace(tzinfo=None)
-
-    # pickle finds a class by its name. Constants such as datetime.min still belong to the original class.
-    replace(VirtualDatetime, __module__="datetime", __name__="datetime", __qualname__="datetime")
-    copyreg.pickle(datetime.datetime, lambda moment: (VirtualDatetime, tuple(moment.__reduce__()[1])))
-    replace(datetime, datetime=VirtualDatetime)
+    substitute(datetime.datetime,
+               now=lambda cls, tz=None: cls.fromtimestamp(time.time(), tz),
+               utcnow=lambda cls: cls.now(datetime.timezone.utc).replace(tzinfo=None))
+    if sys.version_info >= (3, 14):  # Earlier versions call time.time() themselves.
+        substitute(datetime.date, today=lambda cls: cls.fromtimestamp(time.time()))
 
 
 def replace_randomness() -> None:
@@ -282,8 +291,7 @@ def fork_runs(fork: Callable[[], int]) -> None:
             os._exit(status)
 
 
-def launch() -> None:
-    fork, terminal = os.fork, (sys.stdin, sys.stdout)
+def prepare() -> None:
     # These come first, because other modules copy the functions when they are imported.
     replace_clocks()
     replace_datetime()
@@ -297,6 +305,23 @@ def launch() -> None:
     importlib.import_module("orrery_asyncio").replace_asyncio()
     for name in PRELOADED:
         importlib.import_module(name)
+
+
+def seed_world(seed: int) -> None:
+    """Call this once the first step has set the clocks."""
+    world.entropy.seed(seed)
+    world.scheduling.seed(seed + 1)
+    random.seed()
+    # Programs put the process ID into identifiers. This one is above Linux's limit, so it names no real process.
+    pid = world.entropy.randrange(1 << 23, 1 << 24)
+    replace(os, getpid=lambda: pid, kill=lambda target, number: real_kill(real_getpid() if target == pid else target, number))
+    # The logging module was loaded before the clock was set.
+    replace(sys.modules["logging"], _startTime=world.wall_us * 1000 if sys.version_info >= (3, 13) else world.wall_us / 1e6)
+
+
+def launch() -> None:
+    fork, terminal = os.fork, (sys.stdin, sys.stdout)
+    prepare()
     replay = importlib.import_module("orrery_replay") if os.environ.get("ORRERY_REPLAY") else None
     steps = os.environ.get("ORRERY_DEBUG_STEPS")
     if replay and steps:
@@ -307,13 +332,7 @@ def launch() -> None:
     adopt_main_thread()
 
     world.flush(b'{"step":1,"reset":true}\n')
-    seed = int(world.receive() or 0)
-    world.entropy.seed(seed)
-    world.scheduling.seed(seed + 1)
-    random.seed()
-    # Programs put the process ID into identifiers. This one is above Linux's limit, so it names no real process.
-    pid = world.entropy.randrange(1 << 23, 1 << 24)
-    replace(os, getpid=lambda: pid)
+    seed_world(int(world.receive() or 0))
     if replay:
         replay.divert_prints()
     if replay and not steps:

@@ -23,6 +23,8 @@ class Lock:
         self._waiters: list[ScheduledThread] = []
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
+        if timeout != -1:
+            _thread.allocate_lock().acquire(blocking, timeout)  # A real lock rejects an invalid timeout.
         if world.ready or world.blocked:
             world.clock_us()  # A thread that polls under a lock must eventually let the others run.
         if not self._held:

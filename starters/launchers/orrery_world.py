@@ -6,6 +6,7 @@ describes the step protocol.
 """
 
 import errno
+import functools
 import itertools
 import json
 import math
@@ -15,6 +16,7 @@ import re
 import sys
 import traceback
 from _thread import allocate_lock, start_new_thread
+from types import BuiltinFunctionType, ModuleType
 from typing import Any, Callable, NoReturn, Optional
 
 STEP = re.compile(rb'\{"now":(\d+),"wall":(-?\d+)(?:,"seed":(\d+))?(?:,(.*\n)|\})')
@@ -185,9 +187,29 @@ def refusal(reason: str) -> Callable[..., NoReturn]:
     return lambda *args, **kwargs: refuse(reason)
 
 
+class BuiltIn:
+    """Stands in for a built-in function. A plain function would become a method when a class stores it."""
+
+    __slots__ = ("__call__", "__dict__")  # Calling through a slot adds no frame to the stack.
+    __call__: Callable[..., Any]
+
+    def __init__(self, module: ModuleType, name: str, function: Callable[..., Any]) -> None:
+        self.__call__ = function
+        functools.update_wrapper(self, getattr(module, name))
+        self.__module__, self.__name__ = module.__name__, name
+
+    def __repr__(self) -> str:
+        return f"<built-in function {self.__name__}>"
+
+    def __reduce__(self) -> str:
+        return self.__name__
+
+
 def replace(target: Any, **attributes: Any) -> None:
     for name, value in attributes.items():
-        setattr(target, name, value)
+        was_built_in = isinstance(target, ModuleType) and isinstance(getattr(target, name, None), (BuiltinFunctionType, BuiltIn))
+        is_function = callable(value) and not isinstance(value, (type, BuiltIn))
+        setattr(target, name, BuiltIn(target, name, value) if was_built_in and is_function else value)
 
 
 class Substitute(type):
@@ -195,6 +217,9 @@ class Substitute(type):
 
     def __instancecheck__(cls, instance: Any) -> bool:
         return type.__instancecheck__(cls.__dict__.get("_original", cls), instance)
+
+    def __subclasscheck__(cls, subclass: type) -> bool:
+        return type.__subclasscheck__(cls.__dict__.get("_original", cls), subclass)
 
 
 def stable_hash(instance: Any) -> int:

@@ -49,7 +49,15 @@ def repeats(what, program):
     report(orders[0] == orders[1] and orders[0][:1] != orders[2][:1], f"{what}: the seed determines the order", orders)
 
 
+def matches_a_real_run(program):
+    real = subprocess.run(program, cwd=scratch, input="", capture_output=True, text=True, timeout=280, check=False)
+    simulated = simulate("everyday uses of the standard library", "echo --nodes 1 --sim --log-stderr", program)
+    same = real.returncode == 0 and re.findall("^use .*", real.stderr, re.M) == re.findall("n1: (use .*)", simulated) != []
+    report(same, f"{versions[program[0]]}: their results match a real run", real.stderr + simulated)
+
+
 def check_python():
+    matches_a_real_run([python, HERE / "everyday.py"])
     simulate("Orrery's library", IDS, [python, HERE / "ids.py"])
     simulate("a blocking loop", "echo --seeds 2", [python, HERE / "echo.py"])
     for style in ("pipe", "executor"):
@@ -71,6 +79,7 @@ def check_python():
 
 
 def check_node():
+    matches_a_real_run([node, HERE / "everyday.js"])
     simulate("Orrery's library", IDS, [node, HERE / "ids.js"])
     simulate("an ES module", "echo --seeds 2", [node, HERE / "echo.mjs"])
     for mode in ("idle", "poll"):
@@ -103,6 +112,7 @@ def check_go():
     if int(re.match(r"go1\.(\d+)", versions[go])[1]) < 21:
         simulate("an old Go is explained", IDS, goroutines, 2, r"Install Go 1\.21")
         return
+    matches_a_real_run([go, "run", HERE / "everyday.go"])
     repeats("goroutines", goroutines)
     simulate("the process ID and other facts about the machine", IDS, [go, "run", HERE / "machine.go"])
     simulate("goroutines across restarts", RESTARTS, goroutines)
