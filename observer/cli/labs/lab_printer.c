@@ -379,6 +379,11 @@ static void print_sandbox_attempt(struct lab_printer *t, const Orrery__SandboxAt
         put_line(t, &text);
     }
     print_sentences(t, attempt->shown);
+    for (size_t i = 0; i < t->lab->sandbox->n_experiments; i++)
+        if (attempt->met & 1U << i) {
+            buf_printf(&text, "= This meets goal %zu.", i + 1);
+            put_line(t, &text);
+        }
     buf_free(&text);
 }
 

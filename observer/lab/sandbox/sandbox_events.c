@@ -1,0 +1,209 @@
+/* Watches a sandbox's events for the learner's own commands. A command counts the same whether it
+ * came from a node's menu or from a terminal. */
+#include "lab/sandbox/sandbox_internal.h"
+
+#include "registry/wording.h"
+
+#include <stdio.h>
+#include <string.h>
+
+static void report_faults(struct lab_engine *e, uint64_t ns)
+{
+    sandbox_publish_faults(e);
+    sandbox_note_conditions(e, ns);
+    e->sandbox->changed = e->dirty = true;
+}
+
+/* `printed` is in the standard form, but a lab may spell the same command in another way. */
+static bool is_same_command(const char *line, const char *printed)
+{
+    Orrery__Command *command = sandbox_parse_command(line);
+    if (!command)
+        return false;
+    struct buf standard = {0};
+    sandbox_print_command(command, &standard);
+    bool same = strcmp((const char *)standard.base, printed) == 0;
+    buf_free(&standard);
+    orrery__command__free_unpacked(command, NULL);
+    return same;
+}
+
+/* Moves the dial whose choice consists of this command. Returns false if there is none. */
+static bool move_switch(struct lab_engine *e, const char *line)
+{
+    struct sandbox_run *s = e->sandbox;
+    for (size_t i = 0; i < s->file->n_dials; i++) {
+        const Orrery__HandsOn control = sandbox_dial_control(s->file->dials[i]);
+        for (size_t k = 0; k < control.n_choices; k++) {
+            const Orrery__HandsOnChoice *choice = control.choices[k];
+            if (choice == s->chosen.dials[i].choice || choice->n_do_ != 1 ||
+                !is_same_command(choice->do_[0], line))
+                continue;
+            (void)control_value_at(&control, k, &s->chosen.dials[i]);
+            s->applied.dials[i] = s->chosen.dials[i]; /* A restart must not be repeated. */
+            sandbox_note_moved_dial(e);
+            sandbox_repeat_attempt(e);
+            return true;
+        }
+    }
+    return false;
+}
+
+/* In the pattern, NODE stands for any word. */
+static bool starts_with_words(const char *line, const char *pattern)
+{
+    while (*pattern) {
+        struct bytes wanted = bytes_of(pattern, strcspn(pattern, " "));
+        struct bytes word = bytes_of(line, strcspn(line, " "));
+        if (!bytes_equal(wanted, word) && !bytes_equal(wanted, bytes_str("NODE")))
+            return false;
+        pattern += wanted.len + strspn(pattern + wanted.len, " ");
+        line += word.len + strspn(line + word.len, " ");
+    }
+    return true;
+}
+
+/* Starts the action whose first step is this command. Returns false if there is none. */
+static bool start_by_hand(struct lab_engine *e, const char *line, const struct entry *entry)
+{
+    struct sandbox_run *s = e->sandbox;
+    for (size_t i = 0; i < s->file->n_actions; i++) {
+        if (s->shape == SHAPE_RECOVERY && s->state->phase == PHASE(RUNNING) &&
+            s->applied.action == i)
+            continue;
+        for (size_t k = 0; k < s->file->actions[i]->n_same_as; k++) {
+            if (!starts_with_words(line, s->file->actions[i]->same_as[k]))
+                continue;
+            s->chosen.action = i;
+            sandbox_start_attempt(e);
+            s->by_hand.ordinal = entry->ordinal;
+            s->by_hand.ns = entry->head.mono_ns;
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Treats a command as the sandbox's own if one of its controls does the same. */
+static bool adopt_command(struct lab_engine *e, const Orrery__Command *command,
+                          const struct entry *entry)
+{
+    struct sandbox_run *s = e->sandbox;
+    if (s->shape == SHAPE_PLAIN || s->state->phase == PHASE(PREPARING))
+        return false;
+    struct buf line = {0};
+    sandbox_print_command(command, &line);
+    bool adopted =
+        move_switch(e, (const char *)line.base) || start_by_hand(e, (const char *)line.base, entry);
+    buf_free(&line);
+    if (!adopted)
+        return false;
+    if (command->verb_case == VERB(HEAL))
+        link_layers_record_own(&s->faults.links, command);
+    (void)link_layers_record_usual(&s->faults.links, command);
+    (void)own_faults_record_superseded(&s->faults, command);
+    s->layers_moved = true;
+    report_faults(e, entry->head.mono_ns);
+    return true;
+}
+
+/* In most shapes, a fault, a repair or a setting acts like a dial. */
+static bool repeats_attempt(const struct sandbox_run *s, const Orrery__Command *c)
+{
+    return s->shape != SHAPE_PLAIN && s->shape != SHAPE_RECOVERY &&
+           s->repeatable < s->file->n_actions && c->verb_case != VERB(DO) &&
+           c->verb_case != VERB(ASK);
+}
+
+static void note_own_command(struct lab_engine *e, const Orrery__Command *command, uint64_t ns)
+{
+    struct sandbox_run *s = e->sandbox;
+    Orrery__SandboxState *state = s->state;
+    node_set restarted = command->verb_case == VERB(RESTART)
+                             ? set_of(command->restart->nodes, command->restart->n_nodes)
+                             : 0;
+    bool recovers = s->shape == SHAPE_RECOVERY && restarted && !(restarted & ~s->exited);
+    bool repeats = repeats_attempt(s, command); /* It is then no part of the running attempt. */
+    own_faults_record(&s->faults, e->lab, command);
+    sandbox_publish_faults(e);
+    state->command_ns = (double)ns;
+    if (!state->current)
+        s->restarted |= restarted;
+    else if (!repeats && !recovers)
+        state->current->disturbed = true;
+    if (!state->current || !repeats)
+        sandbox_note_conditions(e, ns);
+    if (state->holds)
+        state->since_ns = (double)ns;
+    state->holds = false;
+    s->changed = s->layers_moved = e->dirty = true;
+    if (repeats)
+        sandbox_repeat_attempt(e);
+}
+
+static void note_process(struct sandbox_run *s, const struct entry *entry)
+{
+    const struct bytes payload = entry->head.payload;
+    if (entry->head.body == ORRERY__EVENT__BODY_EXIT) {
+        Orrery__Exit *ended = orrery__exit__unpack(NULL, payload.len, payload.base);
+        s->exited |= ended ? set_of(&ended->node, 1) : 0;
+        orrery__exit__free_unpacked(ended, NULL);
+    } else if (entry->head.body == ORRERY__EVENT__BODY_SPAWN) {
+        Orrery__Spawn *spawn = orrery__spawn__unpack(NULL, payload.len, payload.base);
+        s->exited &= ~(spawn ? set_of(&spawn->node, 1) : 0);
+        orrery__spawn__free_unpacked(spawn, NULL);
+    }
+}
+
+static void note_refusal(struct lab_engine *e, const struct entry *entry)
+{
+    const struct schema_type *type = timeline_trace_type(e->options.timeline, entry);
+    const char *kind = type ? strrchr(schema_name(type), '.') : NULL;
+    struct buf why = {0};
+    char clean[300];
+    if (kind && strcmp(kind, ".OrderRefused") == 0 &&
+        measure_text(e->options.timeline, entry, "why", &why)) {
+        const Orrery__Instance *instance = timeline_instance(e->options.timeline, entry);
+        text_clean(clean, sizeof clean,
+                   bytes_str(wording_display_term(instance ? instance->protocol : NULL,
+                                                  (const char *)why.base)));
+        (void)snprintf(e->sandbox->failure, sizeof e->sandbox->failure,
+                       "The request was refused: %s.", clean);
+    }
+    buf_free(&why);
+}
+
+static void note_halt(struct lab_engine *e, const struct entry *entry)
+{
+    Orrery__Halt *halt =
+        orrery__halt__unpack(NULL, entry->head.payload.len, entry->head.payload.base);
+    if (halt && own_faults_record_halt(&e->sandbox->faults, entry->node,
+                                       strcmp(halt->action, "pause") == 0))
+        report_faults(e, entry->head.mono_ns);
+    orrery__halt__free_unpacked(halt, NULL);
+}
+
+void sandbox_entry(struct lab_engine *e, const struct entry *entry)
+{
+    struct sandbox_run *s = e->sandbox;
+    note_process(s, entry);
+    if (entry->head.body == ORRERY__EVENT__BODY_HALT)
+        note_halt(e, entry);
+    if (entry->node && entry->head.body == ORRERY__EVENT__BODY_TRACE &&
+        s->state->phase == PHASE(RUNNING) && (double)entry->head.mono_ns > s->state->since_ns - 1)
+        note_refusal(e, entry);
+    if (entry->node || entry->head.body != ORRERY__EVENT__BODY_OPERATOR)
+        return;
+    Orrery__Operator *o =
+        orrery__operator__unpack(NULL, entry->head.payload.len, entry->head.payload.base);
+    if (o && o->command) {
+        uint64_t position = ++s->commands_seen;
+        bool own = s->issued[position % ISSUED_MAX] != position && !o->automatic &&
+                   o->command->verb_case != VERB(PACE);
+        if (own && !adopt_command(e, o->command, entry))
+            note_own_command(e, o->command, entry->head.mono_ns);
+        else if (!own && own_faults_record_superseded(&s->faults, o->command))
+            report_faults(e, entry->head.mono_ns);
+    }
+    orrery__operator__free_unpacked(o, NULL);
+}
