@@ -15,7 +15,7 @@
 
 enum {
     CRC = 4,
-    PACKED_MAX = 1 << 16,
+    PACKED_MAX = 1 << 22,
     /* The zlib windowBits value for raw deflate. A share link has its own header and checksum, so
      * it does not need zlib's. */
     RAW = -15,
@@ -68,6 +68,9 @@ static bool is_within_limits(const Orrery__SharedRun *m, char *why, size_t why_s
     if (m->n_deeds > SHARED_ACTIONS_MAX)
         return report_limit(why, why_size, "commands and lab steps", m->n_deeds,
                             SHARED_ACTIONS_MAX);
+    size_t size = orrery__shared_run__get_packed_size(m);
+    if (size > PACKED_MAX)
+        return report_limit(why, why_size, "bytes of commands", size, PACKED_MAX);
     if (nodes > SHARED_NODES_MAX)
         return report_limit(why, why_size, "nodes", nodes, SHARED_NODES_MAX);
     if (seconds >= SHARED_SECONDS_MAX)
@@ -263,15 +266,17 @@ static size_t whitespace_length(const char *at)
 /* Decodes the first `n` characters. Returns NULL unless they form a complete share link. */
 static Orrery__SharedRun *decode_link(const char *text, size_t n)
 {
-    uint8_t body[SHARED_TEXT_MAX];
+    uint8_t *body = must_alloc(n + 1, 1);
+    Orrery__SharedRun *run = NULL;
     size_t size = 0;
     /* Check that every character is valid in URL-safe Base64 before decoding, because libsodium
      * accepts some invalid bytes. */
     if (n > 2 && n <= SHARED_TEXT_MAX && (*text == format_plain || *text == format_deflated) &&
         text[n - 1] == end_marker && strspn(text, letters) >= n &&
-        sodium_base642bin(body, sizeof body, text + 1, n - 2, NULL, &size, NULL, BASE64) == 0)
-        return unpack_run(*text, bytes_of(body, size));
-    return NULL;
+        sodium_base642bin(body, n, text + 1, n - 2, NULL, &size, NULL, BASE64) == 0)
+        run = unpack_run(*text, bytes_of(body, size));
+    free(body);
+    return run;
 }
 
 static const char *skip_url_prefix(const char *text)

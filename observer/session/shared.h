@@ -12,11 +12,11 @@
 #include "viewers/lab_inputs.h"
 
 enum {
-    SHARED_TEXT_MAX = 16000,
+    SHARED_TEXT_MAX = 120000, /* Linux limits one argument of a command to 128 KiB. */
     /* The maximum number of nodes in a shared run, including those added later by commands. */
     SHARED_NODES_MAX = 1000,
     /* The maximum total number of commands and lab steps in a shared run. */
-    SHARED_ACTIONS_MAX = 2000,
+    SHARED_ACTIONS_MAX = 30000,
     SHARED_SECONDS_MAX = 3600,
     SHARED_EVENTS_MAX = 4000000,
 };

@@ -7,7 +7,8 @@
 #include "session.pb-c.h"
 #include "timeline/timeline.h"
 
-enum { TOLD_MAX = 4096 }; /* The maximum number of stored inputs. Further inputs are dropped. */
+/* Further inputs are dropped. This is more than a share link holds, so no link lacks any. */
+enum { TOLD_MAX = 32768 };
 
 struct lab_inputs {
     Orrery__LabWish *wish; /* The lab and its options, or NULL if there was no walkthrough. */

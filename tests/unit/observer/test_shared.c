@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { DEEDS = 3000 };
+enum { DEEDS = SHARED_ACTIONS_MAX + 1 };
 
 static Orrery__SharedRun run;
 static Orrery__SharedDeed deeds[DEEDS], *list[DEEDS];
@@ -228,7 +228,7 @@ static void limits_are_enforced(void **state)
     run.n_deeds = SHARED_ACTIONS_MAX;
     free(encode_link());
     run.n_deeds++;
-    expect_over_limit("2000 commands");
+    expect_over_limit("30000 commands");
     set_up(state);
     run.rest_ns = UINT64_C(3599) * 1000000000;
     free(encode_link());
@@ -255,10 +255,10 @@ static void overlong_links_are_rejected(void **state)
         (void)snprintf(noise[i], sizeof noise[i], "%016llx", (unsigned long long)n);
         deeds[i].line = noise[i];
     }
-    expect_over_limit("16000 letters");
+    expect_over_limit("120000 letters");
     static char text[SHARED_TEXT_MAX + 3];
     memset(text, '1', sizeof text - 1);
-    expect_rejected(text, "16000 letters");
+    expect_rejected(text, "120000 letters");
 }
 
 static void invalid_commands_are_rejected(void **state)
