@@ -108,7 +108,8 @@ static void on_changed(void *ctx, const Orrery__LabState *state)
 {
     struct lab_play *p = ctx;
     struct timeline *t = session_timeline(p->session);
-    if (t && p->moments < STORY_MOMENTS_MAX)
+    /* A running attempt changes many times a second, but a recording needs only its result. */
+    if (t && !(state->sandbox && state->sandbox->current) && p->moments < STORY_MOMENTS_MAX)
         story_keep(t, p->moments++, state, now(p));
     session_lab_changed(p->session);
     if (p->options.changed)
@@ -177,6 +178,7 @@ static void make_engine(struct lab_play *p)
         .act_in_attempt = act_in_attempt,
         .commands = count_commands,
         .fast_forward = fast_forward,
+        .view = session_view(p->session),
         .now = now,
         .hold = hold,
         .changed = on_changed,

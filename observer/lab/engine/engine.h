@@ -54,6 +54,7 @@ struct lab_engine_options {
     int (*act_in_attempt)(void *ctx, const char *line, char *why, size_t why_size);
     uint64_t (*commands)(void *ctx);
     void (*fast_forward)(void *ctx, bool on);
+    struct timeline_view *view; /* A sandbox asks it which node was the leader. */
     uint64_t (*now)(void *ctx); /* Cluster time. */
     /* Who leads reads, or thinks about a question: until then the cluster may stand still, so that
      * all is as it was when he goes on. NULL: it goes on. */

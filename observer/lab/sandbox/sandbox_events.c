@@ -2,7 +2,9 @@
  * came from a node's menu or from a terminal. */
 #include "lab/sandbox/sandbox_internal.h"
 
+#include "cluster/units.h"
 #include "registry/wording.h"
+#include "timeline/view/view.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -12,6 +14,55 @@ static void report_faults(struct lab_engine *e, uint64_t ns)
     sandbox_publish_faults(e);
     sandbox_note_conditions(e, ns);
     e->sandbox->changed = e->dirty = true;
+}
+
+/* NODE stands for any word, and `leader` for the node that was the leader just before `ns`. */
+static bool word_matches(const struct lab_engine *e, struct bytes word, struct bytes wanted,
+                         uint64_t ns)
+{
+    if (!bytes_equal(wanted, bytes_str("leader")))
+        return bytes_equal(wanted, word) || bytes_equal(wanted, bytes_str("NODE"));
+    for (uint32_t node = 1; node <= e->sandbox->faults.links.nodes; node++)
+        if (bytes_equal(word, bytes_str(PHRASE("n%u", node))))
+            return timeline_view_state_at(e->options.view, node, ns - 1) == VIEW_IN_CHARGE;
+    return false;
+}
+
+static struct bytes take_word(const char **at)
+{
+    struct bytes word = bytes_of(*at, strcspn(*at, " "));
+    *at += word.len + strspn(*at + word.len, " ");
+    return word;
+}
+
+/* Returns the action whose `same_as` lists the start of the line, or n_actions if none does. */
+static size_t find_equivalent_action(const struct lab_engine *e, const char *line, uint64_t ns)
+{
+    const Orrery__Sandbox *file = e->sandbox->file;
+    for (size_t i = 0; i < file->n_actions; i++)
+        for (size_t k = 0; k < file->actions[i]->n_same_as; k++) {
+            const char *rest = line, *pattern = file->actions[i]->same_as[k];
+            bool matches = true;
+            while (matches && *pattern)
+                matches = word_matches(e, take_word(&rest), take_word(&pattern), ns);
+            if (matches)
+                return i;
+        }
+    return file->n_actions;
+}
+
+void sandbox_follow_dial(struct lab_engine *e, const Orrery__HandsOnChoice *choice)
+{
+    struct sandbox_run *s = e->sandbox;
+    size_t action = choice && choice->n_do_ == 1
+                        ? find_equivalent_action(e, choice->do_[0], engine_now(e))
+                        : s->file->n_actions;
+    if (action == s->file->n_actions) {
+        sandbox_repeat_attempt(e);
+        return;
+    }
+    s->chosen.action = action;
+    sandbox_start_attempt(e);
 }
 
 /* `printed` is in the standard form, but a lab may spell the same command in another way. */
@@ -42,46 +93,27 @@ static bool move_switch(struct lab_engine *e, const char *line)
             (void)control_value_at(&control, k, &s->chosen.dials[i]);
             s->applied.dials[i] = s->chosen.dials[i]; /* A restart must not be repeated. */
             sandbox_note_moved_dial(e);
-            sandbox_repeat_attempt(e);
+            sandbox_follow_dial(e, choice);
             return true;
         }
     }
     return false;
-}
-
-/* In the pattern, NODE stands for any word. */
-static bool starts_with_words(const char *line, const char *pattern)
-{
-    while (*pattern) {
-        struct bytes wanted = bytes_of(pattern, strcspn(pattern, " "));
-        struct bytes word = bytes_of(line, strcspn(line, " "));
-        if (!bytes_equal(wanted, word) && !bytes_equal(wanted, bytes_str("NODE")))
-            return false;
-        pattern += wanted.len + strspn(pattern + wanted.len, " ");
-        line += word.len + strspn(line + word.len, " ");
-    }
-    return true;
 }
 
 /* Starts the action whose first step is this command. Returns false if there is none. */
 static bool start_by_hand(struct lab_engine *e, const char *line, const struct entry *entry)
 {
     struct sandbox_run *s = e->sandbox;
-    for (size_t i = 0; i < s->file->n_actions; i++) {
-        if (s->shape == SHAPE_RECOVERY && s->state->phase == PHASE(RUNNING) &&
-            s->applied.action == i)
-            continue;
-        for (size_t k = 0; k < s->file->actions[i]->n_same_as; k++) {
-            if (!starts_with_words(line, s->file->actions[i]->same_as[k]))
-                continue;
-            s->chosen.action = i;
-            sandbox_start_attempt(e);
-            s->by_hand.ordinal = entry->ordinal;
-            s->by_hand.ns = entry->head.mono_ns;
-            return true;
-        }
-    }
-    return false;
+    size_t action = find_equivalent_action(e, line, entry->head.mono_ns);
+    bool interferes = s->shape == SHAPE_RECOVERY && s->state->phase == PHASE(RUNNING) &&
+                      s->applied.action == action;
+    if (action == s->file->n_actions || interferes)
+        return false;
+    s->chosen.action = action;
+    sandbox_start_attempt(e);
+    s->by_hand.ordinal = entry->ordinal;
+    s->by_hand.ns = entry->head.mono_ns;
+    return true;
 }
 
 /* Treats a command as the sandbox's own if one of its controls does the same. */
