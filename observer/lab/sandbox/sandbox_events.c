@@ -35,8 +35,7 @@ static struct bytes take_word(const char **at)
     return word;
 }
 
-/* Returns the action whose `same_as` lists the start of the line, or n_actions if none does. */
-static size_t find_equivalent_action(const struct lab_engine *e, const char *line, uint64_t ns)
+size_t sandbox_equivalent_action(const struct lab_engine *e, const char *line, uint64_t ns)
 {
     const Orrery__Sandbox *file = e->sandbox->file;
     for (size_t i = 0; i < file->n_actions; i++)
@@ -49,20 +48,6 @@ static size_t find_equivalent_action(const struct lab_engine *e, const char *lin
                 return i;
         }
     return file->n_actions;
-}
-
-void sandbox_follow_dial(struct lab_engine *e, const Orrery__HandsOnChoice *choice)
-{
-    struct sandbox_run *s = e->sandbox;
-    size_t action = choice && choice->n_do_ == 1
-                        ? find_equivalent_action(e, choice->do_[0], engine_now(e))
-                        : s->file->n_actions;
-    if (action == s->file->n_actions) {
-        sandbox_repeat_attempt(e);
-        return;
-    }
-    s->chosen.action = action;
-    sandbox_start_attempt(e);
 }
 
 /* `printed` is in the standard form, but a lab may spell the same command in another way. */
@@ -93,7 +78,6 @@ static bool move_switch(struct lab_engine *e, const char *line)
             (void)control_value_at(&control, k, &s->chosen.dials[i]);
             s->applied.dials[i] = s->chosen.dials[i]; /* A restart must not be repeated. */
             sandbox_note_moved_dial(e);
-            sandbox_follow_dial(e, choice);
             return true;
         }
     }
@@ -104,9 +88,9 @@ static bool move_switch(struct lab_engine *e, const char *line)
 static bool start_by_hand(struct lab_engine *e, const char *line, const struct entry *entry)
 {
     struct sandbox_run *s = e->sandbox;
-    size_t action = find_equivalent_action(e, line, entry->head.mono_ns);
+    size_t action = sandbox_equivalent_action(e, line, entry->head.mono_ns);
     bool interferes = s->shape == SHAPE_RECOVERY && s->state->phase == PHASE(RUNNING) &&
-                      s->applied.action == action;
+                      s->applied.action == action && s->plan.steps[0]->n_do_ > 0;
     if (action == s->file->n_actions || interferes)
         return false;
     s->chosen.action = action;
@@ -125,11 +109,13 @@ static bool adopt_command(struct lab_engine *e, const Orrery__Command *command,
         return false;
     struct buf line = {0};
     sandbox_print_command(command, &line);
-    bool adopted =
-        move_switch(e, (const char *)line.base) || start_by_hand(e, (const char *)line.base, entry);
+    bool moved = move_switch(e, (const char *)line.base);
+    bool started = start_by_hand(e, (const char *)line.base, entry);
     buf_free(&line);
-    if (!adopted)
+    if (!moved && !started)
         return false;
+    if (!started)
+        sandbox_repeat_attempt(e);
     if (command->verb_case == VERB(HEAL))
         link_layers_record_own(&s->faults.links, command);
     (void)link_layers_record_usual(&s->faults.links, command);

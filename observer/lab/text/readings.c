@@ -6,6 +6,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+enum { TALLIES_MAX = 128 };
+
+struct tally {
+    char *pattern;
+    uint64_t from, next, count;
+    uint64_t events[MEASURED_EVENTS_MAX]; /* The first matches. */
+};
+
 struct reading_run {
     const char *name;
     struct measured value;
@@ -18,23 +26,39 @@ static uint64_t named_event_ordinal(void *ctx, const char *name)
     return b ? b->ordinal : 0;
 }
 
+static struct tally *find_tally(struct readings *all, const char *pattern, uint64_t from,
+                                uint64_t to)
+{
+    if (!all->tallies)
+        all->tallies = must_alloc(TALLIES_MAX, sizeof *all->tallies);
+    for (struct tally *t = all->tallies; t < all->tallies + TALLIES_MAX && t->pattern; t++)
+        if (t->from == from && (t->next == from || t->next - 1 <= to) &&
+            strcmp(t->pattern, pattern) == 0)
+            return t;
+    struct tally *oldest = &all->tallies[all->n_tallies++ % TALLIES_MAX];
+    free(oldest->pattern);
+    *oldest = (struct tally){.pattern = must_copy(pattern), .from = from, .next = from};
+    return oldest;
+}
+
 static uint64_t count_matching_events(void *ctx, const char *pattern, uint64_t from, uint64_t to,
                                       uint64_t events[MEASURED_EVENTS_MAX])
 {
     struct readings *all = ctx;
     struct timeline *t = all->timeline;
     char why[200];
-    uint64_t n = 0;
+    struct tally *tally = find_tally(all, pattern, from, to);
     struct entry entry;
     struct filter *f = filter_new(t, pattern, NULL, 0, why, sizeof why);
-    for (uint64_t i = from; f && i <= to && i <= timeline_newest(t); i++)
-        if (timeline_get(t, i, &entry) && filter_passes(f, &entry)) {
-            if (n < MEASURED_EVENTS_MAX)
-                events[n] = i;
-            n++;
+    for (; f && tally->next <= to && tally->next <= timeline_newest(t); tally->next++)
+        if (timeline_get(t, tally->next, &entry) && filter_passes(f, &entry)) {
+            if (tally->count < MEASURED_EVENTS_MAX)
+                tally->events[tally->count] = tally->next;
+            tally->count++;
         }
     filter_free(f);
-    return n;
+    memcpy(events, tally->events, sizeof tally->events);
+    return tally->count;
 }
 
 static const struct reading_run *find_reading(const struct readings *all, const char *name)
@@ -121,5 +145,8 @@ void readings_record(struct readings *all, Orrery__Reading *const *readings, siz
 
 void readings_free(struct readings *all)
 {
+    for (size_t i = 0; all->tallies && i < TALLIES_MAX; i++)
+        free(all->tallies[i].pattern);
+    free(all->tallies);
     free(all->taken);
 }

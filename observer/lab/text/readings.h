@@ -11,6 +11,9 @@ struct readings {
     struct timeline *timeline;
     struct reading_run *taken;
     size_t n;
+    /* A sandbox measures a running attempt many times, so a count resumes where it stopped. */
+    struct tally *tallies;
+    size_t n_tallies; /* How many have been started. The oldest ones are overwritten. */
 };
 
 /* Evaluates `measure` over the events numbered `from` to `to`. On failure, `into->sentence` gives
