@@ -58,7 +58,7 @@
 
 {#each [...servers, ...leaving] as node, i (node)}
     {@const color = serverColor(cluster, node)}
-    <rect class="bin" style:stroke={color} x={binCenterX(node) - wide / 2} y={top} width={wide} height={room} rx="6" />
+    <rect class="bin" data-menu={node} style:stroke={color} x={binCenterX(node) - wide / 2} y={top} width={wide} height={room} rx="6" />
     <text
         class="strong"
         style:fill={color}

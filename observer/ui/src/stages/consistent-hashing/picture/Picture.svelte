@@ -193,6 +193,7 @@
     {#if current}<Servers
             state={s}
             cluster={current}
+            {at}
             {width}
             {height}
             {nameOf}

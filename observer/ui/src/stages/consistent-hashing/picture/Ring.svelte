@@ -136,6 +136,7 @@
 {#each showsOwners ? owned : [] as { node, path } (node)}
     <path
         class="range"
+        data-menu={node}
         class:down={isDown(node)}
         style:stroke={serverColor(cluster, node)}
         stroke-width={band * (slices.length > 40 ? 2 : 1)}
@@ -166,14 +167,14 @@
         ).x} {pointForHash(to, radius + band * 0.6).y}L{x} {y}"
         fill="none"
     />
-    <circle style:fill={isDown(node) ? 'var(--bg-3)' : color} cx={x} cy={y} r={disc} />
+    <circle data-menu={node} style:fill={isDown(node) ? 'var(--bg-3)' : color} cx={x} cy={y} r={disc} />
     <text class={isDown(node) ? 'strong' : 'letter'} {x} y={y + size * 0.35} font-size={size} text-anchor="middle"
         >{positionLabel(node, to)}</text
     >
     {#if isDown(node)}<path class="cross" d={crossPath({ x, y }, disc * 0.9)} />{/if}
 {/each}
 {#each departed as { node, x, y }, i (i)}
-    <circle class="before" cx={x} cy={y} r={disc} />
+    <circle class="before" data-menu={node} pointer-events="all" cx={x} cy={y} r={disc} />
     <text class="soft" {x} y={y + disc * 0.42} font-size={Math.max(12, disc * 1.2)} text-anchor="middle"
         >{positionLabel(node, 0)}</text
     >

@@ -15,21 +15,24 @@
 
     type Props = Pick<
         PictureProps<Hashing>,
-        'state' | 'width' | 'height' | 'nameOf' | 'beads' | 'onbead' | 'attempt' | 'sandbox'
+        'state' | 'at' | 'width' | 'height' | 'nameOf' | 'beads' | 'onbead' | 'attempt' | 'sandbox'
     > & { cluster: Cluster; network: ClusterState | undefined };
 
-    let { state: s, cluster, network, width, height, nameOf, beads, onbead, attempt, sandbox }: Props = $props();
+    let { state: s, at, cluster, network, width, height, nameOf, beads, onbead, attempt, sandbox }: Props = $props();
     const dotsMax = 600; // With more keys than this, the picture shows an evenly spaced sample.
-    const departingRow = 2; // The lab's sandbox removes server C.
+    const slowLinkNs = 100e6; // A lab's sandbox has a shorter delay on every link, which is not a fault.
 
     const narrow = $derived(isNarrow(width));
     const tall = $derived(!narrow && height > 440);
     const font = $derived(narrow ? 12 : tall ? 17 : 15);
     const members = $derived(ringMembers(cluster));
-    const keys = $derived(placeKeys(cluster, cluster, Infinity, 1));
+    const migrating = $derived(!!cluster.ring?.before && cluster.settled.length === 0);
+    // In a lab's sandbox, a key slides to its new server once it is stored there, in the time of one message.
+    const travelNs = $derived(sandbox && migrating ? linkDelay(cluster.members[0] ?? 0) : 0);
+    const movesAt = $derived(travelNs > 0 ? at - travelNs : Infinity);
+    const keys = $derived(placeKeys(cluster, cluster, movesAt, travelNs || 1));
     const read = $derived(attempt && cluster.reads.findLast(({ ns }) => ns >= attempt.fromNs));
     const example = $derived(keys.find(({ name }) => name === (read ?? cluster.lookup)?.key));
-    const migrating = $derived(!!cluster.ring?.before && cluster.settled.length === 0);
     const keysPerDot = $derived(Math.ceil(keys.length / dotsMax));
     const dots = $derived(keys.filter((key, i) => i % keysPerDot === 0 || key === example));
     // A lab's sandbox hides the moves that only prepare the next attempt.
@@ -102,7 +105,8 @@
                 ? { x: summary.x - font * 8.5, y: font * 1.4 }
                 : { x: summary.x, y: summary.y + font * 3.8 };
         const fullest = rows.findIndex(({ count }) => count === Math.max(...loads.values()));
-        const row = { coordinator: 0, departed: departingRow }[bead.at] ?? fullest;
+        const departed = Math.max(0, cluster.members.indexOf(bead.node));
+        const row = { coordinator: 0, departed }[bead.at] ?? fullest;
         return { x: left - 2 * r - 14, y: rowY(row) - r * 0.8 };
     }
 
@@ -178,7 +182,7 @@
         {fault ? `${fault}, ` : ''}{members.includes(node) || count + before > 0 ? many(count, 'key') : 'not a member'}
         {#if before !== count && !fault}<tspan class="soft">(was {before})</tspan>{/if}
     </text>
-    {#if linkDelay(node) > 0 && pitch > 56}<text class="bad" x={left} y={y + pitch / 4 + 17} font-size="13"
+    {#if linkDelay(node) > (sandbox ? slowLinkNs : 0) && pitch > 56}<text class="bad" x={left} y={y + pitch / 4 + 17} font-size="13"
             >links +{duration(linkDelay(node))}</text
         >{/if}
     <g style:fill={serverColor(cluster, node)}>

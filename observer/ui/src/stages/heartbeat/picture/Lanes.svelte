@@ -64,7 +64,7 @@
     const zooms = $derived(show.has('false-positives') && !asking);
     const sharedPeriod = $derived(
         sandbox
-            ? sandboxPeriod(at, attempt?.value ? attempt.fromNs : undefined)
+            ? sandboxPeriod(at, attempt?.value === 'crash' ? attempt.fromNs : undefined)
             : zooms
               ? visiblePeriod(s, show, at)
               : visiblePeriod(
