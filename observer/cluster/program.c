@@ -1,6 +1,7 @@
 #include "cluster/program.h"
 
 #include "base/bytes.h"
+#include "base/comma_list.h"
 #include "base/must.h"
 
 #include <limits.h>
@@ -78,34 +79,75 @@ static bool is_path_argument(const char *word)
     return is_file(word) || (strpbrk(word, "./") && access(word, F_OK) == 0);
 }
 
+static bool program_exists(const char *name, char *why, size_t why_size)
+{
+    char *path = find_program(name, why, why_size);
+    bool found = path != NULL;
+    free(path);
+    return found;
+}
+
 static bool validate_shebang(const char *program, char *why, size_t why_size)
 {
-    char line[256] = "";
+    char line[256] = "", name[256] = "", argument[256] = "";
     FILE *f = fopen(program, "re");
-    bool script = f && fgets(line, sizeof line, f) && strncmp(line, "#!", 2) == 0;
+    bool has_mark = f && fgets(line, sizeof line, f) && strncmp(line, "\xef\xbb\xbf#!", 5) == 0;
     if (f)
         (void)fclose(f);
-    if (!script)
+    if (!has_mark && sscanf(line, "#! %255s %255s", name, argument) < 1)
         return true;
-    char *name = line + 2 + strspn(line + 2, " \t");
-    name[strcspn(name, " \t\n")] = '\0';
-    if (strchr(name, '\r'))
+    /* Only these programs ignore a carriage return after their options. */
+    bool accepts_crlf = strstr(line, "env -S") || strstr(line, "perl -") || strstr(line, "ruby -");
+    if (has_mark)
+        snprintf(why, why_size,
+                 "'%.200s' has a byte order mark before its #! line. Save the file as UTF-8 "
+                 "without a BOM",
+                 program);
+    else if (strchr(line, '\r') && !accepts_crlf)
         snprintf(why, why_size,
                  "the #! line of '%.200s' ends with a carriage return. Save the file with Unix "
                  "line endings (LF)",
                  program);
-    else if (*name && access(name, F_OK) != 0)
+    else if (access(name, F_OK) != 0)
         snprintf(why, why_size,
                  "the interpreter '%.200s' does not exist. Install it, or change the #! line of "
                  "'%.200s'",
                  name, program);
     else
-        return true;
+        return strcmp(basename(name), "env") != 0 || *argument == '-' ||
+               program_exists(argument, why, why_size);
     return false;
+}
+
+/* Returns the file that the command tells an interpreter to run, or NULL if that is not certain. */
+static const char *find_script(const char *const *argv)
+{
+    char name[16] = "";
+    (void)sscanf(basename(argv[0]), "%15[^0-9]", name);
+    /* A path may name the user's own executable, which is often called "node". */
+    bool certain = !strchr(argv[0], '/') && strcmp(name, "java") != 0;
+    if (!comma_list_matches("python,pypy,node,nodejs,ruby,perl,php,bash,sh,java", name))
+        return NULL;
+    for (size_t i = 1; argv[i] && !comma_list_matches("-c,-e,-m,-C,-S,-cp,-classpath", argv[i]);
+         i++) {
+        const char *dot = strrchr(argv[i], '.');
+        if (argv[i][0] == '-' || comma_list_matches("-X,-W,-r,--require,--import", argv[i - 1]))
+            continue;
+        bool is_source = dot && !strchr(argv[i], ' ') &&
+                         comma_list_matches("py,js,mjs,cjs,ts,rb,pl,php,sh,jar,java", dot + 1);
+        return is_source || (certain && i == 1) ? argv[i] : NULL;
+    }
+    return NULL;
 }
 
 char **program_resolve(const char *const *argv, char *why, size_t why_size)
 {
+    const char *script = find_script(argv);
+    if (script && access(script, F_OK) != 0) {
+        snprintf(why, why_size,
+                 "the file '%.200s' does not exist. Check its name and the current folder", script);
+        return NULL;
+    }
     char *program = find_program(argv[0], why, why_size);
     if (!program || !validate_shebang(program, why, why_size)) {
         free(program);
@@ -117,7 +159,8 @@ char **program_resolve(const char *const *argv, char *why, size_t why_size)
     char **resolved = must_alloc(n + 1, sizeof *resolved);
     resolved[0] = program;
     for (size_t i = 1; i < n; i++)
-        resolved[i] = is_path_argument(argv[i]) ? absolute_path(argv[i]) : must_copy(argv[i]);
+        resolved[i] = argv[i] == script || is_path_argument(argv[i]) ? absolute_path(argv[i])
+                                                                     : must_copy(argv[i]);
     return resolved;
 }
 

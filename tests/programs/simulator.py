@@ -62,11 +62,19 @@ def starts_commands():
         ("no #! line", shlex.join([*STEPPED, "correct"]), 0, ""),
         ("a missing interpreter", "#!/opt/missing/ruby -w\n", 2, "'/opt/missing/ruby' does not exist"),
         ("Windows line endings", "#!/bin/sh\r\n", 2, "line endings"),
+        ("Windows line endings after env", "#!/usr/bin/env python3\r\n", 2, "line endings"),
+        ("a byte order mark", "\ufeff#!/bin/sh\n", 2, "byte order mark"),
+        ("a missing interpreter after env", "#!/usr/bin/env python0\n", 2, "'python0' was not found"),
         ("a relative path", "#!/bin/sh\nexec ./node\n", 1, "its own folder"),
     ):
         wrapper.write_text(text)
         wrapper.chmod(0o755)
         expect(f"a wrapper with {what}", [*ECHO, "--seeds", "1", "--", "./wrapper"], code, pattern)
+    for command in ([sys.executable, "-u", "nod.py"], ["node", "src/main"]):
+        expect(f"{command[-1]} is mistyped", [*ECHO, "--seeds", "1", "--", *command], 2, f"'{command[-1]}' does not exist")
+    Path(scratch, "app").mkdir()
+    Path(scratch, "app/__main__.py").write_text((HERE / "echo.py").read_text())
+    expect("a Python package starts", [*ECHO, "--seeds", "1", "--", sys.executable, "-m", "app"], 0)
 
 
 def uses_the_programs_names():

@@ -194,6 +194,23 @@ static const char *find_debugger(const char *const *argv)
     return NULL;
 }
 
+/* `python3 -m NAME` searches the current folder, but each node runs in a folder of its own. */
+static void expose_python_modules(const char *const *argv)
+{
+    static bool exposed;
+    char here[PATH_MAX], *path;
+    size_t i = 1;
+    while (argv[i] && strncmp(argv[i], "-m", 2) != 0 && strcmp(argv[i], "-um") != 0)
+        i++;
+    if (exposed || !argv[i] || strncmp(basename(argv[0]), "py", 2) != 0 ||
+        !getcwd(here, sizeof here))
+        return;
+    const char *others = getenv("PYTHONPATH");
+    CHECK(asprintf(&path, "%s%s%s", here, others ? ":" : "", others ? others : "") >= 0);
+    exposed = setenv("PYTHONPATH", path, 1) == 0;
+    free(path);
+}
+
 char **node_command_prepare(const char *const *argv, bool simulated, char *why, size_t why_size)
 {
     static int built = -1;
@@ -208,6 +225,7 @@ char **node_command_prepare(const char *const *argv, bool simulated, char *why, 
             debugger);
         return NULL;
     }
+    expose_python_modules(argv);
     bool is_go = strcmp(argv[0], "go") == 0 || ends_with(argv[0], "/go");
     if (!is_go || !argv[1] || strcmp(argv[1], "run") != 0)
         return resolve_command(argv, simulated, why, why_size);

@@ -65,6 +65,12 @@ static bool reports_missing_file(const char *log)
     return false;
 }
 
+static bool reports_missing_import(const char *log)
+{
+    return strstr(log, "ModuleNotFoundError") || strstr(log, "Require stack:") ||
+           strstr(log, "ERR_MODULE_NOT_FOUND");
+}
+
 static struct property *report_mistake(struct run *r, uint32_t node, External__MistakeKind kind)
 
 {
@@ -105,8 +111,12 @@ void protocol_handle_mistake(struct run *r, const struct entry *e, struct bytes 
     struct property *p = report_mistake(r, e->node, m->kind);
     property_quote_lines(p, m->text, "");
     property_quote_lines(p, m->line, "  ");
-    if (m->kind == EXTERNAL__MISTAKE_KIND__EXITED && r->phase == WORKLOAD__PHASE__WAITING &&
-        reports_missing_file(m->line))
+    bool at_start =
+        m->kind == EXTERNAL__MISTAKE_KIND__EXITED && r->phase == WORKLOAD__PHASE__WAITING;
+    if (at_start && reports_missing_import(m->line))
+        property_explain(p, "Check the module's name, and that the module is installed or in your "
+                            "program's folder.");
+    else if (at_start && reports_missing_file(m->line))
         property_explain(
             p, "Each node runs in its own folder. If your program needs files from the current "
                "folder, use absolute paths, or build the program first and test the result.");
