@@ -183,6 +183,7 @@ static void decide_verdict(struct player *p, bool explain)
         check_explain(c->check, session_timeline(p->session));
     const struct report_property *failure = first_failure(c->check);
     c->verdict = check_verdict(c->check);
+    c->started = p->faults.started;
     bool completed = (p->done || (p->reached_until && failure)) && !c->refusal[0];
     if (completed && (c->fatal.len > 0 || !p->faults.started))
         c->verdict = VERDICT_REFUTED;

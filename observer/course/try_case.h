@@ -22,6 +22,7 @@ struct try_case {
      * property, the kind of violation, and the stack trace of a crash. */
     struct buf signature;
     bool has_stack_trace;
+    bool started;   /* All nodes answered init, and the clients began their requests. */
     nsec failed_at; /* The time of the last event that the checker cites, or 0. */
     struct try_extent extent;
     struct check *check;

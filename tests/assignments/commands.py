@@ -242,12 +242,14 @@ class Rules(WithSolution):
         self.write("easy/ids.yaml", IDS.replace("[kill]", "none"))
         results = {"anna": passed, "cleo": passed, "dan": "", "eve": passed * 2,
                    "ben": self.attempt(1, "./ids --json --no-shrink", "counter", "container"),
+                   "hal": self.orrery(1, f"try ./ids --json --no-record -- {sys.executable} -c 'import absent'", "container"),
                    "fay": self.attempt(0, "./ids --json --seeds 1", home="container"),
                    "gus": self.attempt(0, "easy/ids.yaml --json", home="container")}
         for name, text in results.items():
             self.write(f"results/{name}/ids.json", text)
         rows = self.grade(f"{files} --results results", 1)
-        for name, points, note in (("Anna", "5", "^$"), ("Ben", "0", "did not pass when it was tested again"), ("cleo", "5", "^$"),
+        for name, points, note in (("Anna", "5", "^$"), ("Ben", "0", "calm failed with seed [12], because .*ID.*when it was tested again"),
+                                   ("cleo", "5", "^$"), ("hal", "0", "No module named 'absent'.*did not start"),
                                    ("dan", "0", "is empty"), ("eve", "0", "is not the output"), ("fay", "0", "flags that change"),
                                    ("gus", "0", "a different assignment file")):
             row = rows.pop(name)

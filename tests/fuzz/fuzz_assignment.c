@@ -16,6 +16,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     char id[] = "id-generator", *ids[] = {id};
     enum result_kind best = RESULT_ABSENT;
     CHECK(results_read_json(bytes_of(data, size), ids, 1, &best) || best == RESULT_ABSENT);
+    char reason[400];
+    (void)results_read_reason(bytes_of(data, size), reason, sizeof reason);
     assignment_free(a);
     buf_free(&errors);
     buf_free(&command);

@@ -99,6 +99,28 @@ class Downloads(Course):
         write({"in/a_1_2_work.zip": zipped({"x": passed_line("a", IDS)}), "in/a_1_2_work/x": passed_line("a", IDS)})
         self.assertEqual(self.totals("in"), ["5"])
 
+    def test_an_archive_may_use_a_windows_code_page_and_have_trailing_bytes(self):
+        archive = zipped({"Zo# M#ller_7_assignsubmission_file/work": passed_line("Zoë Müller", IDS)})
+        for ending in (b"", b"\n", bytes(500)):
+            write({"in.zip": archive.replace(b"Zo# M#", "Zoë Mü".encode("cp437")) + ending})
+            self.assertEqual(self.totals("in.zip"), ["5"])
+            self.assertIn("Zoë Müller_7", str(self.rows))
+        write({"in.zip": zipped({"a.zip": archive, "b": "text"})[:-30]})
+        self.assertIn("damaged", orrery("grade", "in.zip").stderr)
+
+    def test_a_date_in_a_file_name_is_not_an_id(self):
+        write({"book.csv": as_csv([*CANVAS[:2], ["Lee, Ann", "1004", "", "", "B", "", ""]])})
+        for date in ("2026_10_05", "5_10_2026", "10_05_26_final", "20261005_1430_v2"):
+            write({f"{date}/AnnLee_{date}.notebook": passed_line("Ann Lee", IDS)})
+            self.assertIn("1004,,,B,5", orrery("grade", date, "--problem-set", "set.yaml", "--gradebook", "book.csv").stdout)
+
+    def test_only_a_program_that_never_ran_is_doubtful(self):
+        crash = {"verdict": "refuted", "findings": [{"verdict": "refuted", "invariant": "protocol"}]}
+        for name, scenarios, total in ((IDS, [crash], ""), ("earlier-stage", [crash], ""), (IDS, [{**crash, "started": True}], "0"),
+                                       (IDS, [{"verdict": "proven"}, crash], "0")):
+            write({"results/a/any.json": result("refuted", name, scenarios=scenarios)})
+            self.assertEqual(self.totals("--results", "results"), [total], scenarios)
+
     def test_names_in_an_archive_are_only_labels(self):
         works = [passed_line(name, IDS, "// code") for name in "abcd"]
         write({"in.zip": zipped({"../a": works[0], "x\\b.zip": zipped({"work": works[1]}), "..": works[2], "/d": works[3]})})

@@ -190,6 +190,11 @@ static bool check_match(struct gradebook *b, struct submission *s, const struct 
                         "%s is a group, and group submissions are not supported; enter its "
                         "members' grades yourself",
                         s->name);
+    else if (m->entry == CLASS_NONE && m->evidence == BY_ID)
+        grade_add_doubt(s->row,
+                        "no row of the gradebook has the ID %s, which is in the submission's name; "
+                        "if that is not an ID, rename the submission",
+                        s->id);
     else if (m->entry == CLASS_NONE)
         grade_add_doubt(s->row, "no row of the gradebook has this student's name or ID");
     else if (m->entry == CLASS_AMBIGUOUS)

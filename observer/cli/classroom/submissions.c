@@ -1,8 +1,10 @@
 #include "cli/classroom/submissions.h"
 
+#include "base/check.h"
 #include "base/must.h"
 #include "cli/classroom/class_list.h"
 
+#include <regex.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -169,16 +171,33 @@ static void count_notebook(struct census *c, const struct hand_in *file, const c
 
 static bool contains_a_submitter(const struct division *v, const struct entry *folder);
 
+/* Returns whether the text starts like 2026_10_05, 5_10_2026, 05_10_26 or 20261005_1430. */
+static bool starts_with_date(const char *text)
+{
+    static const char pattern[] =
+        "^(20[0-9]{2}_[01]?[0-9]_[0-3]?[0-9]|([0-3]?[0-9]_){2}(20)?[0-9]{2}|"
+        "20[0-9]{2}[01][0-9][0-3][0-9]_[0-9]{1,6})([^0-9]|$)";
+    regex_t date;
+    CHECK(regcomp(&date, pattern, REG_EXTENDED | REG_NOSUB) == 0);
+    bool found = regexec(&date, text, 0, NULL, 0) == 0;
+    regfree(&date);
+    return found;
+}
+
 /* Reads the submitter from a name that a platform chose. Ordinary names such as hw_1_7001_anna look
  * like Canvas's, so they count only if they name a student or cover a single student's files. */
 static bool read_platform_name(const struct division *v, const struct entry *e,
                                struct submission *s)
 {
     size_t length = parse_submission_name(e->name, s);
+    bool has_listed_id =
+        length && v->roster->has_ids[s->origin] && class_match(v->roster, s).entry != CLASS_NONE;
+    if (length && !has_listed_id && starts_with_date(e->name + length - 1 - strlen(s->id)))
+        return false;
     if (!length || s->origin == ORIGIN_MOODLE ||
         class_find(v->roster, s->name, CLASS_NONE) != CLASS_NONE)
         return length > 0;
-    if ((v->roster->has_ids[ORIGIN_CANVAS] && class_match(v->roster, s).entry == CLASS_NONE) ||
+    if ((v->roster->has_ids[ORIGIN_CANVAS] && !has_listed_id) ||
         (e->is_folder && contains_a_submitter(v, e)))
         return false;
     const struct download *d = v->download;

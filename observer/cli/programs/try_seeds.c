@@ -173,7 +173,7 @@ static void put_failure_json(const struct campaign *c, const struct try_options 
     text_json(buf_bytes(&replay), &text);
     buf_printf(&text, ",\"recording\":");
     text_json(bytes_str(recording), &text);
-    buf_printf(&text, ",");
+    buf_printf(&text, ",\"started\":%s,", result->started ? "true" : "false");
     try_report_json(result->check, VERDICT_REFUTED, &text);
     put_json_start(c);
     buf_append(c->json, buf_bytes(&text));
