@@ -22,11 +22,18 @@ async function play(name) {
     const waiting = () => find('.attempt-progress .waiting');
     location.hash = `#/lab/${name}/chapter/sandbox?seed=7`;
     seen.usable = await until(() => find('.picture-frame > svg') && !waiting());
-    for (let left = find('.experiments ol').children.length; left > 0 && find('.experiments button'); left--) {
+    const goal = () => find('.experiments b').textContent;
+    // Where an attempt waits for the learner, the main button or a switch lets it continue.
+    const mainButton = () => find('.starters [type=button].pri');
+    for (let left = 3; left > 0 && find('.experiments button'); left--) {
+        const before = goal();
         began = performance.now();
         find('.experiments button').click();
-        seen.responses.push(await until(waiting));
-        seen.attempts.push(await until(() => !waiting()));
+        seen.responses.push(await until(() => true));
+        seen.attempts.push(await until(() => {
+            if (find('.liveview[data-awaits-learner=true]')) mainButton()?.click();
+            return goal() !== before;
+        }));
     }
     return seen;
 }

@@ -16,6 +16,7 @@ from pathlib import Path
 
 ORRERY = f"{os.environ['ORRERY_BIN']}/orrery"
 LABS = Path(__file__).resolve().parents[2] / "labs"
+OLDER_LAB = Path(__file__).with_name("376213db-sandbox.yaml")
 SEED = os.environ.get("ORRERY_SEED", "1")
 AWKWARD_TEXTS = ["x", "it's \"a\"", "$a {b} [c] <b>;\\ **", "é 日本語 👍", "a b " * 14]
 FAULTS = [
@@ -36,11 +37,19 @@ def play(lab: str, *lines: str) -> subprocess.CompletedProcess[str]:
     return orrery("run", lab, *options, *(f"--try={line}" for line in lines))
 
 
-def rows_of(lab: str, *lines: str) -> list[str]:
+def output_of(lab: str, *lines: str) -> str:
     run = play(lab, *lines)
     print(shlex.join(run.args), run.stdout, sep="\n")
     assert run.returncode == 0, run.stderr
-    return re.findall(r"^> Attempt .*", run.stdout, re.M)
+    return run.stdout
+
+
+def rows_of(lab: str, *lines: str) -> list[str]:
+    return re.findall(r"^> Attempt .*", output_of(lab, *lines), re.M)
+
+
+def goals_of(lab: str, *lines: str) -> set[int]:
+    return {int(number) for number in re.findall(r"^= This meets goal (\d)", output_of(lab, *lines), re.M)}
 
 
 def incidents(lab: str, *lines: str, options: tuple[str, ...] = ()) -> str:
@@ -59,30 +68,60 @@ def play_at_random(lab: str) -> None:
         chosen = (f"{name}={chance.choice(values) if position is None else values[position]}" for name, values in dials.items())
         return shlex.join([chance.choice(sandbox["actions"]), *chosen])
 
+    def soon(line: str) -> str:
+        return f"+{chance.choice((0, 30, chance.randint(0, 900)))}ms {line}"
+
     repeated = attempt()
-    lines = [attempt(0), attempt(-1), repeated, repeated]
-    disturbed = [False] * len(lines)
+    rows = rows_of(lab, attempt(0), attempt(-1), repeated, repeated)
+    assert len(rows) == 4 and not any("with your own changes" in row for row in rows)
+    # Whatever the interrupted attempts have left half done, the next one gets a result.
+    last = rows_of(lab, attempt(), *(soon(attempt()) for _ in range(4)), soon(sandbox["actions"][0]))[-1]
+    assert "No result" not in last and "with your own changes" not in last
+    if listed["group"] == "ai":  # A model has no process to kill.
+        return
     faults = chance.sample(FAULTS if sandbox["nodes"] > 1 else FAULTS[:2], 2)
-    for fault, repair in faults if listed["group"] != "ai" else []:  # A model has no process to kill.
-        node = f"n{chance.randint(1, sandbox['nodes'])}"
-        # The previous attempt may have left the node down.
-        lines += [f"restart {node}", fault.format(node), attempt(), repair.format(node), attempt()]
-        disturbed += [True, False]
-    assert ["with your own changes" in row for row in rows_of(lab, *lines)] == disturbed
-    if listed["group"] != "ai":  # Overlapping faults strike during an attempt, and stay for the next one.
-        nodes = chance.sample(range(1, sandbox["nodes"] + 1), min(2, sandbox["nodes"]))
-        strikes = [f"+{chance.randint(0, 600)}ms {fault.format(f'n{node}')}" for (fault, _), node in zip(faults, nodes)]
-        assert len(rows_of(lab, attempt(), *strikes, attempt())) == 2
+    nodes = [f"n{node}" for node in chance.sample(range(1, sandbox["nodes"] + 1), min(2, sandbox["nodes"]))]
+    for (fault, repair), node in zip(faults, nodes):
+        assert "with your own changes" not in rows_of(lab, fault.format(node), attempt(), repair.format(node), attempt())[-1]
+    # Overlapping faults strike during an attempt, and stay for the next one.
+    assert rows_of(lab, attempt(), *(soon(fault.format(node)) for (fault, _), node in zip(faults, nodes)), attempt())
+    if sandbox["nodes"] > 1:
+        assert not goals_of(lab, "kill all", attempt(0), attempt(-1), attempt()), "A dead cluster met a goal."
 
 
 class Rules(unittest.TestCase):
     def variant(self, old: str, new: str) -> tuple[str, int]:
-        """Copies the rate-limiting lab with a change to its sandbox. Returns the path and the line of the change."""
-        text = (LABS / "rate-limiting/lab.yaml").read_text()
+        """Copies the older lab with a change to its sandbox. Returns the path and the line of the change."""
+        text = OLDER_LAB.read_text()
         at = text.index(old, text.index("\nsandbox:"))
         path = Path(tempfile.mkdtemp()) / "lab.yaml"
-        path.write_text(re.sub(r"^chapters:.*", "", text[:at], flags=re.M) + new + text[at + len(old):])
+        path.write_text(text[:at] + new + text[at + len(old):])
         return str(path), text.count("\n", 0, at) + 1
+
+    def test_an_older_lab_file_meets_its_goals(self) -> None:
+        self.assertEqual(goals_of(str(OLDER_LAB)), {1, 2, 3})
+
+    def test_a_command_counts_like_the_control_that_does_the_same(self) -> None:
+        cases = [
+            ("raft", "kill leader", {1}),
+            ("raft", "kill follower", set()),
+            ("heartbeat", "kill n2", {1}),
+            ("heartbeat", "kill n1", set()),
+            ("heartbeat", "pause n2", {2}),
+            ("heartbeat", "pause n3", {2}),
+            ("consistent-hashing", "do n2 leave", {1}),
+        ]
+        for lab, line, goals in cases:
+            self.assertEqual(goals_of(lab, line), goals, line)
+
+    def test_an_election_without_a_majority_is_no_split_vote(self) -> None:
+        printed = output_of("raft", "kill n4", "kill n5", "timeouts='election_ms_min=300 election_ms_max=310'")
+        self.assertNotRegex(printed, "The vote split|meets goal")
+
+    def test_and_binds_more_tightly_than_or(self) -> None:
+        true, false = "{sent} = 20", "{sent} = 0"
+        for reached, met in [(f"{true} or {true} and {false}", True), (f"{false} and {true} or {true}", True), (f"{false} or {true} and {false}", False)]:
+            self.assertEqual(2 in goals_of(self.variant("{rejected} < 5", reached)[0], "burst"), met, reached)
 
     def test_setup_leaves_the_learners_faults_in_place(self) -> None:
         lab, _ = self.variant("do: restart n2", "do: [heal, restart all]")
@@ -118,9 +157,9 @@ class Rules(unittest.TestCase):
     def test_nodes_that_start_before_their_only_peer_are_one_cluster(self) -> None:
         text = (LABS / "heartbeat/lab.yaml").read_text()
         monitor = text[text.rindex("    - name: monitor\n"):text.rindex("    - {name: a,")]
-        before, _, after = text.replace(monitor, "").rpartition("  controls:")
+        before, _, after = text.replace(monitor, "").rpartition("  show:")
         path = Path(tempfile.mkdtemp()) / "lab.yaml"
-        path.write_text(re.sub(r"^(chapters|tasks):.*", "", f"{before}{monitor}  controls:{after}", flags=re.M))
+        path.write_text(re.sub(r"^(chapters|tasks):.*", "", f"{before}{monitor}  show:{after}", flags=re.M))
         self.assertIn("suspected", incidents(str(path), "crash"))
 
     def test_only_an_attempts_faults_are_attributed_to_the_learner(self) -> None:
@@ -238,10 +277,11 @@ class Rules(unittest.TestCase):
 
     def test_invalid_attempts_are_refused(self) -> None:
         for line in ("capacity=21", "capacity=", "size=3", "bust", "'burst"):
-            self.assertEqual(play("rate-limiting", line).returncode, 2, line)
+            self.assertEqual(play(str(OLDER_LAB), line).returncode, 2, line)
 
     def test_mistakes_are_reported_with_their_lines(self) -> None:
         mistakes = {
+            "explains_faults: true": "shape: round",
             "start: 8": "start: 80",
             "burst=$capacity": "burst=$size",
             "restart n2": "restart n3",

@@ -8,6 +8,7 @@
 #include "runs/runs.h"
 #include "sim/state_folder.h"
 
+#include <string.h>
 #include <uv.h>
 
 static uv_loop_t loop;
@@ -94,6 +95,24 @@ static inline void open_page(struct page *p, const char *lab, const char *link)
         uv_run(&loop, UV_RUN_ONCE);
     if (!p->opened)
         fail_msg("%s", p->answer->refused->sentence);
+}
+
+static inline char *request_link(struct page *p)
+{
+    Orrery__Ask a = ORRERY__ASK__INIT;
+    Orrery__ShareAsk share = ORRERY__SHARE_ASK__INIT;
+    a.kind_case = ORRERY__ASK__KIND_SHARE;
+    a.share = &share;
+    ask(p, &a);
+    if (p->answer->kind_case != ORRERY__TELL__KIND_SHARED)
+        fail_msg("%s", p->answer->refused->sentence);
+    return strdup(p->answer->shared->link);
+}
+
+static inline void wait_for_lab_state(const struct page *p)
+{
+    while (!p->lab)
+        uv_run(&loop, UV_RUN_ONCE);
 }
 
 static inline void assert_all_came(const Orrery__LabState *s)

@@ -8,18 +8,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-static char *request_link(struct page *p)
-{
-    Orrery__Ask a = ORRERY__ASK__INIT;
-    Orrery__ShareAsk share = ORRERY__SHARE_ASK__INIT;
-    a.kind_case = ORRERY__ASK__KIND_SHARE;
-    a.share = &share;
-    ask(p, &a);
-    if (p->answer->kind_case != ORRERY__TELL__KIND_SHARED)
-        fail_msg("%s", p->answer->refused->sentence);
-    return strdup(p->answer->shared->link);
-}
-
 /* Omits the check results, which are updated only periodically. */
 static struct buf pack_lab_state(const struct page *p)
 {
@@ -36,12 +24,6 @@ static void expect_same_lab_state(const struct page *a, const struct page *b)
     assert_true(bytes_equal(buf_bytes(&x), buf_bytes(&y)));
     buf_free(&x);
     buf_free(&y);
-}
-
-static void wait_for_lab_state(const struct page *p)
-{
-    while (!p->lab)
-        uv_run(&loop, UV_RUN_ONCE);
 }
 
 static void test_a_link_resumes_at_the_same_step(void **state)
@@ -147,8 +129,8 @@ static void test_a_link_to_an_unknown_lab_opens_with_a_note(void **state)
     free(link);
 }
 
-/* These links were made with the first revision of each lab. Opening a link fails if the events
- * differ. */
+/* These links were made with the first revision of each lab and sandbox. Opening a link fails if
+ * the events differ. */
 static void test_older_links_replay_without_their_steps(void **state)
 {
     (void)state;

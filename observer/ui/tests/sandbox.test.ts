@@ -4,11 +4,10 @@ import { choiceLabel } from '../src/model/choices';
 import { commandsFor, slidersFor, type SliderSpec } from '../src/model/commands';
 import { learnLine } from '../src/model/faults';
 import { sandboxControls } from '../src/model/sandbox';
-import { changeOf, describeFaults, firstAndLatest, mergeResults, noResults } from '../src/model/sandbox-results';
+import { changeOf, firstAndLatest, mergeResults, noResults } from '../src/model/sandbox-results';
 import {
-    DialSchema,
     LabSchema,
-    SandboxAttemptSchema,
+    SandboxSchema,
     SandboxStateSchema,
     type SandboxState,
 } from '../src/wire/gen/lab_pb';
@@ -62,14 +61,16 @@ describe('the results of a sandbox', () => {
                 number: i + 1,
                 fromNs,
                 label: `Setting ${i}`,
+                dials: [`${i}`, ''],
                 disturbed: value < 0,
                 cells: [{ text: value.toFixed(0), value, comparable: true }],
             })),
         });
 
+    const file = create(SandboxSchema, { dials: [{}, { input: true }, {}] });
     const lower = { better: 'lower', noise: 0 };
     const verdictsOf = (state: SandboxState, column = lower) => {
-        const { rows } = mergeResults(noResults, state, [create(DialSchema), create(DialSchema, { input: true })]);
+        const { rows } = mergeResults(noResults, state, file);
         return rows.map((_, i) => changeOf(rows, i, 0, column)?.verdict);
     };
     const withFaults = (state: SandboxState, faults: object[]) => {
@@ -81,14 +82,14 @@ describe('the results of a sandbox', () => {
     it('keep their rows and the finished experiments across a reset and a reload', () => {
         const second = stateWith([5, 6], 2, [false, true]);
         const results = mergeResults(
-            mergeResults(noResults, stateWith([1, 2, 3, 4], 1, [true, false]), []),
+            mergeResults(noResults, stateWith([1, 2, 3, 4], 1, [true, false]), file),
             second,
-            [],
+            file,
         );
         const shown = (count: number) => firstAndLatest(results.rows, count).map(({ cells }) => cells[0]?.value);
         expect([9, 5, 3, 2, 0].map(shown)).toEqual([[1, 2, 3, 4, 5, 6], [1, 3, 4, 5, 6], [1, 5, 6], [5, 6], []]);
         expect(results.met).toEqual([true, true]);
-        expect(mergeResults(results, second, [])).toEqual(results);
+        expect(mergeResults(results, second, file)).toEqual(results);
     });
     it('are compared with the row above, unless a fault or noise may explain the difference', () => {
         const state = stateWith([7, -1, 300, 310, 900], 1);
@@ -106,16 +107,21 @@ describe('the results of a sandbox', () => {
         const state = withFaults(stateWith([1, 2, 3, 4, 5], 1), faults);
         expect(verdictsOf(state)).toEqual([undefined, undefined, 'worse', undefined, undefined]);
     });
-    it('name each faulty part once', () => {
-        const faults = ["A's links are slow", 'B is down', "A's links are lossy"].map((text) => ({ text }));
-        expect(describeFaults(create(SandboxAttemptSchema, { fromNs: 1, faults }))).toBe(
-            "Throughout this attempt, A's links were slow and lossy and B was down.",
-        );
+    it('are compared only if they differ in exactly one dial or setting', () => {
+        const state = stateWith([1, 2, 3, 4, 5, 6], 1);
+        ['a a a', 'b b a', 'b c a', 'b c a', 'b c b', 'c c c'].forEach((row, i) => {
+            const [first, second, setting] = row.split(' ');
+            Object.assign(state.attempts[i] ?? {}, { dials: [first, '', second], settings: [setting] });
+        });
+        expect(verdictsOf(state)).toEqual([undefined, undefined, 'worse', undefined, 'worse', undefined]);
     });
-    it('say when each fault was in effect', () => {
-        const faults = [down('A'), down('B', 0, 10.5e9), down('C', 11.2e9, 12.9e9), down('D', 13e9)];
-        expect(describeFaults(create(SandboxAttemptSchema, { fromNs: 10e9, faults }))).toBe(
-            'In this attempt, A was down throughout, B was down until 0.5 s, C was down from 1.2 s to 2.9 s, and D was down from 3.0 s on.',
-        );
+    it('are not compared while an attempt is running', () => {
+        const state = stateWith([1, 2], 1);
+        Object.assign(state, { current: state.attempts.pop() });
+        expect(verdictsOf(state)).toEqual([undefined, undefined]);
+    });
+    it('say which faults did not last throughout', () => {
+        const { rows } = mergeResults(noResults, withFaults(stateWith([1, 2], 1), [down('A'), down('B', 5)]), file);
+        expect(rows.map(({ faults }) => faults)).toEqual(['A is down', 'B is down part of the time']);
     });
 });

@@ -15,15 +15,22 @@ const routeOf = (lab: string): string => `#/lab/${lab}/chapter/sandbox/sim`;
 const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
 const rows = (page: Page): Promise<string[]> => page.locator('.attempt-results .label').allTextContents();
 
+async function chooseFromRunMenu(page: Page, name: string): Promise<void> {
+    await press(page, 'This run');
+    await press(page, name);
+}
+
 it('keeps its cluster, faults and results until Reset, which keeps only the results', async () => {
     const { page, complaints } = await open(browser, laptop, 'light');
-    await visitLive(page, own.address, routeOf('rate-limiting'));
-    await page.getByRole('button', { name: 'Send a burst' }).dblclick();
+    const timeout = page.getByRole('slider', { name: 'Timeout' });
+    const finished = (label: string): Promise<void> => page.getByText(`${label} timeout · Replay`).waitFor();
+    await visitLive(page, own.address, routeOf('heartbeat'));
+    await timeout.fill('1200');
+    await finished('1.2 s');
     await page.getByText('Experiment 2 of 3').waitFor();
-    await page.getByRole('slider', { name: 'Capacity' }).fill('12');
-    await press(page, 'Send a burst');
-    await page.getByRole('row', { name: /Token bucket, capacity 12 3 better 16 worse/ }).waitFor();
-    await page.locator('svg').getByText('17 accepted').waitFor();
+    await timeout.fill('200');
+    await page.getByRole('row', { name: /200\sms timeout .* better 1 worse/ }).waitFor();
+    await page.locator('svg').getByText('1 false positive').waitFor();
     const [run, results] = [await runOf(page), await rows(page)];
     expect(results).toHaveLength(2);
     await page.setViewportSize(hand);
@@ -31,11 +38,11 @@ it('keeps its cluster, faults and results until Reset, which keeps only the resu
     expect(await unsound(page)).toEqual([]);
     await page.setViewportSize(laptop);
 
-    await press(page, 'Details');
+    await chooseFromRunMenu(page, 'Details');
     await page.goBack();
     await page.getByText('Experiment 3 of 3').waitFor();
-    await go(page, '#/sandbox/heartbeat/sim');
-    await expect.poll(() => own.orrery('status'), polling).toContain('heartbeat');
+    await go(page, '#/sandbox/raft/sim');
+    await expect.poll(() => own.orrery('status'), polling).toContain('raft');
     await page.goBack();
     await expect.poll(() => runOf(page), polling).toBe(run);
     await page.reload();
@@ -43,23 +50,49 @@ it('keeps its cluster, faults and results until Reset, which keeps only the resu
     await page.getByText('Experiment 3 of 3').waitFor();
     expect([await runOf(page), await rows(page)]).toEqual([run, results]);
 
-    expect(own.orrery('kill', 'n2')).toContain('kill n2');
-    await page.getByText('You killed the limiter').waitFor();
-    await press(page, 'Send a burst');
-    await page.getByRole('row', { name: 'the limiter was down' }).waitFor();
+    expect(own.orrery('kill', 'n1')).toContain('kill n1');
+    await page.getByText('You killed the monitor').waitFor();
+    await press(page, 'Crash C and pause B');
+    await page.getByRole('row', { name: 'When the monitor is down' }).waitFor();
     const link = own.orrery('share', run).trim();
-    await press(page, 'Reset');
+    await chooseFromRunMenu(page, 'Reset');
     await expect.poll(() => runOf(page), polling).not.toBe(run);
-    await press(page, 'Send a burst');
-    await page.getByRole('heading', { name: /The server got 12/ }).waitFor();
-    expect(await rows(page)).toHaveLength(4);
+    await timeout.fill('600');
+    await finished('600 ms');
+    await press(page, 'Show all 4');
+    expect(await page.getByRole('navigation', { name: 'Next steps' }).getByRole('link').count()).toBe(3);
 
     // A link replays the attempts. The browser version relies on this after a reload.
     await go(page, `#/link/${link}`);
     await press(page, 'What happened');
-    await page.getByRole('heading', { name: 'No request reached the server' }).waitFor();
+    await page.getByRole('row', { name: 'When the monitor is down' }).waitFor();
     expect(await rows(page)).toHaveLength(3);
+    await page.getByRole('link', { name: 'Heartbeats and Failure Detection' }).click();
+    await page.getByRole('navigation', { name: 'Chapters' }).waitFor();
     expect(complaints).toEqual([]);
+});
+
+it('credits a goal only once the learner has seen its attempt end', async () => {
+    const { page, complaints } = await open(browser, laptop, 'light', 'no-preference');
+    const quorum = (name: RegExp, size: string): Promise<void> =>
+        page.getByRole('group', { name }).getByRole('button', { name: size }).click();
+    await visitLive(page, own.address, routeOf('quorum'));
+    await page.getByText('Experiment 1 of 3').waitFor();
+    // Without frames, a playthrough advances only when it is skipped.
+    await page.evaluate(() => void (window.requestAnimationFrame = () => 0));
+    await press(page, 'Show me');
+    await page.getByText(/W = 1, R = 1\s+· Skip/).waitFor();
+    await quorum(/Read quorum/, '3');
+    await page.getByText(/W = 1, R = 3\s+· Skip/).waitFor();
+    expect(await rows(page)).toEqual([]);
+    await press(page, 'Skip');
+    await expect.poll(() => rows(page), polling).toHaveLength(1);
+    expect(await page.locator('.experiments').innerText()).toContain('Experiment 1 of 3');
+    await press(page, 'Show me');
+    await press(page, 'Skip');
+    await page.getByText('Experiment 2 of 3').waitFor();
+    expect(complaints).toEqual([]);
+    own.orrery('end', '--run', await runOf(page));
 });
 
 it('lists the learner’s faults as they are now', async () => {
@@ -115,10 +148,11 @@ it.each(labs)('shows the picture, the controls and the first result together in 
     await visitLive(page, own.address, routeOf(lab));
     await press(page, 'Show me');
     await page.locator('.account li').first().waitFor();
+    await page.locator('.attempt-results .label').first().waitFor();
     const run = await paused(own, page);
     await expectDrawn(page, `sandbox-${lab}`);
     for (const part of ['.picture-frame > svg', '.sandbox-dials', '.account ol', '.attempt-results .label']) {
-        const box = await page.locator(part).boundingBox();
+        const box = await page.locator(part).last().boundingBox();
         expect(box && box.y + box.height, part).toBeLessThan(laptop.height + 1);
     }
     expect(complaints).toEqual([]);

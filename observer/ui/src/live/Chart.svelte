@@ -147,7 +147,7 @@
             nodes.length < wanted.length ? `Only ${nodes.length} of ${wanted.length} lanes fit here.` : '',
             holesIn(pieces).length > 0 ? 'Some events were not recorded.' : '',
         ].join(' ');
-        if (viewer.showsAttempt)
+        if (viewer.showsAttempt && opened)
             return `${limits} ${crowded ? 'This attempt has too many messages to draw.' : `These messages were sent during the attempt.${arrows.some(({ tone }) => tone === 'faint') ? ' Routine and repeated messages are faint.' : ''}`}`;
         if (opened && showsAll) return `${limits} Faint lines are other messages.`;
         if (opened?.evidence?.caption) return `${limits} ${opened.evidence.caption}`;

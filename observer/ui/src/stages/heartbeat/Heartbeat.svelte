@@ -39,7 +39,7 @@
     const rows = $derived.by(() => {
         if (!race) return [];
         const belief = s.beliefs[observer]?.[race.node];
-        return [1, 2, 0].map(d => {
+        return [1, 2, 0].sort((a, b) => Number(b === rules.decides) - Number(a === rules.decides)).map(d => {
             const limit = belief?.limits[d] ?? 0;
             const due = belief && belief.heardAt > 0 ? belief.heardAt + limit - race.began : 0;
             const found = race.found[`${observer}.${d}`];
@@ -75,7 +75,7 @@
         </span>
     {/if}
     {#if deadWatcher}<span class="qq">before it stopped running</span>{/if}
-    <span class="end qq only-desk">The dials show φ. Each node’s actual state is next to its name.</span>
+    <span class="end qq only-desk">The dials show φ{rules.decides === 1 ? '' : ' for comparison'}. Each node’s actual state is next to its name.</span>
 </div>
 <div class="dials" class:many style:--n={full.length || 1}>
     {#each full as n (n)}

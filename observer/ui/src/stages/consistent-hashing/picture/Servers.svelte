@@ -3,7 +3,7 @@
     import { duration, grouped, many } from '../../../model/format';
     import Disc from '../../../walk/Disc.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
-    import { disconnectedPeers, linkState, processLabel, type ClusterState } from '../../shared/cluster';
+    import { disconnectedPeers, linkState, processLabel, travelTime, type ClusterState } from '../../shared/cluster';
     import { isNarrow, type Point } from '../../shared/geometry';
     import Markers from '../../shared/Markers.svelte';
     import { hasRing, placementAlgorithm, ringMembers, usesModulo, type Cluster, type Hashing } from '../hashing';
@@ -28,7 +28,7 @@
     const members = $derived(ringMembers(cluster));
     const migrating = $derived(!!cluster.ring?.before && cluster.settled.length === 0);
     // In a lab's sandbox, a key slides to its new server once it is stored there, in the time of one message.
-    const travelNs = $derived(sandbox && migrating ? linkDelay(cluster.members[0] ?? 0) : 0);
+    const travelNs = $derived(sandbox && network && migrating ? travelTime(network, 1, 2) : 0);
     const movesAt = $derived(travelNs > 0 ? at - travelNs : Infinity);
     const keys = $derived(placeKeys(cluster, cluster, movesAt, travelNs || 1));
     const read = $derived(attempt && cluster.reads.findLast(({ ns }) => ns >= attempt.fromNs));
@@ -88,7 +88,9 @@
         w: width * (narrow || tall ? 0.6 : 0.5),
         h: height - (tall ? 32 : 4),
     });
-    const summary = $derived({ x: box.x + box.w / 2, y: showsBins ? font * 3.2 : box.y + box.h / 2 });
+    // The summary does not fit inside a small ring.
+    const summaryAside = $derived(!showsBins && box.h < font * 17 && box.w > box.h + font * 18);
+    const summary = $derived({ x: box.x + (summaryAside ? font * 4.5 : box.w / 2), y: showsBins ? font * 3.2 : box.y + box.h / 2 });
     const pitch = $derived(Math.min(tall ? 72 : 62, (height - 8) / rows.length));
     const r = $derived(Math.min(pitch * 0.42, narrow ? 17 : 24));
     const left = $derived(box.x + box.w + 2 * r + (narrow ? 12 : 40));

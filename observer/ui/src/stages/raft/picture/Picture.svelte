@@ -291,7 +291,7 @@
             <text class="legend" x="24" y="38">Dashed entries are not known to be committed.</text>
             <text class="legend" x="24" y="56">{entryLegend}</text>
         {/if}
-        {#each placeCaptionMarkers(layout, beads, markerCandidates) as { x, y, bead } (bead.n)}<Numeral
+        {#each placeCaptionMarkers(layout, cluster ? beads.filter(({ now }) => now) : beads, markerCandidates) as { x, y, bead } (bead.n)}<Numeral
                 {x}
                 {y}
                 {bead}
