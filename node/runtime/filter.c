@@ -489,8 +489,8 @@ nsec filter_deadline(const struct filter *f)
     nsec least = item ? item->key : NSEC_NEVER;
     for (uint32_t i = 0; i < f->n_links; i++) {
         const struct parcel *oldest = f->links[i].cut.first;
-        if (oldest && oldest->since + FILTER_SILENT < least)
-            least = oldest->since + FILTER_SILENT;
+        if (oldest && oldest->since + STREAM_TIMEOUT < least)
+            least = oldest->since + STREAM_TIMEOUT;
         if (next_retransmission(&f->links[i]) < least)
             least = next_retransmission(&f->links[i]);
     }
@@ -520,7 +520,7 @@ void filter_due(struct filter *f, nsec now)
     }
     for (uint32_t i = 0; i < f->n_links; i++) {
         const struct parcel *oldest = f->links[i].cut.first;
-        if (oldest && oldest->since + FILTER_SILENT <= now)
+        if (oldest && oldest->since + STREAM_TIMEOUT <= now)
             give_up(f, &f->links[i], i);
         else if (next_retransmission(&f->links[i]) <= now &&
                  !link_stalls_stream(&f->links[i].faults, now, &f->random))

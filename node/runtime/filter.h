@@ -3,7 +3,7 @@
  *
  * A frame that nothing concerns passes at once. Delayed ones wait in a heap in cluster time. On a
  * stream order is kept: a frame never overtakes one that waits. What a cut stream was given it
- * keeps for FILTER_SILENT, in case the cut heals; then it is lost, and the link said to be silent.
+ * keeps for STREAM_TIMEOUT, in case the cut heals; then it is lost, and the link said to be silent.
  * What waits for a fault that ends, or gets less, waits no longer than what is sent from then on.
  */
 #ifndef ORRERY_RUNTIME_FILTER_H
@@ -11,8 +11,8 @@
 
 #include "base/heap.h"
 #include "core/link.h"
+#include "core/stream_timing.h"
 
-#define FILTER_SILENT (3 * NSEC_PER_S)
 enum { FILTER_WAITING_MAX = 16 << 20, FILTER_NODES_MAX = 65536 };
 
 struct filter_io {

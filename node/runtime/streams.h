@@ -17,6 +17,7 @@
 #define ORRERY_RUNTIME_STREAMS_H
 
 #include "core/host.h"
+#include "core/stream_timing.h"
 #include "runtime/address.h"
 #include "runtime/loop.h"
 #include "seal/seal.h"
@@ -27,9 +28,6 @@ enum {
     STREAM_HELLO_MAX = 256,
     STREAM_STRANGERS_MAX = 64, /* Connections that have not said Hello. */
 };
-
-#define STREAM_RETRY_MIN (20 * NSEC_PER_MS)
-#define STREAM_RETRY_MAX NSEC_PER_S
 
 struct streams_io {
     nsec (*now)(void *ctx);

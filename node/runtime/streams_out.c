@@ -9,10 +9,7 @@
 
 enum { FRAME_LENGTH = 4, LARGE = 16 << 10, ROUTED_QUEUE_MAX = 32 << 20 };
 
-/* In a small cluster, a restarted peer is found again before its election timeout can run out. In a
- * large one, so many connection attempts would overload the machine. */
-enum { SMALL_CLUSTER = 16 };
-static const nsec quick_retry_max = 100 * NSEC_PER_MS, routed_connect_max = 60 * NSEC_PER_S;
+static const nsec routed_connect_max = 60 * NSEC_PER_S;
 
 /* One connection; it outlives its stream until libuv has closed it. */
 struct connection {
@@ -130,9 +127,8 @@ static void broke(struct outgoing *o, enum link_reason reason)
     if (lost) {
         o->state = OUT_PAUSING;
         o->retry_at = s->io->now(s->ctx) + o->pause;
-        nsec longest =
-            s->routed || s->n_outgoing <= SMALL_CLUSTER ? quick_retry_max : STREAM_RETRY_MAX;
-        o->pause = o->pause * 2 < longest ? o->pause * 2 : longest;
+        o->pause =
+            stream_next_backoff(o->pause, s->routed || s->n_outgoing <= STREAM_LARGE_CLUSTER);
     }
     tell_down(o, reason);
 }

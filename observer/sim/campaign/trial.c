@@ -67,8 +67,7 @@ bool trial_draw(struct trial *t, uint64_t seed, const struct trial_wish *wish, c
     t->world.seed = seed;
     /* The hashes of plain seeds are published. Edition 2 would change those of twopc, and edition 3
      * those with packet loss. */
-    if (!wish->aimed)
-        t->world.edition = strcmp(t->protocol, "twopc") == 0 ? 1 : 2;
+    t->world.edition = wish->aimed ? 4 : strcmp(t->protocol, "twopc") == 0 ? 1 : 2;
     t->nodes = 2 + (uint32_t)random_below(&r, 5);
     t->restart_all = random_chance(&r, 0.5);
     trial_suit(t, &r);

@@ -290,8 +290,8 @@ static void a_cut_stream_heals_in_time_or_goes_silent(void **state)
     expect(f->ctx, "2:a 2:b ");
     cut(f, 3 * MS, 1, 2, true);
     send_text(f, 4 * MS, 2, TRANSPORT_STREAM, "c", 3);
-    assert_true(filter_deadline(f) == 4 * MS + FILTER_SILENT);
-    filter_due(f, 4 * MS + FILTER_SILENT);
+    assert_true(filter_deadline(f) == 4 * MS + STREAM_TIMEOUT);
+    filter_due(f, 4 * MS + STREAM_TIMEOUT);
     expect(f->ctx, "drop2:CUT lost2:SILENT ");
 }
 
@@ -414,21 +414,21 @@ static void total_loss_delivers_nothing_until_it_is_repaired(void **state)
     struct filter *f = *state;
     lose(f, 0, 1);
     send_text(f, 0, 2, TRANSPORT_STREAM, "a", 1);
-    assert_int_equal(filter_deadline(f), FILTER_SILENT);
-    filter_due(f, FILTER_SILENT);
+    assert_int_equal(filter_deadline(f), STREAM_TIMEOUT);
+    filter_due(f, STREAM_TIMEOUT);
     expect(f->ctx, "drop2:LOSS lost2:SILENT ");
-    send_text(f, FILTER_SILENT, 2, TRANSPORT_STREAM, "b", 2);
-    lose(f, FILTER_SILENT + MS, 0);
+    send_text(f, STREAM_TIMEOUT, 2, TRANSPORT_STREAM, "b", 2);
+    lose(f, STREAM_TIMEOUT + MS, 0);
     expect(f->ctx, "2:b ");
 }
 
 static void a_retransmission_can_be_lost_too(void **state)
 {
-    static const nsec waited[] = {0, 200 * MS, 600 * MS, 1400 * MS, FILTER_SILENT};
+    static const nsec waited[] = {0, 200 * MS, 600 * MS, 1400 * MS, STREAM_TIMEOUT};
     struct filter *f = *state;
     unsigned with_losses[5] = {0};
     lose(f, 0, 0.5);
-    for (nsec sent = 0; sent < 1600 * (2 * FILTER_SILENT); sent += 2 * FILTER_SILENT) {
+    for (nsec sent = 0; sent < 1600 * (2 * STREAM_TIMEOUT); sent += 2 * STREAM_TIMEOUT) {
         send_text(f, sent, 2, TRANSPORT_STREAM, "a", 1);
         send_text(f, sent, 2, TRANSPORT_STREAM, "b", 2);
         size_t losses = 0;
