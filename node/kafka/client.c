@@ -7,6 +7,7 @@
 #include <string.h>
 
 enum { BROKER_INSTANCE = 1 /* The broker's protocol instance on its node. */ };
+enum { UNRESPONSIVE_BACKOFF_MS = 5000 };
 
 /* The highest version of each API that the codec supports. */
 static const struct {
@@ -18,13 +19,13 @@ static const struct {
 #undef API
 };
 
-static int16_t request_version(enum kafka_api api)
+static int16_t request_version(const struct kafka_client *client, enum kafka_api api)
 {
-    enum { METADATA_VERSION = 8, LIST_OFFSETS_VERSION = 5 };
+    enum { METADATA_VERSION = 8, TOPIC_IDS_VERSION = 10, LIST_OFFSETS_VERSION = 5 };
     /* Pin these API versions, so that a seed produces the same bytes even when the codec gains
      * newer versions. */
     if (api == KAFKA_METADATA)
-        return METADATA_VERSION;
+        return client->edition >= 5 ? TOPIC_IDS_VERSION : METADATA_VERSION;
     if (api == KAFKA_LIST_OFFSETS)
         return LIST_OFFSETS_VERSION;
     size_t i = 0;
@@ -67,7 +68,7 @@ void kafka_client_send_untracked(struct kafka_client *client, node_id to, enum k
                                  const void *body, struct out *out)
 {
     struct kafka_message message = {.api = (int16_t)api,
-                                    .version = request_version(api),
+                                    .version = request_version(client, api),
                                     .correlation = (int32_t)(++client->last_request_id & INT32_MAX),
                                     .client = bytes_str(client->name),
                                     .body = body};
@@ -113,6 +114,43 @@ void kafka_client_refresh_if_due(struct kafka_client *client, struct out *out)
     client->refresh_at = kafka_client_time_after(client, client->settings.metadata_max_age_ms);
 }
 
+/* Selects the next broker for requests that any broker can serve. It skips the brokers that have
+ * recently failed to respond, unless all of them have. */
+static void rotate_broker(struct kafka_client *client)
+{
+    client->bootstrap_index++;
+    for (uint32_t i = 0;
+         i < client->n_brokers &&
+         client->now < client->skip_until[kafka_client_any_broker(client) % CLIENT_BACKOFF_SLOTS];
+         i++)
+        client->bootstrap_index++;
+}
+
+static void track_responsiveness(struct kafka_client *client, node_id broker, bool responsive)
+{
+    if (client->edition < 5)
+        return;
+    client->skip_until[broker % CLIENT_BACKOFF_SLOTS] =
+        responsive ? 0 : kafka_client_time_after(client, UNRESPONSIVE_BACKOFF_MS);
+    if (!responsive && broker == kafka_client_any_broker(client))
+        rotate_broker(client);
+}
+
+/* Returns false if the client already knows a later leader of the partition (KIP-320). The epochs
+ * start again when a topic is deleted and created under the same name. */
+static bool accept_leader_epoch(struct kafka_client *client, struct kafka_uuid topic_id,
+                                const struct kafka_metadata_partition *partition)
+{
+    if (topic_id.high != client->topic_id.high || topic_id.low != client->topic_id.low) {
+        client->topic_id = topic_id;
+        memset(client->leader_epochs, 0, sizeof client->leader_epochs);
+    }
+    if (partition->leader_epoch < client->leader_epochs[partition->index])
+        return false;
+    client->leader_epochs[partition->index] = partition->leader_epoch;
+    return true;
+}
+
 /* Updates the cached partition leaders and returns true if they changed. If a partition has no
  * leader, it schedules another Metadata request. */
 static bool update_metadata(struct kafka_client *client,
@@ -122,14 +160,16 @@ static bool update_metadata(struct kafka_client *client,
         response && response->topics.n == 1 ? response->topics.at : NULL;
     bool valid = t && !t->error && t->partitions.n > 0, changed = false, all_have_leaders = true;
     client->refreshing = false;
-    if (!response)
-        client->bootstrap_index++; /* The request failed, so try the next broker. */
+    if (!response || client->edition >= 5)
+        rotate_broker(client);
     for (uint32_t i = 0; valid && i < t->partitions.n; i++) {
         const struct kafka_metadata_partition *p = &t->partitions.at[i];
         if (p->index < 0 || p->index >= CLIENT_PARTITIONS_MAX)
             continue;
         uint32_t index = (uint32_t)p->index;
         node_id leader = p->leader_id > 0 ? (node_id)p->leader_id : NODE_NONE;
+        if (client->edition >= 5 && !accept_leader_epoch(client, t->topic_id, p))
+            leader = client->leaders[index];
         changed = changed || index >= client->n_partitions || client->leaders[index] != leader;
         client->n_partitions = index >= client->n_partitions ? index + 1 : client->n_partitions;
         client->leaders[index] = leader;
@@ -142,11 +182,12 @@ static bool update_metadata(struct kafka_client *client,
 
 /* --- responses --- */
 
-static const void *decode_response(const struct client_request *request, struct bytes body,
+static const void *decode_response(const struct kafka_client *client,
+                                   const struct client_request *request, struct bytes body,
                                    struct out *out)
 {
     struct kafka_message message = {.api = (int16_t)request->api,
-                                    .version = request_version(request->api)};
+                                    .version = request_version(client, request->api)};
     char *error = step_alloc(out, KAFKA_ERROR_MAX);
     if (body.len == 0) /* The broker closed the connection. */
         return NULL;
@@ -171,8 +212,11 @@ bool kafka_client_next_response(struct kafka_client *client, const struct input 
     client->now = in->now;
     while (i < client->n_inflight && !is_request_finished(client, &client->inflight[i], in))
         i++;
-    if (i == client->n_inflight)
+    if (i == client->n_inflight) {
+        if (in->kind == INPUT_LINK)
+            track_responsiveness(client, in->link.peer, in->link.up);
         return false;
+    }
     const struct client_request request = client->inflight[i];
     bool answered = in->kind == INPUT_ANSWER && in->answer.id == request.id;
     client->n_inflight--;
@@ -180,13 +224,14 @@ bool kafka_client_next_response(struct kafka_client *client, const struct input 
             (client->n_inflight - i) * sizeof request);
     *response = (struct client_response){
         request.tag, request.api, request.to,
-        answered ? decode_response(&request, in->answer.body, out) : NULL, false};
+        answered ? decode_response(client, &request, in->answer.body, out) : NULL, false};
     /* Update the leader cache only from untagged Metadata requests. A tagged request was sent by
      * the caller and is about another topic. */
     if (request.api == KAFKA_METADATA && !request.tag)
         response->metadata_changed = update_metadata(client, response->body);
     else if (!response->body)
         kafka_client_schedule_refresh(client);
+    track_responsiveness(client, request.to, response->body != NULL);
     return true;
 }
 

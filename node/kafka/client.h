@@ -3,7 +3,8 @@
  *
  * A request ends with a response, a broken connection, or a timeout, and
  * kafka_client_next_response() reports all three. The cache is refreshed periodically and after
- * errors. */
+ * errors. The brokers take turns to answer, because a broker that is cut off from the others keeps
+ * serving stale metadata. */
 #ifndef ORRERY_KAFKA_CLIENT_H
 #define ORRERY_KAFKA_CLIENT_H
 
@@ -14,6 +15,7 @@ enum {
     CLIENT_PARTITIONS_MAX = 1024,
     CLIENT_INFLIGHT_MAX = 1024,
     CLIENT_NAME_MAX = 32,
+    CLIENT_BACKOFF_SLOTS = 64,
 };
 
 struct kafka_client_settings {
@@ -48,6 +50,11 @@ struct kafka_client {
     uint32_t n_partitions;
     /* The leader of each partition, or NODE_NONE if it has none. */
     node_id leaders[CLIENT_PARTITIONS_MAX];
+    /* The highest leader epoch seen for each partition of the topic with this ID. */
+    int32_t leader_epochs[CLIENT_PARTITIONS_MAX];
+    struct kafka_uuid topic_id;
+    /* Until when a broker that did not respond is skipped, by its ID modulo the array's size. */
+    nsec skip_until[CLIENT_BACKOFF_SLOTS];
     uint32_t bootstrap_index; /* Selects the broker that gets Metadata requests. */
     bool refreshing;          /* True while a Metadata request is in flight. */
     nsec refresh_at;          /* When to send the next Metadata request. */

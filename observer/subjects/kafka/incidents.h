@@ -43,6 +43,7 @@ struct broker_story {
     uint64_t timeout_ns;
     uint32_t silenced_by;
     bool was_running;
+    bool unanswered;       /* The heartbeats arrived during that time, but their replies did not. */
     uint64_t request_sent; /* The send event of the latest request that the broker has received. */
     uint32_t changed_by;   /* The incident in which the broker last went offline or registered. */
     uint64_t absent_ns;    /* The time of the latest fault that took the broker out of service. */

@@ -204,13 +204,18 @@ static void check_session(struct tracker *t, uint32_t broker)
     struct broker_story *b = &k->brokers[broker];
     struct event_ref last = k->heartbeats[broker][k->monitor];
     uint64_t timeout_ns = kafka_session_timeout(t), since_ns = tracker_ago(t, timeout_ns);
-    if (last.ns > since_ns || set_has(k->suspected, broker))
+    bool arriving = last.ns > since_ns;
+    if ((arriving && k->heartbeats[k->monitor][broker].ns > since_ns) ||
+        set_has(k->suspected, broker))
         return;
-    struct incident *x = cause_of_silence(t, broker, k->monitor, since_ns);
-    x = x ? x : cause_of_no_reply(t, k->monitor, node_bit(broker), last.ns);
+    struct incident *x = arriving ? NULL : cause_of_silence(t, broker, k->monitor, since_ns);
+    x = x ? x : cause_of_no_reply(t, k->monitor, node_bit(broker), arriving ? since_ns : last.ns);
     x = x ? x
           : incident_later(cause_of_setting(t, k->monitor, "session_ms"),
                            cause_of_setting(t, broker, "alive_ms"));
+    if (arriving && (!x || x->id == b->silenced_by))
+        return;
+    b->unanswered = arriving;
     b->silenced_by = incident_id(x);
     b->timeout_ns = timeout_ns;
     b->was_running = tracker_has_run_since(t, broker, since_ns);
@@ -225,13 +230,14 @@ static void describe_expired_session(struct tracker *t, struct incident *x, stru
     s->about |= node_bit(broker);
     s->nodes = node_bit(k->monitor);
     s->major = true;
-    step_say(s,
-             "n%u, %s, %s no heartbeat from %s within the %s session timeout, so it %s %s offline.",
-             k->monitor,
+    step_say(s, "n%u, %s, %s %s within the %s session timeout, so it %s %s offline.", k->monitor,
              k->monitor == k->controller && !k->controller_resigned
                  ? "the controller"
                  : "the broker in charge of tracking heartbeats",
-             x->kind == KIND(REPAIR) ? "had received" : "got", ANY_OF(t, s->about),
+             b->unanswered             ? "could not exchange heartbeats with"
+             : x->kind == KIND(REPAIR) ? "had received no heartbeat from"
+                                       : "got no heartbeat from",
+             ANY_OF(t, s->about),
              DURATION(b->timeout_ns ? b->timeout_ns : kafka_session_timeout(t)),
              set_has(k->fenced, broker) ? "marked" : "proposed marking",
              agree(s->about, NAMES(t, s->about), "them"));

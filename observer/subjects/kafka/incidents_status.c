@@ -36,7 +36,7 @@ static node_set find_silent_brokers(const struct tracker *t)
 {
     const struct kafka_story *k = t->state;
     if (kafka_reaches_majority(t, k->monitor))
-        return ~tracker_running(t) | t->nodes[k->monitor].cut_from;
+        return ~tracker_reachable(t, k->monitor);
     node_set silent = ~t->members;
     FOR_NODES (broker, t->members)
         silent |= kafka_reaches_majority(t, broker) ? 0 : node_bit(broker);

@@ -39,7 +39,8 @@ def elected(s, node, after=None):
     k.check_cause(s, k.brokers(s))
 
 
-@rules.past("{node}, {the controller|the broker in charge of tracking heartbeats}, (got|had received) no heartbeat from {nodes} "
+@rules.past("{node}, {the controller|the broker in charge of tracking heartbeats}, "
+            "(got no heartbeat from|had received no heartbeat from|could not exchange heartbeats with) {nodes} "
             "within the {duration} session timeout, so it {marked|proposed marking} ({node}|them) offline")
 def session_expired(s, monitor, role, silent, timeout, verb, same):
     source = s.run.derived(k.metadata_of if verb == "marked" else k.proposals_of)

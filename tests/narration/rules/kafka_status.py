@@ -27,7 +27,8 @@ def unregistered(s):
 
 def unavailable(s, broker):
     """The broker has no session, or it cannot keep its session."""
-    return not k.has_majority(s.run, s.now, broker) or s.world.blocked(broker, k.monitor(s)) or broker in unregistered(s) | k.offline(s.run, s.now)
+    cut_off = s.world.blocked(broker, k.monitor(s)) or s.world.blocked(k.monitor(s), broker)
+    return not k.has_majority(s.run, s.now, broker) or cut_off or broker in unregistered(s) | k.offline(s.run, s.now)
 
 
 def missing(s, p):

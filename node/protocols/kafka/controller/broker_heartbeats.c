@@ -53,13 +53,32 @@ static void send_heartbeat(struct broker *broker, node_id to, bool wants_reply, 
     out_send_now(out, to, TRANSPORT_DATAGRAM, &message.base);
 }
 
+static void renew_session(struct broker *broker, node_id from, bool hears_controller)
+{
+    struct broker_session *session = find_or_add_session(broker, from);
+    if (hears_controller || broker->edition < 5)
+        session->unanswered_since = 0;
+    else if (!session->unanswered_since)
+        session->unanswered_since = broker->now;
+    session->last_heartbeat = broker->now;
+}
+
+/* A broker that can send but not receive must lose its session too, because it cannot serve its
+ * followers. Apache Kafka needs no such rule, since its heartbeats use TCP. */
+static bool session_expired(const struct broker *broker, const struct broker_session *session)
+{
+    return broker->now >= session->last_heartbeat + session_timeout(broker) ||
+           (session->unanswered_since &&
+            session->last_heartbeat >= session->unanswered_since + session_timeout(broker));
+}
+
 /* Renews the sender's session. If the sender can reach the controller, this broker postpones any
  * takeover, so that one broken link does not replace a healthy controller. */
 void liveness_handle_heartbeat(struct broker *broker, node_id from, const Kafka__Alive *heartbeat,
                                struct out *out)
 {
     metadata_log_raise_highest_known(broker, heartbeat->known);
-    find_or_add_session(broker, from)->last_heartbeat = broker->now;
+    renew_session(broker, from, heartbeat->hears);
     if (from == broker->metadata.controller)
         broker->liveness.controller_heard_at = broker->now;
     if (heartbeat->hears)
@@ -138,8 +157,7 @@ static void fence_if_expired(struct broker *broker, const struct metadata_broker
                              struct out *out)
 {
     struct broker_session *session = find_or_add_session(broker, registration->node);
-    if (session->fence_proposal || !registration->alive ||
-        broker->now < session->last_heartbeat + session_timeout(broker))
+    if (session->fence_proposal || !registration->alive || !session_expired(broker, session))
         return;
     KafkaMetadata__Leaves leaves = KAFKA_METADATA__LEAVES__INIT;
     KafkaMetadata__Change change = KAFKA_METADATA__CHANGE__INIT;
@@ -190,10 +208,12 @@ static void try_become_controller(struct broker *broker, struct out *out)
 static void reset_sessions(struct broker *broker)
 {
     struct broker_liveness *liveness = &broker->liveness;
-    for (uint32_t i = 0; i < liveness->n; i++)
+    for (uint32_t i = 0; i < liveness->n; i++) {
+        liveness->sessions[i].unanswered_since = 0;
         liveness->sessions[i].last_heartbeat = liveness->sessions[i].node == liveness->controller
                                                    ? liveness->controller_heard_at
                                                    : broker->now;
+    }
     liveness->controller = broker->metadata.controller;
     liveness->controller_epoch = broker->metadata.controller_epoch;
     liveness->controller_heard_at = broker->now;

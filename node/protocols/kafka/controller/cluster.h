@@ -69,6 +69,8 @@ nsec metadata_log_deadline(const struct broker *broker);
 struct broker_session {
     node_id node;
     nsec last_heartbeat;
+    /* Since when the broker has reported that its heartbeats get no reply, or 0. */
+    nsec unanswered_since;
     /* The ID of the pending proposal to fence this broker (declare it dead), or 0. */
     uint64_t fence_proposal;
 };
