@@ -10,6 +10,8 @@ const struct opt sim_opts[] = {
     {"--from", OPT_WHOLE, NULL, "S", "First seed for --seeds (default: 1)"},
     {"--seed", OPT_WHOLE, NULL, "S",
      "Run one simulation with this seed and print a hash of the run's events"},
+    {"--edition", OPT_TEXT, NULL, "N|latest",
+     "Run this edition of the protocols, and also test progress and membership changes"},
     {"--nodes", OPT_WHOLE, NULL, "N", "Number of nodes (default: chosen by the seed)"},
     {"--seconds", OPT_WHOLE, NULL, "N",
      "Length of each run in simulated seconds (default: chosen by the seed)"},

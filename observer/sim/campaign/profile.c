@@ -1,7 +1,10 @@
 #include "sim/campaign/trial.h"
 
+#include "cluster/aliases.h"
+
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* A key that the user set stays as it is. */
@@ -26,14 +29,31 @@ uint64_t trial_between(struct random *r, uint64_t least, uint64_t most)
     return least + random_below(r, most - least + 1);
 }
 
-double trial_number(const struct trial *t, const char *key, double otherwise)
+void trial_override(struct trial *t, const char *setting)
+{
+    char *original = setting_original(t->protocol, setting);
+    trial_set(t, "%s", original);
+    for (size_t i = 0; i < t->n_settings; i++)
+        if (strncmp(t->settings[i], original, strcspn(original, "=") + 1) == 0)
+            (void)snprintf(t->settings[i], sizeof t->settings[i], "%s", original);
+    free(original);
+}
+
+const char *trial_text(const struct trial *t, const char *key)
 {
     size_t n = strlen(key);
-    double v = otherwise;
     for (size_t i = 0; i < t->n_settings; i++)
         if (strncmp(t->settings[i], key, n) == 0 && t->settings[i][n] == '=')
-            (void)sscanf(t->settings[i] + n + 1, "%lf", &v);
-    return v;
+            return t->settings[i] + n + 1;
+    return NULL;
+}
+
+double trial_number(const struct trial *t, const char *key, double otherwise)
+{
+    const char *text = trial_text(t, key);
+    if (text)
+        (void)sscanf(text, "%lf", &otherwise);
+    return otherwise;
 }
 
 bool trial_has(const struct trial *t, const char *text)

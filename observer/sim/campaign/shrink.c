@@ -72,12 +72,18 @@ void trial_print(const struct trial *t, struct buf *into)
 {
     size_t n;
     struct trial_line *all = trial_lines(t, 0, NSEC_NEVER, &n);
-    bool calm = false;
+    bool calm = false, probed = !t->probe;
     for (size_t i = 0; i <= n; i++) {
         if (!calm && (i == n || all[i].at >= t->calm)) {
             buf_printf(into, "  at %10.6f s  all faults are healed and all nodes are running\n",
                        (double)t->calm / 1e9);
             calm = true;
+        }
+        if (!probed && (i == n || all[i].at >= t->probe)) {
+            buf_printf(into,
+                       "  at %10.6f s  progress is tested, and then all faults are healed%s\n",
+                       (double)t->probe / 1e9, i < n ? " (later times leave out the test)" : "");
+            probed = true;
         }
         if (i < n)
             buf_printf(into, "  at %10.6f s  orrery %s\n", (double)all[i].at / 1e9, all[i].line);

@@ -9,6 +9,7 @@
 #include "core/registry.h"
 #include "sim/campaign/adversary.h"
 #include "sim/campaign/nemesis.h"
+#include "sim/campaign/probe.h"
 #include "sim/world/modules.h"
 #include "sim/world/run_setup.h"
 #include "timeline/pattern/pattern.h"
@@ -41,6 +42,14 @@ static void draw_aimed_faults(struct trial *t, struct random *r)
     nemesis_plan(t, &options, t->nodes, t->calm, t->seed);
 }
 
+uint32_t trial_edition(const struct trial_wish *wish)
+{
+    if (wish->edition)
+        return wish->edition;
+    /* These are the last editions that give the published hashes. */
+    return wish->aimed ? 4 : strcmp(wish->protocol, "twopc") == 0 ? 1 : 2;
+}
+
 bool trial_draw(struct trial *t, uint64_t seed, const struct trial_wish *wish, char *why,
                 size_t why_size)
 {
@@ -65,9 +74,7 @@ bool trial_draw(struct trial *t, uint64_t seed, const struct trial_wish *wish, c
     struct random r = random_split(seed, 0);
     world_defaults(&t->world);
     t->world.seed = seed;
-    /* The hashes of plain seeds are published. Edition 2 would change those of twopc, and edition 3
-     * those with packet loss. */
-    t->world.edition = wish->aimed ? 4 : strcmp(t->protocol, "twopc") == 0 ? 1 : 2;
+    t->world.edition = trial_edition(wish);
     t->nodes = 2 + (uint32_t)random_below(&r, 5);
     t->restart_all = random_chance(&r, 0.5);
     trial_suit(t, &r);
@@ -79,6 +86,8 @@ bool trial_draw(struct trial *t, uint64_t seed, const struct trial_wish *wish, c
         draw_aimed_faults(t, &r);
     else
         faults_draw(t, random_u64(&r));
+    if (wish->edition && t->rules)
+        progress_draw(t, wish);
     return true;
 }
 
@@ -102,6 +111,9 @@ struct run {
     uint32_t violations;
     struct buf start; /* What n1 said of itself at first. */
     struct outcome *o;
+    struct probe probe;
+    nsec probe_took;
+    bool stuck;
 };
 
 static void take_entry(void *ctx, const struct entry *e)
@@ -167,6 +179,8 @@ static void sink_event(void *ctx, uint32_t node, uint32_t boot, struct bytes eve
     struct buf memory = {0};
     const struct event_head head = head_of(event);
     adversary_observe(run->adversary, node, &head);
+    if (run->t->probe && !run->probe_took)
+        probe_observe(&run->probe, node, boot, &head);
     if (node == 1 && run->start.len == 0 && head.body == ORRERY__EVENT__BODY_START)
         buf_append(&run->start, head.payload);
     run->hash = hash_bytes(hash_word(run->hash, (uint64_t)node << 32 | boot),
@@ -232,7 +246,13 @@ static void compile(const struct run *run, Orrery__Break *b)
     schema_free(schema);
 }
 
-static Orrery__Command *parse_line(const char *line, uint32_t nodes)
+static bool is_removed(const void *world, uint32_t node)
+{
+    struct cluster_node n;
+    return world_node(world, node, &n) && n.state == NODE_REMOVED;
+}
+
+static Orrery__Command *parse_line(const char *line, struct world *world)
 {
     char why[256];
     const char *words[WORDS_IN_LINE_MAX];
@@ -243,7 +263,7 @@ static Orrery__Command *parse_line(const char *line, uint32_t nodes)
     if (!c)
         (void)fprintf(stderr, "%s: %s\n", line, why);
     CHECK(c); /* We wrote it. */
-    command_expand(c, nodes, NULL, NULL);
+    command_expand(c, world_nodes(world), is_removed, world);
     buf_free(&memory);
     return c;
 }
@@ -257,7 +277,7 @@ static void act(struct run *run, const char *line)
     /* What is due comes before it, also where several lines have one instant: a fork does the same.
      */
     world_run(run->world, world_now(run->world));
-    Orrery__Command *c = parse_line(line, world_nodes(run->world));
+    Orrery__Command *c = parse_line(line, run->world);
     if (c->verb_case == ORRERY__COMMAND__VERB_BREAK && !c->break_->clear)
         compile(run, c->break_);
     Orrery__Event event = ORRERY__EVENT__INIT;
@@ -321,31 +341,53 @@ static void run_plan(struct run *run, nsec from, nsec to)
     size_t n;
     struct trial_line *all = trial_lines(run->t, from, to, &n);
     for (size_t i = 0; i < n; i++) {
-        run_with_adversary(run, all[i].at);
+        run_with_adversary(run, all[i].at + run->probe_took);
         act(run, all[i].line);
     }
-    run_with_adversary(run, to);
+    run_with_adversary(run, to + run->probe_took);
     free(all);
 }
 
 /* All that was broken is mended; whoever is down starts again, and at times everybody. */
-static void calm(struct run *run)
+static void calm(struct run *run, bool restart_all)
 {
     char line[TRIAL_LINE_MAX];
     act(run, "heal");
     for (uint32_t i = 1; i <= world_nodes(run->world); i++) {
         struct cluster_node n;
         CHECK(world_node(run->world, i, &n));
+        if (n.state == NODE_REMOVED)
+            continue;
         (void)snprintf(line, sizeof line, "disk n%u --well", i);
         act(run, line);
         if (n.state == NODE_PAUSED) {
             (void)snprintf(line, sizeof line, "resume n%u", i);
             act(run, line);
-        } else if (run->t->restart_all || (n.state != NODE_RUNNING && n.state != NODE_STARTING)) {
+        } else if (restart_all || (n.state != NODE_RUNNING && n.state != NODE_STARTING)) {
             (void)snprintf(line, sizeof line, "restart n%u", i);
             act(run, line);
         }
     }
+}
+
+static void act_for_probe(void *run, const char *line)
+{
+    act(run, line);
+}
+
+static void run_phases(struct run *run)
+{
+    const struct trial *t = run->t;
+    run->probe.world = run->world;
+    run_plan(run, 0, t->calm);
+    calm(run, t->restart_all);
+    if (t->probe) {
+        run_plan(run, t->calm, t->probe);
+        run->stuck = !probe_run(&run->probe);
+        run->probe_took = world_now(run->world) - t->probe;
+        calm(run, false);
+    }
+    run_plan(run, t->probe ? t->probe : t->calm, t->end);
 }
 
 static void fail(struct outcome *o, const char *invariant, const char *why)
@@ -361,7 +403,7 @@ static void judge(struct run *run)
 {
     struct outcome *o = run->o;
     const struct finding *all;
-    check_end(run->check, run->t->end);
+    check_end(run->check, run->t->end + run->probe_took);
     uint32_t n = check_findings(run->check, &all);
     for (uint32_t i = 0; i < n; i++) {
         char name[64];
@@ -369,8 +411,14 @@ static void judge(struct run *run)
         if (all[i].verdict == VERDICT_REFUTED || all[i].verdict == VERDICT_UNKNOWN)
             fail(o, name, all[i].sentence);
     }
-    char why[256];
+    char why[OUTCOME_WHY_MAX];
     uint32_t node;
+    if (run->stuck) {
+        (void)snprintf(why, sizeof why, "at %.1f s, after %.0f s of attempts, %s",
+                       (double)(run->t->probe + run->probe_took) / 1e9,
+                       (double)run->probe_took / 1e9, run->probe.why);
+        fail(o, "cluster progress", why);
+    }
     if (run->violations)
         fail(o, "peers honest", "a node rejected a message from a peer or client as invalid");
     if (run->t->audit && world_client_waits(run->world, &node, why, sizeof why))
@@ -405,6 +453,13 @@ static void set_up(struct setup *s, const struct trial *t)
     s->world.finish = t->audit;
 }
 
+uint32_t trial_initial_nodes(const struct trial *t)
+{
+    struct setup s = {0};
+    set_up(&s, t);
+    return groups_nodes(s.all.groups, s.all.n);
+}
+
 static struct timeline *record(const struct trial *t, const struct setup *s, const char *path,
                                char *why, size_t why_size)
 {
@@ -412,6 +467,9 @@ static struct timeline *record(const struct trial *t, const struct setup *s, con
     char line[128];
     (void)snprintf(line, sizeof line, "orrery sim %s --seed %" PRIu64 "%s", t->protocol, t->seed,
                    t->aimed ? " --aimed" : "");
+    if (t->probe)
+        (void)snprintf(line + strlen(line), sizeof line - strlen(line), " --edition %u",
+                       t->world.edition);
     orrery__run_info__init(&options.info);
     options.info.name = (char *)(uintptr_t) "sim";
     options.info.protocol = (char *)(uintptr_t)t->protocol;
@@ -421,6 +479,7 @@ static struct timeline *record(const struct trial *t, const struct setup *s, con
     options.info.line = line;
     options.info.cluster = run_setup_describe(s->world.groups, s->world.n_groups, s->world.level,
                                               NULL, &s->world, s->world.older);
+    options.info.base_latency_ns = options.info.cluster->base_latency_ns = s->world.base_latency;
     if (s->world.edition)
         run_setup_set_edition(options.info.cluster, s->world.edition);
     struct timeline *timeline = timeline_new(&options, why, why_size);
@@ -447,15 +506,14 @@ int trial_run(const struct trial *t, const struct trial_watch *watch, struct out
             return ERROR_REFUSED;
         timeline_follow(run.timeline, take_entry, &run);
     }
+    run.probe = (struct probe){.trial = t, .act = act_for_probe, .ctx = &run};
     run.adversary = adversary_new(t);
     adversary_start(run.adversary, (struct adversary_options){0});
     run.check = check_new();
     check_at_the_end(run.check);
     run.world = world_new(&setup.world, &sink, &run, why, why_size);
     if (run.world) {
-        run_plan(&run, 0, t->calm);
-        calm(&run);
-        run_plan(&run, t->calm, t->end);
+        run_phases(&run);
         if (run.timeline)
             timeline_flush(run.timeline);
         judge(&run);
@@ -463,6 +521,7 @@ int trial_run(const struct trial *t, const struct trial_watch *watch, struct out
         o->events = world_events(run.world);
         world_free(run.world);
     }
+    probe_free(&run.probe);
     check_free(run.check);
     adversary_free(run.adversary);
     buf_free(&run.start);

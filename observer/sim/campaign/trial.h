@@ -3,7 +3,9 @@
  * A trial is a safety phase with faults, then everything is healed and started, then liveness is
  * demanded. It fails when a checker refutes an invariant, when a node calls a peer's bytes bad, or
  * when a client is left without its answers. All that happens is decided before it begins, as
- * command lines with times, so a fault can be taken out and all else stays as it was. */
+ * command lines with times, so a fault can be taken out and all else stays as it was.
+ *
+ * A trial that names its edition also changes the membership and has a progress phase (probe.h). */
 #ifndef ORRERY_SIM_TRIAL_H
 #define ORRERY_SIM_TRIAL_H
 
@@ -23,6 +25,7 @@ struct planned {
     char end[TRIAL_ENDS_MAX][TRIAL_LINE_MAX]; /* At `until`; "" for none. */
     enum fault_aim aim;
     uint64_t aim_seed;
+    uint32_t victim; /* The node that keeps this fault throughout the progress phase, or 0. */
 };
 
 struct trial {
@@ -41,6 +44,13 @@ struct trial {
     bool restart_all; /* Then those that live, too. */
     nsec audit;       /* Clients finish; 0: there are none. */
     nsec end;
+    const struct progress_rules
+        *rules; /* Set by the subject's draw(), if it has a progress test. */
+    /* When the progress phase starts, or 0. Later times in the plan do not count its duration. */
+    nsec probe;
+    uint32_t delay_ms;           /* The delay that all links keep during that phase. */
+    uint32_t added, first_added; /* How many servers are added at `added_at`, and the first ID. */
+    nsec added_at;
 };
 
 /* What the user asked for goes before what is drawn. */
@@ -52,13 +62,17 @@ struct trial_wish {
     size_t n_settings;
     const char *const *flaws;
     size_t n_flaws;
-    bool aimed; /* Add aimed faults, late messages and overlapping crashes. */
+    bool aimed;       /* Add aimed faults, late messages and overlapping crashes. */
+    uint32_t edition; /* 0 selects the runs whose hashes are published. */
 };
+
+uint32_t trial_edition(const struct trial_wish *wish);
 
 /* `t` is fresh, and to be freed. False and a sentence: there is no such protocol. */
 bool trial_draw(struct trial *t, uint64_t seed, const struct trial_wish *wish, char *why,
                 size_t why_size);
 void trial_free(struct trial *t);
+uint32_t trial_initial_nodes(const struct trial *t); /* The servers and their clients. */
 
 enum { OUTCOME_WHY_MAX = 400 };
 
@@ -103,7 +117,9 @@ void trial_suit(struct trial *t, struct random *r);
 void trial_set(struct trial *t, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* the value that a setting has by now, in the unit of its name; */
 double trial_number(const struct trial *t, const char *key, double otherwise);
-bool trial_has(const struct trial *t, const char *text); /* "KEY=VALUE" */
+const char *trial_text(const struct trial *t, const char *key); /* NULL if it is not set. */
+void trial_override(struct trial *t, const char *setting);      /* Replaces an earlier value. */
+bool trial_has(const struct trial *t, const char *text);        /* "KEY=VALUE" */
 bool trial_flawed(const struct trial *t, const char *flaw);
 uint64_t trial_between(struct random *r, uint64_t least, uint64_t most);
 /* something that the user does, to be filled in, and undone at `until`. */
@@ -112,5 +128,9 @@ struct planned *trial_plan(struct trial *t, nsec at, nsec until);
 /* draw.c: faults by a seed; which kinds there are, and how often, is drawn first (a swarm: a run
  * with few kinds goes deeper than one with all). */
 void faults_draw(struct trial *t, uint64_t seed);
+
+/* draw_progress.c */
+void progress_draw(struct trial *t, const struct trial_wish *wish);
+nsec trial_time_before_calm(const struct trial *t, struct random *r, nsec after);
 
 #endif

@@ -57,6 +57,8 @@ static const char usage[] =
     "seeds, F failed\"\n"
     "  --from S           First seed for --seeds (default: 1)\n"
     "  --seed S           Run one simulation with this seed and print a hash of the run's events\n"
+    "  --edition N|latest Run this edition of the protocols, and also test progress and membership "
+    "changes\n"
     "  --nodes N          Number of nodes (default: chosen by the seed)\n"
     "  --seconds N        Simulated seconds per run (default: chosen by the seed)\n"
     "  --set KEY=VALUE    Pin a setting that the seed would otherwise choose (repeatable)\n"
@@ -71,7 +73,7 @@ static const char usage[] =
     "  --json             Print the result as JSON\n"
     "\n"
     "Examples:\n"
-    "  orrery sim heartbeat --seeds 500\n"
+    "  orrery sim heartbeat --seeds 500 --edition latest\n"
     "  orrery sim kv --seeds 200 --bug ack-before-sync --shrink\n"
     "  orrery sim heartbeat --seed 42 --record run.orr --verbose\n";
 
@@ -88,6 +90,8 @@ static void print_replay(const struct session *s, uint64_t seed)
 {
     const struct trial_wish *w = &s->campaign.wish;
     (void)printf("orrery sim %s --seed %" PRIu64, w->protocol, seed);
+    if (w->edition)
+        (void)printf(" --edition %u", w->edition);
     if (w->nodes)
         (void)printf(" --nodes %u", w->nodes);
     if (w->aimed)
@@ -148,6 +152,8 @@ static void print_trial(const struct trial *t)
     (void)printf("%s, seed %" PRIu64 ": %u nodes", t->protocol, t->seed, t->nodes);
     for (size_t i = 0; i < t->n_settings; i++)
         (void)printf(" %s", t->settings[i]);
+    if (t->world.base_latency)
+        (void)printf(", with a base latency of %g ms", (double)t->world.base_latency / 1e6);
     putchar('\n');
     struct buf lines = {0};
     trial_print(t, &lines);
@@ -235,6 +241,7 @@ static void print_json(const struct session *s, double seconds)
                  s->done, s->n_failures, s->events, seconds);
     if (s->one)
         (void)printf(",\"hash\":\"%016" PRIx64 "\"", s->hash);
+    (void)printf(",\"edition\":%u", trial_edition(&s->campaign.wish));
     (void)printf(",\"failures\":[");
     for (size_t i = 0; i < s->n_failures; i++) {
         const struct failure *f = &s->failures[i];
@@ -325,6 +332,20 @@ static bool number(const char *name, const char *text, uint64_t least, uint64_t 
     return false;
 }
 
+static bool parse_edition(const char *text, uint32_t *into)
+{
+    uint64_t edition = EDITION;
+    if (strcmp(text, "latest") != 0 &&
+        (!whole_parse(text, &edition) || edition < 1 || edition > EDITION)) {
+        (void)fprintf(stderr,
+                      "orrery: --edition must be 'latest' or a number from 1 to %d, not %s\n",
+                      EDITION, text);
+        return false;
+    }
+    *into = (uint32_t)edition;
+    return true;
+}
+
 static bool more(const char *name, const char *list[LIST_MAX], size_t *n, const char *value)
 {
     if (*n == LIST_MAX) {
@@ -336,23 +357,15 @@ static bool more(const char *name, const char *list[LIST_MAX], size_t *n, const 
 }
 
 static const struct option options[] = {
-    {"seeds", required_argument, NULL, 'n'},
-    {"from", required_argument, NULL, 'f'},
-    {"seed", required_argument, NULL, 's'},
-    {"nodes", required_argument, NULL, 'N'},
-    {"seconds", required_argument, NULL, 'T'},
-    {"set", required_argument, NULL, 'S'},
-    {"flaw", required_argument, NULL, 'F'},
-    {"bug", required_argument, NULL, 'F'},
-    {"record", required_argument, NULL, 'r'},
-    {"shrink", no_argument, NULL, 'k'},
-    {"jobs", required_argument, NULL, 'j'},
-    {"first", no_argument, NULL, '1'},
-    {"verbose", no_argument, NULL, 'v'},
-    {"json", no_argument, NULL, 'J'},
-    {"aimed", no_argument, NULL, 'a'},
-    {"help", no_argument, NULL, 'h'},
-    {NULL, 0, NULL, 0},
+    {"seeds", required_argument, NULL, 'n'}, {"from", required_argument, NULL, 'f'},
+    {"seed", required_argument, NULL, 's'},  {"edition", required_argument, NULL, 'e'},
+    {"nodes", required_argument, NULL, 'N'}, {"seconds", required_argument, NULL, 'T'},
+    {"set", required_argument, NULL, 'S'},   {"flaw", required_argument, NULL, 'F'},
+    {"bug", required_argument, NULL, 'F'},   {"record", required_argument, NULL, 'r'},
+    {"shrink", no_argument, NULL, 'k'},      {"jobs", required_argument, NULL, 'j'},
+    {"first", no_argument, NULL, '1'},       {"verbose", no_argument, NULL, 'v'},
+    {"json", no_argument, NULL, 'J'},        {"aimed", no_argument, NULL, 'a'},
+    {"help", no_argument, NULL, 'h'},        {NULL, 0, NULL, 0},
 };
 
 static bool take_option(struct session *s, int option)
@@ -368,6 +381,8 @@ static bool take_option(struct session *s, int option)
     case 's':
         s->one = true;
         return number("seed", optarg, 0, UINT64_MAX / 2, &c->from);
+    case 'e':
+        return parse_edition(optarg, &c->wish.edition);
     case 'N':
         ok = number("nodes", optarg, 1, 1000, &v);
         c->wish.nodes = (uint32_t)v;
@@ -441,6 +456,12 @@ int sim_command(int argc, char **argv)
     s.campaign.ctx = &s;
     s.campaign.wish.settings = s.settings;
     s.campaign.wish.flaws = s.flaws;
+    if (!s.campaign.wish.edition && !s.json && registry_find(s.campaign.wish.protocol))
+        (void)fprintf(
+            stderr,
+            "Running the older edition %u of the protocols, which keeps the published hashes.\n"
+            "Add --edition latest to test the current protocols.\n",
+            trial_edition(&s.campaign.wish));
     int result = s.one ? run_one(&s) : run_many(&s);
     for (size_t i = 0; i < s.n_failures; i++)
         buf_free(&s.failures[i].shrunk);

@@ -576,7 +576,7 @@ uint32_t world_client_waits(const struct world *w, uint32_t *node, char *why, si
 {
     for (uint32_t i = 0; i < w->clients->n; i++) {
         const struct sim_client *c = &w->clients->all[i];
-        if (c->phase == CLIENT_DONE)
+        if (c->phase == CLIENT_DONE || w->nodes[c->node - 1]->state == NODE_REMOVED)
             continue;
         *node = c->node;
         if (c->phase == CLIENT_WAITING)

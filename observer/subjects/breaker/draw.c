@@ -1,5 +1,7 @@
-#include "sim/campaign/trial.h"
+#include "sim/campaign/probe.h"
 #include "subjects/breaker/breaker.h"
+
+#include "breaker.pb-c.h"
 
 #include <stdio.h>
 
@@ -63,6 +65,29 @@ static void plan_database_faults(struct trial *t, struct random *r)
     }
 }
 
+static bool purchases_succeed(struct probe *p)
+{
+    enum { FIRST_EDGE = 2, CHAIN_LENGTH = 4 };
+    for (uint32_t edge = FIRST_EDGE; edge + CHAIN_LENGTH - 1 <= p->trial->nodes;
+         edge += CHAIN_LENGTH) {
+        bool served = false;
+        FOR_EVENTS (e, p, &breaker__ended__descriptor, 0, p->since) {
+            const Breaker__Ended *call = (const Breaker__Ended *)e->message;
+            served |= call->edge == edge && call->kind == BREAKER__KIND__BUY &&
+                      call->outcome == BREAKER__OUTCOME__ANSWERED;
+        }
+        if (!served)
+            return probe_fail(p, "no purchase succeeded through n%u", edge);
+    }
+    return true;
+}
+
+static const struct progress_rules progress = {
+    .test = purchases_succeed,
+    .types = {&breaker__ended__descriptor},
+    .delay_ms = 50,
+};
+
 void breaker_generate_trial(struct trial *t, struct random *r)
 {
     t->nodes = 9;
@@ -75,6 +100,7 @@ void breaker_generate_trial(struct trial *t, struct random *r)
               (unsigned)(random_chance(r, 0.6) ? 0 : trial_between(r, 1, 8)));
     randomize_breaker_settings(t, r);
     randomize_retry_settings(t, r);
+    t->rules = &progress;
     t->calm = trial_between(r, 6, 12) * NSEC_PER_S;
     t->end = t->calm + 6 * NSEC_PER_S;
     plan_database_faults(t, r);

@@ -1,4 +1,4 @@
-#include "sim/campaign/trial.h"
+#include "sim/campaign/probe.h"
 #include "subjects/cap/cap.h"
 
 #include <stdio.h>
@@ -26,6 +26,19 @@ static void plan_partitions(struct trial *t, struct random *r)
     }
 }
 
+static bool replicas_serve(struct probe *p)
+{
+    /* Primary-backup replication has no failover. */
+    return (trial_has(p->trial, "way=primary") && !probe_is_healthy(p, 1)) || probe_store(p);
+}
+
+static const struct progress_rules progress = {
+    .test = replicas_serve,
+    .types = {&orrery__reply__descriptor},
+    .tolerated = tolerates_minority,
+    .delay_ms = 50,
+};
+
 void cap_generate_trial(struct trial *t, struct random *r)
 {
     static const char *const ways[] = {"sure", "sure", "always", "primary"};
@@ -49,6 +62,7 @@ void cap_generate_trial(struct trial *t, struct random *r)
     t->world.sync_spread = t->world.sync_ns / 2;
     t->world.mix[LOAD_GET] = 60;
     t->world.mix[LOAD_SET] = 40;
+    t->rules = &progress;
     t->calm = trial_between(r, 3, 6) * NSEC_PER_S;
     t->audit = t->calm + NSEC_PER_S / 4;
     t->end = t->calm + 8 * NSEC_PER_S;

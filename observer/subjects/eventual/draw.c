@@ -1,4 +1,4 @@
-#include "sim/campaign/trial.h"
+#include "sim/campaign/probe.h"
 #include "subjects/eventual/eventual.h"
 
 #include <stdio.h>
@@ -89,6 +89,14 @@ static void plan_final_conflicts(struct trial *t)
     plan_request(t, at, 2, "SET last two");
 }
 
+static const struct progress_rules progress = {
+    .test = probe_store,
+    .types = {&orrery__reply__descriptor},
+    .tolerated = tolerates_minority,
+    .reconfigures = true,
+    .delay_ms = 500,
+};
+
 /* Generates a random trial with many conflicting updates. */
 void eventual_generate_trial(struct trial *t, struct random *r)
 {
@@ -115,6 +123,7 @@ void eventual_generate_trial(struct trial *t, struct random *r)
     t->world.mix[LOAD_SET] = 30;
     t->world.mix[LOAD_INCR] = 20;
     t->world.mix[LOAD_DEL] = 10;
+    t->rules = &progress;
     t->calm = trial_between(r, 2, 3) * NSEC_PER_S;
     t->audit = t->calm + NSEC_PER_S / 4;
     t->end = t->calm + 12 * NSEC_PER_S;

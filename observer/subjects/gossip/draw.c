@@ -1,5 +1,7 @@
-#include "sim/campaign/trial.h"
+#include "sim/campaign/probe.h"
 #include "subjects/gossip/gossip.h"
+
+#include "gossip.pb-c.h"
 
 #include <stdio.h>
 
@@ -47,6 +49,43 @@ static void plan_late_faults(struct trial *t, struct random *r)
     }
 }
 
+static bool has_heard(const struct probe *p, uint32_t node, uint32_t origin)
+{
+    FOR_EVENTS (e, p, &gossip__heard__descriptor, node, p->trial->probe)
+        if (((const Gossip__Heard *)e->message)->origin == origin)
+            return true;
+    return node == origin;
+}
+
+static bool rumors_spread(struct probe *p)
+{
+    enum { ALIVE = 1, SUSPECTED };
+    uint32_t origin = probe_next_node(p, "gossip", 0);
+    double seeds = trial_number(p->trial, "seeds", 0);
+    if (seeds > 0 && origin > seeds)
+        return true; /* A node that starts can find the cluster only through a seed. */
+    probe_command(p, "do n%u tell probe", origin);
+    FOR_SERVERS (node, p) {
+        FOR_SERVERS (peer, p) {
+            uint32_t state = probe_peer_state(p, node, peer);
+            if (peer != node && state != ALIVE && state != SUSPECTED)
+                return probe_fail(p, "n%u did not list the healthy node n%u as a live member", node,
+                                  peer);
+        }
+        if (!has_heard(p, node, origin))
+            return probe_fail(p, "no rumor from n%u had reached n%u", origin, node);
+    }
+    return true;
+}
+
+static const struct progress_rules progress = {
+    .test = rumors_spread,
+    .types = {&orrery__move__descriptor, &gossip__heard__descriptor},
+    .tolerated = tolerates_minority,
+    .reconfigures = true,
+    .delay_ms = 200,
+};
+
 void gossip_generate_trial(struct trial *t, struct random *r)
 {
     static const char *const ways[] = {"push", "pull", "push-pull"};
@@ -64,6 +103,7 @@ void gossip_generate_trial(struct trial *t, struct random *r)
     trial_set(t, "suspicion_max=%u", (unsigned)trial_between(r, 1, 3));
     trial_set(t, "health_max=%u", (unsigned)random_below(r, 9));
     trial_set(t, "call_dead_ms=%u", (unsigned)trial_between(r, 200, 500));
+    t->rules = &progress;
     t->calm = trial_between(r, 4, 12) * NSEC_PER_S;
     /* Allow time to converge twice, because a node may restart in between. */
     t->end = t->calm + 56 * NSEC_PER_S;

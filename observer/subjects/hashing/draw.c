@@ -1,5 +1,7 @@
-#include "sim/campaign/trial.h"
+#include "sim/campaign/probe.h"
 #include "subjects/hashing/hashing.h"
+
+#include "hashing.pb-c.h"
 
 #include <stdio.h>
 
@@ -47,6 +49,35 @@ static void plan_stale_rejoin(struct trial *t, struct random *r)
     plan_command(t, at + 4 * NSEC_PER_S, reader, "reads key 250 2 1000");
 }
 
+static bool ring_serves(struct probe *p)
+{
+    FOR_SERVERS (node, p) {
+        const Hashing__Follows *follows = probe_latest(p, &hashing__follows__descriptor, node, 0);
+        if (!follows)
+            return probe_fail(p, "n%u had no ring", node);
+        const Hashing__Layout *layout = follows->ring->now;
+        for (size_t i = 0; i < layout->n_nodes; i++)
+            if (!probe_is_healthy(p, layout->nodes[i]))
+                return probe_fail(p, "n%u still had the removed node n%u on its ring", node,
+                                  layout->nodes[i]);
+        bool settled = !follows->ring->before;
+        FOR_EVENTS (e, p, &hashing__settled__descriptor, 0, 0)
+            settled |= ((const Hashing__Settled *)e->message)->number == follows->ring->number;
+        if (!settled)
+            return probe_fail(p, "the migration to ring %u had not finished on n%u",
+                              follows->ring->number, node);
+    }
+    return probe_store(p);
+}
+
+static const struct progress_rules progress = {
+    .test = ring_serves,
+    .types = {&orrery__reply__descriptor, &hashing__follows__descriptor,
+              &hashing__settled__descriptor},
+    .reconfigures = true,
+    .delay_ms = 50,
+};
+
 /* Generates a random trial with a few busy keys, many idle keys and a changing membership. */
 void hashing_generate_trial(struct trial *t, struct random *r)
 {
@@ -80,6 +111,7 @@ void hashing_generate_trial(struct trial *t, struct random *r)
     t->world.mix[LOAD_GET] = 60;
     t->world.mix[LOAD_SET] = 35;
     t->world.mix[LOAD_DEL] = 5;
+    t->rules = &progress;
     t->calm = trial_between(r, 2, 4) * NSEC_PER_S;
     t->audit = t->calm + 2 * NSEC_PER_S;
     t->end = t->calm + 10 * NSEC_PER_S;

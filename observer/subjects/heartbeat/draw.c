@@ -1,10 +1,31 @@
-#include "sim/campaign/trial.h"
+#include "sim/campaign/probe.h"
 #include "subjects/heartbeat/heartbeat.h"
 
 static nsec ms_to_ns(double v)
 {
     return v > 0 && v < 1e9 ? (nsec)(v * (double)NSEC_PER_MS) : 0;
 }
+
+static bool healthy_nodes_are_trusted(struct probe *p)
+{
+    enum { UNKNOWN, TRUSTED };
+    bool ring = trial_has(p->trial, "watch=ring"); /* A node then monitors only its neighbors. */
+    FOR_SERVERS (node, p)
+        FOR_SERVERS (peer, p) {
+            uint32_t state = probe_peer_state(p, node, peer);
+            if (peer != node && state != TRUSTED && !(ring && state == UNKNOWN))
+                return probe_fail(p, "n%u did not trust the healthy node n%u", node, peer);
+        }
+    return true;
+}
+
+static const struct progress_rules progress = {
+    .test = healthy_nodes_are_trusted,
+    .types = {&orrery__move__descriptor},
+    .tolerated = tolerates_minority,
+    .reconfigures = true,
+    .delay_ms = 500,
+};
 
 void heartbeat_generate_trial(struct trial *t, struct random *r)
 {
@@ -28,6 +49,7 @@ void heartbeat_generate_trial(struct trial *t, struct random *r)
     }
     if (random_chance(r, 0.3))
         t->world.wake_late = trial_between(r, 10, 1000) * 1000;
+    t->rules = &progress;
     t->calm = trial_between(r, 12, 25) * NSEC_PER_S;
     /* After the last fault, leave time for the detectors to forget old heartbeat intervals and to
      * detect a failure. */

@@ -144,5 +144,6 @@ void kafka_generate_trial(struct trial *t, struct random *r)
     else if (!trial_has(t, "cleanup_policy=compact"))
         kafka_plan_workers(t, r);
     kafka_plan_aborts_and_deletions(t);
+    t->rules = &kafka_progress;
     t->end = t->calm + 5 * NSEC_PER_S;
 }

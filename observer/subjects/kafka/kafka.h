@@ -24,6 +24,7 @@ void kafka_plan_delayed_metadata(struct trial *t);
 void kafka_plan_aborts_and_deletions(struct trial *t);
 /* Decides at random whether the trial includes stream processing workers, and if so adds them and
  * their faults. Call this after `t->nodes` and `t->calm` are set. */
+extern const struct progress_rules kafka_progress;
 void kafka_plan_workers(struct trial *t, struct random *r);
 int figure_kafka_partitions(const struct figure_options *options);
 int figure_kafka_acks(const struct figure_options *options);

@@ -1,5 +1,10 @@
-#include "sim/campaign/trial.h"
+#include "sim/campaign/probe.h"
 #include "subjects/kv/kv.h"
+
+static const struct progress_rules progress = {
+    .test = probe_store,
+    .types = {&orrery__reply__descriptor},
+};
 
 void kv_generate_trial(struct trial *t, struct random *r)
 {
@@ -22,6 +27,7 @@ void kv_generate_trial(struct trial *t, struct random *r)
     t->world.sync_ns = trial_between(r, 100, 8000) * 1000;
     t->world.sync_spread = t->world.sync_ns / 2;
     t->world.write_ns = trial_between(r, 5, 300) * 1000;
+    t->rules = &progress;
     t->calm = trial_between(r, 2, 6) * NSEC_PER_S;
     t->audit = t->calm + NSEC_PER_S;
     t->end = t->calm + 12 * NSEC_PER_S;

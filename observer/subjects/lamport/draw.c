@@ -1,5 +1,7 @@
-#include "sim/campaign/trial.h"
+#include "sim/campaign/probe.h"
 #include "subjects/lamport/lamport.h"
+
+#include "lamport.pb-c.h"
 
 #include <stdio.h>
 
@@ -38,6 +40,23 @@ static void plan_reordering(struct trial *t, struct random *r)
     }
 }
 
+static bool every_process_gets_the_lock(struct probe *p)
+{
+    enum { TIMEOUT_MS = 30000 };
+    nsec since = probe_command(p, "do all request");
+    FOR_SERVERS (node, p)
+        if (!probe_await(p, &lamport__entered__descriptor, node, since, TIMEOUT_MS))
+            return probe_fail(p, "n%u did not get the lock", node);
+    return true;
+}
+
+static const struct progress_rules progress = {
+    .test = every_process_gets_the_lock,
+    .types = {&lamport__entered__descriptor},
+    .reconfigures = true,
+    .delay_ms = 500,
+};
+
 void lamport_generate_trial(struct trial *t, struct random *r)
 {
     static const char *const locks[] = {"lamport", "ricart-agrawala"};
@@ -49,6 +68,7 @@ void lamport_generate_trial(struct trial *t, struct random *r)
     trial_set(t, "again_ms=%u", (unsigned)trial_between(r, 100, 1000));
     trial_set(t, "ahead_ms_max=%u", (unsigned)trial_between(r, 0, 2000));
     trial_set(t, "adds=%u", (unsigned)trial_between(r, 1, 2));
+    t->rules = &progress;
     t->calm = trial_between(r, 3, 6) * NSEC_PER_S;
     /* Leave time for waiting processes to get the lock and for the liveness check. */
     t->end = t->calm + 16 * NSEC_PER_S;

@@ -1,5 +1,27 @@
-#include "sim/campaign/trial.h"
+#include "sim/campaign/probe.h"
 #include "subjects/limiter/limiter.h"
+
+#include "limiter.pb-c.h"
+
+static bool gateways_admit(struct probe *p)
+{
+    FOR_SERVERS (node, p) {
+        bool admitted = false;
+        FOR_EVENTS (e, p, &limiter__decision__descriptor, node, p->trial->probe)
+            admitted |=
+                ((const Limiter__Decision *)e->message)->outcome != LIMITER__OUTCOME__REFUSED;
+        /* n1 generates the traffic, and sends it to the founding gateways. */
+        if (!admitted && node > 1 && node <= p->trial->nodes)
+            return probe_fail(p, "the gateway n%u had admitted no request", node);
+    }
+    return true;
+}
+
+static const struct progress_rules progress = {
+    .test = gateways_admit,
+    .types = {&limiter__decision__descriptor},
+    .delay_ms = 100,
+};
 
 /* Generates a random trial with all five algorithms, a shared limit and frequent overload. */
 void limiter_generate_trial(struct trial *t, struct random *r)
@@ -24,6 +46,7 @@ void limiter_generate_trial(struct trial *t, struct random *r)
     trial_set(t, "volley=%u", (unsigned)trial_between(r, 2, 40));
     trial_set(t, "every_ms=%u", (unsigned)trial_between(r, 100, 3000));
     trial_set(t, "gap_ms=%u", (unsigned)trial_between(r, 0, 10));
+    t->rules = &progress;
     t->calm = trial_between(r, 3, 6) * NSEC_PER_S;
     t->end = t->calm + 2 * NSEC_PER_S;
 }

@@ -1,4 +1,4 @@
-#include "sim/campaign/trial.h"
+#include "sim/campaign/probe.h"
 #include "subjects/quorum/quorum.h"
 
 #include <stdio.h>
@@ -41,6 +41,22 @@ static void plan_expired_tombstone(struct trial *t, struct random *r)
     }
 }
 
+static uint32_t spare_replicas(const struct trial *t)
+{
+    double n = trial_number(t, "n", 3), r = trial_number(t, "r", 2), w = trial_number(t, "w", 2);
+    n = n < t->nodes ? n : t->nodes;
+    r = r + w > n ? r : n - w + 1; /* A read of a missing key waits for this many replicas. */
+    double needed = r > w ? r : w;
+    return needed >= 1 && needed < n ? (uint32_t)(n - needed) : 0;
+}
+
+static const struct progress_rules progress = {
+    .test = probe_store,
+    .types = {&orrery__reply__descriptor},
+    .tolerated = spare_replicas,
+    .delay_ms = 100,
+};
+
 /* Generates a random trial with contended keys, slow replicas and quorums that usually overlap. */
 void quorum_generate_trial(struct trial *t, struct random *r)
 {
@@ -71,6 +87,7 @@ void quorum_generate_trial(struct trial *t, struct random *r)
     t->world.mix[LOAD_GET] = 70;
     t->world.mix[LOAD_SET] = 25;
     t->world.mix[LOAD_DEL] = 5;
+    t->rules = &progress;
     t->calm = trial_between(r, 1, 3) * NSEC_PER_S;
     t->audit = t->calm + NSEC_PER_S / 4;
     t->end = t->calm + 8 * NSEC_PER_S;

@@ -1,5 +1,101 @@
-#include "sim/campaign/trial.h"
+#include "sim/campaign/probe.h"
 #include "subjects/raft/raft.h"
+
+#include "raft.pb-c.h"
+
+#include <stdio.h>
+#include <string.h>
+
+enum { VOTERS_NAMED_MAX = 16 };
+
+static void append_node(char line[TRIAL_LINE_MAX], uint32_t node)
+{
+    (void)snprintf(line + strlen(line), TRIAL_LINE_MAX - strlen(line), " n%u", node);
+}
+
+/* Asks for a random set of voters, which may include the added nodes. */
+static void plan_new_voters(struct trial *t, struct random *r)
+{
+    if (!t->added || t->nodes + t->added > VOTERS_NAMED_MAX)
+        return;
+    struct planned *f = trial_plan(t, trial_time_before_calm(t, r, t->added_at), t->calm);
+    (void)snprintf(f->begin, sizeof f->begin, "do all members");
+    for (uint32_t node = 1; node <= t->nodes + t->added; node++)
+        if (random_chance(r, 0.7) || node == t->first_added)
+            append_node(f->begin, node);
+}
+
+static void adapt_trial(struct trial *t, struct random *r)
+{
+    /* The preset turns off pre-vote, which this setting requires. */
+    if (t->world.base_latency)
+        trial_override(t, "trust_resets=false");
+    plan_new_voters(t, r);
+}
+
+static bool lacks_majority(const struct probe *p, const uint32_t *voters, size_t n)
+{
+    size_t healthy = 0;
+    for (size_t i = 0; i < n; i++)
+        healthy += probe_is_healthy(p, voters[i]);
+    return n > 0 && 2 * healthy <= n;
+}
+
+static const Raft__Membership *committed_configuration(const struct probe *p)
+{
+    const Raft__Membership *latest = NULL;
+    FOR_EVENTS (e, p, &raft__membership__descriptor, 0, 0) {
+        const Raft__Membership *m = (const Raft__Membership *)e->message;
+        if (m->committed && (!latest || m->index > latest->index))
+            latest = m;
+    }
+    return latest;
+}
+
+static bool is_voter(const Raft__Members *members, uint32_t node)
+{
+    for (size_t i = 0; i < members->n_voters; i++)
+        if (members->voters[i] == node)
+            return true;
+    return false;
+}
+
+/* Every healthy node must be able to become a voter, and must then serve requests. */
+static bool healthy_nodes_serve(struct probe *p)
+{
+    const Raft__Membership *committed = committed_configuration(p);
+    if (!committed)
+        return probe_fail(p, "no leader had committed an entry");
+    /* A node uses a configuration before it is committed, so later ones need a majority too. */
+    FOR_EVENTS (e, p, &raft__membership__descriptor, 0, 0) {
+        const Raft__Membership *m = (const Raft__Membership *)e->message;
+        if (m->index >= committed->index &&
+            (lacks_majority(p, m->members->voters, m->members->n_voters) ||
+             lacks_majority(p, m->members->outgoing, m->members->n_outgoing)))
+            return true;
+    }
+    char voters[TRIAL_LINE_MAX] = "";
+    uint32_t outsider = 0;
+    FOR_SERVERS (node, p) {
+        append_node(voters, node);
+        outsider = is_voter(committed->members, node) ? outsider : node;
+    }
+    if (!outsider)
+        return probe_store(p);
+    FOR_SERVERS (node, p)
+        probe_command(p, "do n%u members%s", node, voters);
+    return probe_fail(p, "the command 'members%s' had not made n%u a voter", voters, outsider);
+}
+
+static const struct progress_rules progress = {
+    .test = healthy_nodes_serve,
+    .types = {&orrery__reply__descriptor, &raft__membership__descriptor},
+    .tolerated = tolerates_minority,
+    .reconfigures = true,
+    .has_leader = true,
+    .delay_ms = 60,
+    .adapt = adapt_trial,
+};
 
 /* Elections that come often, snapshots and chunks that are small, and clients of every node. */
 void raft_generate_trial(struct trial *t, struct random *r)
@@ -46,6 +142,7 @@ void raft_generate_trial(struct trial *t, struct random *r)
     if (random_chance(r, 0.3))
         t->world.wake_late = trial_between(r, 10, 1000) * 1000;
     t->world.conditional = random_chance(r, 0.5) ? 0.3 : 0;
+    t->rules = &progress;
     t->calm = trial_between(r, 2, 5) * NSEC_PER_S;
     t->audit = t->calm + NSEC_PER_S;
     t->end = t->calm + 9 * NSEC_PER_S;

@@ -1,5 +1,7 @@
-#include "sim/campaign/trial.h"
+#include "sim/campaign/probe.h"
 #include "subjects/twopc/twopc.h"
+
+#include "teller.pb-c.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -42,6 +44,43 @@ static void plan_careless_client(struct trial *t, struct random *r)
     }
 }
 
+/* Moves money around all accounts, so that a lock that was never released blocks a payment. */
+static bool payments_commit(struct probe *p)
+{
+    enum { TIMEOUT_MS = 10000 };
+    static const char *const payments[] = {"a b=1", "b c=1", "c a=1"};
+    uint32_t teller = probe_next_node(p, "teller", 0);
+    /* The payments must not abort because of contention or an empty account. */
+    FOR_HEALTHY (node, p, "teller")
+        probe_command(p, "set n%u every_ms=0", node);
+    FOR_SERVERS (node, p)
+        probe_command(p, "set n%u overdraft=true", node);
+    for (size_t i = 0; i < sizeof payments / sizeof payments[0]; i++) {
+        probe_wait(p, 500);
+        nsec since = probe_command(p, "do n%u pay %s", teller, payments[i]);
+        const Teller__Ends *end =
+            probe_await(p, &teller__ends__descriptor, teller, since, TIMEOUT_MS);
+        if (!end || end->outcome != TELLER__OUTCOME__COMMITTED)
+            return probe_fail(p, "the payment '%s' from n%u did not commit", payments[i], teller);
+    }
+    return true;
+}
+
+/* The preset leaves the clients idle until its setup starts one of them. */
+static void keep_clients_busy(struct trial *t, struct random *r)
+{
+    (void)r;
+    if (t->world.base_latency)
+        trial_override(t, "teller.every_ms=500");
+}
+
+static const struct progress_rules progress = {
+    .test = payments_commit,
+    .types = {&teller__ends__descriptor},
+    .delay_ms = 20,
+    .adapt = keep_clients_busy,
+};
+
 /* Generates a random trial with two to five databases and short timeouts. */
 void twopc_generate_trial(struct trial *t, struct random *r)
 {
@@ -65,6 +104,7 @@ void twopc_generate_trial(struct trial *t, struct random *r)
     trial_set(t, "snapshot_bytes=%u", snapshots[random_below(r, 4)]);
     t->world.sync_ns = trial_between(r, 100, 10000) * 1000;
     t->world.sync_spread = t->world.sync_ns / 2;
+    t->rules = &progress;
     t->calm = trial_between(r, 4, 12) * NSEC_PER_S;
     t->end = t->calm + 12 * NSEC_PER_S;
     plan_forced_no_votes(t, r);
