@@ -203,7 +203,7 @@ class Catalog:
 
     def simulations(self) -> Iterator[Test]:
         for protocol in self.protocols:
-            sim: list[str | Path] = [self.orrery, "sim", protocol, "--jobs", "1"]
+            sim: list[str | Path] = [self.orrery, "sim", protocol, "--edition", "latest", "--jobs", "1"]
             total = self.seeds(protocol)
             first = max(1, total // 10)
             yield Test(f"sim/{protocol}/first-seeds", [*sim, "--seeds", str(first)], Suite.DEFAULT)
@@ -385,7 +385,8 @@ class Catalog:
 
         for protocol in self.protocols:
             for part, suite, most in (("first", Suite.EXTENDED, SIM_SEEDS_SANITIZED_IN_CI), ("all", Suite.EXHAUSTIVE, SIM_SEEDS_SANITIZED)):
-                sim = ["sim", protocol, "--jobs", "1", "--seeds", str(min(self.seeds(protocol) // 20 + 1, most)), "--verbose"]
+                seeds = min(self.seeds(protocol) // 20 + 1, most)
+                sim = ["sim", protocol, "--edition", "latest", "--jobs", "1", "--seeds", str(seeds), "--verbose"]
                 yield Test(
                     f"sanitize/sim/{protocol}/{part}-seeds",
                     [self.build / "sanitize/bin/orrery", *sim],

@@ -246,7 +246,7 @@ PAGES = {
         Step("./orrery check bug.orr", r"(?s)failed.*durability.*orrery show e27 ", 1),
         Step("./orrery show e27 bug.orr", "e27"),
         does("./orrery run wal --headless --sim --seed 7", recorded("proven")),
-        Step("./orrery sim kv --seeds 20", "20 seeds, 0 failed"),
+        Step("./orrery sim kv --edition latest --seeds 20", "20 seeds, 0 failed"),
         opens("./orrery run raft", cluster("raft", 3)),
     ],
     "docs/labs.md": [
@@ -295,11 +295,11 @@ PAGES = {
         does("./orrery do n1 transfer n2", node("n2", leads=True)),
     ],
     "docs/simulator.md": [
-        Step("./orrery sim heartbeat --seeds 50", "50 seeds, 0 failed"),
-        Step("./orrery sim raft --seeds 20", "20 seeds, 0 failed"),
-        Step("./orrery sim kv --seed 7", HASH, then=lambda reader: reader.run("./orrery sim kv --seed 7")[1] == reader.output),
-        Step("./orrery sim kv --seeds 50 --first --bug no-checksum", r"orrery sim kv --seed \d+", 1),
-        Step("./orrery sim heartbeat --seed 7 --nodes 10 --seconds 200 --record long.orr", HASH, then=written("long.orr")),
+        Step("./orrery sim heartbeat --edition latest --seeds 50", "50 seeds, 0 failed"),
+        Step("./orrery sim raft --edition latest --seeds 20", "20 seeds, 0 failed"),
+        Step("./orrery sim kv --edition latest --seed 7", HASH, then=lambda reader: reader.run("./orrery sim kv --edition latest --seed 7")[1] == reader.output),
+        Step("./orrery sim kv --edition latest --seeds 50 --first --bug no-checksum", r"orrery sim kv --seed \d+", 1),
+        Step("./orrery sim heartbeat --edition latest --seed 7 --nodes 10 --seconds 200 --record long.orr", HASH, then=written("long.orr")),
         opens("./orrery replay long.orr --page"),
     ],
     "docs/clusters.md": [
@@ -367,7 +367,7 @@ PAGES = {
         does("./orrery export calm.orr --to html -o calm.html", written("calm.html", "<html")),
     ],
     "docs/incidents.md": [
-        Step("./orrery sim raft --seed 7 --record raft.orr", HASH, then=written("raft.orr")),
+        Step("./orrery sim raft --edition latest --seed 7 --record raft.orr", HASH, then=written("raft.orr")),
         Step("./orrery incidents raft.orr", "became the"),
         Step("./orrery incidents raft.orr --messages", "RequestVote"),
         Step("./orrery incidents raft.orr --json", '"headline":'),
@@ -380,7 +380,7 @@ PAGES = {
         Step("./orrery check bad.orr", r"(?s)failed.* e\d+", 1),
         Step("./orrery check good.orr bad.orr --json",
              r'"file":"good.orr","code":0,"result":{"verdict":"proven".*\n.*"code":1,"result":{"verdict":"refuted"', 1),
-        Step("./orrery sim raft --seed 7 --record raft.orr", HASH, then=written("raft.orr")),
+        Step("./orrery sim raft --edition latest --seed 7 --record raft.orr", HASH, then=written("raft.orr")),
         Step("./orrery check raft.orr --consistency sequential", "passed.*sequential"),
     ],
     "docs/histories.md": [

@@ -52,8 +52,11 @@ static void word_after(const char *mark, char *into, size_t size)
 static void seeds_pass(void **state)
 {
     (void)state;
-    assert_int_equal(run("sim heartbeat --seeds 20 --from 7 --jobs 2"), 0);
+    assert_int_equal(run("sim heartbeat --seeds 20 --from 7 --jobs 2 --edition latest"), 0);
     assert_string_equal(output, "20 seeds, 0 failed\n");
+    assert_int_equal(run("sim heartbeat --seeds 2"), 0);
+    assert_non_null(strstr(output, "older edition 2"));
+    assert_true(ends_with("\n2 seeds, 0 failed\n"));
     assert_int_equal(run("sim kv --seeds 5 --json"), 0);
     assert_non_null(strstr(output, "\"seeds\":5,\"failed\":0"));
 }
@@ -115,12 +118,12 @@ static void a_failure_can_be_replayed(void **state)
 static void protocols_survive_aimed_faults(void **state)
 {
     static const char *const lines[] = {
-        "sim heartbeat --aimed --seeds 3",
-        "sim gossip --aimed --seeds 3",
-        "sim raft --aimed --seeds 3",
-        "sim twopc --aimed --seeds 3",
-        "sim quorum --aimed --seeds 3",
-        "sim kafka --aimed --seeds 3",
+        "sim heartbeat --edition latest --aimed --seeds 3",
+        "sim gossip --edition latest --aimed --seeds 3",
+        "sim raft --edition latest --aimed --seeds 3",
+        "sim twopc --edition latest --aimed --seeds 3",
+        "sim quorum --edition latest --aimed --seeds 3",
+        "sim kafka --edition latest --aimed --seeds 3",
         /* A power failure loses the commit record of a read-only transaction. */
         "sim twopc --aimed --seed 700022",
         /* The same happens, and a second recovery then finds the abort record. */
@@ -205,6 +208,9 @@ static void nonsense_is_refused(void **state)
     assert_int_equal(run("sim heartbeat --seeds 3 --flaw no-such"), 2);
     assert_int_equal(run("check /nowhere/at-all.orr"), 2);
     assert_int_equal(run("check"), 2);
+    assert_int_equal(run("sim kv --seed 1 --edition 0"), 2);
+    assert_int_equal(run("sim kv --seed 1 --edition 1000"), 2);
+    assert_int_equal(run("sim kv --seed 1 --edition newest"), 2);
     assert_int_equal(run("figure nothing"), 2);
     assert_int_equal(run("figure raft --trials 0"), 2);
     assert_int_equal(run("figure raft --trials many"), 2);

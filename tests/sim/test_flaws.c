@@ -27,7 +27,8 @@ static bool fails(struct trial *t, struct outcome *o)
 /* At least two seeds find it, so that it does not hang on one. */
 static void caught(const char *protocol, const char *flaw, const char *by, uint64_t seeds)
 {
-    struct trial_wish wish = {.protocol = protocol, .flaws = &flaw, .n_flaws = 1};
+    struct trial_wish wish = {
+        .protocol = protocol, .flaws = &flaw, .n_flaws = 1, .edition = EDITION};
     int found = 0;
     for (uint64_t seed = 1; seed <= seeds && found < 2; seed++) {
         struct trial t;

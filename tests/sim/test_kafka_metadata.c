@@ -37,7 +37,7 @@ static void on_entry(void *ctx, const struct entry *entry)
 
 static void metadata_compaction_is_recorded_in_full(void **state)
 {
-    const struct trial_wish wish = {.protocol = "kafka", .nodes = 3};
+    const struct trial_wish wish = {.protocol = "kafka", .nodes = 3, .edition = EDITION};
     struct seen seen = {0};
     const struct trial_watch watch = {.entry = on_entry, .ctx = &seen};
     struct trial t;

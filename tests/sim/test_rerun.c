@@ -26,7 +26,7 @@ static void name_file(char *path)
 
 static void record(const char *protocol, uint64_t seed, const char *path, uint32_t *nodes)
 {
-    struct trial_wish wish = {.protocol = protocol};
+    struct trial_wish wish = {.protocol = protocol, .edition = EDITION};
     struct trial_watch watch = {.recording = path};
     struct trial t;
     struct outcome o;

@@ -77,8 +77,8 @@ static void recording_changes_nothing(void **state)
     unlink(path);
 }
 
-/* The same hashes in every build: release, sanitizers, another compiler. A change of a protocol, of
- * the simulator or of events changes them; then ORRERY_REWRITE=1 writes them anew. */
+/* The same hashes in every build: release, sanitizers, another compiler. They are published, so a
+ * change to the events needs a new edition. See CONTRIBUTING.md. */
 static void hashes_are_pinned(void **state)
 {
     const char *rewrite = getenv("ORRERY_REWRITE");
@@ -107,8 +107,7 @@ static void hashes_are_pinned(void **state)
         free(pinned);
     }
     if (changed)
-        fail_msg("simulations are not what they were; where another build agrees with this one, a "
-                 "protocol or its events changed: ORRERY_REWRITE=1 pins the new hashes");
+        fail_msg("a published seed has a different hash; see \"Editions\" in CONTRIBUTING.md");
 }
 
 int main(void)
