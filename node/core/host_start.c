@@ -229,6 +229,7 @@ void start_pack(struct host *h, const struct host_config *config)
     start.boot = h->config.boot;
     start.seed = h->config.seed;
     start.nodes = h->config.n_members;
+    start.last_founder = h->config.last_founder;
     start.level = h->config.level;
     start.epoch_ms = h->config.epoch_ms;
     start.n_members = h->config.n_members <= MEMBERS_TOLD_MAX ? h->config.n_members : 0;

@@ -264,6 +264,7 @@ static bool make_host(struct rerun *r, const Orrery__Start *s, char *why, size_t
         .seed = s->seed,
         .members = s->members,
         .n_members = (uint32_t)s->n_members,
+        .last_founder = s->last_founder,
         .instances = instances,
         .n_instances = (uint32_t)s->n_instances,
         .level = s->level,

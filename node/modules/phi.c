@@ -25,6 +25,11 @@ void phi_beat(struct phi *p, uint64_t now)
     p->heard = true;
 }
 
+void phi_skip_gap(struct phi *p)
+{
+    p->heard = false;
+}
+
 double phi_mean_ns(const struct phi *p)
 {
     if (p->gaps.n < PHI_GAPS_MIN)

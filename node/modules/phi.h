@@ -30,6 +30,7 @@ struct phi {
 void phi_init(struct phi *p, uint32_t *storage, uint32_t cap, uint64_t expected_ns,
               uint64_t min_deviation_ns);
 void phi_beat(struct phi *p, uint64_t now); /* Of a beat newer than all before it. */
+void phi_skip_gap(struct phi *p);           /* Makes the next phi_beat() take no sample. */
 
 double phi_mean_ns(const struct phi *p);
 double phi_deviation_ns(const struct phi *p);        /* At least the floor. */

@@ -19,25 +19,6 @@ static bool gone(uint64_t time, const struct limit_rule *r, uint64_t now)
     return now >= r->period_ns && time <= now - r->period_ns;
 }
 
-/* How many of the oldest have left the window. */
-static uint32_t left(const struct sliding_log *l, const struct limit_rule *r, uint64_t now)
-{
-    uint32_t low = 0;
-    for (uint32_t high = l->n; low < high;) {
-        uint32_t middle = low + (high - low) / 2;
-        if (gone(at(l, r, middle), r, now))
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
-}
-
-uint64_t sliding_log_count(const struct sliding_log *l, const struct limit_rule *r, uint64_t now)
-{
-    return l->n - left(l, r, now);
-}
-
 bool sliding_log_take(struct sliding_log *l, const struct limit_rule *r, uint64_t now, uint64_t n)
 {
     while (l->n > 0 && gone(l->times[l->first], r, now)) {

@@ -14,7 +14,6 @@ struct sliding_log {
 void sliding_log_init(struct sliding_log *l, uint64_t *times);
 /* A request that was admitted at t counts in (t, t + period], its own instant not. */
 bool sliding_log_take(struct sliding_log *l, const struct limit_rule *r, uint64_t now, uint64_t n);
-uint64_t sliding_log_count(const struct sliding_log *l, const struct limit_rule *r, uint64_t now);
 /* Until n would be admitted. LIMIT_NEVER: n is above the limit. */
 uint64_t sliding_log_wait(const struct sliding_log *l, const struct limit_rule *r, uint64_t now,
                           uint64_t n);

@@ -63,6 +63,7 @@ struct told {
     Orrery__Member *members;
     Orrery__Member **list;
     uint32_t *removed;
+    uint32_t *added;
 };
 
 static void fill_members(const struct agent_node *to, struct told *told)
@@ -71,10 +72,14 @@ static void fill_members(const struct agent_node *to, struct told *told)
     orrery__members__init(&told->all);
     told->all.members = told->list;
     told->all.removed = told->removed;
+    told->all.added = told->added;
+    uint32_t last_founder = groups_nodes(a->groups.all, a->groups.n);
     for (uint32_t i = 0; i < a->n_nodes; i++) {
         struct agent_node *node = a->nodes[i];
         if (!groups_together(&a->groups, to->group, node->group))
             continue;
+        if (node->node > last_founder && groups_share(&a->groups, to->group, node->group, 1))
+            told->added[told->all.n_added++] = node->node;
         if (node->removed)
             told->removed[told->all.n_removed++] = node->node;
         if (node->removed || !node->known)
@@ -96,8 +101,9 @@ void agent_send_members(struct agent *a, struct agent_node *to)
 {
     struct told told = {.members = calloc(a->n_nodes, sizeof *told.members),
                         .list = calloc(a->n_nodes, sizeof *told.list),
-                        .removed = calloc(a->n_nodes, sizeof *told.removed)};
-    CHECK(told.members && told.list && told.removed);
+                        .removed = calloc(a->n_nodes, sizeof *told.removed),
+                        .added = calloc(a->n_nodes, sizeof *told.added)};
+    CHECK(told.members && told.list && told.removed && told.added);
     Orrery__ToNode message = ORRERY__TO_NODE__INIT;
     message.kind_case = ORRERY__TO_NODE__KIND_MEMBERS;
     message.members = &told.all;
@@ -111,6 +117,7 @@ void agent_send_members(struct agent *a, struct agent_node *to)
         filled = node->group;
         node->life->ops->say(node->life, &message);
     }
+    free(told.added);
     free(told.removed);
     free(told.list);
     free(told.members);

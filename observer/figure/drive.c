@@ -92,11 +92,6 @@ void drive_free(struct drive *d)
     free(d);
 }
 
-struct timeline *drive_timeline(struct drive *d)
-{
-    return session_timeline(d->session);
-}
-
 struct cluster *drive_cluster(struct drive *d)
 {
     return session_cluster(d->session);

@@ -16,7 +16,6 @@ struct drive *drive_new(const struct cluster_spec *spec,
                         size_t why_size);
 void drive_free(struct drive *d); /* Ends the cluster and waits for it. */
 
-struct timeline *drive_timeline(struct drive *d);
 struct cluster *drive_cluster(struct drive *d);
 const char *drive_disks(const struct drive *d); /* The folder. */
 

@@ -73,9 +73,6 @@ bool runs_have_pages(const struct runs *runs); /* Whether any page is connected.
 /* Returns the path of the notebook (storage/notebook.h), or "" if there is none. */
 const char *runs_notebook(const struct runs *runs);
 
-/* Returns the folder of recordings (storage/recordings.h), or "" if there is none. */
-const char *runs_recordings(const struct runs *runs);
-
 /* The transport's callbacks for sending to a connection. */
 struct connection_ops {
     /* Sends a serialized Tell message to the browser, and takes ownership of the buffer. */

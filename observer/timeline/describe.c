@@ -391,6 +391,11 @@ static const char *link_words(Orrery__LinkReason reason)
 static void tell_link(const struct telling *w)
 {
     const Orrery__LinkChange *l = w->event->link;
+    if (l->reason == ORRERY__LINK_REASON__LINK_ADDED) {
+        buf_printf(w->into, "%s learns that %s was added to the cluster", w->lane,
+                   timeline_lane(w->t, l->peer));
+        return;
+    }
     buf_printf(w->into, "%s: connection to %s ", w->lane, timeline_lane(w->t, l->peer));
     if (l->up)
         buf_append(w->into, bytes_str("is up"));

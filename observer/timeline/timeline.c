@@ -380,11 +380,6 @@ const struct landmarks *timeline_landmarks(struct timeline *t)
     return &t->landmarks;
 }
 
-const struct pyramid *timeline_pyramid(const struct timeline *t)
-{
-    return t->pyramid;
-}
-
 uint64_t timeline_holes(const struct timeline *t)
 {
     return t->holes;

@@ -130,7 +130,6 @@ bool timeline_schemas(const struct timeline *t, size_t i, struct bytes *set);
 const Orrery__Start *timeline_start(struct timeline *t, uint32_t node);
 const Orrery__Start *timeline_start_of(struct timeline *t, uint32_t node, uint32_t boot);
 uint32_t timeline_lanes(const struct timeline *t); /* Nodes known are below this; 0 is "you". */
-const struct pyramid *timeline_pyramid(const struct timeline *t);
 /* As pyramid_tile(), and counts again from the events what the pyramid has given up. */
 bool timeline_tile(struct timeline *t, uint32_t level, uint64_t tile, struct pyramid_cells *cells);
 uint64_t timeline_holes(const struct timeline *t);     /* Events known to be missing. */

@@ -64,19 +64,25 @@ replica_set all_replicas(const struct cap *replica)
     return ((replica_set)1 << replica->n_members) - 1;
 }
 
-uint32_t count_replicas(replica_set set)
+uint32_t count_voters(const struct cap *replica, replica_set set)
 {
     uint32_t n = 0;
-    for (; set; set &= set - 1)
+    for (set &= ((replica_set)1 << replica->n_voters) - 1; set; set &= set - 1)
         n++;
     return n;
 }
 
-/* Returns whether the set holds more than half of the replicas. Any two majorities have at least
+/* Returns whether the set holds more than half of the voters. Any two majorities have at least
  * one replica in common. */
 bool is_majority(const struct cap *replica, replica_set set)
 {
-    return count_replicas(set) > replica->n_members / 2;
+    return count_voters(replica, set) > replica->n_voters / 2;
+}
+
+static void add_replica(struct cap *replica, node_id node)
+{
+    if (replica->n_members < REPLICAS_MAX)
+        replica->members[replica->n_members++] = node;
 }
 
 /* --- Entry points --- */
@@ -90,12 +96,13 @@ static void cap_init(void *core, const struct core_config *config)
     apply_settings(replica, config->settings);
     replica->mode = modes[replica->settings->way];
     replica->self = config->self;
-    replica->members = config->members;
-    replica->n_members = config->n_members < REPLICAS_MAX ? config->n_members : REPLICAS_MAX;
+    for (uint32_t i = 0; i < config->n_members; i++)
+        add_replica(replica, config->members[i]);
+    replica->n_voters = config->n_founders < REPLICAS_MAX ? config->n_founders : REPLICAS_MAX;
     if (replica->mode == &mode_primary)
-        replica->primary = replica->members[(replica->settings->primary < replica->n_members
+        replica->primary = replica->members[(replica->settings->primary < replica->n_voters
                                                  ? replica->settings->primary
-                                                 : replica->n_members) -
+                                                 : replica->n_voters) -
                                             1];
     replica->connections = (struct connections){.memory = config->memory,
                                                 .limit = CLIENTS_MAX,
@@ -183,6 +190,8 @@ static void cap_step(void *core, const struct input *in, struct out *out)
     } else if (in->kind == INPUT_MESSAGE && replica_bit(replica, in->message.from)) {
         if (!dispatch_message(replica, in, out))
             out_violation(out, in->message.from, "a malformed message", in->message.body);
+    } else if (in->kind == INPUT_LINK && in->link.reason == LINK_ADDED) {
+        add_replica(replica, in->link.peer);
     } else if (in->kind == INPUT_REQUEST) {
         client_handle_request(replica, in, out);
     } else if (in->kind == INPUT_DISCONNECT) {
@@ -268,6 +277,7 @@ const struct core_ops cap_ops = {
     .accept = validate_settings,
     .nodes_max = cap_nodes_max,
     .log_options = cap_log_options,
+    .additions = true,
     .init = cap_init,
     .step = cap_step,
     .deadline = cap_deadline,

@@ -74,9 +74,10 @@ static void emit_refused(struct cap *replica, const struct client_request *reque
     if (replica->mode == &mode_primary) { /* Only the primary had to respond. */
         m.needed = 1;
     } else {
-        m.answered = count_replicas(
-            request->phase == PHASE_QUERY ? request->answered : register_holders(replica, request));
-        m.needed = replica->mode == &mode_cp ? replica->n_members / 2 + 1 : replica->n_members;
+        m.answered = count_voters(replica, request->phase == PHASE_QUERY
+                                               ? request->answered
+                                               : register_holders(replica, request));
+        m.needed = replica->mode == &mode_cp ? replica->n_voters / 2 + 1 : replica->n_members;
     }
     m.took_ns = replica->now - request->started_at;
     out_trace(out, &m.base);

@@ -63,8 +63,11 @@ struct cap {
     const Cap__Settings *settings;
     bool local_reads, write_first, wait_for_all, tell_once; /* These enable injected bugs. */
     node_id self;
-    const node_id *members;
+    node_id members[REPLICAS_MAX];
     uint32_t n_members;
+    /* Only the founding members count toward a majority, so that all majorities overlap. An added
+     * replica receives every value and serves clients, but does not vote. */
+    uint32_t n_voters;
     /* The primary replica in primary-backup mode, or NODE_NONE in the other modes. */
     node_id primary;
     nsec now;
@@ -112,7 +115,7 @@ static inline ProtobufCBinaryData text_to_protobuf(const struct text *t)
 }
 
 bool is_majority(const struct cap *replica, replica_set set);
-uint32_t count_replicas(replica_set set);
+uint32_t count_voters(const struct cap *replica, replica_set set);
 replica_set replica_bit(const struct cap *replica, node_id node);
 replica_set all_replicas(const struct cap *replica);
 

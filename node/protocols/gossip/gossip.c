@@ -153,18 +153,38 @@ static void on_message(struct gossip *node, const struct input *in, struct out *
         send_correction(node, node->peer_to_correct, out);
 }
 
+/* The seeds are the first members that have not been removed. */
+static void replace_removed_seeds(struct gossip *node, struct out *out)
+{
+    for (uint32_t i = 0, seeds = 0; i < node->n_initial_members && seeds < node->settings.seeds;
+         i++) {
+        const struct member *member = member_find(node, node->initial_members[i]);
+        if (!member)
+            member = member_add(node, node->initial_members[i], out);
+        seeds += !member->removed;
+    }
+}
+
 /* Stops tracking a node that the user has removed. Other link events are ignored, because SWIM
  * detects failures only by probing. */
-static void on_link(struct gossip *node, const struct input *in)
+static void on_link(struct gossip *node, const struct input *in, struct out *out)
 {
+    if (in->link.reason != LINK_REMOVED)
+        return;
     struct member *member = member_find(node, in->link.peer);
-    if (in->link.reason != LINK_REMOVED || !member || member->id == node->self || member->removed)
+    /* Remember an unknown node too, so that an old update cannot bring it back. */
+    if (!member && node->edition >= 5 && node->settings.membership && in->link.peer != NODE_NONE &&
+        in->link.peer < GOSSIP_NODES_MAX)
+        member = member_add(node, in->link.peer, out);
+    if (!member || member->id == node->self || member->removed)
         return;
     member->removed = true;
     node->n_active -= member_is_active(member);
     suspicion_end(node, member->id);
     if (node->probe.target == member->id)
         node->probe.stage = PROBE_NONE;
+    if (node->edition >= 5)
+        replace_removed_seeds(node, out);
 }
 
 static void on_settings(struct gossip *node, const struct input *in, struct out *out)
@@ -262,7 +282,7 @@ static void gossip_step(void *core, const struct input *in, struct out *out)
         on_message(node, in, out);
         break;
     case INPUT_LINK:
-        on_link(node, in);
+        on_link(node, in, out);
         break;
     case INPUT_WAKE:
         on_timer(node, out);

@@ -79,6 +79,7 @@ static void hashing_init(void *core, const struct core_config *config)
     struct hashing *node = core;
     node->memory = config->memory;
     node->self = config->self;
+    node->edition = config->edition;
     node->members = config->members;
     node->n_members = config->n_members;
     node->retry_at = NSEC_NEVER;
@@ -178,6 +179,8 @@ static void on_link(struct hashing *node, const struct input *in, struct out *ou
     for (uint32_t i = 0; i < node->n_peers; i++)
         if (node->peers[i].node == in->link.peer)
             node->peers[i].down = !in->link.up;
+    if (in->link.reason == LINK_REMOVED && ring_needs_takeover(node))
+        status_report_to_coordinator(node, out);
     if (!in->link.up)
         client_handle_link_down(node, in->link.peer, out);
 }

@@ -136,11 +136,15 @@ static bool layout_differs(const struct ring_layout *current, const Hashing__Lay
            memcmp(m->weights, current->weights, current->n * sizeof *m->weights) != 0;
 }
 
+/* Returns whether every remaining node has reported, and none of them has a newer ring. */
 static bool all_peers_reported(const struct hashing *node)
 {
-    for (uint32_t i = 0; i < node->n_peers; i++)
-        if (!node->peers[i].removed && !node->peers[i].reported)
+    for (uint32_t i = 0; i < node->n_peers; i++) {
+        const struct peer *peer = &node->peers[i];
+        bool ahead = node->edition >= 5 && peer->ring_version > node->ring.version;
+        if (!peer->removed && (!peer->reported || ahead))
             return false;
+    }
     return true;
 }
 
@@ -154,17 +158,18 @@ static void announce_ring(struct hashing *node, const Hashing__Ring *ring, struc
 }
 
 /* Ends the current migration, or starts a new one if the desired layout has changed. Only one
- * migration runs at a time, so a key is always at its current or its previous owners. The first
- * ring waits for a report from every initial member. */
+ * migration runs at a time, so a key is always at its current or its previous owners. A
+ * coordinator's first ring waits for a report from every member, because its predecessor may have
+ * announced a ring that it has not seen. */
 void coordinator_update_ring(struct hashing *node, struct out *out)
 {
     Hashing__Ring ring;
     Hashing__Layout layout = HASHING__LAYOUT__INIT;
     uint32_t nodes[NODES_MAX], weights[NODES_MAX];
-    if (find_coordinator(node) != node->self ||
-        (node->ring.version == 0 && !all_peers_reported(node)))
+    bool is_first = node->ring.version == 0 || ring_needs_takeover(node);
+    if (find_coordinator(node) != node->self || (is_first && !all_peers_reported(node)))
         return;
-    bool has_ring = ring_to_message(&node->ring, &ring, out);
+    (void)ring_to_message(&node->ring, &ring, out);
     if (node->ring.migrating) {
         ring.before = NULL;
         if (cluster_migration_is_done(node))
@@ -172,7 +177,7 @@ void coordinator_update_ring(struct hashing *node, struct out *out)
         return;
     }
     build_desired_layout(node, &layout, nodes, weights);
-    if (layout.n_nodes == 0 || (has_ring && !layout_differs(&node->ring.current, &layout)))
+    if (layout.n_nodes == 0 || (!is_first && !layout_differs(&node->ring.current, &layout)))
         return;
     ring.before = ring.now;
     ring.now = &layout;
@@ -185,7 +190,7 @@ void coordinator_update_ring(struct hashing *node, struct out *out)
 
 bool ring_change_is_pending(const struct hashing *node)
 {
-    return node->ring.version == 0 || node->ring.migrating ||
+    return node->ring.version == 0 || node->ring.migrating || ring_needs_takeover(node) ||
            layout_contains(&node->ring.current, node->self) != node_wants_on_ring(node);
 }
 

@@ -291,6 +291,12 @@ node_id ring_find_outdated_owner(const struct hashing *node, struct hashed_key k
     return NODE_NONE;
 }
 
+/* Returns whether the coordinator that created the current ring has been removed. */
+bool ring_needs_takeover(const struct hashing *node)
+{
+    return node->edition >= 5 && is_removed(node, node->ring.coordinator);
+}
+
 /* Stops waiting for a permanently removed node. Other replicas hand off its keys, and any key that
  * had no other replica is lost. */
 void ring_mark_removed(struct hashing *node, node_id id)
@@ -299,6 +305,9 @@ void ring_mark_removed(struct hashing *node, node_id id)
     if (!peer || peer->removed || id == node->self)
         return;
     peer->removed = true;
+    /* The removed node may have passed on a newer ring since the peers last reported. */
+    for (uint32_t i = 0; ring_needs_takeover(node) && i < node->n_peers; i++)
+        node->peers[i].reported = false;
     node->ring_check_needed = true;
     if (node->ring.migrating)
         handoff_reset_incoming(node);

@@ -140,6 +140,7 @@ struct hashing {
     const Hashing__Settings *settings;
     bool modulo, one_point, ring_before_data, serves_what_it_kept; /* These enable injected bugs. */
     node_id self;
+    uint32_t edition; /* See EDITION in core.h. */
     const node_id *members;
     uint32_t n_members;
     bool started;
@@ -196,6 +197,7 @@ void ring_recover(struct hashing *node, const Hashing__Ring *m, struct out *out)
 void ring_send(struct hashing *node, node_id to, struct out *out);
 bool ring_check_peer_version(struct hashing *node, node_id from, uint32_t version, struct out *out);
 node_id ring_find_outdated_owner(const struct hashing *node, struct hashed_key key);
+bool ring_needs_takeover(const struct hashing *node);
 void ring_mark_removed(struct hashing *node, node_id id);
 
 /* Implemented in ring_coordinator.c. */

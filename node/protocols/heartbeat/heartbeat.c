@@ -21,7 +21,7 @@ struct heartbeat {
     node_id self;
     bool started;
 
-    node_id *members; /* Ascending, self among them. Grows by those who beat to us uninvited. */
+    node_id *members; /* Ascending, self among them. */
     uint32_t n_members;
     node_id *successors; /* To whom we beat, ascending. */
     uint32_t n_successors;
@@ -247,6 +247,10 @@ static void on_message(struct heartbeat *h, const struct input *in, struct out *
 
 static void on_link(struct heartbeat *h, const struct input *in, struct out *out)
 {
+    if (in->link.reason == LINK_ADDED) {
+        learn(h, in->link.peer, out);
+        return;
+    }
     if (in->link.reason == LINK_REMOVED) {
         forget(h, in->link.peer, out);
         return;
@@ -260,7 +264,7 @@ static void on_link(struct heartbeat *h, const struct input *in, struct out *out
 
 static void on_settings(struct heartbeat *h, const struct input *in, struct out *out)
 {
-    rules_read(&h->rules, in->settings);
+    rules_read(&h->rules, in->settings, h->rules.edition);
     h->clock = clock_of(h, in);
     for (uint32_t i = 0; i < h->n_peers; i++) {
         uint32_t *samples = new_samples(h);
@@ -283,7 +287,7 @@ static void heartbeat_init(void *core, const struct core_config *config)
     struct heartbeat *h = core;
     h->memory = config->memory;
     h->self = config->self;
-    rules_read(&h->rules, config->settings);
+    rules_read(&h->rules, config->settings, config->edition);
     h->n_members = config->n_members;
     CHECK(h->n_members <= MEMBERS_MAX);
     h->members = obtain(h, NULL, h->n_members * sizeof h->members[0]);
@@ -385,6 +389,7 @@ const struct core_ops heartbeat_ops = {
     .schema = schema_heartbeat,
     .defaults = rules_defaults,
     .accept = rules_accept,
+    .additions = true,
     .init = heartbeat_init,
     .step = heartbeat_step,
     .deadline = heartbeat_deadline,

@@ -176,6 +176,15 @@ static void trace_gap(const struct peer *p, const Heartbeat__Beat *beat, uint64_
     out_detail(out, &t.base);
 }
 
+/* Returns whether the current silence is an outage, which says nothing about the usual intervals.
+ * Learning it would delay the detection of the next crash. Akka skips every interval that caused a
+ * suspicion. Allowing twice as long lets the detector still adapt to jitter and packet loss. */
+static bool is_outage(const struct peer *p, uint64_t now)
+{
+    uint64_t half = since(p->last_at, now) / 2;
+    return half > p->interval_ns && half > since(p->last_at, p->limits[PHI]);
+}
+
 void peer_beat(struct peer *p, const struct rules *rules, uint32_t boot,
                const Heartbeat__Beat *beat, uint64_t now, struct out *out)
 {
@@ -193,6 +202,8 @@ void peer_beat(struct peer *p, const struct rules *rules, uint32_t boot,
         p->interval_ns = beat->interval_ns;
         begin_detectors(p, p->phi.gaps.samples, rules);
     }
+    if (rules->edition >= 5 && is_outage(p, now))
+        phi_skip_gap(&p->phi);
     p->last_beat = beat->number;
     p->last_at = now;
     feed(p);

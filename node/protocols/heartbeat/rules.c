@@ -53,10 +53,11 @@ bool rules_accept(const ProtobufCMessage *settings, char *why, size_t size)
     return true;
 }
 
-void rules_read(struct rules *r, const ProtobufCMessage *settings)
+void rules_read(struct rules *r, const ProtobufCMessage *settings, uint32_t edition)
 {
     const Heartbeat__Settings *s = (const Heartbeat__Settings *)settings;
     *r = (struct rules){
+        .edition = edition,
         .interval_ns = s->interval_ms * NSEC_PER_MS,
         .timeout_ns = s->timeout_ms * NSEC_PER_MS,
         .margin_ns = s->margin_ms * NSEC_PER_MS,

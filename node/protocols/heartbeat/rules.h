@@ -6,6 +6,7 @@
 #include "heartbeat.pb-c.h"
 
 struct rules {
+    uint32_t edition; /* See EDITION in core.h. */
     uint64_t interval_ns;
     uint64_t timeout_ns;
     uint64_t margin_ns;
@@ -25,6 +26,6 @@ struct rules {
 void rules_defaults(ProtobufCMessage *settings);
 /* False and a sentence in `why` when they make no sense. */
 bool rules_accept(const ProtobufCMessage *settings, char *why, size_t size);
-void rules_read(struct rules *r, const ProtobufCMessage *settings);
+void rules_read(struct rules *r, const ProtobufCMessage *settings, uint32_t edition);
 
 #endif

@@ -56,6 +56,7 @@ static void lamport_init(void *core, const struct core_config *config)
     apply_settings(process, config->settings);
     process->algorithm =
         process->settings->lock == LAMPORT__LOCK__LAMPORT ? &mutex_lamport : &mutex_ricart_agrawala;
+    process->edition = config->edition;
     process->self = config->self;
     process->first = config->members[0];
     process->epoch_ns = config->epoch_ms * (int64_t)NSEC_PER_MS;
@@ -92,7 +93,9 @@ static bool handle_message(struct lamport *process, const struct input *in, stru
     if (!word || !process_bit(process, in->message.from) ||
         (m->kind_case == LAMPORT__MESSAGE__KIND_ORDER && !book_order_is_valid(process, m->order)))
         return false;
-    process->peers[process_index(process, in->message.from)].known = true;
+    struct peer *sender = &process->peers[process_index(process, in->message.from)];
+    sender->is_new |= !sender->known && process->holds_lock && process->edition >= 5;
+    sender->known = true;
     if (!record_receive_event(process, in, word, m, out))
         return false;
     if (m->kind_case == LAMPORT__MESSAGE__KIND_ORDER)

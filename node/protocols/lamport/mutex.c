@@ -79,6 +79,8 @@ const char *mutex_release(struct lamport *process, struct out *out)
     out_trace(out, &m.base);
     process->request_time = 0;
     process->holds_lock = false;
+    for (uint32_t i = 0; i < PROCESSES_MAX; i++)
+        process->peers[i].is_new = false;
     process->algorithm->on_release(process, out);
     return NULL;
 }
@@ -104,7 +106,11 @@ void mutex_handle_message(struct lamport *process, node_id from, const Lamport__
         peer->request_time = m->answer->asks;
     if (is_reply)
         peer->replied_to = m->answer->to;
-    if (is_request)
+    /* A new process never saw the holder's request, so its own may have a lower timestamp. It must
+     * not hear from the holder until the lock is released. */
+    if (is_request && peer->is_new)
+        peer->reply_deferred = true;
+    else if (is_request)
         process->algorithm->on_request(process, index, out);
 }
 

@@ -40,6 +40,7 @@ struct scheduled_action {
 /* What this process knows about another process. */
 struct peer {
     bool known;
+    bool is_new; /* The peer was added after this process took the lock that it now holds. */
     uint64_t request_time; /* The timestamp of the peer's pending lock request, or 0. */
     uint64_t latest_time;  /* The highest timestamp of any lock message from the peer. */
     uint64_t replied_to;   /* The timestamp of the last request that the peer replied to. */
@@ -51,6 +52,7 @@ struct lamport {
     const Lamport__Settings *settings;
     bool without_max, reordering, stale_hybrid; /* These enable injected bugs. */
     const struct mutex_algorithm *algorithm;
+    uint32_t edition; /* See EDITION in core.h. */
     node_id self;
     node_id first; /* The node with process index 0. */
     nsec now;

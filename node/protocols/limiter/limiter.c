@@ -17,6 +17,9 @@ static void init(void *core, const struct core_config *config)
                                           .hint = "this is a rate limiter, ask it CL.THROTTLE"};
     n->n_members = config->n_members < MEMBERS_MAX ? config->n_members : MEMBERS_MAX;
     memcpy(n->members, config->members, n->n_members * sizeof n->members[0]);
+    n->edition = config->edition;
+    n->founders = config->members;
+    n->n_founders = config->n_founders;
     n->asks = memory_alloc(n->memory, ASKS_MAX * sizeof *n->asks);
     CHECK(n->asks);
     n->release_at = NSEC_NEVER;

@@ -118,6 +118,9 @@ struct limiter_node {
     bool started;
     node_id members[MEMBERS_MAX];
     uint32_t n_members;
+    uint32_t edition; /* See EDITION in core.h. */
+    const node_id *founders;
+    uint32_t n_founders;
     struct rules rules;
     struct keys keys;
     struct limited *waiting; /* Entries with delayed requests. */

@@ -54,9 +54,12 @@ bool limiter_accept(const ProtobufCMessage *settings, char *why, size_t size)
 static void read_sharers(struct limiter_node *n, const Limiter__Settings *s)
 {
     struct rules *r = &n->rules;
-    for (uint32_t i = 0; i < n->n_members && r->n_sharers < s->sharers; i++)
-        if (n->members[i] >= s->shared_from)
-            r->sharers[r->n_sharers++] = n->members[i];
+    /* Only founding members share a limit, so that all gateways agree on each key's owner. */
+    const node_id *members = n->edition >= 5 ? n->founders : n->members;
+    uint32_t n_members = n->edition >= 5 ? n->n_founders : n->n_members;
+    for (uint32_t i = 0; i < n_members && r->n_sharers < s->sharers; i++)
+        if (members[i] >= s->shared_from)
+            r->sharers[r->n_sharers++] = members[i];
     while (r->my_share < r->n_sharers && r->sharers[r->my_share] != n->self)
         r->my_share++;
 }

@@ -44,8 +44,9 @@ static bool list_contains(const struct replica_list *list, node_id id)
 uint8_t quorum_replica_sets(const struct quorum *node, node_id id, uint32_t n)
 {
     const struct replica_list *current = &node->settings.replicas;
+    uint32_t n_default = n < node->n_founders ? n : node->n_founders;
     bool is_current =
-        current->n == n ? list_contains(current, id) : quorum_member_index(node, id) < n;
+        current->n == n ? list_contains(current, id) : quorum_member_index(node, id) < n_default;
     return (uint8_t)((is_current ? SET_CURRENT : 0) |
                      (list_contains(&node->settings.former, id) ? SET_FORMER : 0));
 }
@@ -59,14 +60,21 @@ static void apply_settings(struct quorum *node, const ProtobufCMessage *settings
         node->resend_ns = node->settings.hint_window_ns / 2;
 }
 
+static void add_member(struct quorum *node, node_id id)
+{
+    if (node->n_members < MEMBERS_MAX)
+        node->members[node->n_members++] = id;
+}
+
 static void quorum_init(void *core, const struct core_config *config)
 {
     struct quorum *node = core;
     node->memory = config->memory;
     node->edition = config->edition;
     node->self = config->self;
-    node->members = config->members;
-    node->n_members = config->n_members < MEMBERS_MAX ? config->n_members : MEMBERS_MAX;
+    for (uint32_t i = 0; i < config->n_members; i++)
+        add_member(node, config->members[i]);
+    node->n_founders = node->edition >= 5 ? config->n_founders : MEMBERS_MAX;
     node->connections =
         (struct connections){.memory = config->memory,
                              .limit = CLIENTS_MAX,
@@ -173,6 +181,8 @@ static void dispatch_input(struct quorum *node, const struct input *in, struct o
         on_message(node, in, out);
         break;
     case INPUT_LINK:
+        if (in->link.reason == LINK_ADDED)
+            add_member(node, in->link.peer);
         on_link(node, in->link.peer, in->link.up);
         break;
     case INPUT_REQUEST:
@@ -284,6 +294,7 @@ const struct core_ops quorum_ops = {
     .defaults = quorum_defaults,
     .accept = quorum_validate_settings,
     .log_options = quorum_log_options,
+    .additions = true,
     .init = quorum_init,
     .step = quorum_step,
     .deadline = quorum_deadline,

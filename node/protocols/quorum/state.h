@@ -137,8 +137,9 @@ struct quorum {
     /* The version of the protocol's rules that this run follows. See EDITION in core.h. */
     uint32_t edition;
     node_id self;
-    const node_id *members;
+    node_id members[MEMBERS_MAX];
     uint32_t n_members;
+    uint32_t n_founders; /* An added node is a replica only if the setting `replicas` names it. */
     bool link_down[MEMBERS_MAX]; /* link_down[i] is true while the link to members[i] is down. */
     bool started;
     nsec now;

@@ -175,14 +175,16 @@ static void follow_members(struct raft *r)
         add_peer(r, m->learners[i]);
 }
 
-/* The first members, before any entry tells: see Settings.founders. */
+/* The first members, before any entry tells: see Settings.founders. An added node is never one of
+ * them, so it waits until a leader adds it to the configuration. */
 void members_found(struct raft *r, const struct core_config *config)
 {
     struct membership first = {0};
     for (uint32_t i = 0; i < config->n_members; i++) {
         node_id id = config->members[i];
         know(r, id);
-        bool founder = r->settings->founders == 0 || id <= r->settings->founders;
+        bool founder =
+            i < config->n_founders && (r->settings->founders == 0 || id <= r->settings->founders);
         if (founder && first.members.n_voters < MEMBERS_MAX)
             first.members.voters[first.members.n_voters++] = id;
     }

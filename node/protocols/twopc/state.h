@@ -198,7 +198,7 @@ struct twopc {
     struct twopc_settings settings;
     node_id self;
     const node_id *members;
-    uint32_t n_members;
+    uint32_t n_members;          /* Only the founding members count, because keys never move. */
     uint32_t self_index;         /* This node's index in `members`. */
     uint32_t n_instances;        /* The number of protocols that run on this node. */
     bool link_down[MEMBERS_MAX]; /* link_down[i] is true while the link to members[i] is down. */

@@ -57,8 +57,8 @@ static void twopc_init(void *core, const struct core_config *config)
     node->edition = config->edition;
     node->n_instances = config->n_instances;
     node->members = config->members;
-    node->n_members = config->n_members < MEMBERS_MAX ? config->n_members : MEMBERS_MAX;
-    while (node->self_index + 1 < node->n_members && node->members[node->self_index] != node->self)
+    node->n_members = config->n_founders < MEMBERS_MAX ? config->n_founders : MEMBERS_MAX;
+    while (node->self_index + 1 < MEMBERS_MAX && node->members[node->self_index] != node->self)
         node->self_index++;
     node->connections = (struct connections){
         .memory = config->memory,

@@ -139,6 +139,18 @@ static bool member_at(struct heartbeat_check *h, const Orrery__Start *s, uint32_
     return found;
 }
 
+/* Running nodes learn of every added node, so the newest node's member list applies to all. */
+static const Orrery__Start *latest_roster(const struct heartbeat_check *h, const Orrery__Start *own)
+{
+    for (uint32_t node = h->check->n; own->edition >= 5 && own->n_members && node > own->node;
+         node--) {
+        const Orrery__Start *other = h->check->witnesses[node - 1].start;
+        if (other && other->n_members >= own->n_members && other->members[0] == own->members[0])
+            return other;
+    }
+    return own;
+}
+
 bool heartbeat_watches(struct heartbeat_check *h, uint32_t node, uint32_t peer)
 {
     const struct rules *r = &heartbeat_watcher(h, node)->rules;
@@ -149,7 +161,8 @@ bool heartbeat_watches(struct heartbeat_check *h, uint32_t node, uint32_t peer)
     size_t n;
     if (!r->told || !s->start || !p || s->removed || check_witness(h->check, peer)->removed)
         return false;
-    if (!member_at(h, s->start, node, &me, &n) || !member_at(h, s->start, peer, &other, &n))
+    const Orrery__Start *roster = latest_roster(h, s->start);
+    if (!member_at(h, roster, node, &me, &n) || !member_at(h, roster, peer, &other, &n))
         return p->heard && !r->ring;
     size_t behind = (me + n - other) % n;
     return !r->ring || behind <= r->neighbours;

@@ -135,6 +135,8 @@ static void take_start(struct raft_check *r, uint32_t node)
     n->n_voters = n->n_outgoing = 0;
     const char *founders = instance_setting(i, "founders");
     uint64_t most = founders ? strtoull(founders, NULL, 10) : 0;
+    if (s->start->last_founder && (most == 0 || most > s->start->last_founder))
+        most = s->start->last_founder;
     for (size_t k = 0; k < s->start->n_members && n->n_voters < MEMBERS_SHOWN_MAX; k++)
         if (most == 0 || s->start->members[k] <= most)
             n->voters[n->n_voters++] = s->start->members[k];

@@ -300,15 +300,6 @@ bool schema_field(const struct schema_type *t, uint32_t i, struct schema_field *
     return true;
 }
 
-bool schema_value(const struct schema_type *t, uint32_t i, const char **name, int32_t *value)
-{
-    if (!t->is_enum || i >= t->n)
-        return false;
-    *name = t->values[i].name;
-    *value = t->values[i].number;
-    return true;
-}
-
 bool schema_enum_value(const struct schema_type *t, const char *name, int32_t *value)
 {
     for (uint32_t i = 0; t->is_enum && i < t->n; i++)

@@ -57,7 +57,6 @@ struct schema_field {
 };
 uint32_t schema_fields(const struct schema_type *t);
 bool schema_field(const struct schema_type *t, uint32_t i, struct schema_field *field);
-bool schema_value(const struct schema_type *t, uint32_t i, const char **name, int32_t *value);
 bool schema_enum_value(const struct schema_type *t, const char *name, int32_t *value);
 const char *schema_enum_name(const struct schema_type *t, int32_t value);
 const char *schema_name(const struct schema_type *t);

@@ -23,7 +23,6 @@ struct world {
     struct arena arena;
     struct random random;
     struct memory memory;
-    uint64_t lamport;
     struct group *g;
     nsec now;
     uint32_t edition;
@@ -39,7 +38,6 @@ static struct world *create_world(uint64_t seed)
     w->out.ops = &kafka_ops;
     w->out.arena = &w->arena;
     w->out.random = &w->random;
-    w->out.lamport = &w->lamport;
     w->g = group_new(&w->memory, "readers");
     w->now = NSEC_PER_S;
     w->edition = EDITION;
