@@ -1,5 +1,5 @@
 /* Describes the effects that look the same in every protocol: broken connections, lost or late
- * messages, slow syncs, and recovery from disk. */
+ * messages, slow syncs, and torn records. */
 #include "incidents/internal.h"
 
 #include "timeline/sentence.h"
@@ -57,8 +57,7 @@ static void describe_lost_connection(struct tracker *t, const struct entry *e)
     struct incident *x = silent ? cause_of_no_reply(t, e->node, node_bit(peer),
                                                     tracker_ago(t, MILLISECONDS(SILENCE_MS)))
                                 : incident_get(t, down->active ? down->fault : 0);
-    if (!x || t->nodes[e->node].started_ns > x->root.ns || x->id != t->latest ||
-        (x->own_steps && !t->narrator->watches_connections))
+    if (!x || t->nodes[e->node].started_ns > x->root.ns || x->id != t->latest)
         return;
     struct incident_step *s =
         add_event_if_new_node(t, x, silent ? "timed out" : "closed", node_bit(peer));
@@ -184,26 +183,6 @@ static void on_slow_sync(struct tracker *t, const struct entry *e)
                  NAMES(t, node_bit(e->node)), DURATION(took_ns));
 }
 
-static void on_recovered(struct tracker *t, const struct entry *e)
-{
-    struct tracked_node *n = &t->nodes[e->node];
-    if (!wire_number(e->head.payload, RECOVERED_LAST)) {
-        n->recovered_records += !wire_number(e->head.payload, RECOVERED_EMPTY);
-        return;
-    }
-    struct incident *x = incident_get(t, n->down.repair);
-    if (!x || x->own_steps || !n->recovered_records)
-        return;
-    struct incident_step *s = step_add_event(x, "recovered", t->now);
-    s->total += n->recovered_records;
-    s->minor = true;
-    n->recovered_records = 0;
-    step_say(s, "%s read %s%s back from %s.", NAMES(t, s->nodes),
-             agree(s->nodes, "", "a total of "),
-             COUNT(s->total, "storage record", "storage records"),
-             agree(s->nodes, "its disk", "their disks"));
-}
-
 static void on_torn_record(struct tracker *t, const struct entry *e)
 {
     struct incident *x = incident_get(t, t->nodes[e->node].down.repair);
@@ -226,9 +205,11 @@ void narrate_generic_event(struct tracker *t, const struct entry *e)
             describe_first_message_on_link(t, e, &t->links[e->head.peer][e->node]);
         break;
     case BODY(LINK):
+        if (!t->narrator->watches_connections)
+            break;
         if (!wire_number(e->head.payload, LINK_UP))
             describe_lost_connection(t, e);
-        else if (t->narrator->watches_connections)
+        else
             describe_new_connection(t, e);
         break;
     case BODY(DROP):
@@ -241,9 +222,6 @@ void narrate_generic_event(struct tracker *t, const struct entry *e)
     case BODY(DURABLE):
         if (n->disk.active)
             on_slow_sync(t, e);
-        break;
-    case BODY(RECOVERED):
-        on_recovered(t, e);
         break;
     case BODY(TORN):
         on_torn_record(t, e);

@@ -7,6 +7,8 @@
 #include "incidents/incidents.h"
 #include "incidents/narrator.h"
 
+enum { EDITION_WITH_FOUNDERS = 5 }; /* Since this edition, nodes agree on the founding members. */
+
 #define FATE(name) ORRERY__INCIDENT_MESSAGE__FATE__##name
 
 /* Returns the nodes that faults can affect. A test's own clients and services are exempt. */

@@ -86,9 +86,11 @@ struct narrator {
      * tracker then ignores the clients' Invoke and Complete events. */
     bool own_requests;
     bool own_arrows; /* The narrator chooses which messages to draw for requests and commands. */
-    /* The protocol reacts to a lost connection, so report that even beside the narrator's own
-     * steps. */
+    /* The protocol reacts to a lost connection, so connections are worth reporting. */
     bool watches_connections;
+    /* A sentence about what an added node does, if it is not an ordinary member. */
+    const char *added_node;
+    bool keeps_removed_nodes; /* The other nodes treat a removed member as if it were down. */
     /* Requests have no timeout, and a message that dies with its recipient leaves no event. Any
      * crash thus ends the accounts of the requests in progress. */
     bool crash_ends_requests;
@@ -126,7 +128,8 @@ struct tracked_link {
 
 struct tracked_node {
     uint32_t boot;
-    node_set members; /* The membership with which this incarnation's protocol started. */
+    node_set members;  /* The members that this incarnation has been told about. */
+    node_set founders; /* The members that count toward a fixed quorum. */
     /* The ordinal of the input event that the node is handling, such as a received message. */
     uint64_t input;
     uint32_t input_from; /* The sender, if the current input is a message. */
@@ -140,7 +143,7 @@ struct tracked_node {
     uint32_t pending;         /* The number of client requests that the node has not answered. */
     uint64_t client, request; /* The connection and number of the latest client request. */
     uint64_t last_do_ask;     /* The number of the latest request that a `do` command has made. */
-    uint64_t started_ns, recovered_records;
+    uint64_t started_ns;
     struct outage down, paused, disk, clock;
     node_set cut_from, cut_to;   /* The peers whose links to or from this node are cut. */
     uint32_t fault_on_all_links; /* The latest fault on its links to all nodes, even future ones. */
@@ -210,7 +213,9 @@ struct tracker {
     /* The remaining members are internal to the tracker. Narrators must not use them. */
     const struct narrator *narrator;
     node_set started, listed; /* The nodes that have started, and the members' peers. */
-    node_set bridges;         /* Peers that connect members which do not know each other. */
+    uint32_t edition;
+    node_set added;   /* The nodes that the user has added. */
+    node_set bridges; /* Peers that connect members which do not know each other. */
     bool has_role_names;
     bool actor_unknown; /* The events do not tell a script's commands from the user's. */
     bool automatic;     /* The current command is neither the user's nor a step of an attempt. */

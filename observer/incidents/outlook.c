@@ -157,6 +157,8 @@ static void compute_outlook(const struct tracker *t, const struct incident *x, s
         t->narrator->outlook(t, x, o);
     else
         compute_generic_outlook(t, x, o);
+    if (o->state == STATE(TOLERATED) && t->requests.failed > x->requests_before.failed)
+        o->state = STATE(DEGRADED);
 }
 
 /* A node that a disk error has shut down stays down after the disk's repair. */
@@ -171,36 +173,6 @@ static void describe_lasting_fault(const struct tracker *t, const struct inciden
         outlook_say(o, o->state, "%s %s down.", NAMES(t, down), agree(down, "is", "are"));
     else
         outlook_say(o, o->state, "This fault is still in effect.");
-}
-
-/* Updates the status of an earlier fault that is still active. The fault keeps its headline, so
- * that it is not blamed for the effects of later actions. */
-static void compute_earlier_fault_outlook(const struct tracker *t, const struct incident *x,
-                                          struct outlook *o)
-{
-    const struct outlook *own = x->has_last_outlook ? &x->last_outlook : &x->outlook;
-    o->state = own->state;
-    bool still_hurts = false;
-    for (size_t i = 0; i < x->n_steps && (x->delays || x->verb == VERB(DISK)); i++)
-        still_hurts |= x->steps[i].reaction && x->steps[i].last_ns > t->latest_ns;
-    /* Detecting a fault does not end the blockage that it caused. */
-    if (is_unresolved(o) || (o->state == STATE(TOLERATED) && still_hurts) ||
-        (o->state == STATE(DETECTED) && x->last_outlook.state == STATE(BLOCKED))) {
-        o->state = x->outlook.state;
-        compute_outlook(t, x, o);
-    }
-    /* A later action gets the blame if this fault was never tested, or if it can only delay. */
-    bool blameless = (own->state == STATE(UNTESTED) && !still_hurts && is_unresolved(o)) ||
-                     (x->delays && o->state == STATE(BLOCKED) && own->state == STATE(DEGRADED));
-    o->state = blameless ? own->state : o->state;
-    if (blameless || !is_unresolved(o))
-        describe_lasting_fault(t, x, o);
-    memcpy(o->headline, own->headline, sizeof o->headline);
-    if (own->state == STATE(BLOCKED) && !x->blocked_before && outlook_works(o) &&
-        (o->n_claims || !own->n_claims)) {
-        o->state = STATE(RECOVERED);
-        outlook_set_headline(o, "%s, but the system recovered later", own->headline);
-    }
 }
 
 /* Appends notes about earlier faults, degraded links and lost events, which the protocol's own
@@ -251,10 +223,11 @@ struct outlook outlook_now(const struct tracker *t, const struct incident *x)
         return request_outlook(t, x);
     if (!incident_is_current(t, x))
         return past_outlook(x);
-    struct outlook o = x->outlook;
+    /* Only the latest action gets a fresh verdict, so no fault is blamed for a later one. */
+    struct outlook o = x->id == t->latest ? x->outlook : past_outlook(x);
     suggest_repair(t, x, &o);
     if (x->id != t->latest) {
-        compute_earlier_fault_outlook(t, x, &o);
+        describe_lasting_fault(t, x, &o);
         return o;
     }
     compute_outlook(t, x, &o);

@@ -84,6 +84,10 @@ static void apply_process_action(struct tracker *t, struct incident *x, uint32_t
     if (x->verb == VERB(RESTART))
         n->down.repair = x->id; /* The outage ends when the new process is spawned. */
     if (x->verb == VERB(REMOVE)) {
+        if (t->narrator->keeps_removed_nodes && t->edition >= EDITION_WITH_FOUNDERS &&
+            (x->nodes & t->members & ~t->added) == node_bit(node))
+            step_append(x->steps,
+                        "The founding members are fixed, so a removed one counts as down.");
         t->all &= ~node_bit(node);
         t->members &= t->all;
         outages_discount_node(t, node);
@@ -218,7 +222,6 @@ void handle_process_spawn(struct tracker *t, uint32_t node)
     t->all |= node_bit(node);
     t->down &= ~node_bit(node);
     n->started_ns = t->now.ns;
-    n->recovered_records = 0;
     outage_end(t, &n->down, x);
     band_end_everywhere(t, node, BAND(DOWN));
     if (!x)
@@ -226,6 +229,7 @@ void handle_process_spawn(struct tracker *t, uint32_t node)
     n->down.repair = x->id;
     n->down.to_ns = t->now.ns;
     x->steps[0].nodes = x->nodes |= node_bit(node);
+    t->added |= is_new ? node_bit(node) : 0;
     if (is_new && !x->has_result)
         outlook_set_headline(&x->outlook, "%s %s added", NAMES(t, x->nodes),
                              agree(x->nodes, "was", "were"));

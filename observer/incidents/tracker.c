@@ -120,6 +120,10 @@ static void choose_narrator(struct tracker *t, const Orrery__Start *start)
     node_set bridges = apart ? peers & t->listed & ~t->started : 0;
     t->bridges |= bridges;
     t->listed |= peers;
+    /* In older editions, a majority of added nodes could form a cluster of its own. */
+    node_set members = t->nodes[t->now.node].members;
+    apart |=
+        t->edition < EDITION_WITH_FOUNDERS && 2 * set_size(members & t->added) > set_size(members);
     t->mixed = !narrated || (t->state && (subject->narrator != before || (apart && !bridges)));
     t->narrator = t->mixed ? &no_narrator : subject->narrator;
     t->members = t->mixed ? 0 : t->members | node_bit(t->now.node);
@@ -148,7 +152,14 @@ static void register_incarnation(struct tracker *t, const struct entry *e)
     const Orrery__Instance *instance = start->instances[0];
     n->members = instance->n_members ? set_of(instance->members, instance->n_members)
                                      : set_of(start->members, start->n_members);
+    n->founders =
+        start->last_founder ? n->members & (node_bit(start->last_founder + 1) - 1) : n->members;
+    t->edition = start->edition;
     choose_narrator(t, start);
+    struct incident *x =
+        e->boot == 1 && start->last_founder ? incident_get(t, n->down.repair) : NULL;
+    if (x && t->narrator->added_node && (x->nodes & t->members) == node_bit(e->node))
+        step_append(x->steps, "%s", t->narrator->added_node);
     t->actor_unknown |= t->scripted && start->edition < EDITION_WITH_ACTORS;
     assign_trace_handlers(t, e->node);
     settings_on_start(t, start->instances[0]);
@@ -197,6 +208,9 @@ static void track_node_input(struct tracker *t, const struct entry *e)
         requests_receive_command(t, e);
     } else if (e->head.body == BODY(SETTING)) {
         settings_on_change(t, e);
+    } else if (e->head.body == BODY(LINK) &&
+               wire_number(e->head.payload, LINK_REASON) == ORRERY__LINK_REASON__LINK_ADDED) {
+        n->members |= node_bit(wire_number(e->head.payload, LINK_PEER));
     }
 }
 

@@ -269,11 +269,14 @@ static void put_request(struct builder *b)
     b->message.request = m;
 }
 
-static const char *state_label(const struct incident *x, Orrery__Incident__State state)
+static const char *state_label(const struct tracker *t, const struct incident *x,
+                               Orrery__Incident__State state)
 {
     static const char *const labels[] = {"still unfolding", "detected", "blocked", "recovered",
                                          "tolerated",       "done",     "failed",  "ended",
                                          "untested",        "degraded"};
+    if (state == STATE(ENDED) && x->kind == KIND(FAULT) && x->outages && incident_is_current(t, x))
+        return "still in effect";
     if (state == STATE(HARMED))
         return x->harm == FACT(LOST)                                 ? "data lost"
                : x->harm == FACT(STALE) || x->harm == FACT(DIVERGED) ? "inconsistent"
@@ -299,7 +302,7 @@ static void put_outlook(struct builder *b)
             if (o.claims[i].operations >> op & 1)
                 put_claim(b, &o.claims[i], op);
     b->message.state = o.state;
-    b->message.state_label = copy_string(b, state_label(b->x, o.state));
+    b->message.state_label = copy_string(b, state_label(b->t, b->x, o.state));
     b->message.headline = copy_sentence(b, b->x->harm ? b->x->harm_headline : o.headline);
     b->message.waiting = copy_sentence(b, o.waiting);
     b->message.actions = allocate(b, o.n_actions * sizeof(void *));

@@ -31,7 +31,6 @@ static const struct {
     const char *protocol, *text;
     struct timed_command commands[COMMANDS_MAX];
 } cases[] = {
-    {"quorum", "got a connection error, because", {{"pause n4", 1}, {"kill n2", 2000}}},
     {"quorum", "n4 is isolated.", {{"isolate n4", 500}, {"kill n2", 2000}}},
     {"quorum", "No node has reacted to this fault", {{"link n1 n2 --cut", 3000}}},
     {"quorum", "No node has reacted to this repair", {{"link n1 n2 --cut", 500}, {"heal", 3000}}},

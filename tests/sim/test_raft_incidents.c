@@ -34,7 +34,6 @@ static const struct {
     {{"link n1 all --delay 60ms", "ask n1 SET x 1"}, 500, 1000, "reply over a slow link"},
     {{"link n1 all --delay 60ms", "ask n1 GET x"}, 500, 1000, "reply over a slow link"},
     {{"kill n3,n4,n5", "ask n1 SET x 1", "restart n3"}, 100, 3000, "committed the pending write"},
-    {{"ask n1 SET x 1"}, 0, 1000, "first appended a session entry"},
     {{"isolate n2", "ask n2 SET x 1", "ask n1 SET x 2"}, 1000, 1000, "n1 appended the write"},
 };
 

@@ -62,6 +62,7 @@ static void caller_defaults(ProtobufCMessage *settings)
     s->every_ms = 300;
     s->saves = 40;
     s->patience_ms = 3000;
+    s->key = (char *)(uintptr_t) "x";
 }
 
 /* Parses a list such as "n5,n10". */
@@ -85,12 +86,17 @@ static bool parse_node_list(struct bytes text, struct nodes *into)
 
 static bool validate_settings(const ProtobufCMessage *settings, char *why, size_t size)
 {
-    enum { HOUR_MS = 3600 * 1000 };
+    enum { HOUR_MS = 3600 * 1000, KEY_MAX = 32 };
     const Caller__Settings *s = (const Caller__Settings *)settings;
     struct nodes nodes;
     if (!parse_node_list(bytes_str(s->nodes), &nodes)) {
         (void)snprintf(why, size, "nodes must list at most 16 nodes, such as 'n5,n10', not '%.40s'",
                        s->nodes);
+        return false;
+    }
+    if (!*s->key || strlen(s->key) > KEY_MAX) {
+        (void)snprintf(why, size, "key must have 1 to %d bytes, but '%.40s' does not", KEY_MAX,
+                       s->key);
         return false;
     }
     return settings_within("every_ms", s->every_ms, 0, HOUR_MS, why, size) &&
@@ -185,12 +191,12 @@ static void generate_unique_value(const struct caller *caller, struct text *into
         (void)snprintf(into->chars, TEXT_MAX, "%s%" PRIu32, places[i % PLACES], round + 1);
 }
 
-/* Reads or writes the key x at the configured replicas, or at one random replica if none are
- * configured. */
+/* Reads or writes the configured key at the configured replicas, or at one random replica if none
+ * are configured. */
 static void send_random_request(struct caller *caller, struct out *out)
 {
-    struct pending_request request = {.is_write = out_random(out, 100) < caller->settings->saves,
-                                      .key = {"x"}};
+    struct pending_request request = {.is_write = out_random(out, 100) < caller->settings->saves};
+    (void)snprintf(request.key.chars, TEXT_MAX, "%s", caller->settings->key);
     struct nodes nodes;
     (void)parse_node_list(bytes_str(caller->settings->nodes), &nodes);
     if (nodes.n == 0)

@@ -411,6 +411,8 @@ const struct narrator breaker_narrator = {
     .state_size = sizeof(struct story),
     .traces = traces,
     .event = on_event,
+    .added_node = "An added service gets no requests from a caller that is already running.",
+    .keeps_removed_nodes = true,
     .outlook = describe_status,
     .roles_are_names = true,
 };

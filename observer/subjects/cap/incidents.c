@@ -44,7 +44,6 @@ struct call {
 
 struct story {
     node_set in_use;    /* The replicas that have received a request. */
-    node_set writers;   /* The replicas that have created a version. */
     bool missed_quorum; /* Some rejection had nothing to do with a primary. */
     struct key keys[KEYS_MAX];
     struct call calls[NODE_SET_SIZE][CALLS_MAX]; /* By client and request number. */
@@ -84,17 +83,16 @@ static node_set in_mode(const struct tracker *t, node_set nodes, Cap__Way mode)
     return nodes;
 }
 
-/* A replica keeps the membership that it started with, and ignores every other node. */
 static bool is_majority(const struct tracker *t, uint32_t node, node_set nodes)
 {
-    return 2 * set_size(nodes & t->nodes[node].members) > set_size(t->nodes[node].members);
+    return 2 * set_size(nodes & t->nodes[node].founders) > set_size(t->nodes[node].founders);
 }
 
 static uint32_t primary_of(const struct tracker *t, uint32_t replica)
 {
     uint64_t place = tracker_setting(t, replica, "primary");
-    FOR_NODES (node, t->nodes[replica].members)
-        if (--place == 0 || !set_next(t->nodes[replica].members, node))
+    FOR_NODES (node, t->nodes[replica].founders)
+        if (--place == 0 || !set_next(t->nodes[replica].founders, node))
             return node;
     return 0;
 }
@@ -234,7 +232,6 @@ static void on_value_stored(struct tracker *t, const void *trace)
     if (k->newest < k->held[node]) {
         k->newest = k->held[node];
         k->newest_ns = t->now.ns;
-        ((struct story *)t->state)->writers |= node_bit(m->saver);
     }
     if (!m->from) /* The value came from the replica's own disk. */
         return;
@@ -329,7 +326,7 @@ static void on_request_rejected(struct tracker *t, const void *trace)
     uint32_t node = t->now.node;
     struct key *k = find_or_reset_key_slot(t, m->key);
     struct request *r = find_request(t, k, m->call);
-    node_set awaited = m->answered ? t->nodes[node].members : node_bit(primary_of(t, node));
+    node_set awaited = m->answered ? t->nodes[node].founders : node_bit(primary_of(t, node));
     struct story *story = t->state;
     story->missed_quorum |= m->answered > 0;
     request_report_rejection(t, awaited, m->took_ns, m->perhaps,
@@ -410,8 +407,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
 {
     const struct story *story = t->state;
     const unsigned both = OP(READ) | OP(WRITE);
-    node_set running = tracker_running(t) & t->members, blocked = 0, ignored = 0, apart = 0,
-             primaries = 0;
+    node_set running = tracker_running(t) & t->members, blocked = 0, apart = 0, primaries = 0;
     node_set consistent = in_mode(t, running, CAP__WAY__SURE),
              backups = in_mode(t, running, CAP__WAY__PRIMARY),
              available = running & ~consistent & ~backups;
@@ -424,7 +420,6 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
         blocked |=
             (primary ? present & primary : is_majority(t, node, present)) ? 0 : node_bit(node);
         primaries |= primary;
-        ignored |= ~t->nodes[node].members;
         apart |= running & ~present;
     }
     uint32_t primary = set_next(primaries, 0);
@@ -433,7 +428,6 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
           "a replica that cannot reach a majority must reject requests to stay consistent");
     CLAIM(t, x, o, both, VERDICT(WORKS), consistent & ~blocked,
           "a majority of the replicas is reachable",
-          .doubt = ignored & story->writers ? "a replica rejects values from non-members" : NULL,
           .scope = stopped ? PHRASE("through %s", NAMES(t, consistent & ~blocked)) : NULL);
     CLAIM(t, x, o, OP(WRITE), VERDICT(BLOCKED), agreed & blocked,
           PHRASE("the primary, n%u, is unreachable", primary));
@@ -447,9 +441,6 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
           .scope = stopped ? PHRASE("through %s", NAMES(t, available)) : NULL);
     CLAIM(t, x, o, both, VERDICT(BLOCKED), stopped,
           PHRASE("%s not running", agree(stopped, "it is", "they are")));
-    if (ignored & running)
-        outlook_append(o, "Older replicas will ignore %s until they restart.",
-                       NAMES(t, ignored & running));
     if (apart & ~consistent)
         outlook_append(o, "A replica that is cut off may serve stale reads.");
     if (t->in_lab_sandbox && (x->verb == VERB(KILL) || x->verb == VERB(PAUSE)) &&
@@ -473,5 +464,7 @@ const struct narrator cap_narrator = {
     .traces = traces,
     .modeled_settings = (const char *const[]){"way", "primary", "every_ms", "saves", NULL},
     .opened = on_incident_opened,
+    .added_node = "An added replica receives every write, but never counts toward a majority.",
+    .keeps_removed_nodes = true,
     .outlook = describe_status,
 };

@@ -23,7 +23,6 @@ struct suspicion {
 struct story {
     node_set peers[NODE_SET_SIZE][DEAD + 1];                   /* Indexed by [observer][state]. */
     struct suspicion suspicions[NODE_SET_SIZE][NODE_SET_SIZE]; /* Indexed by [observer][peer]. */
-    uint32_t added_by[NODE_SET_SIZE];
     uint32_t start, false_suspicion;
     uint64_t false_suspicion_ns;
 };
@@ -111,11 +110,6 @@ static struct incident *find_detector_change(const struct tracker *t, uint32_t p
 {
     static const char *const limits[] = {"timeout_ms", "phi", "margin_ms", "transport"};
     uint32_t node = t->now.node;
-    struct incident *added = incident_get(t, ((const struct story *)t->state)->added_by[node]);
-    if (added && t->nodes[peer].started_ns < added->root.ns &&
-        !t->links[node][peer].heard.ordinal &&
-        tracker_setting(t, node, "watch") == HEARTBEAT__WATCH__RING)
-        return added;
     struct incident *changes[] = {
         cause_of_setting(t, node, limits[tracker_setting(t, node, "detector") % 4]),
         cause_of_setting(t, node, "detector"), cause_of_setting(t, peer, "interval_ms"),
@@ -164,19 +158,21 @@ static void describe_suspicion(struct tracker *t, struct incident *x, uint32_t p
     struct incident_step *s =
         step_assert(step_add_reaction(x, key, t->now), FACT(SUSPECTED), node_bit(peer));
     struct phrase peers = add_peer(t, s, peer, t->in_task ? 0 : timeout_ns);
+    bool by_phi = !t->in_task;
+    FOR_NODES (monitor, s->nodes)
+        by_phi &= tracker_setting(t, monitor, "detector") == HEARTBEAT__DETECTOR__PHI_ACCRUAL;
     if (!timeout_ns)
         step_say(s, "%s saw the TCP connection close, so %s suspected %s at once.",
                  NAMES(t, s->nodes), agree(s->nodes, "it", "they"), peers.text);
     else
-        step_say(s, "%s heard nothing from %s for a whole timeout%s, so %s suspected %s.",
-                 NAMES(t, s->nodes), peers.text,
-                 s->total ? PHRASE(" of %s", DURATION(s->total)) : "",
+        step_say(s, "%s heard nothing from %s %s, so %s suspected %s.", NAMES(t, s->nodes),
+                 peers.text,
+                 by_phi     ? "until the phi accrual detector reached its threshold"
+                 : s->total ? PHRASE("for a whole timeout of %s", DURATION(s->total))
+                            : "for a whole timeout",
                  agree(s->nodes, "it", "they"),
                  s->nodes == s->about ? "a crash" : agree(s->about, peers.text, "those peers"));
-    if (x->verb == VERB(ADD))
-        step_append(
-            s, "When a node joins the ring, its predecessors are not told to send it heartbeats.");
-    else if (mistaken && !reverse && set_size(s->about) == 1)
+    if (mistaken && !reverse && set_size(s->about) == 1)
         step_append(s, "This was a false positive, because n%u had not crashed.", peer);
     /* The detector ignores a heartbeat that a newer one has overtaken. */
     if (!reverse && b->ever_heard && t->links[peer][node].heard.ns < since_ns + timeout_ns / 10)
@@ -529,8 +525,6 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
 static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node)
 {
     struct story *story = t->state;
-    if (x->verb == VERB(ADD))
-        story->added_by[node] = x->id;
     memset(story->peers[node], 0, sizeof story->peers[node]);
     FOR_NODES (peer, t->all)
         story->suspicions[node][peer].connection_closed = false;

@@ -91,8 +91,6 @@ static void on_start(struct tracker *t)
 static void on_event(struct tracker *t, const struct entry *e)
 {
     struct kafka_story *k = t->state;
-    if (k->split)
-        return;
     k->has_external_clients |= e->head.body == BODY(REQUEST) && e->head.instance == 1;
     if (e->head.body == BODY(ORDER))
         on_command(t, e);
@@ -283,7 +281,7 @@ static void draw_last_request(struct tracker *t, struct incident *x, uint32_t cl
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
     const struct kafka_story *k = t->state;
-    if (x->kind == KIND(REQUEST) || k->split)
+    if (x->kind == KIND(REQUEST))
         return;
     node_set leaders = 0,
              stopped = x->verb == VERB(CUT) || x->verb == VERB(LINK) ? 0 : ~tracker_running(t);
@@ -311,40 +309,35 @@ static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node
     kafka_track_majority(t, x);
 }
 
-static bool is_one_cluster(const struct tracker *t)
-{
-    return !((const struct kafka_story *)t->state)->split;
-}
-
 static const struct trace_handler traces[] = {
-    {&raft__elected__descriptor, kafka_narrate_elected, is_one_cluster},
-    {&raft__election_timeout__descriptor, kafka_narrate_election_timeout, is_one_cluster},
-    {&raft__stepped_down__descriptor, kafka_narrate_stepped_down, is_one_cluster},
-    {&raft__membership__descriptor, kafka_track_voters, is_one_cluster},
-    {&history__invoke__descriptor, kafka_track_proposal, is_one_cluster},
-    {&history__complete__descriptor, kafka_track_commit, is_one_cluster},
-    {&kafka__led__descriptor, on_partition_leader, is_one_cluster},
-    {&kafka__in_sync__descriptor, on_isr_changed, is_one_cluster},
-    {&kafka__cut__descriptor, kafka_narrate_truncation, is_one_cluster},
-    {&kafka__cleaned__descriptor, kafka_narrate_cleaned, is_one_cluster},
-    {&kafka__confirmed__descriptor, kafka_track_acknowledgment, is_one_cluster},
-    {&kafka__topic__descriptor, kafka_narrate_topic, is_one_cluster},
-    {&kafka__appended__descriptor, kafka_narrate_appended, is_one_cluster},
-    {&kafka__member__descriptor, kafka_narrate_membership_change, is_one_cluster},
-    {&kafka__plan__descriptor, kafka_narrate_assignment, is_one_cluster},
-    {&kafka__transaction__descriptor, kafka_narrate_abandoned_transaction, is_one_cluster},
-    {&producer__chose__descriptor, kafka_narrate_queued, is_one_cluster},
-    {&producer__sent__descriptor, kafka_narrate_sent, is_one_cluster},
-    {&producer__confirmed__descriptor, kafka_narrate_acknowledged, is_one_cluster},
-    {&producer__failed__descriptor, kafka_narrate_failed, is_one_cluster},
-    {&producer__gave_up__descriptor, kafka_narrate_gave_up, is_one_cluster},
-    {&consumer__read__descriptor, kafka_narrate_consumer_read, is_one_cluster},
-    {&consumer__gave_back__descriptor, kafka_track_revoked_partition, is_one_cluster},
-    {&consumer__began__descriptor, kafka_narrate_consumer_began, is_one_cluster},
-    {&worker__sent__descriptor, kafka_narrate_worker_sent, is_one_cluster},
-    {&worker__began__descriptor, kafka_narrate_worker_began, is_one_cluster},
-    {&writer__ended__descriptor, kafka_narrate_transaction_end, is_one_cluster},
-    {&writer__fenced__descriptor, kafka_narrate_fenced_producer, is_one_cluster},
+    {&raft__elected__descriptor, kafka_narrate_elected, NULL},
+    {&raft__election_timeout__descriptor, kafka_narrate_election_timeout, NULL},
+    {&raft__stepped_down__descriptor, kafka_narrate_stepped_down, NULL},
+    {&raft__membership__descriptor, kafka_track_voters, NULL},
+    {&history__invoke__descriptor, kafka_track_proposal, NULL},
+    {&history__complete__descriptor, kafka_track_commit, NULL},
+    {&kafka__led__descriptor, on_partition_leader, NULL},
+    {&kafka__in_sync__descriptor, on_isr_changed, NULL},
+    {&kafka__cut__descriptor, kafka_narrate_truncation, NULL},
+    {&kafka__cleaned__descriptor, kafka_narrate_cleaned, NULL},
+    {&kafka__confirmed__descriptor, kafka_track_acknowledgment, NULL},
+    {&kafka__topic__descriptor, kafka_narrate_topic, NULL},
+    {&kafka__appended__descriptor, kafka_narrate_appended, NULL},
+    {&kafka__member__descriptor, kafka_narrate_membership_change, NULL},
+    {&kafka__plan__descriptor, kafka_narrate_assignment, NULL},
+    {&kafka__transaction__descriptor, kafka_narrate_abandoned_transaction, NULL},
+    {&producer__chose__descriptor, kafka_narrate_queued, NULL},
+    {&producer__sent__descriptor, kafka_narrate_sent, NULL},
+    {&producer__confirmed__descriptor, kafka_narrate_acknowledged, NULL},
+    {&producer__failed__descriptor, kafka_narrate_failed, NULL},
+    {&producer__gave_up__descriptor, kafka_narrate_gave_up, NULL},
+    {&consumer__read__descriptor, kafka_narrate_consumer_read, NULL},
+    {&consumer__gave_back__descriptor, kafka_track_revoked_partition, NULL},
+    {&consumer__began__descriptor, kafka_narrate_consumer_began, NULL},
+    {&worker__sent__descriptor, kafka_narrate_worker_sent, NULL},
+    {&worker__began__descriptor, kafka_narrate_worker_began, NULL},
+    {&writer__ended__descriptor, kafka_narrate_transaction_end, NULL},
+    {&writer__fenced__descriptor, kafka_narrate_fenced_producer, NULL},
     {0},
 };
 

@@ -118,8 +118,6 @@ struct kafka_story {
     int64_t group_processed[NARRATED_PARTITIONS];
     struct broker_story brokers[NODE_SET_SIZE];
     node_set voters; /* The controller quorum, which adding or removing a broker does not change. */
-    node_set founders; /* The voters in the first committed entry of the Raft log. */
-    bool split;        /* Added brokers have begun another Raft log, so nothing more is narrated. */
     node_set suspected, fenced;
     node_set unregistered; /* The brokers that have restarted and cannot serve requests yet. */
     node_set outdated;     /* The brokers that do not know that the topic has been deleted. */

@@ -52,29 +52,12 @@ struct incident *kafka_cause_of_return(const struct tracker *t, uint32_t broker)
 
 /* --- the controller --- */
 
-static void report_second_cluster(struct tracker *t)
-{
-    struct incident *x = incident_open(t, KIND(PROTOCOL), "Split brain");
-    step_say(step_add_event(x, "split", t->now), "n%u started a separate metadata log.",
-             t->now.node);
-    incident_result(x, STATE(UNTESTED), "The brokers formed a second Raft cluster");
-    for (uint32_t id = x->id; id > 0; id--)
-        if ((x = incident_get(t, id)) && x->kind == KIND(REQUEST) &&
-            x->outlook.state == STATE(UNFOLDING))
-            incident_result(x, STATE(ENDED), "Orrery stopped following this request");
-}
-
 void kafka_track_voters(struct tracker *t, const void *trace)
 {
     const Raft__Membership *m = trace;
     struct kafka_story *k = t->state;
     if (m->members)
         k->voters = set_of(m->members->voters, m->members->n_voters);
-    k->split = m->index == 1 && k->founders && k->founders != k->voters;
-    if (k->split)
-        report_second_cluster(t);
-    else if (m->index == 1 && m->committed)
-        k->founders = k->voters;
     kafka_track_majority(t, NULL);
 }
 

@@ -140,7 +140,7 @@ void kafka_track_log_ends(struct tracker *t, const struct entry *view)
     const struct kafka_story *k = t->state;
     const Kafka__NodeView *m =
         tracker_unpack(t, &kafka__node_view__descriptor, wire_bytes(view->head.payload, VIEW_BODY));
-    for (size_t i = 0; m && !k->split && *k->topic.text && i < m->n_partitions; i++) {
+    for (size_t i = 0; m && *k->topic.text && i < m->n_partitions; i++) {
         const Kafka__PartitionView *log = m->partitions[i];
         struct partition_story *p = kafka_find_partition(t, log->topic, log->partition);
         if (!p || !is_offset(log->end) || log->end >= p->ends[t->now.node])

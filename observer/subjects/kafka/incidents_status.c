@@ -382,12 +382,6 @@ static void describe_missing_reaction(const struct tracker *t, const struct inci
 void kafka_describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     const struct kafka_story *k = t->state;
-    if (k->split) {
-        outlook_say(
-            o, STATE(UNTESTED),
-            "The brokers formed a second Raft cluster, so Orrery cannot tell which requests work.");
-        return;
-    }
     struct health h = assess_partitions(t);
     node_set lost = 0;
     FOR_NODES (node, t->all & ~t->members)

@@ -6,7 +6,7 @@ const struct preset kv_preset = {
     .pace = 1,
     .formed_ms = 100,
     .busy_settings = {"checkpoint_bytes=1048576", "segment_bytes=1048576"},
-    .traffic = {"do {node} ask SET x v{n}", "do {node} ask GET x"},
+    .traffic = {"do {node} ask SET bg v{n}", "do {node} ask GET bg"},
     .traffic_interval_ms = 1500,
     .starts_with_traffic = true,
     .actions = {{ACTION_FIRST_STEP, "Cut the power", "", "power n1"},

@@ -407,6 +407,7 @@ const struct narrator limiter_narrator = {
                               "fail_open", "shape", "load", "volley", "every_ms", "gap_ms", NULL},
     .event = on_event,
     .opened = describe_lost_requests,
+    .added_node = "An added gateway gets no requests from a generator that is already running.",
     .outlook = describe_status,
     .crash_ends_requests = true,
     .own_arrows = true,

@@ -414,8 +414,6 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
         node->calls[node->last_call % CALLS_MAX] =
             (struct call){.number = node->last_call, .incident = x->id};
     }
-    if (x->verb == VERB(ADD))
-        step_append(x->steps, "The running nodes keep their replica set, so no data moves.");
     if (x->verb == VERB(REMOVE))
         quorum_report_removal(t, x);
     if (!t->in_lab_sandbox && x->kind == KIND(FAULT) && x->steps[0].mark &&
@@ -446,6 +444,8 @@ const struct narrator quorum_narrator = {
                               "hinted_handoff", "handoff_ms", "replicas", "former", NULL},
     .event = on_event,
     .opened = on_incident_opened,
+    .added_node = "An added node coordinates requests, but the replica set stays the same.",
+    .keeps_removed_nodes = true,
     .outlook = quorum_describe_status,
     .own_arrows = true,
 };

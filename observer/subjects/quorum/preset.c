@@ -8,7 +8,7 @@ const struct preset quorum_preset = {
     .pace = 0.25,
     .formed_ms = 100,
     .busy_settings = {"snapshot_bytes=1048576"},
-    .traffic = {"do {node} ask SET x {n}", "do {node} ask GET x"},
+    .traffic = {"do {node} ask SET bg {n}", "do {node} ask GET bg"},
     .traffic_interval_ms = 750,
     .starts_with_traffic = true,
     .actions = {{ACTION_FIRST_STEP, "Kill replica n2", "", "kill n2"},

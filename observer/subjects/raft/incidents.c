@@ -361,16 +361,6 @@ static void on_elected(struct tracker *t, const void *trace)
     uint32_t winner = t->now.node;
     struct incident *own = incident_get(t, r->servers[winner].campaign),
                     *x = r->election ? incident_get(t, r->election) : own;
-    r->split = r->leader && !m->last_index && !set_has(configured_nodes(r), winner);
-    if (r->split && own)
-        step_say(step_add_reaction(own, "second group", t->now),
-                 "The new nodes outnumbered the others, so they formed a second Raft group and "
-                 "elected n%u.",
-                 winner);
-    FOR_NODES (node, r->split ? r->leading : 0) /* The narration stops after a split. */
-        band_end_everywhere(t, node, BAND(LEADING));
-    if (r->split)
-        return;
     r->leading |= node_bit(winner);
     r->servers[winner].campaign = 0;
     r->victories++;
@@ -458,8 +448,6 @@ static void on_event(struct tracker *t, const struct entry *e)
         raft_end_forwarding(t, MILLISECONDS(FORWARDING_MS));
     if (t->nodes[e->node].serving)
         raft_follow_commands(t, e);
-    if (r->split)
-        return;
     if (e->head.body == BODY(START) && !r->committed.voters)
         raft_find_founders(t, e);
     if (r->tolerated || r->servers[e->node].rejoins)
@@ -535,16 +523,11 @@ static void update_after_action(struct tracker *t, struct incident *x)
     r->tolerated_index = 0;
 }
 
-static bool has_one_group(const struct tracker *t)
-{
-    return !((const struct raft_story *)t->state)->split;
-}
-
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
     if (x->kind != KIND(REQUEST))
         update_after_action(t, x);
-    else if (t->now.node && has_one_group(t))
+    else if (t->now.node)
         raft_narrate_request(t, x);
 }
 
@@ -559,18 +542,18 @@ static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node
 static bool wants_commit_events(const struct tracker *t)
 {
     const struct raft_story *r = t->state;
-    return set_has(r->leading, t->now.node) && !r->split;
+    return set_has(r->leading, t->now.node);
 }
 
 static const struct trace_handler traces[] = {
-    {&raft__timer__descriptor, on_timer, has_one_group},
-    {&raft__election_timeout__descriptor, on_timeout, has_one_group},
-    {&raft__candidacy__descriptor, on_candidacy, has_one_group},
-    {&raft__ballot__descriptor, on_ballot, has_one_group},
-    {&raft__elected__descriptor, on_elected, has_one_group},
-    {&raft__stepped_down__descriptor, raft_narrate_step_down, has_one_group},
-    {&raft__transfer__descriptor, raft_narrate_transfer, has_one_group},
-    {&raft__membership__descriptor, raft_narrate_membership, has_one_group},
+    {&raft__timer__descriptor, on_timer, NULL},
+    {&raft__election_timeout__descriptor, on_timeout, NULL},
+    {&raft__candidacy__descriptor, on_candidacy, NULL},
+    {&raft__ballot__descriptor, on_ballot, NULL},
+    {&raft__elected__descriptor, on_elected, NULL},
+    {&raft__stepped_down__descriptor, raft_narrate_step_down, NULL},
+    {&raft__transfer__descriptor, raft_narrate_transfer, NULL},
+    {&raft__membership__descriptor, raft_narrate_membership, NULL},
     {&raft__committed__descriptor, raft_narrate_commit, wants_commit_events},
     {&raft__compacted__descriptor, raft_narrate_snapshot, NULL},
     {&raft__recovered__descriptor, raft_narrate_recovery, NULL},

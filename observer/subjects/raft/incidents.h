@@ -44,10 +44,10 @@ struct raft_server_story {
     uint64_t term;     /* The highest term that the server has recovered or seen in an election. */
     uint32_t campaign; /* The incident that describes the server's campaign. */
     uint32_t transfer; /* The incident of the server's latest leadership transfer. */
-    uint32_t stranded_by;     /* The incident that cut the server off from a majority. */
-    uint32_t rejoins;         /* The repair that will report when the server has caught up. */
-    uint64_t appended;        /* The number of entries appended since the server rejoined. */
-    uint64_t session, opener; /* From the server's latest Forward message. */
+    uint32_t stranded_by; /* The incident that cut the server off from a majority. */
+    uint32_t rejoins;     /* The repair that will report when the server has caught up. */
+    uint64_t appended;    /* The number of entries appended since the server rejoined. */
+    uint64_t session;     /* From the server's latest Forward message. */
 };
 
 struct raft_story {
@@ -66,7 +66,6 @@ struct raft_story {
     uint32_t elected;     /* The incident in which the leader was elected. */
     uint32_t unexplained; /* The incident of the latest election that no fault explains. */
     bool no_majority;
-    bool split; /* New nodes have formed a second group, so Raft's rules explain nothing more. */
     /* The fault incident that will report the next commit, to show that writes still work. */
     uint32_t tolerated;
     uint64_t tolerated_index;                              /* The index of that entry. */

@@ -11,7 +11,7 @@ void raft_find_founders(struct tracker *t, const struct entry *e)
     uint64_t founders = tracker_setting(t, e->node, "founders");
     if (!set_has(t->members, e->node))
         return;
-    FOR_NODES (node, t->nodes[e->node].members)
+    FOR_NODES (node, t->nodes[e->node].founders)
         if ((!founders || node <= founders) && set_size(r->committed.voters) < RAFT_VOTERS_MAX)
             r->committed.voters |= node_bit(node);
 }
@@ -101,9 +101,7 @@ void raft_follow_commands(struct tracker *t, const struct entry *e)
         return;
     if (x->id == r->forwarded && set_has(r->leading, e->node))
         r->forwarded = 0;
-    if (r->split)
-        x->has_result |= !x->asks; /* Report only that the command has arrived. */
-    else if (e->head.body == BODY(SEND))
+    if (e->head.body == BODY(SEND))
         describe_forwarding(t, x, send_recipients(e));
     else if (strcmp(x->order.text, "snapshot") == 0)
         r->snapshot = x->id;

@@ -113,8 +113,8 @@ void raft_explain_failure(struct tracker *t, struct incident *x)
     request_explain(x, CLAUSE("%s within %s",
                               x->reads ? "it could not rule out a stale read"
                               : x->outcome == OUTCOME(UNKNOWN) ? "it did not see the write commit"
-                              : step_find(x, "session") ? "it did not see the session entry commit"
-                                                        : "no leader accepted the write",
+
+                                                               : "no leader accepted the write",
                               request_timeout(t).text));
     FOR_REQUESTS (q, r)
         if (q->incident == x->id && !x->effect && is_gone(t, q))
@@ -145,30 +145,10 @@ static struct raft_request_story *find_write(struct tracker *t, uint64_t session
     return NULL;
 }
 
-static void describe_new_session(struct tracker *t, const char *action)
-{
-    struct raft_story *r = t->state;
-    FOR_REQUESTS (q, r) {
-        struct incident *x = incident_get(t, q->incident);
-        if (q->node != t->now.node || q->sent || x->reads || step_find(x, "session"))
-            continue;
-        struct incident_step *s = step_add_event(x, "session", t->now);
-        s->minor = true;
-        step_say(
-            s,
-            "n%u first %s a session entry, which keeps a retried write from being applied twice.",
-            q->node, action);
-        ARROW(t, x, t->now.ordinal, .step = "session", .label = "open session");
-    }
-}
-
 static void on_forward(struct tracker *t, const Raft__Forward *m, node_set leader)
 {
     struct raft_server_story *server = &((struct raft_story *)t->state)->servers[t->now.node];
     server->session = m->session;
-    server->opener = m->opener;
-    if (m->opener)
-        describe_new_session(t, PHRASE("asked %s to log", NAMES(t, leader)));
     for (size_t i = 0; i < m->n_commands; i++) {
         struct raft_request_story *q = find_write(t, m->session, m->first + i, m->commands[i]);
         struct incident *x = q ? incident_get(t, q->incident) : NULL;
@@ -196,8 +176,6 @@ static void on_append(struct tracker *t, uint64_t index, const Raft__Entry *entr
                                                              : e->holders & ~node_bit(node);
     if (!entry || !set_has(r->leading, node))
         return;
-    if (entry->opener && entry->opener != r->servers[t->nodes[node].input_from].opener)
-        describe_new_session(t, "appended");
     struct raft_request_story *q = find_write(t, entry->session, entry->sequence, entry->command);
     struct incident *x = q ? incident_get(t, q->incident) : NULL;
     if (!x || x->effect)

@@ -186,11 +186,6 @@ static void describe_lost_majority(const struct tracker *t, const struct inciden
 void raft_describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     const struct raft_story *r = t->state;
-    if (r->split) {
-        outlook_say(o, STATE(FAILED),
-                    "The cluster has split into two groups, so Raft's guarantees no longer hold.");
-        return;
-    }
     if (leader_has_quorum(t)) {
         describe_status_with_leader(t, x, o);
         return;

@@ -10,7 +10,7 @@ const struct preset raft_preset = {
     .settings = {"pre_vote=false"},
     .setup = {{600, "do n1 ask SET x 7"}, {750, "do n1 ask SET y 3"}},
     .busy_settings = {"snapshot_bytes=1048576", "keep_bytes=262144", "segment_bytes=1048576"},
-    .traffic = {"do {node} ask SET x v{n}", "do {node} ask GET x"},
+    .traffic = {"do {node} ask SET bg v{n}", "do {node} ask GET bg"},
     .traffic_interval_ms = 200,
     .actions = {{ACTION_FIRST_STEP, "Kill the leader", "", "kill leader"},
                 {ACTION_TOOLBAR, "Write", "leader", "ask {node} SET x {n}"},

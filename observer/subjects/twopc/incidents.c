@@ -595,8 +595,6 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
     if (previous)
         outlook_set_headline(&previous->last_outlook, "%s", previous->outlook.headline);
     story->previous_action = x->id;
-    if (x->verb == VERB(ADD))
-        step_append(x->steps, "Adding a node does not move any accounts.");
     x->blocked_before = false; /* The status names every fault that is in the way. */
     FOR_NODES (node, t->down) {
         struct incident *veto = incident_get(t, story->nodes[node].veto);
@@ -644,6 +642,8 @@ const struct narrator twopc_narrator = {
         (const char *const[]){"way", "read_only", "one_phase", "overdraft", "every_ms", NULL},
     .event = on_event,
     .opened = on_incident_opened,
+    .added_node = "The participants are fixed, so an added node is a spare with no accounts.",
+    .keeps_removed_nodes = true,
     .outlook = twopc_describe_status,
     .own_requests = true,
     .own_arrows = true,

@@ -55,18 +55,17 @@ def mode_of(world, node):
     return world.started_with[node]["mode"]
 
 
-def replicas_of(run, at, node):
+def voters_of(run, at, node):
     start = run.events("start", None, at, on=node)[-1]
-    return list(start.instances[0].members or start.members)
+    return [n for n in start.instances[0].members or start.members if n <= (start.last_founder or n)]
 
 
 def primary_of(run, at, node):
-    return replicas_of(run, at, node)[:run.world(at).started_with[node]["primary"]][-1]
+    return voters_of(run, at, node)[:run.world(at).started_with[node]["primary"]][-1]
 
 
 def responders(s, node):
-    peers = s.world.reachable(node) & set(replicas_of(s.run, s.now, node))
-    return {peer for peer in peers if node in replicas_of(s.run, s.now, peer)}
+    return s.world.reachable(node) & set(voters_of(s.run, s.now, node))
 
 
 def held(run, at, node, key):
@@ -111,13 +110,13 @@ def responses(s, name, last):
 
 @rules.past("{node} learned the latest version from a majority, so it could pick a newer one")
 def queried(s, node):
-    assert node == copies(s)[0].on and 2 * len(responses(s, "found", s.event) | {node}) > len(replicas_of(s.run, s.event, node))
+    assert node == copies(s)[0].on and 2 * len(responses(s, "found", s.event) | {node}) > len(voters_of(s.run, s.event, node))
 
 
 @rules.past("The write took effect, because {a majority had stored it|it had been stored and replicated}")
 def took_effect(s, reason):
     request, kept = request_of(s), [e for e in copies(s) if e.ordinal <= s.event.ordinal]
-    assert len(nodes_of(kept)) > (len(replicas_of(s.run, request, request.on)) // 2 if "majority" in reason else 1)
+    assert len(nodes_of(kept)) > (len(voters_of(s.run, request, request.on)) // 2 if "majority" in reason else 1)
 
 
 @rules.duty
@@ -126,7 +125,7 @@ def writes_on_a_majority_are_resolved(run, statements):
         if "had no known outcome" in s.text and mode_of(run.world(request := request_of(s)), request.on) == "sure":
             if s.since("cap.Refused", on=request.on, call=request.call, perhaps=True):
                 stored_on = nodes_of(e for e in copies(s) if not has_bad_disk(s, e))
-                assert 2 * len(stored_on) <= len(replicas_of(run, request, request.on)), s.text
+                assert 2 * len(stored_on) <= len(voters_of(run, request, request.on)), s.text
 
 
 @rules.duty
@@ -243,7 +242,7 @@ def timed_out(s, needed, phase, waited):
     end = s.since("cap.Refused", on=request.on, call=request.call)[0]
     assert waited == end.ns - request.ns
     if needed:
-        assert end.answered < needed == len(replicas_of(s.run, end, end.on)) // 2 + 1 and end.perhaps == (phase != "responded")
+        assert end.answered < needed == len(voters_of(s.run, end, end.on)) // 2 + 1 and end.perhaps == (phase != "responded")
     else:
         assert not responses(s, "passed", s.run.event(s.run.input_of(end).raw.previous))
         assert mode_of(s.run.world(end), end.on) == "primary"
@@ -275,7 +274,7 @@ def is_cause_of_rejection(s, e):
 
 
 def awaited(s, e):
-    return set(replicas_of(s.run, e, e.on)) if e.answered else {primary_of(s.run, e, e.on)}
+    return set(voters_of(s.run, e, e.on)) if e.answered else {primary_of(s.run, e, e.on)}
 
 
 def client_result(s, client):
@@ -357,13 +356,7 @@ def claimed(s, mode):
 @rules.present("a {majority of the replicas is reachable|replica that cannot reach a majority must reject requests to stay consistent}")
 def majority(s, which):
     nodes, holds = claimed(s, "sure")
-    assert holds((2 * len(responders(s, node)) > len(replicas_of(s.run, s.now, node))) == which.startswith("majority") for node in nodes)
-
-
-@rules.present("a replica rejects values from non-members")
-def has_foreign_value(s):
-    writers = {e.saver for e in s.so_far("cap.Kept")}
-    assert any(writers - set(replicas_of(s.run, s.now, node)) for node in s.world.running & s.world.members("cap"))
+    assert holds((2 * len(responders(s, node)) > len(voters_of(s.run, s.now, node))) == which.startswith("majority") for node in nodes)
 
 
 @rules.present("the primary, {node}, is {reachable|unreachable}")
@@ -391,16 +384,10 @@ def stopped(s):
     assert nodes and nodes <= s.world.members("cap") - s.world.running
 
 
-@rules.present("Older replicas will ignore {nodes} until they restart")
-def ignored(s, nodes):
-    running = s.world.running & s.world.members("cap")
-    assert nodes == {node for node in running for peer in running if node not in replicas_of(s.run, s.now, peer)}
-
-
 @rules.present("A replica that is cut off may serve stale reads")
 def may_be_stale(s):
     running = s.world.running & s.world.members("cap")
-    assert any(mode_of(s.world, node) != "sure" and responders(s, node) != running for node in running)
+    assert any(mode_of(s.world, node) != "sure" and running - s.world.reachable(node) for node in running)
 
 
 @rules.present("the replicas send no heartbeats")

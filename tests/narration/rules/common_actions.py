@@ -248,3 +248,17 @@ def added(s, nodes):
 def do_command(s, actor, text, nodes):
     m = command_to(s, "do", nodes, actor)
     assert " ".join([m.verb, *m.words]).startswith(text.removesuffix("..."))
+
+
+@rules.past("An added replica receives every write, but never counts toward a majority",
+            "An added node coordinates requests, but the replica set stays the same",
+            "The participants are fixed, so an added node is a spare with no accounts",
+            "An added service gets no requests from a caller that is already running",
+            "An added gateway gets no requests from a generator that is already running")
+def added_server(s):
+    assert "add" in s.root.command and s.since("start", on=set(s.incident.nodes))[0].instances[0].protocol == s.run.protocol
+
+
+@rules.past("The founding members are fixed, so a removed one counts as down")
+def removed_founder(s):
+    assert set(s.root.command.remove.nodes) & set(s.run.events("start")[0].members)

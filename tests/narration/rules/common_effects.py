@@ -87,13 +87,6 @@ def slow_sync(s, node, took):
     assert s.event.on == node and took == s.event.sync_ns
 
 
-@rules.past("{nodes} read [a total of ]{count} storage record[s] back from (its disk|their disks)")
-def recovered(s, nodes, count):
-    boots = {(e.node, e.boot) for e in s.since("spawn", because=s.root.raw.seq)}
-    records = [e for e in s.since("recovered", on=nodes) if not e.last and not e.empty and (e.on, e.raw.boot) in boots]
-    assert nodes_of(records) == nodes and count == len(records)
-
-
 @rules.past("{nodes} found a torn record and discarded the log from there on")
 def torn(s, nodes):
     assert nodes <= nodes_of(s.since("torn"))

@@ -126,12 +126,6 @@ def fault_lasts(s):
         assert set(s.incident.nodes) & (s.world.nodes - s.world.running)
 
 
-@rules.past("the system recovered later")
-def recovered_later(s):
-    looks = (look for look in s.run.looks if s.root.ordinal <= look.ordinal <= s.now.ordinal)
-    assert any(not any(x.state == "BLOCKED" and claim.verdict == "BLOCKED" for x in look.incidents.values() for claim in x.claims) for look in looks)
-
-
 @rules.past("Some work was already blocked before this fault", "some work is still blocked")
 def blocked_earlier(s):
     world = s.run.world(Record(ordinal=s.root.ordinal - 1))

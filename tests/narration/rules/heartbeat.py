@@ -74,19 +74,11 @@ def links_needed(s, move):
     return [(move.of, move.on)] + [(move.on, move.of)] * over_tcp
 
 
-def is_unknown_successor(run, e):
-    """Returns whether the suspect has never learned that its monitor on the ring exists."""
-    return (setting(run, e, e.on, "watch") == "ring" and e.on not in run.events("start", None, e, on=e.of)[-1].members
-            and not run.events("receive", None, e, on=e.of, from_=e.on))
-
-
 def can_explain(s, e):
     """Returns whether the incident's action can have contributed to a suspicion."""
     worlds = s.run.worlds(e.heard, e)
     if not verb_of(s):
-        return any(hears(w, e.on, e.of) for w in worlds) and not is_unknown_successor(s.run, e)
-    if verb_of(s) == "add":
-        return e.on in targets(s) and is_unknown_successor(s.run, e)
+        return any(hears(w, e.on, e.of) for w in worlds)
     if verb_of(s) == "set":
         return bool({e.on, e.of} & targets(s))
     if verb_of(s) == "resume":
@@ -136,9 +128,11 @@ def last_heard(s, *pairs):
     assert any((e.on, e.of) == (s.event.on, s.event.from_) and e.heard.ns <= s.event.ns <= e.ns for e in explained(s))
 
 
-@rules.past(f"{{nodes}} heard nothing from {PEERS} for a whole timeout[ of {{duration}}], so (it|they) suspected ({{node}}|those peers|a crash)")
+@rules.past(f"{{nodes}} heard nothing from {PEERS} (for a whole timeout[ of {{duration}}]|until the phi accrual detector reached its threshold), "
+            "so (it|they) suspected ({node}|those peers|a crash)")
 def timed_out(s, nodes, some, peers, timeout, suspect):
     moves = [e for e in explained(s) if not e.closed and e.ns - e.heard.ns >= e.verdict.limit_ns]
+    moves = [e for e in moves if "phi" not in s.text or e.verdict.detector == "PHI_ACCRUAL"]
     check_moves([e for e in moves if timeout is None or timeout == e.verdict.limit_ns], nodes, some, peers)
     assert suspect is None or peers == {suspect}
 
@@ -146,11 +140,6 @@ def timed_out(s, nodes, some, peers, timeout, suspect):
 @rules.past(f"{{nodes}} saw the TCP connection close, so (it|they) suspected {PEERS} at once")
 def connection_closed(s, *pairs):
     check_moves([e for e in explained(s) if e.closed and s.run.input_of(e).raw.kind == "link"], *pairs)
-
-
-@rules.past("When a node joins the ring, its predecessors are not told to send it heartbeats")
-def ring_has_grown(s):
-    assert verb_of(s) == "add" and explained(s) and not any(e.heard.number for e in explained(s))
 
 
 def had_crashed(s, e):

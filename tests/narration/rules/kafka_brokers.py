@@ -66,7 +66,7 @@ def marked_offline(s, node, after):
 @rules.duty
 def false_deaths_are_reported(run, statements):
     reported = {node for s in statements if "offline, although" in s.text or "still running" in s.text for node in s.parse_nodes(s.text)}
-    for e in run.events("kafka.Broker", None, k.second_cluster(run), alive=False):
+    for e in run.events("kafka.Broker", alive=False):
         assert k.until(k.records(run, "leaves", subject=e.broker), e)
         assert e.broker in reported or any(e.broker not in w.running for w in run.worlds(run.events("start", on=e.broker)[0], e)), e.raw.text
 
@@ -75,19 +75,6 @@ def false_deaths_are_reported(run, statements):
 def registered(s, nodes):
     assert all(k.during(s, k.records(s.run, "joins", subject=node)[1:]) for node in nodes)
     k.check_cause(s, k.brokers(s), SESSION_SETTINGS)
-
-
-@rules.past("{node} started a separate metadata log", "Orrery stopped following this request",
-            "The brokers formed a second Raft cluster[, so Orrery cannot tell which requests work]")
-def split(s, node=None):
-    assert k.second_cluster(s.run).ordinal <= s.now.ordinal and node in (None, k.second_cluster(s.run).on)
-
-
-@rules.duty
-def second_cluster_ends_claims(run, statements):
-    if e := k.second_cluster(run):
-        later = [s.text for s in statements if s.now.ns > e.ns + MS]
-        assert any("second Raft cluster" in text for text in later) and not any(text.startswith("Writes ") for text in later)
 
 
 def changes(s):
@@ -184,4 +171,4 @@ def recreated(s):
 @rules.duty
 def deletions_are_reported(run, statements):
     assert all(any(f"deleted the topic {e.name} " in s.text for s in statements)
-               for e in run.events("kafka.Topic", None, k.second_cluster(run), gone=True))
+               for e in run.events("kafka.Topic", gone=True))

@@ -135,7 +135,7 @@ def sent_in_vain(s, broker, node):
 
 @rules.duty
 def blind_writes_are_reported(run, statements):
-    if any(e.broker not in run.world(e).running for e in run.events("producer.Sent", acks=0)) and not k.second_cluster(run):
+    if any(e.broker not in run.world(e).running for e in run.events("producer.Sent", acks=0)):
         assert any("was unavailable when" in s.text for s in statements)
 
 
@@ -196,7 +196,7 @@ def needed_followers(s, broker):
 
 @rules.past("The request failed {count}[ times], most recently (with the error {word}|because no response arrived)")
 def failed_again(s, count, error):
-    failures = k.until(own(s, "Failed"), k.second_cluster(s.run) or s.now)  # The account says that it ends there.
+    failures = k.until(own(s, "Failed"), s.now)
     assert count == len(failures) and failures[-1].why == (error or "no answer came")
 
 
@@ -331,7 +331,7 @@ def effects_of_losses_are_reported(run, statements):
     def says(words):
         return any(words in s.text for s in statements)
     assert says("The cluster lost") or not says("The batch was lost")
-    for e in () if k.second_cluster(run) or says("read past") else run.derived(losses_of):
+    for e in () if says("read past") else run.derived(losses_of):
         assert e.ordinal == e.raw.ordinal or not read_ahead(run, e), e.raw.text
 
 
@@ -359,7 +359,7 @@ def epoch_replaced(s):
 
 @rules.duty
 def fencing_is_reported(run, statements):
-    assert all(any(f"n{e.on} was fenced" in s.text for s in statements) for e in run.events("writer.Fenced", None, k.second_cluster(run)))
+    assert all(any(f"n{e.on} was fenced" in s.text for s in statements) for e in run.events("writer.Fenced"))
 
 
 @rules.past("{nodes} truncated {count} [{acknowledged} ]record[s] that the new leader did not have", "{nodes} discarded {count} {acknowledged} record[s]")
@@ -371,7 +371,5 @@ def truncated(s, nodes, count, acknowledged):
 
 @rules.duty
 def losses_are_reported(run, statements):
-    if k.second_cluster(run):
-        return
     lost, reported = run.derived(losses_of), k.final_count(statements, r"acknowledged (\w+) records? that")
     assert sum(len(e.numbers) for e in lost if e.ns < run.looks[-1].ns - 2000 * MS) <= reported <= sum(len(e.numbers) for e in lost), (reported, len(lost))

@@ -62,17 +62,11 @@ def proposals_of(run):
     return [parse_record(run, e) for e in run.events("history.Invoke") if [op.f for op in e.ops] == ["get", "set"]]
 
 
-def second_cluster(run):
-    """Returns the first election that a broker with an empty log won without any of the earlier voters, or None."""
-    elections = run.events("raft.Elected", last_index=0)
-    return next((e for e in elections[1:] if not set(e.granted) & voters(run, e)), None)
-
-
 def metadata_of(run):
     """Returns the valid records of the metadata log, each at the event in which Raft first revealed it."""
     log, valid, epoch, sessions, topics = {}, [], 0, {}, set()
     proposals = {r.value: r for r in run.derived(proposals_of)}
-    for e in run.events("history.Complete", None, second_cluster(run), outcome="OK"):
+    for e in run.events("history.Complete", outcome="OK"):
         appended = len(e.ops) == 2 and e.ops[0].absent
         for op in run.events("history.Invoke", None, e, on=e.on, client=e.client, request=e.request)[-1].ops if appended else e.ops:
             if op.value and int(op.key[1:]) not in log:

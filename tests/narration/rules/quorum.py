@@ -116,12 +116,6 @@ def failed_writes_that_were_read_are_resolved(_run, statements):
                            if not missed_by(s.run, call_at(s.run, e.ordinal))), s.text
 
 
-@rules.past("The running nodes keep their replica set, so no data moves")
-def added(s):
-    for e in s.run.events("quorum.Writes", s.root):
-        assert set(e.replicas) <= before(s).nodes | before(s).settings.keys() or s.run.events("start", s.root, e, on=e.on)
-
-
 @rules.past("It is {one|not one} of the {count} replicas")
 def role(s, membership, count):
     node, = s.step.nodes

@@ -75,10 +75,10 @@ def settings_of(run, c):
 
 def replica_sets(run, node, at, n=None):
     """Returns a node's current replicas, and its former ones during a reconfiguration."""
-    settings, members = run.world(at).settings[node], run.events("start", None, at, on=node)[-1].members
+    settings, members = run.world(at).settings[node], run.world(at).settings.keys()
     listed, former = ({int(number) for number in re.findall(r"\d+", settings[key])} for key in ("replicas", "former"))
     n = n or settings["n"]
-    return [nodes & set(members) for nodes in (listed if len(listed) == n else set(members[:n]), former) if nodes & set(members)]
+    return [nodes & set(members) for nodes in (listed if len(listed) == n else set(run.events("start")[0].members[:n]), former) if nodes & set(members)]
 
 
 def replicas_of(run, c):

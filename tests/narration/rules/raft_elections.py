@@ -208,23 +208,11 @@ def raised_term(s, node):
     assert node == s.event.from_ and s.event.term < s.run.events("raft.Candidacy", None, s.event, on=node, pre=False)[-1].term <= term_of(s.run, node, s.event)
 
 
-def second_group(run, at):
-    """Returns the victories of nodes with an empty log, whose voters all joined after the first leader had started."""
-    victories = run.events("raft.Elected", None, at)
-    return [e for e in victories[1:] if not e.last_index and not set(e.granted) & group(run, victories[0])]
-
-
-@rules.past("The new nodes outnumbered the others, so they formed a second Raft group and elected {node}",
-            "The cluster has split into two groups, so Raft's guarantees no longer hold")
-def split_brain(s, winner=None):
-    assert winner in (None, second_group(s.run, s.now)[0].on)
-
-
 @rules.duty
 def the_last_new_leader_is_reported(run, statements):
     victories = run.events("raft.Elected")
     if len(victories) > 1:
-        e = [*second_group(run, run.looks[-1]), last_victory(run, run.looks[-1])][0]
+        e = last_victory(run, run.looks[-1])
         command = run.events("operator", None, e)[-1]
         if command.automatic and not command.in_attempt and not command.command.do:
             return  # A sandbox hides its preparations for the next attempt.

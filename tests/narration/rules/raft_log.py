@@ -71,19 +71,6 @@ def request_timed_out(s, what, limit):
     assert ("write" not in what) == (x.words[0] in READS) and ("write" not in what or ("accepted" in what) == ("did not happen" in x.reply))
 
 
-@rules.past("{node} first (appended|asked {node} to log) a session entry, which keeps a retried write from being applied twice")
-def session(s, node, to):
-    assert arrival(s, node) and s.event.on == node
-    assert s.event.to == [to] and s.event.message.opener if to else decode(s.event.body)[6]
-
-
-@rules.past("it did not see the session entry commit within {duration}")
-def session_timed_out(s, limit):
-    request_timed_out(s, "no leader accepted the write", limit)
-    x = exchange(s)
-    assert not any(frame(x) in e.body for e in s.run.events("send", x.start, x.end, on=x.end.on, name="forward"))
-
-
 def check_sends(s, node, recipients, matches, repeated=False):
     assert arrival(s, node) and s.event.on == node
     sends = list(filter(matches, s.since("send", on=node) if repeated or len(recipients) > 1 else [s.event]))

@@ -67,7 +67,7 @@ def configuration(run, at, node=None):
         return Record({key: set(getattr(changes[-1].members, key)) for key in ("voters", "outgoing", "learners")})
     start = (run.events("start", None, at, on=node) or run.events("start"))[-1]
     founders = run.world(start).settings[start.on]["initial_voters"] or 16
-    return Record(voters={n for n in start.members or range(1, start.nodes + 1) if n <= founders}, outgoing=set(), learners=set())
+    return Record(voters={n for n in start.members or range(1, start.nodes + 1) if n <= min(founders, start.last_founder or n)}, outgoing=set(), learners=set())
 
 
 def group(run, at):

@@ -255,9 +255,6 @@ def no_timeout(s):
     assert not s.run.events("teller.Ends", action, s.now, outcome="UNKNOWN") + s.run.events("link", action, s.now, up=False)
 
 
-rules.timeless("Adding a node does not move any accounts")
-
-
 @rules.present("This protocol has no heartbeats")
 def no_heartbeats(s):
     assert len(s.run.events("start", on=COORDINATOR)[0].instances) == 1

@@ -141,9 +141,12 @@ function onStart(before: Cap, h: Happening, start: BodyOf<'start'>): Cap {
     if (!instance) return s;
     const mode =
         modes[instance.settings.findLast((kv) => kv.key === 'way' || kv.key === 'mode')?.value ?? 'sure'] ?? Way.SURE;
-    // A replica may restart in another mode.
-    const known = storeContaining(s, h.node);
-    if (known) return { ...s, stores: s.stores.map((store) => (store === known ? { ...store, mode } : store)) };
+    // A replica may restart in another mode, or be added to a running store.
+    const known = storeContaining(s, h.node) ?? storeContaining(s, members[0] ?? 0);
+    if (known) {
+        const updated = { ...known, mode, members: [...new Set([...known.members, ...members])] };
+        return { ...s, stores: s.stores.map((store) => (store === known ? updated : store)) };
+    }
     return {
         ...s,
         stores: [...s.stores, { members, mode, primary: 0 }].sort((a, b) => (a.members[0] ?? 0) - (b.members[0] ?? 0)),

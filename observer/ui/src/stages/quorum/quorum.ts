@@ -577,6 +577,8 @@ function onSetting(s: Quorum, node: number, settings: readonly { key: string; va
     return { ...s, slow, settings: applySettings(s.settings, settings) };
 }
 
+const backgroundKey = 'bg'; // The key of the requests that `traffic on` sends.
+
 /** Handles a user's command. `ask` and `series` focus the picture on the command's key, and `race` starts a new batch
  * of trials. */
 function onCommand(s: Quorum, h: Happening, command: Command | undefined): Quorum {
@@ -589,7 +591,7 @@ function onCommand(s: Quorum, h: Happening, command: Command | undefined): Quoru
         focus: { key, until: h.ns + focusDurationNs },
         example: '',
     });
-    if (verb === 'ask') return focusOnKey(words[1]);
+    if (verb === 'ask') return words[1] === backgroundKey ? s : focusOnKey(words[1]);
     if (verb === 'series') return { ...focusOnKey(words[0]), trials: [] };
     if (verb !== 'race') return s;
     // The command's arguments are the number of trials, an optional reader, and an optional delay.
