@@ -35,7 +35,7 @@ static struct sim_program *idle;
 static uint32_t count;
 
 /* Returns a program that will start afresh on its next step. If `p` is NULL, it prefers to reuse an
- * idle program's slot, so that the worker can free that program's JavaScript engine. */
+ * idle program's slot, so that the worker can free or reuse that program's interpreter. */
 static struct sim_program *start_program(struct sim_programs *all, struct sim_program *p)
 {
     (void)all;

@@ -9,6 +9,7 @@ llvm                command:llvm-link
 binaryen            command:wasm-split
 zopfli              command:zopfli
 wasi-libc           header:wasm32-wasi/stdio.h
+python3             command:python3
 dpkg-dev            command:dpkg-source
 '
 
@@ -57,6 +58,16 @@ print_notice() { # NAME FILE PACKAGE
     echo
 }
 
+# Pyodide's package has no license files, so Debian's are used for CPython and the libraries that it bundles.
+print_notices_of_python() {
+    local name
+    cat "$root/observer/ui/scripts/python/notice.txt"
+    echo
+    for name in "$(basename "$(readlink -m /usr/bin/python3)")" libexpat1 libffi8 libbz2-1.0 liblzma5 libsqlite3-0; do
+        print_notice "$name" "/usr/share/doc/$name/copyright" "$name"
+    done
+}
+
 # Debian's copyright files for the C code in the WebAssembly modules, and the standard licenses that they refer to.
 print_notices_of_modules() {
     local name runtime
@@ -64,7 +75,8 @@ print_notices_of_modules() {
     for name in "${sources_of_site[@]}"; do print_notice "$name" "$build/sources/$name/debian/copyright" "$name"; done
     print_notice wasi-libc /usr/share/doc/wasi-libc/copyright wasi-libc
     print_notice 'LLVM compiler-rt' "/usr/share/doc/$runtime/copyright" "$runtime"
-    for name in Apache-2.0 CC0-1.0; do print_notice "$name" "/usr/share/common-licenses/$name" base-files; done
+    print_notices_of_python
+    for name in Apache-2.0 CC0-1.0 MPL-2.0; do print_notice "$name" "/usr/share/common-licenses/$name" base-files; done
 }
 
 # Builds the site, which needs the page to be built first. On failure, it prints the reason and

@@ -331,7 +331,7 @@ def launch() -> None:
         fork_runs(fork)
     adopt_main_thread()
 
-    world.flush(b'{"step":1,"reset":true}\n')
+    world.flush(b'{"step":1,"reset":true,"python":"%d.%d.%d"}\n' % sys.version_info[:3])
     seed_world(int(world.receive() or 0))
     if replay:
         replay.divert_prints()

@@ -224,6 +224,19 @@ class Rules(WithSolution):
         self.assertIn("put the command that starts your program after '--'", self.orrery(2, "try ./ids"))
         self.assertFalse((self.folder / "ran").exists())
 
+    def test_a_failure_under_an_older_python_is_doubtful(self):
+        self.orrery(0, "new id-generator starter")
+        failed = json.loads(self.orrery(1, f"try ./ids --json --no-shrink --student Anna -- {sys.executable} starter/node.py"))
+        self.assertEqual(failed["assignments"][0]["python"], "%d.%d.%d" % sys.version_info[:3])
+        self.orrery(0, "notebook --save anna.notebook")
+        self.write("list.yaml", "items: [{programming: ./ids}]")
+        for version, passed, total in (("3.8.20", False, ""), ("3.8.20", True, "1"), ("3.99.0", False, "0"),
+                                       (f"3.{sys.version_info.minor}.0", False, "0"), (None, False, "0")):
+            failed["assignments"][0].update(python=version, passed=passed)
+            self.write("results/anna/ids.json", json.dumps(failed))
+            row = self.grade("anna.notebook --assignment list.yaml --results results", 0 if total else 1)["Anna"]
+            self.assertEqual((row["total"], "tested with Python 3.8" in row["notes"]), (total, not total), row)
+
     def test_grading_runs_no_program_and_merges_results(self):
         self.write("trap", f"#!/bin/sh\ntouch {self.folder}/ran\nexec {self.solution}\n")
         (self.folder / "trap").chmod(0o755)

@@ -110,7 +110,64 @@ async function walks() {
         });
 }
 
-const parts = { visit, speed, turns, walks };
+/** Opens an assignment in Python, as if the computer had this many processors. */
+async function choosePython(page, served, assignment, source, processors) {
+    page.setDefaultTimeout(1_200_000);
+    await page.addInitScript(value => Object.defineProperty(navigator, 'hardwareConcurrency', { value }), processors);
+    await page.goto(`${served.address}#/assignment/${assignment}`, { waitUntil: 'networkidle' });
+    if (served.sent.some(({ path }) => path.includes('python'))) throw new Error('Python was downloaded before it was chosen.');
+    await page.getByLabel('Language').selectOption('Python');
+    await page.getByRole('textbox', { name: 'Your program' }).press('ControlOrMeta+a');
+    await page.keyboard.insertText(source);
+}
+
+async function testAllSeeds(page, expected) {
+    const result = page.getByRole('region', { name: 'Result' });
+    await page.getByRole('button', { name: 'Test all seeds' }).click();
+    await result.locator('h2, [role=alert]').waitFor();
+    if (!expected.test(await result.innerText())) throw new Error(await result.innerText());
+}
+
+/** The peak resident memory of the process that runs the page and its workers. */
+async function peakTabMb(page) {
+    const devtools = await page.context().browser().newBrowserCDPSession();
+    const { processInfo } = await devtools.send('SystemInfo.getProcessInfo');
+    const peakMb = ({ id }) => /VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${id}/status`, 'utf8'))[1] / 1024;
+    return Math.max(...processInfo.filter(({ type }) => type === 'renderer').map(peakMb));
+}
+
+/** Tests an assignment's solution natively, with one worker, and with as many workers as the page allows. */
+async function measurePython(assignment) {
+    const program = join(root, 'tests/assignments', assignment, 'solution.py');
+    const inBrowser = processors => withFreshPage(async (page, served) => {
+        await choosePython(page, served, assignment, readFileSync(program, 'utf8'), processors);
+        await page.getByText('Downloading Python').waitFor({ state: 'detached' });
+        const began = performance.now();
+        await testAllSeeds(page, /passes this assignment/);
+        return { ms: performance.now() - began, mb: await peakTabMb(page) };
+    });
+    const env = { ...process.env, PYTHONPATH: join(root, 'starters/python'), XDG_STATE_HOME: join(built, 'bench-state') };
+    const began = performance.now();
+    const { scenarios } = JSON.parse(execFileSync(join(bin, 'orrery'), ['try', assignment, '--json', '--jobs', '1', '--', 'python3', program], { env }));
+    const native = performance.now() - began;
+    const { ms } = await inBrowser(1);
+    say(`${assignment} in Python: one worker`, (60_000 * scenarios.reduce((sum, one) => sum + one.passed + one.inconclusive, 0)) / ms, 'seeds/min');
+    say(`${assignment} in Python: time relative to native Python`, ms / native, 'times', 2);
+    say(`${assignment} in Python: peak memory of the tab`, (await inBrowser(16)).mb, 'MB', 600);
+}
+
+async function python() {
+    await withFreshPage(async (page, served) => {
+        await choosePython(page, served, 'id-generator', 'raise Exception("ready")', 1);
+        await testAllSeeds(page, /Exception: ready/);
+        const ms = await page.evaluate(() => performance.now() - Math.max(...performance.getEntriesByType('resource').filter(({ name }) => name.includes('/python.')).map(one => one.responseEnd)));
+        say('choosing Python fetches', served.sent.filter(({ path }) => path.includes('python')).reduce((sum, one) => sum + one.bytes, 0) / 1e6, 'MB');
+        say('from the end of that download to the first result', ms, 'ms', 3000);
+    });
+    for (const assignment of ['gossip-broadcast', 'raft-election']) await measurePython(assignment);
+}
+
+const parts = { visit, speed, turns, walks, python };
 const wanted = words(process.env.ORRERY_BENCH_SITE, Object.keys(parts));
 if (wanted.some(part => !Object.hasOwn(parts, part))) {
     console.error(`ORRERY_BENCH_SITE wants some of: ${Object.keys(parts).join(' ')}`);

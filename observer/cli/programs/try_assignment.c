@@ -5,6 +5,7 @@
 
 #include "check/report.h"
 #include "course/results.h"
+#include "sim/program/program_pipes.h"
 
 #include <stdio.h>
 
@@ -59,18 +60,22 @@ static void print_stage_result(const struct try_plan *plan, const char *name, in
 /* Records a stage's result in the notebook and appends it to `json`. `last` is the stage's last
  * test that ran, and `code` is that test's exit code. */
 static void finish_stage(const struct try_plan *plan, const struct try_options *last, int code,
-                         struct buf *json)
+                         const char *python, struct buf *json)
 {
     const struct assignment *a = last->assignment;
     char why[PATH_ROOM + 200];
     bool counts = !plan->changed_by && (code == EXIT_DONE || code == EXIT_RUN_FAILED);
+    const struct tested_program program = {"", *python ? "python" : "", python};
     bool recorded = counts && results_record(cli_notebook_path(), a,
                                              code == EXIT_DONE ? NULL : scenario_for_test(last),
-                                             plan->student, why, sizeof why);
+                                             plan->student, &program, why, sizeof why);
     if (counts && !recorded)
         cli_fail(0, "%s", why);
-    buf_printf(json, "%s{\"name\":\"%s\",\"id\":\"%s\",\"passed\":%s}", json->len ? "," : "",
+    buf_printf(json, "%s{\"name\":\"%s\",\"id\":\"%s\",\"passed\":%s", json->len ? "," : "",
                a->name, a->id, counts && code == EXIT_DONE ? "true" : "false");
+    if (*python)
+        buf_printf(json, ",\"python\":\"%s\"", python);
+    buf_printf(json, "}");
     if (!last->json)
         print_stage_result(plan, a->name, code, recorded);
 }
@@ -96,8 +101,9 @@ int try_assignment_main(const struct try_plan *plan)
         code = run_test(&workers, o, &lists.scenarios);
         bool stage_over =
             code != EXIT_DONE || i + 1 == plan->n || plan->tests[i + 1].assignment != o->assignment;
+        const char *python = workers.programs ? program_pipes_python(workers.programs) : "";
         if (stage_over && code != EXIT_BAD_USAGE)
-            finish_stage(plan, o, code, &lists.assignments);
+            finish_stage(plan, o, code, python, &lists.assignments);
     }
     try_workers_end(&workers);
     if (plan->tests[0].json && code != EXIT_BAD_USAGE)

@@ -2,6 +2,7 @@
 
 #include "base/lines.h"
 
+#include <ctype.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -57,6 +58,22 @@ static void parse_done(struct answer *a, struct bytes rest)
             "{\"done\":true,\"wake\":MICROSECONDS}.");
 }
 
+static void parse_greeting(struct answer *a, struct bytes line)
+{
+    bool valid = skip_prefix(&line, "{\"step\":1");
+    a->over = true;
+    a->resets = skip_prefix(&line, ",\"reset\":true");
+    if (skip_prefix(&line, ",\"python\":\"")) {
+        for (size_t i = 0;
+             i + 1 < sizeof a->python && line.len > 0 && (isdigit(*line.base) || *line.base == '.');
+             line.len--)
+            a->python[i++] = (char)*line.base++;
+        valid &= skip_prefix(&line, "\"");
+    }
+    if (!valid || !bytes_equal(line, bytes_str("}")))
+        answer_refuse_silence(a);
+}
+
 static void parse_line(struct answer *a, struct bytes line)
 {
     if (skip_prefix(&line, "{\"unsupported\":")) {
@@ -68,10 +85,7 @@ static void parse_line(struct answer *a, struct bytes line)
                        line.len < 280 ? (int)line.len : 280, (const char *)line.base,
                        line_contains(line, "debugger") ? use_replay : use_real_processes);
     } else if (a->greeting) {
-        a->over = true;
-        a->resets = bytes_equal(line, bytes_str("{\"step\":1,\"reset\":true}"));
-        if (!a->resets && !bytes_equal(line, bytes_str("{\"step\":1}")))
-            answer_refuse_silence(a);
+        parse_greeting(a, line);
     } else if (skip_prefix(&line, "{\"done\":true")) {
         parse_done(a, line);
     } else {

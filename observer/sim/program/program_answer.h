@@ -6,6 +6,8 @@
 
 #include "sim/world/program.h"
 
+enum { PYTHON_VERSION_MAX = 16 };
+
 /* The parser's state for one answer. The caller sets `step` and `greeting`, and zeroes the other
  * fields. */
 struct answer {
@@ -15,6 +17,7 @@ struct answer {
     bool greeting;
     bool over;
     bool resets; /* The greeting says that the program supports the reset request. */
+    char python[PYTHON_VERSION_MAX]; /* The version of Python that the greeting names, or empty. */
     /* The offset in the output at which the current line starts. All earlier lines are complete
      * messages. */
     size_t line_start;

@@ -37,6 +37,7 @@ struct pipes {
     const char *const *argv;
     char **environment;
     struct sim_program *idle;
+    char python[PYTHON_VERSION_MAX];
 };
 
 struct sim_program {
@@ -201,6 +202,8 @@ static void send_input_and_await_reply(struct sim_program *p, bool greeting,
     }
     buf_clear(&p->input);
     p->resets = greeting ? x.answer.resets : p->resets;
+    if (*x.answer.python)
+        memcpy(p->all->python, x.answer.python, PYTHON_VERSION_MAX);
     step->lines = bytes_of(p->output.base, x.answer.line_start);
     step->log = buf_bytes(&p->log);
     if (step->end == STEP_DONE)
@@ -333,6 +336,11 @@ struct sim_programs *program_pipes_for_replay(const char *const *argv)
 const char *program_pipes_folder(const struct sim_program *p)
 {
     return p->folder;
+}
+
+const char *program_pipes_python(const struct sim_programs *programs)
+{
+    return ((const struct pipes *)(const void *)programs)->python;
 }
 
 void program_pipes_free(struct sim_programs *programs)

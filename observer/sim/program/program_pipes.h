@@ -13,6 +13,8 @@ struct sim_programs *program_pipes_new(const char *const *argv);
 struct sim_programs *program_pipes_for_replay(const char *const *argv);
 /* Returns the program's working directory. */
 const char *program_pipes_folder(const struct sim_program *p);
+/* Returns the version of Python that has run the program, or "" if none has. */
+const char *program_pipes_python(const struct sim_programs *programs);
 /* Stops the processes and frees `programs`. First free every simulation that uses them. */
 void program_pipes_free(struct sim_programs *programs);
 

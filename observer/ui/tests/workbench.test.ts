@@ -5,9 +5,10 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { parseRoute, routeText } from '../src/model/route';
 import { Origins } from '../src/workbench/origins';
-import { Sandbox, type Step } from '../src/workbench/sandbox';
+import { Sandbox } from '../src/workbench/sandbox';
 import { SavedProgram } from '../src/workbench/saved';
 import { runSeeds } from '../src/workbench/seeds';
+import type { Step } from '../src/workbench/step';
 
 const starters = join(process.env.ORRERY_ROOT ?? '', 'starters');
 const engine = new WebAssembly.Module(readFileSync('node_modules/quickjs-wasi/quickjs.wasm'));
@@ -165,7 +166,7 @@ describe('a saved program', () => {
             getItem: (key: string) => items.get(key) ?? null,
             setItem: (key: string, value: string) => void (value.length <= room && items.set(key, value)),
         };
-        const tab = (name: string): SavedProgram => new SavedProgram({ name, series: 'raft' }, shelf);
+        const tab = (name: string): SavedProgram => new SavedProgram({ name, series: 'raft' }, 'javascript', shelf);
         return [tab('raft-election'), tab('raft-replication')];
     }
 

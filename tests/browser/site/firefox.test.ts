@@ -1,7 +1,7 @@
 // The site in Debian's Firefox, driven by WebDriver BiDi.
 import { describe, expect, it, onTestFinished } from 'vitest';
-import playwright from 'playwright-core';
-import { serve } from '../support/plain';
+import playwright, { type Page } from 'playwright-core';
+import { serve, type Served } from '../support/plain';
 import { kept } from '../support/storage';
 import { ownObserver } from '../support/observer';
 import { desk, seeded } from '../support/page';
@@ -27,17 +27,22 @@ const firefoxUserPrefs = {
     'browser.newtabpage.enabled': false,
 };
 
+async function openFirefox(): Promise<{ page: Page; served: Served; complaints: string[] }> {
+    const [browser, served] = await Promise.all([
+        playwright._bidiFirefox.launch({ executablePath, firefoxUserPrefs }),
+        serve(site),
+    ]);
+    onTestFinished(() => browser.close().finally(served.end));
+    const page = await browser.newPage({ viewport: desk });
+    const complaints: string[] = [];
+    page.on('pageerror', (error) => complaints.push(String(error)));
+    page.setDefaultTimeout(60_000);
+    return { page, served, complaints };
+}
+
 describe.runIf(site !== '' && executablePath !== '')('a site in Firefox', () => {
     it('resumes at a question after a reload, and produces the same run as the installed program', async () => {
-        const [browser, served] = await Promise.all([
-            playwright._bidiFirefox.launch({ executablePath, firefoxUserPrefs }),
-            serve(site),
-        ]);
-        onTestFinished(() => browser.close().finally(served.end));
-        const page = await browser.newPage({ viewport: desk });
-        const complaints: string[] = [];
-        page.on('pageerror', (error) => complaints.push(String(error)));
-        page.setDefaultTimeout(60_000);
+        const { page, served, complaints } = await openFirefox();
         await page.addInitScript(() => void Object.assign(window, { readerFrameMs: 700 }));
         await page.goto(`${served.address}${seeded('#/lab/heartbeat')}`);
         const question = page.locator('.say[data-phase=asking]');
@@ -58,6 +63,20 @@ describe.runIf(site !== '' && executablePath !== '')('a site in Firefox', () => 
         expect(own.orrery('open', link, '--headless', '--no-record')).toContain(
             'reproduces the run in the link exactly',
         );
+        expect(complaints).toEqual([]);
+    });
+
+    it('runs a Python program', async () => {
+        const { page, served, complaints } = await openFirefox();
+        const source = `import orrery, uuid
+node = orrery.Node()
+node.on("generate")(lambda request: node.reply(request, {"id": str(uuid.uuid4())}))
+node.run()`;
+        await page.addInitScript((code) => localStorage.setItem('orrery-code-id-generator.py', code), source);
+        await page.goto(`${served.address}#/assignment/id-generator`);
+        await page.getByLabel('Language').selectOption('Python');
+        await page.getByRole('button', { name: 'Run', exact: true }).click();
+        await page.getByRole('heading', { name: 'The partitions scenario passed with seed 1.' }).waitFor();
         expect(complaints).toEqual([]);
     });
 });

@@ -1,17 +1,21 @@
 // Programming assignments in the browser version.
-import { readFileSync } from 'node:fs';
+import { execFile } from 'node:child_process';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Browser, Locator, Page } from 'playwright-core';
+import type { Browser, Locator, Page, Route } from 'playwright-core';
+import { bin, ownObserver } from '../support/observer';
 import { browse, desk, go, hand, openPrivate, unsound, type Opened } from '../support/page';
 import { serve, type Served } from '../support/plain';
 
 const site = process.env.ORRERY_SITE ?? '';
-const solution = readFileSync(
-    join(process.env.ORRERY_ROOT ?? '', 'tests/assignments/failure-detector/solution.js'),
-    'utf8',
-);
+const own = await ownObserver();
+const readSolution = (path: string): string =>
+    readFileSync(join(process.env.ORRERY_ROOT ?? '', 'tests/assignments', path), 'utf8');
+const solution = readSolution('failure-detector/solution.js');
+const broadcast = readSolution('gossip-broadcast/solution.py');
 
 /** The course with two seeds for each scenario, which keeps a full test short. */
 function shortCourse(): Buffer {
@@ -33,6 +37,27 @@ async function test(page: Page, source: string): Promise<string> {
     await press(page, 'Test all seeds');
     await result(page).locator('h2, [role=alert]').waitFor();
     return result(page).innerText();
+}
+
+/** Does what a teacher does with a hand-in of the broadcast assignment, and returns the table of grades. */
+async function verifyAndGrade(notebook: string): Promise<string> {
+    const cwd = own.folder;
+    const env = { ...process.env, XDG_RUNTIME_DIR: cwd, XDG_STATE_HOME: cwd };
+    const orrery = (line: string): Promise<{ stdout: string; stderr: string }> =>
+        promisify(execFile)(join(bin, 'orrery'), line.split(' '), { cwd, env });
+    writeFileSync(join(cwd, 'week.yaml'), 'items: [{programming: gossip-broadcast, points: 5}]');
+    writeFileSync(join(cwd, 'ada.notebook'), notebook);
+    const grade = 'grade ada.notebook --assignment week.yaml';
+    expect((await orrery(`${grade} --programs programs`)).stderr).toContain('with Python 3.14');
+    const tested = await orrery('try gossip-broadcast --json --jobs 1 -- python3 programs/ada/gossip-broadcast.py');
+    mkdirSync(join(cwd, 'results/ada'), { recursive: true });
+    writeFileSync(join(cwd, 'results/ada/broadcast.json'), tested.stdout);
+    return (await orrery(`${grade} --results results`)).stdout;
+}
+
+async function download(page: Page, button: string): Promise<[name: string, text: string]> {
+    const [file] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
+    return [file.suggestedFilename(), readFileSync(await file.path(), 'utf8')];
 }
 
 describe.runIf(site !== '')('the workbench', () => {
@@ -96,8 +121,7 @@ describe.runIf(site !== '')('the workbench', () => {
 
         await page.reload();
         await editor(page).getByText('XMLHttpRequest').waitFor();
-        const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Download')]);
-        expect([download.suggestedFilename(), readFileSync(await download.path(), 'utf8')]).toEqual(['node.js', probe]);
+        expect(await download(page, 'Download')).toEqual(['node.js', probe]);
         await page.setViewportSize(hand);
         expect(await unsound(page)).toEqual([]);
         expect(complaints).toEqual([]);
@@ -121,6 +145,59 @@ describe.runIf(site !== '')('the workbench', () => {
         await editor(page).getByText('require').waitFor();
         await page.getByLabel('Earlier versions').selectOption({ index: 1 });
         expect(await editor(page).innerText()).toBe('// an hour of work!');
+    });
+
+    it('leads from a wrong Python broadcast to a verified hand-in', async () => {
+        const { page, complaints } = await visit('#/assignment/gossip-broadcast');
+        await page.getByLabel('Language').selectOption('Python');
+        await editor(page).getByText('from orrery import').waitFor();
+        const right = /.*node\.send\(peer.*/.exec(broadcast)?.[0] ?? '';
+        const wrong = `${right}; known[peer] = set(values)`; // This assumes that the message arrives.
+        expect(await test(page, broadcast.replace(right, wrong))).toContain('Failed delivery check');
+        await page.getByRole('link', { name: 'Timeline' }).click();
+        await press(page, 'Show log and source');
+        await press(page, `Edit line ${broadcast.split('\n').indexOf(right) + 1}`);
+        await page.locator('.cm-focused .cm-failure').filter({ hasText: 'known[peer]' }).waitFor();
+        await page.keyboard.insertText(right);
+        await press(page, 'Test all seeds');
+        await result(page).getByText('Your program passes this assignment').waitFor();
+        expect(await download(page, 'Download')).toEqual(['node.py', broadcast]);
+
+        await go(page, '#/tasks');
+        await page.getByLabel('Your name or student ID').fill('Ada');
+        const [, notebook] = await download(page, 'Save a file to hand in');
+        expect(await verifyAndGrade(notebook)).toContain('5 of 5');
+        expect(complaints).toEqual([]);
+    });
+
+    it('downloads Python only when it is chosen, and keeps the code of both languages', async () => {
+        served.sent.length = 0;
+        const { page, context } = await visit('#/assignment/id-generator');
+        const language = page.getByLabel('Language');
+        await test(page, '// my JavaScript');
+        expect(served.sent.filter(({ path }) => path.includes('python'))).toEqual([]);
+
+        const held = new Promise<Route>((hold) => void context.route('**/python.snapshot*', hold, { times: 1 }));
+        await language.selectOption('Python');
+        await press(page, 'Test all seeds');
+        await page.getByText(/Downloading Python: [1-9].* MB/).waitFor();
+        await (await held).abort();
+        await page.getByText('Python could not be downloaded').waitFor();
+
+        expect(await test(page, '# The second line fails.\nmissing()')).toMatch(/failed with.*NameError/s);
+        await result(page).getByRole('button', { name: 'line 2' }).first().click();
+        await page.keyboard.insertText('while True: pass');
+        await press(page, 'Test all seeds');
+        await result(page)
+            .getByText(/endless loop.*node\.py:2/)
+            .waitFor();
+        await press(page, 'Reset');
+        await page.reload();
+        await page.getByLabel('Earlier versions').selectOption({ index: 1 });
+        await editor(page).getByText('while True').waitFor();
+        await language.selectOption('JavaScript');
+        expect(await editor(page).innerText()).toBe('// my JavaScript');
+        expect(await page.getByLabel('Earlier versions').count()).toBe(0);
     });
 
     it('is linked from its lab, and runs a seed on the live timeline', async () => {

@@ -5,7 +5,7 @@
     import type { Session } from '../model/session.svelte';
     import Icon from '../shell/Icon.svelte';
     import { NotebookAskSchema } from '../wire/gen/session_pb';
-    import { draftEntries } from '../workbench/saved';
+    import { draftEntries } from '../workbench/drafts';
     import { saveStudentName } from './student';
 
     let { session }: { session: Session } = $props();

@@ -4,26 +4,33 @@ const writesMax = 100_000;
 const textMax = 1000;
 const framesMax = 3;
 
-/** Returns the lines of node.js in a stack trace, outermost first. */
-export const linesInStack = (stack: string): number[] =>
-    [...new Set([...stack.matchAll(/\bnode\.js:(\d+)/g)].map((match) => Number(match[1])))]
-        .slice(0, framesMax)
-        .reverse();
+export interface Write {
+    text: string;
+    lines: number[]; // The program's lines on the stack, innermost first.
+}
+
+/** Matches a line of the program in a stack trace or in one of Orrery's messages. */
+export const placePattern = /(\bnode\.(?:js|py):\d+|"node\.py", line \d+)/g;
+export const lineOfPlace = (place: string): number => Number(/\d+/.exec(place)?.[0]);
+
+/** Returns the program's lines in a stack trace, innermost first. Python prints them in the opposite order. */
+export function linesInStack(stack: string): number[] {
+    const lines = (stack.match(placePattern) ?? []).map(lineOfPlace);
+    return stack.includes('File "node.py"') ? lines.reverse() : lines;
+}
+
+/** Keeps the few innermost lines of a stack, and returns them outermost first. */
+export const linesToShow = (lines: number[]): number[] => [...new Set(lines)].slice(0, framesMax).reverse();
 
 export class Origins {
     private writes: { nowUs: number; text: string; lines: number[] }[] = [];
 
-    /** Adds the writes of one step, as the launcher lists them. An earlier time means that a new run has begun. */
-    add(nowUs: number, json: string): void {
+    /** Adds the writes of one step. An earlier time means that a new run has begun. */
+    add(nowUs: number, added: Write[]): void {
         if (nowUs < (this.writes.at(-1)?.nowUs ?? 0)) this.writes = [];
-        const added = JSON.parse(json) as { text: unknown; stack: unknown }[];
-        for (const write of added)
+        for (const { text, lines } of added)
             if (this.writes.length < writesMax)
-                this.writes.push({
-                    nowUs,
-                    text: String(write.text).slice(0, textMax),
-                    lines: linesInStack(String(write.stack)),
-                });
+                this.writes.push({ nowUs, text: text.slice(0, textMax), lines: linesToShow(lines) });
     }
 
     /** Returns the lines that wrote `body` at this time, or none if they are unknown or ambiguous. */

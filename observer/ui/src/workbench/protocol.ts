@@ -1,12 +1,13 @@
 // The messages between the page and the workbench's workers. The commands are in observer/workbench/commands.c.
 import type { SiteAssets } from '../tab/assets';
 import type { JobRequest } from '../tab/jobs';
-import type { Program } from './sandbox';
+import type { Program } from './programs';
 
 export interface Scenario {
     name: string;
     summary: string;
     seeds: number;
+    nodes: number;
 }
 
 export type Verdict = 'proven' | 'refuted' | 'unknown' | 'nothing to judge';

@@ -9,7 +9,7 @@ import type { Commands, FromWorker, Report, Setup, ToWorker } from './protocol';
 const silentSecondsMax = 30;
 const stuck =
     `Your program ran for more than ${silentSecondsMax} s on one input, so the test is inconclusive. ` +
-    'Look for an endless loop, or for an operation on a huge array or string.';
+    'Look for an endless loop, or for an operation on a huge collection, string or number.';
 
 export class Runner {
     /** Called when a run that was started by `watch` has ended. */

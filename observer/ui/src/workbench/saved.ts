@@ -1,18 +1,13 @@
 // Saves a learner's program in browser storage. When the whole program is replaced, for example by a reset, the old
 // code is kept as an earlier version.
-import { create } from '@bufbuild/protobuf';
 import { localStore, readStoredList, type SafeStorage } from '../model/web-storage';
-import { NotebookEntrySchema, type NotebookEntry } from '../wire/gen/lab_pb';
+import { programId, type Named } from './drafts';
+import type { Language } from './languages';
 
 export interface Version {
     label: string;
     time: number; // Unix time in milliseconds.
     source: string;
-}
-
-interface Named {
-    name: string;
-    series: string;
 }
 
 const versionsMax = 10;
@@ -22,10 +17,11 @@ export class SavedProgram {
     private known: string | null; // The source code that this tab last read or saved.
 
     constructor(
-        { name, series }: Named,
+        assignment: Named,
+        language: Language,
         private readonly shelf: SafeStorage = localStore,
     ) {
-        this.id = series || name; // Assignments in the same series share one program.
+        this.id = programId(assignment, language);
         this.known = this.source;
     }
 
@@ -71,14 +67,4 @@ export class SavedProgram {
         );
         return this.versions[0]?.source === source;
     }
-}
-
-/** The current code of each programming assignment, for the file that a student hands in. */
-export function draftEntries(assignments: readonly Named[]): NotebookEntry[] {
-    const now = BigInt(Date.now()) * 1_000_000n;
-    return assignments.flatMap((assignment) => {
-        const { source, author } = new SavedProgram(assignment);
-        const entry = { lab: assignment.name, exercise: 'draft', attempt: {}, owner: author, wallNs: now };
-        return source ? [create(NotebookEntrySchema, { ...entry, program: source })] : [];
-    });
 }

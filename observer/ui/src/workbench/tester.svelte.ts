@@ -4,7 +4,8 @@ import type { Route } from '../model/route';
 import { Session } from '../model/session.svelte';
 import { SourceFrameSchema, type SourceFrame } from '../wire/gen/source_pb';
 import { loadSetup } from './course';
-import { linesInStack } from './origins';
+import { languages, type Code, type Language } from './languages';
+import { linesInStack, linesToShow } from './origins';
 import type { Report, Scenario, Setup } from './protocol';
 import { Runner } from './runner';
 import { runSeeds } from './seeds';
@@ -18,9 +19,17 @@ export type Outcome =
     | { kind: 'error'; text: string };
 
 const workersMax = 4;
+const pythonMb = { budget: 400, worker: 70, node: 22 }; // `./orrery bench site` checks the resulting total.
 const slowComputer =
     'The test is inconclusive, because a seed reached a time limit but passed when it was repeated. ' +
     'Your computer may have been busy, so try again.';
+
+/** Every node has its own copy of Python, so a larger cluster leaves memory for fewer workers. */
+function countWorkers(language: Language, scenarios: Scenario[]): number {
+    const nodes = Math.max(...scenarios.map((scenario) => scenario.nodes));
+    const fitting = language === 'python' ? pythonMb.budget / (pythonMb.worker + nodes * pythonMb.node) : Infinity;
+    return Math.max(1, Math.min(workersMax, navigator.hardwareConcurrency - 1, Math.floor(fitting)));
+}
 
 export class Tester {
     outcome = $state.raw<Outcome>({ kind: 'none' });
@@ -28,7 +37,7 @@ export class Tester {
     shown = $state.raw<{ session: Session; route: Route } | undefined>();
 
     /** The version of the program that was last tested. */
-    source = '';
+    code: Code | undefined;
     private runners: Runner[] = [];
     private generation = 0;
 
@@ -39,9 +48,9 @@ export class Tester {
     ) {}
 
     /** Runs one seed in real time. Resolves to false if the run did not start. */
-    async watch(source: string, index: number, seed: number): Promise<boolean> {
+    async watch(code: Code, index: number, seed: number): Promise<boolean> {
         const scenario = this.scenarios[index]?.name ?? '';
-        await this.runWithNewRunner(source, async (runner) => {
+        await this.runWithNewRunner(code, async (runner) => {
             // Do a quick simulated run first, so that a crash is reported at once instead of partway through the live
             // run.
             const report = await runner.call('explain', index, seed, 0);
@@ -57,10 +66,10 @@ export class Tester {
     }
 
     /** Runs every seed of every scenario. If all scenarios pass, it marks the assignment as passed in the notebook. */
-    testAll(source: string): Promise<void> {
-        return this.runWithNewRunner(source, async (runner, setup) => {
+    testAll(code: Code): Promise<void> {
+        return this.runWithNewRunner(code, async (runner, setup) => {
             const total = this.scenarios.reduce((sum, scenario) => sum + scenario.seeds, 0);
-            const workers = Math.min(workersMax, Math.max(1, navigator.hardwareConcurrency - 1));
+            const workers = countWorkers(code.language, this.scenarios);
             while (this.runners.length < workers) this.runners.push(new Runner(setup));
             let before = 0;
             for (const [index, scenario] of this.scenarios.entries()) {
@@ -84,11 +93,15 @@ export class Tester {
     /** Returns the places in the program that wrote an event's message or report, or that threw its exception. */
     async locate(event: number): Promise<SourceFrame[]> {
         const happening = await this.shown?.session.peek(event);
-        if (!happening || happening.body === 'receive') return [];
+        const { code } = this;
+        if (!code || !happening || happening.body === 'receive') return [];
         const { body, line: stderr = '' } = (happening.message ?? {}) as { body?: string; line?: string };
-        const found = body ? await this.runners[0]?.locate(happening.ns / 1e3, body) : linesInStack(stderr);
-        const lines = this.source.split('\n').map((text) => ({ tokens: [{ text }] }));
-        const file = { path: 'node.js', name: 'node.js', firstLine: 1, lines };
+        const found = body
+            ? await this.runners[0]?.locate(happening.ns / 1e3, body)
+            : linesToShow(linesInStack(stderr));
+        const lines = code.source.split('\n').map((text) => ({ tokens: [{ text }] }));
+        const name = `node.${languages[code.language].extension}`;
+        const file = { path: name, name, firstLine: 1, lines };
         return (found ?? []).map((line) => create(SourceFrameSchema, { line, function: file }));
     }
 
@@ -106,19 +119,16 @@ export class Tester {
         this.outcome = outcome;
     }
 
-    private async runWithNewRunner(
-        source: string,
-        test: (runner: Runner, setup: Setup) => Promise<void>,
-    ): Promise<void> {
+    private async runWithNewRunner(code: Code, test: (runner: Runner, setup: Setup) => Promise<void>): Promise<void> {
         this.stop({ kind: 'busy', text: 'Starting the simulator…' });
-        this.source = source;
+        this.code = code;
         const { generation } = this;
         const fail = (error: unknown): void => {
             if (generation !== this.generation) return;
             this.stop({ kind: 'error', text: error instanceof Error ? error.message : String(error) });
         };
         try {
-            const setup = await loadSetup(this.assignment, this.page.student, source);
+            const setup = await loadSetup(this.assignment, this.page.student, code);
             if (generation !== this.generation) return;
             const runner = new Runner(setup);
             runner.onError = fail;

@@ -4,6 +4,7 @@ import { runJob } from '../tab/jobs';
 import type { Observer } from '../tab/module';
 import { startSimulation, type Simulation } from '../tab/simulation';
 import { TurnStats } from '../tab/turns';
+import { languages } from './languages';
 import { Origins } from './origins';
 import { createStepFunction } from './programs';
 import type { FromWorker, Setup, ToWorker } from './protocol';
@@ -50,9 +51,8 @@ async function startWorkbench({ given, assignment, student, program }: Setup): P
             write: createJsonLineForwarder(),
         },
     );
-    simulation.call((observer) =>
-        callWorkbench(observer, 'open', [assignment, student, program.source].map(observer.text)),
-    );
+    const texts = [assignment, student, program.source, program.language, languages[program.language].version];
+    simulation.call((observer) => callWorkbench(observer, 'open', texts.map(observer.text)));
     setInterval(sendHeartbeat, heartbeatMs);
     return simulation;
 }
