@@ -12,7 +12,7 @@ export interface Delivery {
     verdict: Verdict | undefined;
 }
 
-const deliveriesMax = 64;
+const deliveriesMax = 256;
 const isPending = ({ verdict, lostAt }: Delivery): boolean =>
     lostAt === 0 && (!verdict || (verdict.fate === 'shp' && verdict.out === 0));
 

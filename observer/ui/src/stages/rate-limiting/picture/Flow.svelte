@@ -3,7 +3,7 @@
     import { duration, many } from '../../../model/format';
     import type { Point } from '../../shared/geometry';
     import { crossPath, type Scale } from '../../shared/scale';
-    import { algorithms, type Verdict } from '../limits';
+    import { algorithms, byClock, type Verdict } from '../limits';
     import type { Burst } from '../ratelimit';
     import { interpolateClamped, layoutSlots, type FlowLayout } from './layout';
     import LimiterState from './LimiterState.svelte';
@@ -87,6 +87,7 @@
     const subtitle = $derived.by(() => {
         if (limiter === 'leaky') return `releases 1 request every ${duration(interval)}`;
         if (limiter === 'window') return 'timestamps of accepted requests';
+        if (limiter === 'fixed') return `resets its counter every ${duration(lane.rule.period)}`;
         if (show.has('refill')) return `refill rate: 1 token every ${duration(interval)}`;
         return `${lane.rule.count} requests per second on average`;
     });
@@ -94,6 +95,7 @@
         if (stopped && stopped !== 'paused') return undefined;
         if (limiter === 'leaky') return [`${waiting.length - Number(released > 0)} of ${lane.rule.burst}`, 'queued'];
         if (limiter === 'window') return undefined;
+        if (limiter === 'fixed') return [`${byClock(lane, at).current} of ${lane.rule.count}`, 'counted'];
         return [`${Math.max(0, Math.floor(tokensAt(lane, at)) - Number(paying))} of ${lane.rule.burst}`, 'tokens'];
     });
 </script>
@@ -178,13 +180,13 @@
         text-anchor="middle"
     >
         {accepted}
-        {limiter === 'leaky' ? (show.has('sandbox') ? 'forwarded' : 'released') : 'accepted'}
+        {show.has('sandbox') ? 'per second' : limiter === 'leaky' ? 'released' : 'accepted'}
     </text>
 {/if}
 {#each { length: refused }, i (i)}<path class="cross" d={crossPath(rejectedPosition(i), r * 0.55)} />{/each}
 {#if refused > 0 || rejecting}
     <text class="rejected" x={rejects.x + r * 1.8} y={rejects.y + font * 0.35} font-size={font}
-        >{refused + Number(rejecting)} rejected</text
+        >{refused + Number(rejecting)} rejected{show.has('sandbox') ? '/s' : ''}</text
     >
 {/if}
 

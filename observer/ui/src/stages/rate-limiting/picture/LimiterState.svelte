@@ -18,12 +18,17 @@
 
     const { limiter, lane, requests } = $derived(track);
     const slots = $derived(
-        layoutSlots(limiter, box, Math.min(20, limiter === 'window' ? lane.rule.count : lane.rule.burst)),
+        layoutSlots(
+            limiter,
+            box,
+            Math.min(20, limiter === 'window' || limiter === 'fixed' ? lane.rule.count : lane.rule.burst),
+        ),
     );
     const [middle, bottom] = $derived([box.x + box.w / 2, box.y + box.h]);
     const tokens = $derived(tokensAt(lane, at) - Number(leaving));
     const waiting = $derived(queuedRequests(requests, at).length);
-    const log = $derived(forwardedRequests(requests, at).filter((v) => v.out > at - lane.rule.period));
+    const windowStart = $derived(at - (limiter === 'fixed' ? at % lane.rule.period : lane.rule.period));
+    const log = $derived(forwardedRequests(requests, at).filter((v) => v.out > windowStart));
 </script>
 
 {#if limiter === 'bucket'}
@@ -66,7 +71,7 @@
             height={2 * slot.r - 2}
             rx="3"
         />
-        {#if entry && slot.r >= 6.5}
+        {#if entry && limiter !== 'fixed' && slot.r >= 6.5}
             <text class="strong" x={middle} y={slot.y + (font - 1) * 0.35} font-size={font - 1} text-anchor="middle">
                 {((entry.out - since) / 1e9).toFixed(3)} s
             </text>
