@@ -265,10 +265,10 @@ static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_
     step_say(s, "n%u resumed partition %u at %s %" PRId64 "%s.", t->now.node, partition,
              committed ? "the committed offset," : "offset", offset,
              offset == reached - 1 ? ", so one record had to be processed again"
-             : offset < reached
-                 ? PHRASE(", so the records up to offset %" PRId64 " had to be processed again",
-                          reached - 1)
-             : !reached ? ""
+             : offset < reached    ? PHRASE(", so any stored records up to offset %" PRId64
+                                            " had to be processed again",
+                                            reached - 1)
+             : !reached            ? ""
              : offset > reached
                  ? PHRASE(", although processing had stopped at offset %" PRId64, reached)
                  : ", exactly where processing had stopped");

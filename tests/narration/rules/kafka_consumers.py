@@ -115,7 +115,7 @@ def processed(s, node, partition, at):
     return [offset for e in s.run.events(kind, deletion, at, on=readers, partition=partition) for offset in e.offsets or [e.offset]]
 
 
-@rules.past("{node} resumed partition {count} at {the committed offset,|offset} {count}[, so (one record|the records up to offset {count}) had to be processed again"
+@rules.past("{node} resumed partition {count} at {the committed offset,|offset} {count}[, so (one record|any stored records up to offset {count}) had to be processed again"
             "|, although processing had stopped at offset {count}|, {exactly} where processing had stopped]")
 def resumed(s, node, partition, source, offset, repeated, stopped, exactly):
     assert (s.event.on, s.event.partition, s.event.bookmark, s.event.offset) == (node, partition, source != "offset", offset)

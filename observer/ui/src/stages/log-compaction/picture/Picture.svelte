@@ -90,7 +90,7 @@
     const frame = $derived({ ...scaledFrame(width, height), ...(sandbox && { scale: 1, width, height }) });
     const last = $derived(end?.()?.state ?? s);
     const [main, other] = $derived(topicLogs(s));
-    const keys = $derived(logKeys(topicLogs(last)[0]));
+    const keys = $derived(sandbox ? logKeys(main).sort() : logKeys(topicLogs(last)[0]));
     const compares = $derived(show.has('other-topic'));
     const brokerDown = $derived(!!main && s.members[main.leader]?.life !== 'running');
 
@@ -214,7 +214,7 @@
             pointers: consumerPointers(p),
             spans: buildSpans(p, records),
             hops: newestConsumerReadPath(p),
-            ...(show.has('tombstone') ? { header: 52, slots: 7 } : {}),
+            ...(show.has('tombstone') ? { header: 52, slots: sandbox && !frame.small ? 12 : 7 } : {}),
             lanes: show.has('lanes') && !compares ? keys.length : 0,
             footer: show.has('original') || (compares && p === main) ? 10 : show.has('tombstone') ? 48 : 32,
         };
@@ -240,7 +240,13 @@
             const title = crashed ? 'The log after the crash' : 'The log';
             return [buildLog(main, title), { ...plain, title: "The cleaner's new file", records }];
         }
-        if (sandbox) return [buildLog(main, 'The broker’s log, with each record’s offset below it')];
+        if (sandbox)
+            return [
+                buildLog(
+                    main,
+                    `The log holds ${logRecords(main).length} of the ${logEndOffset(main)} records written so far`,
+                ),
+            ];
         const shrunk =
             show.has('tombstone') &&
             [s, last].some(({ settings }) => Number(settings[main.leader]?.segment_bytes) <= ONE_RECORD_BYTES);
@@ -302,8 +308,6 @@
         const { table } = layout;
         const log = layout.logs[bead.at === 'other-topic' || bead.at === 'new-segment' ? 1 : 0];
         if (bead.at === 'table' || bead.at === 'offset-map' || bead.at === 'mistakes') {
-            // Every sentence about the sandbox's table concerns its first key, which each attempt deletes.
-            if (sandbox) return { x: table.x + (bead.at === 'table' ? 4 : table.cellWidth - 14), y: table.y + 2 };
             const wrong = rows.findIndex((row) => row.cells.some((cell) => cell.wrong));
             const column = rows[wrong]?.cells.findIndex((cell) => cell.wrong) ?? 0;
             if (bead.at === 'mistakes' && wrong >= 0)
@@ -383,12 +387,9 @@
         <Log layout={log} {keys} {cleaner} namesDirty={show.has('dirty')} small={frame.small} />
     {/each}
     {#if rows.length > 0}<Table layout={layout.table} {keys} {rows} small={frame.small} />{/if}
-    {#if sandbox}<NodeChain {stops} {cluster} box={chainBox} gap={frame.width / 6} small={frame.small} /><Race
-            {state}
-            tombstone={deletion && deletion.at >= attemptStartNs ? deletion : undefined}
-            {at}
-            box={raceBox}
-            small={frame.small}
-        />{/if}
+    {#if sandbox}<NodeChain {stops} {cluster} box={chainBox} gap={frame.width / 6} small={frame.small} />{/if}
+    {#if sandbox && deletion && deletion.at >= attemptStartNs}
+        <Race {state} tombstone={deletion} {at} box={raceBox} small={frame.small} />
+    {/if}
     {#each numerals as { x, y, bead } (bead.n)}<Numeral {x} {y} {bead} r={10.5} {onbead} />{/each}
 </svg>

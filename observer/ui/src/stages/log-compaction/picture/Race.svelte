@@ -7,7 +7,7 @@
 
     interface Props {
         state: History;
-        tombstone: LogRecord | undefined;
+        tombstone: LogRecord;
         at: number;
         box: Rect;
         small: boolean;
@@ -15,11 +15,11 @@
 
     let { state: s, tombstone, at, box, small }: Props = $props();
     const SPAN_MIN_NS = 4.2e9;
-    const from = $derived(tombstone?.at ?? at);
+    const from = $derived(tombstone.at);
     const removedAt = $derived(
-        topicLogs(s)[0]?.cleaner.removed.find((one) => one.offset === tombstone?.offset)?.removedAt,
+        topicLogs(s)[0]?.cleaner.removed.find((one) => one.offset === tombstone.offset)?.removedAt,
     );
-    const returnedAt = $derived(s.consumed.find((read) => read.offset >= (tombstone?.offset ?? 0))?.to);
+    const returnedAt = $derived(s.consumed.find((read) => read.offset >= tombstone.offset)?.to);
     const bars = $derived([
         {
             name: 'tombstone',
@@ -41,7 +41,7 @@
 
 <g font-size={small ? 12 : 15}>
     <text class="strong" x={box.x} y={box.y + 14}>Time since the deletion</text>
-    {#if tombstone && !removedAt && !small}
+    {#if !removedAt && !small}
         <text x={box.x + box.width} y={box.y + 14} text-anchor="end" font-size="13"
             >Here, the cleaner runs only after new records are written.</text
         >
@@ -50,18 +50,16 @@
         {@const y = box.y + 26 + 32 * i}
         <text x={box.x} y={y + 18}>{name}</text>
         <rect x={left} {y} width={room} height="26" rx="3" fill="var(--bg-0)" stroke="var(--line)" />
-        {#if tombstone}
-            <rect
-                x={left}
-                {y}
-                width={(room * Math.max(0, ns)) / span}
-                height="26"
-                rx="3"
-                fill={color}
-                fill-opacity="0.35"
-            />
-            <text class="strong" x={left + 8} y={y + 18}>{note} {formatRoughDuration(ns)}</text>
-        {/if}
+        <rect
+            x={left}
+            {y}
+            width={(room * Math.max(0, ns)) / span}
+            height="26"
+            rx="3"
+            fill={color}
+            fill-opacity="0.35"
+        />
+        <text class="strong" x={left + 8} y={y + 18}>{note} {formatRoughDuration(ns)}</text>
     {/each}
 </g>
 
