@@ -152,7 +152,7 @@
     const layout = $derived.by(() => {
         const [topic] = topics;
         const lane = topics.length === 1 && topic?.lanes.length === 1 ? topic.lanes[0] : undefined;
-        if (topic && lane) return layoutSinglePartition(frame, topic, lane, show.has('bracket'));
+        if (topic && lane && !sandbox) return layoutSinglePartition(frame, topic, lane, show.has('bracket'));
         return layoutTopics(
             sandbox ? { ...frame, height: orderBox.y } : frame,
             topics,

@@ -25,7 +25,7 @@
 
 <g class={['record', record.state, record.kind]} style:--key={record.color} class:keyed={record.color}>
     <rect x={x - width / 2} y={y - height / 2} {width} {height} rx="3" />
-    {#if record.state !== 'removed' && width >= 14}
+    {#if record.state !== 'removed' && width >= (lines.every((line) => line.length === 1) ? 7 : 14)}
         {#if record.kind === 'marker' && width < 42 && value}
             <text {x} y={y + 4} font-size="12" transform="rotate(-90 {x} {y})">{value}</text>
         {:else}
