@@ -65,30 +65,38 @@
 </script>
 
 {#if sandbox}
-    {@const periods = sandboxPeriods({ attempt, sandbox, at }).slice(attempt?.value && height >= 660 ? -2 : -1)}
-    {@const split = height - (frame.small ? 20 : 36) - 132 * periods.length}
+    {@const periods = sandboxPeriods({ attempt, sandbox, at }).slice(attempt?.value && !frame.small ? -2 : -1)}
+    {@const split = height - 152}
+    {@const column = width / periods.length}
+    {@const padding = canvasFrame(column, height).small ? 0 : 34}
     {@const span = Math.max(2.5e9, ...periods.map(({ from, until }) => until - from))}
     <Stack {width} {height} {split}>
         {#snippet upper()}<Members
                 {...common}
                 {at}
-                frame={canvasFrame(width, split + (frame.small ? 0 : 32))}
+                frame={canvasFrame(width, split + (frame.small ? 0 : 20))}
                 beads={beads.filter((bead) => !MOMENTS.includes(bead.at))}
                 {cluster}
                 last={state}
                 {show}
                 {names}
             />{/snippet}
-        {#snippet lower()}<Timeline
-                {...common}
-                {at}
-                frame={canvasFrame(width, height - split + (frame.small ? 0 : 18))}
-                beads={beads.filter((bead) => MOMENTS.includes(bead.at))}
-                from={0}
-                to={span}
-                {periods}
-                names={periods.map(() => names[0] ?? '')}
-            />{/snippet}
+        {#snippet lower()}
+            {#each periods as period, i (i)}
+                <g transform="translate({i * column} {-padding / 2})"
+                    ><Timeline
+                        {...common}
+                        {at}
+                        frame={canvasFrame(column, height - split + padding)}
+                        beads={beads.filter((bead) => MOMENTS.includes(bead.at) && period === periods.at(-1))}
+                        from={0}
+                        to={span}
+                        {period}
+                        names={names.slice(0, 1)}
+                    /></g
+                >
+            {/each}
+        {/snippet}
     </Stack>
 {:else if show.has('timeline')}
     {@const compared = names.slice(-2)}

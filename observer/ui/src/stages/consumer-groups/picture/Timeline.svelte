@@ -17,7 +17,7 @@
         names: readonly string[];
         concealed?: string; // The name of a group whose timeline is drawn only up to its consumer's crash.
         showRounds?: boolean;
-        periods?: readonly Period[]; // Gives each entry in `names` its own start and end, on a common time scale.
+        period?: Period; // The stretch of history to draw. `from` and `to` then set only the time scale.
         frame: Frame;
         nameOf: (node: number) => string;
         beads: readonly Bead[];
@@ -32,7 +32,7 @@
         names,
         concealed,
         showRounds = false,
-        periods,
+        period,
         frame,
         nameOf,
         beads,
@@ -40,13 +40,13 @@
     }: Props = $props();
     const { small, width, height } = $derived(frame);
     const delay = $derived(consumerDelay(s, names));
-    const fontSize = $derived(small ? 12 : periods ? 14 : 15);
+    const fontSize = $derived(small ? 12 : period ? 14 : 15);
     const [left, right] = $derived([small ? 28 : 96, width - 8]);
     const panel = $derived(Math.min(small ? 260 : 300, (height - 20) / Math.max(1, names.length)));
     const margin = $derived((height - 20 - panel * names.length) / 2);
-    const head = $derived(periods ? 42 : small ? 32 : 48);
+    const head = $derived(period ? 42 : small ? 32 : 48);
     const pitch = $derived((panel - head - 16) / Math.max(1, s.partitions.length));
-    const bar = $derived(Math.min(58, pitch - (periods ? 3 : 7)));
+    const bar = $derived(Math.min(58, pitch - (period ? 3 : 7)));
     const timeToX = (ns: number): number => left + clamp(0, (ns - from) / (to - from), 1) * (right - left);
     const firstThatFits = (texts: string[], room: number): string =>
         texts.find((text) => textWidth(text, fontSize) * 0.92 <= room) ?? '';
@@ -55,7 +55,6 @@
     const groups = $derived(
         names.map((name, g) => {
             const top = margin + g * panel;
-            const period = periods?.[g];
             const start = period?.from ?? from;
             const hidden = name === concealed;
             const failover = failoverTimes(s, name, start);
@@ -78,7 +77,10 @@
             };
             const rounds =
                 showRounds ||
-                (period?.isAttempt && !crash && !s.tenures.some((t) => t.stalled && t.to > start && t.to <= until))
+                (period?.isAttempt &&
+                    !crash &&
+                    lanes.some((lane) => lane.pauses.length > 0) &&
+                    !s.tenures.some((t) => t.stalled && t.to > start && t.to <= until))
                     ? rebalanceRounds(past, name, start, until)
                     : [];
             const title = period?.title ?? `${groupTitle(name)} group`;
@@ -97,7 +99,7 @@
         const moments = beads.map(
             ({ at: part, ns }) => [part, { x: newest?.toX(ns) ?? 0, y: (newest?.top ?? 0) + head - 9 }] as const,
         );
-        if (periods) return Object.fromEntries(moments);
+        if (period) return Object.fromEntries(moments);
         return { first: besideTitle(0), second: besideTitle(1), orphan };
     });
 </script>
@@ -106,8 +108,8 @@
     {#each groups as { title, toX, top, hidden, lanes, crash, rebalance, rounds } (title)}
         {@const bottom = (lanes.at(-1)?.y ?? top) + bar}
         {@const paused = lanes.filter((lane) => lane.pauses.length > 0).length}
-        <text class="title" x="4" y={top + head - (periods ? 23 : small ? 12 : 16)}>{title}</text>
-        {#if paused > 0 && !periods}
+        <text class="title" x="4" y={top + head - (period ? 23 : small ? 12 : 16)}>{title}</text>
+        {#if paused > 0 && !period}
             {@const elapsed = (rounds.at(-1)?.to ?? 0) - (rounds[0]?.from ?? 0)}
             <text class="accent-text" x={right} y={top + head - (small ? 12 : 16)} text-anchor="end"
                 >{paused} of {lanes.length}
@@ -134,7 +136,7 @@
             {#each pauses as pause, i (i)}
                 {@const [x, room] = [toX(pause.from), toX(pause.to) - toX(pause.from)]}
                 {@const time = formatRoughDuration(pause.to - pause.from)}
-                {@const open = periods && pause.unfinished}
+                {@const open = period && pause.unfinished}
                 {@const seconds = `${open ? '≥ ' : ''}${((pause.to - pause.from) / 1e9).toFixed(1)} s`}
                 {@const label =
                     firstThatFits([`paused for ${showRounds ? seconds : time}${open ? ' so far' : ''}`], room - 10) ||
@@ -174,11 +176,8 @@
             <text x={x + 5} y={bottom + fontSize + 2}>rebalance</text>
         {/if}
     {/each}
-    {#if delay}<text x="4" y={height - 6} font-size="12"
+    {#if delay && !period}<text x="4" y={height - 6} font-size="12"
             >We delay each message by {formatRoughDuration(delay)} to lengthen the pauses.</text
-        >{/if}
-    {#if periods && width >= 780}<text x={right - 80} y={height - 6} font-size="12" text-anchor="end"
-            >A pause is red after a fault or a departure, and amber during a rebalance.</text
         >{/if}
     <text x={right} y={height - 6} text-anchor="end">time →</text>
 </Canvas>

@@ -37,7 +37,7 @@ export function findPauses(s: Ownership, tenures: readonly Tenure[], at: number)
 
 /** When a group's consumer crashed, and when the coordinator removed it and began to rebalance. */
 export function failoverTimes(s: Ownership, name: string, from: number): { crash?: number; rebalance?: number } {
-    const crashed = s.tenures.find((t) => t.group === name && t.crashed && t.to > from);
+    const crashed = s.tenures.find((t) => t.group === name && t.crashed && t.to >= from);
     const member = s.groups.all.find((g) => g.name === name)?.members.find((r) => r.client === crashed?.client);
     return { crash: crashed?.to, rebalance: member?.leaveReason === What.EXPIRED ? member.leftAt : undefined };
 }
@@ -89,8 +89,8 @@ export function sandboxPeriods({
     sandbox,
     at,
 }: Pick<PictureProps<Ownership>, 'attempt' | 'sandbox' | 'at'>): Period[] {
-    const previous = (sandbox?.earlier ?? []).slice(-1).map(({ number, label, fromNs, toNs }) => ({
-        title: `Attempt ${number} (${label})`,
+    const previous = (sandbox?.earlier ?? []).slice(-1).map(({ label, fromNs, toNs }) => ({
+        title: `Previous attempt (${label})`,
         from: fromNs,
         until: toNs,
         isAttempt: true,
