@@ -284,9 +284,11 @@ controls:
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
 
 sandbox:
-  intro: A producer sends three records to a partition with three replicas. Choose how many replicas it waits for, and then crash the leader or the followers.
-  hint: Brokers 4 and 5 only take part in the controller quorum.
-  explains_faults: true
+  shape: recovery
+  revision: 6
+  strip: hide
+  intro: A producer sends three records to a partition with three replicas. Choose how many replicas it waits for, and which brokers crash.
+  hint: Writes run in slow motion. Brokers 4 and 5 only take part in the controller quorum.
   # The request timeouts are longer than a round trip over a slow link.
   groups:
     - name: brokers
@@ -302,8 +304,6 @@ sandbox:
       peers: [brokers, producer]
       roles: [{name: the producer, label: P}]
   show: [replicas, isr, acks, buffer, controller, minimum]
-  controls:
-    - {kind: command, title: Send one record, line: do n6 send 1}
   prepare:
     # Broker 5 leads the metadata log, so that a crash does not also cause a Raft election.
     - until:
@@ -315,137 +315,95 @@ sandbox:
   dials:
     - {as: acks, label: acks, start: 1, do: set n6 acks=$acks, choices: [{label: "0", value: 0}, {label: "1", value: 1}, {label: all, value: all}]}
     - {as: minimum, label: min.insync.replicas, do: set n1-n5 min_insync_replicas=$minimum, choices: [{label: "1", value: 1}, {label: "2", value: 2}]}
-  common:
-    readings:
-      - {as: commands, measure: "count event='order node=n6'"}
-      - {as: latency, measure: confirm-time}
-      - {as: acknowledged, measure: "count event='producer.Confirmed'"}
-      - {as: accepted, measure: "count event='kafka.Record key=k$attempt'"}
-      - {as: copies, measure: "count event='kafka.Appended topic=notes follower=true'"}
-      - {as: rejections, measure: "count event='kafka.Refused name=NOT_ENOUGH_REPLICAS'"}
-      - {as: elections, measure: "count event='kafka.Led topic=notes epoch>$epoch leader>0'"}
-      - {as: kept, measure: "count event='kafka.Appended topic=notes node=n$survivor offset>=$base'"}
+    - {as: crash, label: Crash, input: true, choices: [{label: Nothing, value: nothing}, {label: Leader afterward, value: leader}, {label: Followers first, value: followers}]}
   actions:
-    - name: leader
-      label: Send, then crash the leader
-      steps:
-        - {if: "{disturbed} = 1", until: [{event: wake, as: sent}], within_ms: 3600, waits_for: any node to run} # The next command may be left out.
-        - do: do n6 send k$attempt A$attempt k$attempt B$attempt k$attempt C$attempt
-          until:
-            - {event: operator, as: sent}
-            - {event: kafka.Appended topic=notes follower=false, catch: ["epoch = leader_epoch", "base = offset"]}
-            - {event: kafka.Record key=k$attempt, count: 3, after: start, as: stored, catch: "victim = node"}
-          within_ms: 3600
-          optional: true
-          waits_for: a leader to store the records
-        - {if: "{victim} > 0 and {acks} = 0", do: kill n$victim, until: [{event: exit node=n$victim}]}
-        - if: "{victim} > 0 and {acks} > 0"
-          until: [{event: producer.Confirmed, count: 3, after: sent, then: kill n$victim}, {event: exit node=n$victim}]
-          within_ms: 3600
-          optional: true
-          waits_for: the acknowledgments
-        - {if: "{victim} > 0", until: [{event: exit node=n$victim, after: sent, as: crashed}], within_ms: 200, optional: true}
-        # A leader that was cut off may have been replaced before this attempt began.
-        - if: "{crashed - sent} >= 0 ms"
-          until: [{event: kafka.Led topic=notes epoch>$epoch leader!=$victim leader>0, after: run, as: elected, catch: "survivor = leader"}]
-          within_ms: 4000
-          optional: true
-          waits_for: the controller to elect an in-sync replica
-        - wait_ms: 200
-      restore:
-        - do: link all all --delay 10ms
-        - {if: "{crashed - sent} >= 0 ms", do: restart n$victim, until: [{event: kafka.InSync in_sync=$victim}], within_ms: 3000, waits_for: the crashed broker to catch up}
-        - {do: [link n1 n2 --delay 100ms, link n1 n3 --delay 100ms, link n2 n3 --delay 100ms], wait_ms: 200}
-      row: [{if: "{crashed - sent} >= 0 ms", say: "acks={acks}, leader crash"}, "acks={acks}, no crash"]
-      found:
-        - {if: "{kept} >= 3", say: All three records survived the crash}
-        - {if: "{kept} = 0", say: All three records were lost}
-        - {if: "{kept} > 0", say: "Only {kept} of the 3 records survived"}
-        - {if: "{crashed - sent} >= 0 ms", say: "The leader crashed, and no replica has taken over"}
-        - {if: "{accepted} = 0 and {rejections} > 0", say: The leader rejected the writes}
-        - {if: "{accepted} = 0", say: No leader stored the records}
-        - "The producer got {acknowledged} of the 3 acknowledgments"
-      tell:
-        - {of: sent, at: producer, if: "{commands} = 0", say: "The producer was not running, so it sent nothing."}
-        - {of: sent, at: isr, if: "{rejections} > 0", say: "The [ISR] was smaller than min.insync.replicas, so the leader answered NOT_ENOUGH_REPLICAS."}
-        - {of: sent, at: producer, if: "{commands} > 0 and {accepted} < 3 and {rejections} = 0", say: "After 3.6 s, {accepted} of the 3 records had reached a [leader]."}
-        - {of: sent, at: producer, if: "{commands} > 0 and {accepted} < 3 and {acks} = 0", say: "With acks=0, the producer expects no reply, so a record can be lost without an error."}
-        - {of: sent, at: producer, if: "{accepted} < 3", say: "The writes did not complete, so the crash was canceled."}
-        - {of: sent, at: producer, if: "{accepted} >= 3 and {acks} > 0 and {acknowledged} < 3", say: "The leader stored the records, but not every [acknowledgment] arrived within 3.6 s, so the crash was canceled."}
-        - {of: sent, at: isr, if: "{accepted} >= 3 and {acks} > 1 and {acknowledged} < 3", say: "With acks=all, a write waits for every [in-sync replica], even a slow or unreachable one."}
-        - {of: sent, at: producer, if: "{accepted} >= 3 and {acks} = 0", say: "The producer discarded its copies without waiting for an [acknowledgment]."}
-        - {of: sent, at: producer, if: "{acknowledged} >= 3 and {acks} = 1", say: "The leader replied without waiting for the [followers]. A write took {latency} on average."}
-        - {of: sent, at: producer, if: "{acknowledged} >= 3 and {acks} > 1", say: "The leader waited until every [in-sync replica] had fetched the record and confirmed it in another Fetch request. A write took {latency} on average."}
-        - {of: crashed, if: "{crashed - sent} >= 0 ms and {acks} > 1", say: "Then {victim} crashed. Only an in-sync replica can replace it."}
-        - {of: crashed, if: "{crashed - sent} >= 0 ms and {acks} < 2", say: "Then {victim} crashed. Only an [in-sync replica] can replace it, but a follower counts as in sync even if it lags briefly."}
-        - {of: crashed, at: controller, if: "{crashed - sent} >= 0 ms and {elections} = 0", say: "All five brokers form the controller quorum in this lab, so replacing a leader requires three of them."}
-        - {of: elected, at: controller, if: "{elected - crashed} >= 0 ms", say: "The old leader's heartbeats stopped, so the [controller] quorum elected broker {survivor} after {elected - crashed}."}
-        - {of: crashed, at: controller, if: "{elected - crashed} < 0 ms", say: "The [controller] quorum had already elected broker {survivor}, but {victim} did not know that when it accepted the records."}
-        - {of: elected, at: watermark, if: "{kept} >= 3", say: "The new leader had every record."}
-        - {of: elected, at: watermark, if: "{kept} = 0", say: "The new leader had none of the records, and the producer had no copies to resend."}
-        - {of: elected, at: watermark, if: "{kept} > 0 and {kept} < 3", say: "The new leader had fetched {kept} of the records, and the producer had no copies to resend."}
-        - {of: elected, at: isr, if: "{kept} >= 0 and {disturbed} = 0", say: "Writes can continue. Before the next attempt, {victim} restarts and makes its log match the new leader's."}
-    - name: followers
-      label: Crash the followers, then send
-      # The restarted producer reports which broker leads the partition now.
-      setup: {do: restart n6, until: [{event: producer.Learned leaders>0, catch: "survivor = leaders.0"}], within_ms: 4500, waits_for: the producer to find a leader}
+    - name: send
+      label: Send 3 records
+      explains: "{disturbed} = 0 or {accepted} > 0 or {rejections} > 0"
+      # A restart ends the producer's retries, and makes it report which broker leads the partition now.
+      setup: {do: restart n6, until: [{event: start node=n6}, {event: producer.Learned leaders>0, catch: "leader = leaders.0"}], within_ms: 3000, optional: true, waits_for: the producer to find a leader}
       steps:
         # The pauses let the leader finish one change of the ISR before the next one begins.
-        - {if: "{survivor} != 1", do: kill n1, wait_ms: 250}
-        - {if: "{survivor} != 2", do: kill n2, wait_ms: 250}
-        - {if: "{survivor} != 3", do: kill n3}
-        - {until: [{event: kafka.InSync node=n$survivor, as: shrunk, catch: "reporter = node"}, {event: kafka.Broker node=n$survivor alive=false, count: 2, after: start}], within_ms: 3000, optional: true, waits_for: the ISR to shrink}
-        - wait_ms: 100
-        - {if: "{disturbed} = 1", until: [{event: wake, as: sent}], within_ms: 3600, waits_for: any node to run} # The next command may be left out.
-        - do: do n6 send k$attempt A$attempt k$attempt B$attempt k$attempt C$attempt
-          until: [{event: operator, as: sent}]
-          wait_ms: 400
-        - {if: "{disturbed} = 1", wait_ms: 1200}
-        - {if: "{reporter} > 0 and {acks} > 1 and {minimum} = 1", until: [{event: producer.Confirmed, count: 3, after: sent}], within_ms: 3000, optional: true, waits_for: the acknowledgments}
-        - {until: [{event: kafka.Record key=k$attempt, after: sent, catch: "base = offset"}], within_ms: 100, optional: true}
+        - {if: "{crash} = 3 and {leader} != 1", do: kill n1, wait_ms: 250}
+        - {if: "{crash} = 3 and {leader} != 2", do: kill n2, wait_ms: 250}
+        - {if: "{crash} = 3 and {leader} != 3", do: kill n3}
+        - {if: "{crash} = 3 and {leader} > 0", until: [{event: kafka.Broker node=n$leader alive=false, count: 2}], within_ms: 2000, optional: true}
+        - {if: "{crash} = 3", wait_ms: 100}
+        - pace: 0.008
+          do: do n6 send k$attempt A$attempt k$attempt B$attempt k$attempt C$attempt
+          until: [{event: order node=n6, as: sent, catch: "sender = node"}]
+          wait_ms: 18
+          within_ms: 250
+          optional: true
+        - {if: "{acks} > 1 or {disturbed} = 1 or {crash} = 3", pace: 0.15}
+        - if: "{sender} > 0"
+          until:
+            - {event: kafka.Appended topic=notes follower=false, after: sent, catch: ["epoch = leader_epoch", "base = offset", "victim = node"]}
+            - {event: kafka.Record key=k$attempt, count: 3, after: sent, as: stored}
+          within_ms: 250
+          optional: true
+        - {if: "{victim} > 0 and {acks} > 0", until: [{event: producer.Confirmed, count: 3, after: sent, as: acked}], within_ms: 900, optional: true}
+        - {if: "{acks} = 1", wait_ms: 6} # The acknowledgment stays in view for a moment.
+        - {if: "{crash} = 2 and {acked.offset} >= 0 or {crash} = 2 and {acks} = 0 and {stored.offset} >= 0", do: kill n$victim}
+        - {if: "{victim} > 0", pace: 0.15, until: [{event: exit node=n$victim, after: sent, as: crashed}], within_ms: 350, optional: true}
+        - {if: "{crashed.node} > 0", pace: 0.5, until: [{event: kafka.Led topic=notes epoch>$epoch leader>0, after: sent, as: elected, catch: "survivor = leader"}], within_ms: 3000, optional: true}
+        - {pace: 1, wait_ms: 200}
       restore:
-        - {if: "{acknowledged} < 3 and {acks} > 0", do: restart n6} # Its retries would count toward the next attempt.
-        - do: link all all --delay 10ms
-        - {if: "{survivor} != 1", do: restart n1}
-        - {if: "{survivor} != 2", do: restart n2}
-        - {if: "{survivor} != 3", do: restart n3}
-        - {if: "{survivor} > 0", until: [{event: kafka.InSync in_sync=1 in_sync=2 in_sync=3}], within_ms: 3000, waits_for: the followers to catch up}
+        - {pace: 1, do: [link all all --delay 10ms, restart n6]}
+        - {if: "{exits1} > {starts1}", do: restart n1}
+        - {if: "{exits2} > {starts2}", do: restart n2}
+        - {if: "{exits3} > {starts3}", do: restart n3}
+        - {if: "{exits} > 0", until: [{event: kafka.InSync in_sync=1 in_sync=2 in_sync=3, after: exits}], within_ms: 2500, waits_for: the crashed brokers to catch up}
         - {do: [link n1 n2 --delay 100ms, link n1 n3 --delay 100ms, link n2 n3 --delay 100ms], wait_ms: 200}
+      readings:
+        - {as: latency, measure: confirm-time}
+        - {as: sends, measure: "count event='producer.Sent'"}
+        - {as: acknowledged, measure: "count event='producer.Confirmed'"}
+        - {as: accepted, measure: "count event='kafka.Record key=k$attempt'"}
+        - {as: copies, measure: "count event='kafka.Appended topic=notes follower=true offset>=$base'"}
+        - {as: rejections, measure: "count event='kafka.Refused name=NOT_ENOUGH_REPLICAS'"}
+        - {as: kept, measure: "count event='kafka.Appended topic=notes node=n$survivor offset>=$base'", to: elected}
+        - {as: exits, measure: "count event='exit'"}
+        - {as: exits1, measure: "count event='exit node=n1'"}
+        - {as: exits2, measure: "count event='exit node=n2'"}
+        - {as: exits3, measure: "count event='exit node=n3'"}
+        - {as: starts1, measure: "count event='start node=n1'"}
+        - {as: starts2, measure: "count event='start node=n2'"}
+        - {as: starts3, measure: "count event='start node=n3'"}
       row:
-        - {if: "{acks} > 1", say: "acks=all, min ISR {minimum}, no followers"}
-        - "acks={acks}, no followers"
+        - {if: "{crashed.node} > 0", say: "acks={acks}, leader crash"}
+        - {if: "{crash} = 3", say: "acks={acks}, min ISR {minimum}, no followers"}
+        - "acks={acks}"
       found:
+        - {if: "{kept} >= 3", say: All three records survived the crash}
+        - {if: "{kept} = 0 and {acknowledged} >= 3 and {accepted} = 3", say: All three acknowledged records were lost}
+        - {if: "{kept} >= 0", say: "The new leader had {kept} of the 3 records"}
         - {if: "{accepted} = 0 and {rejections} > 0", say: The leader rejected the writes}
-        - {if: "{accepted} = 0", say: No leader stored the records}
-        - {if: "{acks} > 0 and {acknowledged} = 0", say: "The leader stored records, but no acknowledgment arrived"}
-        - {if: "{copies} = 0", say: The records are stored on only one broker}
-        - A follower returned and fetched records
+        - {if: "{copies} > 0", say: The followers copy the records}
+        - {if: "{accepted} > 0", say: Only the leader has the records}
+        - The producer has three records to send
       tell:
-        - {of: sent, at: producer, if: "{commands} = 0", say: "The producer was not running, so it sent nothing."}
-        - {of: shrunk, if: "{reporter} > 0 and {disturbed} = 0", say: "Broker {survivor} was the leader, so you crashed the other two replicas."}
-        - {of: shrunk, at: isr, if: "{reporter} > 0", say: "The [ISR] shrank, because a [follower] is removed after one second without a heartbeat."}
-        - {of: sent, at: watermark, if: "{rejections} > 0", say: "You required two in-sync replicas, so the leader answered NOT_ENOUGH_REPLICAS."}
-        - {of: sent, at: producer, if: "{rejections} > 0 and {accepted} = 0", say: "Such writes fail until a follower rejoins the ISR. The producer reports an error after retrying for 3.5 s, so nothing is lost silently."}
-        - {of: sent, at: producer, if: "{rejections} = 0 and {accepted} = 0", say: "None of the records had reached a working [leader] when the attempt ended. Replacing a leader takes an in-sync replica and three of the five brokers in the controller quorum."}
-        - {of: sent, at: watermark, if: "{acknowledged} > 0 and {acks} > 1 and {copies} = 0", say: "Even with acks=all, the leader acknowledged records that no follower had."}
-        - {of: sent, at: watermark, if: "{accepted} > 0 and {acks} > 1 and {acknowledged} = 0", say: "With acks=all, the leader waits for the whole [ISR]. Removing a crashed follower from the ISR takes three of the five brokers in the controller quorum."}
-        - {of: sent, at: watermark, if: "{accepted} > 0 and {acks} < 2", say: "The leader accepted {accepted|record|records}. It checks min.insync.replicas only with acks=all."}
-        - {of: sent, at: producer, if: "{acknowledged} >= 3 and {copies} = 0", say: "The producer discarded its copies, so one disk failure would now lose the records."}
-        - {of: sent, at: isr, if: "{copies} > 0", say: "A follower fetched from the leader during this attempt."}
+        - {of: exits, at: isr, if: "{crash} = 3", say: "Both [followers] crash. Without heartbeats, they drop out of the [ISR]."}
+        - {of: sends, at: producer, if: "{acks} = 0", say: "With acks=0, the producer discards its copies without waiting for an [acknowledgment]."}
+        - {of: sends, at: producer, if: "{acks} = 1", say: "With acks=1, the [leader] acknowledges a record before any follower has it."}
+        - {of: sends, at: producer, if: "{acks} > 1", say: "With acks=all, the [leader] waits until every [in-sync replica] has the record."}
+        - {of: rejections, at: watermark, if: "{rejections} > 0", say: "The ISR is smaller than min.insync.replicas, so the leader answers NOT_ENOUGH_REPLICAS. The producer keeps its copies."}
+        - {of: acked, at: producer, if: "{acked.offset} >= 0", say: "After {latency}, the producer gets its acknowledgments and discards its copies."}
+        - {at: watermark, if: "{crash} = 3 and {accepted} > 0 and {copies} = 0", say: "One disk failure would now lose the records. min.insync.replicas=2 prevents that, but only with acks=all."}
+        - {of: crashed, if: "{crashed.node} > 0", say: "The leader crashes."}
+        - {of: elected, at: controller, if: "{kept} >= 3", say: "The [controller] elects broker {survivor}, which has every record."}
+        - {of: elected, at: controller, if: "{kept} < 3", say: "The [controller] elects broker {survivor}, which was in the ISR but had not fetched every record yet."}
   results:
-    - {title: Wait for an ack, better: lower, value: "{latency}", say: [{if: "{acks} = 0", say: no wait}, {if: "{latency} > 0 ms", say: "{latency}"}, {if: "{rejections} > 0", say: rejected}, no ack]}
+    - {title: Wait for an ack, better: lower, noise: 100, value: "{latency}", say: [{if: "{acks} = 0", say: no wait}, "{latency}"]}
     - title: Records
       better: higher
       value: "{kept}"
       say:
-        - {if: "{action} = 1 and {kept} = 0", say: all lost}
-        - {if: "{action} = 1 and {kept} < 3", say: "{kept} survived"}
-        - {if: "{action} = 1 and {kept} >= 3", say: all survived}
-        - {if: "{crashed - sent} >= 0 ms", say: no leader}
-        - {if: "{accepted} = 0", say: not stored}
-        - {if: "{copies} = 0", say: not replicated}
-        - stored
+        - {if: "{kept} >= 0", say: "{kept} survived"}
+        - {if: "{copies} > 0", say: replicated}
+        - {if: "{accepted} > 0", say: leader only}
+        - {if: "{rejections} > 0", say: rejected}
   experiments:
-    - {goal: Lose a record that the leader has acknowledged., reached: "{action} = 1 and {acks} > 0 and {kept} < 3", show_me: leader}
-    - {goal: Make every record survive the leader's crash. What does that cost?, reached: "{action} = 1 and {kept} = 3", show_me: leader acks=all}
-    - {goal: Make the leader reject writes that it cannot replicate., reached: "{action} = 2 and {rejections} > 0", show_me: followers acks=all minimum=2}
+    - {goal: Lose a record that the leader has acknowledged., reached: "{acks} = 1 and {kept} < {acknowledged} and {accepted} <= 3", show_me: crash=leader}
+    - {goal: Guarantee that acknowledged records survive the leader's crash. What does that cost?, reached: "{acks} > 1 and {acknowledged} >= 3 and {kept} >= 3", show_me: crash=leader acks=all}
+    - {goal: Make the leader reject writes that it cannot replicate., reached: "{rejections} > 0", show_me: crash=followers acks=all minimum=2}
