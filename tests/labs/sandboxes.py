@@ -275,6 +275,22 @@ class Rules(unittest.TestCase):
         for lab, lines, expected in cases:
             self.assertRegex(play(lab, *lines).stdout, expected)
 
+    def test_the_traffic_and_kafka_goals_need_their_insight(self) -> None:
+        cases = [
+            ("circuit-breaker", ["recover breaker=in-stock cooldown=3000"], set()),
+            ("rate-limiting", ["burst algorithm=leaky-bucket capacity=4", "burst algorithm=sliding-log"], set()),
+            ("rate-limiting", ["steady rate=10"], {1}),
+            ("log-compaction", ["update", "delete offline=4000"], set()),
+            ("kafka-partitioning", ["partitions=1 hot=100", "partitioner=murmur2"], set()),
+            ("consumer-groups", ["crash timeout=3000", "crash size=1 timeout=1000"], set()),
+            ("consumer-groups", ["add timeout=1000", "kill n1"], {1, 3}),
+            ("producer-acks", ["crash=leader acks=0", "crash=followers acks=1 minimum=2"], set()),
+            ("producer-acks", ["send", "+50ms kill n1"], {1}),
+            ("exactly-once", ["crash=before", "+900ms order guarantee=exactly-once"], set()),
+        ]
+        for lab, lines, goals in cases:
+            self.assertEqual(goals_of(lab, *lines), goals, (lab, lines))
+
     def test_invalid_attempts_are_refused(self) -> None:
         for line in ("capacity=21", "capacity=", "size=3", "bust", "'burst"):
             self.assertEqual(play(str(OLDER_LAB), line).returncode, 2, line)
