@@ -65,6 +65,15 @@ bool link_layers_changes_cut(const struct link_layers *l, const Orrery__Command 
     return false;
 }
 
+bool link_layers_lifts_usual_cut(const struct link_layers *l, const Orrery__Command *c)
+{
+    double value;
+    for (const struct layered_link *link = l->all; link < l->all + l->n; link++)
+        if (sets(c, link, PROPERTY_CUT, &value) && value < link->usual[PROPERTY_CUT])
+            return true;
+    return false;
+}
+
 static void record_done(struct link_layers *l, const Orrery__Command *c)
 {
     double value;

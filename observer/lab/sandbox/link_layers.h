@@ -41,6 +41,7 @@ static inline struct layered_link *link_layers_at(const struct link_layers *l, u
 }
 
 bool link_layers_changes_cut(const struct link_layers *l, const Orrery__Command *c);
+bool link_layers_lifts_usual_cut(const struct link_layers *l, const Orrery__Command *c);
 /* Records a command that the learner has run. */
 void link_layers_record_own(struct link_layers *l, const Orrery__Command *c);
 /* Records a command of the sandbox. Returns false if it would overwrite a learner's fault, in which

@@ -64,6 +64,17 @@ static bool is_same_command(const char *line, const char *printed)
     return same;
 }
 
+bool sandbox_awaits(const struct sandbox_run *s, const char *line)
+{
+    if (s->state->phase != PHASE(RUNNING) || s->superseded)
+        return false;
+    for (size_t i = 0; i < s->plan.n_steps; i++)
+        for (size_t k = 0; k < s->plan.steps[i]->n_learner_does; k++)
+            if (is_same_command(s->plan.steps[i]->learner_does[k], line))
+                return true;
+    return false;
+}
+
 /* Moves the dial whose choice consists of this command. Returns false if there is none. */
 static bool move_switch(struct lab_engine *e, const char *line)
 {
@@ -78,6 +89,7 @@ static bool move_switch(struct lab_engine *e, const char *line)
             (void)control_value_at(&control, k, &s->chosen.dials[i]);
             s->applied.dials[i] = s->chosen.dials[i]; /* A restart must not be repeated. */
             sandbox_note_moved_dial(e);
+            s->state->deferred &= !sandbox_awaits(s, line);
             return true;
         }
     }
@@ -111,10 +123,11 @@ static bool adopt_command(struct lab_engine *e, const Orrery__Command *command,
     sandbox_print_command(command, &line);
     bool moved = move_switch(e, (const char *)line.base);
     bool started = start_by_hand(e, (const char *)line.base, entry);
+    bool awaited = sandbox_awaits(s, (const char *)line.base);
     buf_free(&line);
     if (!moved && !started)
         return false;
-    if (!started)
+    if (!started && !awaited)
         sandbox_repeat_attempt(e);
     if (command->verb_case == VERB(HEAL))
         link_layers_record_own(&s->faults.links, command);
@@ -142,6 +155,9 @@ static void note_own_command(struct lab_engine *e, const Orrery__Command *comman
                              : 0;
     bool recovers = s->shape == SHAPE_RECOVERY && restarted && !(restarted & ~s->exited);
     bool repeats = repeats_attempt(s, command); /* It is then no part of the running attempt. */
+    /* Otherwise, a partition's switch would cut the repaired links again. */
+    if (s->shape != SHAPE_PLAIN && link_layers_lifts_usual_cut(&s->faults.links, command))
+        recovers = move_switch(e, "link all all --no-cut");
     own_faults_record(&s->faults, e->lab, command);
     sandbox_publish_faults(e);
     state->command_ns = (double)ns;

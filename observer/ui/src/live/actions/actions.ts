@@ -32,6 +32,7 @@ export interface Scope {
     // The commands that repair the learner's faults. It is set only in a lab's sandbox, whose links have short
     // delays of their own.
     ownRepairs?: readonly string[] | undefined;
+    switches?: readonly string[] | undefined; // The commands behind the choices of a sandbox's dials.
 }
 
 const slowDownMs = 500;
@@ -48,6 +49,7 @@ export function buildActionScope(session: Session, controls: readonly Control[])
         nodes,
         nameOf: (node) => session.nameOf(node),
         ownRepairs: session.labState?.sandbox?.faults.map(({ repair }) => repair),
+        switches: session.lab?.sandbox?.dials.flatMap(({ choices }) => choices.flatMap((choice) => choice.do)),
     };
 }
 
@@ -97,6 +99,8 @@ export function nodeActions(scope: Scope, node: number): Action[] {
     const restart = restartAction(scope, node);
     if (isDead(life)) return restart ? [restart, ...reconnect] : reconnect;
     const canIsolate = scope.nodes.length > 1 && !isIsolated(cluster, node);
+    // A sandbox's own partition leaves a replica connected to its clients.
+    const isolate = scope.switches?.find((line) => line.startsWith(`cut ${name}/`)) ?? `link ${name} all --cut`;
     return [
         ...actionIfAllowed(scope, ['kill'], 'Kill', `kill ${name}`, true),
         ...(hasControl(scope, ['power'])
@@ -105,7 +109,7 @@ export function nodeActions(scope: Scope, node: number): Action[] {
         ...(life === 'paused'
             ? actionIfAllowed(scope, ['pause', 'resume'], 'Resume', `resume ${name}`)
             : actionIfAllowed(scope, ['pause', 'resume'], 'Pause', `pause ${name}`)),
-        ...(canIsolate ? actionIfAllowed(scope, ['cut'], 'Isolate', `link ${name} all --cut`) : []),
+        ...(canIsolate ? actionIfAllowed(scope, ['cut'], 'Isolate', isolate) : []),
         ...reconnect,
         ...(scope.ownRepairs && canIsolate
             ? actionIfAllowed(scope, [], 'Slow down its links', `link ${name} all --delay ${slowDownMs}ms`)
