@@ -25,8 +25,8 @@
     const scope = $derived(
         !latest
             ? 'No recent responses'
-            : latest.replicaStopped && verdicts.available === undefined
-              ? 'CAP exempts stopped nodes'
+            : latest.unreachable && verdicts.available === undefined
+              ? 'The replica was unreachable'
               : 'In the responses so far',
     );
 </script>

@@ -9,7 +9,7 @@ import type { Reducer } from '../../model/fold';
 import { updateProcesses, processKinds, newProcess, type Process } from '../../model/processes';
 import { processLabel } from '../shared/cluster';
 import { updateFlights, flightKinds, hasArrived, estimateLatency, type Flight } from '../shared/flights';
-import { afterCommand, type Cuts } from '../shared/links';
+import { afterCommand, isCut, type Cuts } from '../shared/links';
 import {
     describeRaftMessage,
     describeAppendEntries,
@@ -38,7 +38,7 @@ export interface ClientRequest {
     finishedAt: number; // Zero while the request is pending.
     refused: boolean; // The request failed or timed out.
     timedOut?: boolean;
-    replicaStopped?: boolean; // The replica was not running when the request ended.
+    unreachable?: boolean; // When the request ended, the replica was not running or was cut off from the client.
     stale: boolean;
     networkDelay: number; // The one-way delay of the response.
     newestEvent: number; // The event that acknowledged `newest`.
@@ -259,7 +259,7 @@ function onClientResponse(s: Cap, h: Happening, m: Told): Cap {
         finishedAt: h.ns,
         refused,
         timedOut: m.outcome === Outcome.SILENT,
-        replicaStopped: processLabel(s.processes[m.replica]) !== '',
+        unreachable: processLabel(s.processes[m.replica]) !== '' || isCut(s.cuts, h.node, m.replica),
         stale: !m.saves && !refused && isStaleRead(s, request, key, value),
         networkDelay: reply ? estimateLatency(reply, s.flights) : 0,
         event: h.ordinal,

@@ -24,9 +24,9 @@ export function checkGuarantees(s: Cap, store: Store, fromNs = 0): Verdicts {
     const everyClientAnswered =
         new Set(served.map((t) => t.client)).size >= Math.min(2, Object.keys(s.clientNames).length);
     // A replica also rejects requests from the toolbar and from real clients, which are not in `requests`.
-    // CAP's availability concerns only the replicas that are running.
+    // CAP's availability concerns only the requests that reach a running replica.
     const rejected =
-        recent.some((t) => t.refused && !t.replicaStopped) ||
+        recent.some((t) => t.refused && !t.unreachable) ||
         store.members.some((node) => (s.rejectedAt[node] ?? 0) > since);
     return {
         available: rejected
@@ -34,7 +34,7 @@ export function checkGuarantees(s: Cap, store: Store, fromNs = 0): Verdicts {
             : (everySideAnswered && everyClientAnswered && !recent.some((t) => t.refused)) || undefined,
         consistent: recent.some((t) => t.stale)
             ? false
-            : recent.some((t) => !t.isWrite && !t.replicaStopped && t.startedAt >= since) || undefined,
+            : recent.some((t) => !t.isWrite && !t.unreachable && t.startedAt >= since) || undefined,
     };
 }
 
