@@ -154,6 +154,9 @@ static bool resolve_redis_style(struct bytes body, struct display_style *style, 
         style->flags |= body.base[0] == '-' ? SHOWN_NEGATIVE : 0;
         (void)snprintf(style->label, sizeof style->label, "%s",
                        body.base[0] == '-' ? "Error" : "Reply");
+    } else if (is_redis && strcmp(text, "COMMIT") == 0) {
+        /* The bare command would look like the decision of two-phase commit. */
+        (void)snprintf(style->label, sizeof style->label, "commit request");
     } else if (is_redis) {
         (void)snprintf(style->label, sizeof style->label, "%.*s", (int)strcspn(text, " "), text);
     }
