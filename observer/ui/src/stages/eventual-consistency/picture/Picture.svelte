@@ -41,6 +41,7 @@
         decisiveMessages,
         keys,
         clientReply,
+        overwrittenNote,
         timestampLabel,
         valueLabel,
         type View,
@@ -112,10 +113,11 @@
         if (sandbox) {
             const note = convergenceNote(s, key);
             const { confirmed, lost } = countLostUpdates(s, key);
+            const overwritten = nodes.some((node) => overwrittenNote(s, node, attempt?.fromNs ?? 0, false));
             // The register's first write only set it to 0.
-            if (view === 'register' && lost > 1)
+            if (view === 'register' && lost > 1 && overwritten)
                 return {
-                    text: font < 14 ? `${lost - 1} lost so far` : `${lost - 1} of ${confirmed - 1} likes lost so far`,
+                    text: `${font < 14 ? '' : 'The total '}should be ${confirmed - 1}`,
                     tone: 'bad',
                 };
             return font < 14 && note.text ? { ...note, text: hasConverged(s, key) ? 'converged' : 'diverged' } : note;
@@ -125,6 +127,15 @@
         if (view === 'tickets' && hasConverged(s, key) && Number(s.states[nodes[0] ?? 0]?.[key]?.value) > 1)
             return { text: 'converged, but oversold', tone: 'bad' };
         return hasConverged(s, key) ? { text: 'converged', tone: 'good' } : { text: 'replicas differ', tone: '' };
+    });
+
+    // A long wait for anti-entropy would otherwise look as if nothing were running.
+    const countdown = $derived.by(() => {
+        const intervalNs = Number(sandbox?.dials.interval ?? 0) * 1e6;
+        const leftNs = (s.flights.findLast((f) => f.fullState)?.sent ?? 0) + intervalNs - at;
+        return intervalNs > 1e9 && leftNs > 0 && !hasConverged(s, key)
+            ? `next sync in ${(leftNs / 1e9).toFixed(1)} s`
+            : '';
     });
 
     function messageLabel(flight: Flight): string {
@@ -223,6 +234,8 @@
             <text class="halo {status.tone}" {...layout.center} font-size={font * 1.1} text-anchor="middle"
                 >{status.text}</text
             >
+            {#if countdown}<text class="halo" {...layout.center} dy={font * 1.5} text-anchor="middle">{countdown}</text
+                >{/if}
             {#each nodes as node, i (node)}
                 <Replica
                     state={s}
