@@ -253,90 +253,97 @@ controls:
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
 
 sandbox:
+  shape: recovery
+  revision: 5
   intro: >-
     Sixteen nodes spread an update by forwarding it to one random peer every 100 ms. Choose how many messages each node
-    sends before it stops. If you break a node, the picture shows the failure detector until you publish again.
-  explains_faults: true
+    sends before it stops.
+  hint: An update spreads in slow motion, so you can interfere with it.
+  strip: hide
   groups:
     - name: nodes
       protocol: gossip
       count: 16
       settings: [mode=push, interval_ms=100, exchange_ms=0, seeds=0, ping_ms=1000, ping_timeout_ms=300, suspicion=2, suspicion_max=2]
   controls:
-    - {kind: command, title: Kill n5, line: kill n5}
-    - {kind: command, title: Send an update from here, line: do NODE tell hello}
+    - {kind: command, title: Publish from here, line: do NODE tell hello}
   show: [newest, reach, chart, stale]
   # Every node compares its state with a peer once when it starts, which must not help an update along.
-  prepare: {until: [{event: gossip.Compared, count: 16, after: run}], optional: true}
+  prepare:
+    - {until: [{event: gossip.Compared, count: 16, after: run}], optional: true}
+    - do: [link all all --delay 60ms, set all in_step=true]
   dials:
     - as: limit
       label: Messages per node
-      choices: [{label: "1", value: 1}, {label: "2", value: 2}, {label: "4", value: 4}, {label: "8", value: 8}, {label: "12", value: 12}, {label: "20", value: 20}]
-      do: [set all retransmits=$limit, link all all --delay 40ms]
-    - {as: loss, label: Loss during Publish, choices: [{label: 0%, value: 0}, {label: 30%, value: 30}, {label: 60%, value: 60}]}
-    - {as: sync, label: Anti-entropy, choices: [{label: "Off", value: 0}, {label: "On", value: 500}], do: set all exchange_ms=$sync}
+      start: 8
+      choices: [{label: "1", value: 1}, {label: "2", value: 2}, {label: "4", value: 4}, {label: "8", value: 8}, {label: "16", value: 16}]
+      do: set all retransmits=$limit
+    # Lost probes would cause suspicions, so the failure detector runs only on a reliable network.
+    - as: loss
+      label: Loss
+      choices:
+        - {label: 0%, value: 0, do: [link all all --loss 0%, set all membership=true]}
+        - {label: 30%, value: 30, do: [set all membership=false, link all all --loss 30%]}
+        - {label: 60%, value: 60, do: [set all membership=false, link all all --loss 60%]}
+    - as: sync
+      label: Anti-entropy
+      choices: [{label: "Off", value: 0, do: set all exchange_ms=0}, {label: "On", value: 1, do: set all exchange_ms=500}]
   actions:
     - name: publish
       label: Publish
-      # The loss applies only to the update. Membership stops meanwhile, so that lost probes do not cause suspicions.
-      setup:
-        - {do: set all in_step=true}
-        - {if: "{loss} > 0", do: set all membership=false, wait_ms: 100}
-        - {if: "{loss} > 0", do: link all all --loss $loss%}
+      same_as: do NODE tell
+      setup: {pace: 1, wait_ms: 70} # Messages from the previous settings arrive.
       steps:
-        - do: do n1 tell v$attempt
-          until: [{event: gossip.Told node=1, as: published, catch: ["update = number", "generation = generation"]}]
-          within_ms: 1500
+        - pace: 0.22
+          do: do n1 tell v$attempt
+          until: [{event: gossip.Told, as: published, catch: ["origin = node", "update = number"]}]
+          within_ms: 500
           optional: true
-        # No event says that an update has stopped spreading, so check about once a second whether any node still sends it.
-        - {if: "{update} > 0", until: [{event: send Call news.number=$update, catch: "sender1 = node"}], within_ms: 650, optional: true, wait_ms: 1100}
-        - {if: "{sender1} > 0", until: [{event: send Call news.number=$update, catch: "sender2 = node"}], within_ms: 650, optional: true, wait_ms: 1100}
-        - {if: "{sender2} > 0", until: [{event: send Call news.number=$update, catch: "sender3 = node"}], within_ms: 650, optional: true, wait_ms: 1100}
-        - {if: "{sender3} > 0", until: [{event: send Call news.number=$update, catch: "sender4 = node"}], within_ms: 650, optional: true, wait_ms: 1100}
-        - {if: "{sender4} > 0", until: [{event: send Call news.number=$update, catch: "sender5 = node"}], within_ms: 650, optional: true}
-        - if: "{sync} > 0 and {update} > 0"
-          until: [{event: gossip.Heard origin=1 generation=$generation number=$update, count: 15, after: published}]
-          waits_for: anti-entropy
-          within_ms: 6000
+        # No event says that an update has stopped spreading, so check now and then whether any node still sends it.
+        - {if: "{update} > 0", until: [{event: send Call news.number=$update, catch: "sender1 = node"}], within_ms: 300, optional: true, wait_ms: 400}
+        - {if: "{sender1} > 0", until: [{event: send Call news.number=$update, catch: "sender2 = node"}], within_ms: 250, optional: true, wait_ms: 400}
+        - {if: "{sender2} > 0", pace: 0.6, until: [{event: send Call news.number=$update, catch: "sender3 = node"}], within_ms: 250, optional: true, wait_ms: 800}
+        - {if: "{sender3} > 0", pace: 1, until: [{event: send Call news.number=$update, catch: "sender4 = node"}], within_ms: 250, optional: true, wait_ms: 1100}
+        - {if: "{sender4} > 0", until: [{event: send Call news.number=$update}], within_ms: 250, optional: true, wait_ms: 2000}
+        - if: "{update} > 0"
+          pace: 0.6
+          until:
+            - {event: gossip.Told, after: run, as: ended} # The captions wait for this name.
+            - {event: gossip.Heard origin=$origin number=$update, count: 15, after: published}
+          learner_does: set all exchange_ms=500
+          within_ms: 3000
           optional: true
-        - {if: "{loss} > 0", do: link all all --loss 0%}
-        - do: set all membership=true in_step=false
-          until: [{event: operator, as: ended}]
+        - pace: 1
       readings:
-        - {as: told, measure: "count event='gossip.Told node=1'"}
-        - {as: missed, measure: unheard from=n1}
-        - {as: sent, measure: "count event='send Call news.origin=1 news.generation=$generation news.number=$update'"}
-        - {as: arrived, measure: "count event='receive Call news.origin=1 news.generation=$generation news.number=$update'"}
-        - {as: useful, measure: "count event='gossip.Heard origin=1 generation=$generation number=$update'"}
-        - {as: blocked, measure: "count event='drop reason=DROP_CUT'"}
-        - {as: syncs, measure: "count event='send Exchange'"}
+        - {as: missed, measure: unheard from=n$origin}
+        - {as: sent, measure: "count event='send Call news.origin=$origin news.number=$update'"}
+        - {as: syncs, measure: "count event='send Exchange answer=false'"}
+      explains: "{update} > 0"
       found:
-        - {if: "{told} = 0", say: The source could not publish the update}
-        - {if: "{missed} = 0 and {useful} >= 15", say: The update reached all 16 nodes}
         - {if: "{missed} = 0", say: The update reached every running node}
-        - {if: "{sender5} > 0", say: "The update was still spreading, with {missed|node|nodes} to go"}
-        - {if: "{sync} > 0", say: "The attempt ended with {missed|node|nodes} still stale"}
-        - The update missed {missed|node|nodes}
+        - {if: "{ended.number} > 0", say: "The update has missed {missed|node|nodes}"}
+        - The update is spreading
       tell:
-        - {at: source, if: "{told} = 0", say: "The source, n1, is not running. Repair it, or click another node to send an update from there."}
-        - {of: published, at: source, if: "{update} > 0", say: "The source published update v{attempt}, and each informed node could send {limit|message|messages} to spread it."}
-        - {of: ended, at: round, if: "{sent} = 0", say: "The source sent nothing. A node gossips only while it runs and believes that a peer is alive."}
-        - {of: ended, at: round, if: "{sent} > 0 and {sync} = 0 and {arrived} = {sent}", say: "The nodes sent {sent|message|messages}, of which {useful} reached a new node. A duplicate does not spread the update."}
-        - {of: ended, at: round, if: "{sync} = 0 and {arrived} < {sent}", say: "The nodes sent {sent|message|messages}, of which {arrived} arrived and {useful} reached a new node."}
-        - {of: ended, at: round, if: "{sent} > 0 and {sync} > 0", say: "The nodes sent {sent|gossip message|gossip messages}, of which {arrived} arrived. [Anti-entropy] added {syncs} sync messages, in which peers compared their state."}
-        - {of: ended, at: round, if: "{missed} > 0 and {blocked} > 0", say: "No message can cross a cut link or a network partition until you repair it."}
-        - {of: ended, at: stale, if: "{missed} > 0 and {sent} > 0 and {sync} = 0", say: "Gossip stops once the informed nodes have used up their messages. [Anti-entropy] would keep updating stale nodes."}
-        - {of: ended, at: stale, if: "{missed} > 0 and {sync} > 0", say: "Anti-entropy keeps running after the attempt, but it can update a stale node only if that node is reachable."}
-        - {of: ended, at: legend, if: "{missed} = 0 and {sync} = 0 and {arrived} < {sent}", say: "Each node needs only one copy, so [redundancy] made up for the missing messages."}
-        - {of: ended, at: legend, if: "{missed} = 0 and {sync} = 0 and {arrived} = {sent}", say: "Peers are chosen at random, so repeat the attempt to see whether this setting is reliable."}
-        - {of: ended, at: round, if: "{update} > 0 and {useful} < 15 and {loss} > 0 and {disturbed} = 1", say: "The sandbox disables failure detection while it simulates packet loss, so a node may pick a peer that is down or cut off."}
-      row: [{if: "{sync} > 0", say: "{limit} per node, {loss} loss, anti-entropy"}, "{limit} per node, {loss} loss"]
-      restore: {do: [link all all --loss 0%, set all membership=true in_step=false]}
+        - {of: published, at: source, say: "Each informed node forwards the update to one random peer per [round], and stops after {limit|message|messages}."}
+        - {at: round, if: "{ended.number} > 0 and {missed} > 0 and {syncs} = 0", say: "The informed nodes have sent {sent|message|messages}, but none reached the stale nodes. Only [anti-entropy] can update them now."}
+        - {at: round, if: "{missed} = 0 and {syncs} = 0", say: "Each node needs only one of the {sent} messages. This [redundancy] makes up for unlucky choices of peer and for lost messages."}
+        - {at: legend, if: "{missed} = 0 and {syncs} = 0 and {limit} < 8 or {missed} = 0 and {syncs} = 0 and {limit} = 8 and {loss} = 60", say: "This setting is not reliable, because with so few messages an update sometimes misses a node."}
+        - {at: round, if: "{syncs} > 0", say: "With [anti-entropy], each node keeps comparing its state with a random peer, so every reachable node eventually catches up."}
+      row: [{if: "{syncs} > 0", say: "{limit} per node, {loss} loss, anti-entropy"}, "{limit} per node, {loss} loss"]
+  # Peers are chosen at random, so one run cannot show that a setting is better.
   results:
-    - {title: Stale nodes, better: lower, say: "{missed}"}
-    - {title: Gossip messages, better: lower, say: "{sent}"}
-    - {title: Sync messages, better: lower, say: "{syncs}"}
+    - {title: Stale nodes, say: "{missed}"}
+    - {title: Gossip messages, say: "{sent}"}
+    - {title: Sync requests, say: "{syncs}"}
   experiments:
-    - {goal: Let an update die out before it reaches every node., reached: "{missed} > 0", show_me: publish}
-    - {goal: Reach every node with fewer than 200 gossip messages., reached: "{missed} = 0 and {sent} < 200", show_me: limit=12}
-    - {goal: Reach every node while the network loses messages., reached: "{missed} = 0 and {loss} > 0", show_me: limit=20 loss=30}
+    - goal: Let an update die out before it reaches every node.
+      reached: "{ended.number} > 0 and {missed} > {nodes_down} and {sent} > 0 and {syncs} = 0"
+      show_me: limit=1
+    - goal: Make sure that every node gets the update with at most two gossip messages per node.
+      reached: "{missed} = 0 and {limit} <= 2 and {syncs} > 0 and {nodes_down} < 8"
+      show_me: limit=1 sync=1
+    - goal: Without anti-entropy, reach every node reliably while the network loses messages.
+      reached: >-
+        {missed} = 0 and {syncs} = 0 and {nodes_down} < 8 and {loss} = 30 and {limit} >= 8 or
+        {missed} = 0 and {syncs} = 0 and {nodes_down} < 8 and {loss} = 60 and {limit} = 16
+      show_me: limit=16 loss=30

@@ -82,7 +82,18 @@
             ? nodes.slice(1).flatMap((node) => arrowBetween(source, node, 1) ?? [])
             : [],
     );
-    const stale = $derived(show.has('stale') && !!update && !sandbox?.running && informed < nodes.length);
+    const spreading = $derived(
+        !!sandbox &&
+            !!update &&
+            (round < 3 ||
+                s.packets.some(
+                    (packet) =>
+                        packet.sent > at - 2 * interval &&
+                        packet.rumorKeys.includes(update.key) &&
+                        !isAntiEntropy(s.packets, packet),
+                )),
+    );
+    const stale = $derived(show.has('stale') && !!update && !spreading && informed < nodes.length);
     // An arrow to each node that has the update, from the peer that sent it. The first two updates omit these
     // arrows, so that the messages of each round stand out.
     const deliveries = $derived(
