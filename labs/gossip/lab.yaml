@@ -287,7 +287,7 @@ sandbox:
         - {label: 60%, value: 60, do: [set all membership=false, link all all --loss 60%]}
     - as: sync
       label: Anti-entropy
-      choices: [{label: "Off", value: 0, do: set all exchange_ms=0}, {label: "On", value: 1, do: set all exchange_ms=500}]
+      choices: [{label: "Off", value: 0, do: set n1-n16 exchange_ms=0}, {label: "On", value: 1, do: set n1-n16 exchange_ms=500}]
   actions:
     - name: publish
       label: Publish
@@ -310,7 +310,7 @@ sandbox:
           until:
             - {event: gossip.Told, after: run, as: ended} # The captions wait for this name.
             - {event: gossip.Heard origin=$origin number=$update, count: 15, after: published}
-          learner_does: set all exchange_ms=500
+          learner_does: set n1-n16 exchange_ms=500
           within_ms: 3000
           optional: true
         - pace: 1

@@ -8,6 +8,7 @@ import os
 import random
 import re
 import shlex
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -179,7 +180,9 @@ class Rules(unittest.TestCase):
     def test_a_sandboxs_slow_disk_is_a_fault_only_if_it_can_cause_a_timeout(self) -> None:
         repair = ("do n5 pay Amy Bob=1", "kill n3", "restart n3")
         self.assertIn("Transactions can commit", incidents("two-phase-commit", "pay timeout=600", *repair))
-        self.assertIn("the disk of Cleo's DB is slow", incidents("two-phase-commit", "pay", "set n1-n4 vote_timeout_ms=150", *repair))
+        slower = shutil.copytree(LABS / "two-phase-commit", Path(tempfile.mkdtemp()) / "two-phase-commit") / "lab.yaml"
+        slower.write_text(slower.read_text().replace("disk n4 --slow 200ms", "disk n4 --slow 700ms"))
+        self.assertIn("the disk of Cleo's DB is slow", incidents(str(slower), "pay timeout=600", *repair))
 
     def test_a_partition_that_the_setup_puts_back_is_drawn_again(self) -> None:
         lifted, _ = self.variant("do: restart n2", "do: [restart n2, heal, cut n1/n2]")
