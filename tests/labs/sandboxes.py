@@ -267,7 +267,7 @@ class Rules(unittest.TestCase):
             ("eventual-consistency", ["key=likes partition=1", "+2500ms heal"], r"Attempt 1 .*partition\)\. New likes kept: 6 of 6"),
             ("eventual-consistency", ["pause n1", "key=likes"], "have not converged"),
             ("gossip", ["limit=1", "+1500ms set all exchange_ms=500"], r"Attempt 1 .*anti-entropy\)\. Stale nodes: 0"),
-            ("wal", ["sync=never failure=none", "+500ms power n1"], "lost 9 acknowledged writes"),
+            ("wal", ["sync=never failure=none", "+500ms power n1", "+900ms restart n1"], "lost 9 acknowledged writes"),
         ]
         for lab, lines, expected in cases:
             self.assertRegex(play(lab, *lines).stdout, expected)

@@ -98,9 +98,10 @@ export function nodeActions(scope: Scope, node: number): Action[] {
             : [];
     const restart = restartAction(scope, node);
     if (isDead(life)) return restart ? [restart, ...reconnect] : reconnect;
-    const canIsolate = scope.nodes.length > 1 && !isIsolated(cluster, node);
     // A sandbox's own partition leaves a replica connected to its clients.
     const isolate = scope.switches?.find((line) => line.startsWith(`cut ${name}/`)) ?? `link ${name} all --cut`;
+    const currentCut = `cut ${name}/${disconnectedPeers(cluster, node).map(scope.nameOf).join()}`;
+    const canIsolate = scope.nodes.length > 1 && !isIsolated(cluster, node) && isolate !== currentCut;
     return [
         ...actionIfAllowed(scope, ['kill'], 'Kill', `kill ${name}`, true),
         ...(hasControl(scope, ['power'])

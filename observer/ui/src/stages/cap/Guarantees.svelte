@@ -26,7 +26,7 @@
         !latest
             ? 'No recent responses'
             : latest.unreachable && verdicts.available === undefined
-              ? 'The replica was unreachable'
+              ? 'No response to check'
               : 'In the responses so far',
     );
 </script>
