@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Browser, Page } from 'playwright-core';
 import { Fake, openFake } from '../support/fake';
 import { ownObserver } from '../support/observer';
-import { axe, browse, desk, expectDrawn, go, hand, open, unsound, visit, type Opened, type Size } from '../support/page';
+import { axe, browse, desk, expectDrawn, go, hand, open, runOf, unsound, visit, visitLive, type Opened, type Size } from '../support/page';
 import { paused } from '../support/simulation';
 
 const own = await ownObserver();
@@ -47,6 +47,20 @@ describe('keys', () => {
         await page.keyboard.press('Escape');
         await page.locator('.ctl .b kbd', { hasText: 'H' }).first().waitFor();
         expect(complaints).toEqual([]);
+    });
+
+    it('can be turned off, except for those with Ctrl', async () => {
+        const { page } = await heartbeat(desk);
+        await page.keyboard.press('?');
+        await page.getByRole('dialog').getByRole('button', { name: 'Heal the network' }).click();
+        await page.keyboard.press('Control+j');
+        await page.getByLabel('Use single-key shortcuts').uncheck();
+        await page.reload();
+        await page.locator('.ctl .b kbd', { hasText: 'Ctrl+J' }).first().waitFor();
+        await page.keyboard.press('?');
+        await page.keyboard.press('Control+j');
+        await page.getByText('Done: heal').waitFor();
+        expect(await page.getByRole('dialog').count()).toBe(0);
     });
 
     it('reach everything, in the order of the page, and one sees where', async () => {
@@ -125,6 +139,32 @@ describe('fingers', () => {
         for (const y of [170, 190, 210]) await touch('touchMove', [20, y]);
         await touch('touchEnd');
         expect(await needle(page)).toBeGreaterThan(e);
+    });
+});
+
+async function readPicture(page: Page, expected: string | RegExp): Promise<void> {
+    await page.getByText('Read the picture as text').press('Enter');
+    await page.getByRole('list', { name: 'Contents of the picture' }).getByText(expected).first().waitFor();
+}
+
+describe('a picture', () => {
+    it('lists the tokens and their IDs as text', async () => {
+        const { page } = await open(browser, desk, 'dark');
+        await visitLive(page, address, '#/lab/tokenization-embeddings/chapter/sandbox/sim');
+        await readPicture(page, 'Token 2 is “␣king”, with ID 5822.');
+        own.orrery('end', '--run', await runOf(page));
+    });
+
+    it('stays in view with its captions and controls at 200% zoom, and can be read as text', async () => {
+        const zoomed = { width: 683, height: 384 };
+        const { page } = await open(browser, zoomed, 'dark');
+        await visit(page, address, '#/lab/raft/sim');
+        for (const part of ['.told .now', '.drawn > svg', '.dock .main']) {
+            const box = (await page.locator(part).first().boundingBox())!;
+            expect(box.y + box.height, part).toBeLessThanOrEqual(zoomed.height);
+        }
+        await readPicture(page, /^(leader|running); /);
+        own.orrery('end', '--run', await runOf(page));
     });
 });
 

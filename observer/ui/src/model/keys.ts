@@ -45,6 +45,14 @@ export function keyName(key: string): string {
     return key === '=' ? '+' : key === '−' ? '-' : key.toLowerCase();
 }
 
+const ctrlPrefix = 'ctrl+';
+const withoutCtrl = (name: string): string => (name.startsWith(ctrlPrefix) ? name.slice(ctrlPrefix.length) : name);
+
+/** Returns the name of a key press, such as "k" or "ctrl+k". */
+export function pressedKey({ key, ctrlKey }: Pick<KeyboardEvent, 'key' | 'ctrlKey'>): string {
+    return (ctrlKey ? ctrlPrefix : '') + keyName(key);
+}
+
 export function deedFor(bound: Bound, key: string): Deed | undefined {
     const name = keyName(key);
     return allDeeds.find(deed => bound[deed] === name);
@@ -52,6 +60,7 @@ export function deedFor(bound: Bound, key: string): Deed | undefined {
 
 const signs: Record<string, string> = { ' ': 'Space', arrowleft: '←', arrowright: '→', arrowup: '↑', arrowdown: '↓', '-': '−' };
 export function keyLabel(name: string): string {
+    if (name.startsWith(ctrlPrefix)) return `Ctrl+${keyLabel(withoutCtrl(name))}`;
     return signs[name] ?? (name.length === 1 ? name.toUpperCase() : name.charAt(0).toUpperCase() + name.slice(1));
 }
 
@@ -59,7 +68,8 @@ export function keyLabel(name: string): string {
 export function refusal(bound: Bound, deed: Deed, key: string): string {
     const name = keyName(key);
     if (/^[1-9]$/.test(name)) return 'Digits are reserved for selecting nodes.';
-    if (name.length > 1 && !/^(arrow\w+|f\d+|home|end|pageup|pagedown|insert|delete|backspace)$/.test(name)) return `${keyLabel(name)} is reserved for navigating the page.`;
+    if (/^ctrl\+[-+\dnqtw]$/.test(name)) return `${keyLabel(name)} is reserved for the browser.`;
+    if (withoutCtrl(name).length > 1 && !/^(arrow\w+|f\d+|home|end|pageup|pagedown|insert|delete|backspace)$/.test(withoutCtrl(name))) return `${keyLabel(name)} is reserved for navigating the page.`;
     const other = deedFor(bound, key);
     return other && other !== deed ? `${keyLabel(name)} is already assigned to “${deeds[other][1]}”. Change that shortcut first.` : '';
 }

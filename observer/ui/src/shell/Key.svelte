@@ -5,4 +5,4 @@
     let { of }: { of: Deed } = $props();
 </script>
 
-<kbd aria-hidden="true">{keys.label(of)}</kbd>
+{#if !keys.isTurnedOff(keys.bound[of])}<kbd aria-hidden="true">{keys.label(of)}</kbd>{/if}

@@ -1,7 +1,7 @@
 <!-- All keys, and another one for any of them: pick a line, then press the key. -->
 <script lang="ts">
     import { onMount } from 'svelte';
-    import { allDeeds, deeds, liveDeeds, usualKeys, type Deed } from '../model/keys';
+    import { allDeeds, deeds, liveDeeds, pressedKey, usualKeys, type Deed } from '../model/keys';
     import { typed } from '../model/typed.svelte';
     import { keys } from './keys.svelte';
     let { carried, onclose }: { carried: boolean; onclose: () => void } = $props();
@@ -15,7 +15,7 @@
 
     function change(deed: Deed): void {
         changing = changing === deed ? undefined : deed;
-        said = changing ? `Press the new key for “${deeds[deed][1]}”.` : '';
+        said = changing ? `Press the new key for “${deeds[deed][1]}”, with or without Ctrl.` : '';
     }
     function pressed(event: KeyboardEvent): void {
         if (!changing || ['Tab', 'Shift', 'Control', 'Alt', 'Meta'].includes(event.key)) return;
@@ -26,13 +26,14 @@
             changing = undefined;
             return;
         }
-        said = keys.bind(changing, event.key);
+        said = event.altKey || event.metaKey ? 'Press a key by itself or together with Ctrl.' : keys.bind(changing, pressedKey(event));
         if (said === '') changing = undefined;
     }
 </script>
 
 <dialog bind:this={dialog} class="keys" aria-label="Keyboard shortcuts" {onclose} onkeydowncapture={pressed} oncancel={event => { if (changing) event.preventDefault(); changing = undefined; }}>
     <h2>Keyboard shortcuts</h2>
+    <label><input type="checkbox" bind:checked={() => keys.singleKeys, allowed => keys.allowSingleKeys(allowed)} /> Use single-key shortcuts (letters, digits and symbols)</label>
     <ul>
         {#each shown as deed (deed)}
             <li><button type="button" aria-pressed={changing === deed} title="Change this shortcut" onclick={() => change(deed)}><kbd>{changing === deed ? '…' : keys.label(deed)}</kbd><span>{deeds[deed][1]}</span></button></li>
@@ -42,3 +43,8 @@
     <p class="said" role="status">{said || 'Select a shortcut to change its key.'}</p>
     <form method="dialog"><button class="b">Close <kbd>Esc</kbd></button>{#if changed}<button class="b" type="button" onclick={() => keys.asUsual()}>Restore defaults</button>{/if}</form>
 </dialog>
+
+<style>
+    label { display: flex; gap: 8px; align-items: center; min-height: 32px; margin-bottom: 8px; }
+    li kbd { display: inline-block !important; } /* A narrow window hides the other keycaps. */
+</style>

@@ -22,6 +22,7 @@
         under?: string; // A second line below the name, such as "term 2".
     } = $props();
     const dead = $derived(isDead(life));
+    const condition = $derived(life === 'running' ? { leads: 'leader', asks: 'candidate', '': life }[role] : life);
     const size = $derived(Math.max(13, Math.min(23, r * (name.length === 1 ? 0.75 : 0.5)) * (under ? 0.84 : 1)));
     // The X that marks a dead process. Its center is left out, so that the name stays legible.
     const cross = $derived(
@@ -33,7 +34,7 @@
     );
 </script>
 
-<g class={`pdisc ${life} ${dead ? '' : role}`} class:dead data-node={name}>
+<g class={`pdisc ${life} ${dead ? '' : role}`} class:dead data-node={name} data-description={condition}>
     {#if role === 'leads' && !dead}<circle class="crown" cx={x} cy={y} r={r + 7} />{/if}
     <circle class="body" data-anchor={node} cx={x} cy={y} {r} />
     {#if dead}<path class="cross" d={cross} />{/if}

@@ -1,5 +1,21 @@
-// Estimates how long a picture takes to read, so that a table of numbers is not rushed by a short caption.
+// Reads the text of a rendered picture, for its text alternative and to estimate how long it takes to read.
 const msPerNumber = 400;
+
+/** Returns a picture's `data-description` attributes and visible labels, with one line for each group of shapes. */
+export function describePicture(picture: Element): string[] {
+    const lines: string[][] = [];
+    let previous: Element | null = null;
+    for (const element of picture.querySelectorAll('svg text, svg [data-description]')) {
+        const text = (element.getAttribute('data-description') ?? element.textContent ?? '').trim();
+        const isVisible = element.checkVisibility({ checkOpacity: true, checkVisibilityCSS: true });
+        if (!text || !isVisible || element.closest('.bead')) continue;
+        const group = element.closest('g, svg');
+        if (group !== previous) lines.push([]);
+        lines.at(-1)?.push(text);
+        previous = group;
+    }
+    return lines.map((texts) => texts.join('; '));
+}
 
 /** Returns the numbers that are printed in a picture. Caption markers and names such as "n2" do not count. */
 export function numbersIn(picture: Element): string[] {

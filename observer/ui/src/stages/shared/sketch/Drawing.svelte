@@ -33,6 +33,7 @@
 </script>
 
 <svg class="picture" width={sketch.width} height={sketch.height}>
+    {#each sketch.descriptions as description, i (i)}<g data-description={description} />{/each}
     {#each sketch.layers as [name, shapes] (name)}
         <g class="layer">
             {#each shapes as shape, i (i)}
