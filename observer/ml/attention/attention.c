@@ -79,7 +79,7 @@ static bool is_valid_training_text(struct bytes source)
 static bool module_validate_settings(const ProtobufCMessage *settings, char *why, size_t size)
 {
     const Attention__Settings *s = (const Attention__Settings *)settings;
-    struct text text;
+    struct text text = {0};
     if (strlen(s->text) >= TEXT_BYTES || text_encode_words(&text, bytes_str(s->text)) < 2) {
         (void)snprintf(why, size, "text must have at least two words and fewer than %d bytes",
                        TEXT_BYTES);
@@ -172,6 +172,7 @@ static void reset_model_and_trainer(struct module *m)
     m->trainer.source = m->alphabet.letters;
     m->trainer.n_source = m->alphabet.n;
     m->trainer.source_after = SOURCE_AFTER;
+    m->trainer.start_token = m->text.start_token = m->settings.start_token && !*m->source;
 }
 
 static void schedule_training(struct module *m, nsec now)
@@ -231,8 +232,9 @@ static void generate_token(struct module *m, struct out *out)
     uint32_t best = emit_prediction(&r, out);
     double share = m->pass.next[t->n - 1].at[best];
     bool full = t->n == TEXT_MAX;
+    uint32_t *oldest = t->words + t->start_token;
     if (full)
-        memmove(t->words, t->words + 1, --t->n * sizeof t->words[0]);
+        memmove(oldest, oldest + 1, (--t->n - t->start_token) * sizeof *oldest);
     t->words[t->n++] = best;
     rerun_forward_pass(m);
     if (full)
@@ -289,7 +291,7 @@ static void apply_settings(struct module *m, const Attention__Settings *s, nsec 
 {
     const Attention__Settings *old = &m->settings;
     bool new_model = old->layers != s->layers || old->heads != s->heads || old->seed != s->seed ||
-                     strcmp(old->source, s->source) != 0;
+                     old->start_token != s->start_token || strcmp(old->source, s->source) != 0;
     bool text = strcmp(old->text, s->text) != 0, more = old->learn != s->learn;
     copy_settings(m, s);
     if (new_model)
@@ -334,6 +336,21 @@ static const char *handle_read_command(struct module *m, const struct input *in,
     return NULL;
 }
 
+/* Handles `explain [WORDS]`, which works like `predict` but reports the whole pass at once. */
+static const char *handle_explain_command(struct module *m, const struct input *in, struct out *out)
+{
+    const char *why = handle_read_command(m, in, true, out);
+    if (why)
+        return why;
+    struct reading r = current_model_state(m);
+    m->at = m->text.n;
+    advance_job(m, in->now, out);
+    for (uint32_t layer = 0; layer < m->settings.layers; layer++)
+        emit_head_vectors(&r, layer, out);
+    emit_attention_weights(&r, m->settings.layers - 1, 0, m->text.n - 1, out);
+    return NULL;
+}
+
 /* Handles `look [WORD [LAYER [HEAD]]]`. The defaults are the last word, the last layer and the
  * first head. */
 static const char *handle_look_command(struct module *m, const struct input *in)
@@ -357,10 +374,11 @@ enum {
     COMMAND_LEARN,
     COMMAND_WRITE,
     COMMAND_TEST,
-    COMMAND_PREDICT
+    COMMAND_PREDICT,
+    COMMAND_EXPLAIN
 };
-static const char *const orders[] = {"read",  "look", "guess",   "learn",
-                                     "write", "test", "predict", NULL};
+static const char *const orders[] = {"read", "look",    "guess",   "learn", "write",
+                                     "test", "predict", "explain", NULL};
 
 /* Runs a user's command. Returns an error message, or NULL on success. */
 static const char *dispatch_command(struct module *m, const struct input *in, struct out *out)
@@ -373,6 +391,8 @@ static const char *dispatch_command(struct module *m, const struct input *in, st
     case COMMAND_READ:
     case COMMAND_PREDICT:
         return handle_read_command(m, in, i == COMMAND_PREDICT, out);
+    case COMMAND_EXPLAIN:
+        return handle_explain_command(m, in, out);
     case COMMAND_LOOK:
         return handle_look_command(m, in);
     case COMMAND_GUESS:
@@ -475,12 +495,19 @@ static void module_check(const void *core)
 }
 
 static const ProtobufCMessageDescriptor *const traces[] = {
-    &attention__text__descriptor,     &attention__word__descriptor,
-    &attention__match__descriptor,    &attention__look__descriptor,
-    &attention__guess__descriptor,    &attention__written__descriptor,
-    &attention__step__descriptor,     &attention__test__descriptor,
-    &attention__gradient__descriptor, &attention__order_refused__descriptor,
-    &attention__copy__descriptor,     NULL,
+    &attention__text__descriptor,
+    &attention__word__descriptor,
+    &attention__match__descriptor,
+    &attention__look__descriptor,
+    &attention__guess__descriptor,
+    &attention__written__descriptor,
+    &attention__step__descriptor,
+    &attention__test__descriptor,
+    &attention__gradient__descriptor,
+    &attention__order_refused__descriptor,
+    &attention__copy__descriptor,
+    &attention__head__descriptor,
+    NULL,
 };
 
 const struct core_ops attention_ops = {

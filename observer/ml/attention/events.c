@@ -150,6 +150,29 @@ void emit_attention_weights(const struct reading *r, uint32_t layer, uint32_t he
     out_trace(out, &m.base);
 }
 
+static float *first_head_columns(const struct reading *r, const struct row *vectors,
+                                 struct out *out)
+{
+    size_t width = WIDTH / r->net->heads, n = r->pass->n * width;
+    float *columns = event_alloc(out, n * sizeof *columns);
+    for (size_t i = 0; i < n; i++)
+        columns[i] = (float)vectors[i / width].at[i % width];
+    return columns;
+}
+
+void emit_head_vectors(const struct reading *r, uint32_t layer, struct out *out)
+{
+    Attention__Head m = ATTENTION__HEAD__INIT;
+    m.layer = layer + 1;
+    m.n_queries = m.n_keys = m.n_values = m.n_outputs = r->pass->n * WIDTH / r->net->heads;
+    m.queries = first_head_columns(r, r->pass->query[layer], out);
+    m.keys = first_head_columns(r, r->pass->key[layer], out);
+    m.values = first_head_columns(r, r->pass->value[layer], out);
+    m.outputs = first_head_columns(r, r->pass->mixed[layer], out);
+    m.scale = r->net->scale;
+    out_trace(out, &m.base);
+}
+
 /* Computes the next-token probabilities at the configured temperature. The temperature does not
  * affect training. */
 static void next_token_probabilities(const struct reading *r, double shares[WORDS])

@@ -26,6 +26,7 @@ void emit_attention_weights(const struct reading *r, uint32_t layer, uint32_t he
                             struct out *out);
 /* Emits the next-token distribution and returns the most likely token. */
 uint32_t emit_prediction(const struct reading *r, struct out *out);
+void emit_head_vectors(const struct reading *r, uint32_t layer, struct out *out);
 void emit_copy_analysis(const struct reading *r, struct out *out);
 void emit_generated_token(const struct reading *r, uint32_t position, double share,
                           struct out *out);

@@ -11,6 +11,10 @@ enum {
     WARM_UP = 100 /* The learning rate rises linearly over this many steps. */
 };
 
+/* With a start token, the examples get harder after this many steps. An induction head forms much
+ * sooner on short, exact repetitions. */
+enum { EASY_STEPS = 240, EASY_LENGTH_MAX = 10, LENGTH_MAX = 18, JUMP_ONE_IN = 24 };
+
 void trainer_init(struct trainer *t, uint64_t seed)
 {
     struct random weights = random_split(seed, STREAM_WEIGHTS);
@@ -20,11 +24,34 @@ void trainer_init(struct trainer *t, uint64_t seed)
     t->beta1_power = t->beta2_power = 1;
 }
 
+/* Fills `words` with the start token, a sequence of distinct words, and fragments of that sequence.
+ * A fragment can begin anywhere, so the model learns to copy after a single matching word. Returns
+ * the number of tokens before the first fragment. */
+static uint32_t generate_fragments(bool easy, struct random *random, uint32_t words[TEXT_MAX])
+{
+    uint32_t shuffled[START_TOKEN] = {0};
+    for (uint32_t i = 1; i < START_TOKEN; i++) {
+        uint64_t other = random_below(random, i + 1);
+        shuffled[i] = shuffled[other];
+        shuffled[other] = i;
+    }
+    uint32_t length = 3 + (uint32_t)random_below(random, (easy ? EASY_LENGTH_MAX : LENGTH_MAX) - 2);
+    words[0] = START_TOKEN;
+    for (uint32_t i = 1, at = 0; i < TEXT_MAX; i++, at++) {
+        if (!easy && i > length && (at == length || random_below(random, JUMP_ONE_IN) == 0))
+            at = (uint32_t)random_below(random, length - 1);
+        words[i] = shuffled[at % length];
+    }
+    return 1 + length;
+}
+
 /* Fills `words` with a training example, which is either a repeating random sequence or an excerpt
  * from the source text. Returns the length of the repeated part, or 0 for an excerpt. */
 static uint32_t generate_example(const struct trainer *t, uint32_t number, struct random *random,
                                  uint32_t words[TEXT_MAX])
 {
+    if (t->start_token)
+        return generate_fragments(t->steps < EASY_STEPS, random, words);
     if (t->n_source && t->steps >= t->source_after && number % 2) {
         uint64_t from = random_below(random, t->n_source - TEXT_MAX + 1);
         for (uint32_t i = 0; i < TEXT_MAX; i++)
@@ -72,8 +99,10 @@ static void accumulate_metrics(const struct trainer *t, uint32_t period, struct 
             s->repeats++;
             s->repeat_hits += right;
             s->repeat_loss += loss;
-            for (uint32_t after = i % period + 1; after <= i; after += period)
-                s->induction += max_attention(t, t->net.layers - 1, i, after);
+            for (uint32_t after = 1; after <= i; after++)
+                if (t->start_token ? t->pass.words[after - 1] == t->pass.words[i]
+                                   : (after - 1) % period == i % period)
+                    s->induction += max_attention(t, t->net.layers - 1, i, after);
         }
         s->previous_token += max_attention(t, 0, i + 1, i);
     }

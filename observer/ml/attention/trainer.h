@@ -41,6 +41,7 @@ struct trainer {
     uint32_t n_source;
     /* The number of training steps before examples from the source text are mixed in. */
     uint64_t source_after;
+    bool start_token; /* Examples begin with START_TOKEN, and repeat fragments in any order. */
     double rate;
     uint64_t steps;       /* The number of completed steps. */
     uint32_t batch_index; /* The index of the next example in the batch. */

@@ -15,6 +15,7 @@
 #include <stdint.h>
 
 enum { WIDTH = 32, WORDS = 32, TEXT_MAX = 24, LAYERS_MAX = 2, HEADS_MAX = 4 };
+enum { START_TOKEN = WORDS - 1 }; /* In a model without a start token, this is an ordinary word. */
 
 struct row {
     double at[WIDTH];

@@ -99,21 +99,26 @@ uint32_t text_encode_words(struct text *t, struct bytes from)
     uint32_t total = 0;
     while (next_word(&from, word))
         memcpy(words[total++ % TEXT_MAX], word, sizeof word);
-    if (total < 2)
-        return total;
+    uint32_t start = t->start_token, room = TEXT_MAX - start;
+    if (start + total < 2)
+        return start + total;
     t->letters = false;
     bool needed[WORDS] = {false};
-    uint32_t first = total > TEXT_MAX ? total - TEXT_MAX : 0, free_id = 0;
-    t->n = total - first;
+    uint32_t first = total > room ? total - room : 0, free_id = 0;
+    t->n = start + total - first;
     t->dropped = first;
     memcpy(t->known, default_words, sizeof t->known);
+    if (start) {
+        memcpy(t->known[START_TOKEN], "<s>", sizeof "<s>");
+        t->words[0] = START_TOKEN;
+    }
     for (uint32_t i = first; i < total; i++) {
         uint32_t k = find_word(t->known, words[i % TEXT_MAX]);
         if (k < WORDS)
             needed[k] = true;
     }
-    for (uint32_t i = 0; i < t->n; i++) {
-        const char *w = words[(first + i) % TEXT_MAX];
+    for (uint32_t i = start; i < t->n; i++) {
+        const char *w = words[(first + i - start) % TEXT_MAX];
         uint32_t k = find_word(t->known, w);
         if (k == WORDS) {
             while (needed[free_id])
@@ -124,7 +129,7 @@ uint32_t text_encode_words(struct text *t, struct bytes from)
         }
         t->words[i] = k;
     }
-    return total;
+    return start + total;
 }
 
 uint32_t text_previous_occurrence(const struct text *t, uint32_t position)

@@ -16,6 +16,7 @@ static const struct setting_alias aliases[] = {
 static const struct model_result results[] = {
     {"read", "attention.Guess", RESULT_TREND, RESULT_ONGOING},
     {"predict", "attention.Guess", RESULT_TREND, RESULT_ONGOING},
+    {"explain", "attention.Guess", RESULT_TREND, RESULT_AT_ONCE},
     {"look", "attention.Look", RESULT_TREND, RESULT_ONGOING},
     {"guess", "attention.Guess", RESULT_TREND, RESULT_AT_ONCE},
     {"learn", "attention.Step", RESULT_TREND, RESULT_ONGOING},

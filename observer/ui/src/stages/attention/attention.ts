@@ -1,6 +1,6 @@
 // The reducer of the attention stage. It tracks each model's text, attention weights, predictions and training metrics.
 // Positions, layers and heads count from 0 here, but from 1 in events.
-import type { Guess, Look, Match, Step, Test, Text, View, Word, Written } from '../../wire/gen/attention_pb';
+import type { Guess, Head, Look, Match, Step, Test, Text, View, Word, Written } from '../../wire/gen/attention_pb';
 import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
 
@@ -47,6 +47,7 @@ export interface Prediction {
     expectedProbability: number;
     probabilities: readonly number[]; // The probability that each word of the vocabulary comes next.
     weights: readonly number[]; // A flat array, indexed by layer, head, query and key.
+    heads?: readonly Head[]; // The vectors in the first head of each layer, if they were reported.
     scoreCount: number;
     step: number;
     whole: boolean; // True if no layer was disabled.
@@ -258,6 +259,14 @@ function onPrediction(n: Net, m: Guess, event: number): Net {
     };
 }
 
+function onHeadVectors(n: Net, m: Head): Net {
+    const latest = currentPrediction(n);
+    return {
+        ...n,
+        predictions: n.predictions.map((p) => (p === latest ? { ...p, heads: [...(p.heads ?? []), m] } : p)),
+    };
+}
+
 /* Records a training step and discards the stored attention rows, because the model has changed. When the curve reaches
  * `curveMax` points, every other point is dropped. */
 function onTrainingStep(n: Net, m: Step, ns: number): Net {
@@ -326,6 +335,8 @@ function onMessage(n: Net, h: Happening): Net {
             return onAttentionRow(n, m as Look, h.ordinal);
         case 'attention.Guess':
             return onPrediction(n, m as Guess, h.ordinal);
+        case 'attention.Head':
+            return onHeadVectors(n, m as Head);
         case 'attention.Written':
             return onWordGenerated(n, m as Written);
         case 'attention.Step':
@@ -392,6 +403,7 @@ export const attention: Reducer<Attention> = {
         'attention.Match',
         'attention.Look',
         'attention.Guess',
+        'attention.Head',
         'attention.Written',
         'attention.Step',
         'attention.Test',

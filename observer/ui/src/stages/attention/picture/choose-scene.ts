@@ -5,7 +5,7 @@ import { drawScoreCountMatrix, drawMasks } from './weight-matrix';
 import { drawAccuracy, drawUnmaskedModel, drawLayers, drawRotation, drawScaling } from './models';
 import { drawNextWordTask, drawAttentionBars, drawLastWordChoice } from './sentence';
 import { drawDotProducts, drawFormula, drawProjections, drawFirstLayerVectors, drawWeightedSum } from './steps';
-import { drawSandbox } from './sandbox';
+import { drawSandbox, type CellSelection } from './sandbox';
 
 /**
  * The names of the picture's parts. Each line lists a scene, followed by the elements that captions can reveal or point
@@ -30,11 +30,11 @@ export const parts = [
     ['sandbox', 'first-layer-cell'],
 ].flat();
 
-export function drawScene(s: Sketch, state: Attention): Sketch {
+export function drawScene(s: Sketch, state: Attention, selection: CellSelection = { targets: [] }): Sketch {
     const nets = Object.values(state.nets).filter((net) => net.words.length > 0);
     const [net] = nets;
     if (!net) return s;
-    if (s.has('sandbox')) drawSandbox(s, net);
+    if (s.has('sandbox')) drawSandbox(s, net, selection);
     else if (s.has('problem')) drawNextWordTask(s, net);
     else if (s.has('projections')) drawProjections(s, net);
     else if (s.has('vectors')) drawFirstLayerVectors(s, net);
