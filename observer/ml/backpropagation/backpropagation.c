@@ -263,24 +263,31 @@ static const char *lead(struct module *m, enum goal goal, const struct input *in
     return NULL;
 }
 
-/* Handles `train [STEPS]`. It starts from the initial weights, so that runs are comparable. */
-static const char *train(struct module *m, const struct input *in, struct out *out)
+/* Handles `train [STEPS]`, which starts from the initial weights so that runs are comparable, and
+ * `continue [STEPS]`, which adds steps to the current run. */
+static const char *train(struct module *m, const struct input *in, bool restarts, struct out *out)
 {
     uint32_t steps = 300;
     if (!arguments_parse_numbers(in, &steps, 1))
-        return "train takes a number of steps, for example: train 300";
-    make_network(m, out);
-    training_summary_start(&m->summary, &m->trainer, &m->scratch, steps);
+        return restarts ? "train takes a number of steps, for example: train 300"
+                        : "continue takes a number of steps, for example: continue 300";
+    if (restarts)
+        make_network(m, out);
+    if (m->trainer.broken)
+        return "training cannot continue after an overflow; choose a smaller learning rate";
+    bool extends = m->summarizing && m->goal == GOAL_UPDATE;
+    m->goal_at = (extends ? m->goal_at : m->trainer.step) + steps;
+    training_summary_start(&m->summary, &m->trainer, &m->scratch, m->goal_at - 1);
     m->summarizing = true;
     m->goal = GOAL_UPDATE;
-    m->goal_at = m->trainer.step + steps;
     go_on(m, in->now);
     return NULL;
 }
 
-/* The first four as their grains, at once; the last four tick by tick. */
-static const char *const orders[] = {"multiply", "phase", "example", "step",  "nudge",
-                                     "forward",  "back",  "update",  "train", NULL};
+/* The first four as their grains, at once; the last five tick by tick. */
+static const char *const orders[] = {"multiply", "phase",    "example", "step",
+                                     "nudge",    "forward",  "back",    "update",
+                                     "train",    "continue", NULL};
 enum { ORDER_NUDGE = 4, ORDER_FORWARD, ORDER_TRAIN = 8 };
 
 /* Returns why the command is refused, or NULL. */
@@ -291,8 +298,8 @@ static const char *take_order(struct module *m, const struct input *in, struct o
         i++;
     if (!orders[i])
         return "unknown command";
-    if (i == ORDER_TRAIN)
-        return train(m, in, out);
+    if (i >= ORDER_TRAIN)
+        return train(m, in, i == ORDER_TRAIN, out);
     if (i >= ORDER_FORWARD)
         return lead(m, (enum goal)(GOAL_FORWARD + i - ORDER_FORWARD), in);
     if (i == ORDER_NUDGE)

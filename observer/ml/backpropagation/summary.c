@@ -16,12 +16,14 @@ static double gradient_size(const struct trainer *t, uint32_t layer)
 }
 
 void training_summary_start(struct training_summary *s, const struct trainer *t,
-                            struct net *scratch, uint32_t steps)
+                            struct net *scratch, uint64_t last_step)
 {
-    *s = (struct training_summary){.planned_steps = steps, .lowest_loss = INFINITY};
+    *s = (struct training_summary){.last_early_step = (t->step - 1 + 2 * last_step) / 3,
+                                   .lowest_loss = INFINITY};
     backpropagation__trained__init(&s->event);
     training_summary_update(s, t, scratch);
     s->event.first_loss = s->event.final_loss;
+    s->event.rises = 0;
 }
 
 void training_summary_update(struct training_summary *s, const struct trainer *t,
@@ -33,12 +35,12 @@ void training_summary_update(struct training_summary *s, const struct trainer *t
     m->overflowed = !isfinite(loss);
     if (m->overflowed)
         return;
-    m->rises += m->steps > 0 && loss > m->final_loss + noticeable_rise;
+    m->rises += loss > m->final_loss + noticeable_rise;
     m->final_loss = loss;
     m->mistakes = (uint32_t)lround((1 - accuracy) * t->data.n);
     m->highest_loss = fmax(m->highest_loss, loss);
     s->lowest_loss = loss < s->lowest_loss ? loss : s->lowest_loss;
-    if (3 * m->steps <= 2 * s->planned_steps)
+    if (m->steps <= s->last_early_step)
         s->lowest_early_loss = s->lowest_loss;
     s->first_gradients += gradient_size(t, 1);
     s->last_gradients += gradient_size(t, t->net.n_layers);

@@ -19,6 +19,8 @@ static const struct model_result results[] = {
     {"step", "backpropagation.Step", RESULT_TREND, RESULT_AT_ONCE},
     {"train", "backpropagation.Step", RESULT_TREND, RESULT_ONGOING},
     {"train", "backpropagation.Trained", RESULT_TREND, RESULT_AT_END},
+    {"continue", "backpropagation.Step", RESULT_TREND, RESULT_ONGOING},
+    {"continue", "backpropagation.Trained", RESULT_TREND, RESULT_AT_END},
     {"nudge", "backpropagation.Nudge", RESULT_TREND, RESULT_AT_ONCE},
     {"forward", "backpropagation.Loss", RESULT_TREND, RESULT_ONGOING},
     {"back", "backpropagation.Layer", RESULT_TREND, RESULT_ONGOING},

@@ -123,7 +123,8 @@ function put<T>(list: readonly T[], at: number, item: T): T[] {
 /* A long curve keeps every second point: it is a picture, and the timeline has them all. */
 function grow(curve: readonly LossPoint[], point: LossPoint): LossPoint[] {
     const next = curve.length >= curveMax ? curve.filter((p, i) => i % 2 === 0 || !Number.isNaN(p.set)) : curve;
-    return [...(next.length >= curveMax ? next.slice(-curveMax / 2) : next), point];
+    const interval = (p?: LossPoint): number => Math.ceil(((p?.step ?? NaN) / point.step) * (curveMax / 2));
+    return [...(next.length >= curveMax ? next.filter((p, i) => interval(p) !== interval(next[i - 1])) : next), point];
 }
 
 function onNetwork(n: Net, m: Network): Net {

@@ -17,6 +17,7 @@ import type { Net, TrainingRun } from '../backpropagation';
 import { edgesOf, lastSum, offsetOf, short } from '../network';
 import { drawDecisionRegions, drawPoints, examplePosition, outputLayer } from './diagrams';
 
+const UPDATES_PER_RUN = 300;
 const activationNames = ['tanh', 'sigmoid', 'ReLU', 'no activation'];
 const settingsOf = (run: TrainingRun): string[] => [
     `rate ${run.rate}`,
@@ -102,7 +103,11 @@ function drawLosses(s: Sketch, net: Net, box: Box): void {
     const f = s.font;
     const current: TrainingRun = { ...net, rate: net.trainedRate };
     const earlier = net.earlier.filter((run) => run.data === net.data);
-    const runs = [...earlier, current].map((run) => ({ run, curve: run.curve.filter((p) => Number.isFinite(p.set)) }));
+    const updates = UPDATES_PER_RUN * Math.ceil((net.curve.at(-1)?.made || 1) / UPDATES_PER_RUN);
+    const runs = [...earlier, current].map((run) => ({
+        run,
+        curve: run.curve.filter((p) => Number.isFinite(p.set) && p.made <= updates),
+    }));
     const powers = runs.flatMap(({ curve }) => curve.map((p) => Math.log10(p.set)));
     // An earlier run that diverged must not flatten the current curve.
     const highest = Math.max(
@@ -110,7 +115,6 @@ function drawLosses(s: Sketch, net: Net, box: Box): void {
         powers.some((power) => power > 0) ? 10 : 1,
     );
     const [low, high] = [clamp(-4, Math.floor(Math.min(...powers)), -2), clamp(0, Math.ceil(Math.log10(highest)), 3)];
-    const updates = Math.max(300, ...runs.map(({ curve }) => curve.at(-1)?.made ?? 0));
     const nameOf = (run: TrainingRun): string => {
         const differences = settingsOf(run).filter((one) => runs.some((other) => !settingsOf(other.run).includes(one)));
         return differences.join(', ') || `rate ${run.rate}`;
