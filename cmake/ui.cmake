@@ -7,6 +7,7 @@ set(ORRERY_PAGE_DIR ${PROJECT_BINARY_DIR}/page CACHE PATH "Where the page is bui
 # The modules train on the public-domain King James Bible, stored with one verse per line.
 file(MAKE_DIRECTORY ${ORRERY_PAGE_DIR}/data)
 configure_file(${PROJECT_SOURCE_DIR}/observer/ml/copyright ${ORRERY_PAGE_DIR}/data/copyright COPYONLY)
+configure_file(${PROJECT_SOURCE_DIR}/observer/ml/glove.bin ${ORRERY_PAGE_DIR}/data/glove.bin COPYONLY)
 find_program(BIBLE bible)
 if(BIBLE AND NOT EXISTS ${ORRERY_PAGE_DIR}/data/king-james.txt)
     execute_process(COMMAND ${BIBLE} -f gen1:1-rev22:21 COMMAND sed "s/^[^ ]* //"

@@ -211,73 +211,76 @@ controls:
   - {kind: pace, title: Speed, min: 0.05, max: 4, step: 0.05, log_scale: true}
 
 sandbox:
-  intro: A tokenizer merges bytes into the tokens of its vocabulary. Type a short text, and compare how three real vocabularies split it. This tokenizer omits their special tokens, such as the end-of-text marker.
-  hint: Type up to 120 bytes. Click a token or press Embed to see embeddings. ␣ stands for a space.
+  shape: instant
+  revision: 6
+  intro: Type any text to see how three real tokenizers split it, and which words have similar vectors.
+  hint: The picture follows your typing. ␣ stands for a space.
+  strip: hide
   groups:
-    - {protocol: tokenization, count: 1, settings: [list=r50k, every_ms=25, "watch= the"], roles: [{name: the model, label: M}]}
+    - {protocol: tokenization, count: 1, settings: [list=r50k, every_ms=1], roles: [{name: the model, label: M}]}
   show: [sandbox]
-  prepare: {do: do n1 encode hola a todos ustedes, until: [{event: tokenization.Encoded}], within_ms: 60000}
   dials:
     - as: text
       input: true
       label: Text
-      start: hola a todos ustedes
-      text: {max_length: 120, examples: [My father had three sons, こんにちは 👍]}
+      start: The king said gracias to his amigos
+      text: {max_length: 120, examples: [paris - france + italy, walking - walk + swim, cat pizza guitar, こんにちは 1234567]}
     - as: vocabulary
       label: Vocabulary
-      choices: [{label: GPT-2, value: r50k}, {label: GPT-4, value: cl100k}, {label: GPT-4o, value: o200k}]
+      if: "{view} = 1"
+      choices:
+        - {label: "GPT-2", value: r50k, do: "set n1 list=r50k"}
+        - {label: "GPT-4", value: cl100k, do: "set n1 list=cl100k"}
+        - {label: "GPT-4o", value: o200k, do: "set n1 list=o200k"}
+    - as: view
+      input: true
+      label: Show
+      choices: [{label: Tokens, value: tokens}, {label: Word vectors, value: vectors}]
   common:
-    steps:
-      - do: [set n1 list=$vocabulary, do n1 encode $text]
-        until:
-          - {event: order}
-          - {event: tokenization.Open, as: opened}
-          - {event: tokenization.Encoded, as: encoded}
-          - {event: tokenization.Ready list=$vocabulary, after: run, as: loaded}
-        within_ms: 30000
-      - {do: do n1 explain, until: [{event: tokenization.Breakdown, as: split}]}
-      - {if: "{action} = 2", waits_for: the embeddings to train, do: do n1 embed 1000000, until: [{event: tokenization.Embedded, as: embedded}], within_ms: 60000}
+    explains: "{nodes_down} = 0"
     readings:
-      - {as: merges, measure: "count event='tokenization.Merge'", from: opened}
-    row: "{vocabulary}, “{text}”"
+      - {as: whole, measure: "count event='tokenization.Merge piece=\" gracias\"'"}
+      - {as: queens, measure: "count event='tokenization.WordVectors nearest=queen'"}
+    row: [{if: "{action} > 1", say: Your command}, {if: "{view} = 1", say: "{vocabulary}, “{text}”"}, "“{text}”"]
+    found:
+      - {if: "{split.bytes} > 0", say: "{vocabulary} turned {split.bytes|byte|bytes} into {encoded.count|token|tokens}"}
+      - {if: "{glove.terms} > 0 and {glove.nearest} > 0", say: "The sum is closest to “{glove.nearest}”"}
+      - {if: "{glove.nearest} > 0", say: "“{glove.example}” is closest to “{glove.nearest}”"}
+      - There is no vector to compare
+    tell:
+      - {of: encoded, at: characters, if: "{split.bytes} > 0", say: "Each byte starts as one [token], and [byte-pair encoding] merges pairs within each word."}
+      - {of: encoded, at: merged, if: "{split.digit_cuts} > 0", say: "{vocabulary} cuts numbers into groups of up to three digits."}
+      - {of: encoded, at: merged, if: "{split.split_characters} > 0", say: "{split.split_characters|character is|characters are} still split, because the [vocabulary] has no merge for the remaining bytes."}
+      - {of: encoded, at: merged, if: "{split.split_characters} = 0 and {split.split_chunks} > 0", say: "“{split.costliest}” needs {split.costliest_tokens} [subwords], because only strings that were frequent in training get their own token."}
+      - {of: encoded, at: ids, if: "{split.bytes} > 0", say: "The model reads only the [token IDs]. A larger [vocabulary] usually needs fewer tokens, but more [embeddings]."}
+      - {of: glove, at: table, if: "{glove.missing} >= 0", say: "These pretrained GloVe [embeddings] belong to whole words, not to GPT's tokens."}
+      - {of: glove, at: example, if: "{glove.example} > 0", say: "Words that occur in similar contexts have a high [cosine similarity], even if they are opposites."}
+      - {of: glove, at: example, if: "{glove.terms} > 0 and {glove.nearest} > 0", say: "A direction can represent a relationship. Apart from your own words, “{glove.nearest}” has the highest [cosine similarity] to the sum."}
+      - {of: glove, at: missing, if: "{glove.missing} > 0", say: "“{glove.first_missing}” is [out-of-vocabulary], because this table holds only 20,000 common English words."}
   actions:
     - name: tokenize
       label: Tokenize
-      found:
-        - "{vocabulary} turned {split.bytes|byte|bytes} into {encoded.count|token|tokens}"
-      tell:
-        - {of: opened, at: characters, if: "{split.bytes} > {split.characters}", say: "UTF-8 needs {split.bytes} bytes for your {split.characters|character|characters}, and each byte starts as one [token]."}
-        - {of: opened, at: characters, if: "{split.bytes} = {split.characters} and {split.digit_cuts} > 0", say: "{vocabulary} first cuts numbers into chunks of up to three digits, and no [token] can span two chunks."}
-        - {of: opened, at: characters, if: "{split.bytes} = {split.characters} and {split.digit_cuts} = 0 and {split.chunks} > 1", say: "Pre-tokenization first cut the text into {split.chunks} chunks, and no [token] can span two chunks."}
-        - {of: opened, at: characters, if: "{split.bytes} = {split.characters} and {split.chunks} = 1", say: "Each byte of your text starts as one [token]."}
-        - {of: encoded, at: merged, if: "{split.split_characters} > 0", say: "After {merges|merge|merges}, {split.split_characters|character is|characters are} still split, because the [vocabulary] has no merge for the remaining parts."}
-        - {of: encoded, at: merged, if: "{split.split_characters} = 0 and {split.split_chunks} > 0", say: "“{split.costliest}” needs {split.costliest_tokens} tokens, because the [vocabulary] has no single token for it. Only frequent strings get one."}
-        - {of: encoded, at: merged, if: "{split.split_chunks} = 0 and {merges} > 0 and {split.chunks} > 1", say: "The [vocabulary] has a token for each of these chunks, so none had to be split."}
-        - {of: encoded, at: merged, if: "{split.split_chunks} = 0 and {merges} > 0 and {split.chunks} = 1", say: "This string was common enough in the training text to get its own token in this [vocabulary]."}
-        - {of: encoded, at: merged, if: "{split.split_chunks} = 0 and {merges} = 0", say: "There was no pair of bytes to merge."}
-        - {of: encoded, at: ids, if: "{vocabulary} = 1", say: "The model reads {encoded.count|token|tokens}, and each token costs computation. GPT-2's vocabulary was learned mostly from English, so other languages usually cost more."}
-        - {of: encoded, at: ids, if: "{vocabulary} > 1 and {split.digit_cuts} > 0", say: "GPT-2 has no three-digit limit, so it can need fewer tokens for a number, despite its smaller vocabulary."}
-        - {of: encoded, at: ids, if: "{vocabulary} > 1 and {split.digit_cuts} = 0", say: "A larger vocabulary usually saves tokens and computation, but the model must store an [embedding] for every entry."}
-    - name: embed
-      label: Embed
-      row: "{vocabulary}, embed “{text}”"
-      found:
-        - {if: "{embedded.rare} = 1 and {encoded.count} = 1", say: "Our small model has not learned the exact token “{split.costliest}”"}
-        - {if: "{embedded.rare} = {encoded.count}", say: "Our small model has not learned any of these tokens"}
-        - "Your text became {encoded.count|vector|vectors} of 48 numbers"
-      tell:
-        - {of: encoded, at: ids, say: "Each [token ID] selects an [embedding] in a small [word2vec] model, which we train on the King James Bible separately for each vocabulary."}
-        - {of: embedded, at: table, if: "{embedded.rare} > 0", say: "Your text has {embedded.rare|token that occurs|tokens that occur} fewer than 20 times in the Bible. Such tokens keep their random initial vectors."}
-        - {of: embedded, at: first-token, if: "{embedded.rare} > 0 and {split.bytes} = {split.characters}", say: "A leading space is part of a token. For example, “␣seven” is common, but “seven” is rare, so your first word may need a space before it."}
-        - {of: embedded, at: example, if: "{embedded.similarity} >= 0.6 and {embedded.context} > 0", say: "The token “{embedded.example}” is closest to “{embedded.neighbor}”. In the Bible, both occur near “{embedded.context}”."}
-        - {of: embedded, at: example, if: "{embedded.similarity} >= 0.6 and {embedded.context} = 0", say: "Training gave “{embedded.example}” and “{embedded.neighbor}” a [cosine similarity] of {embedded.similarity}."}
-        - {of: embedded, at: example, if: "{embedded.similarity} < 0.6 and {embedded.rare} < {encoded.count}", say: "“{embedded.example}” is closest to “{embedded.neighbor}”, but a [cosine similarity] below 0.6 is a weak match. Try a sentence with number words."}
-        - {of: embedded, at: similarity, if: "{embedded.rare} = 0", say: "Training gives tokens similar vectors when they occur in similar contexts, even if their meanings differ."}
+      steps:
+        - if: "{view} = 1"
+          do: do n1 tokenize $text
+          until:
+            - {event: order}
+            - {event: tokenization.Encoded, as: encoded}
+            - {event: tokenization.Breakdown, as: split}
+            - {event: tokenization.Ready list=$vocabulary, after: run, as: loaded}
+          within_ms: 30000
+        - {if: "{view} = 2", do: do n1 vectors $text, until: [{event: tokenization.WordVectors, as: glove}]}
+    # These two actions explain commands from a terminal.
+    - name: typed-text
+      label: Tokenize
+      same_as: do n1 tokenize
+      steps: {until: [{event: tokenization.Encoded, as: encoded}, {event: tokenization.Breakdown, as: split}]}
+    - {name: typed-words, label: Look up, same_as: do n1 vectors, steps: {until: [{event: tokenization.WordVectors, as: glove}]}}
   results:
     - {title: Tokens, say: "{encoded.count}", better: lower}
-    - {title: Bytes per token, say: "{split.bytes_per_token}"}
-    - {title: Vocabulary size, value: "{loaded.pieces}", say: [{if: "{vocabulary} = 1", say: "about 50,000"}, {if: "{vocabulary} = 2", say: "about 100,000"}, "about 200,000"], better: lower}
+    - {title: Vocabulary size, say: "{loaded.pieces as count}"}
+    - {title: Nearest word, say: "{glove.nearest}"}
   experiments:
-    - {goal: "GPT-2 needs 8 tokens for “hola a todos ustedes”. Find a vocabulary that needs only 4.", reached: "{vocabulary} > 1 and {text} >= 20 and {encoded.count} <= 4", show_me: tokenize vocabulary=o200k}
-    - {goal: Find a text of 20 bytes or more that even GPT-2 encodes in at most 4 tokens. Which language works?, reached: "{vocabulary} = 1 and {text} >= 20 and {encoded.count} <= 4", show_me: "tokenize text='thanks for your help'"}
-    - {goal: Embed a sentence with number words. Which tokens are their nearest neighbors?, reached: "{embedded.similarity} >= 0.6", show_me: "embed text='My father had three sons and five daughters'"}
+    - {goal: GPT-2 learned mostly from English. Find a vocabulary that keeps “␣gracias” in one token., reached: "{whole} > 0", show_me: vocabulary=o200k}
+    - {goal: Find a character that needs more than one token. Try other scripts or emoji., reached: "{split.split_characters} > 0", show_me: "text='The king has a 🦩' vocabulary=o200k"}
+    - {goal: "In Word vectors, “paris - france + italy” gives “rome”. Write an analogy that gives “queen”.", reached: "{queens} > 0 and {glove.terms} >= 3 and {glove.subtractions} > 0", show_me: "text='king - man + woman' view=vectors"}

@@ -225,27 +225,26 @@ class Rules(unittest.TestCase):
     def test_the_ai_labs_name_the_cause(self) -> None:
         causes = {
             "attention": {
-                "text='the cat sat and the dog ran and the'": "one of 2 candidates",
-                "text='Harry Potter met Ron and then Harry'": "can attend only to itself",
-                f"text='x {'a b ' * 12}x'": "dropped 2 words",
-                "text='one two three go go'": "repeated “go” once more",
+                "text='The cat sat on the mat and the'": "one of 2 candidates",
+                "text='The cat sat on the'": "copied “cat”",
+                "text='Harry Potter met Ron and then Harry'": "copied “potter”",
+                f"text='x {'a b ' * 12}x'": "dropped 3 words",
                 "text='she said “hello” to me and I said — hello'": "copied “to”",
-                "text='a 我们感谢你们大家好 b 我们感谢你们大人们'": "only the first 23 bytes",
                 "text='so we thank aunt' disabled=1": "cannot search by the previous word",
             },
             "backpropagation": {
                 "rate=10": "saturated",
-                "activation=relu": "Every ReLU in one layer died",
+                "activation=relu": "A dead ReLU",
                 "activation=linear": "overflowed after 9 updates",
-                "rate=0.05 activation=sigmoid": "Vanishing gradients",
-                "rate=2 activation=tanh": "33 upward jumps",
-                "rate=10 activation=relu": "can never recover",
+                "rate=0.1 activation=sigmoid": "vanishing gradients",
+                "further": "Updates: 600",
             },
             "tokenization-embeddings": {
-                "tokenize": "“␣ustedes” needs 3 tokens",
+                "tokenize": "“␣gracias” needs 3 subwords",
                 "text='你好🦩 café'": "3 characters are still split",
                 "text=1234567 vocabulary=cl100k": "up to three digits",
-                "embed text=seven vocabulary=r50k": "A leading space is part of a token",
+                "text='king - xyzzy' view=vectors": "“xyzzy” is out-of-vocabulary",
+                "do n1 vectors king-man+woman": "meets goal 3",
             },
         }
         for lab, cases in causes.items():

@@ -22,7 +22,7 @@ has_files() { # FOLDER
     for file in bin/orrery bin/orrery-node share/orrery/labs/heartbeat/lab.yaml share/orrery/labs/heartbeat/guide.md \
         share/man/man1/orrery.1 share/bash-completion/completions/orrery share/zsh/vendor-completions/_orrery \
         share/fish/vendor_completions.d/orrery.fish share/doc/orrery/copyright share/orrery/data/copyright \
-        share/orrery/starters/workloads.txt share/orrery/starters/launchers/launcher.cjs; do
+        share/orrery/data/glove.bin share/orrery/starters/workloads.txt share/orrery/starters/launchers/launcher.cjs; do
         [ -s "$1/$file" ] || { echo "$file is missing or empty" && missing=1; }
     done
     # Every file must be world-readable and in an expected location.

@@ -79,7 +79,10 @@ static bool is_refused(struct watch *w, const char *verb, const char *arguments)
 /* Its arguments are the user's own text, or a request that is answered as a client's would be. */
 static bool takes_any_words(const struct core_ops *ops, const char *verb)
 {
-    static const char *const verbs[] = {"encode", "read", "predict", "tell", "send", "delete"};
+    static const char *const verbs[] = {"encode", "read",   "predict",  "tell",
+                                        "send",   "delete", "tokenize", "vectors"};
+    if (strcmp(ops->name, "attention") == 0 && strcmp(verb, "explain") == 0)
+        return true;
     for (size_t i = 0; i < sizeof verbs / sizeof verbs[0]; i++)
         if (strcmp(verb, verbs[i]) == 0 && strcmp(ops->name, "lamport") != 0)
             return true;
@@ -124,6 +127,7 @@ static void numbers_are_not_replaced_silently(void **state)
         {"attention", "look", "1", "999"},        {"attention", "learn", "0", "-1"},
         {"backpropagation", "step", "2", "2001"}, {"backpropagation", "nudge", "1", "99"},
         {"kv", "CHECKPOINT", "", "now"},          {"attention", "predict", "a b", "a"},
+        {"attention", "explain", "a b", "a"},     {"tokenization", "tokenize", "a", ""},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {

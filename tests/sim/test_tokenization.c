@@ -266,6 +266,35 @@ static void training_works_on_a_custom_text(void **state)
     stop_module(s);
 }
 
+static void pretrained_vectors_solve_analogies(void **state)
+{
+    static const struct {
+        const char *line, *nearest;
+        uint32_t terms, missing;
+    } cases[] = {
+        {"do n1 vectors King-man+woman", "queen", 3, 0},
+        {"do n1 vectors paris − france + italy = ?", "rome", 3, 0},
+        {"do n1 vectors the-cat", "dog", 0, 0},
+        {"do n1 vectors “cat” naïve 👍", "dog", 0, 1},
+        {"do n1 vectors cat - xyzzy", "dog", 0, 1},
+        {"do n1 vectors cat - cat", "", 2, 0},
+        {"do n1 vectors cat+a+a+a+a+a+a+a+a+a+a+a+a", "dog", 0, 0},
+    };
+    (void)state;
+    struct seen *s = start_module(NULL);
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        Tokenization__WordVectors *v =
+            run_and_get_trace(s, cases[i].line, 1, &tokenization__word_vectors__descriptor);
+        assert_string_equal(v->nearest, cases[i].nearest);
+        assert_int_equal(v->terms, cases[i].terms);
+        assert_int_equal(v->missing, cases[i].missing);
+        if (i == 0) /* The unrounded vectors give the same similarity. */
+            assert_float_equal(v->similarity, 0.77, 0.001);
+        tokenization__word_vectors__free_unpacked(v, NULL);
+    }
+    stop_module(s);
+}
+
 static void token_counts_match_tiktoken(void **state)
 {
     (void)state;
@@ -280,6 +309,7 @@ int main(void)
         cmocka_unit_test(only_injected_bugs_cause_violations),
         cmocka_unit_test(a_rerun_is_identical_and_needs_the_same_files),
         cmocka_unit_test(training_works_on_a_custom_text),
+        cmocka_unit_test(pretrained_vectors_solve_analogies),
         cmocka_unit_test(token_counts_match_tiktoken),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -6,6 +6,8 @@
 #include "ml/tokenization/reader.h"
 #include "ml/tokenization/rows.h"
 #include "ml/tokenization/samples.h"
+#include "ml/tokenization/settings.h"
+#include "ml/tokenization/word_vectors.h"
 #include "schema_tokenization.h"
 
 #include <stdio.h>
@@ -14,9 +16,6 @@
 
 enum {
     LISTS = 4,
-    TEXT_MAX = 64 << 10,
-    WATCH_MAX = 100,
-    BURST_MAX = 20,
     PAIRS_SHOWN = 5,
     MERGES_MAX = 20000,
     /* The number of merges to learn if the selected vocabulary is not installed. */
@@ -38,8 +37,8 @@ enum {
 };
 
 static const char *const files[] = {"cl100k_base.json", "r50k_base.json", "o200k_base.json",
-                                    "king-james.txt", NULL};
-enum { FILE_BIBLE = 3 };
+                                    "king-james.txt",   "glove.bin",      NULL};
+enum { FILE_BIBLE = 3, FILE_GLOVE };
 static const enum split rules[LISTS] = {SPLIT_CL100K, SPLIT_R50K, SPLIT_O200K, SPLIT_R50K};
 
 /* Background jobs, each with its own deadline. */
@@ -72,7 +71,8 @@ struct module {
 
     struct row rows[ROWS_MAX];
     uint32_t n_rows;
-    bool open; /* True once encoding of the texts in `rows` has started. */
+    bool open;     /* True once encoding of the texts in `rows` has started. */
+    bool explains; /* True if a Breakdown event should follow the encoded text. */
     struct reader reader;
     uint64_t read_until;
     bool embed_pending; /* An `embed` command waits until training has seen embed_after tokens. */
@@ -87,32 +87,6 @@ struct module {
     /* A copy of an input text that is too long to encode step by step. The module frees it. */
     struct bytes long_text;
 };
-
-static void module_defaults(ProtobufCMessage *settings)
-{
-    static char text[] = "", watch[] = "mother", beside[] = "";
-    Tokenization__Settings *s = (Tokenization__Settings *)settings;
-    s->text = text;
-    s->watch = watch;
-    s->beside = beside;
-    s->every_ms = 100;
-    s->burst = 1;
-}
-
-static bool module_validate_settings(const ProtobufCMessage *settings, char *why, size_t size)
-{
-    const Tokenization__Settings *s = (const Tokenization__Settings *)settings;
-    const char *wrong = strlen(s->watch) >= WATCH_MAX || strlen(s->beside) >= WATCH_MAX
-                            ? "watch and beside can have at most 99 bytes"
-                        : strlen(s->text) > TEXT_MAX ? "text can have at most 65536 bytes"
-                        : s->every_ms < 1 || s->every_ms > 60000
-                            ? "every_ms must be between 1 and 60000"
-                        : s->burst < 1 || s->burst > BURST_MAX ? "burst must be between 1 and 20"
-                                                               : NULL;
-    if (wrong)
-        (void)snprintf(why, size, "%s", wrong);
-    return !wrong;
-}
 
 static void module_init(void *core, const struct core_config *config)
 {
@@ -308,6 +282,8 @@ static void apply_next_merge(struct module *m, uint32_t i, struct out *out)
     }
     encode_and_emit(
         m, (struct encoded){.row = i + 1, .name = r->name, .text = bytes_of(r->text, r->len)}, out);
+    if (m->explains)
+        emit_breakdown(r, out);
 }
 
 static void free_long_text(struct module *m)
@@ -495,7 +471,7 @@ static const char *handle_explain_command(const struct module *m, const struct i
 static void clear_texts_to_encode(struct module *m)
 {
     m->n_rows = 0;
-    m->open = m->embed_pending = false;
+    m->open = m->explains = m->embed_pending = false;
     free_long_text(m);
 }
 
@@ -513,8 +489,21 @@ static const char *handle_encode_command(struct module *m, const struct input *i
     return NULL;
 }
 
-static const char *const orders[] = {"learn", "encode",  "languages", "pull",    "near",
-                                     "like",  "company", "embed",     "explain", NULL};
+/* Handles `tokenize TEXT`, which combines `encode` and `explain`. */
+static const char *handle_tokenize_command(struct module *m, const struct input *in,
+                                           struct out *out)
+{
+    struct bytes text = arguments_join(in, out);
+    if (text.len == 0 || text.len > ROW_BYTES_MAX)
+        return "tokenize takes a text of 1 to 480 bytes, for example: tokenize two gooseberries";
+    const char *why = handle_encode_command(m, in, out);
+    m->explains = true;
+    return why;
+}
+
+static const char *const orders[] = {"learn",   "encode",   "languages", "pull",
+                                     "near",    "like",     "company",   "embed",
+                                     "explain", "tokenize", "vectors",   NULL};
 
 static bool verb_is(const struct input *in, const char *verb)
 {
@@ -528,6 +517,12 @@ static const char *dispatch_command(struct module *m, const struct input *in, st
         return handle_learn_command(m, in);
     if (verb_is(in, "encode"))
         return handle_encode_command(m, in, out);
+    if (verb_is(in, "tokenize"))
+        return handle_tokenize_command(m, in, out);
+    if (verb_is(in, "vectors"))
+        return word_vectors_emit(m->config->files[FILE_GLOVE],
+                                 m->tokenizers[TOKENIZATION__LIST__OWN].classes,
+                                 arguments_join(in, out), out);
     if (verb_is(in, "embed"))
         return handle_embed_command(m, in, out);
     if (verb_is(in, "explain"))
@@ -649,15 +644,25 @@ static void module_check(const void *core)
 }
 
 static const ProtobufCMessageDescriptor *const traces[] = {
-    &tokenization__ready__descriptor,         &tokenization__missing__descriptor,
-    &tokenization__text__descriptor,          &tokenization__count__descriptor,
-    &tokenization__join__descriptor,          &tokenization__open__descriptor,
-    &tokenization__pair__descriptor,          &tokenization__merge__descriptor,
-    &tokenization__encoded__descriptor,       &tokenization__vector__descriptor,
-    &tokenization__pull__descriptor,          &tokenization__near__descriptor,
-    &tokenization__like__descriptor,          &tokenization__company__descriptor,
-    &tokenization__order_refused__descriptor, &tokenization__embedded__descriptor,
-    &tokenization__breakdown__descriptor,     NULL,
+    &tokenization__ready__descriptor,
+    &tokenization__missing__descriptor,
+    &tokenization__text__descriptor,
+    &tokenization__count__descriptor,
+    &tokenization__join__descriptor,
+    &tokenization__open__descriptor,
+    &tokenization__pair__descriptor,
+    &tokenization__merge__descriptor,
+    &tokenization__encoded__descriptor,
+    &tokenization__vector__descriptor,
+    &tokenization__pull__descriptor,
+    &tokenization__near__descriptor,
+    &tokenization__like__descriptor,
+    &tokenization__company__descriptor,
+    &tokenization__order_refused__descriptor,
+    &tokenization__embedded__descriptor,
+    &tokenization__breakdown__descriptor,
+    &tokenization__word_vectors__descriptor,
+    NULL,
 };
 
 const struct core_ops tokenization_ops = {
@@ -671,8 +676,8 @@ const struct core_ops tokenization_ops = {
     .files = files,
     .orders = orders,
     .schema = schema_tokenization,
-    .defaults = module_defaults,
-    .accept = module_validate_settings,
+    .defaults = tokenization_defaults,
+    .accept = tokenization_validate_settings,
     .init = module_init,
     .step = module_step,
     .deadline = module_deadline,

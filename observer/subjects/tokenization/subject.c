@@ -13,6 +13,8 @@ static const struct setting_alias aliases[] = {
 
 static const struct model_result results[] = {
     {"encode", "tokenization.Encoded", RESULT_TREND, RESULT_AT_END},
+    {"tokenize", "tokenization.Encoded", RESULT_TREND, RESULT_AT_END},
+    {"vectors", "tokenization.WordVectors", RESULT_TREND, RESULT_AT_ONCE},
     {"languages", "tokenization.Encoded", RESULT_LIST, RESULT_ONGOING},
     {"learn", "tokenization.Join", RESULT_TREND, RESULT_ONGOING},
     {"pull", "tokenization.Pull", RESULT_TREND, RESULT_ONGOING},

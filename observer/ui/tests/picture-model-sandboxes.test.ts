@@ -10,9 +10,9 @@ import { drawSandbox as drawTraining, networkUpTo } from '../src/stages/backprop
 import { Sketch } from '../src/stages/shared/sketch/sketch';
 import { drawScene as drawTokens } from '../src/stages/tokenization-embeddings/picture/choose-scene';
 import { tokenization } from '../src/stages/tokenization-embeddings/tokenization';
-import { TextSchema } from '../src/wire/gen/attention_pb';
+import { GuessSchema, HeadSchema, TextSchema } from '../src/wire/gen/attention_pb';
 import { BrokenSchema, NetworkSchema, StepSchema } from '../src/wire/gen/backpropagation_pb';
-import { EmbeddedSchema, EncodedSchema, OpenSchema } from '../src/wire/gen/tokenization_pb';
+import { EmbeddedSchema, EncodedSchema, OpenSchema, WordVectorsSchema } from '../src/wire/gen/tokenization_pb';
 
 const replay = <S>(reducer: Reducer<S>, ...messages: Message[]): S =>
     messages.reduce(
@@ -40,6 +40,12 @@ const network = create(NetworkSchema, {
 it('shades a neuron by its own weighted sum', () => {
     const { sizes, weights } = networkUpTo(replay(backpropagation, network).nets[1]!, 1, 1);
     expect(lastSum(sizes, 0, weights, [10, 100])).toBe(3 * 10 + 4 * 100 + 6);
+});
+
+it('keeps the start of a long loss curve', () => {
+    const steps = Array.from({ length: 900 }, (_, i) => create(StepSchema, { step: BigInt(i + 1), setLoss: 1 }));
+    const { curve } = replay(backpropagation, network, ...steps).nets[1]!;
+    expect([curve[0]?.step, curve.at(-1)?.step, curve.length <= 400]).toEqual([1, 900, true]);
 });
 
 describe.each([
@@ -82,6 +88,25 @@ describe.each([
             create(TextSchema, { words: Array<string>(count).fill('こんにちは'), layers: 2, heads: 1 }),
         );
         expect(labels((s) => drawAttention(s, state))).toContain('Layer 2');
+    });
+
+    it('compute the attention weight of a clicked cell', () => {
+        const state = replay(
+            attention,
+            create(TextSchema, { words: ['a', 'b'], layers: 1, heads: 1 }),
+            create(GuessSchema, { looks: [1, 0, 0.269, 0.731] }),
+            create(HeadSchema, { queries: [0, 0, 1, 2], keys: [4, -1, 2, 1], scale: 0.5 }),
+        );
+        const texts = labels((s) => drawAttention(s, state, { cell: { layer: 0, from: 1, to: 0 }, targets: [] }));
+        expect(texts.join()).toMatch(/2.0 ÷ √4 = 1.00.*2.72 ÷ 10.1 = 27%/);
+    });
+
+    it('draw an analogy, and say when a word is missing', () => {
+        const draw = (event: Message): string => labels((s) => drawTokens(s, replay(tokenization, event))).join();
+        const words = ['a', 'b', 'c'].map((word, i) => ({ word, values: [i, i * i], subtracted: i === 1 }));
+        const result = { terms: 3, sum: { values: [1, 3] }, answer: { word: 'd', values: [1, 2] } };
+        expect(draw(create(WordVectorsSchema, { words, ...result }))).toContain('both arrows are a − b');
+        expect(draw(create(WordVectorsSchema, { words: [{ word: 'x' }] }))).toContain('not in the table');
     });
 
     it.each([

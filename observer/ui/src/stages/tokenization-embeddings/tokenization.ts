@@ -18,6 +18,7 @@ import type {
     Text,
     TokenEmbedding,
     Vector,
+    WordVectors,
 } from '../../wire/gen/tokenization_pb';
 import type { Reducer } from '../../model/fold';
 import type { Happening } from '../../model/happening';
@@ -103,6 +104,7 @@ export interface Tokenization {
     former: Encoding | undefined; // The previous text, for comparison.
     earlier: readonly Encoding[]; // The last few distinct texts that were fully encoded, oldest first.
     vectors: Readonly<Record<string, TrackedEmbedding>>;
+    wordVectors?: WordVectors | undefined; // The latest pretrained vectors, until another text is encoded.
     near: SimilarTokens | undefined;
     // The typical context words of each word. A hyphen marks a token that continues a word.
     contexts: Readonly<Record<string, readonly string[]>>;
@@ -178,8 +180,14 @@ function onMergeLearned(s: Tokenization, m: Join, event: number): Tokenization {
     };
 }
 
-function rememberEncoding(earlier: readonly Encoding[], newest: Encoding | undefined): readonly Encoding[] {
+function rememberEncoding(
+    earlier: readonly Encoding[],
+    newest: Encoding | undefined,
+    next: string,
+): readonly Encoding[] {
     if (!newest?.ids.length) return earlier;
+    // A text that the learner went on typing or deleting is not worth comparing.
+    if (next !== newest.text && (next.startsWith(newest.text) || newest.text.startsWith(next))) return earlier;
     const others = earlier.filter((one) => one.text !== newest.text || one.vocabulary !== newest.vocabulary);
     return [...others.slice(-3), newest];
 }
@@ -198,8 +206,9 @@ function onEncodingStarted(s: Tokenization, m: Open, event: number): Tokenizatio
     const first = m.row === 1;
     return {
         ...s,
+        wordVectors: undefined,
         phrase: s.mergeCount ? s.phrase : Array.from(text),
-        earlier: first ? rememberEncoding(s.earlier, s.encodings[0]) : s.earlier,
+        earlier: first ? rememberEncoding(s.earlier, s.encodings[0], text) : s.earlier,
         former: first ? s.encodings[0] : s.former,
         encodings: [...(first ? [] : s.encodings), row],
     };
@@ -405,6 +414,8 @@ function onMessage(s: Tokenization, message: Message, event: number): Tokenizati
             const { tokens, example } = message as Embedded;
             return updateEncoding(s, 1, (r) => ({ ...r, embeddings: tokens, example }));
         }
+        case 'tokenization.WordVectors':
+            return { ...s, wordVectors: message as WordVectors };
         case 'tokenization.Vector':
             return onVector(s, message as Vector, event);
         case 'tokenization.Pull':
@@ -482,6 +493,7 @@ export const tokenization: Reducer<Tokenization> = {
             'Merge',
             'Encoded',
             'Embedded',
+            'WordVectors',
             'Vector',
             'Pull',
             'Near',

@@ -7,6 +7,7 @@
     import type { PictureProps } from '../../../walk/picture';
     import Drawing from '../../shared/sketch/Drawing.svelte';
     import { Sketch } from '../../shared/sketch/sketch';
+    import Target from '../../shared/sketch/Target.svelte';
     import type { Tokenization } from '../tokenization';
     import { drawScene } from './choose-scene';
     import type { TokenSelection } from './sandbox';
@@ -30,27 +31,11 @@
 
     function select(token: string): void {
         selected = token;
-        if (!model.encodings[0]?.embeddings) sandbox?.start?.('embed');
+        if (model.wordVectors) sandbox?.choose?.('text', token);
+        else if (sandbox?.dials.view) sandbox.choose?.('view', 'vectors');
+        else if (!model.encodings[0]?.embeddings) sandbox?.start?.('embed');
     }
 </script>
 
 <Drawing {sketch} {beads} {term} {onbead} />
-{#if targets.length > 0}
-    <svg {width} {height}>
-        {#each targets as { box, token }, i (i)}
-            <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -- the Embed button also shows the embeddings -->
-            <rect class="token-target" {...box} onclick={() => select(token)} />
-        {/each}
-    </svg>
-{/if}
-
-<style>
-    .token-target {
-        fill: var(--brass);
-        opacity: 0;
-        cursor: pointer;
-    }
-    .token-target:hover {
-        opacity: 0.25;
-    }
-</style>
+{#each targets as { box, token }, i (i)}<Target {box} onclick={() => select(token)} />{/each}

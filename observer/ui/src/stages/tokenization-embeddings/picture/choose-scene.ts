@@ -13,6 +13,7 @@ import {
 } from './tokens';
 import { drawSimilarityAfterUpdates, drawSkipGram, drawUpdates } from './word2vec';
 import { drawSandbox, type TokenSelection } from './sandbox';
+import { drawWordVectors } from './word-vectors';
 
 /** Each row names a scene, followed by the parts of that scene that a caption can reveal or point at. */
 export const parts = [
@@ -30,11 +31,12 @@ export const parts = [
     ['skip-gram', 'score', 'negatives'],
     ['updates', 'first-word', 'second-word'],
     ['angle', 'formula'],
-    ['sandbox', 'example', 'first-token'],
+    ['sandbox', 'example', 'first-token', 'missing'],
 ].flat();
 
 export function drawScene(s: Sketch, state: Tokenization, action = '', selection?: TokenSelection): Sketch {
-    if (s.has('sandbox')) drawSandbox(s, state, action === 'embed', selection);
+    if (s.has('sandbox') && state.wordVectors) drawWordVectors(s, state.wordVectors, selection);
+    else if (s.has('sandbox')) drawSandbox(s, state, action === 'embed', selection);
     else if (s.has('splits')) drawCharacterAndWordTokens(s, state);
     else if (s.has('merges')) drawMerges(s, state);
     else if (s.has('encodings')) drawEncodings(s, state);

@@ -30,7 +30,7 @@ export interface TokenSelection {
     targets: { box: Box; token: string }[]; // Drawing adds the tokens that can be clicked.
 }
 
-function drawHeading(s: Sketch, part: string, box: Box, text: string): Box {
+export function drawHeading(s: Sketch, part: string, box: Box, text: string): Box {
     s.marker(part, box.x + 12, box.y + 0.7 * s.font);
     s.text(box.x + 32, box.y + 0.7 * s.font, text, { ...titleStyle, align: 'start' });
     return inset(box, 1.9 * s.font, 0, 0);
@@ -217,6 +217,9 @@ export function drawSandbox(
     const lookup = text.ids.length > 0 && (embedding || text.embeddings !== undefined);
     if (!lookup) drawMerges(s, text, sliceRows(s.area, 0, 0.52), selection);
     if (text.ids.length === 0) return;
+    s.descriptions.push(
+        ...text.tokens.map((token, i) => `Token ${i + 1} is “${tokenLabel(token)}”, with ID ${text.ids[i]}.`),
+    );
     const box = lookup ? sliceRows(s.area, 0, 0.3) : sliceRows(s.area, 0.54, 1);
     let y = drawTokenLines(s, text, drawHeading(s, 'ids', box, describe(text)), true, selection) + f;
     s.marker('first-token', s.small ? right(box) - 12 : box.x - f, box.y + (s.small ? 0.7 : 2.9) * f);
