@@ -256,7 +256,7 @@ sandbox:
       - {of: glove, at: table, if: "{glove.missing} >= 0", say: "These pretrained GloVe [embeddings] belong to whole words, not to GPT's tokens."}
       - {of: glove, at: example, if: "{glove.example} > 0", say: "Words that occur in similar contexts have a high [cosine similarity], even if they are opposites."}
       - {of: glove, at: example, if: "{glove.terms} > 0 and {glove.nearest} > 0", say: "A direction can represent a relationship. Apart from your own words, “{glove.nearest}” has the highest [cosine similarity] to the sum."}
-      - {of: glove, at: missing, if: "{glove.missing} > 0", say: "“{glove.first_missing}” is [out-of-vocabulary], because this table holds only 20,000 common English words."}
+      - {of: glove, at: missing, if: "{glove.missing} > 0", say: "“{glove.first_missing}” is [out-of-vocabulary], because this table holds only 20,000 common English words of two or more letters."}
   actions:
     - name: tokenize
       label: Tokenize

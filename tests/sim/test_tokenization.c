@@ -278,7 +278,7 @@ static void pretrained_vectors_solve_analogies(void **state)
         {"do n1 vectors “cat” naïve 👍", "dog", 0, 1},
         {"do n1 vectors cat - xyzzy", "dog", 0, 1},
         {"do n1 vectors cat - cat", "", 2, 0},
-        {"do n1 vectors cat+a+a+a+a+a+a+a+a+a+a+a+a", "dog", 0, 0},
+        {"do n1 vectors cat+an+an+an+an+an+an+an+an+an+an+an+an", "dog", 0, 0},
     };
     (void)state;
     struct seen *s = start_module(NULL);

@@ -116,26 +116,17 @@ it('keeps the text field and the picture in agreement', async () => {
     const { page, complaints } = await open(browser, laptop, 'light');
     const [field, dimmed] = [page.getByLabel('Text', { exact: true }), page.locator('.picture-frame > .outdated')];
     await visitLive(page, own.address, routeOf('attention'));
-    // The sandbox refuses the first text, and the model refuses the second.
-    for (const [text, refusal] of [
-        ['', page.locator('.sandbox-dials [role=alert]')],
-        ['aunt', page.getByText('has no result')],
-    ] as const) {
-        await field.fill(text);
-        await press(page, 'Predict');
-        await refusal.waitFor();
-        await dimmed.waitFor();
-    }
-    await field.fill('my aunt zora made pie so we thank aunt');
-    await press(page, 'Predict');
     await page.getByRole('heading', { name: /copied “zora”/ }).waitFor();
-    expect(await dimmed.count()).toBe(0);
-    await press(page, 'Layer 1');
+    await field.fill('...');
+    await page.getByText('has no result').waitFor();
     await dimmed.waitFor();
-    await press(page, 'None');
+    await field.fill('The cat sat on the');
+    await page.getByRole('heading', { name: /copied “cat”/ }).waitFor();
     await dimmed.waitFor({ state: 'detached' });
-    await press(page, 'Append the top word');
-    await expect.poll(() => field.inputValue(), polling).toBe('my aunt zora made pie so we thank aunt zora');
+    await page.locator('.sketch-target').nth(3).click();
+    await page.getByText('How “the” attends to “sat” in layer 2').waitFor();
+    await page.locator('.sketch-target').nth(6).click(); // This is the prediction.
+    await expect.poll(() => field.inputValue(), polling).toBe('The cat sat on the cat');
     expect(complaints).toEqual([]);
     own.orrery('end', '--run', await runOf(page));
 });
