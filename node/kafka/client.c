@@ -126,13 +126,16 @@ static void rotate_broker(struct kafka_client *client)
         client->bootstrap_index++;
 }
 
-static void track_responsiveness(struct kafka_client *client, node_id broker, bool responsive)
+static void track_responsiveness(struct kafka_client *client, node_id broker,
+                                 enum link_reason state)
 {
     if (client->edition < 5)
         return;
     client->skip_until[broker % CLIENT_BACKOFF_SLOTS] =
-        responsive ? 0 : kafka_client_time_after(client, UNRESPONSIVE_BACKOFF_MS);
-    if (!responsive && broker == kafka_client_any_broker(client))
+        state == LINK_OK        ? 0
+        : state == LINK_REMOVED ? NSEC_NEVER
+                                : kafka_client_time_after(client, UNRESPONSIVE_BACKOFF_MS);
+    if (state != LINK_OK && broker == kafka_client_any_broker(client))
         rotate_broker(client);
 }
 
@@ -214,7 +217,7 @@ bool kafka_client_next_response(struct kafka_client *client, const struct input 
         i++;
     if (i == client->n_inflight) {
         if (in->kind == INPUT_LINK)
-            track_responsiveness(client, in->link.peer, in->link.up);
+            track_responsiveness(client, in->link.peer, in->link.reason);
         return false;
     }
     const struct client_request request = client->inflight[i];
@@ -231,7 +234,7 @@ bool kafka_client_next_response(struct kafka_client *client, const struct input 
         response->metadata_changed = update_metadata(client, response->body);
     else if (!response->body)
         kafka_client_schedule_refresh(client);
-    track_responsiveness(client, request.to, response->body != NULL);
+    track_responsiveness(client, request.to, response->body ? LINK_OK : LINK_SILENT);
     return true;
 }
 

@@ -41,7 +41,7 @@ static void propose_internal_topic(struct broker *broker, const struct internal_
     KafkaMetadata__Change change = KAFKA_METADATA__CHANGE__INIT;
     uint32_t alive = metadata_count_alive(&broker->metadata);
     uint32_t factor =
-        broker->n_members < REPLICATION_FACTOR ? broker->n_members : REPLICATION_FACTOR;
+        broker->n_expected < REPLICATION_FACTOR ? broker->n_expected : REPLICATION_FACTOR;
     if ((broker->now < broker->coordinators.retry_at &&
          broker->coordinators.last_proposed == internal) ||
         broker->metadata.n_brokers < factor || alive == 0)

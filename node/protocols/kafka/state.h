@@ -54,6 +54,8 @@ struct broker {
     node_id self;
     const node_id *members;
     uint32_t n_members;
+    uint32_t n_founders; /* The first members, whose Raft nodes form the controller quorum. */
+    uint32_t n_expected; /* The members that have not been removed, and so will register. */
     uint32_t n_instances;
     /* The version of the protocol's rules that this run follows. See EDITION in core.h. */
     uint32_t edition;

@@ -181,7 +181,7 @@ static enum kafka_error build_auto_create(struct broker *broker, const void *bod
         return KAFKA_NONE;
     /* Make the client retry until enough brokers have registered. A topic created earlier would
      * permanently have too few replicas. */
-    if (broker->metadata.n_brokers < broker->n_members &&
+    if (broker->metadata.n_brokers < broker->n_expected &&
         broker->metadata.n_brokers < broker->settings->default_replication_factor)
         return KAFKA_LEADER_NOT_AVAILABLE;
     change->kind_case = KAFKA_METADATA__CHANGE__KIND_CREATE;

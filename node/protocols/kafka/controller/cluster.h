@@ -32,8 +32,8 @@ struct metadata_log {
     uint64_t request_id;        /* The ID of the Raft request in flight, or 0 if there is none. */
     /* The ID of the first request for `request_record` since the last successful reply, or 0. */
     uint64_t first_request_id;
-    /* Selects the Raft node that gets the requests. 0 is this broker's own node, 1 is the next
-     * member's, and so on. */
+    /* Selects the Raft node that gets the requests. 0 is this broker's own node (or the first
+     * member's, for an added broker), 1 is the next member's, and so on. */
     uint32_t raft_target;
     nsec request_deadline;   /* When to give up on the request and try the next Raft node. */
     uint64_t request_record; /* The number of the first record that the request reads or writes. */

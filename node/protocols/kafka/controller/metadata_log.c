@@ -6,7 +6,7 @@
  * tries the following key. The controller periodically appends a snapshot that replaces the earlier
  * records.
  *
- * Without Raft, the last broker in the member list acts as the sequencer and keeps the log on its
+ * Without Raft, the last founding broker acts as the sequencer and keeps the log on its
  * own disk. This mode is meant for a single broker and for tests.
  *
  * In kafka.proto, Placed announces a committed record and Wanted forwards a proposal. */
@@ -38,7 +38,7 @@ static bool has_raft(const struct broker *broker)
 
 static node_id sequencer_node(const struct broker *broker)
 {
-    return broker->members[broker->n_members - 1];
+    return broker->members[broker->n_founders - 1];
 }
 
 static uint64_t next_record_number(const struct broker *broker)
@@ -244,6 +244,8 @@ static node_id raft_target_node(const struct broker *broker)
     uint32_t self = 0;
     while (broker->members[self] != broker->self)
         self++;
+    if (self >= broker->n_founders)
+        self = 0; /* The Raft node of an added broker is not part of the controller quorum. */
     return broker->members[(self + broker->metadata_log.raft_target) % broker->n_members];
 }
 
