@@ -126,7 +126,8 @@ static void test_of_seeds(void **state)
     (void)state;
     static const char *const protocols[] = {"heartbeat", "kv", "limiter", "raft"};
     for (uint32_t i = 0; i < 4 * SEEDS; i++) {
-        const struct trial_wish wish = {.protocol = protocols[i / SEEDS], .seconds = 20};
+        const struct trial_wish wish = {
+            .protocol = protocols[i / SEEDS], .seconds = 20, .edition = EDITION};
         struct trial t;
         struct outcome outcome;
         char path[160], why[300];

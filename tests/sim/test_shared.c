@@ -183,7 +183,7 @@ static void a_campaign_seed_can_be_shared(void **state)
     (void)state;
     static const char *const protocols[] = {"heartbeat", "kv", "limiter", "raft"};
     for (uint32_t i = 0; i < 4; i++) {
-        const struct trial_wish wish = {.protocol = protocols[i], .seconds = 5};
+        const struct trial_wish wish = {.protocol = protocols[i], .seconds = 5, .edition = EDITION};
         struct trial t;
         struct outcome outcome;
         struct run opened;

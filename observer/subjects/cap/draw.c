@@ -28,8 +28,10 @@ static void plan_partitions(struct trial *t, struct random *r)
 
 static bool replicas_serve(struct probe *p)
 {
+    double primary = trial_number(p->trial, "primary", 3);
+    uint32_t node = primary < p->trial->nodes ? (uint32_t)primary : p->trial->nodes;
     /* Primary-backup replication has no failover. */
-    return (trial_has(p->trial, "way=primary") && !probe_is_healthy(p, 1)) || probe_store(p);
+    return (trial_has(p->trial, "way=primary") && !probe_is_healthy(p, node)) || probe_store(p);
 }
 
 static const struct progress_rules progress = {

@@ -59,7 +59,7 @@ static bool has_heard(const struct probe *p, uint32_t node, uint32_t origin)
 
 static bool rumors_spread(struct probe *p)
 {
-    enum { ALIVE = 1, SUSPECTED };
+    enum { UNCHANGED, ALIVE, SUSPECTED };
     uint32_t origin = probe_next_node(p, "gossip", 0);
     double seeds = trial_number(p->trial, "seeds", 0);
     if (seeds > 0 && origin > seeds)
@@ -68,6 +68,8 @@ static bool rumors_spread(struct probe *p)
     FOR_SERVERS (node, p) {
         FOR_SERVERS (peer, p) {
             uint32_t state = probe_peer_state(p, node, peer);
+            if (state == UNCHANGED && (seeds < 1 || peer <= seeds))
+                state = ALIVE; /* A node starts with the seeds in its list. */
             if (peer != node && state != ALIVE && state != SUSPECTED)
                 return probe_fail(p, "n%u did not list the healthy node n%u as a live member", node,
                                   peer);

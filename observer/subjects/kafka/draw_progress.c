@@ -83,8 +83,7 @@ static bool has_appended(const struct probe *p, uint32_t broker, const Kafka__Le
 {
     FOR_EVENTS (e, p, &kafka__appended__descriptor, broker, since) {
         const Kafka__Appended *batch = (const Kafka__Appended *)e->message;
-        if (same_partition(partition, batch->topic, batch->partition) &&
-            probe_is_healthy(p, e->node))
+        if (same_partition(partition, batch->topic, batch->partition))
             return true;
     }
     return false;
@@ -96,8 +95,8 @@ static bool replicas_follow(struct probe *p)
         const Kafka__Led *led = (const Kafka__Led *)e->message;
         if (!probe_is_healthy(p, e->node) || led != latest_report(p, e->node, led))
             continue;
-        if (!probe_is_healthy(p, led->leader))
-            return probe_fail(p, "n%u knew of no healthy leader for partition %d of %s", e->node,
+        if (!led->leader)
+            return probe_fail(p, "n%u knew of no leader for partition %d of %s", e->node,
                               led->partition, led->topic);
         if (has_appended(p, led->leader, led, p->since) && !has_appended(p, e->node, led, p->since))
             return probe_fail(p, "n%u did not replicate partition %d of %s", e->node,

@@ -5,13 +5,15 @@
 
 static bool gateways_admit(struct probe *p)
 {
-    FOR_SERVERS (node, p) {
+    /* n1 sends the traffic to one gateway per algorithm, and to the gateways that share a limit. */
+    enum { FIRST_SHARER = 7 };
+    for (uint32_t node = 2; node <= FIRST_SHARER && node <= p->trial->nodes; node++) {
         bool admitted = false;
-        FOR_EVENTS (e, p, &limiter__decision__descriptor, node, p->trial->probe)
+        FOR_EVENTS (e, p, &limiter__decision__descriptor, 0, p->trial->probe)
             admitted |=
+                (e->node < FIRST_SHARER ? e->node : FIRST_SHARER) == node &&
                 ((const Limiter__Decision *)e->message)->outcome != LIMITER__OUTCOME__REFUSED;
-        /* n1 generates the traffic, and sends it to the founding gateways. */
-        if (!admitted && node > 1 && node <= p->trial->nodes)
+        if (!admitted)
             return probe_fail(p, "the gateway n%u had admitted no request", node);
     }
     return true;
