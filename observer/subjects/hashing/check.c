@@ -75,6 +75,7 @@ static void dispatch_trace(struct hashing_check *c, const struct entry *e, int t
         hashing_reads_on_request(read_history_for_node(c, e->node), e->node,
                                  (const Hashing__Asked *)m, c->check->now);
     } else if (trace == ANSWERED) {
+        hashing_on_reply(c, e->node, (const Hashing__Answered *)m);
         check_for_stale_read(c, e, (const Hashing__Answered *)m);
     } else {
         hashing_reads_on_failure(read_history_for_node(c, e->node), e->node,

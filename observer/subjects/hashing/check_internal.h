@@ -14,8 +14,9 @@ struct key_model {
     nodes holders; /* The nodes that store the key. */
     nodes had;     /* The nodes that store the key, or that stored it when they last went down. */
     bool deleted;
-    uint64_t event; /* The latest event about the key. */
-    uint64_t at;    /* When the key was last stored or deleted. */
+    bool unacknowledged; /* No client knows of the write that created the key. */
+    uint64_t event;      /* The latest event about the key. */
+    uint64_t at;         /* When the key was last stored or deleted. */
 };
 
 struct store_model { /* One cluster, identified by its first node. */
@@ -59,6 +60,7 @@ void hashing_on_keys_stored(struct hashing_check *c, const struct entry *e, cons
 void hashing_on_keys_dropped(struct hashing_check *c, const struct entry *e,
                              const Hashing__Dropped *m);
 /* Records that a restarted node holds no keys until it recovers them from disk. */
+void hashing_on_reply(struct hashing_check *c, uint32_t node, const Hashing__Answered *m);
 void hashing_forget_node_keys(struct hashing_check *c, uint32_t node);
 /* Returns whether the user has removed every node that stored the key. */
 bool hashing_all_holders_removed(struct hashing_check *c, uint32_t node, ProtobufCBinaryData key);

@@ -111,6 +111,8 @@ void hashing_on_keys_stored(struct hashing_check *c, const struct entry *e, cons
         struct key_model *k = find_or_add_key(c, e->node, m->held[i]->key);
         if (m->why == HASHING__WHY__MOVED)
             check_minimal_movement(c, e, k, m->held[i]);
+        k->unacknowledged =
+            m->why == HASHING__WHY__WRITTEN && (k->unacknowledged || k->deleted || !k->event);
         k->holders |= hashing_node_bit(c, e->node);
         k->had |= hashing_node_bit(c, e->node);
         /* A stored key no longer counts as deleted. The exception is a key recovered from disk,
@@ -132,6 +134,12 @@ void hashing_on_keys_dropped(struct hashing_check *c, const struct entry *e,
         k->event = e->ordinal;
         k->at = m->deleted ? c->check->now : k->at;
     }
+}
+
+void hashing_on_reply(struct hashing_check *c, uint32_t node, const Hashing__Answered *m)
+{
+    if (!m->absent)
+        find_or_add_key(c, node, m->key)->unacknowledged = false;
 }
 
 /* Clears a restarted node's keys. The node then reports the keys that it recovers from disk. */
@@ -201,7 +209,8 @@ static void check_replica_count(struct hashing_check *c, const struct store_mode
     struct bytes name = s->names.all[i];
     int len = (int)(name.len < 40 ? name.len : 40);
     uint32_t n = count_nodes(k->holders & ~gone);
-    if (n == 0 && (k->deleted || k->holders))
+    /* A crash may lose a write that has not been acknowledged. */
+    if (n == 0 && (k->deleted || k->holders || (k->unacknowledged && k->had)))
         return;
     struct finding *f = check_find(c->check, "hashing", "lost");
     f->judged++;
