@@ -59,8 +59,8 @@ void hashing_on_ring_change(struct hashing_check *c, uint32_t node, const Hashin
 void hashing_on_keys_stored(struct hashing_check *c, const struct entry *e, const Hashing__Kept *m);
 void hashing_on_keys_dropped(struct hashing_check *c, const struct entry *e,
                              const Hashing__Dropped *m);
-/* Records that a restarted node holds no keys until it recovers them from disk. */
 void hashing_on_reply(struct hashing_check *c, uint32_t node, const Hashing__Answered *m);
+/* Records that a restarted node holds no keys until it recovers them from disk. */
 void hashing_forget_node_keys(struct hashing_check *c, uint32_t node);
 /* Returns whether the user has removed every node that stored the key. */
 bool hashing_all_holders_removed(struct hashing_check *c, uint32_t node, ProtobufCBinaryData key);
