@@ -4,7 +4,7 @@ title: Rate Limiting Algorithms
 group: system-design
 promise: How a server decides which requests to reject.
 groups: [{protocol: limiter, count: 1}]
-beats: [{title: Start, say: The limiter is running.}]
+beats: [{title: Start, do: restart n1, until: [{event: start}], say: The limiter has restarted.}]
 terms:
   - name: rate limiter
     say: A component that caps how many of a client's requests reach a server in a given time. This is also called throttling.
