@@ -159,7 +159,8 @@ static bool host_is_ours(struct web *w, struct lws *wsi, char host[HOST_MAX])
 }
 
 static const char not_here[] =
-    "Orrery does not serve this host name. Open the address that Orrery printed when it started.\n";
+    "Orrery does not serve this host name. Open the address that Orrery printed when it started. "
+    "Behind a proxy, start Orrery with --url and the address of this page.\n";
 
 /* --- files --- */
 

@@ -88,7 +88,8 @@ void place_url(const struct place *p, char *into, size_t size)
 
 static bool is_loopback(const char *address)
 {
-    return strncmp(address, "127.", 4) == 0 || strcmp(address, "::1") == 0;
+    return (family_of(address) == AF_INET && strncmp(address, "127.", 4) == 0) ||
+           strcmp(address, "::1") == 0;
 }
 
 static bool is_front(const struct place *p, const char *host)
@@ -107,9 +108,10 @@ bool place_is_host(const struct place *p, const char *text)
     bool local = strcasecmp(host, "localhost") == 0;
     if (p->anywhere)
         return local || family_of(host) != 0;
-    if (port != p->port)
-        return false;
-    return local ? is_loopback(p->host) : strcasecmp(host, p->host) == 0;
+    /* A tunnel such as ssh -L can begin at any port of the browser's own machine. */
+    if (is_loopback(p->host))
+        return local || is_loopback(host);
+    return port == p->port && strcasecmp(host, p->host) == 0;
 }
 
 bool place_is_origin(const struct place *p, const char *host, const char *origin)

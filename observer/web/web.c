@@ -80,16 +80,18 @@ static const struct lws_protocols protocols[] = {
 static bool listen_somewhere(struct web *w, const struct web_options *o, char *why, size_t why_size)
 {
     const char *host = o->host ? o->host : "127.0.0.1";
-    uint16_t port = o->port_given ? o->port : WEB_PORT;
+    uint16_t port = o->port_given || o->port ? o->port : WEB_PORT;
     if (!place_read(&w->place, host, port)) {
-        snprintf(why, why_size, "--host must be an address of this machine, not '%.60s'", host);
+        snprintf(why, why_size,
+                 "--host or ORRERY_HOST must be an address of this machine, not '%.60s'", host);
         return false;
     }
     if (o->url && !place_read_front(&w->place, o->url)) {
-        snprintf(why, why_size,
-                 "--url must be the public address of the page without a path, such as "
-                 "https://lab.example.org, not '%.100s'",
-                 o->url);
+        snprintf(
+            why, why_size,
+            "--url or ORRERY_URL must be the public address of the page without a path, such as "
+            "https://lab.example.org, not '%.100s'",
+            o->url);
         return false;
     }
     w->listener = endpoint_listen(w->place.host, w->place.port);

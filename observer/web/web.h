@@ -22,7 +22,7 @@ struct web_options {
     const char *host; /* An address to listen at; NULL: 127.0.0.1. */
     const char *url;  /* Where others reach it: of a proxy or a tunnel; NULL. */
     uint16_t port;    /* When it is given, that one or none; 0 then: any that is free. */
-    bool port_given;
+    bool port_given;  /* If false, the search for a free port starts at `port`, or else WEB_PORT. */
     const struct asset *assets;
     size_t n_assets;
     uint32_t hail_ms;  /* 0: two seconds. */

@@ -143,6 +143,7 @@ class Catalog:
             *self.programs("cluster", Load.WAITS),
             *self.own_programs(),
             *self.programs("web", Load.WAITS),
+            *self.page_addresses(),
             *self.programs("client", Load.WAITS),
             *self.browser(),
             *self.labs(),
@@ -180,6 +181,10 @@ class Catalog:
             yield Test("cluster/try/commands", [sys.executable, "-B", script, "Commands"], Suite.DEFAULT, Load.WAITS)
             yield Test("cluster/try/faults", [sys.executable, "-B", script, "Faults"], Suite.EXTENDED, Load.HEAVY)
             yield Test("cluster/try/glomers", [sys.executable, "-B", script, "Glomers"], Suite.EXTENDED, Load.HEAVY)
+
+    def page_addresses(self) -> Iterator[Test]:
+        for script in self.find("tests/web/address.py"):
+            yield Test("web/address", [sys.executable, "-B", script, self.orrery], Suite.DEFAULT, Load.WAITS)
 
     def platforms(self) -> Iterator[Test]:
         for script in self.find("tests/launcher/platforms.sh"):

@@ -186,7 +186,9 @@ def main() -> int:
 
     print(f"Running the tests with seed {options.seed}.", flush=True)
     started = time.monotonic()
-    executor = Executor({**os.environ, "ORRERY_SEED": str(options.seed)}, options.case)
+    # The user's settings must not make a test open a browser or listen on another address.
+    page_settings = dict.fromkeys(("BROWSER", "ORRERY_HOST", "ORRERY_URL", "ORRERY_FIRST_PORT"), "")
+    executor = Executor({**os.environ, **page_settings, "ORRERY_SEED": str(options.seed)}, options.case)
     reporter = Reporter(tests, options.seed, build / "tests.log")
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     try:

@@ -162,6 +162,19 @@ static void localhost_is_here_too(void **state)
     refused("/ws", host, page, 403); /* But both must say the same. */
 }
 
+static void a_forwarded_port_needs_its_own_origin_and_the_token(void **state)
+{
+    struct page_client c;
+    (void)state;
+    assert_int_equal(page_shake(&c, observer.port, "/ws", "localhost:84", "http://localhost:84"),
+                     101);
+    hail(&c, "wrong");
+    shown_out(&c, 1008);
+    refused("/ws", "localhost:84", "http://localhost:85", 403);
+    refused("/ws", "localhost:84", origin, 403);
+    refused("/ws", "127.0.0.1.example:84", "http://127.0.0.1.example:84", 403);
+}
+
 static void there_is_one_websocket(void **state)
 {
     (void)state;
@@ -325,6 +338,7 @@ int main(void)
         cmocka_unit_test(pages_of_others_are_refused),
         cmocka_unit_test(names_of_others_are_refused),
         cmocka_unit_test(localhost_is_here_too),
+        cmocka_unit_test(a_forwarded_port_needs_its_own_origin_and_the_token),
         cmocka_unit_test(there_is_one_websocket),
         cmocka_unit_test(frames_have_a_bound),
         cmocka_unit_test(nonsense_ends_it),

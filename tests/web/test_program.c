@@ -152,8 +152,9 @@ static void misuse_is_told(void **state)
     assert_int_equal(LAB_RUN(l, text, "--prt", "1"), 2);
     assert_string_equal(text, "orrery: orrery has no flag --prt; did you mean --port?\n");
     assert_int_equal(LAB_RUN(l, text, "--no-open", "--host", "example.org"), 2);
-    assert_string_equal(text,
-                        "orrery: --host must be an address of this machine, not 'example.org'\n");
+    assert_string_equal(
+        text,
+        "orrery: --host or ORRERY_HOST must be an address of this machine, not 'example.org'\n");
     assert_int_equal(LAB_RUN(l, text, "--no-open", "--url", "lab.example.org"), 2);
     assert_non_null(strstr(text, "https://lab.example.org, not 'lab.ex"));
 }

@@ -9,7 +9,6 @@
 
 static struct {
     uint64_t port;
-    const char *host, *url;
     bool no_open, terminal, watch, json;
     struct agents_given agents;
 } given = {.port = PAGE_NO_PORT};
@@ -17,10 +16,8 @@ static struct {
 const struct opt open_opts[] = {
     {"--port", OPT_WHOLE, &given.port, "NUMBER",
      "Port for the web page (default: the first free port, starting at 7400)"},
-    {"--host", OPT_TEXT, &given.host, "ADDRESS",
-     "Listen on this address instead of loopback, so that other machines can open the page"},
     {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},
-    LECTURE_OPTS(given.watch, given.url),
+    LECTURE_OPTS(given.watch),
     {"--terminal", OPT_FLAG, &given.terminal, NULL,
      "Start five nodes and show their messages in this terminal"},
     AGENTS_OPTS(given.agents),
@@ -47,8 +44,6 @@ int open_main(int argc, char **argv)
     if (given.terminal || (argc < 2 && assets_n < 2))
         return in_terminal();
     const struct page_wish wish = {.port = given.port,
-                                   .host = given.host,
-                                   .url = given.url,
                                    .no_open = given.no_open,
                                    .json = given.json,
                                    .watch = given.watch,

@@ -39,6 +39,7 @@ const struct opt sandbox_opts[] = {
      "Add network latency and slow the cluster down, so that you can follow each message"},
     {"--page", OPT_FLAG, &given.page, NULL, "Show the sandbox in a browser (implies --slow)"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER", "With --page, the port for the web page"},
+    PAGE_ADDRESS_OPTS,
     {"--no-open", OPT_FLAG, &given.no_open, NULL,
      "With --page, print the URL without opening a browser"},
     {"--seed", OPT_WHOLE, &given.seed, "NUMBER",
@@ -298,8 +299,10 @@ static bool sensible(struct opt_words *words, char *why, size_t why_size)
         snprintf(why, why_size, "--pace must be between 0 and 1000");
         return false;
     }
-    if (!given.page && (given.no_open || given.port != PAGE_NO_PORT)) {
-        snprintf(why, why_size, "--port and --no-open apply to the web page; add --page");
+    if (!given.page &&
+        (given.no_open || given.port != PAGE_NO_PORT || page_host || page_public_url)) {
+        snprintf(why, why_size,
+                 "--host, --url, --port and --no-open apply to the web page; add --page");
         return false;
     }
     if (!page_port_ok(given.port, why, why_size))

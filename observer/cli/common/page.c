@@ -3,6 +3,8 @@
 #include "cli/common/cli.h"
 
 #include "base/check.h"
+#include "base/must.h"
+#include "cluster/units.h"
 #include "io/ending.h"
 #include "lab/serve.h"
 #include "web/web.h"
@@ -13,6 +15,10 @@
 #include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
+
+enum { BROWSER_WORDS_MAX = 32 };
+
+const char *page_host, *page_public_url;
 
 struct observer {
     uv_loop_t loop;
@@ -38,17 +44,43 @@ static void interrupted(void *ctx)
     runs_end(o->runs, runs_ended, o);
 }
 
-static bool has_desktop(void)
+/* Treats an empty variable as unset. */
+static const char *variable(const char *name)
 {
-    const char *x = getenv("DISPLAY"), *wayland = getenv("WAYLAND_DISPLAY");
-    return (x && *x) || (wayland && *wayland);
+    const char *value = getenv(name);
+    return value && *value ? value : NULL;
+}
+
+/* Runs a program's path, which may contain spaces, or else a command with arguments. The URL
+ * replaces the argument %s or comes last. Returns only if there is no such program. */
+static void exec_browser(char *command, const char *url)
+{
+    const char *words[BROWSER_WORDS_MAX + 2] = {0};
+    size_t n = 0;
+    bool has_url = false;
+    execlp(command, command, url, (char *)NULL);
+    for (char *word; n < BROWSER_WORDS_MAX && (word = strtok_r(command, " ", &command));) {
+        bool is_url = strcmp(word, "%s") == 0;
+        words[n++] = is_url ? url : word;
+        has_url |= is_url;
+    }
+    words[n] = has_url ? NULL : url;
+    if (n > 0)
+        execvp(words[0], (char *const *)(uintptr_t)words);
+}
+
+static void exec_first_browser(const char *url)
+{
+    for (char *list = variable("BROWSER") ? must_copy(variable("BROWSER")) : NULL; list;)
+        exec_browser(strsep(&list, ":"), url);
+    execlp("wslview", "wslview", url, (char *)NULL);
+    if (variable("DISPLAY") || variable("WAYLAND_DISPLAY"))
+        execlp("xdg-open", "xdg-open", url, (char *)NULL);
 }
 
 /* Ours no longer once it runs: the browser may outlive us. */
 void page_open_browser(const char *url)
 {
-    if (!has_desktop())
-        return;
     pid_t pid = fork();
     if (pid > 0)
         waitpid(pid, NULL, 0);
@@ -61,8 +93,15 @@ void page_open_browser(const char *url)
     for (int fd = 0; fd < 3 && nothing >= 0; fd++)
         dup2(nothing, fd);
     if (chdir("/") == 0) /* An empty or relative entry of PATH must not find a program here. */
-        execlp("xdg-open", "xdg-open", url, (char *)NULL);
+        exec_first_browser(url);
     _exit(127);
+}
+
+void page_print_public_url(const struct web *web, const char *url)
+{
+    if (*web_front(web))
+        printf("From other machines, open %s%s\n", web_front(web), strstr(url, "/#"));
+    fflush(stdout);
 }
 
 static void say_where(const struct observer *o, const struct page_wish *wish, const char *run)
@@ -84,8 +123,7 @@ static void say_where(const struct observer *o, const struct page_wish *wish, co
     } else {
         printf("%s is at %s\nOpen that URL in a browser. Press Ctrl-C to stop.\n",
                *run ? run : "Orrery", url);
-        if (*web_front(o->web))
-            printf("From other machines, open %s%s\n", web_front(o->web), strstr(url, "/#"));
+        page_print_public_url(o->web, url);
         if (*watch)
             printf("Spectators can open %s\n", watch);
     }
@@ -105,11 +143,18 @@ static const char *recorded_name(struct run *run)
 struct web *page_listen(struct uv_loop_s *loop, struct runs *runs, const struct page_wish *wish,
                         char *why, size_t why_size)
 {
+    const char *first = variable("ORRERY_FIRST_PORT");
+    uint64_t first_port = WEB_PORT;
+    if (first && (!whole_parse(first, &first_port) || !first_port || first_port > UINT16_MAX)) {
+        snprintf(why, why_size, "ORRERY_FIRST_PORT must be between 1 and 65535, not '%.40s'",
+                 first);
+        return NULL;
+    }
     const struct web_options options = {
         .runs = runs,
-        .host = wish->host,
-        .url = wish->url,
-        .port = wish->port == PAGE_NO_PORT ? 0 : (uint16_t)wish->port,
+        .host = page_host ? page_host : variable("ORRERY_HOST"),
+        .url = page_public_url ? page_public_url : variable("ORRERY_URL"),
+        .port = (uint16_t)(wish->port == PAGE_NO_PORT ? first_port : wish->port),
         .port_given = wish->port != PAGE_NO_PORT,
         .assets = assets,
         .n_assets = assets_n,

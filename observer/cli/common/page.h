@@ -9,10 +9,8 @@
 #define PAGE_USUAL_URL "http://127.0.0.1:7400/"
 
 struct page_wish {
-    uint64_t port;    /* PAGE_NO_PORT: the first that is free. */
-    const char *host; /* NULL: this machine alone. */
-    const char *url;  /* Where others reach it; NULL: there, too. */
-    bool no_open;     /* No browser: the address is said in any case. */
+    uint64_t port; /* PAGE_NO_PORT: the first that is free. */
+    bool no_open;  /* No browser: the address is said in any case. */
     bool json;
     bool watch; /* Says a second address, too: of those who may look, and touch nothing. */
     const Orrery__Open *open;          /* A run to begin with; NULL: the catalogue. */
@@ -28,14 +26,26 @@ void page_stop(void);                         /* Makes page_serve() return, as C
 /* The parts of page_serve(), for a command that has its own event loop. */
 struct web *page_listen(struct uv_loop_s *loop, struct runs *runs, const struct page_wish *wish,
                         char *why, size_t why_size); /* NULL and a sentence if it cannot. */
-void page_open_browser(const char *url);             /* Does nothing without a desktop. */
+/* Tries $BROWSER, then wslview, and then xdg-open if there is a desktop. */
+void page_open_browser(const char *url);
+/* Prints `url` as it is reached through the proxy that --url names, if there is one. */
+void page_print_public_url(const struct web *web, const char *url);
+
+/* The values of --host and --url, or NULL. They apply to every page that this process serves. */
+extern const char *page_host, *page_public_url;
+
+#define PAGE_ADDRESS_OPTS                                                                          \
+    {"--host", OPT_TEXT, &page_host, "ADDRESS",                                                    \
+     "Serve the page on this address instead of loopback (or set ORRERY_HOST)"},                   \
+    {                                                                                              \
+        "--url", OPT_TEXT, &page_public_url, "URL",                                                \
+            "Public URL of a proxy in front of the page, such as https://lab.example.org (or set " \
+            "ORRERY_URL)"                                                                          \
+    }
 
 /* For the tables of options of the commands that serve a lecture. */
-#define LECTURE_OPTS(watch, url)                                                                   \
+#define LECTURE_OPTS(watch)                                                                        \
     {"--watch", OPT_FLAG, &(watch), NULL, "Also print a read-only URL for spectators"},            \
-    {                                                                                              \
-        "--url", OPT_TEXT, &(url), "URL",                                                          \
-            "Public URL of a proxy or tunnel in front of Orrery, such as https://lab.example.org"  \
-    }
+        PAGE_ADDRESS_OPTS
 
 #endif

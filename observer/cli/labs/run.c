@@ -30,7 +30,7 @@ static struct {
     uint64_t nodes, seed, port;
     bool sim, headless, terminal, no_open, watch, no_record, ascii, json;
     struct opt_list settings, flaws, attempts;
-    const char *record, *url, *chapter;
+    const char *record, *chapter;
     double pace;
     struct agents_given agents;
     struct task_learner learner;
@@ -43,7 +43,7 @@ const struct opt run_opts[] = {
      "Run the lab in this terminal instead of the browser"},
     {"--chapter", OPT_TEXT, &given.chapter, "NAME",
      "Run only this chapter; 'core' is the main part, and 'sandbox' is the sandbox"},
-    LECTURE_OPTS(given.watch, given.url),
+    LECTURE_OPTS(given.watch),
     {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER",
      "Port for the web page (default: the first free port, starting at 7400)"},
@@ -548,7 +548,6 @@ static int on_page(char *name)
         .no_open = given.no_open,
         .json = given.json,
         .watch = given.watch,
-        .url = given.url,
         .open = &open,
         .own = {.pace = given.pace, .recording = given.record, .no_recording = given.no_record},
         .agents = &given.agents,

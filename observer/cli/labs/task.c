@@ -49,6 +49,7 @@ const struct opt task_opts[] = {
      "With --headless, run this variant (1 to 20) instead of your own"},
     {"--sim", OPT_FLAG, &given.sim, NULL, "Ignored, because tasks always run in the simulator"},
     {"--record", OPT_TEXT, &given.record, "FILE", "Write the recording to this file"},
+    PAGE_ADDRESS_OPTS,
     {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER",
      "Port for the web page (default: the first free port, starting at 7400)"},

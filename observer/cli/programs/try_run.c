@@ -309,6 +309,8 @@ static void on_ready(void *ctx, bool up, const char *sentence)
         r->client->heading(r->client->ctx, r->session, r->page.url);
     else if (up && !r->options->json)
         print_heading(r);
+    if (up && r->page.web && !r->options->json)
+        page_print_public_url(r->page.web, r->page.url);
     if (!r->broken)
         announce_start(r);
 }

@@ -39,6 +39,7 @@ const struct opt fork_opts[] = {
     {"--no-record", OPT_FLAG, &given.no_record, NULL, "Do not record the run"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER",
      "Port for the web page (default: the first free port, starting at 7400)"},
+    PAGE_ADDRESS_OPTS,
     {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},
     {"--json", OPT_FLAG, &given.json, NULL,
      "Print the URL as JSON; with --headless, print the result as JSON"},

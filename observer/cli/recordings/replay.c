@@ -29,6 +29,7 @@ const struct opt replay_opts[] = {
     {"--at", OPT_TEXT, &given.at, "EVENT", "With --page, start at this event, such as e1323"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER",
      "Port for the web page (default: the first free port, starting at 7400)"},
+    PAGE_ADDRESS_OPTS,
     {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},
     {"--all", OPT_FLAG, &given.all, NULL,
      "Print every event as a line of text instead of a diagram"},

@@ -35,22 +35,22 @@ static void addresses_are_read(void **state)
 
 static void on_this_machine_only_we_are_meant(void **state)
 {
-    static const char *const good[] = {"127.0.0.1:7400", "localhost:7400", "LOCALHOST:7400"};
+    static const char *const good[] = {"127.0.0.1",      "127.0.0.2:8400", "[::1]:8400",
+                                       "127.0.0.1:7400", "localhost:7400", "LOCALHOST:7400"};
     static const char *const bad[] = {
         "",
         ":",
         ":7400",
-        "127.0.0.1",
         "127.0.0.1:",
-        "127.0.0.1:7401",
         "127.0.0.1:07400x",
         "127.0.0.1:74000",
         "127.0.0.1:-7400",
         "127.0.0.1:+7400",
         "127.0.0.1 :7400",
         "127.0.0.1:7400, 127.0.0.1:7400",
-        "127.0.0.2:7400",
-        "[::1]:7400",
+        "0.0.0.0:7400",
+        "192.168.1.7:7400",
+        "127.example:7400",
         "[::1",
         "evil.example:7400",
         "localhost.evil.example:7400",
@@ -67,7 +67,7 @@ static void on_this_machine_only_we_are_meant(void **state)
     p = at("::1", 7400);
     assert_true(place_is_host(&p, "[::1]:7400"));
     assert_true(place_is_host(&p, "localhost:7400"));
-    assert_false(place_is_host(&p, "127.0.0.1:7400"));
+    assert_true(place_is_host(&p, "127.0.0.1:8400"));
     p = at("127.0.0.1", 80);
     assert_true(place_is_host(&p, "127.0.0.1"));
 }
@@ -86,6 +86,7 @@ static void beyond_this_machine_names_stay_out(void **state)
     p = at("192.168.1.7", 7400);
     assert_true(place_is_host(&p, "192.168.1.7:7400"));
     assert_false(place_is_host(&p, "localhost:7400"));
+    assert_false(place_is_host(&p, "192.168.1.7:8400"));
     assert_false(place_is_host(&p, "192.168.1.8:7400"));
 }
 
