@@ -1,4 +1,5 @@
-# One image serves as the observer and as an agent. docs/deploy.md explains how to run it.
+# The default target, `cluster`, serves as the observer and as an agent (docs/deploy.md).
+# The target `course` adds the languages that students and graders need (docs/install.md).
 ARG BASE=debian:12-slim
 
 FROM ${BASE} AS build
@@ -15,7 +16,7 @@ RUN { /src/orrery --version || { tail -n 100 /src/build/build.log; exit 1; }; } 
 
 # redis-cli reaches the nodes from inside their network, and socat forwards the web UI out of a swarm.
 # The set-user-ID bits are removed because Swarm does not support no-new-privileges.
-FROM ${BASE}
+FROM ${BASE} AS cluster
 COPY --from=build /orrery.deb /tmp/
 RUN apt-get update -q \
     && apt-get install -q -y --no-install-recommends -o 'Dpkg::Options::=--path-include=/usr/share/doc/orrery/*' \
@@ -26,3 +27,32 @@ RUN apt-get update -q \
 USER 1000:1000
 ENV XDG_STATE_HOME=/var/lib/orrery
 ENTRYPOINT ["orrery"]
+
+# Python has the same minor version as in the browser, so that a program behaves the same when it is graded.
+# Its library is compiled now, because a read-only container would otherwise compile it at every start.
+FROM mambaorg/micromamba:2.3.2 AS languages
+USER root
+RUN micromamba create -q -y -p /opt/languages --override-channels -c conda-forge python=3.14 nodejs=24 \
+    && /opt/languages/bin/python3 -m compileall -q /opt/languages/lib/python3.*/ \
+    && rm -r /opt/languages/include
+
+FROM cluster AS course
+USER root
+COPY --from=languages /opt/languages /opt/languages
+COPY scripts/course-entrypoint.sh /usr/local/lib/
+RUN apt-get update -q \
+    && apt-get install -q -y --no-install-recommends ca-certificates gcc gdb git libc6-dev make \
+    && rm -rf /var/lib/apt/lists/* \
+    && find / -xdev -type f -perm /6000 -exec chmod a-s {} + \
+    && for program in python python3 node; do ln -s "/opt/languages/bin/$program" /usr/local/bin/; done \
+    && useradd --uid 1000 --create-home --shell /bin/bash student \
+    && printf '%s\n' "PS1='course:\w\$ '" >>/etc/bash.bashrc \
+    && chmod a+r /usr/local/lib/course-entrypoint.sh \
+    && chmod 1777 /home
+USER student
+ENV PATH=/usr/local/bin:/usr/sbin:/usr/bin XDG_STATE_HOME="" LANG=C.UTF-8
+WORKDIR /course
+ENTRYPOINT ["bash", "/usr/local/lib/course-entrypoint.sh"]
+CMD ["bash"]
+
+FROM cluster

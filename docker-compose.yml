@@ -13,7 +13,7 @@ services:
   # that its file has on the host, so the containers' user might not be able to read it.
   key:
     <<: *container
-    build: .
+    build: { context: ., target: cluster }
     entrypoint: [sh, -c, "cd /etc/orrery && test -s cluster.key || head -c 32 /dev/urandom | base64 > cluster.key"]
     network_mode: none
     volumes:

@@ -228,7 +228,7 @@ install_command() {
 }
 
 need_linux() {
-    local elsewhere='You can also use the containers (docs/deploy.md) or the browser version (docs/site.md).'
+    local elsewhere='You can also use the course container (docs/install.md) or the browser version (docs/site.md).'
     case $OSTYPE in
     linux*) ;;
     msys* | cygwin*) refuse "Orrery needs Linux. On Windows, run it in WSL2 with Ubuntu or Debian. $elsewhere" ;;

@@ -1,11 +1,11 @@
-# Builds the real Dockerfile and saves the image as build/engines/image.tar for the other engine tests.
+# Builds the real Dockerfile and saves its two images in build/engines for the other engine tests.
 # The base image is made from Debian's packages, so no container registry is needed.
 # shellcheck source=tests/container/engine.sh
 . "$ORRERY_ROOT/tests/container/engine.sh"
 # shellcheck source=scripts/launcher/sources.sh
 . "$ORRERY_ROOT/scripts/launcher/sources.sh"
 isolate
-need_tools mmdebstrap slirp4netns
+need_tools micromamba mmdebstrap slirp4netns
 
 # The options for dpkg are those of Debian's own slim image.
 # Behind a proxy or a mirror, npm needs the same certificates and registry as it does on this machine.
@@ -20,6 +20,14 @@ make_base_image() {
         - debian:12-slim
 }
 
+# Stands in for micromamba's official image, which is also Debian with that one program.
+make_micromamba_image() {
+    cp "$(type -P micromamba)" "$scratch/base/usr/bin/" &&
+        install -D /etc/ssl/certs/ca-certificates.crt -t "$scratch/base/etc/ssl/certs" &&
+        tar -C "$scratch/base" -c . | docker import -c 'ENV PATH=/usr/bin MAMBA_ROOT_PREFIX=/opt/conda' \
+            - "$(grep -o 'mambaorg/micromamba:[^ ]*' "$ORRERY_ROOT/Dockerfile")"
+}
+
 has_default_route() {
     ip route | grep '^default'
 }
@@ -31,3 +39,6 @@ docker_settings='{"dns": ["10.0.2.3"]}' docker_start builder
 require "a Debian 12 base image is made" make_base_image
 require "the Dockerfile builds" docker-compose -f "$ORRERY_ROOT/docker-compose.yml" build
 require "the image is saved" docker save -o "$scratch/build/engines/image.tar" orrery
+require "a micromamba image is made" make_micromamba_image
+require "the course image builds" docker build --target course -t orrery-course "$ORRERY_ROOT"
+require "the course image is saved" docker save -o "$scratch/build/engines/course.tar" orrery-course

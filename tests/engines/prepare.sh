@@ -7,12 +7,10 @@ export PATH=$tools/bin:$PATH
 
 # Debian 12 has neither Kubernetes nor Compose v2.
 install_tools() {
-    local conda
     [ ! -e "$tools/complete" ] || return 0
-    conda=$(type -P micromamba mamba conda | sed -n 1p)
-    [ -n "$conda" ] || skip_all "Kubernetes and Compose v2 come from conda-forge, so install micromamba, mamba or conda"
+    need_tools micromamba
     rm -rf "$tools"
-    require "Kubernetes and Compose v2 are installed" "$conda" create -q -y -p "$tools" --override-channels -c conda-forge \
+    require "Kubernetes and Compose v2 are installed" micromamba create -q -y -p "$tools" --override-channels -c conda-forge \
         kubernetes-{server,node,client}=1.34 etcd coredns 'docker-compose>=2'
     touch "$tools/complete"
 }

@@ -401,6 +401,9 @@ PAGES = {
               before=lambda reader: reader.close_terminals()),
     ],
     "docs/install.md": [
+        Step("docker build --target course -t orrery-course .", skip=ENGINE),
+        Step("docker compose run --rm course orrery new broadcast --language python", skip=ENGINE),
+        Step("docker compose run --rm --service-ports course orrery try broadcast -- python3 broadcast/node.py", skip=ENGINE),
         Step("./orrery package", skip=MINUTES),
         Step("sudo apt install ./build/packages/orrery_*.deb", skip="it changes the machine"),
     ],
