@@ -2,6 +2,7 @@
 #include "web/inside.h"
 
 #include "base/must.h"
+#include "web/unzip.h"
 
 #include <sodium.h>
 #include <stdio.h>
@@ -85,6 +86,7 @@ static int head(struct lws *wsi, struct socket *c, const struct answer *a)
     header(&h, "cache-control:", a->cache);
     if (a->etag)
         header(&h, "etag:", a->etag);
+    header(&h, "vary:", "accept-encoding");
     if (a->gzip)
         header(&h, "content-encoding:", "gzip");
     if (a->close)
@@ -199,8 +201,14 @@ static int file(struct web *w, struct lws *wsi, struct socket *c, size_t i, cons
                        .gzip = asset->gzip,
                        .host = host,
                        .front = w->place.front};
-    if (asset->gzip && !takes_gzip(wsi))
-        return sentence(wsi, c, 406, "This file is only available with gzip encoding.\n");
+    if (asset->gzip && !takes_gzip(wsi)) { /* Some proxies ask for uncompressed files. */
+        if (w->unzipped[i].len == 0)
+            unzip(asset->bytes, &w->unzipped[i]);
+        a.body = buf_bytes(&w->unzipped[i]);
+        a.gzip = false;
+        a.etag = NULL;
+        return answer(wsi, c, &a);
+    }
     if (header_of(wsi, WSI_TOKEN_HTTP_IF_NONE_MATCH, known, sizeof known) &&
         strcmp(known, w->etags[i]) == 0) {
         a.status = 304;

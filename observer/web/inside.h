@@ -35,6 +35,7 @@ struct web {
     const struct asset *assets;
     size_t n_assets;
     char (*etags)[ETAG_SIZE];
+    struct buf *unzipped; /* One for each asset. It stays empty until a client refuses gzip. */
     uint32_t hail_ms, stall_ms;
     struct page *pages;
     size_t n_pages;

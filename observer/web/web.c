@@ -227,6 +227,7 @@ struct web *web_new(uv_loop_t *loop, const struct web_options *options, char *wh
         return NULL;
     }
     http_etags(w);
+    w->unzipped = must_alloc(w->n_assets + 1, sizeof *w->unzipped);
     place_url(&w->place, here, sizeof here);
     make_token(w->token, here, w->url);
     make_token(w->looking_token, *w->place.front ? w->place.front : here, w->looking_url);
@@ -281,6 +282,9 @@ void web_free(struct web *w)
 {
     if (w->context)
         lws_context_destroy(w->context);
+    for (size_t i = 0; i < w->n_assets; i++)
+        buf_free(&w->unzipped[i]);
+    free(w->unzipped);
     free(w->etags);
     free(w);
 }

@@ -39,7 +39,7 @@ class Address(unittest.TestCase):
     def test_every_command_takes_its_address_from_flags_or_variables(self):
         self.run_orrery("new echo --language python")
         self.run_orrery("sandbox heartbeat --sim --headless --for 1s --record run.orr")
-        link = re.search(r"http\S+", self.run_orrery("share run.orr").stdout)[0]
+        link = self.run_orrery("share run.orr").stdout.strip()
         commands = ["{}", "run wal --sim {}", "task raft/split-vote {}", "sandbox heartbeat --sim --page {}",
                     "replay run.orr --page {}", "fork run.orr --at 500ms {}", f"open {link} {{}}",
                     "try echo {} -- python3 echo/node.py", "sandbox echo {} -- python3 echo/node.py"]
@@ -52,8 +52,8 @@ class Address(unittest.TestCase):
                     address, rest = re.fullmatch(r"http://(127\.0\.0\.2:\d+)(/#token=.*)", next(urls)).groups()
                     self.assertEqual(next(urls), PROXY + rest)
                     with closing(HTTPConnection(address)) as connection:
-                        connection.request("GET", "/", headers={"Host": "lab.example"})
-                        self.assertEqual(connection.getresponse().status, 200)
+                        connection.request("GET", "/", headers={"Host": "lab.example", "Accept-Encoding": "identity"})
+                        self.assertIn(b"<title>Orrery", connection.getresponse().read())
 
     def test_the_search_for_a_port_starts_at_the_variable(self):
         with self.serving("--no-open", ORRERY_FIRST_PORT="18400") as urls:

@@ -259,9 +259,6 @@ static void files_are_served(void **state)
         200);
     has(answer, "content-encoding: gzip\r\n");
     has(answer, "cache-control: private, max-age=31536000, immutable\r\n");
-    assert_int_equal(
-        http("GET /assets/a-12345678.js", "Accept-Encoding: identity\r\n", answer, sizeof answer),
-        406);
 }
 
 static void nothing_else_is(void **state)
