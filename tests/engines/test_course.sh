@@ -23,16 +23,16 @@ python_matches_browser() {
         prints "^Python 3\.$version\." course python3 --version
 }
 
-starter_passes() { # LANGUAGE COMMAND...
-    course orrery try echo --seeds 2 --for 1s -- "${@:2}" &&
-        course orrery try echo --sim --headless --for 1s --record "$1.orr" -- "${@:2}" &&
-        course orrery try echo --real --headless --for 1s -- "${@:2}"
+program_passes() { # LANGUAGE COMMAND...
+    course orrery try unique-ids --seeds 2 --for 1s -- "${@:2}" &&
+        course orrery try unique-ids --sim --headless --for 1s --record "$1.orr" -- "${@:2}" &&
+        course orrery try unique-ids --real --headless --for 1s -- "${@:2}"
 }
 
 # The debugger runs in a terminal, as it does for a student.
 debugger_stops() { # PATTERN RECORDING COMMAND...
     local event
-    event=$(course orrery replay "$2" --all | grep -P 'n1 +receive' | grep -oP '\be\d+' | tail -n 1)
+    event=$(course orrery replay "$2" --all | grep -oP '^e\d+(?=.* n1 received generate)' | tail -n 1)
     printf 'where\nquit\ny\n' |
         prints "$1" timeout 120 script -qec "docker-compose run --rm course orrery debug $2 $event -- ${*:3}" /dev/null
 }
@@ -60,12 +60,15 @@ chown -R "$owner" .
 
 check "Python has the browser's minor version" python_matches_browser
 for language in python javascript c; do
-    require "the $language starter is created" course orrery new echo "$language" --language "$language"
+    require "the $language starter is created" course orrery new unique-ids "$language" --language "$language"
 done
-check "a Python program passes" starter_passes python python3 python/node.py
-check "a JavaScript program passes" starter_passes javascript node javascript/node.js
+for file in python/node.py javascript/node.js c/node.c; do
+    sed 's|\.\./\.\./starters/[a-z]*|.|' "$ORRERY_ROOT/tests/programs/ids.${file#*.}" >"$file"
+done
+check "a Python program passes" program_passes python python3 python/node.py
+check "a JavaScript program passes" program_passes javascript node javascript/node.js
 check "a C program compiles" course cc -g -o c/node c/node.c
-check "the C program passes" starter_passes c c/node
+check "the C program passes" program_passes c c/node
 check "pdb stops in the student's code" debugger_stops 'node\.py\([0-9]+\)' python.orr python3 python/node.py
 check "gdb stops in the student's code" debugger_stops '#0 .*node\.c' c.orr c/node
 check "an assignment passes" course orrery try id-generator -- python3 node.py
@@ -73,12 +76,12 @@ check "the notebook outlives its container" prints id-generator course orrery no
 check "all files belong to the student" test "$(find . -printf '%U:%G\n' | sort -u)" = "$owner"
 
 require "a test starts with its page" docker-compose run -d --name page --service-ports course \
-    orrery try echo --for 10m --rate 1 -- python3 python/node.py
+    orrery try unique-ids --for 10m --rate 1 -- python3 python/node.py
 require "it prints a URL" wait_for "the address" printed_address docker logs page
 check "that URL opens a lab from the host" python3 "$ORRERY_ROOT/tests/container/page.py" "$address" heartbeat </dev/null
 check "the page refuses other host names" page_answers 403 "$address" -H "Host: other.example"
 check "the page is published only on loopback" test "$(docker port page)" = "8400/tcp -> 127.0.0.1:8400"
-check "a second terminal sees the run" prints echo course orrery runs
+check "a second terminal sees the run" prints unique-ids course orrery runs
 docker stop -t 60 page >/dev/null
 check "the test ends without being killed" test "$(docker wait page)" != 137
 

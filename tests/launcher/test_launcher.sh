@@ -166,7 +166,7 @@ STUB
     expect "Fedora's own package names are printed" 2 'sudo dnf install cmake ninja-build .*libuv-devel' env PATH="$scratch/fedora:$scratch/elsewhere" bash "$dir/orrery"
     stub "$scratch/arch" pacman </dev/null
     expect "Arch's are printed, each once" 2 'sudo pacman -S --needed cmake ninja .*libuv protobuf-c protobuf zstd' env PATH="$scratch/arch:$scratch/elsewhere" bash "$dir/orrery"
-    expect "macOS is pointed to the containers and the site" 2 'needs Linux.*containers.*browser version' env OSTYPE=darwin24 bash "$dir/orrery"
+    expect "macOS is pointed to the container and the site" 2 'needs Linux.*container.*browser version' env OSTYPE=darwin24 bash "$dir/orrery"
     expect "Windows is pointed to WSL2" 2 'WSL2' env OSTYPE=msys bash "$dir/orrery"
 }
 
