@@ -6,6 +6,7 @@
 #include "check/report.h"
 
 #include "cluster/units.h"
+#include "cluster/wrap.h"
 #include "history/consistency.h"
 #include "history/formats/history_read.h"
 #include "history/logs/delivery.h"
@@ -136,8 +137,10 @@ static void print_text(const struct check *c, uint64_t entries, const char *path
     uint32_t n = check_findings(c, &all);
     for (uint32_t i = 0; i < n; i++) {
         const struct finding *f = &all[i];
-        (void)printf("%-12s %s %s: %s\n", verdict_word(f->verdict), f->checker, f->invariant,
-                     f->sentence);
+        char line[sizeof f->sentence + 200];
+        (void)snprintf(line, sizeof line, "%s %s: %s", f->checker, f->invariant, f->sentence);
+        int at = printf("%-12s ", verdict_word(f->verdict));
+        wrap_print(line, (size_t)at, wrap_width());
         print_explanation(c, f);
         for (uint32_t k = 0; k < f->n_events; k++)
             (void)printf("%s e%" PRIu64 "%s", k ? "," : "             shown by", f->events[k],

@@ -4,6 +4,7 @@
 #include "cluster/aliases.h"
 #include "cluster/command.h"
 #include "cluster/verbs.h"
+#include "cluster/wrap.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -40,25 +41,10 @@ const struct opt verb_opts[] = {
     {"--json", OPT_FLAG, NULL, NULL, "Print the result as JSON"},
     {NULL, 0, NULL, NULL, NULL}};
 
-/* Prints text from column `at` on, and indents the following lines to that column. */
-static void print_wrapped(const char *text, size_t at)
-{
-    for (size_t room = WIDTH - at; strlen(text) > room;) {
-        size_t n = room;
-        while (n > 0 && text[n] != ' ')
-            n--;
-        if (n == 0)
-            break;
-        printf("%.*s\n%*s", (int)n, text, (int)at, "");
-        text += n + 1;
-    }
-    puts(text);
-}
-
 static void print_paragraph(const char *text)
 {
     putchar('\n');
-    print_wrapped(text, 0);
+    wrap_print(text, 0, WIDTH);
 }
 
 static void print_row(const char *name, size_t columns, const char *help, const char *alias)
@@ -69,7 +55,7 @@ static void print_row(const char *name, size_t columns, const char *help, const 
         printf("  %s\n%*s", name, (int)columns + 3, "");
     else
         printf("  %-*s ", (int)columns, name);
-    print_wrapped(text, columns + 3);
+    wrap_print(text, columns + 3, WIDTH);
 }
 
 static void print_flag(const char *flag, const char *place, const char *help)

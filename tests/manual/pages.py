@@ -245,7 +245,7 @@ PAGES = {
              then=verdict("bug.orr", "refuted")),
         Step("./orrery check bug.orr", r"(?s)failed.*durability.*orrery show e27 ", 1),
         Step("./orrery show e27 bug.orr", "e27"),
-        does("./orrery run wal --headless --sim --seed 7", recorded("proven")),
+        does("./orrery run wal --headless --sim --seed 7 --chapter core", recorded("proven")),
         Step("./orrery sim kv --edition latest --seeds 20", "20 seeds, 0 failed"),
         opens("./orrery run raft", cluster("raft", 3)),
     ],

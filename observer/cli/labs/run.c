@@ -12,6 +12,7 @@
 #include "base/must.h"
 #include "base/now.h"
 #include "cluster/units.h"
+#include "cluster/wrap.h"
 #include "io/ending.h"
 #include "lab/catalog/labs.h"
 #include "lab/file/groups.h"
@@ -96,7 +97,7 @@ static void say(void *ctx, const char *text)
         char one[LAB_TEXT_MAX * 4];
         n = strcspn(text, "\n");
         snprintf(one, sizeof one, "%.*s", (int)n, text);
-        puts(cli_clean(one));
+        wrap_print(cli_clean(one), 0, wrap_width());
     }
     fflush(stdout);
 }
