@@ -249,6 +249,11 @@ static const char *actor_name(const struct tracker *t, const Orrery__Operator *o
     return (t->scripted || o->in_attempt) && !t->actor_unknown ? "The lab" : "Orrery";
 }
 
+void incidents_hide_setup(struct tracker *t, size_t commands)
+{
+    t->setup_commands = commands;
+}
+
 void commands_handle_event(struct tracker *t, const struct entry *e)
 {
     const Orrery__Operator *o = tracker_unpack(t, &orrery__operator__descriptor, e->head.payload);
@@ -263,6 +268,7 @@ void commands_handle_event(struct tracker *t, const struct entry *e)
     node_set nodes = listed && n && listed[0] ? set_of(listed, n) & t->all : t->all;
     const char *actor = actor_name(t, o);
     t->automatic = o->automatic && !o->in_attempt;
+    t->automatic_commands += t->automatic;
     if (o->command->verb_case == VERB(SET) || o->command->verb_case == VERB(DO))
         nodes &= exposed_nodes(t);
     if (!t->oversized && (nodes || o->command->verb_case == VERB(ADD)))

@@ -110,7 +110,8 @@ struct incident *incident_open(struct tracker *t, Orrery__Incident__Kind kind, c
     x->id = ++t->last_id;
     x->kind = kind;
     x->label = label;
-    x->background = x->hidden = t->automatic && t->in_lab_sandbox;
+    x->background = x->hidden =
+        t->automatic && (t->in_lab_sandbox || t->automatic_commands <= t->setup_commands);
     x->root = t->now;
     x->nodes = node_bit(t->now.node);
     x->requests_before = t->requests;

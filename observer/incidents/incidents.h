@@ -27,6 +27,8 @@ enum {
 };
 
 struct tracker *incidents_new(struct timeline *timeline, unsigned flags);
+/* Hides the incidents of the first automatic commands, with which a task sets up its cluster. */
+void incidents_hide_setup(struct tracker *t, size_t commands);
 /* Makes every sentence call the node by its role in a lab, such as "the coordinator". */
 void incidents_name_node(struct tracker *t, uint32_t node, const char *name);
 /* Keeps viewers from selecting a violation of "checker/invariant", which a lab causes on purpose

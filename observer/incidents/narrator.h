@@ -220,6 +220,7 @@ struct tracker {
     bool actor_unknown; /* The events do not tell a script's commands from the user's. */
     bool automatic;     /* The current command is neither the user's nor a step of an attempt. */
     bool automatic_breakpoint;
+    size_t automatic_commands, setup_commands;
     char role_names[NODE_SET_SIZE][INCIDENT_LABEL_SIZE];
     bool mixed, oversized, scripted, hides_bug, shutting_down, finished;
     struct faults faults;

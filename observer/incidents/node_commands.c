@@ -23,7 +23,7 @@ void record_do_command(struct tracker *t, const Orrery__Operator *o, node_set no
     const Orrery__Do *order = o->command->do_;
     struct incident *x = incident_open(t, KIND(REQUEST), "Command");
     x->verb = VERB(DO);
-    x->background = t->automatic && !t->scripted;
+    x->background |= t->automatic && !t->scripted;
     x->command_number = order->number;
     x->by_user = !o->automatic && !t->actor_unknown;
     x->order = phrase_of("%s", order->verb ? order->verb : "");

@@ -15,6 +15,18 @@ static unsigned incident_flags_for_lab(const Orrery__Lab *lab)
     return lab && lab->task ? flags | INCIDENTS_TASK : flags;
 }
 
+/* Only a task with dials gives further commands after its setup. */
+static size_t count_setup_commands(const Orrery__Task *task)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < task->n_prepare; i++) {
+        n += task->prepare[i]->n_do_;
+        for (size_t k = 0; k < task->prepare[i]->n_until; k++)
+            n += task->prepare[i]->until[k]->n_then;
+    }
+    return task->n_dials ? n : SIZE_MAX;
+}
+
 static struct tracker *new_lab_tracker(struct timeline *t, const Orrery__Lab *lab, unsigned flags)
 {
     flags |= incident_flags_for_lab(lab);
@@ -29,6 +41,8 @@ static struct tracker *new_lab_tracker(struct timeline *t, const Orrery__Lab *la
     }
     for (size_t i = 0; lab && (flags & INCIDENTS_LAB_SANDBOX) && i < lab->n_breaks; i++)
         incidents_expect_violation(tracker, lab->breaks[i]);
+    if (lab && lab->task)
+        incidents_hide_setup(tracker, count_setup_commands(lab->task));
     return tracker;
 }
 

@@ -68,6 +68,12 @@ class Rules(unittest.TestCase):
         result = json.loads(orrery("task", task, "--headless", "--json", "--set", "acks=all", "--set", "min_isr=3").stdout)
         self.assertEqual([condition["met"] for condition in result["conditions"]], [True, False, False])
 
+    def test_a_task_cannot_name_a_chapter_that_its_lab_lacks(self) -> None:
+        copy_with_edit("misspelled", "wal/bad-recovery", "[torn-write]", "[torn]")
+        result = orrery("tasks", "check", "wal/bad-recovery", labs="misspelled")
+        self.assertNotEqual(result.returncode, 0)
+        self.assertIn("chapters lists 'torn'", result.stdout + result.stderr)
+
     def test_a_node_that_is_not_running_is_named(self) -> None:
         task = "heartbeat/mutual-suspicion"
         for steps, sentence in ("{do: pause all}", "n1 is paused."), ("{do: kill n2}", "n2 is down."), ("{do: pause n3}, {do: resume n3}", ""):

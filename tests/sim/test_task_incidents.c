@@ -1,4 +1,5 @@
-/* Reproduces each task's hidden bug. The incidents must neither name the bug nor deny it. */
+/* Reproduces each task's hidden bug. The incidents must neither name the bug nor deny it, and
+ * they must not describe any task's setup. */
 #include "unit/support/unit.h"
 
 #include "lab.h"
@@ -43,6 +44,17 @@ static void check_incident(const Orrery__Task *task, const Orrery__Incident *x)
         check_text(task, x->steps[i]->sentence);
 }
 
+static Orrery__Incidents *end_and_read_incidents(struct task_trial *trial)
+{
+    char why[600];
+    task_trial_free(trial);
+    struct timeline *t = timeline_open(path, why, sizeof why);
+    assert_non_null(t);
+    Orrery__Incidents *all = narration_find_recorded_incidents(t, 0);
+    timeline_free(t);
+    return all;
+}
+
 /* Returns the number of incidents that it checked. */
 static size_t check_variant(const struct labs *labs, const char *name, uint32_t variant)
 {
@@ -57,21 +69,37 @@ static size_t check_variant(const struct labs *labs, const char *name, uint32_t 
     struct task_trial *trial = task_trial_new(&options);
     task_trial_finish(trial);
     assert_true(task_trial_passed(trial));
-    task_trial_free(trial);
-
-    struct timeline *t = timeline_open(path, why, sizeof why);
-    assert_non_null(t);
-    Orrery__Incidents *all = narration_find_recorded_incidents(t, 0);
+    Orrery__Incidents *all = end_and_read_incidents(trial);
     size_t n = all->n_incidents;
     for (size_t i = 0; i < n; i++)
         check_incident(file.lab->task, all->incidents[i]);
     orrery__incidents__free_unpacked(all, NULL);
-    timeline_free(t);
     lab_file_free(&file);
     return n;
 }
 
-static void incidents_neither_name_nor_deny_a_hidden_bug(void **state)
+static void check_setup_is_hidden(const struct labs *labs, const char *name)
+{
+    char why[600];
+    struct lab_file file;
+    const struct task_selection selection = {.student = "", .variant = 1};
+    assert_true(labs_read_to_play(labs, name, &selection, &file, why, sizeof why));
+    (void)unlink(path);
+    struct task_trial *trial =
+        task_trial_new(&(struct task_trial_options){.lab = file.lab, .recording = path});
+    while (!task_trial_run(trial) ||
+           task_trial_run(trial)->phase == ORRERY__TASK_PHASE__TASK_PREPARING)
+        assert_true(task_trial_advance(trial));
+    Orrery__Incidents *all = end_and_read_incidents(trial);
+    for (size_t i = 0; i < all->n_incidents; i++)
+        if (all->incidents[i]->id == all->focus &&
+            all->incidents[i]->kind != ORRERY__INCIDENT__KIND__PROTOCOL)
+            fail_msg("%s opens with '%s'", name, all->incidents[i]->headline);
+    orrery__incidents__free_unpacked(all, NULL);
+    lab_file_free(&file);
+}
+
+static void incidents_keep_setups_and_bugs_hidden(void **state)
 {
     static struct labs labs;
     const Orrery__Notebook notebook = ORRERY__NOTEBOOK__INIT;
@@ -83,6 +111,7 @@ static void incidents_neither_name_nor_deny_a_hidden_bug(void **state)
     for (size_t i = 0; i < labs.n; i++)
         tasks_list(labs.labs[i].path, labs.labs[i].name, &notebook, found);
     for (size_t i = 0; i < found->n_tasks; i++) {
+        check_setup_is_hidden(&labs, found->tasks[i]->name);
         if (strcmp(found->tasks[i]->kind, "diagnose") != 0)
             continue;
         for (uint32_t variant = 1; variant <= VARIANTS; variant++)
@@ -94,8 +123,7 @@ static void incidents_neither_name_nor_deny_a_hidden_bug(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(incidents_neither_name_nor_deny_a_hidden_bug)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(incidents_keep_setups_and_bugs_hidden)};
     struct lab lab = {0};
     lab_home(&lab);
     (void)setenv("ORRERY_LABS", ORRERY_SOURCE "/labs", 1);

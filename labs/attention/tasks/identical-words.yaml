@@ -20,6 +20,7 @@ task:
   variants:
     - "text=the dog bit the man last night, word=the, weights=1, rule=the causal mask on, key=mask, allowed=true, fix=cut=1, how=set “Disabled layer” to 1"
     - "text=my aunt met my uncle in town, word=my, weights=3, rule=both layers enabled, key=cut, allowed=0, fix=mask=false, how=set “Causal mask” to Off"
+  chapters: [induction-heads]
   goal: >-
     The word “$word” occurs twice in this text. Make the last word give exactly the same attention weight to both occurrences,
     in each layer of this untrained model. Keep $rule.

@@ -19,6 +19,7 @@ controls:
 task:
   kind: diagnose
   variants: ["bug=no-mask, weights=1", "bug=no-positions, weights=3", "bug=no-scaling, weights=4"]
+  chapters: [scaling]
   goal: >-
     The models n1 and n2 have the same untrained matrices, but the attention code of n1 has a bug.
     Find a word whose attention weights are wrong, and then identify the bug.

@@ -27,6 +27,7 @@ task:
   goal: >-
     The training code of n1 has a bug, and n2 is a correct network for comparison. Train them, check their gradients
     against finite differences, and identify the bug.
+    Correct training starts from small random weights and clears the gradients before each step.
   prepare:
     - until: [{event: backpropagation.Network, count: 2, after: run}]
   conditions:

@@ -51,7 +51,7 @@ task:
       symptom: With that bug, the AP replicas would still hold different values long after the partition has healed.
   hints:
     - Both clusters work on a healthy network. Test reads and writes on both sides of a partition, and read again after it heals.
-    - Under “Latest responses”, the AP cluster (n1 to n3) must never show an error. The CP cluster (n4 to n6) must never return a stale value or the value of a write that it rejected.
+    - Open Details and look under “Latest responses”. The AP cluster (n1 to n3) must never show an error. The CP cluster (n4 to n6) must never return a stale value or the value of a write that it rejected.
     - >-
       Split the network, and have Bob write “beach”. If n3 returns an error, the AP cluster is waiting for every replica.
       If n6 returns an error but holds “beach”, it applied the write too early, so click Heal and have Bob read.

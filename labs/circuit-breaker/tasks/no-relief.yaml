@@ -56,7 +56,7 @@ task:
     - A database can be slow, stop responding, or return errors. Each kind of fault tests a different rule, so try one at a time.
     - >-
       When calls are slow, check whether the breaker opens. When the database is paused, count the busy threads while the breaker is half-open.
-      When half of the calls fail, search the timeline for breaker.TriesAgain, and check whether n4 retries more than 20% of the purchases.
+      When half of the calls fail, search the timeline in Details for breaker.TriesAgain, and check whether n4 retries more than 20% of the purchases.
     - >-
       Pause the database for ten seconds. If the condition is met, the half-open breaker lets every call through.
       Otherwise, resume the database, wait for the breaker to close, and set the latency to 700 ms. If the breaker stays closed, it ignores slow calls.

@@ -20,6 +20,7 @@ task:
     - "bug=serves-what-it-kept, key=14, owner=3"
     - "bug=ring-before-data, key=17, owner=2"
     - "bug=serves-what-it-kept, key=17, owner=2"
+  chapters: [handoff]
   goal: >-
     Users saw wrong results on the day that n$owner, which stores photo:$key, left the ring and rejoined it.
     Make a read go wrong, and then identify the bug. Rebalancing has been slowed to one key per second.

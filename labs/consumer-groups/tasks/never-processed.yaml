@@ -30,6 +30,7 @@ task:
   variants:
     - bug=commit-before-work, invariant=left-out
     - bug=poll-interval-too-short, invariant=progress
+  chapters: [leaving-and-stalling]
   goal: >-
     Users report that the consumers (n1 and n2) never process some records. Each record takes three seconds to process.
     Make the problem happen, and then identify the bug.

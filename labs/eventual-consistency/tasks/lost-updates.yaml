@@ -18,6 +18,7 @@ task:
     - "bug=plain-counter, broken=eventual/counted"
     - "bug=skewed-clocks, broken=eventual/replaced"
     - "bug=forget-by-age, broken=eventual/replaced"
+  chapters: [clock-skew]
   goal: >-
     The replicas store a photo's likes and its title, and users report that acknowledged updates sometimes disappear.
     Reproduce the problem by sending updates to different replicas, and then identify the bug.

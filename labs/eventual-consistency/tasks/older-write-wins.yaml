@@ -14,6 +14,7 @@ controls:
 task:
   kind: cause
   variants: ["a=1, b=2", "a=2, b=3", "a=3, b=1"]
+  chapters: [clock-skew]
   goal: >-
     The replicas store a photo's title with the last-write-wins rule. Write “Dawn” at n$a and then “Dusk” at n$b,
     but make the older title overwrite the newer one.

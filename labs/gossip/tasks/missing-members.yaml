@@ -18,6 +18,7 @@ task:
     - bug=no-suspicion, invariant=time-to-answer
     - bug=no-incarnation, invariant=agreement
     - bug=never-call-the-dead, invariant=agreement
+  chapters: [swim]
   goal: >-
     After network outages, healthy nodes are listed as dead. An unreachable node should be suspected for eight seconds before it is
     declared dead, and it should rejoin once it is reachable. Reproduce the problem and identify the bug.

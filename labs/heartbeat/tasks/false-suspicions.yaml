@@ -17,7 +17,8 @@ task:
   variants: [bug=wall-clock, bug=short-timeout]
   goal: >-
     These servers are supposed to suspect each other only after one second of silence, but users report false suspicions.
-    Reproduce one, and then identify the bug.
+    Each server has a monotonic clock, which never jumps, and a wall clock, which jumps when it is set.
+    Reproduce a false suspicion, and then identify the bug.
   prepare:
     # The checker excuses suspicions during the first moments of a run.
     - wait_ms: 3500

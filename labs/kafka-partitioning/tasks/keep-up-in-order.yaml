@@ -30,6 +30,7 @@ task:
         - keys=12, rate=18, most=6, hash=murmur2, best=5
         - keys=20, rate=18, most=5, hash=crc32, best=4
         - keys=24, rate=22, most=7, hash=murmur2, best=6
+  chapters: [two-hash-functions]
   goal: >-
     A producer sends $rate commands per second to $keys lamps. Each partition has one consumer, which applies about five commands per second.
     Using at most $most partitions, keep the total lag low and each lamp's commands in order.

@@ -30,6 +30,7 @@ task:
   variants:
     - bug=two-formulas, producer_bug=two-formulas, broker_bug=
     - bug=grow-under-keys, producer_bug=, broker_bug=grow-under-keys
+  chapters: [two-hash-functions]
   goal: >-
     Users report that a lamp's commands are sometimes applied out of order. The producer n1 has already sent “on” to four lamps.
     Get one lamp's commands into two different partitions, and then identify the cause.

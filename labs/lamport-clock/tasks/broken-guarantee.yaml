@@ -16,6 +16,7 @@ controls:
 task:
   kind: diagnose
   variants: ["bug=receive-without-max, invariant=clock-condition", "bug=reordering-links, invariant=exclusion"]
+  chapters: [lock]
   goal: >-
     These services sort their events by Lamport timestamp, and they grant a lock to the request with the smallest timestamp.
     Make an effect sort before its cause, or make two services hold the lock at once, and then identify the bug.

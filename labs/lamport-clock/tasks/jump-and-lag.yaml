@@ -41,8 +41,8 @@ task:
       A receiver takes the larger of its own clock and the message's timestamp, and then adds one. Sending is an event too.
       Keep the third node out of the conversation, so that its clock stays low.
     - >-
-      Reset the task, select n$busy, click “Record a local event” three times, and click “Send to n$jumper”.
-      When the message has arrived, select n$idle and click “Record a local event”.
+      Reset the task, select n$busy, click “Local event at n$busy” three times, and click “Send from n$busy to n$jumper”.
+      When the message has arrived, select n$idle and click “Local event at n$idle”.
   lesson: >-
     The clock jumped because a receiver sets its clock to max(its own clock, the message's timestamp) + 1.
     A node that has not heard about the jump keeps its low clock, so a later event can have a smaller timestamp, but only if the two events are concurrent.

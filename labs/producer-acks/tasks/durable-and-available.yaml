@@ -27,6 +27,7 @@ task:
         - stall=1000, limit=2500, best=1750
         - stall=2000, limit=3500, best=2750
         - stall=3000, limit=4500, best=3750
+  chapters: [isr-shrinks]
   goal: >-
     Broker 3 stalls for $stall ms and recovers. Later, it loses its link to the leader, and then broker 2 does too.
     Keep writes flowing while two replicas are connected, but never acknowledge a record that only the leader has.

@@ -19,6 +19,7 @@ task:
   kind: diagnose
   revision: 1
   variants: [bug=no-election-restriction, bug=log-not-synced, bug=local-reads]
+  chapters: [election-restriction]
   goal: >-
     After a failure, a read sometimes misses an acknowledged write. Reproduce the problem and identify the bug.
     Each write increments x. Requests go to the selected server, and elections happen only when you start them.
@@ -32,7 +33,7 @@ task:
       missing: No write has been acknowledged yet. A write needs a leader that can reach a majority.
     - text: A later request misses that write
       violated: history/linearizable
-      missing: No reply has been out of date so far. Read x after each failure. A request fails if the server cannot reach a leader.
+      missing: No reply has been out of date so far. After each failure, read x on several servers.
     - text: The settings do not change
       since: 1
       unless: operator command.set

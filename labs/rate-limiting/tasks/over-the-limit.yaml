@@ -32,6 +32,7 @@ task:
     - "bug=counter-race, invariant=shared-limit, limit=5"
     - "bug=whole-seconds, invariant=token-bucket, limit=4"
     - "bug=counter-race, invariant=shared-limit, limit=4"
+  chapters: [several-gateways]
   goal: >-
     Two limiters should each allow $limit requests per second: a token bucket with a capacity of $limit, and a pair of gateways that share
     a counter. Make one of the limiters accept too many requests, and then identify the bug.

@@ -55,10 +55,10 @@ task:
       unless: [exit node=n1, operator command.clock nodes=1]
       failed: A restart or a clock change can reset the counter. Change only the traffic.
   hints:
-    - Watch n1's counter for 10 seconds. When does it forget the requests that it has accepted?
+    - Open Details and watch n1's counter for 10 seconds. When does it forget the requests that it has accepted?
     - The counter resets at each window boundary, no matter how recently the requests arrived. A 10-second interval can overlap two windows.
     - >-
-      Wait until a new window begins in n1's diagram, and then wait about six more seconds. Click "Send a burst of $limit",
+      In Details, wait until a new window begins in n1's diagram, and then wait about six more seconds. Click "Send a burst of $limit",
       and click it again as soon as the counter resets to 0.
   lesson: >-
     A fixed window counter resets at each boundary, so a client can use two windows' allowances in quick succession.

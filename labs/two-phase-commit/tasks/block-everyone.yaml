@@ -28,12 +28,12 @@ task:
     - outcome=ABORTED, verb=abort, other=COMMITTED, other_verb=commit, action=receive, moment=Receiving, message=Vote, wrong=send Commit
   goal: >-
     Crash the coordinator, n1, so that all three participants are blocked. Choose the moment so that the payment will $verb
-    when you restart the coordinator.
+    when you restart the coordinator. Leave it down until every participant has asked for the decision.
   prepare:
     - until: [{event: twopc.Recovered, count: 4, after: run}]
     - {do: link all all --delay 200ms --jitter 0, wait_ms: 500}
   conditions:
-    - text: All three participants are in doubt while the coordinator is down
+    - text: All three participants are in doubt and ask for the decision while the coordinator is down
       until:
         - {event: exit node=1}
         - {event: send Question node=2, unless: spawn node=1}
@@ -41,8 +41,8 @@ task:
         - {event: send Question node=4, unless: spawn node=1}
       unless: twopc.Finished outcome=$other
       missing:
-        - Choose a crash point, and then send a payment. If the participants $other_verb the payment, try another point while n1 is running.
-        - The coordinator is down, but n2 is not asking for a decision. If no participant is in doubt, restart n1 and try again.
+        - Choose a crash point, send a payment, and leave n1 down for a few seconds. If the participants $other_verb the payment, try another point while n1 is running.
+        - The coordinator is down, but n2 has not asked for the decision yet. Wait a few seconds. If no participant is in doubt, restart n1 and try again.
         - n3 has not asked for the decision yet.
         - n4 has not asked for the decision yet.
     - text: All three participants $verb the blocked payment

@@ -20,6 +20,7 @@ task:
   variants:
     - "bug=no-fsync, sync=never, flaw=, damage={erased} > 0"
     - "bug=no-checksum, sync=group, flaw=no-checksum, damage={damaged} > {recovered.malformed}"
+  chapters: [torn-write]
   goal: >-
     After a power failure, this database sometimes loses an acknowledged write or returns a corrupt value. Make it happen, and then identify the cause.
     The disk has been slowed so that an fsync takes eight seconds instead of a few milliseconds.
@@ -54,7 +55,7 @@ task:
       symptom: With that bug, a record is marked OK while it is still in the page cache, so a power failure loses an acknowledged write.
     - name: no-redo
       text: Recovery loads the saved pages but does not replay the log.
-      symptom: With that bug, recovery would replay no records, and even synced writes would be lost.
+      symptom: With that bug, even a record that was fully synced before the power failure would be lost. This database replays such records.
     - name: no-checksum
       text: Recovery replays records without verifying their checksums.
       symptom: With that bug, recovery replays a record that only partly reached the disk, so the value is corrupt.

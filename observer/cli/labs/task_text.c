@@ -22,6 +22,11 @@ void task_text_intro(const Orrery__Lab *lab, task_line_fn *print_line, void *ctx
     struct writer w = {.print_line = print_line, .ctx = ctx};
     const Orrery__Task *task = lab->task;
     print_line(ctx, task->goal);
+    for (size_t i = 0; i < task->n_chapters; i++) {
+        buf_printf(&w.line, "This task builds on a chapter: orrery run %.*s --chapter %s",
+                   (int)strcspn(lab->name, "/"), lab->name, task->chapters[i]);
+        end_line(&w);
+    }
     for (size_t i = 0; i < task->n_dials; i++) {
         const Orrery__TaskDial *dial = task->dials[i];
         buf_printf(&w.line, "%s is now %s%s%s. To change it, start the task with --set %s=VALUE.",

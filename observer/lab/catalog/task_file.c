@@ -280,6 +280,10 @@ Orrery__Lab *task_for_learner(const Orrery__Lab *lab)
     task.n_dials = lab->task->n_dials;
     task.causes = lab->task->causes;
     task.n_causes = lab->task->n_causes;
+    task.chapters = lab->task->chapters;
+    task.n_chapters = lab->task->n_chapters;
+    task.prepare = lab->task->prepare; /* The narration must tell the setup from the workload. */
+    task.n_prepare = task_is(lab, "tune") ? lab->task->n_prepare : 0;
     shown.task = &task;
     Orrery__Lab *copy = message_copy(&shown.base);
     for (size_t i = 0; i < copy->task->n_causes; i++)

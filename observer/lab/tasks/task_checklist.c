@@ -368,6 +368,52 @@ void checklist_conclude_early(struct checklist *c)
     }
 }
 
+struct moment_search {
+    const struct checklist *checklist;
+    const char *check;
+    uint64_t latest;
+};
+
+static bool holds_with_value(const struct moment_search *s, const struct binding *b, double value)
+{
+    struct bindings changed = *s->checklist->readings->bindings;
+    struct caption texts = s->checklist->texts;
+    bindings_value(&changed, b->name, value, b->unit, &(struct entry){0});
+    texts.bindings = &changed;
+    return comparison_holds(&texts, s->check);
+}
+
+/* A count that must stay at zero fails at its first event. Any other reading is known only at the
+ * end of its range. */
+static bool include_in_moment(void *ctx, const char *name, const char *field, char *why,
+                              size_t why_size)
+{
+    struct moment_search *s = ctx;
+    const struct binding *b = bindings_find(s->checklist->readings->bindings, name);
+    uint64_t known = readings_range_end(s->checklist->readings, name);
+    (void)field, (void)why, (void)why_size;
+    if (b && (!known || (holds_with_value(s, b, 0) && !holds_with_value(s, b, 1))))
+        known = b->ordinal;
+    s->latest = known > s->latest ? known : s->latest;
+    return true;
+}
+
+uint64_t checklist_failing_event(const struct checklist *c)
+{
+    char why[200];
+    for (const struct item *item = c->items; item < c->items + c->n; item++) {
+        if (item->status != LOST)
+            continue;
+        struct moment_search s = {c, item->condition->check, 0};
+        (void)caption_check(s.check, include_in_moment, &s, why, sizeof why);
+        for (size_t i = 0; i < item->n_evidence; i++)
+            s.latest = item->evidence[i] > s.latest ? item->evidence[i] : s.latest;
+        if (s.latest)
+            return s.latest;
+    }
+    return c->ordinal;
+}
+
 static size_t count_with_status(const struct checklist *c, enum condition_status status)
 {
     size_t n = 0;

@@ -27,6 +27,8 @@ uint64_t checklist_now(const struct checklist *c); /* The time of the latest eve
 bool checklist_is_met(const struct checklist *c);
 /* Returns true if some condition can no longer be met. */
 bool checklist_has_failed(const struct checklist *c);
+/* Returns the event that decided the first failed condition of a test, or else its last event. */
+uint64_t checklist_failing_event(const struct checklist *c);
 /* Sets `into->conditions`, which `into` then owns. */
 void checklist_describe(const struct checklist *c, Orrery__TaskState *into);
 

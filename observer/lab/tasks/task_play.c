@@ -69,6 +69,7 @@ const Orrery__Lab *task_play_visible_lab(const struct task_play *p)
 
 static void clear_evidence(Orrery__TaskState *state)
 {
+    state->failing_event = 0;
     for (size_t i = 0; i < state->n_conditions; i++)
         state->conditions[i]->n_events = 0;
 }

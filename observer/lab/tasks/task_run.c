@@ -269,6 +269,8 @@ Orrery__TaskState *task_run_state(const struct task_run *r)
             (char *)(uintptr_t) "All conditions are met. Keep it that way for a moment.";
     if (r->attempt->passed)
         state.lesson = r->lab->task->lesson;
+    else if (task_run_is_over(r) && task_is(r->lab, "tune"))
+        state.failing_event = checklist_failing_event(r->checklist);
     Orrery__TaskState *copy = message_copy(&state.base);
     checklist_describe(r->checklist, copy);
     return copy;

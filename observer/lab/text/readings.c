@@ -17,6 +17,7 @@ struct tally {
 struct reading_run {
     const char *name;
     struct measured value;
+    uint64_t range_end;
 };
 
 static uint64_t named_event_ordinal(void *ctx, const char *name)
@@ -94,7 +95,8 @@ void readings_measure(struct readings *all, const char *measure, uint64_t from, 
     buf_free(&text);
 }
 
-static void store_reading(struct readings *all, const Orrery__Reading *r, const struct measured *m)
+static void store_reading(struct readings *all, const Orrery__Reading *r, const struct measured *m,
+                          uint64_t range_end)
 {
     struct reading_run *kept = (struct reading_run *)(uintptr_t)find_reading(all, r->as);
     struct entry first = {0};
@@ -102,7 +104,7 @@ static void store_reading(struct readings *all, const Orrery__Reading *r, const 
         all->taken = must_grow(all->taken, all->n, all->n + 1, sizeof *all->taken);
         kept = &all->taken[all->n++];
     }
-    *kept = (struct reading_run){r->as, *m};
+    *kept = (struct reading_run){r->as, *m, range_end};
     enum number_unit unit = number_unit_named(m->unit);
     if (unit == NUMBER_PLAIN && strncmp(r->measure, "field ", 6) == 0)
         /* If the measurement reads an event's field, infer the unit from the suffix of the field's
@@ -139,8 +141,14 @@ void readings_record(struct readings *all, Orrery__Reading *const *readings, siz
         if (m.known && m.n_events == 0)
             use_range_ends_as_evidence(all, r, &m);
         if (m.known)
-            store_reading(all, r, &m);
+            store_reading(all, r, &m, to);
     }
+}
+
+uint64_t readings_range_end(const struct readings *all, const char *name)
+{
+    const struct reading_run *r = find_reading(all, name);
+    return r ? r->range_end : 0;
 }
 
 void readings_free(struct readings *all)

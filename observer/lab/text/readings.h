@@ -24,6 +24,8 @@ void readings_measure(struct readings *all, const char *measure, uint64_t from, 
  * the events numbered `first` to `last`. */
 void readings_record(struct readings *all, Orrery__Reading *const *readings, size_t n,
                      uint64_t first, uint64_t last);
+/* Returns the last event of the range that the reading covers, or 0 if there is no such reading. */
+uint64_t readings_range_end(const struct readings *all, const char *name);
 void readings_free(struct readings *all);
 
 #endif

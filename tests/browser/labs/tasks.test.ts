@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { ownObserver } from '../support/observer';
-import { actOn, axe, browse, desk, expectDrawn, go, hand, open, visit } from '../support/page';
+import { actOn, axe, browse, desk, expectDrawn, go, hand, open, visit, visitLive } from '../support/page';
 import { paused, type Simulation } from '../support/simulation';
 
 const [own, browser] = await Promise.all([ownObserver(), browse()]);
@@ -90,6 +90,28 @@ describe('tasks', () => {
         await solved.waitFor();
         await go(page, '#/');
         await page.getByRole('link', { name: /Heartbeats.*3 of 3 tasks/ }).waitFor();
+        expect(complaints).toEqual([]);
+    });
+
+    it('show the failing moment of a test, and link to their chapters', async () => {
+        const { page, complaints } = await open(browser, desk, 'dark');
+        const panel = page.getByRole('complementary', { name: 'Task' });
+        const account = page.locator('.account');
+        await visitLive(page, own.address, '#/task/quorum/quorum-sizes?set=w=2&set=r=4');
+        const staleRead = account.getByText(/v1/).first();
+        await page.getByText(/^Replay, step/).waitFor();
+        await staleRead.waitFor();
+        await page.getByRole('button', { name: 'Back to live' }).click();
+        await staleRead.waitFor({ state: 'detached' });
+        await panel
+            .locator('.checks .bad')
+            .getByText(/^e\d+$/)
+            .first()
+            .click();
+        await staleRead.waitFor();
+
+        await page.evaluate(() => (location.hash = '#/task/wal/bad-recovery'));
+        await panel.locator('a[href="#/lab/wal/chapter/torn-write"]').waitFor();
         expect(complaints).toEqual([]);
     });
 
