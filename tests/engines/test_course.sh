@@ -7,7 +7,6 @@ isolate
 . "$ORRERY_ROOT/tests/container/scenario.sh"
 
 owner=1234:5678 # The image knows neither this user nor this group.
-export ORRERY_PORT=8400
 
 course() { docker-compose run --rm -T course "$@"; }
 
@@ -56,6 +55,7 @@ require "the course image loads" docker load -i "${image%/*}/course.tar"
 mkdir -m 700 "$scratch/My course é" && cd "$_" || exit
 cp "$ORRERY_ROOT"/{deploy/course/compose.yaml,starters/python/orrery.py} .
 cp "$ORRERY_ROOT/tests/programs/ids.py" node.py
+echo ORRERY_PORT=8400 >.env
 chown -R "$owner" .
 
 check "Python has the browser's minor version" python_matches_browser
