@@ -321,32 +321,30 @@ sandbox:
       label: Send 3 records
       explains: "{disturbed} = 0 or {accepted} > 0 or {rejections} > 0"
       # A restart ends the producer's retries, and makes it report which broker leads the partition now.
-      setup: {do: restart n6, until: [{event: start node=n6}, {event: producer.Learned leaders>0, catch: "leader = leaders.0"}], within_ms: 3000, optional: true, waits_for: the producer to find a leader}
+      setup:
+        - {pace: 1, do: restart n6, until: [{event: start node=n6}, {event: producer.Learned leaders>0, as: ready, catch: "leader = leaders.0"}], within_ms: 3000, optional: true, waits_for: the producer to find a leader}
+        - {if: "{crash} != 3", pace: 0.008, wait_ms: 50} # Real processes take 50 ms to change their pace.
       steps:
         # The pauses let the leader finish one change of the ISR before the next one begins.
         - {if: "{crash} = 3 and {leader} != 1", do: kill n1, wait_ms: 250}
         - {if: "{crash} = 3 and {leader} != 2", do: kill n2, wait_ms: 250}
         - {if: "{crash} = 3 and {leader} != 3", do: kill n3}
         - {if: "{crash} = 3 and {leader} > 0", until: [{event: kafka.Broker node=n$leader alive=false, count: 2}], within_ms: 2000, optional: true}
-        - {if: "{crash} = 3", wait_ms: 100}
-        - pace: 0.008
-          do: do n6 send k$attempt A$attempt k$attempt B$attempt k$attempt C$attempt
-          until: [{event: order node=n6, as: sent, catch: "sender = node"}]
-          wait_ms: 18
-          within_ms: 250
-          optional: true
-        - {if: "{acks} > 1 or {disturbed} = 1 or {crash} = 3", pace: 0.15}
-        - if: "{sender} > 0"
+        - {if: "{crash} = 3", pace: 0.1, wait_ms: 100}
+        - do: do n6 send k$attempt A$attempt k$attempt B$attempt k$attempt C$attempt
+          wait_ms: 22
+        - {if: "{acks} = 1", wait_ms: 12}
+        - if: "{leader} > 0"
+          pace: 0.15
           until:
-            - {event: kafka.Appended topic=notes follower=false, after: sent, catch: ["epoch = leader_epoch", "base = offset", "victim = node"]}
-            - {event: kafka.Record key=k$attempt, count: 3, after: sent, as: stored}
-          within_ms: 250
+            - {event: kafka.Appended topic=notes follower=false, after: ready, catch: ["epoch = leader_epoch", "base = offset", "victim = node"]}
+            - {event: kafka.Record key=k$attempt, count: 3, after: ready, as: stored}
+          within_ms: 400
           optional: true
-        - {if: "{victim} > 0 and {acks} > 0", until: [{event: producer.Confirmed, count: 3, after: sent, as: acked}], within_ms: 900, optional: true}
-        - {if: "{acks} = 1", wait_ms: 6} # The acknowledgment stays in view for a moment.
+        - {if: "{victim} > 0 and {acks} > 0", until: [{event: producer.Confirmed, count: 3, after: ready, as: acked}], within_ms: 900, optional: true}
         - {if: "{crash} = 2 and {acked.offset} >= 0 or {crash} = 2 and {acks} = 0 and {stored.offset} >= 0", do: kill n$victim}
-        - {if: "{victim} > 0", pace: 0.15, until: [{event: exit node=n$victim, after: sent, as: crashed}], within_ms: 350, optional: true}
-        - {if: "{crashed.node} > 0", pace: 0.5, until: [{event: kafka.Led topic=notes epoch>$epoch leader>0, after: sent, as: elected, catch: "survivor = leader"}], within_ms: 3000, optional: true}
+        - {if: "{victim} > 0", until: [{event: exit node=n$victim, after: ready, as: crashed}], within_ms: 350, optional: true}
+        - {if: "{crashed.node} > 0", pace: 0.5, until: [{event: kafka.Led topic=notes epoch>$epoch leader>0, after: ready, as: elected, catch: "survivor = leader"}], within_ms: 3000, optional: true}
         - {pace: 1, wait_ms: 200}
       restore:
         - {pace: 1, do: [link all all --delay 10ms, restart n6]}
@@ -401,7 +399,7 @@ sandbox:
       say:
         - {if: "{kept} >= 0", say: "{kept} survived"}
         - {if: "{copies} > 0", say: replicated}
-        - {if: "{accepted} > 0", say: leader only}
+        - {if: "{accepted} > 0 and {crash} = 3", say: leader only}
         - {if: "{rejections} > 0", say: rejected}
   experiments:
     - {goal: Lose a record that the leader has acknowledged., reached: "{acks} = 1 and {kept} < {acknowledged} and {accepted} <= 3", show_me: crash=leader}
