@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Fold } from '../src/model/fold';
-import { byClock, inWindow, levelAt, slots, tokensIn, type Lane, type Verdict } from '../src/stages/rate-limiting/limits';
+import { byClock, inWindow, levelAt, slots, type Lane, type Verdict } from '../src/stages/rate-limiting/limits';
 import { apply, disputed, judges, ratelimit, type RateLimit } from '../src/stages/rate-limiting/ratelimit';
 import { happenings } from './recorded';
 
@@ -24,7 +24,6 @@ describe('between two events', () => {
         const b = lane(0, { level: 0.5, levelAt: 1000 });
         expect(levelAt(b, 1000)).toBe(0.5);
         expect(levelAt(b, 1125)).toBe(1);
-        expect(tokensIn(b, 1, 1000)).toBe(125);
         expect(levelAt(b, 9000)).toBe(3);
     });
     it('a meter drains', () => {

@@ -53,11 +53,6 @@ export function levelAt(lane: Lane, at: number): number {
     return Math.max(0, lane.level - moved);
 }
 
-/** Until the bucket has so many tokens. */
-export function tokensIn(lane: Lane, tokens: number, at: number): number {
-    return (Math.max(0, tokens - levelAt(lane, at)) * lane.rule.period) / lane.rule.count;
-}
-
 export function passedBy(v: Verdict, at: number): boolean {
     return v.out > 0 && v.out <= at;
 }
