@@ -5,6 +5,7 @@ group: system-design
 promise: How a server decides which requests to reject.
 groups: [{protocol: limiter, count: 1}]
 beats: [{title: Start, do: restart n1, until: [{event: start}], say: The limiter has restarted.}]
+invariants: [{text: No request is rejected needlessly, checker: limiter, invariant: no-needless-refusal}]
 terms:
   - name: rate limiter
     say: A component that caps how many of a client's requests reach a server in a given time. This is also called throttling.
