@@ -6,7 +6,6 @@
     import { isNarrow, type Point } from '../../shared/geometry';
     import Link from '../../shared/Link.svelte';
     import { crossPath, pictureScale, placeMarkers } from '../../shared/scale';
-    import type { Delivery } from '../deliveries';
     import type { Verdict } from '../limits';
     import type { RateLimit } from '../ratelimit';
     import Flow from './Flow.svelte';
