@@ -376,7 +376,7 @@ sandbox:
         - {if: "{kept} >= 3", say: All three records survived the crash}
         - {if: "{kept} = 0 and {acknowledged} >= 3 and {accepted} = 3", say: All three acknowledged records were lost}
         - {if: "{kept} >= 0", say: "The new leader had {kept} of the 3 records"}
-        - {if: "{accepted} = 0 and {rejections} > 0", say: The leader rejected the writes}
+        - {if: "{acknowledged} = 0 and {rejections} > 0", say: The leader rejected the writes}
         - {if: "{copies} > 0", say: The followers copy the records}
         - {if: "{accepted} > 0", say: Only the leader has the records}
         - The producer has three records to send
