@@ -3,11 +3,11 @@
     import { bytes } from '../../model/format';
     import { isDead } from '../../model/processes';
     import FateMark from './FateMark.svelte';
-    import { algorithms } from './limits';
+    import { algorithms, levelAt, tokenBucket } from './limits';
     import { disputed, type Asked, type Gateway } from './ratelimit';
 
-    let { asked, rows, key, picked, nameOf, onpick, onjump }: {
-        asked: Asked[]; rows: Gateway[]; key: string; picked: number[]; nameOf: (node: number) => string;
+    let { asked, rows, key, at, picked, nameOf, onpick, onjump }: {
+        asked: Asked[]; rows: Gateway[]; key: string; at: number; picked: number[]; nameOf: (node: number) => string;
         onpick: (node: number) => void; onjump: (ordinal: number) => void;
     } = $props();
     const words = { acc: 'accepted', shp: 'delayed', rej: 'rejected' };
@@ -17,7 +17,7 @@
         return g.share || rows.filter(r => r.algorithm === g.algorithm).length > 1 && g.node > 6 ? `shared ${nameOf(g.node)}` : (algorithms[g.algorithm] ?? nameOf(g.node));
     }
     function measure(el: HTMLElement): { destroy: () => void } {
-        const look = new ResizeObserver(() => (fits = Math.floor((el.clientWidth - 330) / 23)));
+        const look = new ResizeObserver(() => (fits = Math.floor((el.clientWidth - 375) / 23)));
         look.observe(el);
         return { destroy: () => look.disconnect() };
     }
@@ -29,7 +29,7 @@
         <caption class="sr">Each limiter's decision on each request for key {key}</caption>
         <thead><tr><th scope="col" class="who">request</th>
             {#each shown as a (a.number)}<th scope="col" class:div={disputed(a)}>{a.number}</th>{/each}
-            <td class="fill"></td><th scope="col" class="tot">accepted</th><th scope="col" class="tot">delayed</th><th scope="col" class="tot">rejected</th><th scope="col" class="tot">memory</th></tr></thead>
+            <td class="fill"></td><th scope="col" class="tot">tokens</th><th scope="col" class="tot">accepted</th><th scope="col" class="tot">delayed</th><th scope="col" class="tot">rejected</th><th scope="col" class="tot">memory</th></tr></thead>
         <tbody>
             {#each rows as g (g.node)}
                 {@const lane = g.lanes[key]}
@@ -39,7 +39,7 @@
                         {@const v = a.verdicts[g.node]}
                         <td class:div={disputed(a)}>{#if v}<button type="button" aria-label={`request ${a.number}: ${words[v.fate]}`} onclick={() => onjump(v.event)}><svg class="fig" width="14" height="14" viewBox="0 0 14 14" aria-hidden="true"><FateMark fate={v.fate} x={7} y={7} r={v.fate === 'rej' ? 4.6 : 5} /></svg></button>{:else}<i></i>{/if}</td>
                     {/each}
-                    <td class="fill"></td><td class="tot">{lane?.acc ?? 0}</td><td class="tot">{lane?.shp ?? 0}</td><td class="tot">{lane?.rej ?? 0}</td><td class="tot">{lane ? bytes(lane.stateBytes) : ''}</td>
+                    <td class="fill"></td><td class="tot">{lane?.algorithm === tokenBucket && !isDead(g.life) ? levelAt(lane, at).toFixed(1) : ''}</td><td class="tot">{lane?.acc ?? 0}</td><td class="tot">{lane?.shp ?? 0}</td><td class="tot">{lane?.rej ?? 0}</td><td class="tot">{lane ? bytes(lane.stateBytes) : ''}</td>
                 </tr>
             {/each}
         </tbody>

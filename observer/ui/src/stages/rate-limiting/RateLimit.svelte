@@ -36,6 +36,6 @@
     {#if s.keys.length > 1}
         <div class="whose"><span class="qq">Key</span><div class="seg" role="group" aria-label="Key">{#each s.keys as k (k)}<button type="button" class="b" class:on={k === key} aria-pressed={k === key} onclick={() => (chosenKey = k)}>{k || '(empty)'}</button>{/each}</div></div>
     {/if}
-    <Ledger {asked} {rows} {key} picked={[target]} {nameOf} {onpick} {onjump} />
+    <Ledger {asked} {rows} {key} {at} picked={[target]} {nameOf} {onpick} {onjump} />
     {#if frame}{@render half(frame)}{/if}
 {:else}<p class="empty">No limiter has received a request yet.</p>{/if}
