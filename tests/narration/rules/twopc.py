@@ -37,7 +37,7 @@ scenario = Scenario(
     scripts=(
         "twopc 70284 0 lab variant=presumed-commit; 4300; do n6 pay a b=5; 2900; disk n4,n1 --slow 5s; 10; ask n1 MSET a 1 b 1; 13000",
         "twopc 70132 2 fast; 4226; hold n2 --only Ack; 12000",
-        "twopc 1 sandbox two-phase-commit; crash; +15ms kill n5",
+        "twopc 1 sandbox two-phase-commit; pay crash=before; +15ms kill n5",
         "twopc 1 0 slow vote_timeout_ms=8000; 1000; disk n2,n3 --slow 1500ms; 4000",
         f"{IN_DOUBT}; do n2 decide 1 commit; 500; restart n1; 3000",
         f"{IN_DOUBT}; link n1 n2 --cut; 1000; restart n1; 3000; heal; 3000",
@@ -55,7 +55,7 @@ scenario = Scenario(
         "twopc 3247 3 fast; 4373; ask n1 BEGIN; break n2 --at twopc.Voted --then pause; 7000; ask n1 INCR c; 6000",
         "twopc 3141 0 lab lazy_ack=true; 4352; link n4 all --delay 900ms; 5900; cut n4,n5/others; 1500",
         "twopc 1 0 slow; 300; set n1 decision_log=raft; 10; pause n2; 40",
-        "twopc 1 sandbox two-phase-commit; hang timeout=1000; kill n1; pay timeout=1000",
+        "twopc 1 sandbox two-phase-commit; pay; +750ms pause n1; kill n1; pay",
         "twopc 1 0 slow; 200; do n1 ask BEGIN; do n1 ask SET a 1; do n1 ask COMMIT; 600",
         "twopc 1 0 slow; 200; cut n2/others; remove n1; heal; 40; link n6 all --delay 400ms; 40",
         "twopc 1 0 slow variant=presumed-commit; 1000; break n1 --at twopc.Decided; 1500; restart n1; 1000",
