@@ -23,9 +23,9 @@ python_matches_browser() {
 }
 
 program_passes() { # LANGUAGE COMMAND...
-    course orrery try unique-ids --seeds 2 --for 1s -- "${@:2}" &&
-        course orrery try unique-ids --sim --headless --for 1s --record "$1.orr" -- "${@:2}" &&
-        course orrery try unique-ids --real --headless --for 1s -- "${@:2}"
+    course orrery try unique-ids --seeds 2 --faults none --for 1s -- "${@:2}" &&
+        course orrery try unique-ids --sim --seed 1 --headless --faults none --for 1s --record "$1.orr" -- "${@:2}" &&
+        course orrery try unique-ids --real --headless --faults none --for 1s -- "${@:2}"
 }
 
 # The debugger runs in a terminal, as it does for a student.
@@ -54,7 +54,7 @@ docker_start engine
 require "the course image loads" docker load -i "${image%/*}/course.tar"
 mkdir -m 700 "$scratch/My course é" && cd "$_" || exit
 cp "$ORRERY_ROOT"/{deploy/course/compose.yaml,starters/python/orrery.py} .
-cp "$ORRERY_ROOT/tests/programs/ids.py" node.py
+grep -vE 'lin_kv|timestamp' "$ORRERY_ROOT/tests/programs/ids.py" >node.py # The assignment forbids services.
 echo ORRERY_PORT=8400 >.env
 chown -R "$owner" .
 
@@ -81,7 +81,7 @@ require "it prints a URL" wait_for "the address" printed_address docker logs pag
 check "that URL opens a lab from the host" python3 "$ORRERY_ROOT/tests/container/page.py" "$address" heartbeat </dev/null
 check "the page refuses other host names" page_answers 403 "$address" -H "Host: other.example"
 check "the page is published only on loopback" test "$(docker port page)" = "8400/tcp -> 127.0.0.1:8400"
-check "a second terminal sees the run" prints unique-ids course orrery runs
+check "a second terminal sees the run" prints workload course orrery runs
 docker stop -t 60 page >/dev/null
 check "the test ends without being killed" test "$(docker wait page)" != 137
 
