@@ -43,7 +43,7 @@ static int do_line(struct lab_play *p, const char *line, char *why, size_t why_s
     if (!p->again)
         return p->options.lab->n_beats ? session_act_automatically(p->session, line, why, why_size)
                                        : session_act(p->session, line, NULL, &seq, why, why_size);
-    if (session_act_again(p->session))
+    if (session_act_again(p->session, p->options.lab->n_beats ? NULL : line))
         return 0;
     snprintf(why, why_size, "the command was refused");
     return ERROR_REFUSED;
@@ -286,7 +286,10 @@ static bool tell(struct lab_play *p, uint64_t ms, const Orrery__LabDo *verb, cha
 
 static bool viewer_wants(void *play, const Orrery__LabDo *verb, char *why, size_t why_size)
 {
-    return tell(play, viewers_ms(play), verb, why, why_size);
+    struct lab_play *p = play;
+    if (!p->options.lab->n_beats) /* A sandbox must see the same events as its share link will. */
+        session_flush_events(p->session);
+    return tell(p, viewers_ms(p), verb, why, why_size);
 }
 
 /* Only a simulated run is ever lived again. One that nobody is led through goes on by other rules.

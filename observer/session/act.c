@@ -77,6 +77,15 @@ static Orrery__Command *parse_line(struct session *s, const char *line, const st
     return command;
 }
 
+bool act_has_same_verb(struct session *s, const char *line, const Orrery__Command *command)
+{
+    char text[200];
+    Orrery__Command *parsed = parse_line(s, line, &(struct why){text, sizeof text});
+    bool same = parsed && command && parsed->verb_case == command->verb_case;
+    orrery__command__free_unpacked(parsed, NULL);
+    return same;
+}
+
 /* Parses a line in which the user calls the nodes by their program's names. */
 static Orrery__Command *parse_program_line(struct session *s, const char *line,
                                            const struct why *why)
@@ -320,7 +329,7 @@ static bool complete(struct session *s, Orrery__Command *c, const struct why *wh
 
 /* What was due before a command happens before it, also where the command comes at the instant of
  * another one: so that it can be given again at its time, and finds the same. */
-static void settle(struct session *s)
+void session_flush_events(struct session *s)
 {
     if (s->options.simulated)
         cluster_sim_run(s->cluster, cluster_now(s->cluster));
@@ -396,7 +405,7 @@ static int act(struct session *s, const char *line, const Orrery__Command *given
         }
         buf_append(&printed, bytes_str(note ? note : program_hold_warning(s, command)));
         buf_append(&printed, bytes_of("", 1));
-        settle(s);
+        session_flush_events(s);
         *seq = tell_timeline(s, (const char *)printed.base, command, note != NULL, in_attempt);
         error = carry_out(s, command, *seq, why, why_size);
     }
@@ -419,7 +428,7 @@ int session_act(struct session *s, const char *line, const Orrery__Command *comm
 void act_again(struct session *s, const Orrery__Operator *done)
 {
     char why[200]; /* What was refused then is refused again. */
-    settle(s);
+    session_flush_events(s);
     uint64_t seq = tell_timeline(s, done->line, done->command, done->automatic, done->in_attempt);
     (void)carry_out(s, done->command, seq, why, sizeof why);
     if (done->command->verb_case == ORRERY__COMMAND__VERB_BREAK &&

@@ -75,11 +75,11 @@ static bool relive_step(struct session *s)
     return !command && !told;
 }
 
-bool session_act_again(struct session *s)
+bool session_act_again(struct session *s, const char *line)
 {
     uint64_t ns;
     const Orrery__Operator *command = s->reliving ? past_command(s->options.past, &ns) : NULL;
-    if (!command || ns > s->simulated_ns)
+    if (!command || ns > s->simulated_ns || (line && !act_has_same_verb(s, line, command->command)))
         return false;
     past_next(s->options.past);
     act_again(s, command);

@@ -149,6 +149,7 @@ int act_by_itself(struct session *s, const char *line, const char *note, char *w
                   size_t why_size);
 /* As it was done in the past of a fork. */
 void act_again(struct session *s, const Orrery__Operator *done);
+bool act_has_same_verb(struct session *s, const char *line, const Orrery__Command *command);
 
 /* recorded.c: the cluster of a run that is a recording. */
 #define recorded_refusal                                                                           \

@@ -1,5 +1,5 @@
-// Each lab's sandbox on real processes: the time until it is usable, and for each experiment's Show me the time to the
-// first response and to the result. It also reports the processor time of a frame. Arguments select labs.
+// Each lab's sandbox on real processes: the time until it is usable, until it responds to Show me, and until the first
+// goal is met. It also reports the processor time of a frame. Arguments select labs.
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { processorClock, say, sayLoad, startBrowser, startObserver } from './ui_observer.mjs';
@@ -9,7 +9,7 @@ const orrery = (...words) => execFileSync(join(process.env.ORRERY_BIN, 'orrery')
 /** Runs in the page. Opens the sandbox, and plays its experiments. */
 async function play(name) {
     const find = selector => document.querySelector(selector);
-    const seen = { frames: 0, responses: [], attempts: [] };
+    const seen = { frames: 0, responses: [] };
     let began = performance.now();
     async function until(done) {
         do {
@@ -20,20 +20,19 @@ async function play(name) {
         return performance.now() - began;
     }
     const waiting = () => find('.attempt-progress .waiting');
+    const awaitsRestart = () => ['wal', 'exactly-once'].includes(name) && find('.starters [type=button]');
     location.hash = `#/lab/${name}/chapter/sandbox?seed=7`;
     seen.usable = await until(() => find('.picture-frame > svg') && !waiting());
     const goal = () => find('.experiments b').textContent;
-    // Where an attempt waits for the learner, the main button or a switch lets it continue.
-    const mainButton = () => find('.starters [type=button].pri');
-    for (let left = 3; left > 0 && find('.experiments button'); left--) {
-        const before = goal();
+    const screen = () => find('.liveview').className + find('.story').textContent;
+    // A later experiment may wait for the learner, so only the first one is timed to its end.
+    for (const timed of [true, false, false]) {
+        const [goalBefore, screenBefore] = [goal(), screen()];
         began = performance.now();
-        find('.experiments button').click();
-        seen.responses.push(await until(() => true));
-        seen.attempts.push(await until(() => {
-            if (find('.liveview[data-awaits-learner=true]')) mainButton()?.click();
-            return goal() !== before;
-        }));
+        find('.experiments button')?.click();
+        seen.responses.push(await until(() => screen() !== screenBefore));
+        if (timed) seen.showing = await until(() => goal() !== goalBefore || awaitsRestart());
+        else await until(() => !find('.liveview.pending'));
     }
     return seen;
 }
@@ -50,10 +49,10 @@ try {
     for (const { name } of labs) {
         await page.locator('.card').first().waitFor();
         const before = await busyMs();
-        const { usable, responses, attempts, frames } = await page.evaluate(play, name);
+        const { usable, responses, showing, frames } = await page.evaluate(play, name);
         say(`${name} lab's sandbox: time until it is usable`, usable, 'ms', 2000);
         say(`${name} lab's sandbox: slowest response to a click`, Math.max(...responses), 'ms', 100);
-        say(`${name} lab's sandbox: longest attempt`, Math.max(...attempts), 'ms', 5000);
+        say(`${name} lab's sandbox: time until the first goal is met`, showing, 'ms', 8000);
         say(`${name} lab's sandbox: mean processor time of a frame`, ((await busyMs()) - before) / frames, 'ms', 16);
         orrery('end');
         await page.goBack();

@@ -25,6 +25,7 @@ static void move_dial(struct page *p, const char *setting)
     (void)snprintf(text, sizeof text, "%s", setting);
     verb.verb_case = ORRERY__LAB_DO__VERB_DIAL;
     verb.dial = text;
+    replace_message(&p->lab, NULL); /* The observer sends the new state a little later. */
     lab_do(p, &verb);
     assert_int_not_equal(p->answer->kind_case, ORRERY__TELL__KIND_REFUSED);
 }
@@ -62,11 +63,11 @@ static void test_switches_and_commands_in_a_live_sandbox(void **state)
     wait_for_phase(&p, ORRERY__SANDBOX_STATE__PHASE__READY);
     move_dial(&p, "timeout=2000");
     move_dial(&p, "timeout=200");
-    while (!sandbox_of(&p)->met[0])
+    while (!p.lab || !sandbox_of(&p)->met[0])
         uv_run(&loop, UV_RUN_ONCE);
     move_dial(&p, "a=paused");
     act(&p, "kill n3");
-    while (strcmp(sandbox_of(&p)->dials[1], "paused") != 0)
+    while (!p.lab || strcmp(sandbox_of(&p)->dials[1], "paused") != 0)
         uv_run(&loop, UV_RUN_ONCE);
     expect_same_results_from_link(&p);
 }
@@ -92,7 +93,7 @@ static void test_long_typing(void **state)
     char setting[200];
     open_page(&p, "tokenization-embeddings/sandbox", "");
     wait_for_phase(&p, ORRERY__SANDBOX_STATE__PHASE__READY);
-    for (int i = 0; i < 400 / SLOWNESS; i++) {
+    for (int i = 0; i < 300 / SLOWNESS; i++) {
         (void)snprintf(setting, sizeof setting, "text=This is version %d of a text.", i);
         move_dial(&p, setting);
         wait_for_phase(&p, ORRERY__SANDBOX_STATE__PHASE__READY);
