@@ -110,10 +110,8 @@ async function walks() {
         });
 }
 
-/** Opens an assignment in Python, as if the computer had this many processors. */
-async function choosePython(page, served, assignment, source, processors) {
+async function choosePython(page, served, assignment, source) {
     page.setDefaultTimeout(1_200_000);
-    await page.addInitScript(value => Object.defineProperty(navigator, 'hardwareConcurrency', { value }), processors);
     await page.goto(`${served.address}#/assignment/${assignment}`, { waitUntil: 'networkidle' });
     if (served.sent.some(({ path }) => path.includes('python'))) throw new Error('Python was downloaded before it was chosen.');
     await page.getByLabel('Language').selectOption('Python');
@@ -136,11 +134,11 @@ async function peakTabMb(page) {
     return Math.max(...processInfo.filter(({ type }) => type === 'renderer').map(peakMb));
 }
 
-/** Tests an assignment's solution natively, with one worker, and with as many workers as the page allows. */
+/** Tests an assignment's solution with one worker, in the browser and natively. */
 async function measurePython(assignment) {
     const program = join(root, 'tests/assignments', assignment, 'solution.py');
-    const inBrowser = processors => withFreshPage(async (page, served) => {
-        await choosePython(page, served, assignment, readFileSync(program, 'utf8'), processors);
+    const { ms, mb } = await withFreshPage(async (page, served) => {
+        await choosePython(page, served, assignment, readFileSync(program, 'utf8'));
         await page.getByText('Downloading Python').waitFor({ state: 'detached' });
         const began = performance.now();
         await testAllSeeds(page, /passes this assignment/);
@@ -150,15 +148,14 @@ async function measurePython(assignment) {
     const began = performance.now();
     const { scenarios } = JSON.parse(execFileSync(join(bin, 'orrery'), ['try', assignment, '--json', '--jobs', '1', '--', 'python3', program], { env }));
     const native = performance.now() - began;
-    const { ms } = await inBrowser(1);
     say(`${assignment} in Python: one worker`, (60_000 * scenarios.reduce((sum, one) => sum + one.passed + one.inconclusive, 0)) / ms, 'seeds/min');
     say(`${assignment} in Python: time relative to native Python`, ms / native, 'times', 2);
-    say(`${assignment} in Python: peak memory of the tab`, (await inBrowser(16)).mb, 'MB', 600);
+    say(`${assignment} in Python: peak memory of the tab`, mb, 'MB', 600);
 }
 
 async function python() {
     await withFreshPage(async (page, served) => {
-        await choosePython(page, served, 'id-generator', 'raise Exception("ready")', 1);
+        await choosePython(page, served, 'id-generator', 'raise Exception("ready")');
         await testAllSeeds(page, /Exception: ready/);
         const ms = await page.evaluate(() => performance.now() - Math.max(...performance.getEntriesByType('resource').filter(({ name }) => name.includes('/python.')).map(one => one.responseEnd)));
         say('choosing Python fetches', served.sent.filter(({ path }) => path.includes('python')).reduce((sum, one) => sum + one.bytes, 0) / 1e6, 'MB');

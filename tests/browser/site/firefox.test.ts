@@ -72,8 +72,8 @@ describe.runIf(site !== '' && executablePath !== '')('a site in Firefox', () => 
 node = orrery.Node()
 node.on("generate")(lambda request: node.reply(request, {"id": str(uuid.uuid4())}))
 node.run()`;
-        await page.addInitScript((code) => localStorage.setItem('orrery-code-id-generator.py', code), source);
         await page.goto(`${served.address}#/assignment/id-generator`);
+        await page.evaluate((code) => localStorage.setItem('orrery-code-id-generator.py', code), source);
         await page.getByLabel('Language').selectOption('Python');
         await page.getByRole('button', { name: 'Run', exact: true }).click();
         await page.getByRole('heading', { name: 'The partitions scenario passed with seed 1.' }).waitFor();

@@ -136,7 +136,7 @@ describe.runIf(site !== '')('the Python sandbox', () => {
     it.each([
         ['raft-persistence', 'everything', readSource('tests/assignments/raft-election/solution.py')],
         ['gossip-broadcast', 'lossy', readSource('tests/assignments/gossip-broadcast/solution.py')],
-        ['id-generator', 'restarts', everydayPython],
+        ['id-generator', 'partitions', everydayPython],
     ])('produces the same events as native Python in %s, scenario %s, seed 1', async (name, scenario, source) => {
         const cwd = mkdtempSync(join(tmpdir(), 'orrery-python-'));
         onTestFinished(() => rmSync(cwd, { recursive: true }));

@@ -154,6 +154,7 @@ describe.runIf(site !== '')('the workbench', () => {
         const right = /.*node\.send\(peer.*/.exec(broadcast)?.[0] ?? '';
         const wrong = `${right}; known[peer] = set(values)`; // This assumes that the message arrives.
         expect(await test(page, broadcast.replace(right, wrong))).toContain('Failed delivery check');
+        await page.evaluate(() => void Object.assign(window, { startsInDetails: false }));
         await page.getByRole('link', { name: 'Timeline' }).click();
         await press(page, 'Show log and source');
         await press(page, `Edit line ${broadcast.split('\n').indexOf(right) + 1}`);

@@ -7,7 +7,6 @@ export interface Scenario {
     name: string;
     summary: string;
     seeds: number;
-    nodes: number;
 }
 
 export type Verdict = 'proven' | 'refuted' | 'unknown' | 'nothing to judge';

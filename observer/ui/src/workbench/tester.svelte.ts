@@ -4,7 +4,7 @@ import type { Route } from '../model/route';
 import { Session } from '../model/session.svelte';
 import { SourceFrameSchema, type SourceFrame } from '../wire/gen/source_pb';
 import { loadSetup } from './course';
-import { languages, type Code, type Language } from './languages';
+import { languages, type Code } from './languages';
 import { linesInStack, linesToShow } from './origins';
 import type { Report, Scenario, Setup } from './protocol';
 import { Runner } from './runner';
@@ -18,18 +18,11 @@ export type Outcome =
     | { kind: 'passed'; seeds: number }
     | { kind: 'error'; text: string };
 
-const workersMax = 4;
-const pythonMb = { budget: 400, worker: 70, node: 22 }; // `./orrery bench site` checks the resulting total.
+// Every node has its own copy of Python, so a second worker would take the tab beyond 600 MB.
+const workersMax = { javascript: 4, python: 1 };
 const slowComputer =
     'The test is inconclusive, because a seed reached a time limit but passed when it was repeated. ' +
     'Your computer may have been busy, so try again.';
-
-/** Every node has its own copy of Python, so a larger cluster leaves memory for fewer workers. */
-function countWorkers(language: Language, scenarios: Scenario[]): number {
-    const nodes = Math.max(...scenarios.map((scenario) => scenario.nodes));
-    const fitting = language === 'python' ? pythonMb.budget / (pythonMb.worker + nodes * pythonMb.node) : Infinity;
-    return Math.max(1, Math.min(workersMax, navigator.hardwareConcurrency - 1, Math.floor(fitting)));
-}
 
 export class Tester {
     outcome = $state.raw<Outcome>({ kind: 'none' });
@@ -69,7 +62,7 @@ export class Tester {
     testAll(code: Code): Promise<void> {
         return this.runWithNewRunner(code, async (runner, setup) => {
             const total = this.scenarios.reduce((sum, scenario) => sum + scenario.seeds, 0);
-            const workers = countWorkers(code.language, this.scenarios);
+            const workers = Math.min(workersMax[code.language], Math.max(1, navigator.hardwareConcurrency - 1));
             while (this.runners.length < workers) this.runners.push(new Runner(setup));
             let before = 0;
             for (const [index, scenario] of this.scenarios.entries()) {

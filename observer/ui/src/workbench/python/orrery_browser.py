@@ -111,7 +111,8 @@ def report_limits() -> None:
     print_traceback = sys.excepthook
 
     def report(kind: Any, error: BaseException, trace: Any) -> None:
-        while trace and trace.tb_frame.f_globals is globals():
+        # The result panel is small, so the traceback starts in the learner's own code.
+        while trace and trace.tb_frame.f_code.co_filename != "node.py":
             trace = trace.tb_next
         print_traceback(kind, error.with_traceback(trace), trace)
         if isinstance(error, MemoryError):
