@@ -1,6 +1,7 @@
 /* Runs saved steps and compares the output. During a replay, the Python and Node.js launchers add
- * two kinds of lines to stdout: "@launcher NAME", and "@stack FRAMES<tab>LINE" for each line that
- * the program has written. */
+ * three kinds of lines to stdout: "@launcher NAME", "@folder PATH", and "@stack FRAMES<tab>LINE"
+ * for each line that the program has written. In a step that never ends, they also report stacks
+ * without a line. */
 #include "course/replay.h"
 
 #include "base/lines.h"
@@ -87,10 +88,21 @@ static void keep_stack_of_output(const struct replay *r, struct replay_pass *p, 
 {
     const uint8_t *frames = line.base + strlen("@stack "), *tab = memchr(line.base, '\t', line.len);
     struct entry e;
-    if (!tab || p->stack.len || !timeline_get(r->timeline, r->output, &e))
+    if (r->stuck && tab && tab > frames + strlen("[]"))
+        buf_clear(&p->stack); /* The last stack is the most likely to be inside the loop. */
+    if (!tab || p->stack.len)
         return;
-    if (matches_event(&e, bytes_of(tab + 1, (size_t)(line.base + line.len - tab - 1))))
+    if (r->stuck ||
+        (timeline_get(r->timeline, r->output, &e) &&
+         matches_event(&e, bytes_of(tab + 1, (size_t)(line.base + line.len - tab - 1)))))
         buf_append(&p->stack, bytes_of(frames, (size_t)(tab - frames)));
+}
+
+static void keep_folder(struct replay_pass *p, struct bytes line)
+{
+    const size_t prefix = strlen("@folder ");
+    buf_clear(&p->folder);
+    buf_append(&p->folder, bytes_of(line.base + prefix, line.len - prefix));
 }
 
 static void read_other_lines(const struct replay *r, struct replay_pass *p, struct bytes log,
@@ -107,6 +119,8 @@ static void read_other_lines(const struct replay *r, struct replay_pass *p, stru
         bool stack = line_starts_with(line, "@stack ");
         if (line_starts_with(line, "@launcher "))
             p->launcher = line_contains(line, "python") ? REPLAY_PYTHON : REPLAY_NODE;
+        else if (line_starts_with(line, "@folder "))
+            keep_folder(p, line);
         else if (stack && step == r->target && !r->steps[step].exited)
             keep_stack_of_output(r, p, line);
         else if (!stack && p->printed && !is_message(line))
@@ -145,6 +159,8 @@ static bool take_step(const struct replay *r, struct replay_pass *p, const struc
     while (out.end == STEP_DONE && log.len > 0 && log.base[log.len - 1] != '\n')
         log.len--;
     read_other_lines(r, p, log, out.lines);
+    if (r->stuck && s == &r->steps[r->target] && out.end != STEP_LIMIT)
+        buf_clear(&p->stack);
     bool same =
         s->interrupted || (compare_ending(p, s, &out) && compare_stream(r, p, s, log, false) &&
                            compare_stream(r, p, s, out.lines, true));
@@ -170,6 +186,7 @@ void replay_pass_free(struct replay_pass *p)
         p->programs->stop(p->programs, p->program);
     buf_free(&p->difference);
     buf_free(&p->stack);
+    buf_free(&p->folder);
     buf_free(&p->crash_log);
     buf_free(&p->log);
 }

@@ -27,8 +27,11 @@ struct replay {
     /* The target's incarnation has the steps from `incarnation` up to, but not including, `end`.
      * `begin` is earlier if previous incarnations have left files behind. */
     size_t begin, incarnation, end;
-    /* The steps during the client's operation that the event starts or ends, or only the target. */
+    /* The steps during the client's operation that the event starts or ends, or during the disk
+     * request that the target completes. Otherwise, it is only the target. */
     size_t first_related, last_related;
+    bool after_disk; /* The related steps are those of a disk request. */
+    bool stuck;      /* The target never ended, so the simulator reached a limit. */
     bool unanswered; /* The event belongs to an operation, but not to its reply. */
     bool unrelated;  /* Opening failed because no program caused or handled the event. */
     /* The line that the program wrote. For an input, it is the step's first message, or 0. */
@@ -57,10 +60,12 @@ struct replay_pass {
     uint64_t outputs;      /* The number of lines that have matched. */
     struct buf difference; /* Why the next step did not match, as printable lines. */
     bool unsupported;      /* The difference is that the program cannot be simulated. */
-    struct buf stack;      /* The JSON array [[PATH, LINE, FUNCTION], ...] for `output`. */
-    struct buf crash_log;  /* The stderr of the target step, if the program exited in it. */
-    struct buf log;        /* The unfinished line on stderr. */
-    bool ended;            /* The process has ended. */
+    struct buf stack; /* The JSON array [[PATH, LINE, FUNCTION], ...] for `output`, or for the place
+                         at which the program was stuck. */
+    struct buf folder;    /* The source folder with its final slash, if the launcher reported it. */
+    struct buf crash_log; /* The stderr of the target step, if the program exited in it. */
+    struct buf log;       /* The unfinished line on stderr. */
+    bool ended;           /* The process has ended. */
 };
 
 /* Continues up to, but not including, step `until`. Returns false at the first difference. */

@@ -4,6 +4,7 @@
 #include "base/lines.h"
 #include "base/must.h"
 #include "base/wire.h"
+#include "codec/json.h"
 #include "course/try_notice.h"
 #include "timeline/program_steps.h"
 
@@ -210,6 +211,44 @@ static void find_range_and_output(struct replay *r, size_t n, struct entry *e)
             r->output = i;
 }
 
+/* Reads a number from a message's body, if the message's `party` is the disk. */
+static bool read_disk_message(struct bytes line, const char *party, const char *key, int64_t *id)
+{
+    struct arena arena;
+    arena_init(&arena, 1 << 16);
+    const struct json *m = line.len ? json_parse(&arena, line, 2, NULL) : NULL;
+    bool found = json_is_text(json_get(m, party), "disk") &&
+                 json_int(json_get(json_get(m, "body"), key), id);
+    arena_free(&arena);
+    return found;
+}
+
+static bool sends_disk_request(const struct replay *r, const struct replay_step *s, int64_t id)
+{
+    enum { OUTPUT_TEXT = 3 };
+    struct entry e;
+    int64_t sent;
+    for (uint64_t i = s->first_event; i <= s->last_event && timeline_get(r->timeline, i, &e); i++)
+        if (e.node == r->node && e.head.body == ORRERY__EVENT__BODY_OUTPUT &&
+            read_disk_message(wire_bytes(e.head.payload, OUTPUT_TEXT), "dest", "msg_id", &sent) &&
+            sent == id)
+            return true;
+    return false;
+}
+
+/* A node decides before it writes to its disk, but reports the decision only afterward. */
+static void include_disk_requests(struct replay *r)
+{
+    int64_t id;
+    for (size_t i = r->target; i > r->incarnation && i + RELATED_STEPS_MAX > r->target; i--) {
+        if (!read_disk_message(r->steps[r->first_related].input.line, "src", "in_reply_to", &id))
+            break;
+        if (sends_disk_request(r, &r->steps[i - 1], id))
+            r->first_related = i - 1;
+    }
+    r->after_disk = r->first_related < r->target;
+}
+
 static void find_related_steps(struct replay *r)
 {
     struct timeline *t = r->timeline;
@@ -218,6 +257,7 @@ static void find_related_steps(struct replay *r)
     if (!timeline_get(t, r->event, &e))
         return;
     const struct notice_operation op = notice_read_operation(t, &e);
+    r->stuck = r->steps[r->target].interrupted && notice_read(t, &e).kind == NOTICE_LIMIT;
     r->unanswered = op.id && !op.answered;
     while (r->unanswered && r->last_related + 1 < r->end &&
            r->last_related < r->target + RELATED_STEPS_MAX &&
@@ -275,6 +315,8 @@ bool replay_open(struct replay *r, struct timeline *t, uint64_t event, char *why
     if (r->target < n) {
         find_range_and_output(r, n, &e);
         find_related_steps(r);
+        if (r->first_related == r->last_related)
+            include_disk_requests(r);
         return true;
     }
     if (e.head.mono_ns / 1000 <= r->saved_until_us)

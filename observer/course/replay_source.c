@@ -39,11 +39,10 @@ static void add_line(Orrery__SourceFunction *f, struct bytes text)
 static Orrery__SourceFunction *read_excerpt(const char *path, uint32_t marked)
 {
     Orrery__SourceFunction *f = new_message(&orrery__source_function__descriptor);
-    const char *slash = strrchr(path, '/');
     struct buf file = {0};
     char why[600];
     (void)file_read(path, FILE_MAX, &file, why, sizeof why);
-    f->path = must_copy(slash ? slash + 1 : path);
+    f->path = must_copy(path);
     f->first_line = marked > LINES_BEFORE ? marked - LINES_BEFORE : 1;
     f->lines = must_alloc(LINES_BEFORE + 1 + LINES_AFTER, sizeof(Orrery__SourceLine *));
     struct bytes rest = buf_bytes(&file), text;
@@ -130,6 +129,15 @@ static void add_crash_frames(Orrery__SourceSite *site, struct bytes log, bool in
                   bytes_str(kept[n].name));
 }
 
+/* Makes a path relative to the program's folder. A file outside it keeps only its name. */
+static void shorten_path(char *path, struct bytes folder)
+{
+    const char *slash = strrchr(path, '/'), *rest = slash ? slash + 1 : path;
+    if (folder.len > 1 && strlen(path) > folder.len && memcmp(path, folder.base, folder.len) == 0)
+        rest = path + folder.len;
+    memmove(path, rest, strlen(rest) + 1);
+}
+
 Orrery__SourceSite *replay_read_source(const struct replay_pass *pass)
 {
     Orrery__SourceSite *site = new_message(&orrery__source_site__descriptor);
@@ -138,6 +146,8 @@ Orrery__SourceSite *replay_read_source(const struct replay_pass *pass)
         add_crash_frames(site, buf_bytes(&pass->crash_log), pass->launcher == REPLAY_PYTHON);
     else if (pass->stack.len > 0)
         add_reported_frames(site, buf_bytes(&pass->stack));
+    for (size_t i = 0; i < site->n_frames; i++)
+        shorten_path(site->frames[i]->function->path, buf_bytes(&pass->folder));
     if (site->n_frames > 0)
         return site;
     orrery__source_site__free_unpacked(site, NULL);

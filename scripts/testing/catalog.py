@@ -239,7 +239,7 @@ class Catalog:
         for script in self.find("tests/programs/runtimes.sh"):
             needs = ("go", "wasi")
             yield Test("sim/programs/launchers", ["bash", script, "system"], Suite.EXTENDED, Load.COMPILES, needs, Report.LINES)
-            yield Test("launcher/runtimes", ["bash", script, "range"], Suite.BY_NAME, Load.COMPILES, needs, Report.LINES)
+            yield Test("launcher/runtimes", ["bash", script, "range"], Suite.BY_NAME, Load.COMPILES, (*needs, "gdb"), Report.LINES)
         for script in self.find("tests/programs/simulator.py"):
             for part, suite in (("quick", Suite.DEFAULT), ("limits", Suite.EXTENDED)):
                 command = [sys.executable, "-B", script, self.orrery, part]

@@ -4,9 +4,12 @@ With --trace, it writes the records that observer/cli/programs/debug_trace.h des
 """
 
 import importlib
+import json
 import linecache
 import os
 import re
+import signal
+import threading
 from typing import Any, Iterator
 
 gdb = importlib.import_module("gdb")  # The module exists only inside gdb.
@@ -35,6 +38,28 @@ def read_variables(frame: Any, line: int) -> dict[str, str]:
     return values
 
 
+def own_frames(functions: set[tuple[str, str]]) -> Iterator[Any]:
+    """Yields the innermost frame first, and leaves out main()."""
+    frame = gdb.newest_frame()
+    while frame:
+        if frame.function() and frame.name() != "main" and (frame.function().symtab.filename, frame.name()) in functions:
+            yield frame
+        frame = frame.older()
+
+
+def report_stuck_stack(functions: set[tuple[str, str]]) -> None:
+    """Interrupts a step that never ends, and writes its stack as the launchers do."""
+    timer = threading.Timer(1, os.kill, (gdb.selected_inferior().pid, signal.SIGINT))
+    mask = signal.pthread_sigmask(signal.SIG_BLOCK, signal.valid_signals())  # gdb needs its signals on the main thread.
+    timer.start()
+    signal.pthread_sigmask(signal.SIG_SETMASK, mask)
+    gdb.execute("continue", to_string=True)
+    timer.cancel()
+    if gdb.selected_inferior().pid:
+        stack = [(f.find_sal().symtab.fullname(), f.find_sal().line, f.name()) for f in own_frames(functions)]
+        os.write(1, f"\n@stack {json.dumps(stack[:3][::-1])}\n".encode())
+
+
 def trace(step: Any, functions: set[tuple[str, str]]) -> None:
     """Steps through the user's functions, each of which has a breakpoint, until the program ends."""
     calls: dict[int, tuple[Any, str, dict[str, str]]] = {}  # The frame, place and variables at each depth.
@@ -44,13 +69,10 @@ def trace(step: Any, functions: set[tuple[str, str]]) -> None:
         steps = step.hit_count
         if not gdb.selected_inferior().pid:
             return
-        stack = [gdb.newest_frame()]
-        while stack[-1].older():
-            stack.append(stack[-1].older())
-        own = [f for f in stack if f.function() and f.name() != "main" and (f.function().symtab.filename, f.name()) in functions]
+        own = list(own_frames(functions))
         depth = len(own) - 1
         calls = {at: call for at, call in calls.items() if at <= depth}
-        if own and own[0] == stack[0]:
+        if own and own[0] == gdb.newest_frame():
             frame, where = own[0], own[0].find_sal()
             place, values = f"{os.path.basename(where.symtab.filename)}:{where.line}", read_variables(frame, where.line)
             _, previous, known = calls[depth] if depth in calls and calls[depth][0] == frame else (None, "", {})
@@ -63,7 +85,7 @@ def trace(step: Any, functions: set[tuple[str, str]]) -> None:
                 if text:
                     os.write(1, f"\n@trace {kind} {depth}\t{at}\t{text}\n".encode(errors="replace"))
             calls[depth] = frame, place, values
-        gdb.execute("continue" if not own else "next" if own[0] == stack[0] else "finish", to_string=True)
+        gdb.execute("continue" if not own else "next" if own[0] == gdb.newest_frame() else "finish", to_string=True)
 
 
 def main() -> None:
@@ -74,9 +96,15 @@ def main() -> None:
     step = gdb.Breakpoint("orrery_step", internal=True)
     step.silent = True
     step.ignore_count = int(os.environ["ORRERY_DEBUG_STOP"])
-    gdb.execute(f"run {os.environ['ORRERY_DEBUG_ARGUMENTS']} <{steps} >{output} 2>&1", to_string=True)
+    arguments = f"{os.environ['ORRERY_DEBUG_ARGUMENTS']} <{steps} >{output} 2>&1"
+    gdb.execute(f"run {arguments}", to_string=True)
+    gdb.execute(f"set args {arguments}")  # The program has forked, and the user's `run` applies to the child.
     os.write(os.open(output, os.O_WRONLY | os.O_NOCTTY), b"@target\n")
     reached, step.ignore_count = step.hit_count, 1 << 30
+    if os.environ.get("ORRERY_DEBUG_TRACE") == "stack":
+        if gdb.selected_inferior().pid:
+            report_stuck_stack(set(functions))
+        return
     entries = [gdb.Breakpoint(source=file, function=name, internal=True) for file, name in functions]
     for entry in entries:
         entry.silent = True

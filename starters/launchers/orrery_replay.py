@@ -16,6 +16,7 @@ import os
 import pdb
 import re
 import sys
+from _thread import allocate_lock, get_ident
 from types import CoroutineType, FrameType, SimpleNamespace
 from typing import Any, Callable, Iterator, Optional
 
@@ -24,6 +25,9 @@ from orrery_world import LIBRARY_FOLDERS, real_write, replace, world
 
 FRAMES_MAX = 3
 VALUE_MAX = 120
+SAMPLE_SECONDS = 0.3
+
+start_new_thread = getattr(orrery_world, "start_new_thread")  # The one in _thread has been replaced.
 
 
 def is_installed(file: str) -> bool:
@@ -54,8 +58,17 @@ def own_frames(innermost: Optional[FrameType] = None) -> Iterator[FrameType]:
         frame = frame.f_back
 
 
+@functools.cache
+def program_folder() -> str:
+    """Returns the folder of the main script, or the one that contains the package of `python3 -m`."""
+    main = sys.modules["__main__"]
+    depth = main.__spec__.name.count(".") if main.__spec__ else 0
+    return (getattr(main, "__file__", None) or "").rsplit("/", depth + 1)[0] + "/"
+
+
 def place_of(frame: FrameType) -> str:
-    return f"{os.path.basename(frame.f_code.co_filename)}:{frame.f_lineno}"
+    path = frame.f_code.co_filename.removeprefix(program_folder())
+    return f"{os.path.basename(path) if os.path.isabs(path) else path}:{frame.f_lineno}"
 
 
 def source_of(frame: FrameType) -> str:
@@ -80,9 +93,42 @@ def divert_prints() -> None:
     replace(builtins, print=divert)
 
 
+def on_each_new_thread(action: Callable[[], None]) -> None:
+    def run(body: Callable[[], None]) -> None:
+        action()
+        body()
+
+    replace(orrery_world, start_new_thread=lambda body, _: start_new_thread(run, (body,)))
+
+
+def own_stack(innermost: Optional[FrameType] = None) -> list[tuple[str, int, str]]:
+    frames = list(own_frames(innermost))[:FRAMES_MAX]
+    return [(f.f_code.co_filename, f.f_lineno or f.f_code.co_firstlineno, f.f_code.co_name) for f in reversed(frames)]
+
+
+def sample_stacks(from_us: int) -> None:
+    """Reports where the running thread is during a step that never ends. This runs outside the scheduler."""
+    timer = allocate_lock()
+    timer.acquire()
+    while not timer.acquire(timeout=SAMPLE_SECONDS):
+        for thread, top in sys._current_frames().items() if world.now_us >= from_us else ():
+            if thread != get_ident() and top.f_code is not type(world).suspend.__code__ and (stack := own_stack(top)):
+                real_write(1, f"@stack {json.dumps(stack)}\t\n".encode())
+
+
 def report_stacks() -> None:
     notes = bytearray()
     flush = world.flush
+    last_return: list[tuple[str, int, str]] = []
+
+    def note_return(frame: FrameType, event: str, argument: Any) -> Any:
+        """Some libraries send what a handler returns, so none of the user's code is on the stack by then."""
+        if not is_own(frame):
+            return None
+        frame.f_trace_lines = False
+        if event == "return":
+            last_return[:] = [(frame.f_code.co_filename, frame.f_lineno, frame.f_code.co_name)]
+        return note_return
 
     def observe(stream: Any) -> None:
         write, unfinished = stream.write, ""
@@ -91,14 +137,14 @@ def report_stacks() -> None:
             nonlocal unfinished
             *lines, unfinished = (unfinished + text).split("\n")
             for line in lines:
-                frames = [[f.f_code.co_filename, f.f_lineno, f.f_code.co_name] for f in own_frames()]
-                notes.extend(f"@stack {json.dumps(frames[:FRAMES_MAX][::-1])}\t{line}\n".encode(errors="replace"))
+                notes.extend(f"@stack {json.dumps(own_stack() or last_return)}\t{line}\n".encode(errors="replace"))
             return write(text)
 
         stream.write = note
 
     def flush_with_notes(ending: bytes = b"") -> None:
-        flush(bytes(notes) + ending)
+        flush(b"@folder %s\n" % os.fsencode(program_folder()) + notes + ending)
+        last_return.clear()
         notes.clear()
 
     observe(sys.stdout)
@@ -107,9 +153,32 @@ def report_stacks() -> None:
     replace(world, flush=flush_with_notes)
     replace(pdb, set_trace=lambda **options: None)
     replace(bdb.Bdb, set_trace=lambda *args, **options: None)
+    if stuck_us := os.environ.get("ORRERY_REPLAY_STUCK"):
+        start_new_thread(sample_stacks, (int(stuck_us),))
+    else:
+        on_each_new_thread(lambda: sys.settrace(note_return))
+        sys.settrace(note_return)
 
 
 class Debugger(pdb.Pdb):
+    def __init__(self, terminal: tuple[Any, Any]) -> None:
+        super().__init__()  # Passing the streams here would disable line editing.
+        self.stdin, self.stdout = terminal
+
+    def interaction(self, *args: Any) -> None:
+        simulated = sys.stdin, sys.stdout
+        replace(sys, stdin=self.stdin, stdout=self.stdout)
+        try:
+            super().interaction(*args)
+        finally:
+            sys.stdin, sys.stdout = simulated
+
+    def lookupmodule(self, filename: str) -> Optional[str]:
+        """Finds the user's files by the end of their path, since the node runs in a different folder."""
+        loaded = [str(getattr(module, "__file__", "")) for module in list(sys.modules.values())]
+        own = [path for path in loaded if path.endswith("/" + filename) and not is_installed(path)]
+        return min(own, key=len) if own else super().lookupmodule(filename)
+
     def set_quit(self) -> None:
         os._exit(0)  # The program could catch the usual exception.
 
@@ -126,7 +195,7 @@ class Session:
         self.target = target
         self.searching = False
         self.attached = False
-        self.debugger = Debugger(stdin=terminal[0], stdout=terminal[1])
+        self.debugger = Debugger(terminal)
         # The first replay has already shown the output of the earlier steps.
         self.stderr = os.dup(2)
         os.dup2(os.open(os.devnull, os.O_WRONLY), 2)
@@ -164,7 +233,6 @@ class Session:
         if self.step > self.target:
             self.debugger.message(f"Your code runs next at {world.now_us / 1e6:.3f} s.")
         self.attach(frame)
-        self.debugger.set_step()
         return self.debugger.trace_dispatch(frame, event, argument)
 
     def attach(self, frame: FrameType) -> None:
@@ -179,18 +247,15 @@ class Session:
         return len(data)
 
     def install(self) -> None:
-        suspend, start_new_thread = world.suspend, getattr(orrery_world, "start_new_thread")
+        suspend = world.suspend
 
         def resume_traced(queue: Any) -> None:
             suspend(queue)
             self.trace_thread()
 
-        def run_traced(body: Callable[[], None]) -> None:
-            self.trace_thread()
-            body()
-
         replace(world, steps=SimpleNamespace(readline=self.next_step), suspend=resume_traced)
-        replace(orrery_world, real_write=self.show_messages, start_new_thread=lambda body, _: start_new_thread(run_traced, (body,)))
+        replace(orrery_world, real_write=self.show_messages)
+        on_each_new_thread(self.trace_thread)
         replace(pdb, set_trace=lambda **options: self.attach(sys._getframe(1)))
 
 

@@ -4,28 +4,36 @@
 // observer/cli/programs/debug_trace.h describes instead.
 'use strict';
 
-const { readFileSync, realpathSync } = require('node:fs');
+const { existsSync, readFileSync } = require('node:fs');
 const { basename } = require('node:path');
 const { inspect } = require('node:util');
-const { fileURLToPath } = require('node:url');
+const { Worker } = require('node:worker_threads');
+const { isOwn, originalPlace, programFolder, stackNote, toPath, translateStackTrace } = require('./sources.cjs');
 const { link, world } = require('./world.cjs');
 
-const FRAMES_MAX = 3;
 const VALUE_MAX = 120;
-const launchers = realpathSync(__dirname) + '/';
+const folder = programFolder();
 const { write } = link;
 
-const toPath = (name) => (name?.startsWith('file:') ? fileURLToPath(name) : (name ?? ''));
-const isOwn = (path) => path[0] === '/' && !path.startsWith(launchers) && !/\/node_modules\/|\/orrery\.js$/.test(path);
-
-function ownFrames() {
+function currentCalls() {
     const { prepareStackTrace, stackTraceLimit } = Error;
     Object.assign(Error, { prepareStackTrace: (_, calls) => calls, stackTraceLimit: 30 });
     const calls = new Error().stack;
     Object.assign(Error, { prepareStackTrace, stackTraceLimit });
-    return calls
-        .map((call) => [toPath(call.getFileName()), call.getLineNumber(), call.getFunctionName() || '<anonymous>'])
-        .filter(([path]) => isOwn(path));
+    return calls.map((call) => [call.getFileName(), call.getLineNumber(), call.getColumnNumber(), call.getFunctionName()]);
+}
+
+function sampleStacks(fromUs) {
+    const { read } = link;
+    let sampler;
+    link.read = () => {
+        const line = read();
+        if (!sampler && line.startsWith(`{"now":${fromUs},`)) {
+            sampler = new Worker(`${__dirname}/sampler.cjs`, { stdout: true, stderr: true });
+            sampler.unref();
+        }
+        return line;
+    };
 }
 
 function reportStacks() {
@@ -34,16 +42,21 @@ function reportStacks() {
     link.observe = (fd, text) => {
         const lines = (unfinished[fd] + text).split('\n');
         unfinished[fd] = lines.pop();
-        for (const line of lines) notes += `@stack ${JSON.stringify(ownFrames().slice(0, FRAMES_MAX).reverse())}\t${line}\n`;
+        for (const line of lines) notes += `${stackNote(currentCalls())}${line}\n`;
     };
     link.write = (fd, text) => {
-        write(fd, fd === 1 ? notes + text : text);
+        write(fd, fd === 1 ? notes + text : translateStackTrace(text));
         if (fd === 1) notes = '';
     };
+    process.on('uncaughtExceptionMonitor', (error) => {
+        const fatal = process.listenerCount('uncaughtException') === 0;
+        if (fatal && error instanceof Error) error.stack = translateStackTrace(error.stack);
+    });
+    if (process.env.ORRERY_REPLAY_STUCK) sampleStacks(process.env.ORRERY_REPLAY_STUCK);
     const { read } = link;
     link.read = () => {
         const line = read();
-        write(1, '@launcher node\n');
+        write(1, `@launcher node\n@folder ${folder}\n`);
         link.read = read;
         return line;
     };
@@ -114,23 +127,26 @@ function changedVariables(session, frame, known) {
 function traceLines(calls) {
     const { session, files } = breakEverywhere();
     const sources = {};
+    const linesOf = (path) => (sources[path] ??= existsSync(path) ? readFileSync(path, 'utf8').split('\n') : []);
     session.on('Debugger.paused', ({ params: { callFrames } }) => {
         const [frame, ...callers] = callFrames.filter(({ location }) => files.has(location.scriptId));
         if (frame !== callFrames[0]) return;
         const { location, functionLocation, functionName, returnValue } = frame;
-        const path = files.get(location.scriptId);
-        const place = `${basename(path)}:${location.lineNumber + 1}`;
+        const script = files.get(location.scriptId);
+        const [path, line] = originalPlace(script, location.lineNumber + 1, location.columnNumber + 1);
+        if (!isOwn(path)) return; // A bundle also contains libraries.
+        const place = `${path.startsWith(folder) ? path.slice(folder.length) : basename(path)}:${line}`;
         // A callback within one line, as in filter(), would only repeat that line.
         if (!functionName && calls[callers.length - 1]?.place === place) return;
-        const source = (sources[path] ??= readFileSync(path, 'utf8').split('\n'))[location.lineNumber] ?? '';
+        const source = linesOf(path)[line - 1] ?? '';
         const depth = callers.length;
         const record = (kind, at, text) => write(1, `@trace ${kind} ${depth}\t${at}\t${text}\n`);
         const id = JSON.stringify(functionLocation);
         const call = calls[depth]?.id === id ? calls[depth] : { id, known: new Map() };
         const changes = changedVariables(session, frame, call.known);
         const start = functionLocation?.lineNumber ?? 0;
-        const type = /\.on\((['"])(\w+)\1, *(async *)?$/.exec(sources[path][start]?.slice(0, functionLocation?.columnNumber));
-        const name = functionName || (type ? `the ${type[2]} handler` : `the function at line ${start + 1}`);
+        const type = /\.on\((['"])(\w+)\1, *(async *)?$/.exec(linesOf(script)[start]?.slice(0, functionLocation?.columnNumber));
+        const name = functionName || (type ? `the ${type[2]} handler` : `the function at line ${originalPlace(script, start + 1, Infinity)[1]}`);
         if (!call.place) record('call', place, name + (changes && `, with ${changes}`));
         else if (changes) record('value', call.place, changes);
         if (call.place !== place && /\w/.test(source)) record('line', place, source);

@@ -2,6 +2,7 @@
 
 import json
 import os
+import pty
 import re
 import select
 import shlex
@@ -52,6 +53,30 @@ node.on('broadcast', (request) => { messages.push(request.body.message); node.re
 node.on('read', (request) => node.reply(request, { messages }));
 node.every(300, function gossip() { return messages.length; });
 node.run();
+"""
+FORWARDING_PY = """from orrery import Node
+node = Node()
+node.on("echo")(lambda m: node.send("n3", {"type": "forward", "client": m.src, "id": m.body["msg_id"], "echo": m.body["echo"]}))
+@node.on("forward")
+def answer(m):
+    node.send(m.body["client"], {"type": "echo_ok", "in_reply_to": m.body["id"], "echo": m.src == "n3" and m.body["echo"]})
+node.run()
+"""
+# Only n3 forgets its IDs in a restart.
+FORGETFUL_PY = """from orrery import Node
+node = Node()
+ids = []
+@node.on("init")
+async def recover(request):
+    saved = await node.disk.load()
+    ids.extend([] if node.id == "n3" else saved)
+    node.reply(request)
+@node.on("generate")
+async def generate(request):
+    ids.append(new := f"{node.id}-{len(ids)}")
+    await node.disk.append(new)
+    node.reply(request, {"id": new})
+node.run()
 """
 CACHED_PROPERTY_PY = """import functools, threading
 class Slow:
@@ -120,6 +145,25 @@ class Reports(Case):
         Path("node.py").write_text("import threading\n" + ECHO_PY.replace(
             "count += 1", "return threading.Thread(target=lambda: typo).start()"))
         self.fail_echo(PYTHON, r"stack trace.*Traceback.*\n +NameError")
+
+    def test_a_missing_await_is_quoted(self):
+        Path("node.py").write_text("async def save(): pass\n" + ECHO_PY.replace("count += 1", "count += 1; save()"))
+        self.fail_echo(PYTHON, r"this warning[^\n]*\n[^\n]*node.py:8: [^\n]*'save' was never awaited")
+
+    def test_a_forwarded_request_names_the_node_that_replied(self):
+        Path("node.py").write_text(FORWARDING_PY)
+        self.orrery(f"try echo --nodes 3 --for 2s --seeds 1 --no-shrink --record run.orr -- {PYTHON}", 1, "n3 returned a different")
+        self.orrery("incidents run.orr", 0, r"asked n[12] [^\n]*and n3 ")
+
+    def test_several_explanations_get_headings(self):
+        Path("node.js").write_text(ECHO_JS.replace("count += 1;", "if (++count === 1) node.send(request.src, { type: 'extra' });"))
+        self.fail_echo("node node.js", "About the replies check:.*About the echo check:")
+
+    def test_a_trace_starts_before_the_recovery_of_the_node_that_failed(self):
+        Path("node.py").write_text(FORGETFUL_PY)
+        report = self.orrery(f"try unique-ids --nodes 3 --faults power --for 2s --fault-interval 700ms --rate 30 --seed 1 --seeds 1 "
+                             f"--set timeout_ms=100 --no-shrink --record run.orr -- {PYTHON}", 1, "restarted (all|n[12])")
+        self.orrery(re.search(r"debug run.orr \S+ --trace.*", report)[0], 0, r'on n3, starting with[^\n]*\n[^\n]*\n[^\n]*"init".*"load_ok"')
 
     def test_an_event_after_a_prefix_is_explained(self):
         Path("node.py").write_text(ECHO_PY.replace("count = 0", """node.log('INFO: @event {"type": "voted"}')"""))
@@ -205,6 +249,16 @@ class Replays(Case):
 
 
 class Debuggers(Case):
+    def converse(self, output, keyboard, *turns):
+        """Each turn is a pattern to wait for, and the keys to type then."""
+        for pattern, keys in turns:
+            seen = b""
+            while not re.search(pattern, seen, re.S):
+                more = select.select([output], [], [], 120)[0] and output.read(4096)
+                self.assertTrue(more, seen)
+                seen += more
+            keyboard.write(keys)
+
     def trace_echo(self, command, pattern):
         report = self.orrery(f"try echo --nodes 1 --for 3s --sim --seed 1 --headless --record run.orr -- {command}", 1)
         events = re.search(r"run.orr (\S+) --trace", report)[1]
@@ -252,22 +306,57 @@ class Debuggers(Case):
         Path("node.py").write_text(ECHO_PY)
         self.orrery(self.fail_echo(PYTHON), 0, r"node.py\(7\)answer.*2000.*3000", "p count * 1000\nn\np count * 1000\nq\n")
 
+    def test_pdb_edits_lines_on_a_terminal(self):
+        Path("node.py").write_text(ECHO_PY)
+        master, slave = pty.openpty()
+        with subprocess.Popen([ORRERY, *shlex.split(self.fail_echo(PYTHON))], stdin=slave, stdout=slave) as debugger:
+            os.close(slave)
+            with open(master, "r+b", 0) as terminal:
+                up = b"\x1b[A"
+                self.converse(terminal, terminal, (rb"\(Pdb\) ", b"p count * 111\n"), (rb"222\s.*\(Pdb\) ", up + b"1\n"),
+                              (rb"2222\s.*\(Pdb\) ", b"q\n"))
+                self.assertEqual(debugger.wait(120), 0)
+
+    def test_the_suggested_breakpoint_works_in_a_package(self):
+        Path("app").mkdir()
+        Path("app/handlers.py").write_text(ECHO_PY.replace("node.run()", ""))
+        for file, command in (("node.py", PYTHON), ("app/__main__.py", PYTHON.replace("node.py", "-m app"))):
+            Path(file).write_text("from app.handlers import node\nnode.run()\n")
+            self.orrery(self.fail_echo(command), 0, r"'b app/handlers.py:9'.*handlers.py\(9\)answer", "b app/handlers.py:9\nc\nq\n")
+
+    def test_a_reply_that_a_library_sends_leads_to_its_handler(self):
+        Path("node.py").write_text("from orrery import RPCError\n" + ECHO_PY.replace("count += 1", "raise RPCError(14)"))
+        self.fail_echo(PYTHON, r"node.py:8 in answer\n +raise")
+
+    def test_source_maps_lead_to_the_original_lines(self):
+        shifted_by_two = {"version": 3, "sources": ["node.ts"], "names": [], "mappings": "AAEA" + ";AACA" * 6}
+        Path("node.js.map").write_text(json.dumps(shifted_by_two))
+        for source, line in ((ECHO_JS, 7), (ECHO_JS.replace("count += 1", "typo()"), 6)):
+            Path("node.ts").write_text("type Count = number;\n\n" + source)
+            Path("node.js").write_text(source + "//# sourceMappingURL=node.js.map\n")
+            self.fail_echo("node node.js", f"node.ts:{line} in answer")
+            self.trace_echo("node node.js", r"node.ts:6 +(count|typo)")
+
+    def test_an_endless_loop_gets_its_line_in_the_first_report(self):
+        Path("node.py").write_text(ECHO_PY.replace("count += 1", "while count == 0: pass"))
+        for file, source in (("node.js", ECHO_JS), ("node.c", ECHO_C)):
+            Path(file).write_text(source.replace("count += 1", "while (count == 0) {}"))
+        subprocess.run(["cc", "-g", "node.c", "-o", "node"], check=True)
+        for command in (PYTHON, "node node.js", "./node"):
+            self.orrery(f"try echo --nodes 1 --seeds 1 -- {command}", 3, r"node\.\w+:\d in answer\n +while.* --trace .*--page")
+
     def test_gdb(self):
         Path("node.c").write_text(ECHO_C)
         subprocess.run(["cc", "-g", "node.c", "-o", "node"], check=True)
-        self.orrery(self.fail_echo("./node"), 0, r"answer \(.*node.c:4.*= 2\n.*= 3\n", "p count\nn\np count\nq\n")
+        self.orrery(self.fail_echo("./node"), 0, r"answer \(.*node.c:4.*= 2\n.*= 3\n.*= 0\n",
+                    "p count\nn\np count\nb answer\nrun\np count\nq\n")
 
     def test_the_inspector(self):
         Path("node.js").write_text(ECHO_JS)
         command = shlex.split(self.fail_echo("node node.js", "node.js:5 in answer"))
         with subprocess.Popen([ORRERY, *command], stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0) as debugger:
-            seen = b""
-            for pattern, answer in ((rb"ws://127\.0\.0\.1:.*> 4 +count", b"exec 'count is ' + count\n"), (b"count is 2", b".exit\n")):
-                while not re.search(pattern, seen, re.S):
-                    more = select.select([debugger.stdout], [], [], 120)[0] and debugger.stdout.read(4096)
-                    self.assertTrue(more, seen)
-                    seen += more
-                debugger.stdin.write(answer)
+            self.converse(debugger.stdout, debugger.stdin, (rb"ws://127\.0\.0\.1:.*> 4 +count", b"exec 'count is ' + count\n"),
+                          (b"count is 2", b".exit\n"))
             self.assertEqual(debugger.wait(120), 0)
 
 

@@ -1,7 +1,8 @@
 # runtimes.sh system|range: tests the launchers under particular versions of Node.js, Python and Go.
 #
 #   system  the distribution's own packages, whatever comes first on the PATH
-#   range   the oldest and the newest supported versions, which micromamba installs from conda-forge
+#   range   the oldest and the newest supported versions, which micromamba installs from conda-forge;
+#           this also tests the debuggers
 set -eu
 root=${ORRERY_ROOT:?} runtimes=${ORRERY_BUILD:?}/runtimes
 # shellcheck source=scripts/launcher/sources.sh
@@ -48,6 +49,8 @@ check_versions() { # NODE_VERSION PYTHON_VERSION GO_VERSION
     local folder=$runtimes/node-$1-python-$2-go-$3
     [ -x "$folder/bin/node" ] || micromamba create -q -y -p "$folder" -c conda-forge "nodejs=$1" "python=$2" "go-nocgo=$3" >&2
     check "$folder/bin/node" "$folder/bin/python3" "$folder/bin/go"
+    PATH=$folder/bin:$PATH python3 -B "$root/tests/programs/debugging.py" Debuggers
+    echo "ok the debuggers under Node.js $1 and Python $2"
 }
 
 if [ "$1" = system ]; then

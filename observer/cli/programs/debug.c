@@ -89,11 +89,19 @@ static void print_breakpoint_advice(const struct debug *d, enum debugger debugge
     if (!site)
         return;
     const Orrery__SourceFrame *frame = site->frames[site->n_frames - 1];
-    printf("The debugger stops at the start of the step. To run to line %u, type ", frame->line);
+    const char *path = frame->function->path, *extension = strrchr(path, '.');
+    bool runs_this_language = !extension || strstr(extension, "js");
+    for (char **word = d->argv; *word && !runs_this_language; word++)
+        runs_this_language = strstr(basename(*word), extension) != NULL;
+    printf("The debugger stops at the start of the step. ");
     if (debugger == DEBUGGER_PDB)
-        printf("'b %s:%u' and then 'c'.\n", cli_clean(frame->function->path), frame->line);
+        printf("To run to line %u, type 'b %s:%u' and then 'c'.\n", frame->line, cli_clean(path),
+               frame->line);
+    else if (runs_this_language)
+        printf("To run to line %u, type 'sb(\"%s\", %u)' and then 'c'.\n", frame->line,
+               cli_clean(path), frame->line);
     else
-        printf("'sb(\"%s\", %u)' and then 'c'.\n", cli_clean(frame->function->path), frame->line);
+        printf("It shows the compiled JavaScript, but --trace shows your source.\n");
     orrery__source_site__free_unpacked(site, NULL);
 }
 
@@ -135,6 +143,8 @@ static const char *add_nearby_steps(struct replay *r, bool with_next_steps)
         r->last_related = r->last_related < r->end ? r->last_related : r->end - 1;
         return ", and what the node did next";
     }
+    if (r->after_disk)
+        return ", starting with the step that used the disk";
     return r->first_related < r->last_related ? ", while the client was waiting" : "";
 }
 
@@ -208,7 +218,7 @@ static int debug_event(struct timeline *t, struct choice choice, const char *con
         replay_free(&d.replay);
         return d.replay.unrelated ? EXIT_DONE : cli_fail(EXIT_BAD_USAGE, "%s", why);
     }
-    struct sim_programs *programs = program_pipes_for_replay((const char *const *)d.argv);
+    struct sim_programs *programs = debugger_replay_programs(d.argv, &d.replay);
     d.pass = (struct replay_pass){
         .programs = programs, .untimed = true, .printed = trace ? NULL : show_print, .ctx = &d};
     int code = trace ? replay_and_trace(&d, choice.with_next_steps) : replay_and_debug(&d);

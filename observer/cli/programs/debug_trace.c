@@ -150,10 +150,10 @@ bool debug_print_trace(const struct replay *r, struct words *printed, FILE *reco
                       .texts = must_alloc(r->last_related - r->first_related + 1, sizeof *t.texts),
                       .shown_in = must_alloc(RECORDS_MAX, sizeof *t.shown_in)};
     char *record = NULL;
-    size_t room = 0, n = 0;
+    size_t room = 0, n = 0, limit = r->stuck ? RECORDS_MAX / 10 : RECORDS_MAX;
     words_init(&t.lines);
     words_init(&t.repeats);
-    for (; n < RECORDS_MAX && getline(&record, &room, records) > 0; n += !precedes_crash(&t)) {
+    for (; n < limit && getline(&record, &room, records) > 0; n += !precedes_crash(&t)) {
         if (strcmp(record, "@trace step\n") != 0) {
             add_record(&t, record);
         } else if (r->first_related + t.begun <= r->last_related) {
@@ -164,7 +164,7 @@ bool debug_print_trace(const struct replay *r, struct words *printed, FILE *reco
         }
     }
     print_steps(&t, printed);
-    if (n == RECORDS_MAX)
+    if (n == limit)
         printf("The trace ends here, because the program ran too many lines.\n\n");
     if (t.waits.len && (r->unanswered || t.lines.n <= 1))
         printf("After that, the tasks and threads of %s are waiting at these lines:\n%.*s\n",
@@ -175,5 +175,5 @@ bool debug_print_trace(const struct replay *r, struct words *printed, FILE *reco
     free(t.texts);
     free(t.shown_in);
     buf_free(&t.waits);
-    return n < RECORDS_MAX;
+    return n < limit;
 }

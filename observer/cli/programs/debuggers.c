@@ -14,6 +14,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,7 +23,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { EXECUTABLE_MAX = 64 << 20, NOT_STARTED = 127 };
+enum { EXECUTABLE_MAX = 64 << 20, NOT_STARTED = 127, STUCK_SECONDS_MAX = 20 };
 
 static const char *find_obstacle_to_gdb(const char *program)
 {
@@ -197,38 +198,84 @@ int debugger_run(enum debugger debugger, char *const *argv, const struct replay 
     return finish(pid, steps);
 }
 
-static void exec_tracer(enum debugger debugger, char *const *argv, const char *folder, int records)
+struct tracer {
+    enum debugger debugger;
+    const char *mode; /* "lines", or "stack" for gdb. */
+    bool stuck;
+    int steps;
+    pid_t pid;
+};
+
+static void exec_tracer(const struct tracer *t, char *const *argv, const char *folder, int records)
 {
     int nothing = open("/dev/null", O_RDONLY | O_CLOEXEC);
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-    (void)setenv("ORRERY_DEBUG_TRACE", "1", 1);
+    (void)setenv("ORRERY_DEBUG_TRACE", t->mode, 1);
     if (nothing < 0 || chdir(folder) != 0 || dup2(nothing, STDIN_FILENO) < 0 ||
         dup2(records, STDOUT_FILENO) < 0)
         return;
-    if (debugger == DEBUGGER_GDB)
+    if (t->stuck) /* A program that stays on one line never reaches the limit on records. */
+        (void)alarm(STUCK_SECONDS_MAX);
+    if (t->debugger == DEBUGGER_GDB)
         exec_gdb(argv, "/dev/null");
     else
         exec_with_launcher(DEBUGGER_NONE, argv);
 }
 
+/* Returns the tracer's output, or NULL. */
+static FILE *start_tracer(struct tracer *t, char *const *argv, const char *folder)
+{
+    int ends[2] = {-1, -1};
+    FILE *records = t->steps >= 0 && pipe2(ends, O_CLOEXEC) == 0 ? fdopen(ends[0], "r") : NULL;
+    (void)fflush(NULL);
+    t->pid = records ? fork() : -1;
+    if (t->pid == 0)
+        exec_tracer(t, argv, folder, ends[1]);
+    if (t->pid <= 0)
+        cli_fail(0, "cannot trace the program: %s", strerror(errno));
+    if (t->pid == 0)
+        _exit(NOT_STARTED);
+    if (records)
+        close(ends[1]);
+    return records;
+}
+
 int debugger_trace(enum debugger debugger, char *const *argv, const struct replay *r, size_t until,
                    const char *folder, struct words *printed)
 {
-    int steps = share_steps(r, r->first_related, until), ends[2] = {-1, -1};
-    FILE *records = steps >= 0 && pipe2(ends, O_CLOEXEC) == 0 ? fdopen(ends[0], "r") : NULL;
-    (void)fflush(NULL);
-    pid_t pid = records ? fork() : -1;
-    if (pid == 0)
-        exec_tracer(debugger, argv, folder, ends[1]);
-    if (pid <= 0)
-        cli_fail(0, "cannot trace the program: %s", strerror(errno));
-    if (pid == 0)
-        _exit(NOT_STARTED);
+    struct tracer t = {debugger, "lines", r->stuck,
+                       .steps = share_steps(r, r->first_related, until)};
+    FILE *records = start_tracer(&t, argv, folder);
     if (records) {
-        close(ends[1]);
-        if (pid > 0 && !debug_print_trace(r, printed, records))
-            (void)kill(pid, debugger == DEBUGGER_GDB ? SIGTERM : SIGKILL);
+        if (t.pid > 0 && !debug_print_trace(r, printed, records))
+            (void)kill(t.pid, debugger == DEBUGGER_GDB ? SIGTERM : SIGKILL);
         (void)fclose(records);
     }
-    return finish(pid, steps);
+    return finish(t.pid, t.steps);
+}
+
+void debugger_find_stuck_stack(char *const *argv, const struct replay *r, const char *folder,
+                               struct buf *stack)
+{
+    struct tracer t = {DEBUGGER_GDB, "stack", true,
+                       .steps = share_steps(r, r->target, r->target + 1)};
+    FILE *records = start_tracer(&t, argv, folder);
+    char *line = NULL;
+    size_t room = 0;
+    while (records && getline(&line, &room, records) > 0)
+        if (line_starts_with(bytes_str(line), "@stack "))
+            buf_append(stack, bytes_str(line + strlen("@stack ")));
+    free(line);
+    if (records)
+        (void)fclose(records);
+    (void)finish(t.pid, t.steps);
+}
+
+struct sim_programs *debugger_replay_programs(char *const *argv, const struct replay *r)
+{
+    char stuck_us[24] = "";
+    if (r->stuck)
+        (void)snprintf(stuck_us, sizeof stuck_us, "%" PRIu64, r->steps[r->target].input.now / 1000);
+    (void)setenv("ORRERY_REPLAY_STUCK", stuck_us, 1);
+    return program_pipes_for_replay((const char *const *)argv);
 }

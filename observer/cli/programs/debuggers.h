@@ -20,5 +20,11 @@ int debugger_run(enum debugger debugger, char *const *argv, const struct replay 
  */
 int debugger_trace(enum debugger debugger, char *const *argv, const struct replay *r, size_t until,
                    const char *folder, struct words *printed);
+/* Uses gdb to find the stack of a C program in a step that never ends, as in replay_pass.stack. */
+void debugger_find_stuck_stack(char *const *argv, const struct replay *r, const char *folder,
+                               struct buf *stack);
+/* Returns the processes for a replay. If the target never ends, their launcher reports its stack.
+ */
+struct sim_programs *debugger_replay_programs(char *const *argv, const struct replay *r);
 
 #endif

@@ -109,9 +109,12 @@ static void print_verdicts(const struct check *c, const struct report *r)
     buf_free(&row);
 }
 
-static void print_explanation(const char *text)
+static void print_explanation(const struct report_property *p, bool with_heading)
 {
+    const char *text = p->explanation;
     putchar('\n');
+    if (with_heading)
+        printf("About the %s check:\n", p->name);
     for (size_t n; *text; text += n + (text[n] == '\n')) {
         n = strcspn(text, "\n");
         if (*text == ' ')
@@ -152,9 +155,13 @@ void try_report_print(const struct check *c)
     print_verdicts(c, r);
     if (r && r->n_properties && r->properties[0].n_accounts)
         print_account(r->properties[0].accounts[0]);
+    const struct report_property *explained[REPORT_PROPERTIES_MAX];
+    uint32_t n = 0;
     for (uint32_t i = 0; r && i < r->n_properties; i++)
         if (*r->properties[i].explanation && !was_explained_earlier(r, i))
-            print_explanation(r->properties[i].explanation);
+            explained[n++] = &r->properties[i];
+    for (uint32_t i = 0; i < n; i++)
+        print_explanation(explained[i], n > 1);
 }
 
 /* Returns the event at which the first failed property became visible, or 0. */

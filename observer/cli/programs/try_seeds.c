@@ -41,6 +41,76 @@ static void put_json_start(const struct campaign *c)
                c->options.workload, c->tally.passed, c->tally.inconclusive);
 }
 
+/* Writes the path of the recording to `path`, which stays empty if nothing is to be recorded. */
+static void choose_recording_path(const struct try_options *o, struct buf *path)
+{
+    struct paths paths;
+    char why[600];
+    if (o->record)
+        buf_printf(path, "%s", o->record);
+    else if (!o->no_record && paths_make(&paths, why, sizeof why))
+        buf_printf(path, "%s/try-%s%s%s-%" PRIu64 ".orr", paths.recordings,
+                   o->assignment ? o->assignment->name : o->workload, o->assignment ? "-" : "",
+                   o->assignment ? o->assignment->file->scenarios[o->scenario]->name : "", o->seed);
+    else if (!o->no_record)
+        cli_fail(0, "%s", why);
+    buf_append(path, bytes_of("", 1));
+}
+
+struct run_report {
+    const struct try_options *options;
+    const char *recording;
+    struct buf leads;
+};
+
+static void read_timeline(void *ctx, const struct try_case *result, struct timeline *t)
+{
+    struct run_report *report = ctx;
+    struct entry e;
+    progress_clear();
+    for (uint64_t i = timeline_oldest(t); report->options->log_stderr && timeline_get(t, i, &e);
+         i++)
+        log_echo_stderr(t, &e);
+    try_leads_put(t, result->check, report->options, report->recording, &report->leads);
+}
+
+static void record_run(const struct campaign *c, const struct try_options *o,
+                       struct run_report *report, struct try_case *result)
+{
+    try_case_run(
+        result, o, c->workers->programs,
+        &(struct try_case_options){.recording = *report->recording ? report->recording : NULL,
+                                   .explain = true,
+                                   .finished = read_timeline,
+                                   .ctx = report});
+    progress_clear();
+}
+
+static void print_leads(const struct run_report *report, const struct try_case *result)
+{
+    putchar('\n');
+    if (report->leads.len > 0)
+        (void)fwrite(report->leads.base, 1, report->leads.len, stdout);
+    try_report_print_replay(result->check, report->recording);
+}
+
+/* Repeats a seed that reached a limit, to record it and to find where the program was stuck. */
+static void print_limit_leads(const struct campaign *c, const struct try_options *o)
+{
+    struct try_case result;
+    struct buf path = {0};
+    (void)fflush(stdout);
+    progress("Repeating seed %" PRIu64, o->seed);
+    choose_recording_path(o, &path);
+    struct run_report report = {o, (const char *)path.base, {0}};
+    record_run(c, o, &report, &result);
+    print_leads(&report, &result);
+    try_report_print_repeat("To repeat this seed, run:", o);
+    try_case_free(&result);
+    buf_free(&report.leads);
+    buf_free(&path);
+}
+
 /* Reports that the test is inconclusive because the simulator reached a limit. `seed` is 0 if it is
  * unknown. */
 static int report_limit(const struct campaign *c, uint64_t seed, const char *why)
@@ -54,7 +124,7 @@ static int report_limit(const struct campaign *c, uint64_t seed, const char *why
     } else {
         printf("The simulator could not finish the test, so it is inconclusive.\n%s\n", why);
         if (seed)
-            try_report_print_repeat("To repeat this seed, run:", &o);
+            print_limit_leads(c, &o);
     }
     return EXIT_UNKNOWN;
 }
@@ -148,22 +218,6 @@ static int check_seed_is_deterministic(struct campaign *c, uint64_t seed, struct
 
 /* --- a failure --- */
 
-/* Writes the path of the recording to `path`, which stays empty if nothing is to be recorded. */
-static void choose_recording_path(const struct try_options *o, struct buf *path)
-{
-    struct paths paths;
-    char why[600];
-    if (o->record)
-        buf_printf(path, "%s", o->record);
-    else if (!o->no_record && paths_make(&paths, why, sizeof why))
-        buf_printf(path, "%s/try-%s%s%s-%" PRIu64 ".orr", paths.recordings,
-                   o->assignment ? o->assignment->name : o->workload, o->assignment ? "-" : "",
-                   o->assignment ? o->assignment->file->scenarios[o->scenario]->name : "", o->seed);
-    else if (!o->no_record)
-        cli_fail(0, "%s", why);
-    buf_append(path, bytes_of("", 1));
-}
-
 static void put_failure_json(const struct campaign *c, const struct try_options *o,
                              const struct try_case *result, const char *recording)
 {
@@ -203,23 +257,6 @@ static void print_faults(struct bytes lines)
         printf("  and %zu more, which the replay shows\n", count - FAULTS_SHOWN);
 }
 
-struct run_report {
-    const struct try_options *options;
-    const char *recording;
-    struct buf leads;
-};
-
-static void read_timeline(void *ctx, const struct try_case *result, struct timeline *t)
-{
-    struct run_report *report = ctx;
-    struct entry e;
-    progress_clear();
-    for (uint64_t i = timeline_oldest(t); report->options->log_stderr && timeline_get(t, i, &e);
-         i++)
-        log_echo_stderr(t, &e);
-    try_leads_put(t, result->check, report->options, report->recording, &report->leads);
-}
-
 /* Scripts match "N seeds, F failed", so only a terminal gets the singular. */
 static void print_tally(uint64_t seeds, int failed)
 {
@@ -243,10 +280,7 @@ static void print_failure(const struct try_shrunk *s, const struct try_case *ori
     print_faults(buf_bytes(&result->faults));
     putchar('\n');
     try_report_print(result->check);
-    putchar('\n');
-    if (report->leads.len > 0)
-        (void)fwrite(report->leads.base, 1, report->leads.len, stdout);
-    try_report_print_replay(result->check, report->recording);
+    print_leads(report, result);
     try_report_print_repeat("To run exactly this test again after a fix, run:", o);
 }
 
@@ -264,12 +298,7 @@ static int report_failure(struct campaign *c, const struct try_case *original)
     choose_recording_path(&whole, &path);
     const char *recording = (const char *)path.base;
     struct run_report report = {&whole, recording, {0}};
-    try_case_run(&result, &shrunk.options, c->workers->programs,
-                 &(struct try_case_options){.recording = *recording ? recording : NULL,
-                                            .explain = true,
-                                            .finished = read_timeline,
-                                            .ctx = &report});
-    progress_clear();
+    record_run(c, &shrunk.options, &report, &result);
     int code = result.refusal[0] ? report_simulator_error(c, whole.seed, &result) : EXIT_RUN_FAILED;
     if (code == EXIT_RUN_FAILED && whole.json) {
         put_failure_json(c, &shrunk.options, &result, recording);
