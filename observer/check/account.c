@@ -18,6 +18,7 @@ enum {
     MESSAGES_MAX = 64,
     CONTEXT_MESSAGES_MAX = 40, /* The rest is reserved for the messages that a checker cites. */
     EXCHANGES_MAX = 16,
+    ESSENTIAL_MESSAGES_MAX = 128,
     USUAL_STEPS = 6,
     COMMANDS_PER_KIND = 2,
     HOLD_MS = 30000,        /* See NEMESIS_HOLD. */
@@ -65,7 +66,9 @@ void account_set(char **field, const char *format, ...)
 struct account account_begin(struct timeline *t, const struct finding *f)
 {
     uint32_t programs = run_program_nodes(timeline_info(t));
-    struct account a = {t, new_message(&orrery__incident__descriptor), programs ? programs + 1 : 0};
+    struct account a = {.timeline = t,
+                        .incident = new_message(&orrery__incident__descriptor),
+                        .clients = programs ? programs + 1 : 0};
     Orrery__Evidence *evidence = a.incident->evidence = new_message(&orrery__evidence__descriptor);
     account_set(&evidence->check, "%s/%s", f->checker, f->invariant);
     evidence->events = must_alloc(FINDING_EVENTS_MAX, sizeof *evidence->events);
@@ -107,6 +110,15 @@ static void find_fate(struct account *a, Orrery__IncidentMessage *m, uint64_t fr
     }
 }
 
+/* Returns whether `n` more messages fit under a limit on the nonessential ones. */
+static bool request_room(struct account *a, size_t n, size_t limit)
+{
+    bool fits = a->essential ? a->n_essential + n <= ESSENTIAL_MESSAGES_MAX
+                             : a->incident->n_messages - a->n_essential + n <= limit;
+    a->truncated |= !fits;
+    return fits;
+}
+
 Orrery__IncidentMessage *account_add_message(struct account *a, uint64_t event)
 {
     Orrery__Incident *x = a->incident;
@@ -121,8 +133,9 @@ Orrery__IncidentMessage *account_add_message(struct account *a, uint64_t event)
         if ((uint64_t)x->messages[i]->send_event == e.ordinal &&
             (x->messages[i]->to == to || x->messages[i]->to >= ACCOUNT_FIRST_CLIENT_LANE))
             return x->messages[i];
-    if (x->n_messages >= MESSAGES_MAX || to == e.node)
+    if (to == e.node || !request_room(a, 1, MESSAGES_MAX))
         return NULL;
+    a->n_essential += a->essential;
     Orrery__IncidentMessage *m =
         account_append(&x->messages, &x->n_messages, &orrery__incident_message__descriptor);
     m->from = e.node;
@@ -164,7 +177,7 @@ static bool extends_exchange(struct account *a, const struct entry *e, uint32_t 
 
 bool account_add_exchanges(struct account *a, uint32_t node, uint64_t first, uint64_t last)
 {
-    size_t limit = a->incident->n_messages + EXCHANGES_MAX;
+    size_t limit = a->incident->n_messages - a->n_essential + EXCHANGES_MAX;
     bool sent = timeline_holes(a->timeline) > 0;
     struct entry e;
     const uint64_t start_ns = timeline_get(a->timeline, first, &e) ? e.head.mono_ns : 0;
@@ -177,10 +190,60 @@ bool account_add_exchanges(struct account *a, uint32_t node, uint64_t first, uin
             (e.node != node && to != node))
             continue;
         sent |= e.node == node && to != node;
-        if (a->incident->n_messages < limit && extends_exchange(a, &e, node, first, start_ns))
+        if (extends_exchange(a, &e, node, first, start_ns) && request_room(a, 1, limit))
             (void)account_add_message(a, at);
     }
     return sent;
+}
+
+/* Whether a node is handling a message that a request has caused. */
+struct reaction {
+    uint64_t until_ns;
+    uint64_t awaited_lsn; /* The reaction continues when this record is durable. */
+};
+
+static void update_reaction(struct reaction *node, const struct entry *e, const uint64_t *sends,
+                            size_t n)
+{
+    enum { LSN = 2 };
+    if (e->head.body == BODY(RECEIVE)) {
+        while (n > 0 && sends[n - 1] != e->cause)
+            n--;
+        node->until_ns = n > 0 ? e->head.mono_ns + SAME_STEP_NS : 0;
+    } else if (e->head.body == BODY(APPEND) && e->head.mono_ns < node->until_ns) {
+        node->awaited_lsn = wire_number(e->head.payload, LSN);
+    } else if (e->head.body == BODY(DURABLE) && node->awaited_lsn &&
+               wire_number(e->head.payload, LSN) >= node->awaited_lsn) {
+        *node = (struct reaction){.until_ns = e->head.mono_ns + SAME_STEP_NS};
+    }
+}
+
+bool account_add_reactions(struct account *a, uint64_t request, uint64_t reply)
+{
+    const uint32_t lanes = timeline_lanes(a->timeline);
+    struct reaction *nodes = must_alloc(lanes, sizeof *nodes);
+    uint64_t sends[ESSENTIAL_MESSAGES_MAX] = {request};
+    size_t n = 1;
+    struct entry e;
+    for (uint64_t at = request; at <= reply && at < request + SEARCH_MAX &&
+                                n < ESSENTIAL_MESSAGES_MAX && timeline_get(a->timeline, at, &e);
+         at++) {
+        if (e.node >= lanes)
+            continue;
+        update_reaction(&nodes[e.node], &e, sends, n);
+        if (e.head.body == BODY(SEND) && e.head.mono_ns < nodes[e.node].until_ns &&
+            (at == reply || recipient_of(&e) != a->clients))
+            sends[n++] = at;
+    }
+    free(nodes);
+    /* The request and the reply alone are not an exchange. */
+    if (n <= 2 || sends[n - 1] != reply)
+        return false;
+    /* Half of an exchange would look as if the rest had never happened. */
+    if (request_room(a, n - 2, CONTEXT_MESSAGES_MAX))
+        for (size_t i = 1; i + 1 < n; i++)
+            (void)account_add_message(a, sends[i]);
+    return true;
 }
 
 /* Adds the message that a node received just before an event, and those that it sent with it. */
@@ -410,6 +473,8 @@ Orrery__Incident *account_finish(struct account *a)
         orrery__incident__free_unpacked(x, NULL);
         return NULL;
     }
+    if (a->truncated)
+        account_set(&x->evidence->caption, "Some messages of these steps did not fit.");
     qsort(x->steps, x->n_steps, sizeof(void *), compare_steps);
     /* The last step is the root event, unless the checker has chosen another. */
     const Orrery__IncidentStep *root = x->steps[x->n_steps - 1];

@@ -16,6 +16,10 @@ struct account {
     struct timeline *timeline;
     Orrery__Incident *incident;
     uint32_t clients; /* The node that runs the clients of a user's program, or 0. */
+    /* Set while adding the failing operation, whose messages have room of their own. */
+    bool essential;
+    size_t n_essential;
+    bool truncated; /* Some message did not fit. */
 };
 
 /* A client's operation, which is drawn as a bar on that client's lane. */
@@ -46,6 +50,9 @@ Orrery__IncidentMessage *account_add_message(struct account *a, uint64_t event);
 /* Adds the first message of each type that `node` sent to each peer between two events, and those
  * that the peers sent back. Returns false if the node is known to have sent nothing. */
 bool account_add_exchanges(struct account *a, uint32_t node, uint64_t first, uint64_t last);
+/* Adds the messages that the nodes sent in direct reaction to a request, up to its reply. Both are
+ * send events. Adds nothing and returns false unless those reactions include the reply. */
+bool account_add_reactions(struct account *a, uint64_t request, uint64_t reply);
 void account_add_band(struct account *a, uint32_t lane, Orrery__IncidentBand__Style style,
                       uint64_t from_ns, uint64_t to_ns, const char *label);
 /* Returns the lane of the operation's client. */

@@ -121,7 +121,9 @@ static void add_operation(struct account *a, const struct store_operation *o, bo
     add_client_message(a, &o->complete, node, lane);
     account_add_step(a, o->complete.ordinal, lane, "A client sent %s to %s, which %s%s.",
                      o->request, name, *o->result ? "returned " : "acknowledged it", o->result);
+    a->essential = wrong;
     (void)account_add_exchanges(a, node, o->invoke.ordinal, o->complete.ordinal);
+    a->essential = false;
 }
 
 Orrery__Incident *account_of_store(struct timeline *t, const struct finding *f)

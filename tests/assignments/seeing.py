@@ -70,9 +70,30 @@ class Failures(Program):
     def test_reported_events_become_sentences(self):
         self.build("raft-election")
         _, account = self.fail_with("raft-replication --scenario failover", "no-election-restriction")
+        self.assertTrue(any(re.search(r"voted for n\d", step["sentence"]) for step in account["steps"]))
         culprit = int(account["evidence"]["culprit"])
         self.assertRegex(self.orrery(0, f"why e{culprit} no-election-restriction.orr"), r"was elected leader of term \d+")
         self.assertNotIn("error 11", self.orrery(0, "incidents no-election-restriction.orr"))
+
+    def test_uncounted_votes_are_drawn_and_not_called_a_split_vote(self):
+        self.build("raft-election")
+        report, account = self.fail_with("raft-election --scenario no-faults", "never-wins")
+        self.assertIn("vote", [message["name"] for message in account["messages"]])
+        self.assertNotIn("split", report)
+
+    def test_a_silent_leader_is_shown_with_a_followers_answer(self):
+        self.build("raft-election")
+        report, _ = self.fail_with("raft-replication --scenario majority", "always-rejects")
+        self.assertRegex(report, r"(?s)sent rejected.*whether the followers accept")
+
+    def test_the_failing_operation_keeps_its_messages_in_a_large_cluster(self):
+        self.build("quorum-register")
+        _, account = self.fail_with("quorum-register --scenario power --nodes 13", "no-query")
+        wrong = next(band for band in account["bands"] if band["style"] == "WRONG_OPERATION")
+        request = next(message for message in account["messages"] if message["from"] == wrong["node"])
+        answered = {m["from"] for m in account["messages"] if m["to"] == request["to"] and m["sent_ns"] > request["sent_ns"]}
+        self.assertGreaterEqual(len(answered), 6)
+        self.assertIn("did not fit", account["evidence"]["caption"])
 
     def test_refused_requests_are_counted(self):
         self.build("raft-election")
@@ -100,6 +121,7 @@ class Sandbox(Program):
             self.assertIn(error, self.orrery(1, f"ask leader {request}"))
         self.orrery(0, "kill leader")
         self.wait_for(rf"became the leader after .*\n.*You killed {leader}")
+        self.assertRegex(self.orrery(0, "why"), rf"(?s){leader} .*was elected")
         self.orrery(0, "ask leader read 4")
         self.wait_for("returned 7")
         self.assertNotIn("Violation", self.orrery(0, "incidents"))

@@ -194,8 +194,8 @@ static void check_exclusion(struct run *r, uint64_t until)
                 p,
                 "%s granted the lock at %s. Before its client had released the lock, %s "
                 "also granted it, at %s.",
-                phrase_node(r, holder->node).text, phrase_time(holder->complete_ns).text,
-                phrase_node(r, c->node).text, phrase_time(c->complete_ns).text);
+                phrase_node(r, holder->replier).text, phrase_time(holder->complete_ns).text,
+                phrase_node(r, c->replier).text, phrase_time(c->complete_ns).text);
             property_cite_event(p, holder->complete_event);
             property_set_tracer(p, diagnose_two_holders, c);
             p->other = holder;

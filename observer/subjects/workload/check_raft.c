@@ -159,11 +159,11 @@ static void check_named_leaders(struct run *r, const struct selection *leaders)
             continue;
         struct property *p = property_fail(r, PROPERTY_ONE_LEADER,
                                            "%s named a leader that was not elected in that term",
-                                           phrase_node(r, c->node).text);
+                                           phrase_node(r, c->replier).text);
         property_explain(p,
                          "At %s, %s answered that %s leads term %" PRId64
                          ", but %s reported no 'elected' event for this term.",
-                         phrase_time(c->complete_ns).text, phrase_node(r, c->node).text,
+                         phrase_time(c->complete_ns).text, phrase_node(r, c->replier).text,
                          phrase_text(name->text).text, term, phrase_text(name->text).text);
         property_explain(p,
                          "When a node's term increases, it must report the leader as null until it "
@@ -216,7 +216,7 @@ static void check_acknowledgments(struct run *r, const struct selection *commits
             continue;
         struct property *p =
             property_fail(r, PROPERTY_COMMIT_RULE, "%s acknowledged a %s before it was committed",
-                          phrase_node(r, c->node).text, workload_functions[c->f]);
+                          phrase_node(r, c->replier).text, workload_functions[c->f]);
         property_explain(p,
                          "No leader reported a 'committed' event between the request at %s and the "
                          "reply at %s. Reply only after the entry is committed and applied.",
@@ -251,6 +251,12 @@ static void report_incomplete_leader(struct run *r, const struct reported *commi
             ? ""
             : " Report the optional 'stored' event to narrow down the cause.");
     cite_both_events(p, commit, leader);
+    for (size_t i = 0; p && i < r->reports->events.n; i++) {
+        const struct reported *x = &r->reports->events.all[i];
+        if (x->kind == RAFT_VOTED && x->term == leader->term && x->vote == leader->node &&
+            x->node != leader->node && x->event < leader->event)
+            property_cite_event(p, x->event);
+    }
 }
 
 static void check_completeness(struct run *r, const struct selection *leaders)
@@ -366,7 +372,7 @@ static void check_recovered_vote(struct run *r, const struct reported *vote,
                      x->vote ? phrase_node(r, x->vote).text : "nobody");
     property_explain(p,
                      "It could now vote twice in one term. The term and the vote must be durable "
-                     "before a node reports or sends the vote.");
+                     "before a node reports or sends the vote, and recovery must restore both.");
     cite_crash(r, p, vote, x);
 }
 
@@ -470,7 +476,7 @@ static void explain_history(struct run *r, struct property *p, const struct sele
         const struct reported *x = &leaders->all[i];
         newest = x->event < c->complete_event ? x : newest;
         elections += x->event < c->complete_event;
-        own = x->event < c->complete_event && x->node == c->node ? x : own;
+        own = x->event < c->complete_event && x->node == c->replier ? x : own;
     }
     if (own && own != newest) {
         property_explain(

@@ -114,7 +114,7 @@ static void report_conflict(struct run *r, const struct register_value *stale,
     const struct call *read = stale->latest, *seen = newer->first;
     struct phrase old = phrase_register_value(r, read), value = phrase_register_value(r, seen);
     property_explain(p, "%s %s %s at %s. After that, a read on %s still returned %s.",
-                     phrase_node(r, seen->node).text,
+                     phrase_node(r, seen->replier).text,
                      seen->f == F_WRITE ? "acknowledged the write of" : "answered a read with",
                      value.text, phrase_time(seen->complete_ns).text,
                      phrase_node(r, read->node).text, old.text);

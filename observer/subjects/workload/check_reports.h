@@ -47,6 +47,13 @@ struct period {
     bool healthy;
 };
 
+/* The candidate with the most votes in one term. */
+struct election {
+    const struct reported *first; /* The term's first vote. */
+    uint64_t end_event;           /* The first vote in a later term, or UINT64_MAX. */
+    uint32_t candidate, votes;
+};
+
 struct reports {
     struct selection events; /* All `@event` lines, in timeline order. */
     size_t events_cap;
@@ -56,6 +63,7 @@ struct reports {
     size_t n_steps, steps_cap;
     /* The abort event that violated atomicity, saved for the explanation. */
     struct reported wrong_abort;
+    struct election lost_election; /* The example in the explanation of a liveness failure. */
     /* True if the nodes report `stored` events that check_raft_stored.c can check. */
     bool has_stored_logs;
     struct period *periods;
@@ -82,5 +90,12 @@ static inline int compare_numbers(int64_t a, int64_t b)
 void raft_check_quorums(struct run *r);
 void raft_check_stored_logs(struct run *r);
 void raft_check_liveness(struct run *r);
+
+/* The functions below are defined in check_raft_cause.c. */
+/* Explains the most common way in which the period's elections failed. Returns whether it cited an
+ * example. */
+bool raft_explain_lost_elections(struct run *r, struct property *p, const struct period *period,
+                                 uint64_t until_ns);
+void raft_diagnose_silent_leader(struct run *r, struct property *p, struct timeline *t);
 
 #endif

@@ -26,7 +26,7 @@ void echo_check(struct run *r)
                                 diagnose_request, c);
         } else if (!sent || !got || !json_equal(sent, got)) {
             struct property *p = property_fail(r, PROPERTY_ECHO, "%s returned a different payload",
-                                               phrase_node(r, c->node).text);
+                                               phrase_node(r, c->replier).text);
             property_explain(p, "The client sent %s, but the reply's echo field was %s.",
                              phrase_json(sent).text, phrase_json(got).text);
             property_cite_event(p, c->invoke_event);
@@ -83,7 +83,7 @@ static void explain_duplicate(struct run *r, struct property *p, const struct ca
                               const struct call *b)
 {
     struct phrase id = phrase_json(json_get(run_parse(r, a->reply), "id"));
-    struct phrase first = phrase_node(r, a->node), second = phrase_node(r, b->node);
+    struct phrase first = phrase_node(r, a->replier), second = phrase_node(r, b->replier);
     const struct crash *crash = run_find_crash(r, b->node, a->invoke_event, b->complete_event);
     property_explain(p, "%s returned the ID %s at %s, and %s returned it again at %s.", first.text,
                      id.text, phrase_time(a->complete_ns).text, second.text,

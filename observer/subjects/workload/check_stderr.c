@@ -1,5 +1,5 @@
 /* Explains failures by what the programs wrote to stderr: events that Orrery could not recognize,
- * and exceptions that did not end the process. */
+ * warnings, and exceptions that did not end the process. */
 #include "subjects/workload/check_internal.h"
 
 #include "base/lines.h"
@@ -9,7 +9,7 @@
 enum { LOG_TEXT = 1, TRACE_LINES_MAX = 200, HEADING_EVENTS_MAX = 50 };
 
 struct findings {
-    uint64_t prefixed_event, first_frame;
+    uint64_t prefixed_event, first_frame, warning;
     bool has_valid_event;
 };
 
@@ -19,6 +19,12 @@ static bool read_log_line(struct timeline *t, uint64_t ordinal, struct entry *e,
         return false;
     *text = wire_bytes(e->head.payload, LOG_TEXT);
     return true;
+}
+
+/* Recognizes a Python warning that names a line and suggests a bug, such as a missing await. */
+static bool is_warning(struct bytes line)
+{
+    return line_contains(line, ": RuntimeWarning: ") || line_contains(line, ": SyntaxWarning: ");
 }
 
 static struct findings search_log(struct timeline *t, uint64_t until)
@@ -36,6 +42,8 @@ static struct findings search_log(struct timeline *t, uint64_t until)
             f.prefixed_event = i;
         else if (!f.first_frame && i <= until && log_line_is_stack_frame(text))
             f.first_frame = i;
+        else if (!f.warning && is_warning(text))
+            f.warning = i;
     }
     return f;
 }
@@ -59,22 +67,20 @@ static void read_stack_trace(struct timeline *t, const struct entry *frame, stru
         }
         n = indented ? n + 1 : TRACE_LINES_MAX;
     }
-    buf_append(into, bytes_of("", 1));
 }
 
-static void explain_stack_trace(struct run *r, struct property *p, struct timeline *t,
-                                const struct entry *frame)
+static void quote_output(struct run *r, struct property *p, const struct entry *e, const char *what,
+                         struct buf *lines)
 {
-    struct buf trace = {0};
-    read_stack_trace(t, frame, &trace);
     /* The report prints equal explanations only once, but this one is about to differ. */
     for (struct property *other = p + 1; other < r->properties + PROPERTIES; other++)
         if (bytes_equal(buf_bytes(&other->explanation), buf_bytes(&p->explanation)))
             buf_clear(&other->explanation);
-    property_explain(p, "At %s, %s printed this stack trace, which may show the cause:",
-                     phrase_time(frame->head.mono_ns).text, phrase_node(r, frame->node).text);
-    property_quote_lines(p, (const char *)trace.base, "  ");
-    buf_free(&trace);
+    property_explain(p, "At %s, %s printed this %s, which may show the cause:",
+                     phrase_time(e->head.mono_ns).text, phrase_node(r, e->node).text, what);
+    buf_append(lines, bytes_of("", 1));
+    property_quote_lines(p, (const char *)lines->base, "  ");
+    buf_clear(lines);
 }
 
 void stderr_explain_failure(struct run *r, struct timeline *t)
@@ -84,7 +90,9 @@ void stderr_explain_failure(struct run *r, struct timeline *t)
         p++;
     if (p == r->properties + PROPERTIES)
         return;
-    const struct findings f = search_log(t, p->n_events ? p->events[p->n_events - 1] : UINT64_MAX);
+    /* A lack of progress lasts beyond the events that illustrate it. */
+    bool has_end = p->n_events && p != &r->properties[PROPERTY_LIVENESS];
+    const struct findings f = search_log(t, has_end ? p->events[p->n_events - 1] : UINT64_MAX);
     bool broke_protocol = p == &r->properties[PROPERTY_PROTOCOL];
     struct entry e;
     struct bytes text;
@@ -99,6 +107,14 @@ void stderr_explain_failure(struct run *r, struct timeline *t)
                          phrase_node(r, e.node).text, phrase_text(text).text);
     }
     bool quoted = broke_protocol && log_has_stack_trace(buf_bytes(&p->explanation));
-    if (!quoted && timeline_get(t, f.first_frame, &e))
-        explain_stack_trace(r, p, t, &e);
+    struct buf lines = {0};
+    if (!quoted && timeline_get(t, f.first_frame, &e)) {
+        read_stack_trace(t, &e, &lines);
+        quote_output(r, p, &e, "stack trace", &lines);
+    }
+    if (!is_warning(buf_bytes(&p->explanation)) && read_log_line(t, f.warning, &e, &text)) {
+        buf_append(&lines, text);
+        quote_output(r, p, &e, "warning", &lines);
+    }
+    buf_free(&lines);
 }

@@ -29,6 +29,9 @@ struct store_history {
     struct key_state *by_key;
     /* For each value, its write and the first operation that showed it to a client. */
     struct visible *by_value;
+    /* The first stale read that no crash can explain, and the write that it missed. */
+    const struct call *stale_read;
+    struct visible missed;
 };
 
 static struct phrase phrase_field(struct run *r, struct stored body, const char *name)
@@ -72,6 +75,19 @@ static void record_disk_event(struct timeline *t, const struct entry *e, struct 
     }
 }
 
+static bool was_read_before(struct run *r, const struct call *write, uint64_t event)
+{
+    const struct phrase value = phrase_field(r, write->request, "value");
+    for (const struct call *c = r->calls; c < r->calls + r->n_calls && c->invoke_event < event;
+         c++) {
+        arena_clear(&r->arena);
+        if (c->f == F_READ && call_ok(c) &&
+            strcmp(phrase_field(r, c->reply, "value").text, value.text) == 0)
+            return true;
+    }
+    return false;
+}
+
 static void diagnose_lost_write(struct run *r, struct property *p, struct timeline *t)
 {
     const struct call *write = p->subject;
@@ -107,6 +123,15 @@ static void diagnose_lost_write(struct run *r, struct property *p, struct timeli
             "Check that it replays every record, oldest first, before it replies to the "
             "init message.",
             value.text, node.text);
+    if (f.durable && f.loaded && !was_read_before(r, write, crash->event)) {
+        p->subject = NULL; /* The account then blames the read. */
+        buf_clear(&p->summary);
+        buf_printf(&p->summary, "a read on %s missed an acknowledged write", node.text);
+        property_explain(p,
+                         "No read had returned %s before the crash, so also check the code that "
+                         "applies a write.",
+                         value.text);
+    }
     if (!f.durable)
         property_explain(p, "A node must wait for the disk's reply before it %s.",
                          call_ok(write) ? "acknowledges a write" : "lets reads see a new value");
@@ -146,7 +171,40 @@ static void report_lost(struct run *r, struct visible lost, const struct call *r
     }
 }
 
+/* Replaces a failure with a simpler one, in which the store loses a write while it keeps running.
+ */
+static void report_stale_read(struct run *r, struct property *replaced, struct visible missed,
+                              const struct call *read)
+{
+    *replaced =
+        (struct property){.summary = replaced->summary, .explanation = replaced->explanation};
+    const struct phrase node = phrase_node(r, read->node);
+    struct property *p =
+        property_fail(r, PROPERTY_LINEARIZABLE, "a read on %s missed an earlier write", node.text);
+    property_explain(p,
+                     "The write of %s to key %s had taken effect by %s, but at %s, a read of that "
+                     "key %s. %s kept running in between, so check the code that applies a write "
+                     "and the code that answers a read.",
+                     phrase_field(r, missed.write->request, "value").text,
+                     phrase_field(r, read->request, "key").text,
+                     phrase_time(missed.proof->complete_ns).text,
+                     phrase_time(read->complete_ns).text, phrase_result(r, read).text, node.text);
+    property_cite_event(p, missed.proof->complete_event);
+    property_cite_event(p, read->complete_event);
+}
+
 /* --- durability --- */
+
+static bool is_read_after(const struct call *c, struct visible old)
+{
+    return c->f == F_READ && old.write && old.proof->complete_event < c->invoke_event;
+}
+
+static bool is_older(const struct json *value, const struct visible *seen, struct visible than)
+{
+    return json_is(value, JSON_NULL) || (seen->proof && seen->write != than.write &&
+                                         seen->proof->complete_event < than.proof->invoke_event);
+}
 
 /* Records the value that an operation showed to its client, and reports a read that reveals a lost
  * write. Returns true if the operation read a key that was written before a crash. */
@@ -162,12 +220,17 @@ static bool check_call(struct run *r, struct store_history *h, const struct call
         return false;
     const struct json *value = json_get(c->f == F_READ ? run_parse(r, c->reply) : request, "value");
     struct visible *seen = &h->by_value[value ? words_find(&h->values, value->raw) : 0];
-    struct visible old = k->before_crash;
-    bool tested = c->f == F_READ && old.write && old.proof->complete_event < c->invoke_event;
-    bool older = tested && seen->proof && seen->write != old.write &&
-                 seen->proof->complete_event < old.proof->invoke_event;
-    if (older || (tested && json_is(value, JSON_NULL)))
-        report_lost(r, old, c);
+    bool tested = is_read_after(c, k->before_crash);
+    if (tested && is_older(value, seen, k->before_crash))
+        report_lost(r, k->before_crash, c);
+    /* A late replay of the log could bring back a value from an earlier incarnation. */
+    if (!h->stale_read && is_read_after(c, k->latest) && is_older(value, seen, k->latest) &&
+        !run_find_crash(r, c->node, k->latest.write->invoke_event, c->complete_event) &&
+        !run_find_crash(r, c->node, seen->write ? seen->write->invoke_event : 0,
+                        c->complete_event)) {
+        h->stale_read = c;
+        h->missed = k->latest;
+    }
     if (!seen->write || seen->write->invoke_event > c->complete_event)
         return tested;
     if (!seen->proof || c->complete_event < seen->proof->complete_event)
@@ -177,7 +240,7 @@ static bool check_call(struct run *r, struct store_history *h, const struct call
     return tested;
 }
 
-static void check_durability(struct run *r)
+static void check_single_store(struct run *r)
 {
     struct store_history h = {.by_key = must_alloc((size_t)r->n_calls + 1, sizeof *h.by_key),
                               .by_value = must_alloc((size_t)r->n_calls + 1, sizeof *h.by_value)};
@@ -196,6 +259,13 @@ static void check_durability(struct run *r)
         reads += check_call(r, &h, &r->calls[i], crashes);
     }
     property_pass(r, PROPERTY_DURABILITY, reads, "no crash lost a value that a client had seen");
+    enum property_id id = r->properties[PROPERTY_DURABILITY].verdict == VERDICT_REFUTED
+                              ? PROPERTY_DURABILITY
+                              : PROPERTY_LINEARIZABLE;
+    if (id == PROPERTY_LINEARIZABLE)
+        (void)check_registers(r, id);
+    if (h.stale_read && r->properties[id].verdict == VERDICT_REFUTED)
+        report_stale_read(r, &r->properties[id], h.missed, h.stale_read);
     words_free(&h.keys);
     words_free(&h.values);
     free(h.by_key);
@@ -227,8 +297,8 @@ void durable_kv_check(struct run *r)
     /* Check durability only on a single node, because with replicas a stale read need not mean that
      * data was lost. */
     if (r->roster.nodes == 1)
-        check_durability(r);
-    if (r->properties[PROPERTY_DURABILITY].verdict != VERDICT_REFUTED)
+        check_single_store(r);
+    else
         (void)check_registers(r, PROPERTY_LINEARIZABLE);
     if (r->max_appends > 0)
         check_appends(r);

@@ -272,7 +272,7 @@ static void count_vote(int voter)
 {
     votes += !has_voted[voter] || mistake("count-duplicates");
     has_voted[voter] = true;
-    if (role != CANDIDATE || !has_voted[self] ||
+    if (role != CANDIDATE || !has_voted[self] || mistake("never-wins") ||
         votes < node.count / 2 + !mistake("half-is-enough"))
         return;
     role = LEADER;
@@ -318,7 +318,8 @@ static void send_vote(const struct pending *p)
 {
     node_event("voted", "{\"term\":%lld,\"%s\":\"%s\"}", p->term,
                mistake("wrong-field") ? "candidate" : "for", node.ids[p->peer]);
-    node_send(node.ids[p->peer], "vote", "{\"term\":%lld}", p->term);
+    if (!mistake("vote-not-sent"))
+        node_send(node.ids[p->peer], "vote", "{\"term\":%lld}", p->term);
 }
 
 static void on_request_vote(const struct message *m)
@@ -330,7 +331,8 @@ static void on_request_vote(const struct message *m)
         (lead == 0 && number(m, "last_index") + mistake("one-entry-behind") >= last_index);
     if (!observe_term(m) || !(up_to_date || mistake("no-election-restriction")))
         return;
-    if (voted_for != NOBODY && voted_for != candidate && !mistake("vote-twice"))
+    if ((voted_for != NOBODY && voted_for != candidate && !mistake("vote-twice")) ||
+        mistake("never-votes"))
         return;
     voted_for = candidate;
     reset_election_timer();
@@ -365,7 +367,8 @@ static void on_append_entries(const struct message *m)
         if (!mistake("heartbeat-ignored"))
             reset_election_timer();
     }
-    if (!current || previous > last_index || entries[previous].term != number(m, "prev_term")) {
+    if (!current || mistake("always-rejects") || previous > last_index ||
+        entries[previous].term != number(m, "prev_term")) {
         /* Committed entries are known to match, so the leader can continue after them. */
         node_send(m->src, "rejected", "{\"term\":%lld,\"index\":%lld}", term, commit_index);
         return;

@@ -14,6 +14,8 @@ static size_t key_of(struct json body)
 
 static void apply(struct json record)
 {
+    if (mistake("no-overwrite") && written[key_of(record)])
+        return;
     values[key_of(record)] = json_int(json_get(record, "value"));
     written[key_of(record)] = true;
 }

@@ -150,7 +150,9 @@
         if (viewer.showsAttempt && opened)
             return `${limits} ${crowded ? 'This attempt has too many messages to draw.' : `These messages were sent during the attempt.${arrows.some(({ tone }) => tone === 'faint') ? ' Routine and repeated messages are faint.' : ''}`}`;
         if (opened && showsAll) return `${limits} Faint lines are other messages.`;
-        if (opened?.evidence?.caption) return `${limits} ${opened.evidence.caption}`;
+        const hidden = crowded || others.length > 0 ? 'Other messages are hidden.' : '';
+        if (opened?.evidence?.caption)
+            return `${limits} ${opened.evidence.caption} ${opened.evidence.lostValue ? '' : hidden}`;
         const repeats = own.some((arrow) => arrow.repeats > 0) ? ', not counting repeats' : '';
         if (opened)
             return `${limits} This incident only: ${others.length === 0 ? '' : `${own.length} of `}${many(own.length + others.length, 'message')}${repeats}.`;
