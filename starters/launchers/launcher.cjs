@@ -172,7 +172,11 @@ function replaceTimers() {
     };
     AbortSignal.timeout = (ms) => {
         const controller = new AbortController();
-        new Timeout(() => controller.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError')), ms, []);
+        new Timeout(
+            () => controller.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError')),
+            ms,
+            [],
+        );
         return controller.signal;
     };
 }

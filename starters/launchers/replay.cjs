@@ -20,7 +20,12 @@ function currentCalls() {
     Object.assign(Error, { prepareStackTrace: (_, calls) => calls, stackTraceLimit: 30 });
     const calls = new Error().stack;
     Object.assign(Error, { prepareStackTrace, stackTraceLimit });
-    return calls.map((call) => [call.getFileName(), call.getLineNumber(), call.getColumnNumber(), call.getFunctionName()]);
+    return calls.map((call) => [
+        call.getFileName(),
+        call.getLineNumber(),
+        call.getColumnNumber(),
+        call.getFunctionName(),
+    ]);
 }
 
 function sampleStacks(fromUs) {
@@ -145,8 +150,12 @@ function traceLines(calls) {
         const call = calls[depth]?.id === id ? calls[depth] : { id, known: new Map() };
         const changes = changedVariables(session, frame, call.known);
         const start = functionLocation?.lineNumber ?? 0;
-        const type = /\.on\((['"])(\w+)\1, *(async *)?$/.exec(linesOf(script)[start]?.slice(0, functionLocation?.columnNumber));
-        const name = functionName || (type ? `the ${type[2]} handler` : `the function at line ${originalPlace(script, start + 1, Infinity)[1]}`);
+        const type = /\.on\((['"])(\w+)\1, *(async *)?$/.exec(
+            linesOf(script)[start]?.slice(0, functionLocation?.columnNumber),
+        );
+        const name =
+            functionName ||
+            (type ? `the ${type[2]} handler` : `the function at line ${originalPlace(script, start + 1, Infinity)[1]}`);
         if (!call.place) record('call', place, name + (changes && `, with ${changes}`));
         else if (changes) record('value', call.place, changes);
         if (call.place !== place && /\w/.test(source)) record('line', place, source);

@@ -32,7 +32,9 @@ const uses = {
         await promisify(setTimeout)(300);
         performance.mark('end');
         const [seconds, nanoseconds] = process.hrtime(start);
-        const measures = [['start', 'end'], ['start'], [{ start: 'start' }]].map((args) => performance.measure('wait', ...args));
+        const measures = [['start', 'end'], ['start'], [{ start: 'start' }]].map((args) =>
+            performance.measure('wait', ...args),
+        );
         return [seconds * 1e3 + nanoseconds / 1e6, ...measures.map(({ duration }) => duration)].map((ms) => ms > 290);
     },
     async timers() {

@@ -140,7 +140,7 @@ bool raft_explain_lost_elections(struct run *r, struct property *p, const struct
             examples[outcome] = election;
         usual = outcome != WON && counts[outcome] > counts[usual] ? outcome : usual;
     }
-    if (counts[usual] == 0)
+    if (!examples[usual].first)
         return false;
     if (usual == SPLIT_VOTE) {
         property_explain(p, "Candidates that time out together split the vote, so draw a new "
