@@ -98,7 +98,7 @@ describe.each([
             create(HeadSchema, { queries: [0, 0, 1, 2], keys: [4, -1, 2, 1], scale: 0.5 }),
         );
         const texts = labels((s) => drawAttention(s, state, { cell: { layer: 0, from: 1, to: 0 }, targets: [] }));
-        expect(texts.join()).toMatch(/2.0 ÷ √4 = 1.00.*2.72 ÷ 10.1 = 27%/);
+        expect(texts.join()).toMatch(/2.0 ÷ √4 = 1.00.*2.718 ÷ 10.11 = 27%/);
     });
 
     it('draw an analogy, and say when a word is missing', () => {
