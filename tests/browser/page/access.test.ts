@@ -52,14 +52,14 @@ describe('keys', () => {
     it('can be turned off, except for those with Ctrl', async () => {
         const { page } = await heartbeat(desk);
         await page.keyboard.press('?');
-        await page.getByRole('dialog').getByRole('button', { name: 'Heal the network' }).click();
+        await page.getByRole('dialog').getByRole('button', { name: 'Search' }).click();
         await page.keyboard.press('Control+j');
         await page.getByLabel('Use single-key shortcuts').uncheck();
         await page.reload();
-        await page.locator('.ctl .b kbd', { hasText: 'Ctrl+J' }).first().waitFor();
+        await page.locator('.b kbd', { hasText: 'Ctrl+J' }).first().waitFor();
         await page.keyboard.press('?');
         await page.keyboard.press('Control+j');
-        await page.getByText('Done: heal').waitFor();
+        await page.getByRole('searchbox', { name: 'Find events' }).waitFor();
         expect(await page.getByRole('dialog').count()).toBe(0);
     });
 

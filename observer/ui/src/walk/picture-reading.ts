@@ -1,14 +1,19 @@
 // Reads the text of a rendered picture, for its text alternative and to estimate how long it takes to read.
 const msPerNumber = 400;
 
+function isHidden(shape: Element | null): boolean {
+    if (!(shape instanceof SVGElement)) return false;
+    const { display, opacity, visibility } = getComputedStyle(shape);
+    return display === 'none' || opacity === '0' || visibility === 'hidden' || isHidden(shape.parentElement);
+}
+
 /** Returns a picture's `data-description` attributes and visible labels, with one line for each group of shapes. */
 export function describePicture(picture: Element): string[] {
     const lines: string[][] = [];
     let previous: Element | null = null;
     for (const element of picture.querySelectorAll('svg text, svg [data-description]')) {
         const text = (element.getAttribute('data-description') ?? element.textContent ?? '').trim();
-        const isVisible = element.checkVisibility({ checkOpacity: true, checkVisibilityCSS: true });
-        if (!text || !isVisible || element.closest('.bead')) continue;
+        if (!text || isHidden(element) || element.closest('.bead')) continue;
         const group = element.closest('g, svg');
         if (group !== previous) lines.push([]);
         lines.at(-1)?.push(text);
