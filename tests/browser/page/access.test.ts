@@ -159,7 +159,7 @@ describe('a picture', () => {
         const zoomed = { width: 683, height: 384 };
         const { page } = await open(browser, zoomed, 'dark');
         await visit(page, address, '#/lab/raft/sim');
-        for (const part of ['.told .now', '.drawn > svg', '.dock .main']) {
+        for (const part of ['.say', '.drawn > svg', '.dock .main']) {
             const box = (await page.locator(part).first().boundingBox())!;
             expect(box.y + box.height, part).toBeLessThanOrEqual(zoomed.height);
         }
