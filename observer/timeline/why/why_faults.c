@@ -554,12 +554,13 @@ static bool describe_protocol_command(const Orrery__Command *c, struct why_nodes
 {
     if (c->verb_case == ORRERY__COMMAND__VERB_DO && c->do_->verb) {
         copy_nodes(c->do_->nodes, c->do_->n_nodes, targets);
-        buf_printf(into, ": ");
+        buf_printf(into, " to run \"");
         text_put(bytes_str(c->do_->verb), into);
         for (size_t i = 0; i < c->do_->n_words; i++) {
             buf_printf(into, " ");
             text_put(bytes_str(c->do_->words[i]), into);
         }
+        buf_printf(into, "\"");
     } else if (c->verb_case == ORRERY__COMMAND__VERB_SET) {
         copy_nodes(c->set->nodes, c->set->n_nodes, targets);
         for (size_t i = 0; i < c->set->n_settings; i++) {

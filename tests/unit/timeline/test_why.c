@@ -237,7 +237,7 @@ static void a_rejection_is_traced_to_the_last_admitted_request(void **state)
     run(s, 500);
     struct why why = explain_event(s, find(s, at, "outcome=REFUSED", NULL));
     expect_chain(&why, "command, burst, last slot, rejected");
-    expect_turn_text(&why, 0, "n1 was told: burst 20");
+    expect_turn_text(&why, 0, "n1 was told to run \"burst 20\"");
     expect_turn_text(&why, 1, "20 requests arrived at once");
     expect_turn_text(&why, 3, "The token bucket in n2 rejected a request");
     expect_turn_text(&why, 3, "it can admit the next request in ");
