@@ -151,7 +151,7 @@ static void a_stale_read_sets_the_headline(void **state)
     STORY("quorum", {"r=1"},
           {{"ask n1 SET y 1 N 2", 1000}, {"set all replicas=n3,n4,n5", 500}, {"ask n4 GET y", 500}},
           "replicas=n3,n4,n5", "stale read");
-    STORY("quorum", {"r=1", "w=1"}, {{"isolate n1", 3000}, {"ask n1 GET x", 500}}, "isolated",
+    STORY("quorum", {"r=1", "w=1"}, {{"isolate n1", 3000}, {"ask n1 GET bg", 500}}, "isolated",
           "stale read");
     STORY("quorum", {"r=1", "w=1"},
           {{"ask n1 SET y 1", 1000},
@@ -245,7 +245,7 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
           {{"pause n2", 20}, {"do n1 burst 20", 500}, {"resume n2", 500}}, "resumed n2",
           .expected = "20 requests that had been sent before", .nodes = 2);
     STORY("kv", {0}, {{"ask n1 SET x 1", 500}, {"do n1 checkpoint", 1000}}, "checkpoint",
-          .expected = "one dirty page");
+          .expected = "two dirty pages");
     STORY("breaker", {0}, {{"link n2 n3 --delay 20ms", 1000}, {"pause n5", 3000}}, "paused n5",
           "n2 ran out of threads");
     STORY("hashing", {0}, {{"do n1 ask GET", 500}}, "ask GET", "n1 rejected", "wrong number");
@@ -295,8 +295,10 @@ static void sentences_use_the_settings_in_effect(void **state)
           .expected = "replicas disagree", .forbidden = "Writes can succeed");
     STORY("heartbeat", {"watch=ring"}, {{"kill n2,n3,n4", 6000}}, "killed",
           .expected = "No running node suspects n2", .forbidden = "n1", .nodes = 6);
-    STORY("heartbeat", {"watch=ring"}, {{"add", 3000}, {"remove n2", 9000}}, "removed",
-          .expected = "running, but still suspected", .nodes = 6);
+    STORY("heartbeat", {"watch=ring", "neighbours=1"}, {{"kill n2", 200}, {"pause n3", 3000}},
+          "killed", .expected = "still in effect:", .nodes = 3);
+    STORY("breaker", {0}, {{"do n1 buy 3", 60}, {"restart n9", 5000}}, "n9",
+          .expected = "degraded:");
     STORY("heartbeat", {"transport=tcp", "detector=link"}, {{"pause n2", 5000}}, "paused",
           .expected = "ignores missing heartbeats");
     STORY("heartbeat", {"transport=tcp", "detector=link"},

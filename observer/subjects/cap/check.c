@@ -226,7 +226,8 @@ static void check_convergence(struct cap_check *c)
         return;
     uint32_t compared = 0, differ = 0;
     for (uint32_t i = 1; i <= REPLICAS_TRACKED; i++)
-        for (uint32_t k = 0; k < c->replicas[i].n_held; k++, compared++) {
+        for (uint32_t k = 0; k < c->replicas[i].n_held && !check_witness(c->check, i)->removed;
+             k++, compared++) {
             const struct stored_version *held = &c->replicas[i].held[k];
             uint32_t other = find_lagging_replica(c, i, held);
             uint64_t since = held->at_ns > c->quiet_at ? held->at_ns : c->quiet_at;

@@ -14,6 +14,7 @@ struct key_model {
     nodes holders; /* The nodes that store the key. */
     nodes had;     /* The nodes that store the key, or that stored it when they last went down. */
     bool deleted;
+    bool forfeited;      /* At some point, the user removed all of its owners. */
     bool unacknowledged; /* No client knows of the write that created the key. */
     uint64_t event;      /* The latest event about the key. */
     uint64_t at;         /* When the key was last stored or deleted. */

@@ -26,6 +26,16 @@ static uint32_t count_nodes(nodes some)
     return n;
 }
 
+static nodes removed_nodes(const struct hashing_check *c, uint32_t store)
+{
+    nodes all = 0;
+    for (uint32_t i = 1; i <= c->check->n && i <= HASHING_NODES_TRACKED; i++)
+        if (c->nodes[i].started && c->nodes[i].store == store &&
+            check_witness(c->check, i)->removed)
+            all |= hashing_node_bit(c, i);
+    return all;
+}
+
 /* --- Rings --- */
 
 static nodes layout_node_mask(const struct store_model *s, const Hashing__Layout *l)
@@ -105,10 +115,21 @@ static void check_minimal_movement(struct hashing_check *c, const struct entry *
                        e->node);
 }
 
+/* Notes whether the user has removed every replica of the key. A previous owner that has not yet
+ * dropped the key is not a replica, because it receives no writes. */
+static void note_removals(struct key_model *k, nodes removed, uint32_t copies)
+{
+    nodes gone = k->had & removed;
+    k->forfeited |= gone && (!(k->holders & ~removed) || count_nodes(gone) >= copies);
+}
+
 void hashing_on_keys_stored(struct hashing_check *c, const struct entry *e, const Hashing__Kept *m)
 {
+    nodes removed = removed_nodes(c, c->nodes[e->node].store);
     for (size_t i = 0; i < m->n_held; i++) {
         struct key_model *k = find_or_add_key(c, e->node, m->held[i]->key);
+        if (m->why == HASHING__WHY__WRITTEN)
+            note_removals(k, removed, c->nodes[e->node].copies);
         if (m->why == HASHING__WHY__MOVED)
             check_minimal_movement(c, e, k, m->held[i]);
         k->unacknowledged =
@@ -126,11 +147,16 @@ void hashing_on_keys_stored(struct hashing_check *c, const struct entry *e, cons
 void hashing_on_keys_dropped(struct hashing_check *c, const struct entry *e,
                              const Hashing__Dropped *m)
 {
+    const struct node_model *n = &c->nodes[e->node];
+    /* A key's new owners may all have been removed before they received it. */
+    bool orphaned =
+        !m->deleted && count_nodes(n->now & removed_nodes(c, n->store)) >= n->copies && n->now;
     for (size_t i = 0; i < m->n_held; i++) {
         struct key_model *k = find_or_add_key(c, e->node, m->held[i]->key);
         k->holders &= ~hashing_node_bit(c, e->node);
         k->had &= ~hashing_node_bit(c, e->node);
         k->deleted |= m->deleted;
+        k->forfeited |= orphaned && !(k->had & n->now);
         k->event = e->ordinal;
         k->at = m->deleted ? c->check->now : k->at;
     }
@@ -150,20 +176,11 @@ void hashing_forget_node_keys(struct hashing_check *c, uint32_t node)
         s->keys[i].holders &= ~hashing_node_bit(c, node);
 }
 
-static nodes removed_nodes(const struct hashing_check *c, uint32_t store)
-{
-    nodes all = 0;
-    for (uint32_t i = 1; i <= HASHING_NODES_TRACKED; i++)
-        if (c->nodes[i].started && c->nodes[i].store == store &&
-            check_witness(c->check, i)->removed)
-            all |= hashing_node_bit(c, i);
-    return all;
-}
-
 bool hashing_all_holders_removed(struct hashing_check *c, uint32_t node, ProtobufCBinaryData key)
 {
-    nodes kept = find_or_add_key(c, node, key)->holders;
-    return kept && !(kept & ~removed_nodes(c, c->nodes[node].store));
+    struct key_model *k = find_or_add_key(c, node, key);
+    note_removals(k, removed_nodes(c, c->nodes[node].store), c->nodes[node].copies);
+    return k->forfeited;
 }
 
 /* --- After rebalancing --- */
@@ -210,7 +227,7 @@ static void check_replica_count(struct hashing_check *c, const struct store_mode
     int len = (int)(name.len < 40 ? name.len : 40);
     uint32_t n = count_nodes(k->holders & ~gone);
     /* A crash may lose a write that has not been acknowledged. */
-    if (n == 0 && (k->deleted || k->holders || (k->unacknowledged && k->had)))
+    if (n == 0 && (k->deleted || k->forfeited || (k->had & gone) || (k->unacknowledged && k->had)))
         return;
     struct finding *f = check_find(c->check, "hashing", "lost");
     f->judged++;

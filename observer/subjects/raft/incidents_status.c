@@ -38,7 +38,7 @@ static void explain_lack_of_reaction(const struct tracker *t, const struct incid
         timed_out |= r->servers[node].timed_out.ordinal > x->root.ordinal;
         settled &= incident_age(t, x) > r->servers[node].timeout_ns;
     }
-    if (x->verb == VERB(KILL) || x->verb == VERB(PAUSE)) {
+    if (x->verb == VERB(PAUSE)) {
         outlook_explain_silence(
             t, x, o, CLAUSE("the leader does not need replies from %s", ANY_OF(t, x->nodes)));
     } else if (!ends) {
@@ -137,7 +137,7 @@ static void describe_status_with_leader(const struct tracker *t, const struct in
         outlook_append(o, "%s %s up to date.", NAMES(t, behind),
                        agree(behind, "has not yet confirmed that its log is",
                              "have not yet confirmed that their logs are"));
-    } else if (same_leader && !incident_has_reaction(x)) {
+    } else if (same_leader && !incident_has_reaction(x) && x->verb != VERB(KILL)) {
         explain_lack_of_reaction(t, x, o);
     } else if (same_leader && (x->verb == VERB(KILL) || x->verb == VERB(PAUSE))) {
         outlook_append(o, "No election is needed.");
