@@ -255,7 +255,7 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
     STORY("breaker", {0}, {{"link n4 n5 --delay 2s", 4000}}, "delay",
           .expected = "cannot succeed, because a round trip");
     STORY("breaker", {0}, {{"do n1 buy 1", 50}, {"do n1 look 1", 3000}}, "buy 1", "The purchase");
-    STORY("kv", {0}, {{"ask n1 SET x 1 NX", 100}}, "SET x 1 NX", "failed", .forbidden = "error",
+    STORY("kv", {0}, {{"ask n1 SET bg 1 NX", 100}}, "SET bg 1 NX", "failed", .forbidden = "error",
           .reply = "no value");
     STORY("eventual", {0}, {{"ask n1 SET x b NX", 100}}, "SET x b NX", "failed", .reply = "error");
     STORY("eventual", {0}, {{"do n1 ask SET x b NX", 100}}, "SET x b NX", "SET x b NX failed");

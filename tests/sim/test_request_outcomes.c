@@ -155,7 +155,9 @@ static void changes_and_commands_show_their_results(void **state)
     } cases[] = {
         {"raft", "not a member", {{"add", 2000}}},
         {"raft", "change took", {{"add", 100}, {"do n2 members n1 n2 n3 n4 n5 n6", 3000}}},
-        {"raft", "election interrupted", {{"do n2 campaign", 1}, {"do n1 members n1 n2 n3", 3000}}},
+        {"raft",
+         "election interrupted",
+         {{"add", 100}, {"do n2 campaign", 1}, {"do n1 members n1 n2 n6", 3000}}},
         {"raft", "at most 16 voters", {{"add 12", 100}}},
         {"raft", "have not been tested", {{"disk all --full", 500}}},
         {"twopc", "did not get the votes", {{"set n1 vote_timeout_ms=100", 6000}}},

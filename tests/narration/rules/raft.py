@@ -24,8 +24,8 @@ scenario = Scenario(
         "raft 11 0 slow; 4000; ask leader SET x 1; 1000; isolate leader; 10; ask leader INCR x; 300; heal; 1000",
         "raft 13 3 slow; 4000; disk followers --slow 7s; 100; ask leader INCR x; 6000",
         "raft 11 0 slow; 4000; cut n1,n5/others; 10; ask n5 SET x 2; 2000; heal; 1000",
-        "raft 40160 sandbox raft; failover 'timeouts=election_ms_min=200 election_ms_max=400' delay=2ms; "
-        "+778ms link n2 all --loss 50%; pause n3; failover 'timeouts=election_ms_min=200 election_ms_max=400' delay=60ms; failover",
+        "raft 40160 sandbox raft; failover 'timeouts=election_ms_min=300 election_ms_max=600' delay=20ms; "
+        "+778ms link n2 all --loss 50%; pause n3; failover 'timeouts=election_ms_min=300 election_ms_max=600' delay=60ms; failover",
         "raft 19 0 slow initial_voters=3; 4000; do leader members n4 n5; 2000",
         "raft 17 0 slow; 4000; kill n2; 4510; do n3 campaign; 1000",
         "raft 1 0 slow; 2000; do n2 transfer n3; 10; 500; hold n2; do n2 transfer n1; 9000",
@@ -36,8 +36,8 @@ scenario = Scenario(
         "raft 1 0 slow; 2000; pause n2; 10; isolate n2; 900; resume n2; 100; do n3,n4 campaign; 1; kill n3,n4; 6000",
         "raft 1 0 slow; 2000; restart n3; 500; do n2 members n2; 30; ask n3 SET z 1; 6000",
         "raft 1 0 slow; 2000; kill n1; 420; break n2 --at receive --then pause; 1; break n3 --at raft.Timer --then pause; 500",
-        "raft 1230 sandbox raft; failover delay=2ms; link n2 all --delay 500ms; failover; "
-        "failover 'timeouts=election_ms_min=200 election_ms_max=400'",
+        "raft 1230 sandbox raft; failover delay=20ms; link n2 all --delay 500ms; failover; "
+        "failover 'timeouts=election_ms_min=300 election_ms_max=600'",
         "raft 1 0 slow; 2000; ask n1 SET x 1; 80; ask n1 GET x; 10; ask n1 GET x; 200",
         "raft 1 1 slow pre_vote=true; 2000; restart n1; 1000; add 2; 2000; do n2 campaign; 100; do n3 campaign; 100",
         "raft 1 0 slow; 2000; kill n2; 100; isolate n2; 100; restart n2; 100; do n1 members n1 n9; 10; do n1 members n1 n2; 30; "
