@@ -132,6 +132,21 @@ static bool results_arrive(struct probe *p)
     return true;
 }
 
+/* Returns whether power failures made the coordinator forget a transactional ID. Its open
+ * transaction then hangs, and blocks read_committed consumers (KIP-664). */
+static bool lost_transaction_state(const struct probe *p)
+{
+    bool power_failed = p->trial->aimed;
+    for (size_t i = 0; i < p->trial->n_faults; i++)
+        power_failed |= !p->trial->faults[i].out && strstr(p->trial->faults[i].begin, "power ");
+    FOR_EVENTS (e, p, &writer__named__descriptor, 0, 0) {
+        const Writer__Named *latest = probe_latest(p, &writer__named__descriptor, e->node, 0);
+        if (latest->producer != ((const Writer__Named *)e->message)->producer)
+            return power_failed;
+    }
+    return false;
+}
+
 static bool records_flow(struct probe *p)
 {
     uint64_t written = 0;
@@ -149,9 +164,12 @@ static bool records_flow(struct probe *p)
     FOR_HEALTHY (node, p, "producer")
         if (!producer_succeeds(p, node, &written))
             return false;
-    return replicas_follow(p) &&
-           (trial_has(p->trial, "consumer.topic=results") ? results_arrive(p)
-                                                          : consumers_read(p, written));
+    if (!replicas_follow(p))
+        return false;
+    if (lost_transaction_state(p))
+        return true;
+    return trial_has(p->trial, "consumer.topic=results") ? results_arrive(p)
+                                                         : consumers_read(p, written);
 }
 
 /* Half of the lasting delays are so long that a metadata commit takes more than a second. The
@@ -175,7 +193,8 @@ const struct progress_rules kafka_progress = {
     .test = records_flow,
     .types = {&kafka__led__descriptor, &kafka__appended__descriptor, &producer__chose__descriptor,
               &producer__confirmed__descriptor, &producer__failed__descriptor,
-              &consumer__read__descriptor, &worker__wrote__descriptor, &writer__fenced__descriptor},
+              &consumer__read__descriptor, &worker__wrote__descriptor, &writer__fenced__descriptor,
+              &writer__named__descriptor},
     .tolerated = tolerates_minority,
     .has_leader = true,
     .delay_ms = 100,
