@@ -106,7 +106,10 @@ void heartbeat_expect(struct heartbeat_check *h, uint32_t node, uint32_t peer)
             set_due(h, p, from + limit + slack);
     } else if (w->rules.detector != HEARTBEAT__DETECTOR__LINK) {
         uint64_t limit = w->rules.dead_after_ns;
-        uint64_t from = s->up_at + limit > h->check->now ? s->up_at : h->check->now;
+        /* The wait for a peer that was added later starts when that peer does. */
+        uint64_t from = s->up_at, peer_up_at = check_witness(h->check, peer)->up_at;
+        from = peer_up_at > from ? peer_up_at : from;
+        from = from + limit > h->check->now ? from : h->check->now;
         set_due(h, p, from + limit + slack);
     }
 }
