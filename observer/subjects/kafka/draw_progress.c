@@ -54,6 +54,21 @@ static bool needs_failed_broker(const struct probe *p, const Kafka__Led *partiti
     return replicas < trial_number(p->trial, "min_insync_replicas", 1);
 }
 
+/* Returns whether the topic cannot be created, because one of the brokers that its replicas need
+ * failed before it had registered. */
+static bool awaits_first_registration(const struct probe *p)
+{
+    const struct trial *t = p->trial;
+    uint32_t brokers = t->nodes;
+    for (size_t i = 0; i < t->n_faults; i++) {
+        bool missing = t->faults[i].victim && !t->faults[i].out;
+        FOR_EVENTS (e, p, &kafka__broker__descriptor, 0, 0)
+            missing &= ((const Kafka__Broker *)e->message)->broker != t->faults[i].victim;
+        brokers -= missing;
+    }
+    return brokers < t->nodes && brokers < trial_number(t, "default_replication_factor", 3);
+}
+
 /* Adds the partitions that acknowledged the producer's records to `written`. */
 static bool producer_succeeds(struct probe *p, uint32_t node, uint64_t *written)
 {
@@ -158,6 +173,8 @@ static bool records_flow(struct probe *p)
             probe_command(p, "restart n%u", node);
     }
     probe_wait(p, DRAIN_MS * p->attempt);
+    if (awaits_first_registration(p))
+        return true;
     FOR_EVENTS (e, p, &kafka__led__descriptor, 0, 0)
         if (needs_failed_broker(p, (const Kafka__Led *)e->message))
             return true;
@@ -191,10 +208,10 @@ static void lengthen_delay(struct trial *t, struct random *r)
 
 const struct progress_rules kafka_progress = {
     .test = records_flow,
-    .types = {&kafka__led__descriptor, &kafka__appended__descriptor, &producer__chose__descriptor,
-              &producer__confirmed__descriptor, &producer__failed__descriptor,
-              &consumer__read__descriptor, &worker__wrote__descriptor, &writer__fenced__descriptor,
-              &writer__named__descriptor},
+    .types = {&kafka__broker__descriptor, &kafka__led__descriptor, &kafka__appended__descriptor,
+              &producer__chose__descriptor, &producer__confirmed__descriptor,
+              &producer__failed__descriptor, &consumer__read__descriptor,
+              &worker__wrote__descriptor, &writer__fenced__descriptor, &writer__named__descriptor},
     .tolerated = tolerates_minority,
     .has_leader = true,
     .delay_ms = 100,
