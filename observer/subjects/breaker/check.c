@@ -197,12 +197,14 @@ static void check_retry_budget(struct breaker_check *b, const struct entry *e)
 
 /* --- The breaker --- */
 
-static struct pool_slot *find_call_slot(struct service_model *s, uint64_t number)
+/* A caller's retry can overlap its earlier attempt, so the permit tells their slots apart. */
+static struct pool_slot *find_call_slot(struct service_model *s, uint64_t number, uint64_t permit)
 {
-    for (uint32_t i = 0; i < SEATS_TRACKED; i++)
-        if (s->slots[i].number == number)
-            return &s->slots[i];
-    return NULL;
+    struct pool_slot *found = NULL;
+    for (struct pool_slot *c = s->slots; c < s->slots + SEATS_TRACKED; c++)
+        if (c->number == number && (!found || c->permission == permit))
+            found = c;
+    return found;
 }
 
 /* Reports a violation if the breaker missed a required transition. `state` is the state that it has
@@ -221,7 +223,7 @@ static void on_call_permitted(struct breaker_check *b, const struct entry *e, st
 {
     struct service_model *s = b->services[e->node];
     Breaker__Permitted *m = breaker__permitted__unpack(NULL, body.len, body.base);
-    struct pool_slot *c = m ? find_call_slot(s, m->number) : NULL;
+    struct pool_slot *c = m ? find_call_slot(s, m->number, 0) : NULL;
     check_expected_transition(b, e, STATE_UNKNOWN);
     if (c) {
         c->permission = m->permission;
@@ -246,7 +248,7 @@ static void on_call_result(struct breaker_check *b, const struct entry *e, struc
 {
     struct service_model *s = b->services[e->node];
     Breaker__Counted *m = breaker__counted__unpack(NULL, body.len, body.base);
-    struct pool_slot *call = m ? find_call_slot(s, m->number) : NULL;
+    struct pool_slot *call = m ? find_call_slot(s, m->number, m->permission) : NULL;
     bool mine = call && call->permission == m->permission;
     bool trial = s->state == BREAKER__STATE__HALF_OPEN;
     check_expected_transition(b, e, STATE_UNKNOWN);
@@ -273,7 +275,7 @@ static void on_call_result(struct breaker_check *b, const struct entry *e, struc
 static void on_permit_released(struct service_model *s, struct bytes body)
 {
     Breaker__Released *m = breaker__released__unpack(NULL, body.len, body.base);
-    struct pool_slot *c = m ? find_call_slot(s, m->number) : NULL;
+    struct pool_slot *c = m ? find_call_slot(s, m->number, m->permission) : NULL;
     if (c && c->permission == m->permission) {
         if (s->state == BREAKER__STATE__HALF_OPEN && c->period == s->period && s->trials > 0)
             s->trials--;
