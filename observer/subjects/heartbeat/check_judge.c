@@ -128,6 +128,10 @@ void heartbeat_judge_due(struct heartbeat_check *h)
                 set_due(h, p, p->due);
                 continue;
             }
+            if (!heartbeat_watches(h, i + 1, k + 1)) { /* The membership has changed since. */
+                p->due = 0;
+                continue;
+            }
             const struct witness *dead = check_witness(h->check, k + 1);
             f->judged++;
             if (!p->suspected && h->check->witnesses[i].holes) {
