@@ -252,9 +252,10 @@ static void check_load_balance(struct hashing_check *c, const struct store_model
 {
     uint32_t loads[HASHING_STORE_NODES] = {0}, keys = 0, fullest = 0, on = count_nodes(n->now);
     for (uint32_t i = 1; i < s->names.n && i < s->keys_cap; i++) {
-        keys += s->keys[i].holders != 0;
+        nodes holders = s->keys[i].holders & n->now; /* A removed node never drops its keys. */
+        keys += holders != 0;
         for (uint32_t k = 0; k < HASHING_STORE_NODES; k++)
-            loads[k] += s->keys[i].holders >> k & 1;
+            loads[k] += holders >> k & 1;
     }
     if (n->points < POINTS_FEW || keys < KEYS_FEW || n->copies != 1 || on < 2)
         return;
