@@ -35,7 +35,8 @@ static void caught(const char *protocol, const char *flaw, const char *by, uint6
         struct outcome o;
         char why[300];
         assert_true(trial_draw(&t, seed, &wish, why, sizeof why));
-        if (fails(&t, &o)) {
+        /* A bug may also leave the cluster stuck, but its own checker must still catch it. */
+        if (fails(&t, &o) && strcmp(o.invariant, "cluster progress") != 0) {
             *strchr(o.invariant, ' ') = '/';
             if (!strstr(by, o.invariant))
                 fail_msg("%s was caught by %s: %s", flaw, o.invariant, o.why);
