@@ -161,8 +161,8 @@ class Reports(Case):
 
     def test_a_trace_starts_before_the_recovery_of_the_node_that_failed(self):
         Path("node.py").write_text(FORGETFUL_PY)
-        report = self.orrery(f"try unique-ids --nodes 3 --faults power --for 2s --fault-interval 700ms --rate 30 --seed 1 --seeds 1 "
-                             f"--set timeout_ms=100 --no-shrink --record run.orr -- {PYTHON}", 1, "restarted")
+        report = self.orrery(f"try unique-ids --nodes 3 --faults power --for 2s --fault-interval 700ms --rate 30 --seed 2 --seeds 1 "
+                             f"--set timeout_ms=100 --no-shrink --record run.orr -- {PYTHON}", 1, "restarted n1, n2 and n3")
         self.orrery(re.search(r"debug run.orr \S+ --trace.*", report)[0], 0, r'on n3, starting with[^\n]*\n[^\n]*\n[^\n]*"init".*"load_ok"')
 
     def test_an_event_after_a_prefix_is_explained(self):
