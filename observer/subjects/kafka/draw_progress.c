@@ -137,8 +137,10 @@ static bool consumers_read(struct probe *p, uint64_t written)
     return true;
 }
 
-static bool results_arrive(struct probe *p)
+static bool results_arrive(struct probe *p, uint64_t written)
 {
+    if (trial_has(p->trial, "worker.first_partition=true") && !(written & partition_bit(0)))
+        return true; /* The workers have no input, because every key maps to another partition. */
     if (!probe_latest(p, &worker__wrote__descriptor, 0, p->since))
         return probe_fail(p, "no worker wrote a result");
     FOR_HEALTHY (node, p, "consumer")
@@ -185,7 +187,7 @@ static bool records_flow(struct probe *p)
         return false;
     if (lost_transaction_state(p))
         return true;
-    return trial_has(p->trial, "consumer.topic=results") ? results_arrive(p)
+    return trial_has(p->trial, "consumer.topic=results") ? results_arrive(p, written)
                                                          : consumers_read(p, written);
 }
 
