@@ -64,6 +64,31 @@ static void a_restarted_node_learns_of_a_removal(void **state)
           .forbidden = "No other running node", .valid = true);
 }
 
+static void a_removal_never_leaves_the_ring_empty(void **state)
+{
+    (void)state;
+    const char *const changes[][2] = {{"do n1 leave", "remove n2"}, {"do n2 leave", "remove n1"}};
+    for (size_t i = 0; i < COUNT_OF(changes); i++)
+        for (uint64_t ms = 10; ms <= 10000; ms *= 10)
+            STORY("hashing", {0},
+                  {{changes[i][0], ms},
+                   {changes[i][1], 9000},
+                   {i == 0 ? "ask n1 SET x 41" : "ask n2 SET x 41", 3000}},
+                  "SET x 41", .reply = "OK", .nodes = 2, .valid = true);
+}
+
+/* The previous owner still stores the old values when the new owner is removed. */
+static void a_removal_does_not_restore_an_overwritten_value(void **state)
+{
+    (void)state;
+    STORY("hashing", {"first=1", "part_keys=1", "part_ms=500"},
+          {{"do n2 join", 500},
+           {"do n1 fill photo 24 20", 2000},
+           {"remove n2", 5000},
+           {"do n1 reads photo 24 2 100", 5000}},
+          "removed", "lost", .nodes = 2, .valid = true);
+}
+
 static void an_added_replica_serves_clients_but_does_not_vote(void **state)
 {
     (void)state;
@@ -116,6 +141,8 @@ int main(void)
         cmocka_unit_test(an_added_raft_node_waits_for_a_membership_change),
         cmocka_unit_test(a_partition_can_interrupt_a_removal_at_any_time),
         cmocka_unit_test(a_restarted_node_learns_of_a_removal),
+        cmocka_unit_test(a_removal_never_leaves_the_ring_empty),
+        cmocka_unit_test(a_removal_does_not_restore_an_overwritten_value),
         cmocka_unit_test(an_added_replica_serves_clients_but_does_not_vote),
         cmocka_unit_test(an_added_process_waits_for_the_lock),
         cmocka_unit_test(a_ring_of_monitors_follows_the_membership),

@@ -185,22 +185,14 @@ static void on_link(struct hashing *node, const struct input *in, struct out *ou
         client_handle_link_down(node, in->link.peer, out);
 }
 
-/* Logs the user's request to join or leave the ring, and reports it to the ring coordinator.
- * Returns an error message or NULL. */
+/* Handles the user's request to join or leave the ring. Returns an error message or NULL. */
 static const char *request_join_or_leave(struct hashing *node, bool on_ring, struct out *out)
 {
-    Hashing__Record r = HASHING__RECORD__INIT;
-    Hashing__Wish w = HASHING__WISH__INIT;
     if (node_wants_on_ring(node) == on_ring)
         return on_ring ? "it is on the ring already" : "it is not on the ring";
     if (!on_ring && node->ring.current.n < 2)
         return "it is the last one on the ring";
-    node->membership_overridden = true;
-    node->wants_on_ring = on_ring;
-    w.inside = on_ring;
-    r.wish = &w;
-    store_append_record(node, &r, false, out);
-    status_report_to_coordinator(node, out);
+    node_set_wants_on_ring(node, on_ring, out);
     return NULL;
 }
 

@@ -63,6 +63,19 @@ void status_report_to_coordinator(struct hashing *node, struct out *out)
         status_send(node, find_coordinator(node), out);
 }
 
+/* Logs that this node is joining or leaving the ring, and reports it to the ring coordinator. */
+void node_set_wants_on_ring(struct hashing *node, bool on_ring, struct out *out)
+{
+    Hashing__Record r = HASHING__RECORD__INIT;
+    Hashing__Wish w = HASHING__WISH__INIT;
+    node->membership_overridden = true;
+    node->wants_on_ring = on_ring;
+    w.inside = on_ring;
+    r.wish = &w;
+    store_append_record(node, &r, false, out);
+    status_report_to_coordinator(node, out);
+}
+
 /* Records a peer's status, and sends it the ring if it has missed a new version or the end of a
  * migration. */
 void status_receive(struct hashing *node, const Hashing__Here *m, node_id from, struct out *out)
@@ -148,6 +161,15 @@ static bool all_peers_reported(const struct hashing *node)
     return true;
 }
 
+/* Returns whether there is a ring, and none of its nodes has been removed. */
+static bool ring_is_intact(const struct hashing *node)
+{
+    for (uint32_t i = 0; i < node->n_peers; i++)
+        if (node->peers[i].removed && layout_contains(&node->ring.current, node->peers[i].node))
+            return false;
+    return node->ring.version > 0;
+}
+
 static void announce_ring(struct hashing *node, const Hashing__Ring *ring, struct out *out)
 {
     (void)ring_handle_announcement(node, ring, out);
@@ -177,6 +199,10 @@ void coordinator_update_ring(struct hashing *node, struct out *out)
         return;
     }
     build_desired_layout(node, &layout, nodes, weights);
+    /* A ring cannot be empty, so the coordinator joins if no other node can take over the keys. */
+    if (node->edition >= 5 && layout.n_nodes == 0 && !ring_is_intact(node) &&
+        !node_wants_on_ring(node))
+        node_set_wants_on_ring(node, true, out);
     if (layout.n_nodes == 0 || (!is_first && !layout_differs(&node->ring.current, &layout)))
         return;
     ring.before = ring.now;

@@ -205,6 +205,7 @@ void status_receive(struct hashing *node, const Hashing__Here *m, node_id from, 
 bool node_wants_on_ring(const struct hashing *node);
 void status_send(struct hashing *node, node_id to, struct out *out);
 void status_report_to_coordinator(struct hashing *node, struct out *out);
+void node_set_wants_on_ring(struct hashing *node, bool on_ring, struct out *out);
 void coordinator_update_ring(struct hashing *node, struct out *out);
 void ring_change_retry(struct hashing *node, struct out *out);
 bool ring_change_is_pending(const struct hashing *node);
