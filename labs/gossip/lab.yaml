@@ -258,7 +258,7 @@ sandbox:
   intro: >-
     Sixteen nodes spread an update by forwarding it to one random peer every 100 ms. Choose how many messages each node
     sends before it stops.
-  hint: An update spreads in slow motion, so you can interfere with it.
+  hint: Each setting publishes a new update. It spreads slowly, so you can interfere.
   strip: hide
   groups:
     - name: nodes
@@ -318,7 +318,8 @@ sandbox:
         - {as: missed, measure: unheard from=n$origin}
         - {as: sent, measure: "count event='send Call news.origin=$origin news.number=$update'"}
         - {as: syncs, measure: "count event='send Exchange answer=false'"}
-      explains: "{update} > 0"
+        - {as: updates, measure: "count event='gossip.Told'"}
+      explains: "{update} > 0 and {updates} = 1"
       found:
         - {if: "{missed} = 0", say: The update reached every running node}
         - {if: "{ended.number} > 0", say: "The update has missed {missed|node|nodes}"}
@@ -342,7 +343,7 @@ sandbox:
     - goal: Make sure that every node gets the update with at most two gossip messages per node.
       reached: "{missed} = 0 and {limit} <= 2 and {syncs} > 0 and {nodes_down} < 8"
       show_me: limit=1 sync=1
-    - goal: Without anti-entropy, reach every node reliably while the network loses messages.
+    - goal: Without anti-entropy, send enough messages to reach every node despite losses.
       reached: >-
         {missed} = 0 and {syncs} = 0 and {nodes_down} < 8 and {loss} = 30 and {limit} >= 8 or
         {missed} = 0 and {syncs} = 0 and {nodes_down} < 8 and {loss} = 60 and {limit} = 16

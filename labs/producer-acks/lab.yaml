@@ -288,7 +288,7 @@ sandbox:
   revision: 6
   strip: hide
   intro: A producer sends three records to a partition with three replicas. Choose how many replicas it waits for, and which brokers crash.
-  hint: Writes run in slow motion. Brokers 4 and 5 only take part in the controller quorum.
+  hint: Crashed brokers rejoin as followers before each attempt. B4 and B5 hold no replicas.
   # The request timeouts are longer than a round trip over a slow link.
   groups:
     - name: brokers
@@ -323,7 +323,7 @@ sandbox:
       # A restart ends the producer's retries, and makes it report which broker leads the partition now.
       setup:
         - {pace: 1, do: restart n6, until: [{event: start node=n6}, {event: producer.Learned leaders>0, as: ready, catch: "leader = leaders.0"}], within_ms: 3000, optional: true, waits_for: the producer to find a leader}
-        - {if: "{crash} != 3", pace: 0.008, wait_ms: 50} # Real processes take 50 ms to change their pace.
+        - {if: "{crash} != 3", pace: 0.012, wait_ms: 50} # Real processes take 50 ms to change their pace.
       steps:
         # The pauses let the leader finish one change of the ISR before the next one begins.
         - {if: "{crash} = 3 and {leader} != 1", do: kill n1, wait_ms: 250}
@@ -344,7 +344,7 @@ sandbox:
         - {if: "{victim} > 0 and {acks} > 0", until: [{event: producer.Confirmed, count: 3, after: ready, as: acked}], within_ms: 900, optional: true}
         - {if: "{crash} = 2 and {acked.offset} >= 0 or {crash} = 2 and {acks} = 0 and {stored.offset} >= 0", do: kill n$victim}
         - {if: "{victim} > 0", until: [{event: exit node=n$victim, after: ready, as: crashed}], within_ms: 350, optional: true}
-        - {if: "{crashed.node} > 0", pace: 0.5, until: [{event: kafka.Led topic=notes epoch>$epoch leader>0, after: ready, as: elected, catch: "survivor = leader"}], within_ms: 3000, optional: true}
+        - {if: "{crashed.node} > 0", pace: 0.8, until: [{event: kafka.Led topic=notes epoch>$epoch leader>0, after: ready, as: elected, catch: "survivor = leader"}], within_ms: 3000, optional: true}
         - {pace: 1, wait_ms: 200}
       restore:
         - {pace: 1, do: [link all all --delay 10ms, restart n6]}
@@ -403,5 +403,5 @@ sandbox:
         - {if: "{rejections} > 0", say: rejected}
   experiments:
     - {goal: Lose a record that the leader has acknowledged., reached: "{acks} = 1 and {kept} < {acknowledged} and {accepted} <= 3", show_me: crash=leader}
-    - {goal: Guarantee that acknowledged records survive the leader's crash. What does that cost?, reached: "{acks} > 1 and {acknowledged} >= 3 and {kept} >= 3", show_me: crash=leader acks=all}
+    - {goal: Make the acknowledged records survive the leader's crash. What does that cost?, reached: "{acks} > 1 and {acknowledged} >= 3 and {kept} >= 3", show_me: crash=leader acks=all}
     - {goal: Make the leader reject writes that it cannot replicate., reached: "{rejections} > 0", show_me: crash=followers acks=all minimum=2}

@@ -110,6 +110,7 @@ class Rules(unittest.TestCase):
             ("heartbeat", "kill n1", set()),
             ("heartbeat", "pause n2", {2}),
             ("heartbeat", "pause n3", {2}),
+            ("heartbeat", "link n4 all --cut", {2}),
             ("consistent-hashing", "do n2 leave", {1}),
         ]
         for lab, line, goals in cases:

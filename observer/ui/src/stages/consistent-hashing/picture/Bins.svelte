@@ -13,11 +13,12 @@
         font: number;
         places: number; // how many servers to leave room for
         marksMoves: boolean;
+        showsOrigins?: boolean;
         example: string | undefined;
         minCapacity?: number; // Leaves room for this many keys per server, so that the scale stays the same.
         isDown?: (node: number) => boolean;
     }
-    let { cluster, keys, box, font, places, marksMoves, example, minCapacity = 20, isDown }: Props = $props();
+    let { cluster, keys, box, font, places, marksMoves, showsOrigins, example, minCapacity = 20, isDown }: Props = $props();
 
     const servers = $derived(ringMembers(cluster));
     const cells = $derived(assignCells(keys));
@@ -49,7 +50,7 @@
                 cellPosition(key.to, cells[i]?.after ?? 0),
                 key.from === key.to ? done : key.moved,
             ),
-            color: isDown && key.holders.every(isDown) ? undefined : serverColor(cluster, key.owner),
+            color: isDown && key.holders.every(isDown) ? undefined : serverColor(cluster, showsOrigins ? key.from : key.owner),
             faded: marksMoves && key.moved === 0,
         })),
     );

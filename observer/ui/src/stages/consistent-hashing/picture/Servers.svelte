@@ -134,6 +134,7 @@
         return narrow ? '' : describeAlgorithm(cluster).short;
     });
     const footnote = $derived.by(() => {
+        if (!example && moved > 0 && showsBins) return 'Solid keys have moved, and have the color of their old server.';
         if (!example) return moved > 0 ? 'Solid keys have moved. Faded keys have not.' : '';
         const remainder = usesModulo(cluster) ? ` (remainder ${example.hash % members.length})` : '';
         return `${example.name} hashes to ${grouped(example.hash)}${remainder} and is stored on ${nameOf(example.owner)}.`;
@@ -149,6 +150,7 @@
         places={rows.length}
         marksMoves={moved > 0}
         example={example?.name ?? ''}
+        showsOrigins={moved > 0}
         minCapacity={dots.length * 0.3}
         {isDown}
     />

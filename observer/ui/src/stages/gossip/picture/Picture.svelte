@@ -43,8 +43,9 @@
     import Spread from './Spread.svelte';
 
     const props: PictureProps<Gossip> = $props();
-    // After the learner's own fault or repair, the news is about membership instead of an update.
-    const followsFault = $derived(!!props.sandbox && !props.attempt?.value && !!props.action?.nodes.length);
+    // After the learner's own fault or repair, the news is about membership instead of an update. The sandbox
+    // detects failures only on a network without losses.
+    const followsFault = $derived(props.sandbox?.dials.loss === '0' && !props.attempt?.value && !!props.action?.nodes.length);
     const View = $derived(
         followsFault
             ? Latest

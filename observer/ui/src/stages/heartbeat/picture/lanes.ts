@@ -82,7 +82,7 @@ export function layoutLanes(
         const rows = peers.map((peer, k) => ({
             ...detector,
             peer,
-            y: top + title + pitch * (k + (roomy ? 0.48 : 0.62)),
+            y: top + title + pitch * (k + (roomy || (low && !small) ? 0.48 : 0.62)),
         }));
         return { ...detector, top, height: panelHeight, rows };
     });
