@@ -5,12 +5,7 @@ import { commandsFor, slidersFor, type SliderSpec } from '../src/model/commands'
 import { learnLine } from '../src/model/faults';
 import { sandboxControls } from '../src/model/sandbox';
 import { changeOf, firstAndLatest, mergeResults, noResults } from '../src/model/sandbox-results';
-import {
-    LabSchema,
-    SandboxSchema,
-    SandboxStateSchema,
-    type SandboxState,
-} from '../src/wire/gen/lab_pb';
+import { LabSchema, SandboxSchema, SandboxStateSchema, type SandboxState } from '../src/wire/gen/lab_pb';
 import { NodeStatusSchema } from '../src/wire/gen/session_pb';
 
 const lab = create(LabSchema, {

@@ -16,7 +16,9 @@
     {#if lab}
         <div class="say">
             <Ending {lab} {term} onterm={(name) => (term = name)} />
-            <a class="b" href={routeText({ ...route, step: 1, summary: false })}><Icon name="again" /> Play the walkthrough</a>
+            <a class="b" href={routeText({ ...route, step: 1, summary: false })}
+                ><Icon name="again" /> Play the walkthrough</a
+            >
         </div>
         <section aria-label="What to do next"><Onward {lab} {session} /></section>
     {:else if session.labs.length > 0}

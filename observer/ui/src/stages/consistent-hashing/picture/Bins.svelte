@@ -18,7 +18,18 @@
         minCapacity?: number; // Leaves room for this many keys per server, so that the scale stays the same.
         isDown?: (node: number) => boolean;
     }
-    let { cluster, keys, box, font, places, marksMoves, showsOrigins, example, minCapacity = 20, isDown }: Props = $props();
+    let {
+        cluster,
+        keys,
+        box,
+        font,
+        places,
+        marksMoves,
+        showsOrigins,
+        example,
+        minCapacity = 20,
+        isDown,
+    }: Props = $props();
 
     const servers = $derived(ringMembers(cluster));
     const cells = $derived(assignCells(keys));
@@ -50,7 +61,10 @@
                 cellPosition(key.to, cells[i]?.after ?? 0),
                 key.from === key.to ? done : key.moved,
             ),
-            color: isDown && key.holders.every(isDown) ? undefined : serverColor(cluster, showsOrigins ? key.from : key.owner),
+            color:
+                isDown && key.holders.every(isDown)
+                    ? undefined
+                    : serverColor(cluster, showsOrigins ? key.from : key.owner),
             faded: marksMoves && key.moved === 0,
         })),
     );
@@ -59,7 +73,16 @@
 
 {#each [...servers, ...leaving] as node, i (node)}
     {@const color = serverColor(cluster, node)}
-    <rect class="bin" data-menu={node} style:stroke={color} x={binCenterX(node) - wide / 2} y={top} width={wide} height={room} rx="6" />
+    <rect
+        class="bin"
+        data-menu={node}
+        style:stroke={color}
+        x={binCenterX(node) - wide / 2}
+        y={top}
+        width={wide}
+        height={room}
+        rx="6"
+    />
     <text
         class="strong"
         style:fill={color}

@@ -90,7 +90,10 @@
     });
     // The summary does not fit inside a small ring.
     const summaryAside = $derived(!showsBins && box.h < font * 17 && box.w > box.h + font * 18);
-    const summary = $derived({ x: box.x + (summaryAside ? font * 4.5 : box.w / 2), y: showsBins ? font * 3.2 : box.y + box.h / 2 });
+    const summary = $derived({
+        x: box.x + (summaryAside ? font * 4.5 : box.w / 2),
+        y: showsBins ? font * 3.2 : box.y + box.h / 2,
+    });
     const pitch = $derived(Math.min(tall ? 72 : 62, (height - 8) / rows.length));
     const r = $derived(Math.min(pitch * 0.42, narrow ? 17 : 24));
     const left = $derived(box.x + box.w + 2 * r + (narrow ? 12 : 40));
@@ -186,8 +189,11 @@
         {fault ? `${fault}, ` : ''}{members.includes(node) || count + before > 0 ? many(count, 'key') : 'not a member'}
         {#if before !== count && !fault}<tspan class="soft">(was {before})</tspan>{/if}
     </text>
-    {#if linkDelay(node) > (sandbox ? slowLinkNs : 0) && pitch > 56}<text class="bad" x={left} y={y + pitch / 4 + 17} font-size="13"
-            >links +{duration(linkDelay(node))}</text
+    {#if linkDelay(node) > (sandbox ? slowLinkNs : 0) && pitch > 56}<text
+            class="bad"
+            x={left}
+            y={y + pitch / 4 + 17}
+            font-size="13">links +{duration(linkDelay(node))}</text
         >{/if}
     <g style:fill={serverColor(cluster, node)}>
         <rect class="stayed" {...bar} width={barLength(kept)} />

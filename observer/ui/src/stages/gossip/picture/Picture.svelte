@@ -45,7 +45,9 @@
     const props: PictureProps<Gossip> = $props();
     // After the learner's own fault or repair, the news is about membership instead of an update. The sandbox
     // detects failures only on a network without losses.
-    const followsFault = $derived(props.sandbox?.dials.loss === '0' && !props.attempt?.value && !!props.action?.nodes.length);
+    const followsFault = $derived(
+        props.sandbox?.dials.loss === '0' && !props.attempt?.value && !!props.action?.nodes.length,
+    );
     const View = $derived(
         followsFault
             ? Latest
