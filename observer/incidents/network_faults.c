@@ -399,8 +399,9 @@ void handle_network_command(struct tracker *t, const Orrery__Operator *o, const 
     if (x->verb == VERB(LINK) && repeats_usual_delay(&c, command->link))
         return;
     /* A lab's sandbox resets its links before an attempt, which makes earlier evidence obsolete. */
-    if (!x->outages && !c.repaired && !c.eased &&
-        !(t->in_lab_sandbox && o->automatic && x->verb == VERB(LINK)))
+    bool resets_links = t->in_lab_sandbox && o->automatic && x->verb == VERB(LINK) &&
+                        (x->hidden || x->kind == KIND(FAULT) || c.delay_changed);
+    if (!x->outages && !c.repaired && !c.eased && !resets_links)
         action_report_no_effect(x, x->kind == KIND(REPAIR)
                                        ? "There was nothing to repair."
                                        : "No additional messages were affected.");

@@ -105,6 +105,8 @@ def overlapping(s, nodes):
 def concerns(s, nodes, peers):
     """Returns whether the incident's command was about one of these nodes, or about a link between the two groups."""
     verb, m = next(iter(s.root.command.items())) if s.root.command else ("exit", None)
+    if verb == "add":
+        return not {*nodes, *peers} <= s.run.world(s.root).nodes
     if verb not in ("cut", "link", "hold", "heal"):
         return verb != "clock" and not {*nodes, *peers}.isdisjoint(m.nodes if m else s.incident.nodes)
     a, b = m.a or m.nodes or [m.from_], m.b or [m.to]
