@@ -4,21 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Browser, Page } from 'playwright-core';
 import { Fake, openFake } from '../support/fake';
 import { ownObserver } from '../support/observer';
-import {
-    axe,
-    browse,
-    desk,
-    expectDrawn,
-    go,
-    hand,
-    open,
-    runOf,
-    unsound,
-    visit,
-    visitLive,
-    type Opened,
-    type Size,
-} from '../support/page';
+import { axe, browse, desk, expectDrawn, go, hand, open, runOf, unsound, visit, visitLive, type Opened, type Size } from '../support/page';
 import { paused } from '../support/simulation';
 
 const own = await ownObserver();
@@ -87,15 +73,9 @@ describe('keys', () => {
             const [where, seen, what] = await page.evaluate(() => {
                 const el = document.activeElement as HTMLElement;
                 const style = getComputedStyle(el);
-                const label = el.closest(
-                    '[aria-label="Walkthrough"],main,[aria-label="Timeline"],[aria-label="Cluster controls"],#inspector',
-                );
+                const label = el.closest('[aria-label="Walkthrough"],main,[aria-label="Timeline"],[aria-label="Cluster controls"],#inspector');
                 const box = el.getBoundingClientRect();
-                return [
-                    label?.id || label?.getAttribute('aria-label') || '',
-                    style.outlineStyle !== 'none' || box.width <= 1,
-                    el.outerHTML.slice(0, 90),
-                ] as const;
+                return [label?.id || label?.getAttribute('aria-label') || '', style.outlineStyle !== 'none' || box.width <= 1, el.outerHTML.slice(0, 90)] as const;
             });
             if (where && met[met.length - 1] !== where) met.push(where);
             if (where && !seen) unseen.push(what);
@@ -112,10 +92,7 @@ describe('keys', () => {
         const stepBy = async (key: string): Promise<void> => {
             const event = (await page.locator('.insp h2 .mono').allTextContents())[0] ?? '';
             await page.keyboard.press(key);
-            await page.waitForFunction(
-                (was) => (document.querySelector('.insp h2 .mono')?.textContent ?? was) !== was,
-                event,
-            );
+            await page.waitForFunction(was => (document.querySelector('.insp h2 .mono')?.textContent ?? was) !== was, event);
         };
         for (let i = 0; i < 5; i++) await stepBy('ArrowLeft');
         const before = await needle(page);
@@ -137,10 +114,7 @@ describe('fingers', () => {
         const box = (await canvas.boundingBox())!;
         const cdp = await context.newCDPSession(page);
         const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', ...at: [number, number][]): Promise<unknown> =>
-            cdp.send('Input.dispatchTouchEvent', {
-                type,
-                touchPoints: at.map(([x, y], id) => ({ x: box.x + x, y: box.y + y, id })),
-            });
+            cdp.send('Input.dispatchTouchEvent', { type, touchPoints: at.map(([x, y], id) => ({ x: box.x + x, y: box.y + y, id })) });
         /** Seconds between two places of the paper, as a tap on each tells. */
         const span = async (): Promise<[number, number]> => {
             const out: number[] = [];
@@ -196,19 +170,12 @@ describe('a picture', () => {
 
 /* Pages that no other test looks at with a screen reader's eyes; the instrument of each lab is looked at behind its walk. */
 const pages: [string, string, string][] = [
-    ['marks', '#/marks', 'main.sheet canvas'],
-    ['choose', '#/sandbox', '.chooser .pick'],
-    ['notebook', '#/notebook', 'main.notebook'],
-    ['one', '#/sandbox/heartbeat/sim/1', '.dials .empty'],
-    ['hundred', '#/sandbox/heartbeat/sim/100', '.roster button'],
-    ['missing', '#/recording/nothing.orr', 'main.alone .b'],
+    ['marks', '#/marks', 'main.sheet canvas'], ['choose', '#/sandbox', '.chooser .pick'], ['notebook', '#/notebook', 'main.notebook'],
+    ['one', '#/sandbox/heartbeat/sim/1', '.dials .empty'], ['hundred', '#/sandbox/heartbeat/sim/100', '.roster button'], ['missing', '#/recording/nothing.orr', 'main.alone .b'],
 ];
 
 describe('every page', () => {
-    it.each([
-        ['1440', desk, 'dark'],
-        ['390', hand, 'light'],
-    ] as const)('is sound at %s, %o %s', async (_, size, theme) => {
+    it.each([['1440', desk, 'dark'], ['390', hand, 'light']] as const)('is sound at %s, %o %s', async (_, size, theme) => {
         const { page, complaints } = await open(browser, size, theme);
         await visit(page, address, '#/');
         for (const [name, route, sign] of pages) {
@@ -218,6 +185,6 @@ describe('every page', () => {
             await expectDrawn(page, `${name}-${size.width}`);
             expect(await unsound(page), name).toEqual([]);
         }
-        expect(complaints.filter((text) => !text.includes('nothing.orr'))).toEqual([]);
+        expect(complaints.filter(text => !text.includes('nothing.orr'))).toEqual([]);
     });
 });

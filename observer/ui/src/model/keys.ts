@@ -35,23 +35,10 @@ export type Deed = keyof typeof deeds;
 export const allDeeds = Object.keys(deeds) as Deed[];
 
 /** Of no use on a page without an observer behind it, or on what was recorded. */
-export const liveDeeds: ReadonlySet<Deed> = new Set<Deed>([
-    'kill',
-    'pause',
-    'power',
-    'restart',
-    'cut',
-    'heal',
-    'hold',
-    'next',
-    'type',
-    'fork',
-    'sandbox',
-    'recordings',
-]);
+export const liveDeeds: ReadonlySet<Deed> = new Set<Deed>(['kill', 'pause', 'power', 'restart', 'cut', 'heal', 'hold', 'next', 'type', 'fork', 'sandbox', 'recordings']);
 
 export type Bound = Record<Deed, string>;
-export const usualKeys = Object.fromEntries(allDeeds.map((deed) => [deed, deeds[deed][0]])) as Bound;
+export const usualKeys = Object.fromEntries(allDeeds.map(deed => [deed, deeds[deed][0]])) as Bound;
 
 /** One key under one name, however it was typed. */
 export function keyName(key: string): string {
@@ -68,17 +55,10 @@ export function pressedKey({ key, ctrlKey }: Pick<KeyboardEvent, 'key' | 'ctrlKe
 
 export function deedFor(bound: Bound, key: string): Deed | undefined {
     const name = keyName(key);
-    return allDeeds.find((deed) => bound[deed] === name);
+    return allDeeds.find(deed => bound[deed] === name);
 }
 
-const signs: Record<string, string> = {
-    ' ': 'Space',
-    arrowleft: '←',
-    arrowright: '→',
-    arrowup: '↑',
-    arrowdown: '↓',
-    '-': '−',
-};
+const signs: Record<string, string> = { ' ': 'Space', arrowleft: '←', arrowright: '→', arrowup: '↑', arrowdown: '↓', '-': '−' };
 export function keyLabel(name: string): string {
     if (name.startsWith(ctrlPrefix)) return `Ctrl+${keyLabel(withoutCtrl(name))}`;
     return signs[name] ?? (name.length === 1 ? name.toUpperCase() : name.charAt(0).toUpperCase() + name.slice(1));
@@ -89,15 +69,9 @@ export function refusal(bound: Bound, deed: Deed, key: string): string {
     const name = keyName(key);
     if (/^[1-9]$/.test(name)) return 'Digits are reserved for selecting nodes.';
     if (/^ctrl\+[-+\dnqtw]$/.test(name)) return `${keyLabel(name)} is reserved for the browser.`;
-    if (
-        withoutCtrl(name).length > 1 &&
-        !/^(arrow\w+|f\d+|home|end|pageup|pagedown|insert|delete|backspace)$/.test(withoutCtrl(name))
-    )
-        return `${keyLabel(name)} is reserved for navigating the page.`;
+    if (withoutCtrl(name).length > 1 && !/^(arrow\w+|f\d+|home|end|pageup|pagedown|insert|delete|backspace)$/.test(withoutCtrl(name))) return `${keyLabel(name)} is reserved for navigating the page.`;
     const other = deedFor(bound, key);
-    return other && other !== deed
-        ? `${keyLabel(name)} is already assigned to “${deeds[other][1]}”. Change that shortcut first.`
-        : '';
+    return other && other !== deed ? `${keyLabel(name)} is already assigned to “${deeds[other][1]}”. Change that shortcut first.` : '';
 }
 
 /** What was kept, as far as it still makes sense. */
@@ -109,17 +83,11 @@ export function readBound(text: string | null): Bound {
     } catch {
         return bound;
     }
-    for (const [deed, key] of Object.entries(kept ?? {}))
-        if (deed in bound && typeof key === 'string' && refusal(bound, deed as Deed, key) === '')
-            bound[deed as Deed] = keyName(key);
+    for (const [deed, key] of Object.entries(kept ?? {})) if (deed in bound && typeof key === 'string' && refusal(bound, deed as Deed, key) === '') bound[deed as Deed] = keyName(key);
     return bound;
 }
 
 /** Only what differs from the usual is kept. */
 export function writeBound(bound: Bound): string {
-    return JSON.stringify(
-        Object.fromEntries(
-            allDeeds.filter((deed) => bound[deed] !== usualKeys[deed]).map((deed) => [deed, bound[deed]]),
-        ),
-    );
+    return JSON.stringify(Object.fromEntries(allDeeds.filter(deed => bound[deed] !== usualKeys[deed]).map(deed => [deed, bound[deed]])));
 }

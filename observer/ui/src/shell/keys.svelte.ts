@@ -1,17 +1,6 @@
 // The keys as this machine's reader has them.
 import { localStore } from '../model/web-storage';
-import {
-    deedFor,
-    keyLabel,
-    keyName,
-    pressedKey,
-    readBound,
-    refusal,
-    usualKeys,
-    writeBound,
-    type Bound,
-    type Deed,
-} from '../model/keys';
+import { deedFor, keyLabel, keyName, pressedKey, readBound, refusal, usualKeys, writeBound, type Bound, type Deed } from '../model/keys';
 
 const place = 'orrery-keys';
 const singleKeysPlace = 'orrery-single-keys';
@@ -66,15 +55,8 @@ class KeysBound {
 export function isForOthers(event: KeyboardEvent): boolean {
     const target = event.target as HTMLElement;
     const isUnused = event.ctrlKey ? !deedFor(keys.bound, pressedKey(event)) : keys.isTurnedOff(event.key);
-    return (
-        isUnused ||
-        event.metaKey ||
-        event.altKey ||
-        event.defaultPrevented ||
-        /INPUT|SELECT|TEXTAREA/.test(target.tagName) ||
-        target.closest('dialog') !== null ||
-        (event.key === ' ' && /BUTTON|SUMMARY/.test(target.tagName))
-    );
+    return isUnused || event.metaKey || event.altKey || event.defaultPrevented
+        || /INPUT|SELECT|TEXTAREA/.test(target.tagName) || target.closest('dialog') !== null || (event.key === ' ' && /BUTTON|SUMMARY/.test(target.tagName));
 }
 
 export const keys = new KeysBound();

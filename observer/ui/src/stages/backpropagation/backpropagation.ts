@@ -1,16 +1,6 @@
 // The stage of backpropagation as a fold: of each network its weights, the values and the blame of the
 // example under way, the newest product, and how the loss went.
-import type {
-    Batch,
-    Example,
-    Layer,
-    Loss,
-    Multiply,
-    Network,
-    Nudge,
-    Step,
-    View,
-} from '../../wire/gen/backpropagation_pb';
+import type { Batch, Example, Layer, Loss, Multiply, Network, Nudge, Step, View } from '../../wire/gen/backpropagation_pb';
 import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
 
@@ -116,46 +106,11 @@ const optimizerNames: Record<string, string> = { sgd: 'SGD', adam: 'Adam' };
 
 function blank(node: number): Net {
     return {
-        node,
-        sizes: [],
-        activation: 0,
-        data: 0,
-        points: [],
-        labels: [],
-        weights: [],
-        gradient: [],
-        values: [],
-        sums: [],
-        blame: [],
-        batch: [],
-        index: -1,
-        label: 0,
-        phase: 0,
-        layer: 0,
-        product: undefined,
-        loss: NaN,
-        lossEvent: 0,
-        step: 0,
-        curve: [],
-        first: undefined,
-        newest: undefined,
-        rate: 0,
-        trainedRate: 0,
-        batchSize: '16',
-        optimizer: 'sgd',
-        options: [],
-        earlier: [],
-        health: [],
-        gradientTotals: [],
-        reportedSteps: 0,
-        setLoss: NaN,
-        accuracy: NaN,
-        cut: 0,
-        push: undefined,
-        broken: 0,
-        untold: 0,
-        flaws: [],
-        event: 0,
+        node, sizes: [], activation: 0, data: 0, points: [], labels: [], weights: [], gradient: [], values: [], sums: [], blame: [],
+        batch: [], index: -1, label: 0, phase: 0, layer: 0, product: undefined, loss: NaN, lossEvent: 0, step: 0, curve: [],
+        first: undefined, newest: undefined, rate: 0, trainedRate: 0, batchSize: '16', optimizer: 'sgd', options: [], earlier: [], health: [],
+        gradientTotals: [], reportedSteps: 0,
+        setLoss: NaN, accuracy: NaN, cut: 0, push: undefined, broken: 0, untold: 0, flaws: [], event: 0,
     };
 }
 
@@ -175,23 +130,9 @@ function grow(curve: readonly LossPoint[], point: LossPoint): LossPoint[] {
 function onNetwork(n: Net, m: Network): Net {
     const run = { curve: n.curve, rate: n.trainedRate, activation: n.activation, data: n.data, options: n.options };
     return {
-        ...blank(n.node),
-        rate: n.rate,
-        flaws: n.flaws,
-        cut: n.cut,
-        sizes: m.sizes,
-        activation: m.activation,
-        data: m.data,
-        points: m.points,
-        labels: m.labels,
-        weights: m.weights,
-        batchSize: n.batchSize,
-        optimizer: n.optimizer,
-        options: [
-            `${m.sizes.slice(1, -1).join('+')} neurons`,
-            `batch ${n.batchSize}`,
-            optimizerNames[n.optimizer] ?? n.optimizer,
-        ],
+        ...blank(n.node), rate: n.rate, flaws: n.flaws, cut: n.cut, sizes: m.sizes, activation: m.activation, data: m.data,
+        points: m.points, labels: m.labels, weights: m.weights, batchSize: n.batchSize, optimizer: n.optimizer,
+        options: [`${m.sizes.slice(1, -1).join('+')} neurons`, `batch ${n.batchSize}`, optimizerNames[n.optimizer] ?? n.optimizer],
         earlier: n.curve.length > 0 ? [...n.earlier.slice(-2), run] : n.earlier,
     };
 }
@@ -214,16 +155,8 @@ function onView(n: Net, v: View): Net {
     const under = v.phase !== 0 || v.layer > 1 || v.next > 0;
     const inputs = v.network.points.slice(2 * v.index, 2 * v.index + 2);
     return {
-        ...base,
-        weights: v.network.weights,
-        gradient: v.gradient,
-        step: Number(v.step),
-        phase: v.phase,
-        layer: v.layer,
-        cut: v.cut,
-        rate: v.rate,
-        index: under ? v.index : base.index,
-        label: under ? (v.network.labels[v.index] ?? base.label) : base.label,
+        ...base, weights: v.network.weights, gradient: v.gradient, step: Number(v.step), phase: v.phase, layer: v.layer,
+        cut: v.cut, rate: v.rate, index: under ? v.index : base.index, label: under ? v.network.labels[v.index] ?? base.label : base.label,
         values: under && n.values.length === 0 ? put(unitsOf(v.network.sizes, v.values, 1), 0, inputs) : base.values,
     };
 }
@@ -231,36 +164,15 @@ function onView(n: Net, v: View): Net {
 function onExample(n: Net, m: Example): Net {
     const first = m.place === 0;
     return {
-        ...n,
-        index: m.index,
-        label: m.label,
-        values: [m.inputs],
-        sums: [],
-        blame: [],
-        loss: NaN,
-        product: undefined,
-        phase: 0,
-        layer: 1,
+        ...n, index: m.index, label: m.label, values: [m.inputs], sums: [], blame: [], loss: NaN, product: undefined, phase: 0, layer: 1,
         batch: first ? [m.index] : [...n.batch, m.index],
-        step: Number(m.step),
-        gradient: first && n.step !== Number(m.step) ? [] : n.gradient,
+        step: Number(m.step), gradient: first && n.step !== Number(m.step) ? [] : n.gradient,
     };
 }
 
 /* A unit's value is known once its last product is in; until then its sum so far stands there. */
 function onMultiply(n: Net, m: Multiply, event: number, ns: number): Net {
-    const product = {
-        phase: m.phase,
-        layer: m.layer,
-        to: m.to - 1,
-        from: m.from - 1,
-        a: m.a,
-        b: m.b,
-        product: m.product,
-        sum: m.sum,
-        event,
-        ns,
-    };
+    const product = { phase: m.phase, layer: m.layer, to: m.to - 1, from: m.from - 1, a: m.a, b: m.b, product: m.product, sum: m.sum, event, ns };
     return { ...n, product, phase: m.phase, layer: m.layer, step: Number(m.step) };
 }
 
@@ -286,39 +198,21 @@ function onStep(n: Net, m: Step, ns: number): Net {
     const looked = m.setLoss > 0;
     const newest = { before: n.weights, gradient: m.gradient, after: m.weights };
     return {
-        ...n,
-        step,
-        phase: 4,
-        untold: m.untold,
-        trainedRate: n.rate,
-        product: undefined,
+        ...n, step, phase: 4, untold: m.untold, trainedRate: n.rate, product: undefined,
         weights: m.weights.length > 0 ? m.weights : n.weights,
         gradient: m.gradient.length > 0 ? m.gradient : n.gradient,
-        values: stream ? [] : n.values,
-        blame: stream ? [] : n.blame,
-        index: stream ? -1 : n.index,
-        health: m.layers.map((l) => ({ gradient: l.gradient, saturated: l.saturated })),
-        gradientTotals: m.layers.map((l, i) => l.gradient + (n.gradientTotals[i] ?? 0)),
-        reportedSteps: n.reportedSteps + 1,
-        first: step === 1 ? newest : n.first,
-        newest,
-        batch: stream ? [] : n.batch,
-        setLoss: looked ? m.setLoss : n.setLoss,
-        accuracy: looked ? m.setAccuracy : n.accuracy,
+        values: stream ? [] : n.values, blame: stream ? [] : n.blame, index: stream ? -1 : n.index,
+        health: m.layers.map(l => ({ gradient: l.gradient, saturated: l.saturated })),
+        gradientTotals: m.layers.map((l, i) => l.gradient + (n.gradientTotals[i] ?? 0)), reportedSteps: n.reportedSteps + 1,
+        first: step === 1 ? newest : n.first, newest, batch: stream ? [] : n.batch,
+        setLoss: looked ? m.setLoss : n.setLoss, accuracy: looked ? m.setAccuracy : n.accuracy,
         curve: grow(n.curve, { step, batch: m.loss, set: looked ? m.setLoss : NaN, ns, made: step }),
     };
 }
 
 function onBatch(n: Net, m: Batch, ns: number): Net {
     const point = { step: Number(m.step), batch: m.loss, set: m.setLoss, ns, made: Number(m.step) - 1 };
-    return {
-        ...n,
-        weights: m.weights,
-        setLoss: m.setLoss,
-        accuracy: m.setAccuracy,
-        cut: m.cut,
-        curve: grow(n.curve, point),
-    };
+    return { ...n, weights: m.weights, setLoss: m.setLoss, accuracy: m.setAccuracy, cut: m.cut, curve: grow(n.curve, point) };
 }
 
 function onMessage(n: Net, h: Happening): Net {
@@ -342,20 +236,7 @@ function onMessage(n: Net, h: Happening): Net {
             return onBatch(n, m as Batch, h.ns);
         case 'backpropagation.Nudge': {
             const p = m as Nudge;
-            return {
-                ...n,
-                push: {
-                    layer: p.layer,
-                    to: p.to - 1,
-                    from: p.from - 1,
-                    by: p.by,
-                    weight: p.weight,
-                    losses: [p.lossLess, p.lossMore],
-                    slope: p.slope,
-                    gradient: p.gradient,
-                    event: h.ordinal,
-                },
-            };
+            return { ...n, push: { layer: p.layer, to: p.to - 1, from: p.from - 1, by: p.by, weight: p.weight, losses: [p.lossLess, p.lossMore], slope: p.slope, gradient: p.gradient, event: h.ordinal } };
         }
         case 'backpropagation.Broken':
             return { ...n, broken: h.ordinal };
@@ -365,13 +246,10 @@ function onMessage(n: Net, h: Happening): Net {
 }
 
 function withSettings(n: Net, settings: readonly { key: string; value: string }[]): Net {
-    const value = (key: string): string | undefined => settings.find((p) => p.key === key)?.value;
+    const value = (key: string): string | undefined => settings.find(p => p.key === key)?.value;
     return {
-        ...n,
-        cut: Number(value('cut') ?? n.cut) || 0,
-        rate: Number(value('rate') ?? n.rate),
-        batchSize: value('batch') ?? n.batchSize,
-        optimizer: value('optimizer')?.toLowerCase() ?? n.optimizer,
+        ...n, cut: Number(value('cut') ?? n.cut) || 0, rate: Number(value('rate') ?? n.rate),
+        batchSize: value('batch') ?? n.batchSize, optimizer: value('optimizer')?.toLowerCase() ?? n.optimizer,
     };
 }
 
@@ -384,39 +262,17 @@ export function apply(s: Backpropagation, h: Happening): Backpropagation {
     }
     const body = h.event.body;
     if (body.case === 'start') {
-        const instance = body.value.instances.find((i) => i.protocol === 'backpropagation');
+        const instance = body.value.instances.find(i => i.protocol === 'backpropagation');
         if (!instance) return s;
-        return {
-            nets: {
-                ...s.nets,
-                [h.node]: {
-                    ...withSettings(blank(h.node), instance.settings),
-                    flaws: instance.flaws,
-                    event: h.ordinal,
-                },
-            },
-        };
+        return { nets: { ...s.nets, [h.node]: { ...withSettings(blank(h.node), instance.settings), flaws: instance.flaws, event: h.ordinal } } };
     }
-    return body.case === 'setting' && old
-        ? { nets: { ...s.nets, [h.node]: withSettings(old, body.value.settings) } }
-        : s;
+    return body.case === 'setting' && old ? { nets: { ...s.nets, [h.node]: withSettings(old, body.value.settings) } } : s;
 }
 
 export const backpropagation: Reducer<Backpropagation> = {
-    kinds: [
-        'start',
-        'view',
-        'setting',
-        'backpropagation.Network',
-        'backpropagation.Example',
-        'backpropagation.Multiply',
-        'backpropagation.Layer',
-        'backpropagation.Loss',
-        'backpropagation.Step',
-        'backpropagation.Batch',
-        'backpropagation.Nudge',
-        'backpropagation.Broken',
-    ],
+    kinds: ['start', 'view', 'setting', 'backpropagation.Network', 'backpropagation.Example', 'backpropagation.Multiply',
+        'backpropagation.Layer', 'backpropagation.Loss', 'backpropagation.Step', 'backpropagation.Batch',
+        'backpropagation.Nudge', 'backpropagation.Broken'],
     initial,
     apply,
 };

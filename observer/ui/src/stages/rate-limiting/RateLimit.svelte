@@ -11,8 +11,8 @@
     const rows = $derived(judges(s));
     let chosenKey = $state('');
     const key = $derived(s.keys.includes(chosenKey) ? chosenKey : (s.bursts.at(-1)?.key ?? s.keys[0] ?? ''));
-    const asked = $derived(s.asked.filter((a) => a.key === key));
-    const frame = $derived(rows.find((g) => g.algorithm > leakyBucket && (g.node === target || rows.length === 1)));
+    const asked = $derived(s.asked.filter(a => a.key === key));
+    const frame = $derived(rows.find(g => g.algorithm > leakyBucket && (g.node === target || rows.length === 1)));
 
     function titleOf(g: Gateway): string {
         const name = algorithms[g.algorithm] ?? '';
@@ -24,16 +24,7 @@
     {@const lane = g.lanes[key]}
     <section class="half" aria-label={titleOf(g)}>
         <header>
-            <h2>
-                {titleOf(g)}
-                <small
-                    >{nameOf(g.node)}{g.life === 'running' ? '' : `, ${stateLabel(g)}`}{g.share === 1
-                        ? ', shared counter'
-                        : g.share === 2
-                          ? ', local counter'
-                          : ''}</small
-                >
-            </h2>
+            <h2>{titleOf(g)} <small>{nameOf(g.node)}{g.life === 'running' ? '' : `, ${stateLabel(g)}`}{g.share === 1 ? ', shared counter' : g.share === 2 ? ', local counter' : ''}</small></h2>
         </header>
         {#if lane}
             <WindowRail {lane} at={Math.max(at, lane.levelAt)} />
@@ -43,18 +34,7 @@
 
 {#if rows.length > 0}
     {#if s.keys.length > 1}
-        <div class="whose">
-            <span class="qq">Key</span>
-            <div class="seg" role="group" aria-label="Key">
-                {#each s.keys as k (k)}<button
-                        type="button"
-                        class="b"
-                        class:on={k === key}
-                        aria-pressed={k === key}
-                        onclick={() => (chosenKey = k)}>{k || '(empty)'}</button
-                    >{/each}
-            </div>
-        </div>
+        <div class="whose"><span class="qq">Key</span><div class="seg" role="group" aria-label="Key">{#each s.keys as k (k)}<button type="button" class="b" class:on={k === key} aria-pressed={k === key} onclick={() => (chosenKey = k)}>{k || '(empty)'}</button>{/each}</div></div>
     {/if}
     <Ledger {asked} {rows} {key} {at} picked={[target]} {nameOf} {onpick} {onjump} />
     {#if frame}{@render half(frame)}{/if}

@@ -1,13 +1,7 @@
 // What a limiter's state is at an instant between two events: the same arithmetic as the modules do,
 // for drawing only. Times in nanoseconds.
 
-export const algorithms = [
-    'token bucket',
-    'leaky bucket',
-    'fixed window',
-    'sliding window log',
-    'sliding window counter',
-] as const;
+export const algorithms = ['token bucket', 'leaky bucket', 'fixed window', 'sliding window log', 'sliding window counter'] as const;
 export const tokenBucket = 0;
 export const leakyBucket = 1;
 export const fixedWindow = 2;
@@ -65,19 +59,15 @@ export function passedBy(v: Verdict, at: number): boolean {
 
 /** What passed and counts in the window that ends now, oldest first. */
 export function inWindow(lane: Lane, at: number): Verdict[] {
-    return lane.verdicts.filter((v) => passedBy(v, at) && v.out > at - lane.rule.period);
+    return lane.verdicts.filter(v => passedBy(v, at) && v.out > at - lane.rule.period);
 }
 
 /** Counts of the window by the clock that holds `at`, and of the one before. */
-export function byClock(
-    lane: Lane,
-    at: number,
-): { from: number; previous: number; current: number; share: number; sum: number } {
+export function byClock(lane: Lane, at: number): { from: number; previous: number; current: number; share: number; sum: number } {
     const { period } = lane.rule;
     const from = Math.floor(at / period) * period;
-    const passed = lane.verdicts.filter((v) => passedBy(v, at));
-    const sumOf = (a: number, b: number): number =>
-        passed.reduce((n, v) => (v.out >= a && v.out < b ? n + v.quantity : n), 0);
+    const passed = lane.verdicts.filter(v => passedBy(v, at));
+    const sumOf = (a: number, b: number): number => passed.reduce((n, v) => (v.out >= a && v.out < b ? n + v.quantity : n), 0);
     const previous = sumOf(from - period, from);
     const current = sumOf(from, from + period);
     const share = 1 - (at - from) / period; // of the window before that still lies within a period
@@ -89,9 +79,9 @@ export function slots(lane: Lane, at: number): (Verdict | undefined)[] {
     const places: (Verdict | undefined)[] = Array.from({ length: lane.rule.count }, () => undefined);
     for (const v of lane.verdicts) {
         if (!passedBy(v, at)) continue;
-        let free = places.findIndex((p) => p === undefined || p.out <= v.out - lane.rule.period);
+        let free = places.findIndex(p => p === undefined || p.out <= v.out - lane.rule.period);
         if (free < 0) free = places.length - 1;
         places[free] = v;
     }
-    return places.map((p) => (p && p.out > at - lane.rule.period ? p : undefined));
+    return places.map(p => (p && p.out > at - lane.rule.period ? p : undefined));
 }

@@ -1,18 +1,6 @@
 // The stage of rate limiting as a fold over events: the verdicts of each gateway on each request, what
 // they leave in its bucket or window, and which requests the gateways judged differently.
-import {
-    Algorithm,
-    Outcome,
-    Reason,
-    Role,
-    Share,
-    type Decision,
-    type KeyView,
-    type NodeView,
-    type Release,
-    type Rule as WireRule,
-    type Volley,
-} from '../../wire/gen/limiter_pb';
+import { Algorithm, Outcome, Reason, Role, Share, type Decision, type KeyView, type NodeView, type Release, type Rule as WireRule, type Volley } from '../../wire/gen/limiter_pb';
 import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
 import { updateProcesses, processKinds, newProcess, type Process } from '../../model/processes';
@@ -78,22 +66,13 @@ function keyOf(bytes: Uint8Array): string {
 
 function ruleOf(r: WireRule | undefined): Rule {
     return {
-        count: Number(r?.count ?? 1n),
-        period: Number(r?.periodNs ?? 1n),
-        burst: Number(r?.burst ?? 1n),
-        queue: Number(r?.queue ?? 0n),
-        meter: r?.meter ?? false,
+        count: Number(r?.count ?? 1n), period: Number(r?.periodNs ?? 1n), burst: Number(r?.burst ?? 1n),
+        queue: Number(r?.queue ?? 0n), meter: r?.meter ?? false,
     };
 }
 
 function sameRule(a: Rule, b: Rule): boolean {
-    return (
-        a.count === b.count &&
-        a.period === b.period &&
-        a.burst === b.burst &&
-        a.queue === b.queue &&
-        a.meter === b.meter
-    );
+    return a.count === b.count && a.period === b.period && a.burst === b.burst && a.queue === b.queue && a.meter === b.meter;
 }
 
 /** Another rule begins anew: a full bucket, an empty window. */
@@ -101,16 +80,8 @@ export function laneFor(g: Gateway, key: string, rule: Rule, algorithm: number, 
     const old = g.lanes[key];
     if (old && old.algorithm === algorithm && sameRule(old.rule, rule)) return old;
     return {
-        rule,
-        algorithm,
-        level: algorithm === tokenBucket ? rule.burst : 0,
-        levelAt: at,
-        waiting: 0,
-        stateBytes: 0,
-        acc: 0,
-        shp: 0,
-        rej: 0,
-        verdicts: [],
+        rule, algorithm, level: algorithm === tokenBucket ? rule.burst : 0, levelAt: at, waiting: 0,
+        stateBytes: 0, acc: 0, shp: 0, rej: 0, verdicts: [],
     };
 }
 
@@ -127,18 +98,12 @@ function levelAfter(d: Decision, fate: Fate): number {
 }
 
 function noteAsked(s: RateLimit, v: Verdict, key: string, gateway: number): RateLimit {
-    const old = s.asked.find((a) => a.number === v.number);
+    const old = s.asked.find(a => a.number === v.number);
     const asked: Asked = old
         ? { ...old, verdicts: { ...old.verdicts, [gateway]: v } }
-        : {
-              number: v.number,
-              key,
-              at: v.at,
-              burst: v.number >= s.burst.from && v.number < s.burst.to,
-              verdicts: { [gateway]: v },
-          };
-    const others = s.asked.filter((a) => a.number !== v.number);
-    const place = others.findLastIndex((a) => a.number < v.number) + 1;
+        : { number: v.number, key, at: v.at, burst: v.number >= s.burst.from && v.number < s.burst.to, verdicts: { [gateway]: v } };
+    const others = s.asked.filter(a => a.number !== v.number);
+    const place = others.findLastIndex(a => a.number < v.number) + 1;
     return { ...s, asked: [...others.slice(0, place), asked, ...others.slice(place)].slice(-askedMax) };
 }
 
@@ -149,28 +114,16 @@ function onDecision(s: RateLimit, h: Happening, d: Decision): RateLimit {
     const at = Number(d.atNs);
     const lane = laneFor(g, key, ruleOf(d.rule), d.algorithm, at);
     const v: Verdict = {
-        number: Number(d.number),
-        client: Number(d.client),
-        fate,
-        at,
-        out: fate === 'acc' ? at : 0,
-        level: Number(d.levelMilli) / 1000,
-        retry: Number(d.retryAfterNs),
-        wait: Number(d.waitNs),
-        quantity: d.quantity,
-        event: h.ordinal,
+        number: Number(d.number), client: Number(d.client), fate, at, out: fate === 'acc' ? at : 0,
+        level: Number(d.levelMilli) / 1000, retry: Number(d.retryAfterNs), wait: Number(d.waitNs), quantity: d.quantity, event: h.ordinal,
     };
     let next = { ...s, deliveries: recordVerdict(s.deliveries, v) };
     // Where no algorithm decided, no state changed.
     if (d.reason === Reason.RULE && d.owner === 0)
         next = putLane(next, { ...g, algorithm: d.algorithm, share: d.share }, key, {
-            ...lane,
-            level: levelAfter(d, fate),
-            levelAt: at,
-            stateBytes: d.stateBytes,
+            ...lane, level: levelAfter(d, fate), levelAt: at, stateBytes: d.stateBytes,
             waiting: lane.waiting + (fate === 'shp' ? d.quantity : 0),
-            [fate]: lane[fate] + 1,
-            verdicts: [...lane.verdicts, v].slice(-verdictsMax),
+            [fate]: lane[fate] + 1, verdicts: [...lane.verdicts, v].slice(-verdictsMax),
         });
     else next = put(next, g);
     return d.client === 0n ? noteAsked(next, v, key, d.gateway || h.node) : next;
@@ -182,23 +135,14 @@ function onRelease(s: RateLimit, h: Happening, r: Release): RateLimit {
     const at = Number(r.atNs);
     const lane = laneFor(g, key, ruleOf(r.rule), r.algorithm, at);
     const number = Number(r.number);
-    const left = (v: Verdict): Verdict =>
-        v.number === number && v.client === Number(r.client) && v.fate === 'shp' && v.out === 0 ? { ...v, out: at } : v;
+    const left = (v: Verdict): Verdict => (v.number === number && v.client === Number(r.client) && v.fate === 'shp' && v.out === 0 ? { ...v, out: at } : v);
     const level = r.algorithm === Algorithm.TOKEN_BUCKET ? Math.max(0, levelAt(lane, at) - r.quantity) : lane.level;
-    const next = putLane(s, g, key, {
-        ...lane,
-        level,
-        levelAt: at,
-        waiting: Number(r.waiting),
-        verdicts: lane.verdicts.map(left),
-    });
-    const asked = next.asked.map((a) => {
+    const next = putLane(s, g, key, { ...lane, level, levelAt: at, waiting: Number(r.waiting), verdicts: lane.verdicts.map(left) });
+    const asked = next.asked.map(a => {
         const v = a.verdicts[h.node];
-        return v && a.number === number && r.client === 0n
-            ? { ...a, verdicts: { ...a.verdicts, [h.node]: left(v) } }
-            : a;
+        return v && a.number === number && r.client === 0n ? { ...a, verdicts: { ...a.verdicts, [h.node]: left(v) } } : a;
     });
-    const queued = lane.verdicts.findLast((v) => left(v) !== v);
+    const queued = lane.verdicts.findLast(v => left(v) !== v);
     return { ...next, asked, deliveries: recordVerdict(s.deliveries, queued && left(queued)) };
 }
 
@@ -206,37 +150,18 @@ function onRelease(s: RateLimit, h: Happening, r: Release): RateLimit {
 function fromView(k: KeyView, h: Happening): Lane {
     const rule = ruleOf(k.rule);
     const times = k.timesNs.map((t): Verdict => ({
-        number: 0,
-        client: 0,
-        fate: 'acc',
-        at: Number(t),
-        out: Number(t),
-        level: 0,
-        retry: 0,
-        wait: 0,
-        quantity: 1,
-        event: h.ordinal,
+        number: 0, client: 0, fate: 'acc', at: Number(t), out: Number(t), level: 0, retry: 0, wait: 0, quantity: 1, event: h.ordinal,
     }));
     return {
-        rule,
-        algorithm: k.algorithm,
-        level: Number(k.levelMilli) / 1000,
-        levelAt: Number(k.atNs),
-        waiting: Number(k.waiting),
-        stateBytes: k.stateBytes,
-        acc: Number(k.admitted),
-        shp: Number(k.delayed),
-        rej: Number(k.refused),
-        verdicts: times,
+        rule, algorithm: k.algorithm, level: Number(k.levelMilli) / 1000, levelAt: Number(k.atNs), waiting: Number(k.waiting),
+        stateBytes: k.stateBytes, acc: Number(k.admitted), shp: Number(k.delayed), rej: Number(k.refused), verdicts: times,
     };
 }
 
 function onView(s: RateLimit, h: Happening, v: NodeView): RateLimit {
     const g: Gateway = {
         ...(s.gateways[h.node] ?? fresh(h.node)),
-        traffic: v.role === Role.TRAFFIC,
-        algorithm: v.algorithm,
-        share: v.share,
+        traffic: v.role === Role.TRAFFIC, algorithm: v.algorithm, share: v.share,
         rule: v.rule ? ruleOf(v.rule) : undefined,
     };
     let next = put(s, g);
@@ -273,14 +198,10 @@ function onVolley(s: RateLimit, h: Happening, v: Volley): RateLimit {
 
 function onTrace(s: RateLimit, h: Happening): RateLimit {
     switch (h.message?.$typeName) {
-        case 'limiter.Decision':
-            return onDecision(s, h, h.message as Decision);
-        case 'limiter.Release':
-            return onRelease(s, h, h.message as Release);
-        case 'limiter.Volley':
-            return onVolley(s, h, h.message as Volley);
-        default:
-            return s;
+        case 'limiter.Decision': return onDecision(s, h, h.message as Decision);
+        case 'limiter.Release': return onRelease(s, h, h.message as Release);
+        case 'limiter.Volley': return onVolley(s, h, h.message as Volley);
+        default: return s;
     }
 }
 
@@ -289,8 +210,7 @@ export function apply(s: RateLimit, h: Happening): RateLimit {
     const gateways = updateProcesses(s.gateways, h, fresh);
     const deliveries = trackDeliveries(s.deliveries, h);
     const next = gateways === s.gateways && deliveries === s.deliveries ? s : { ...s, gateways, deliveries };
-    if (h.body === 'view')
-        return h.message?.$typeName === 'limiter.NodeView' ? onView(next, h, h.message as NodeView) : next;
+    if (h.body === 'view') return h.message?.$typeName === 'limiter.NodeView' ? onView(next, h, h.message as NodeView) : next;
     const body = h.event.body;
     if (body.case === 'setting') return onSetting(next, h.node, body.value.settings);
     // What a process kept of its keys is gone when the next one begins.
@@ -301,13 +221,13 @@ export function apply(s: RateLimit, h: Happening): RateLimit {
 /** Gateways that judge the traffic, in their order; those that share a limit only once they were asked. */
 export function judges(s: RateLimit): Gateway[] {
     return Object.values(s.gateways)
-        .filter((g) => !g.traffic && (Object.keys(g.lanes).length > 0 || s.asked.some((a) => a.verdicts[g.node])))
+        .filter(g => !g.traffic && (Object.keys(g.lanes).length > 0 || s.asked.some(a => a.verdicts[g.node])))
         .sort((a, b) => a.node - b.node);
 }
 
 /** Whether gateways that were asked for it gave different verdicts. */
 export function disputed(a: Asked): boolean {
-    return new Set(Object.values(a.verdicts).map((v) => v.fate)).size > 1;
+    return new Set(Object.values(a.verdicts).map(v => v.fate)).size > 1;
 }
 
 export const ratelimit: Reducer<RateLimit> = {
