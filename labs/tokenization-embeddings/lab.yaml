@@ -251,7 +251,7 @@ sandbox:
       - {of: encoded, at: characters, if: "{split.bytes} > 0", say: "Each byte starts as one [token], and [byte-pair encoding] merges pairs within each word."}
       - {of: encoded, at: merged, if: "{split.digit_cuts} > 0", say: "{vocabulary} cuts numbers into groups of up to three digits."}
       - {of: encoded, at: merged, if: "{split.split_characters} > 0", say: "{split.split_characters|character is|characters are} still split, because the [vocabulary] has no merge for the remaining bytes."}
-      - {of: encoded, at: merged, if: "{split.split_characters} = 0 and {split.split_chunks} > 0", say: "“{split.costliest}” needs {split.costliest_tokens} [subwords], because only strings that were frequent in training get their own token."}
+      - {of: encoded, at: merged, if: "{split.split_characters} = 0 and {split.split_chunks} > 0", say: "“{split.costliest}” needs {split.costliest_tokens} [subwords], because only frequent strings get their own token, and a leading space counts."}
       - {of: encoded, at: ids, if: "{split.bytes} > 0", say: "The model reads only the [token IDs]. A larger [vocabulary] usually needs fewer tokens, but more [embeddings]."}
       - {of: glove, at: table, if: "{glove.missing} >= 0", say: "These pretrained GloVe [embeddings] belong to whole words, not to GPT's tokens."}
       - {of: glove, at: example, if: "{glove.example} > 0", say: "Words that occur in similar contexts have a high [cosine similarity], even if they are opposites."}
@@ -282,5 +282,5 @@ sandbox:
     - {title: Nearest word, say: "{glove.nearest}"}
   experiments:
     - {goal: GPT-2 learned mostly from English. Find a vocabulary that keeps “␣gracias” in one token., reached: "{whole} > 0", show_me: vocabulary=o200k}
-    - {goal: Find a character that needs more than one token. Try other scripts or emoji., reached: "{split.split_characters} > 0", show_me: "text='The king has a 🦩' vocabulary=o200k"}
+    - {goal: Find a character that needs more than one token. Try a rare script or a rare emoji., reached: "{split.split_characters} > 0", show_me: "text='The king has a 🦩' vocabulary=o200k"}
     - {goal: "In Word vectors, “paris - france + italy” gives “rome”. Write an analogy that gives “queen”.", reached: "{queens} > 0 and {glove.terms} >= 3 and {glove.subtractions} > 0", show_me: "text='king - man + woman' view=vectors"}
