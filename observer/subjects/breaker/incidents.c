@@ -195,7 +195,7 @@ static void describe_breaker_opened(struct tracker *t, struct service *b)
 {
     uint32_t node = t->now.node;
     struct incident *x = incident_get(t, b->cause);
-    if (!x || x->outlook.state == STATE(RECOVERED))
+    if (!x || x->hidden || x->outlook.state == STATE(RECOVERED))
         x = incident_open(t, KIND(PROTOCOL), "Open breaker");
     b->tripped = x->id;
     band_set(x, node, BAND(SUSPECTING), t->now.ns, 0, "breaker open");

@@ -147,7 +147,8 @@ def opened(s, node, bad, size, how):
     assert (bad, size) == (len(calls), len(window)) and 100 * bad >= threshold * size
     assert s.incident.kind == "PROTOCOL" or any(e.ordinal > s.root.ordinal and explains(s, e, e.outcome) for e in calls)
     stopped = set(chain(s, node, s.event)) - s.run.world(window[0]).running - s.run.world(s.event).running
-    assert s.incident.kind != "PROTOCOL" or not stopped & s.world.nodes, "the opening belongs to a fault"
+    staged = {n for e in s.so_far("operator") if e.automatic and not e.in_attempt and e.command and e.command.pause for n in e.command.pause.nodes}
+    assert s.incident.kind != "PROTOCOL" or stopped & s.world.nodes <= staged, "the opening belongs to a visible fault"
 
 
 @rules.past("{node}'s circuit breaker {opened|closed}[ after {duration}]")
