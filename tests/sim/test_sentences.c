@@ -154,7 +154,7 @@ static const struct {
      {"n2 is done with T1, which it committed\n", "n2 is done with T2, which it aborted\n",
       "n1 is done with T1, which committed\n", "n1 is done with T2, which aborted\n",
       "n3 voted no on T2 because you told it to\n", "Work is Execute\n", "Vote is Vote: no\n",
-      "request is COMMIT\n"}},
+      "request is commit request\n"}},
     {"raft",
      1500,
      {{1100, "ask n2 SET k 'a\nb'"}},

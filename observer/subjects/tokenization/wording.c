@@ -23,7 +23,7 @@ static const struct event_wording events[] = {
      "The text has {chunks chunk/chunks}, of which {split_chunks} needed several tokens"},
     {"Vector", "Embedding", 0, "The model looked up the embedding of \"{word}\""},
     {"Embedded", "Text embedded", 0, "The model looked up {tokens embedding/embeddings}"},
-    {"WordVectors terms>0", "Word vectors", 0,
+    {"WordVectors terms", "Word vectors", 0,
      "The model combined {terms} word vectors[, and the nearest other word is \"{nearest}\"]"},
     {"WordVectors", "Word vectors", 0,
      "The model looked up {words word/words}[, and \"{example}\" is closest to \"{nearest}\"][, "
