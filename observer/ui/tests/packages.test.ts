@@ -12,10 +12,12 @@ function packagesImportedBy(path: string): string[] {
     return [...readFileSync(path, 'utf8').matchAll(imports)].map((found) => found[1]!);
 }
 
-it('builds the page and the site without devDependencies', () => {
+it('builds the page without devDependencies', () => {
     const { dependencies } = JSON.parse(readFileSync('package.json', 'utf8')) as { dependencies: object };
     const paths = ['vite.config.ts', 'svelte.config.js', ...sourcesIn('scripts'), ...sourcesIn('src')];
-    const imported = new Set(paths.flatMap(packagesImportedBy));
+    // Only the site has the editor and its interpreters, and its build installs their packages.
+    const ofSite = /^src\/workbench\/(editor|quickjs)\.ts$|^scripts\/python\//;
+    const imported = new Set(paths.filter((path) => !ofSite.test(path)).flatMap(packagesImportedBy));
     expect([...imported]).toContain('vite');
     expect([...imported].filter((name) => !(name in dependencies))).toEqual([]);
 });

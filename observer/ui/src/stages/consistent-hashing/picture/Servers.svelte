@@ -38,7 +38,8 @@
     // A lab's sandbox hides the moves that only prepare the next attempt.
     const isSetup = $derived(
         !!attempt &&
-            (cluster.before?.nodes.length === members.length ||
+            (!attempt.value ||
+                cluster.before?.nodes.length === members.length ||
                 !listKeys(cluster.keys).some((key) => key.arrived >= attempt.fromNs)),
     );
     const moved = $derived(isSetup ? 0 : countMoves(cluster).moved);
