@@ -258,7 +258,7 @@ sandbox:
   intro: >-
     Sixteen nodes spread an update by forwarding it to one random peer every 100 ms. Choose how many messages each node
     sends before it stops.
-  hint: Each setting publishes a new update. It spreads slowly, so you can interfere.
+  hint: A new message limit or loss rate publishes a new update.
   strip: hide
   groups:
     - name: nodes
@@ -319,13 +319,15 @@ sandbox:
         - {as: sent, measure: "count event='send Call news.origin=$origin news.number=$update'"}
         - {as: syncs, measure: "count event='send Exchange answer=false'"}
         - {as: updates, measure: "count event='gossip.Told'"}
-      explains: "{update} > 0 and {updates} = 1"
+      explains: "{update} > 0 and {updates} = 1 or {updates} = 0 and {nodes_down} > 0"
       found:
+        - {if: "{updates} = 0", say: No update has been published}
         - {if: "{missed} = 0", say: The update reached every running node}
         - {if: "{ended.number} > 0", say: "The update has missed {missed|node|nodes}"}
         - The update is spreading
       tell:
-        - {of: published, at: source, say: "Each informed node forwards the update to one random peer per [round], and stops after {limit|message|messages}."}
+        - {at: source, if: "{updates} = 0", say: "The button publishes from n1. If n1 is not running, publish from another node's menu."}
+        - {of: published, at: source, if: "{updates} = 1", say: "Each informed node forwards the update to one random peer per [round], and stops after {limit|message|messages}."}
         - {at: round, if: "{ended.number} > 0 and {missed} > 0 and {syncs} = 0", say: "The informed nodes have sent {sent|message|messages}, but none reached the stale nodes. Only [anti-entropy] can update them now."}
         - {at: round, if: "{missed} = 0 and {syncs} = 0", say: "Each node needs only one of the {sent} messages. This [redundancy] makes up for unlucky choices of peer and for lost messages."}
         - {at: legend, if: "{missed} = 0 and {syncs} = 0 and {limit} < 8 or {missed} = 0 and {syncs} = 0 and {limit} = 8 and {loss} = 60", say: "This setting is not reliable, because with so few messages an update sometimes misses a node."}
@@ -333,7 +335,7 @@ sandbox:
       row: [{if: "{syncs} > 0", say: "{limit} per node, {loss} loss, anti-entropy"}, "{limit} per node, {loss} loss"]
   # Peers are chosen at random, so one run cannot show that a setting is better.
   results:
-    - {title: Stale nodes, say: "{missed}"}
+    - {title: Stale nodes, say: [{if: "{missed} > 0 and {syncs} > 0", say: "{missed} so far"}, "{missed}"]}
     - {title: Gossip messages, say: "{sent}"}
     - {title: Sync requests, say: "{syncs}"}
   experiments:

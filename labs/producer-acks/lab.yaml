@@ -288,7 +288,7 @@ sandbox:
   revision: 6
   strip: hide
   intro: A producer sends three records to a partition with three replicas. Choose how many replicas it waits for, and which brokers crash.
-  hint: Crashed brokers rejoin as followers before each attempt. B4 and B5 hold no replicas.
+  hint: Crashed brokers rejoin as followers before each attempt. Brokers 4 and 5 hold no replicas.
   # The request timeouts are longer than a round trip over a slow link.
   groups:
     - name: brokers
@@ -384,10 +384,10 @@ sandbox:
         - {of: exits, at: isr, if: "{crash} = 3", say: "Both [followers] crash. Without heartbeats, they drop out of the [ISR]."}
         - {of: sends, at: producer, if: "{acks} = 0", say: "With acks=0, the producer discards its copies without waiting for an [acknowledgment]."}
         - {of: sends, at: producer, if: "{acks} = 1", say: "With acks=1, the [leader] acknowledges a record before any follower has it."}
-        - {of: sends, at: producer, if: "{acks} > 1", say: "With acks=all, the [leader] waits until every [in-sync replica] has the record."}
+        - {of: sends, at: producer, if: "{acks} > 1", say: "With acks=all, the [leader] acknowledges a record only once every [in-sync replica] has it."}
         - {of: rejections, at: watermark, if: "{rejections} > 0", say: "The ISR is smaller than min.insync.replicas, so the leader answers NOT_ENOUGH_REPLICAS. The producer keeps its copies."}
         - {of: acked, at: producer, if: "{acked.offset} >= 0", say: "After {latency}, the producer gets its acknowledgments and discards its copies."}
-        - {at: watermark, if: "{crash} = 3 and {accepted} > 0 and {copies} = 0", say: "One disk failure would now lose the records. min.insync.replicas=2 prevents that, but only with acks=all."}
+        - {at: watermark, if: "{crash} = 3 and {accepted} > 0 and {copies} = 0", say: "One disk failure would now lose the records. The leader checks min.insync.replicas only for writes with acks=all."}
         - {of: crashed, if: "{crashed.node} > 0", say: "The leader crashes."}
         - {of: elected, at: controller, if: "{kept} >= 3", say: "The [controller] elects broker {survivor}, which has every record."}
         - {of: elected, at: controller, if: "{kept} < 3", say: "The [controller] elects broker {survivor}, which was in the ISR but had not fetched every record yet."}
@@ -398,7 +398,7 @@ sandbox:
       value: "{kept}"
       say:
         - {if: "{kept} >= 0", say: "{kept} survived"}
-        - {if: "{copies} > 0", say: replicated}
+        - {if: "{copies} > 0 and {acked.offset} >= 0 or {copies} > 0 and {acks} = 0", say: replicated}
         - {if: "{accepted} > 0 and {crash} = 3", say: leader only}
         - {if: "{rejections} > 0", say: rejected}
   experiments:

@@ -590,8 +590,3 @@ uint32_t world_client_waits(const struct world *w, uint32_t *node, char *why, si
     }
     return 0;
 }
-
-uint64_t world_client_answers(const struct world *w)
-{
-    return w->clients->answers;
-}

@@ -160,8 +160,11 @@
             <text x={Math.max(x1 + 2 * fontSize, (x1 + x2) / 2)} y={bottom + fontSize + 6} text-anchor="middle"
                 >round {i + 1}</text
             >
-            {#if i === 0}<text class="ok-text" x={x1 - 4} y={bottom + fontSize + 6} text-anchor="end"
-                    >consumer joins</text
+            {#if i === 0 && x1 > 7.5 * fontSize}<text
+                    class="ok-text"
+                    x={x1 - 4}
+                    y={bottom + fontSize + 6}
+                    text-anchor="end">consumer joins</text
                 >{/if}
         {/each}
         {#if crash}
