@@ -40,7 +40,6 @@ struct clients {
     struct sim_client *all;
     uint32_t n;
     bool finishing;
-    uint64_t answers;
 };
 
 void clients_init(struct world *w)
@@ -463,7 +462,6 @@ static void answer_run(struct world *w, struct happening *h)
     if (!c)
         return;
     c->answered++;
-    w->clients->answers++;
     if (c->answered == c->sent)
         idle(w, c);
 }
