@@ -87,6 +87,12 @@ static bool program_exists(const char *name, char *why, size_t why_size)
     return found;
 }
 
+static const char *file_name(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    return slash ? slash + 1 : path;
+}
+
 static bool validate_shebang(const char *program, char *why, size_t why_size)
 {
     char line[256] = "", name[256] = "", argument[256] = "";
@@ -114,7 +120,7 @@ static bool validate_shebang(const char *program, char *why, size_t why_size)
                  "'%.200s'",
                  name, program);
     else
-        return strcmp(basename(name), "env") != 0 || *argument == '-' ||
+        return strcmp(file_name(name), "env") != 0 || *argument == '-' ||
                program_exists(argument, why, why_size);
     return false;
 }
@@ -123,7 +129,7 @@ static bool validate_shebang(const char *program, char *why, size_t why_size)
 static const char *find_script(const char *const *argv)
 {
     char name[16] = "";
-    (void)sscanf(basename(argv[0]), "%15[^0-9]", name);
+    (void)sscanf(file_name(argv[0]), "%15[^0-9]", name);
     /* A path may name the user's own executable, which is often called "node". */
     bool certain = !strchr(argv[0], '/') && strcmp(name, "java") != 0;
     if (!comma_list_matches("python,pypy,node,nodejs,ruby,perl,php,bash,sh,java", name))
