@@ -54,6 +54,7 @@ it('keeps its cluster, faults and results until Reset, which keeps only the resu
     await page.getByText('You killed the monitor').waitFor();
     await press(page, 'Crash C and pause B');
     await page.getByRole('row', { name: 'When the monitor is down' }).waitFor();
+    await page.locator('.attempt-results tbody button').nth(2).waitFor(); // Rows can be opened once the attempt ends.
     const link = own.orrery('share', run).trim();
     await chooseFromRunMenu(page, 'Reset');
     await expect.poll(() => runOf(page), polling).not.toBe(run);
