@@ -82,10 +82,21 @@ static bool purchases_succeed(struct probe *p)
     return true;
 }
 
+/* Nested breakers that enter and leave the half-open state on timers can starve each other, as the
+ * protocol's README explains. */
+static void let_nested_breakers_wait_for_trials(struct trial *t, struct random *r)
+{
+    (void)r;
+    if (trial_has(t, "breaker=everywhere") &&
+        trial_has(t, "automatic_transition_from_open_to_half_open_enabled=true"))
+        trial_override(t, "max_wait_duration_in_half_open_state_ms=0");
+}
+
 static const struct progress_rules progress = {
     .test = purchases_succeed,
     .types = {&breaker__ended__descriptor},
     .delay_ms = 50,
+    .adapt = let_nested_breakers_wait_for_trials,
 };
 
 void breaker_generate_trial(struct trial *t, struct random *r)
