@@ -144,13 +144,17 @@ void hashing_on_keys_stored(struct hashing_check *c, const struct entry *e, cons
     }
 }
 
+/* Returns whether a key's owners on this node's ring may all have been removed. */
+static bool may_lack_new_owners(const struct hashing_check *c, const struct node_model *n)
+{
+    return n->now && count_nodes(n->now & removed_nodes(c, n->store)) >= n->copies;
+}
+
 void hashing_on_keys_dropped(struct hashing_check *c, const struct entry *e,
                              const Hashing__Dropped *m)
 {
     const struct node_model *n = &c->nodes[e->node];
-    /* A key's new owners may all have been removed before they received it. */
-    bool orphaned =
-        !m->deleted && count_nodes(n->now & removed_nodes(c, n->store)) >= n->copies && n->now;
+    bool orphaned = !m->deleted && may_lack_new_owners(c, n);
     for (size_t i = 0; i < m->n_held; i++) {
         struct key_model *k = find_or_add_key(c, e->node, m->held[i]->key);
         k->holders &= ~hashing_node_bit(c, e->node);
@@ -180,6 +184,13 @@ bool hashing_all_holders_removed(struct hashing_check *c, uint32_t node, Protobu
 {
     struct key_model *k = find_or_add_key(c, node, key);
     note_removals(k, removed_nodes(c, c->nodes[node].store), c->nodes[node].copies);
+    /* A previous owner that has left the ring may not have dropped such a key yet. */
+    for (uint32_t i = 1; i <= c->check->n && i <= HASHING_NODES_TRACKED; i++) {
+        const struct node_model *holder = &c->nodes[i];
+        if (holder->started && holder->store == c->nodes[node].store &&
+            (k->had & hashing_node_bit(c, i)) && !(k->had & holder->now))
+            k->forfeited |= may_lack_new_owners(c, holder);
+    }
     return k->forfeited;
 }
 
