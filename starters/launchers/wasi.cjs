@@ -161,10 +161,24 @@ const processCalls = {
     },
 };
 
+// Each name follows a header with the next position, an inode number, the name's length and the type.
+function readDirectory(fd, at, length, position, result) {
+    const entries = files.list(fd).map(({ name, type }, i) => {
+        const header = Buffer.alloc(24);
+        header.writeUInt32LE(i + 1, 0);
+        header.writeUInt32LE(i + 1, 8);
+        header.writeUInt32LE(Buffer.byteLength(name), 16);
+        header[20] = type;
+        return Buffer.concat([header, Buffer.from(name)]);
+    });
+    set32(result, Buffer.concat(entries.slice(Number(position))).copy(heap(), at, 0, length));
+}
+
 // These may also throw an error of the file system.
 const fileCalls = {
     poll_oneoff: poll,
     fd_read: read,
+    fd_readdir: readDirectory,
     fd_write: (fd, vector, count, result) => transfer(files.get(fd).write, vector, count, result),
     fd_pread: (fd, vector, count, offset, result) => transfer(files.get(fd).read, vector, count, result, offset),
     fd_pwrite: (fd, vector, count, offset, result) => transfer(files.get(fd).write, vector, count, result, offset),

@@ -91,6 +91,13 @@ class FileTable {
         return this.devices[path] ? { type: TYPE_DEVICE, size: 0 } : describe(fs.statSync(`.${path}`));
     }
 
+    // The names are sorted, because the order on the real disk differs between machines.
+    list(fd) {
+        const { path } = this.get(fd);
+        const names = fs.readdirSync(`.${path}`).sort();
+        return names.map((name) => ({ name, type: this.statusOf(join(path, name)).type }));
+    }
+
     // Calls a function of node:fs whose arguments are all paths.
     change(call, ...paths) {
         fs[call](...paths.map((path) => `.${path}`));
