@@ -258,7 +258,7 @@ sandbox:
   intro: >-
     Sixteen nodes spread an update by forwarding it to one random peer every 100 ms. Choose how many messages each node
     sends before it stops.
-  hint: A new message limit or loss rate publishes a new update.
+  hint: Changing the message limit or loss rate publishes a new update.
   strip: hide
   groups:
     - name: nodes
@@ -342,7 +342,7 @@ sandbox:
     - goal: Let an update die out before it reaches every node.
       reached: "{ended.number} > 0 and {missed} > {nodes_down} and {sent} > 0 and {syncs} = 0"
       show_me: limit=1
-    - goal: Make sure that every node gets the update with at most two gossip messages per node.
+    - goal: Using at most two gossip messages per node, make sure that every node gets the update.
       reached: "{missed} = 0 and {limit} <= 2 and {syncs} > 0 and {nodes_down} < 8"
       show_me: limit=1 sync=1
     - goal: Without anti-entropy, send enough messages to reach every node despite losses.

@@ -392,7 +392,7 @@ sandbox:
         - {of: elected, at: controller, if: "{kept} >= 3", say: "The [controller] elects broker {survivor}, which has every record."}
         - {of: elected, at: controller, if: "{kept} < 3", say: "The [controller] elects broker {survivor}, which was in the ISR but had not fetched every record yet."}
   results:
-    - {title: Wait for an ack, better: lower, noise: 100, value: "{latency}", say: [{if: "{acks} = 0", say: no wait}, "{latency}"]}
+    - {title: Ack latency, better: lower, noise: 100, value: "{latency}", say: [{if: "{acks} = 0", say: no wait}, "{latency}"]}
     - title: Records
       better: higher
       value: "{kept}"

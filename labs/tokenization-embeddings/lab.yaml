@@ -214,7 +214,7 @@ sandbox:
   shape: instant
   revision: 6
   intro: Type any text to see how three real tokenizers split it, and which words have similar vectors.
-  hint: The picture follows your typing. ␣ stands for a space.
+  hint: The picture updates as you type. ␣ stands for a space.
   strip: hide
   groups:
     - {protocol: tokenization, count: 1, settings: [list=r50k, every_ms=1], roles: [{name: the model, label: M}]}
@@ -251,7 +251,7 @@ sandbox:
       - {of: encoded, at: characters, if: "{split.bytes} > 0", say: "Each byte starts as one [token], and [byte-pair encoding] merges pairs within each word."}
       - {of: encoded, at: merged, if: "{split.digit_cuts} > 0", say: "{vocabulary} cuts numbers into groups of up to three digits."}
       - {of: encoded, at: merged, if: "{split.split_characters} > 0", say: "{split.split_characters|character is|characters are} still split, because the [vocabulary] has no merge for the remaining bytes."}
-      - {of: encoded, at: merged, if: "{split.split_characters} = 0 and {split.split_chunks} > 0", say: "“{split.costliest}” needs {split.costliest_tokens} [subwords], because only frequent strings get their own token, and a leading space counts."}
+      - {of: encoded, at: merged, if: "{split.split_characters} = 0 and {split.split_chunks} > 0", say: "“{split.costliest}” needs {split.costliest_tokens} [subwords], because only frequent strings get their own token. A leading space is part of the string."}
       - {of: encoded, at: ids, if: "{split.bytes} > 0", say: "The model reads only the [token IDs]. A larger [vocabulary] usually needs fewer tokens, but more [embeddings]."}
       - {of: glove, at: table, if: "{glove.missing} >= 0", say: "These pretrained GloVe [embeddings] belong to whole words, not to GPT's tokens."}
       - {of: glove, at: example, if: "{glove.example} > 0", say: "Words that occur in similar contexts have a high [cosine similarity], even if they are opposites."}
