@@ -135,6 +135,7 @@ static struct participant_txn *join_transaction(struct twopc *node, uint32_t txn
     node->local_txns = txn;
     txn->id = txn_id;
     txn->started_at = node->now;
+    participant_schedule_open_check(node, txn);
     fsm_move(&txn->state, PARTICIPANT_ACTIVE, &twopc_participant_machine, txn_id, out);
     return txn;
 }

@@ -348,22 +348,36 @@ void participant_handle_decision(struct twopc *node, uint32_t txn_id, bool commi
 
 /* --- Timeouts --- */
 
+static void send_inquiry(struct twopc *node, const struct participant_txn *txn, struct out *out)
+{
+    Twopc__Message m = twopc_new_message(node);
+    Twopc__Question question = TWOPC__QUESTION__INIT;
+    question.transaction = txn->id;
+    question.way = txn->variant;
+    question.unprepared = txn->state == PARTICIPANT_ACTIVE;
+    m.kind_case = TWOPC__MESSAGE__KIND_QUESTION;
+    m.question = &question;
+    out_send(out, coordinator_for_txn(node, txn->id), TRANSPORT_STREAM, &m.base);
+}
+
+/* An Abort is not always acknowledged, so a partition can lose it. A participant that has not voted
+ * therefore asks about a transaction that has outlasted the coordinator's timeouts. */
+void participant_schedule_open_check(const struct twopc *node, struct participant_txn *txn)
+{
+    nsec idle = node->settings.idle_ns == NSEC_NEVER ? 0 : node->settings.idle_ns;
+    txn->next_inquiry =
+        node->edition >= 5 ? node->now + idle + node->settings.vote_timeout_ns : NSEC_NEVER;
+}
+
 /* Asks the coordinator for the decision. If decisions are stored in Raft, the participant instead
  * proposes an abort, which takes effect only if no decision is stored yet. */
 static void request_decision(struct twopc *node, struct participant_txn *txn, struct out *out)
 {
     txn->next_inquiry = node->now + node->settings.inquiry_ns;
-    if (decision_is_replicated(node)) {
+    if (decision_is_replicated(node))
         txn->raft_request = decision_propose(node, txn->id, false, out);
-        return;
-    }
-    Twopc__Message m = twopc_new_message(node);
-    Twopc__Question question = TWOPC__QUESTION__INIT;
-    question.transaction = txn->id;
-    question.way = txn->variant;
-    m.kind_case = TWOPC__MESSAGE__KIND_QUESTION;
-    m.question = &question;
-    out_send(out, coordinator_for_txn(node, txn->id), TRANSPORT_STREAM, &m.base);
+    else
+        send_inquiry(node, txn, out);
 }
 
 /* Resolves an in-doubt transaction without the coordinator. This is safe because the coordinator
@@ -383,7 +397,7 @@ static nsec txn_deadline(const struct twopc *node, const struct participant_txn 
 {
     if (txn->state == PARTICIPANT_PREPARED)
         return node->settings.never_ask ? NSEC_NEVER : txn->next_inquiry;
-    return txn->orphan ? node->now : NSEC_NEVER;
+    return txn->orphan ? node->now : txn->next_inquiry;
 }
 
 /* Aborts a transaction that has lost its coordinator before voting. A prepared transaction can only
@@ -391,13 +405,17 @@ static nsec txn_deadline(const struct twopc *node, const struct participant_txn 
  * blocks when the coordinator fails. */
 static void handle_txn_timeout(struct twopc *node, struct participant_txn *txn, struct out *out)
 {
-    if (txn->state == PARTICIPANT_ACTIVE)
+    if (txn->state == PARTICIPANT_ACTIVE && txn->orphan) {
         finish_transaction(node, txn, TWOPC__OUTCOME__ABORTED, TWOPC__REASON__SILENCE, out);
-    /* These injected bugs guess the outcome. */
-    else if (node->settings.abort_alone || node->settings.commit_alone)
+    } else if (txn->state == PARTICIPANT_ACTIVE) {
+        send_inquiry(node, txn, out);
+        participant_schedule_open_check(node, txn);
+    } else if (node->settings.abort_alone || node->settings.commit_alone) {
+        /* These injected bugs guess the outcome. */
         resolve_prepared(node, txn, node->settings.commit_alone, true, TWOPC__REASON__SILENCE, out);
-    else
+    } else {
         request_decision(node, txn, out);
+    }
 }
 
 void participant_run_timers(struct twopc *node, struct out *out)

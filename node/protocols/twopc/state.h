@@ -150,7 +150,7 @@ struct participant_txn {
     uint32_t work_requests;
     nsec started_at;
     nsec prepared_at;
-    /* When to ask for the decision next, if this participant has voted yes and is still waiting. */
+    /* When to ask the coordinator about the transaction next. */
     nsec next_inquiry;
     /* The ID of the request that proposed an abort to Raft, or 0 if there is none. */
     uint64_t raft_request;
@@ -335,6 +335,7 @@ void participant_restore_locks(struct twopc *node, struct out *out);
 void participant_send_deferred_acks(struct twopc *node, lsn upto, struct out *out);
 void participant_handle_link_down(struct twopc *node, node_id peer);
 void participant_forget_ended(struct twopc *node, node_id coordinator, uint32_t below);
+void participant_schedule_open_check(const struct twopc *node, struct participant_txn *txn);
 void participant_run_timers(struct twopc *node, struct out *out);
 nsec participant_deadline(const struct twopc *node);
 
