@@ -226,6 +226,14 @@ bool groups_share(const struct groups *g, size_t a, size_t b, uint32_t number)
            strcmp(x->instances[number - 1].protocol, y->instances[number - 1].protocol) == 0;
 }
 
+bool groups_omits_removed(const struct groups *g, size_t group)
+{
+    const struct cluster_group *own = &g->all[group];
+    const struct subject *subject =
+        own->n_instances ? subject_find(own->instances[0].protocol) : NULL;
+    return subject && subject->omits_removed;
+}
+
 size_t groups_find(const struct groups *g, const char *name)
 {
     for (size_t i = 0; i < g->n; i++)

@@ -32,6 +32,8 @@ size_t groups_of(const struct groups *g, uint32_t node);
 bool groups_together(const struct groups *g, size_t a, size_t b);
 /* Whether instance `number` of the one is the other's, too: then their nodes are its members. */
 bool groups_share(const struct groups *g, size_t a, size_t b, uint32_t number);
+/* Returns whether the nodes of a group start without the removed nodes in their member list. */
+bool groups_omits_removed(const struct groups *g, size_t group);
 /* That of this name; NULL: the first. g->n: there is none. */
 size_t groups_find(const struct groups *g, const char *name);
 

@@ -164,6 +164,9 @@ struct subject {
     /* The settings that a node reads only when it starts, and those that it reads only when it
      * starts with an empty disk. Each is a comma-separated list of keys, or NULL. */
     const char *read_at_start, *read_at_first_start;
+    /* True if a starting node is not told of removed nodes. This suits clients, which choose their
+     * servers or their share of the work from the member list, and need not agree on it. */
+    bool omits_removed;
     const char *first_step; /* One thing for a newcomer to try in a sandbox. */
 };
 

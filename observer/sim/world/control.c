@@ -58,8 +58,7 @@ static void on_node(const struct order *o, Orrery__Command__VerbCase verb, struc
         node_end(n, &kill);
         n->state = NODE_REMOVED;
         n->world->n_removed++;
-        if (world_edition(n->world) < 5) /* Later editions keep it in the member list. */
-            roles_leave(n);
+        roles_leave(n);
         network_removed(n);
         if (o->w->sink.changed)
             o->w->sink.changed(o->w->sink_ctx, n->id);

@@ -154,6 +154,8 @@ void roles_leave(struct sim_node *n)
     struct world *w = n->world;
     for (size_t i = 0; i < w->groups.n; i++) {
         struct role *r = &w->roles[i];
+        if (world_edition(w) >= 5 && !groups_omits_removed(&w->groups, i))
+            continue;
         uint32_t kept = 0;
         struct former *f = must_alloc(1, sizeof *f);
         *f = (struct former){r->members, r->former};

@@ -40,5 +40,6 @@ const struct subject subject_caller = {
     .called = "name",
     .reasons = reasons,
     .role = "client",
+    .omits_removed = true,
     .aliases = aliases,
 };

@@ -51,6 +51,7 @@ const struct subject subject_consumer = {
     .called = "client_id",
     .reasons = reasons,
     .role = "consumer",
+    .omits_removed = true,
     .aliases = aliases,
     .read_at_start = "topic,client_id,group_id,by_itself",
 };
