@@ -27,6 +27,7 @@ static void service_init(void *core, const struct core_config *config)
     struct service *service = core;
     service->members = config->members;
     service->n_members = config->n_members;
+    service->n_founders = config->edition >= 5 ? config->n_founders : config->n_members;
     service->self = config->self;
     service->retry_credit = RETRY_CREDIT_MAX;
     service->load = (struct load_generator){

@@ -5,9 +5,12 @@
 #include "base/check.h"
 #include "codec/resp.h"
 
+/* A chain of added services counts only once it has a database. */
 static uint32_t count_chains(const struct service *service)
 {
-    uint32_t n = (service->n_members - 1 + CHAIN_LENGTH - 1) / CHAIN_LENGTH;
+    uint32_t founded = (service->n_founders - 1 + CHAIN_LENGTH - 1) / CHAIN_LENGTH;
+    uint32_t complete = (service->n_members - 1) / CHAIN_LENGTH;
+    uint32_t n = founded > complete ? founded : complete;
     return n < CHAINS_MAX ? n : CHAINS_MAX;
 }
 

@@ -82,6 +82,7 @@ struct load_generator {
 struct service {
     const node_id *members;
     uint32_t n_members;
+    uint32_t n_founders;
     node_id self;
     Breaker__Role role;
     /* The number of this service's chain, starting at 1, or 0 for the load generator. */

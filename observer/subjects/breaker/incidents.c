@@ -66,7 +66,9 @@ static void on_event(struct tracker *t, const struct entry *e)
     story->client = e->node;
     story->edges = 0;
     FOR_NODES (node, members)
-        story->edges |= position++ % CHAIN_LENGTH == 1 ? node_bit(node) : 0;
+        if (position++ % CHAIN_LENGTH == 1 && (set_has(t->nodes[e->node].founders, node) ||
+                                               position + CHAIN_LENGTH - 1 <= set_size(members)))
+            story->edges |= node_bit(node);
 }
 
 /* Returns the latest action if it has set the key to `least` or more. */

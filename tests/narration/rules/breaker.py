@@ -64,7 +64,8 @@ def client(s):
 
 def routes(s):
     """Maps each frontend to the nodes that a purchase visits."""
-    return {edge: [client(s), *chain(s, edge, s.now)] for edge in members_at(s.run, client(s), s.now)[1::4]}
+    members, founders = members_at(s.run, client(s), s.now), s.run.events("start")[0].members
+    return {edge: [client(s), *chain(s, edge, s.now)] for edge in members[1::4] if edge in founders or edge in members[:-3]}
 
 
 def explains(s, e, outcome):
