@@ -44,9 +44,8 @@ static bool list_contains(const struct replica_list *list, node_id id)
 uint8_t quorum_replica_sets(const struct quorum *node, node_id id, uint32_t n)
 {
     const struct replica_list *current = &node->settings.replicas;
-    uint32_t n_default = n < node->n_founders ? n : node->n_founders;
     bool is_current =
-        current->n == n ? list_contains(current, id) : quorum_member_index(node, id) < n_default;
+        current->n == n ? list_contains(current, id) : quorum_member_index(node, id) < n;
     return (uint8_t)((is_current ? SET_CURRENT : 0) |
                      (list_contains(&node->settings.former, id) ? SET_FORMER : 0));
 }
@@ -74,7 +73,6 @@ static void quorum_init(void *core, const struct core_config *config)
     node->self = config->self;
     for (uint32_t i = 0; i < config->n_members; i++)
         add_member(node, config->members[i]);
-    node->n_founders = node->edition >= 5 ? config->n_founders : MEMBERS_MAX;
     node->connections =
         (struct connections){.memory = config->memory,
                              .limit = CLIENTS_MAX,

@@ -139,7 +139,6 @@ struct quorum {
     node_id self;
     node_id members[MEMBERS_MAX];
     uint32_t n_members;
-    uint32_t n_founders; /* An added node is a replica only if the setting `replicas` names it. */
     bool link_down[MEMBERS_MAX]; /* link_down[i] is true while the link to members[i] is down. */
     bool started;
     nsec now;

@@ -444,7 +444,7 @@ const struct narrator quorum_narrator = {
                               "hinted_handoff", "handoff_ms", "replicas", "former", NULL},
     .event = on_event,
     .opened = on_incident_opened,
-    .added_node = "An added node coordinates requests, but the replica set stays the same.",
+    .added_node = "An added node coordinates requests, but it never replaces a replica.",
     .keeps_removed_nodes = true,
     .outlook = quorum_describe_status,
     .own_arrows = true,

@@ -34,7 +34,7 @@ node_set quorum_replicas(const struct tracker *t, uint32_t node, uint64_t n)
     const struct coordinator *c = &((const struct story *)t->state)->nodes[node];
     node_set first = 0;
     n = n ? n : tracker_setting(t, node, "n");
-    FOR_NODES (member, t->nodes[node].founders)
+    FOR_NODES (member, t->nodes[node].members)
         first |= set_size(first) < n ? node_bit(member) : 0;
     return set_size(c->listed) == n ? c->listed & t->nodes[node].members : first;
 }

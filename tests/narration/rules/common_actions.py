@@ -251,8 +251,9 @@ def do_command(s, actor, text, nodes):
 
 
 @rules.past("An added replica receives every write, but never counts toward a majority",
-            "An added node coordinates requests, but the replica set stays the same",
+            "An added node coordinates requests, but it never replaces a replica",
             "The participants are fixed, so an added node is a spare with no accounts",
+            "An added broker can store partitions, but it does not vote on metadata",
             "An added service gets no requests from a caller that is already running",
             "An added gateway gets no requests from a generator that is already running")
 def added_server(s):
