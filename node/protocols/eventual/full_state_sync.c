@@ -69,14 +69,26 @@ static void merge_absent_keys(struct eventual *replica, struct merge_batch *merg
 }
 
 /* Keeps only the keys that a Fetch response lists as different, and returns their number. The peer
- * omitted the others because they are identical, so they must not be treated as removed. */
-static uint32_t filter_differing_keys(const struct eventual *replica, const Eventual__Board *m,
-                                      struct bytes *keys, uint32_t n)
+ * omitted the others because they are identical, so they must not be treated as removed.
+ * `received` must be sorted by key. */
+static uint32_t filter_differing_keys(struct eventual *replica, const Eventual__Board *m,
+                                      const struct key_state *received, struct bytes *keys,
+                                      uint32_t n)
 {
     uint32_t kept = 0;
-    for (uint32_t i = 0; i < n; i++)
+    bool skipped = false;
+    for (uint32_t i = 0; i < n; i++) {
+        const struct key_state local = {.key = keys[i]};
         if (hash_list_contains(m->unlike, m->n_unlike, store_key_state_hash(replica, keys[i])))
             keys[kept++] = keys[i];
+        else
+            skipped |= m->n_states == 0 ||
+                       !bsearch(&local, received, m->n_states, sizeof *received, compare_by_key);
+    }
+    /* A key that has changed since the request no longer has its listed hash. If the peer has
+     * removed that key, only the next round can find out. */
+    if (replica->edition >= 5 && skipped && kept < m->n_unlike)
+        replica->round.overlapped_update = true;
     return kept;
 }
 
@@ -130,7 +142,7 @@ void merge_state_message(struct eventual *replica, const Eventual__Board *m, nod
         return;
     }
     uint32_t n = store_list_keys(replica, m->leaves, m->n_leaves, &keys, out);
-    n = m->n_leaves > 0 ? filter_differing_keys(replica, m, keys, n) : n;
+    n = m->n_leaves > 0 ? filter_differing_keys(replica, m, all, keys, n) : n;
     merge.changed = step_alloc(out, (n + m->n_states) * sizeof *merge.changed);
     for (size_t i = 0; i < m->n_states; i++)
         merge_key(replica, &merge, &all[i], &seen, out);

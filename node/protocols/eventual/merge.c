@@ -113,7 +113,7 @@ void merge_delta(struct eventual *replica, const Eventual__Change *m, node_id fr
     if (delta_has_missing_dependency(replica, m, &seen, out))
         return;
     const struct dot dot = {make_actor_id(m->dot->node, m->dot->life), m->dot->count};
-    replica->round.overlapped_delta |=
+    replica->round.overlapped_update |=
         replica->round.level == 0 || dots_has(&replica->round.seen, dot);
     for (size_t i = 0; i < m->n_states; i++)
         merge_key(replica, &merge, &all[i], &seen, out);

@@ -63,7 +63,7 @@ void sync_start_round(struct eventual *replica, struct out *out)
     round->number++;
     round->deadline = replica->now + round_timeout;
     round->level = 0;
-    round->overlapped_delta = false;
+    round->overlapped_update = false;
     round->hashes = round->bytes = 0;
     set_pending_tree_nodes(replica, root, 1);
     request_child_hashes(replica, out);
@@ -137,7 +137,7 @@ static void emit_merkle_comparison(const struct eventual *replica, Eventual__Com
 static void finish_round(struct eventual *replica, struct out *out)
 {
     struct merge_batch nothing = {.from = replica->round.peer};
-    if (!replica->round.overlapped_delta)
+    if (!replica->round.overlapped_update)
         merge_commit(replica, &nothing, &replica->round.seen, out);
     replica->round.peer = NODE_NONE;
 }

@@ -110,8 +110,8 @@ struct merkle_round {
     uint32_t level;
     uint32_t *nodes; /* The tree nodes being compared, or the leaves still to be fetched. */
     uint32_t n_nodes;
-    struct dots seen;      /* The peer's causal context at the start of the round. */
-    bool overlapped_delta; /* True if a delta that `seen` may cover arrived during the round. */
+    struct dots seen;       /* The peer's causal context at the start of the round. */
+    bool overlapped_update; /* True if an update during the round may have hidden a removal. */
     uint64_t hashes;
     uint64_t bytes;
 };

@@ -190,10 +190,12 @@ void eventual_check_delivery(struct eventual_check *c)
 {
     uint32_t n = replica_count(c);
     double quiet = (double)(c->check->now - c->quiet_at) / 1e9;
-    /* Allow for ten message delays, because comparing Merkle trees takes several round trips. */
-    double transit = 10 * (double)c->check->base_latency_ns / 1e9;
-    if (c->sync_seconds == 0 || quiet < 4 + 2 * c->sync_seconds * n + transit ||
+    if (c->sync_seconds == 0 || quiet < 4 + 2 * c->sync_seconds * n ||
         !are_links_healthy(&c->check->faults))
+        return;
+    /* A replica compares Merkle trees with one peer at a time, in up to ten message delays. */
+    uint64_t delay_ns = c->check->base_latency_ns + faults_longest_delay(&c->check->faults);
+    if (quiet < 4 + n * (2 * c->sync_seconds + 10 * (double)delay_ns / 1e9))
         return;
     c->checked_at = c->quiet_at;
     if (check_has_given_up(c->check, &eventual_checker) || c->n_writers == 0)
