@@ -363,7 +363,7 @@ static void ask_and_traffic_reach_real_nodes_with_a_base_latency(void **state)
     assert_true(strtod(strstr(line, "\"mono_ns\":") + strlen("\"mono_ns\":"), NULL) - sent_ns >
                 99e6);
     lab_wait(&l, LAB_DO(&l, "traffic", "on"), "eventual.Changed", line, sizeof line);
-    assert_non_null(strstr(line, "changed the counter likes"));
+    assert_non_null(strstr(line, "changed the counter views"));
     assert_int_equal(lab_end(&l), 0);
 }
 

@@ -134,7 +134,7 @@ static void a_stale_read_sets_the_headline(void **state)
            {"ask n1 SET y 1", 500},
            {"ask n2 GET y", 1000}},
           "GET y", "which was stale");
-    STORY("eventual", {0}, {{"isolate n3", 3000}, {"ask n3 GET likes", 500}}, "isolated",
+    STORY("eventual", {0}, {{"isolate n3", 3000}, {"ask n3 GET views", 500}}, "isolated",
           "n3 served a stale read");
     STORY("eventual", {0},
           {{"ask n1 SADD s a", 500},
@@ -222,7 +222,7 @@ static void a_request_gets_its_own_steps_and_ends(void **state)
           .expected = "The update reached n2 and n3.");
     STORY("eventual", {0}, {{"do n1 ask SADD s a", 1000}}, "SADD s a", "was acknowledged",
           "The update reached n2 and n3.");
-    STORY("eventual", {0}, {{"ask n1 SADD likes a", 500}}, "SADD likes a", "failed", "WRONGTYPE");
+    STORY("eventual", {0}, {{"ask n1 SADD views a", 500}}, "SADD views a", "failed", "WRONGTYPE");
     STORY("eventual", {0}, {{"disk n1 --full", 10}, {"ask n1 SADD s a", 500}}, "SADD s a",
           "got no answer", "cannot tell");
     STORY("eventual", {0}, {{"cut n1/n2 --one-way", 10}, {"ask n2 SET x a", 500}}, "SET x a",

@@ -9,7 +9,7 @@ const struct preset eventual_preset = {
     .formed_ms = 100,
     .settings = {"anti_entropy_ms=1000"},
     .busy_settings = {"snapshot_bytes=1048576"},
-    .traffic = {"do {node} ask INCR likes", "do {node} ask INCR likes"},
+    .traffic = {"do {node} ask INCR views", "do {node} ask INCR views"},
     .traffic_interval_ms = 1250,
     .starts_with_traffic = true,
     .actions = {{ACTION_FIRST_STEP, "Isolate {last}", "", "isolate {last}"},
