@@ -174,6 +174,9 @@ static void on_message(struct hashing *node, const struct input *in, struct out 
  * failure may be temporary. Only a permanent removal reassigns the peer's keys. */
 static void on_link(struct hashing *node, const struct input *in, struct out *out)
 {
+    /* A new ring coordinator must wait for this node too, because it may have a newer ring. */
+    if (in->link.reason == LINK_ADDED)
+        (void)peer_find_or_add(node, in->link.peer);
     if (in->link.reason == LINK_REMOVED)
         ring_mark_removed(node, in->link.peer);
     for (uint32_t i = 0; i < node->n_peers; i++)
@@ -342,6 +345,7 @@ const struct core_ops hashing_ops = {
     .schema = schema_hashing,
     .clients = true,
     .store = true,
+    .additions = true,
     .defaults = hashing_defaults,
     .accept = validate_settings,
     .nodes_max = hashing_nodes_max,

@@ -47,11 +47,30 @@ void replication_restart_all(struct hashing *node)
     }
 }
 
+/* Such a write can finish only under the next ring, so it must not hold up this migration. */
+static bool awaits_only_removed_nodes(const struct hashing *node,
+                                      const struct pending_replication *pending)
+{
+    struct hashed_key placed = placement_hash_key(pending->key);
+    const struct preference_list current = current_owners(node, placed);
+    bool awaits = false;
+    for (uint32_t i = 0; i < current.n; i++) {
+        if (current.nodes[i] == node->self ||
+            owners_contain(&pending->acknowledged, current.nodes[i]))
+            continue;
+        if (!peer_is_removed(node, current.nodes[i]))
+            return false;
+        awaits = true;
+    }
+    return awaits && !ring_find_outdated_owner(node, placed);
+}
+
 bool replication_pending_from_old_ring(const struct hashing *node)
 {
     for (const struct pending_replication *pending = node->replicating; pending;
          pending = pending->next)
-        if (pending->version >> 32 < node->ring.version)
+        if (pending->version >> 32 < node->ring.version &&
+            !(node->edition >= 5 && awaits_only_removed_nodes(node, pending)))
             return true;
     return false;
 }

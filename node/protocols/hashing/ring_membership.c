@@ -110,7 +110,7 @@ struct preference_list current_owners(const struct hashing *node, struct hashed_
                               : (struct preference_list){.n = 0};
 }
 
-static bool is_removed(const struct hashing *node, node_id id)
+bool peer_is_removed(const struct hashing *node, node_id id)
 {
     for (uint32_t i = 0; i < node->n_peers; i++)
         if (node->peers[i].node == id)
@@ -127,7 +127,7 @@ struct preference_list previous_owners(const struct hashing *node, struct hashed
         return remaining;
     const struct preference_list all = layout_owners(&node->ring.previous, key);
     for (uint32_t i = 0; i < all.n; i++)
-        if (!is_removed(node, all.nodes[i]))
+        if (!peer_is_removed(node, all.nodes[i]))
             remaining.nodes[remaining.n++] = all.nodes[i];
     return remaining;
 }
@@ -294,7 +294,7 @@ node_id ring_find_outdated_owner(const struct hashing *node, struct hashed_key k
 /* Returns whether the coordinator that created the current ring has been removed. */
 bool ring_needs_takeover(const struct hashing *node)
 {
-    return node->edition >= 5 && is_removed(node, node->ring.coordinator);
+    return node->edition >= 5 && peer_is_removed(node, node->ring.coordinator);
 }
 
 /* Stops waiting for a permanently removed node. Other replicas hand off its keys, and any key that

@@ -42,7 +42,7 @@ static void check_for_stale_read(struct hashing_check *c, const struct entry *e,
         return;
     struct finding *f = check_find(c->check, "hashing", "reads");
     f->judged++;
-    if (v.missed && !(m->absent && hashing_all_holders_removed(c, e->node, m->key)))
+    if (v.missed && !(m->absent && hashing_all_holders_removed(c, e->node, m->key, v.event)))
         finding_refute(f, (uint64_t[]){v.event, e->ordinal}, 2,
                        "n%u read %s for %.*s, although a newer value had already been %s", e->node,
                        m->absent ? "nothing" : "a value", (int)(m->key.len < 40 ? m->key.len : 40),
@@ -75,7 +75,7 @@ static void dispatch_trace(struct hashing_check *c, const struct entry *e, int t
         hashing_reads_on_request(read_history_for_node(c, e->node), e->node,
                                  (const Hashing__Asked *)m, c->check->now);
     } else if (trace == ANSWERED) {
-        hashing_on_reply(c, e->node, (const Hashing__Answered *)m);
+        hashing_on_reply(c, e, (const Hashing__Answered *)m);
         check_for_stale_read(c, e, (const Hashing__Answered *)m);
     } else {
         hashing_reads_on_failure(read_history_for_node(c, e->node), e->node,

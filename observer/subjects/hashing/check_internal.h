@@ -14,10 +14,13 @@ struct key_model {
     nodes holders; /* The nodes that store the key. */
     nodes had;     /* The nodes that store the key, or that stored it when they last went down. */
     bool deleted;
-    bool forfeited;      /* At some point, the user removed all of its owners. */
-    bool unacknowledged; /* No client knows of the write that created the key. */
-    uint64_t event;      /* The latest event about the key. */
-    uint64_t at;         /* When the key was last stored or deleted. */
+    bool forfeited;        /* The user removed all of its owners. */
+    bool rewritten;        /* A remaining node has executed a write since then. */
+    uint64_t restored;     /* The acknowledgment that last ended a forfeit. */
+    uint32_t written_ring; /* The version of the ring under which it was last written. */
+    bool unacknowledged;   /* No client knows of the write that created the key. */
+    uint64_t event;        /* The latest event about the key. */
+    uint64_t at;           /* When the key was last stored or deleted. */
 };
 
 struct store_model { /* One cluster, identified by its first node. */
@@ -60,11 +63,12 @@ void hashing_on_ring_change(struct hashing_check *c, uint32_t node, const Hashin
 void hashing_on_keys_stored(struct hashing_check *c, const struct entry *e, const Hashing__Kept *m);
 void hashing_on_keys_dropped(struct hashing_check *c, const struct entry *e,
                              const Hashing__Dropped *m);
-void hashing_on_reply(struct hashing_check *c, uint32_t node, const Hashing__Answered *m);
+void hashing_on_reply(struct hashing_check *c, const struct entry *e, const Hashing__Answered *m);
 /* Records that a restarted node holds no keys until it recovers them from disk. */
 void hashing_forget_node_keys(struct hashing_check *c, uint32_t node);
-/* Returns whether the user has removed every node that stored the key. */
-bool hashing_all_holders_removed(struct hashing_check *c, uint32_t node, ProtobufCBinaryData key);
+/* Returns whether the user has removed every node that stored the key after event `written`. */
+bool hashing_all_holders_removed(struct hashing_check *c, uint32_t node, ProtobufCBinaryData key,
+                                 uint64_t written);
 void hashing_check_placement(struct hashing_check *c, uint32_t store);
 
 #endif

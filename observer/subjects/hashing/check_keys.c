@@ -128,8 +128,11 @@ void hashing_on_keys_stored(struct hashing_check *c, const struct entry *e, cons
     nodes removed = removed_nodes(c, c->nodes[e->node].store);
     for (size_t i = 0; i < m->n_held; i++) {
         struct key_model *k = find_or_add_key(c, e->node, m->held[i]->key);
-        if (m->why == HASHING__WHY__WRITTEN)
+        if (m->why == HASHING__WHY__WRITTEN) {
             note_removals(k, removed, c->nodes[e->node].copies);
+            k->rewritten = k->forfeited;
+            k->written_ring = c->nodes[e->node].number;
+        }
         if (m->why == HASHING__WHY__MOVED)
             check_minimal_movement(c, e, k, m->held[i]);
         k->unacknowledged =
@@ -160,16 +163,25 @@ void hashing_on_keys_dropped(struct hashing_check *c, const struct entry *e,
         k->holders &= ~hashing_node_bit(c, e->node);
         k->had &= ~hashing_node_bit(c, e->node);
         k->deleted |= m->deleted;
-        k->forfeited |= orphaned && !(k->had & n->now);
+        k->forfeited |= orphaned && !(k->had & n->now) && k->written_ring != n->number;
         k->event = e->ordinal;
         k->at = m->deleted ? c->check->now : k->at;
     }
 }
 
-void hashing_on_reply(struct hashing_check *c, uint32_t node, const Hashing__Answered *m)
+void hashing_on_reply(struct hashing_check *c, const struct entry *e, const Hashing__Answered *m)
 {
-    if (!m->absent)
-        find_or_add_key(c, node, m->key)->unacknowledged = false;
+    if (m->absent)
+        return;
+    struct key_model *k = find_or_add_key(c, e->node, m->key);
+    k->unacknowledged = false;
+    if (!k->rewritten || m->verb != HASHING__VERB__SET || !m->by || m->by > c->check->n ||
+        check_witness(c->check, m->by)->removed)
+        return;
+    /* An earlier removal does not excuse the loss of this write. */
+    k->had &= ~removed_nodes(c, c->nodes[e->node].store);
+    k->forfeited = k->rewritten = false;
+    k->restored = e->ordinal;
 }
 
 /* Clears a restarted node's keys. The node then reports the keys that it recovers from disk. */
@@ -180,7 +192,8 @@ void hashing_forget_node_keys(struct hashing_check *c, uint32_t node)
         s->keys[i].holders &= ~hashing_node_bit(c, node);
 }
 
-bool hashing_all_holders_removed(struct hashing_check *c, uint32_t node, ProtobufCBinaryData key)
+bool hashing_all_holders_removed(struct hashing_check *c, uint32_t node, ProtobufCBinaryData key,
+                                 uint64_t written)
 {
     struct key_model *k = find_or_add_key(c, node, key);
     note_removals(k, removed_nodes(c, c->nodes[node].store), c->nodes[node].copies);
@@ -191,7 +204,7 @@ bool hashing_all_holders_removed(struct hashing_check *c, uint32_t node, Protobu
             (k->had & hashing_node_bit(c, i)) && !(k->had & holder->now))
             k->forfeited |= may_lack_new_owners(c, holder);
     }
-    return k->forfeited;
+    return k->forfeited || written < k->restored;
 }
 
 /* --- After rebalancing --- */
