@@ -286,8 +286,8 @@ static void take_command(struct check *c, const Orrery__Command *m)
             struct witness *s = check_witness(c, m->disk->nodes[i]);
             if (!s)
                 continue;
-            if (m->disk->nodes[i] <= c->faults.nodes)
-                faults_disk(&c->faults, m->disk->nodes[i], m->disk);
+            if (m->disk->slow_ns > c->slowest_disk_ns)
+                c->slowest_disk_ns = m->disk->slow_ns;
             if (m->disk->well || m->disk->has_full || m->disk->has_eio || m->disk->has_sync_fails)
                 s->disk_faulty = m->disk->full || m->disk->eio || m->disk->sync_fails;
             if (m->disk->nodes[i] <= c->faults.nodes)

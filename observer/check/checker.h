@@ -84,6 +84,8 @@ struct check {
     struct witness *witnesses; /* What is known about each node, indexed by node ID minus 1. */
     uint32_t n;
     struct faults faults;
+    /* The longest delay that any disk has had. A repair does not speed up a pending operation. */
+    uint64_t slowest_disk_ns;
     /* The network's normal latency, which checkers add to their time bounds. */
     uint64_t base_latency_ns;
     struct request request;

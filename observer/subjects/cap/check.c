@@ -204,7 +204,8 @@ static uint64_t convergence_timeout_ns(const struct cap_check *c)
         if (c->replicas[i].started && c->replicas[i].retry_ms > again_ms)
             again_ms = c->replicas[i].retry_ms;
     uint64_t transit = c->check->base_latency_ns + faults_longest_delay(&c->check->faults);
-    return (uint64_t)(5 * again_ms * NS_PER_MS) + 2 * NS_PER_S + 2 * transit;
+    return (uint64_t)(5 * again_ms * NS_PER_MS) + 2 * NS_PER_S + 2 * transit +
+           c->check->slowest_disk_ns;
 }
 
 static void report_divergence(struct cap_check *c, uint32_t node, uint32_t other, uint64_t event)

@@ -73,6 +73,10 @@ static void take_move(struct heartbeat_check *h, const struct entry *e)
             p->suspected_by = e->ordinal;
             heartbeat_judge_suspicion(h, e->node, m->of, e->ordinal);
         }
+        /* State 0 means that the node has stopped monitoring the peer, which it had suspected in
+         * time. */
+        if (p->suspected && m->to == 0)
+            p->due = 0;
         p->suspected = suspected;
         p->heard = p->heard || !suspected;
     }
