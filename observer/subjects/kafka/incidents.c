@@ -344,6 +344,8 @@ static const struct trace_handler traces[] = {
 const struct narrator kafka_narrator = {
     .state_size = sizeof(struct kafka_story),
     .traces = traces,
+    .added_node = "An added broker can store partitions, but it does not vote on metadata.",
+    .keeps_removed_nodes = true,
     .modeled_settings = (const char *const[]){"min_insync_replicas",
                                               "unclean_leader_election_enable",
                                               "num_partitions",

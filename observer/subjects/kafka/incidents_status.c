@@ -10,20 +10,19 @@ struct problem {
 struct health {
     struct problem hopeless;   /* No replica that may become the leader is available. */
     struct problem leaderless; /* The leader is about to be replaced. */
-    struct problem stuck; /* The leader keeps its session but cannot shrink the in-sync replicas. */
-    struct problem stalled; /* The leader cannot reach an in-sync replica. */
-    struct problem exposed; /* The leader acknowledges writes that it cannot replicate. */
-    struct problem deposed; /* A former leader does not know that it has been replaced. */
-    struct problem thin;    /* There are fewer in-sync replicas than min.insync.replicas. */
-    struct problem growing; /* Likewise, but enough replicas are catching up. */
-    struct problem lagging; /* A replica is out of sync, but it can reach the leader. */
-    node_set silent;        /* The brokers whose sessions have expired or will expire. */
-    node_set producers;     /* The producers that are running. */
-    uint64_t all;           /* Every partition of the topic. */
-    node_set hasty;         /* The producers that do not use acks=all. */
-    uint64_t stranded;      /* The partitions whose only in-sync replica still serves a producer. */
-    uint64_t unreached;     /* The partitions whose leaders no producer can reach. */
-    bool leader_suffices;   /* No producer uses acks=all. */
+    struct problem stalled;    /* The leader cannot reach an in-sync replica. */
+    struct problem exposed;    /* The leader acknowledges writes that it cannot replicate. */
+    struct problem deposed;    /* A former leader does not know that it has been replaced. */
+    struct problem thin;       /* There are fewer in-sync replicas than min.insync.replicas. */
+    struct problem growing;    /* Likewise, but enough replicas are catching up. */
+    struct problem lagging;    /* A replica is out of sync, but it can reach the leader. */
+    node_set silent;           /* The brokers whose sessions have expired or will expire. */
+    node_set producers;        /* The producers that are running. */
+    uint64_t all;              /* Every partition of the topic. */
+    node_set hasty;            /* The producers that do not use acks=all. */
+    uint64_t stranded;    /* The partitions whose only in-sync replica still serves a producer. */
+    uint64_t unreached;   /* The partitions whose leaders no producer can reach. */
+    bool leader_suffices; /* No producer uses acks=all. */
 };
 
 static void add_problem(struct problem *p, int partition, node_set brokers)
@@ -91,8 +90,6 @@ static struct health assess_partitions(const struct tracker *t)
             add_problem(&h.leaderless, i, p->replicas);
         else if (missing && (leader & (h.silent | k->unregistered)))
             add_problem(&h.leaderless, i, leader);
-        else if (missing && !kafka_reaches_majority(t, p->leader))
-            add_problem(&h.stuck, i, leader);
         else
             add_problem(&h.stalled, i, missing);
         uint64_t minimum = h.leader_suffices ? 0 : kafka_topic_setting(t, p->leader, MIN_IN_SYNC);
@@ -145,17 +142,11 @@ static bool claim_partitions(const struct tracker *t, const struct incident *x,
         t, x, o, &left,                                                                            \
         (struct claim){.verdict = VERDICT(rule), .partitions = (mask), .reason = __VA_ARGS__})
     if (k->without_majority)
-        WRITES(BLOCKED,
-               h->hopeless.partitions | h->leaderless.partitions | h->stuck.partitions |
-                   h->stalled.partitions,
+        WRITES(BLOCKED, h->hopeless.partitions | h->leaderless.partitions | h->stalled.partitions,
                "a leader or an in-sync replica is unavailable", .scope = acks);
     WRITES(BLOCKED, h->hopeless.partitions,
            CLAUSE("only %s may become the leader, and %s unavailable",
                   NAMES(t, h->hopeless.brokers), agree(h->hopeless.brokers, "it is", "they are")));
-    WRITES(BLOCKED, h->stuck.partitions,
-           CLAUSE("%s can send heartbeats but cannot coordinate with a majority of the brokers",
-                  NAMES(t, h->stuck.brokers)),
-           .scope = acks);
     WRITES(WAITING, h->leaderless.partitions,
            set_size(t->members) > 1 ? "a new leader takes over" : "the broker is ready");
     WRITES(WAITING, h->stalled.partitions,
@@ -220,7 +211,7 @@ static void describe_pending_failover(const struct tracker *t, const struct heal
             o, "n%u was tracking heartbeats, so another broker must first take over that job.",
             k->monitor);
     else if (silent && k->monitor)
-        outlook_append(o, "The brokers mark %s offline only after %s without a heartbeat.",
+        outlook_append(o, "The brokers mark %s offline only after the session timeout of %s.",
                        NAMES(t, silent), DURATION(kafka_session_timeout(t)));
     else if (h->stalled.brokers & ~k->fenced & ~k->suspected & ~silent)
         outlook_append(

@@ -113,7 +113,6 @@ void raft_explain_failure(struct tracker *t, struct incident *x)
     request_explain(x, CLAUSE("%s within %s",
                               x->reads ? "it could not rule out a stale read"
                               : x->outcome == OUTCOME(UNKNOWN) ? "it did not see the write commit"
-
                                                                : "no leader accepted the write",
                               request_timeout(t).text));
     FOR_REQUESTS (q, r)

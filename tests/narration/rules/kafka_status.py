@@ -77,12 +77,6 @@ def no_candidate(s, nodes):
     assert holds(s, lambda p: eligible(s, p) <= nodes) and all(unavailable(s, node) for node in nodes)
 
 
-@rules.present("{nodes} can send heartbeats but cannot coordinate with a majority of the brokers")
-def stuck(s, nodes):
-    assert holds(s, lambda p: p.leader in nodes) and nodes <= s.world.running
-    assert not any(k.has_majority(s.run, s.now, node) or s.world.blocked(node, k.monitor(s)) for node in nodes)
-
-
 @rules.present("a new leader takes over", "the broker is ready")
 def leader_awaited(s):
     assert holds(s, lambda p: unavailable(s, p.leader) and eligible(s, p) & s.world.running)
@@ -156,7 +150,7 @@ def monitor_lost(s, node):
     assert node == k.monitor(s) and unavailable(s, node)
 
 
-@rules.present("The brokers mark {nodes} offline only after {duration} without a heartbeat")
+@rules.present("The brokers mark {nodes} offline only after the session timeout of {duration}")
 def timeout_running(s, nodes, timeout):
     assert timeout == s.world.settings[k.monitor(s)]["broker_session_timeout_ms"] * MS
     assert nodes <= k.brokers(s) - k.offline(s.run, s.now) and all(unavailable(s, node) for node in nodes)
