@@ -70,7 +70,7 @@ static void flaws_are_caught(void **state)
 static void shrinking_keeps_what_matters(void **state)
 {
     const char *flaw = "ack-before-sync";
-    struct trial_wish wish = {.protocol = "kv", .flaws = &flaw, .n_flaws = 1};
+    struct trial_wish wish = {.protocol = "kv", .flaws = &flaw, .n_flaws = 1, .edition = EDITION};
     struct trial t;
     struct outcome o;
     char why[300];

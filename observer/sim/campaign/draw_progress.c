@@ -4,6 +4,7 @@
 #include "registry/preset.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 enum { RANDOM_STREAM = 20, PRESET_SLOWDOWN = 3, LASTING_FAULTS_WITHIN_MS = 1000, SETTLE_MS = 1500 };
@@ -57,6 +58,35 @@ nsec trial_time_before_calm(const struct trial *t, struct random *r, nsec after)
     return after + random_below(r, t->calm - after);
 }
 
+/* Deletes a node from a comma-separated list in a command, unless it is the list's only node. */
+static void drop_from_list(char *line, uint32_t node)
+{
+    for (char *name = line; (name = strchr(name + 1, 'n'));) {
+        char *end;
+        if (strtoul(name + 1, &end, 10) != node)
+            continue;
+        if (*end == ',')
+            memmove(name, end + 1, strlen(end));
+        else if (name[-1] == ',')
+            memmove(name - 1, end, strlen(end) + 1);
+        return;
+    }
+}
+
+/* A command that names a removed node is refused, so later partitions leave that node out. */
+static void plan_removal(struct trial *t, uint32_t node, nsec at)
+{
+    FORMAT_LINE(trial_plan(t, at, t->calm)->begin, "remove n%u", node);
+    for (struct planned *f = t->faults; f < t->faults + t->n_faults; f++) {
+        if (strncmp(f->begin, "cut ", strlen("cut ")) != 0)
+            continue;
+        if (f->at >= at)
+            drop_from_list(f->begin, node);
+        if (f->until >= at)
+            drop_from_list(f->end[0], node);
+    }
+}
+
 static void plan_membership_changes(struct trial *t, struct random *r)
 {
     enum { ADD, REMOVE, BOTH, KINDS, LARGEST_OUTNUMBERED = 4 };
@@ -79,7 +109,7 @@ static void plan_membership_changes(struct trial *t, struct random *r)
         bool founder = !t->added || random_chance(r, 0.7);
         uint32_t node = founder ? (uint32_t)trial_between(r, 1, t->nodes) : t->first_added;
         nsec at = trial_time_before_calm(t, r, founder ? NSEC_PER_S / 2 : t->added_at);
-        FORMAT_LINE(trial_plan(t, at, t->calm)->begin, "remove n%u", node);
+        plan_removal(t, node, at);
     }
 }
 

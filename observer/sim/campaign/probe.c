@@ -146,6 +146,12 @@ const void *probe_await(struct probe *p, const ProtobufCMessageDescriptor *type,
     return probe_latest(p, type, node, since);
 }
 
+bool probe_exempt(struct probe *p)
+{
+    p->exempt = true;
+    return true;
+}
+
 bool probe_fail(struct probe *p, const char *format, ...)
 {
     va_list args;
@@ -153,6 +159,11 @@ bool probe_fail(struct probe *p, const char *format, ...)
     (void)vsnprintf(p->why, sizeof p->why, format, args);
     va_end(args);
     return false;
+}
+
+uint32_t tolerates_one(const struct trial *t)
+{
+    return t->nodes > 1;
 }
 
 uint32_t tolerates_minority(const struct trial *t)
@@ -180,6 +191,7 @@ static bool survey_nodes(struct probe *p)
         struct cluster_node n;
         CHECK(world_node(p->world, node, &n));
         bool faulty = has_lasting_fault(t, node), removed = n.state == NODE_REMOVED;
+        p->nodes[node].removed = removed;
         p->nodes[node].healthy = !faulty && !removed;
         lost += node <= t->nodes && (faulty || (removed && !t->rules->reconfigures));
         /* A write that was pending on a faulty disk can stop its node after the repair. */
@@ -198,9 +210,9 @@ bool probe_run(struct probe *p)
         p->since = world_now(p->world);
         probe_wait(p, backoff_ms);
         if (p->trial->rules->test(p))
-            break;
+            return true;
         if (p->since >= deadline)
             return false;
     }
-    return true;
+    return probe_exempt(p);
 }

@@ -7,7 +7,7 @@
 
 #include "sim/campaign/trial.h"
 
-enum { PROBE_TIMEOUT_S = 60, PROBE_TYPES_MAX = 10 };
+enum { PROBE_TIMEOUT_S = 60, PROBE_TYPES_MAX = 11 };
 
 struct probe;
 
@@ -38,7 +38,9 @@ struct probe_node {
     Orrery__Start *start;
     uint32_t boot;
     const ProtobufCMessageDescriptor *
-        *traces;  /* By trace type; NULL for those that are not kept. */
+        *traces;          /* By trace type; NULL for those that are not kept. */
+    uint32_t written_key; /* The number of the key that probe_store() wrote through it, or 0. */
+    bool removed;
     bool healthy; /* The node has neither been removed nor been given a lasting fault. */
 };
 
@@ -53,6 +55,7 @@ struct probe {
     size_t n_events, capacity;
     nsec since;       /* When the current attempt began. */
     uint32_t attempt; /* Counted from 1. */
+    bool exempt;
     char why[OUTCOME_WHY_MAX / 4 * 3];
 };
 
@@ -91,6 +94,8 @@ void probe_wait(struct probe *p, uint32_t ms);
 /* Like probe_latest(), but waits until `timeout_ms` after `since` for an event. */
 const void *probe_await(struct probe *p, const ProtobufCMessageDescriptor *type, uint32_t node,
                         nsec since, uint32_t timeout_ms);
+/* Notes that the protocol's README expects no progress in this situation, and returns true. */
+bool probe_exempt(struct probe *p);
 /* Explains what does not work, and returns false. */
 bool probe_fail(struct probe *p, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
@@ -98,7 +103,8 @@ bool probe_fail(struct probe *p, const char *format, ...) __attribute__((format(
  * these values and agree on the keys of the workload. The rules must list orrery.Reply. */
 bool probe_store(struct probe *p);
 
-/* A value for `tolerated`. */
+/* Values for `tolerated`. */
+uint32_t tolerates_one(const struct trial *t);
 uint32_t tolerates_minority(const struct trial *t);
 
 #endif

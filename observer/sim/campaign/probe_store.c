@@ -59,26 +59,40 @@ static bool servers_agree(struct probe *p, const char *prefix, uint32_t number,
     return true;
 }
 
-bool probe_store(struct probe *p)
+/* Writes through each server that has not acknowledged a write yet. Each write has a fresh key, so
+ * that no earlier or concurrent write can replace it. */
+static bool servers_accept_writes(struct probe *p)
 {
-    char request[TEXT_MAX], value[TEXT_MAX] = "";
+    char request[TEXT_MAX], reply[TEXT_MAX];
     nsec since = world_now(p->world);
-    /* Each write has a fresh key, so that no earlier or concurrent write can replace it. */
     uint32_t first_key = (p->attempt - 1) * p->last_node;
     FOR_SERVERS (node, p)
-        probe_command(p, "do n%u ask SET probe%u written", node, first_key + node);
+        if (!p->nodes[node].written_key)
+            probe_command(p, "do n%u ask SET probe%u written", node, first_key + node);
     FOR_SERVERS (node, p) {
+        if (p->nodes[node].written_key)
+            continue;
         (void)snprintf(request, sizeof request, "SET probe%u", first_key + node);
-        if (!read_reply(p, node, request, since, value))
+        if (!read_reply(p, node, request, since, reply))
             return false;
+        p->nodes[node].written_key = first_key + node;
     }
+    return true;
+}
+
+bool probe_store(struct probe *p)
+{
+    char value[TEXT_MAX] = "";
+    if (!servers_accept_writes(p))
+        return false;
     probe_wait(p, PROPAGATION_MS * p->attempt * p->attempt);
     FOR_SERVERS (node, p) {
-        if (!servers_agree(p, "probe", first_key + node, value))
+        uint32_t key = p->nodes[node].written_key;
+        if (!servers_agree(p, "probe", key, value))
             return false;
         if (strcmp(value, "written") != 0)
             return probe_fail(p, "n%u acknowledged SET probe%u, but no server returns the value",
-                              node, first_key + node);
+                              node, key);
     }
     for (uint32_t key = 0; key < p->trial->world.keys; key++)
         if (!servers_agree(p, "k", key, value))

@@ -360,7 +360,8 @@ static void calm(struct run *run, bool restart_all)
             continue;
         (void)snprintf(line, sizeof line, "disk n%u --well", i);
         act(run, line);
-        if (n.state == NODE_PAUSED) {
+        /* A lasting fault can pause a node before it has finished starting. */
+        if (n.state == NODE_PAUSED || (run->probe_took && n.state == NODE_STARTING)) {
             (void)snprintf(line, sizeof line, "resume n%u", i);
             act(run, line);
         } else if (restart_all || (n.state != NODE_RUNNING && n.state != NODE_STARTING)) {
@@ -517,6 +518,7 @@ int trial_run(const struct trial *t, const struct trial_watch *watch, struct out
         if (run.timeline)
             timeline_flush(run.timeline);
         judge(&run);
+        o->exempt = run.probe.exempt;
         o->hash = run.hash;
         o->events = world_events(run.world);
         world_free(run.world);

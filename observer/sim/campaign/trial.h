@@ -78,6 +78,7 @@ enum { OUTCOME_WHY_MAX = 400 };
 
 struct outcome {
     bool failed;
+    bool exempt;   /* It ended in a situation where the protocol need not make progress. */
     uint64_t hash; /* Of all events in their order. */
     uint64_t events;
     char why[OUTCOME_WHY_MAX]; /* It failed. */

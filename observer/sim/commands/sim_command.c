@@ -38,6 +38,7 @@ struct session {
     bool first; /* One that fails is enough. */
     bool json;
     uint64_t done;
+    uint64_t exempt;
     uint64_t events;
     uint64_t hash;
     struct failure *failures;
@@ -74,8 +75,8 @@ static const char usage[] =
     "\n"
     "Examples:\n"
     "  orrery sim heartbeat --seeds 500 --edition latest\n"
-    "  orrery sim kv --seeds 200 --bug ack-before-sync --shrink\n"
-    "  orrery sim heartbeat --seed 42 --record run.orr --verbose\n";
+    "  orrery sim kv --seeds 200 --edition latest --bug ack-before-sync --shrink\n"
+    "  orrery sim heartbeat --seed 42 --edition latest --record run.orr --verbose\n";
 
 /* As a shell reads it back. */
 static void print_word(const char *before, const char *word)
@@ -207,6 +208,7 @@ static bool done(void *ctx, uint64_t seed, const struct outcome *o)
 {
     struct session *s = ctx;
     s->done++;
+    s->exempt += o->exempt;
     show_progress(s);
     s->events += o->events;
     s->hash ^= o->hash;
@@ -242,6 +244,7 @@ static void print_json(const struct session *s, double seconds)
     if (s->one)
         (void)printf(",\"hash\":\"%016" PRIx64 "\"", s->hash);
     (void)printf(",\"edition\":%u", trial_edition(&s->campaign.wish));
+    (void)printf(",\"exempt\":%" PRIu64, s->exempt);
     (void)printf(",\"failures\":[");
     for (size_t i = 0; i < s->n_failures; i++) {
         const struct failure *f = &s->failures[i];
@@ -256,6 +259,15 @@ static void print_json(const struct session *s, double seconds)
     (void)printf("]}\n");
 }
 
+static void print_exemptions(const struct session *s)
+{
+    if (s->exempt && !s->json)
+        (void)fprintf(stderr,
+                      "Progress was not required in %" PRIu64
+                      " %s, where the faults exceeded the protocol's limits.\n",
+                      s->exempt, s->exempt == 1 ? "run" : "runs");
+}
+
 static int run_many(struct session *s)
 {
     double began = now_s();
@@ -264,6 +276,7 @@ static int run_many(struct session *s)
     progress_end();
     if (error)
         return error;
+    print_exemptions(s);
     if (s->json)
         print_json(s, now_s() - began);
     else
@@ -315,6 +328,8 @@ static int run_one(struct session *s)
     s->done = 1;
     s->events = o.events;
     s->hash = o.hash;
+    s->exempt = o.exempt;
+    print_exemptions(s);
     if (s->json)
         print_json(s, now_s() - began);
     else

@@ -68,15 +68,19 @@ static void plan_database_faults(struct trial *t, struct random *r)
 static bool purchases_succeed(struct probe *p)
 {
     enum { FIRST_EDGE = 2, CHAIN_LENGTH = 4 };
+    if (!probe_is_healthy(p, 1))
+        return probe_exempt(p); /* n1 sends the requests. */
     for (uint32_t edge = FIRST_EDGE; edge + CHAIN_LENGTH - 1 <= p->trial->nodes;
          edge += CHAIN_LENGTH) {
-        bool served = false;
+        bool intact = true, served = false;
+        for (uint32_t node = edge; node < edge + CHAIN_LENGTH; node++)
+            intact &= probe_is_healthy(p, node);
         FOR_EVENTS (e, p, &breaker__ended__descriptor, 0, p->since) {
             const Breaker__Ended *call = (const Breaker__Ended *)e->message;
             served |= call->edge == edge && call->kind == BREAKER__KIND__BUY &&
                       call->outcome == BREAKER__OUTCOME__ANSWERED;
         }
-        if (!served)
+        if (intact && !served)
             return probe_fail(p, "no purchase succeeded through n%u", edge);
     }
     return true;
@@ -95,6 +99,7 @@ static void let_nested_breakers_wait_for_trials(struct trial *t, struct random *
 static const struct progress_rules progress = {
     .test = purchases_succeed,
     .types = {&breaker__ended__descriptor},
+    .tolerated = tolerates_one,
     .delay_ms = 50,
     .adapt = let_nested_breakers_wait_for_trials,
 };

@@ -30,8 +30,9 @@ static bool replicas_serve(struct probe *p)
 {
     double primary = trial_number(p->trial, "primary", 3);
     uint32_t node = primary < p->trial->nodes ? (uint32_t)primary : p->trial->nodes;
-    /* Primary-backup replication has no failover. */
-    return (trial_has(p->trial, "way=primary") && !probe_is_healthy(p, node)) || probe_store(p);
+    if (trial_has(p->trial, "way=primary") && !probe_is_healthy(p, node))
+        return probe_exempt(p); /* Primary-backup replication has no failover. */
+    return probe_store(p);
 }
 
 static const struct progress_rules progress = {

@@ -57,18 +57,28 @@ static bool has_heard(const struct probe *p, uint32_t node, uint32_t origin)
     return node == origin;
 }
 
+/* The seeds are the first nodes that have not been removed, or all nodes if `seeds` is 0. */
+static uint32_t find_last_seed(const struct probe *p)
+{
+    uint32_t left = (uint32_t)trial_number(p->trial, "seeds", 0);
+    for (uint32_t node = 1; left > 0 && node <= p->last_node; node++)
+        if (!p->nodes[node].removed && --left == 0)
+            return node;
+    return p->last_node;
+}
+
 static bool rumors_spread(struct probe *p)
 {
     enum { UNCHANGED, ALIVE, SUSPECTED };
     uint32_t origin = probe_next_node(p, "gossip", 0);
-    double seeds = trial_number(p->trial, "seeds", 0);
-    if (seeds > 0 && origin > seeds)
-        return true; /* A node that starts can find the cluster only through a seed. */
+    uint32_t last_seed = find_last_seed(p);
+    if (origin > last_seed) /* A node that starts can find the cluster only through a seed. */
+        return probe_exempt(p);
     probe_command(p, "do n%u tell probe", origin);
     FOR_SERVERS (node, p) {
         FOR_SERVERS (peer, p) {
             uint32_t state = probe_peer_state(p, node, peer);
-            if (state == UNCHANGED && (seeds < 1 || peer <= seeds))
+            if (state == UNCHANGED && peer <= last_seed)
                 state = ALIVE; /* A node starts with the seeds in its list. */
             if (peer != node && state != ALIVE && state != SUSPECTED)
                 return probe_fail(p, "n%u did not list the healthy node n%u as a live member", node,

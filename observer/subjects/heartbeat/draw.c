@@ -6,6 +6,14 @@ static nsec ms_to_ns(double v)
     return v > 0 && v < 1e9 ? (nsec)(v * (double)NSEC_PER_MS) : 0;
 }
 
+static uint32_t predecessor(const struct probe *p, uint32_t node)
+{
+    do
+        node = node > 1 ? node - 1 : p->last_node;
+    while (p->nodes[node].removed);
+    return node;
+}
+
 static bool healthy_nodes_are_trusted(struct probe *p)
 {
     enum { UNKNOWN, TRUSTED };
@@ -13,7 +21,8 @@ static bool healthy_nodes_are_trusted(struct probe *p)
     FOR_SERVERS (node, p)
         FOR_SERVERS (peer, p) {
             uint32_t state = probe_peer_state(p, node, peer);
-            if (peer != node && state != TRUSTED && !(ring && state == UNKNOWN))
+            bool monitored = !ring || state != UNKNOWN || peer == predecessor(p, node);
+            if (peer != node && monitored && state != TRUSTED)
                 return probe_fail(p, "n%u did not trust the healthy node n%u", node, peer);
         }
     return true;

@@ -45,13 +45,16 @@ static const Kafka__Led *latest_report(const struct probe *p, uint32_t broker,
 static bool needs_failed_broker(const struct probe *p, const Kafka__Led *partition)
 {
     uint32_t replicas = 0;
+    bool any_failed = false;
+    for (uint32_t node = 1; node <= p->last_node; node++)
+        any_failed |= !probe_is_healthy(p, node);
     FOR_SERVERS (broker, p) {
         const Kafka__Led *led = latest_report(p, broker, partition);
         if (led && !led->leader && !count_healthy(p, led->in_sync, led->n_in_sync))
             return true;
         replicas += led != NULL;
     }
-    return replicas < trial_number(p->trial, "min_insync_replicas", 1);
+    return any_failed && replicas < trial_number(p->trial, "min_insync_replicas", 1);
 }
 
 /* Returns whether the topic cannot be created, because one of the brokers that its replicas need
@@ -149,18 +152,37 @@ static bool results_arrive(struct probe *p, uint64_t written)
     return true;
 }
 
-/* Returns whether power failures made the coordinator forget a transactional ID. Its open
- * transaction then hangs, and blocks read_committed consumers (KIP-664). */
-static bool lost_transaction_state(const struct probe *p)
+/* Returns whether a leader has appended at an offset that had already been committed. */
+static bool lost_committed_records(const struct probe *p, const Kafka__Led *partition)
 {
+    int64_t committed = 0;
+    for (const struct probe_event *e = p->events; e < p->events + p->n_events; e++)
+        if (e->message->descriptor == &kafka__watermark__descriptor) {
+            const Kafka__Watermark *mark = (const Kafka__Watermark *)e->message;
+            if (mark->offset > committed && same_partition(partition, mark->topic, mark->partition))
+                committed = mark->offset;
+        } else if (e->message->descriptor == &kafka__appended__descriptor) {
+            const Kafka__Appended *batch = (const Kafka__Appended *)e->message;
+            if (!batch->follower && batch->offset < committed &&
+                same_partition(partition, batch->topic, batch->partition))
+                return true;
+        }
+    return false;
+}
+
+/* A transaction hangs if power failures erase its marker or its coordinator's state (KIP-664). */
+static bool transaction_may_hang(const struct probe *p)
+{
+    enum { ATTEMPTS_FIRST = 4 }; /* Most clusters recover from such a loss. */
     bool power_failed = p->trial->aimed;
     for (size_t i = 0; i < p->trial->n_faults; i++)
         power_failed |= !p->trial->faults[i].out && strstr(p->trial->faults[i].begin, "power ");
-    FOR_EVENTS (e, p, &writer__named__descriptor, 0, 0) {
-        const Writer__Named *latest = probe_latest(p, &writer__named__descriptor, e->node, 0);
-        if (latest->producer != ((const Writer__Named *)e->message)->producer)
-            return power_failed;
-    }
+    if (!power_failed || p->attempt < ATTEMPTS_FIRST ||
+        !probe_latest(p, &writer__named__descriptor, 0, 0))
+        return false;
+    FOR_EVENTS (e, p, &kafka__led__descriptor, 0, 0)
+        if (lost_committed_records(p, (const Kafka__Led *)e->message))
+            return true;
     return false;
 }
 
@@ -176,19 +198,18 @@ static bool records_flow(struct probe *p)
     }
     probe_wait(p, DRAIN_MS * p->attempt);
     if (awaits_first_registration(p))
-        return true;
+        return probe_exempt(p);
     FOR_EVENTS (e, p, &kafka__led__descriptor, 0, 0)
         if (needs_failed_broker(p, (const Kafka__Led *)e->message))
-            return true;
+            return probe_exempt(p);
     FOR_HEALTHY (node, p, "producer")
         if (!producer_succeeds(p, node, &written))
             return false;
     if (!replicas_follow(p))
         return false;
-    if (lost_transaction_state(p))
-        return true;
-    return trial_has(p->trial, "consumer.topic=results") ? results_arrive(p, written)
-                                                         : consumers_read(p, written);
+    bool read = trial_has(p->trial, "consumer.topic=results") ? results_arrive(p, written)
+                                                              : consumers_read(p, written);
+    return read || (transaction_may_hang(p) && probe_exempt(p));
 }
 
 /* Half of the lasting delays are so long that a metadata commit takes more than a second. The
@@ -213,7 +234,8 @@ const struct progress_rules kafka_progress = {
     .types = {&kafka__broker__descriptor, &kafka__led__descriptor, &kafka__appended__descriptor,
               &producer__chose__descriptor, &producer__confirmed__descriptor,
               &producer__failed__descriptor, &consumer__read__descriptor,
-              &worker__wrote__descriptor, &writer__fenced__descriptor, &writer__named__descriptor},
+              &worker__wrote__descriptor, &writer__fenced__descriptor, &writer__named__descriptor,
+              &kafka__watermark__descriptor},
     .tolerated = tolerates_minority,
     .has_leader = true,
     .delay_ms = 100,

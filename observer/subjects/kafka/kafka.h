@@ -20,11 +20,11 @@ void kafka_measure_paused_partitions(struct taking *t); /* Defined in measures_g
 void kafka_measure_redelivered(struct taking *t);
 
 void kafka_generate_trial(struct trial *t, struct random *r);
+extern const struct progress_rules kafka_progress;
 void kafka_plan_delayed_metadata(struct trial *t);
 void kafka_plan_aborts_and_deletions(struct trial *t);
 /* Decides at random whether the trial includes stream processing workers, and if so adds them and
  * their faults. Call this after `t->nodes` and `t->calm` are set. */
-extern const struct progress_rules kafka_progress;
 void kafka_plan_workers(struct trial *t, struct random *r);
 int figure_kafka_partitions(const struct figure_options *options);
 int figure_kafka_acks(const struct figure_options *options);

@@ -7,7 +7,16 @@ static bool gateways_admit(struct probe *p)
 {
     /* n1 sends the traffic to one gateway per algorithm, and to the gateways that share a limit. */
     enum { FIRST_SHARER = 7 };
+    if (!probe_is_healthy(p, 1))
+        return probe_exempt(p);
+    bool sharers_healthy = true;
+    for (uint32_t node = FIRST_SHARER; node <= p->last_node; node++)
+        sharers_healthy &= probe_is_healthy(p, node);
+    /* The sharers count as one gateway, because any of them may use up their limit. */
     for (uint32_t node = 2; node <= FIRST_SHARER && node <= p->trial->nodes; node++) {
+        bool needs_sharers = node == FIRST_SHARER && trial_has(p->trial, "share=exact");
+        if (needs_sharers ? !sharers_healthy : !probe_is_healthy(p, node))
+            continue;
         bool admitted = false;
         FOR_EVENTS (e, p, &limiter__decision__descriptor, 0, p->trial->probe)
             admitted |=
@@ -22,6 +31,7 @@ static bool gateways_admit(struct probe *p)
 static const struct progress_rules progress = {
     .test = gateways_admit,
     .types = {&limiter__decision__descriptor},
+    .tolerated = tolerates_one,
     .delay_ms = 100,
 };
 

@@ -72,7 +72,7 @@ static bool healthy_nodes_serve(struct probe *p)
         if (m->index >= committed->index &&
             (lacks_majority(p, m->members->voters, m->members->n_voters) ||
              lacks_majority(p, m->members->outgoing, m->members->n_outgoing)))
-            return true;
+            return probe_exempt(p);
     }
     char voters[TRIAL_LINE_MAX] = "";
     uint32_t outsider = 0;

@@ -44,18 +44,30 @@ static void plan_careless_client(struct trial *t, struct random *r)
     }
 }
 
+/* The participants, which start at n2, hold the accounts a, b and c in turn. */
+static bool is_available(const struct probe *p, char account)
+{
+    uint32_t participants = p->trial->nodes - 1;
+    return !participants || probe_is_healthy(p, 2 + (uint32_t)(account - 'a') % participants);
+}
+
 /* Moves money around all accounts, so that a lock that was never released blocks a payment. */
 static bool payments_commit(struct probe *p)
 {
     enum { TIMEOUT_MS = 10000 };
     static const char *const payments[] = {"a b=1", "b c=1", "c a=1"};
     uint32_t teller = probe_next_node(p, "teller", 0);
+    bool tested = false;
     /* The payments must not abort because of contention or an empty account. */
     FOR_HEALTHY (node, p, "teller")
         probe_command(p, "set n%u every_ms=0", node);
     FOR_SERVERS (node, p)
         probe_command(p, "set n%u overdraft=true", node);
     for (size_t i = 0; i < sizeof payments / sizeof payments[0]; i++) {
+        if (!probe_is_healthy(p, 1) || !is_available(p, payments[i][0]) ||
+            !is_available(p, payments[i][2]))
+            continue;
+        tested = true;
         probe_wait(p, 500);
         nsec since = probe_command(p, "do n%u pay %s", teller, payments[i]);
         const Teller__Ends *end =
@@ -63,7 +75,7 @@ static bool payments_commit(struct probe *p)
         if (!end || end->outcome != TELLER__OUTCOME__COMMITTED)
             return probe_fail(p, "the payment '%s' from n%u did not commit", payments[i], teller);
     }
-    return true;
+    return tested || probe_exempt(p);
 }
 
 /* The preset leaves the clients idle until its setup starts one of them. */
@@ -77,6 +89,7 @@ static void keep_clients_busy(struct trial *t, struct random *r)
 static const struct progress_rules progress = {
     .test = payments_commit,
     .types = {&teller__ends__descriptor},
+    .tolerated = tolerates_one,
     .delay_ms = 20,
     .adapt = keep_clients_busy,
 };
