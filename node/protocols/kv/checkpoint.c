@@ -134,8 +134,12 @@ void checkpoint_step(struct kv *kv, struct out *out)
         checkpoint_begin(kv, out);
     if (kv->durable[LOG_PAGES] < kv->last[LOG_PAGES])
         return;
-    if (c->state == CHECKPOINT_WRITING)
+    if (c->state == CHECKPOINT_WRITING) {
         write_batch(kv, out);
-    else if (c->state == CHECKPOINT_WAITING)
+        /* After an empty batch, no event from the disk will continue the checkpoint. */
+        if (kv->edition < 5 || kv->durable[LOG_PAGES] < kv->last[LOG_PAGES])
+            return;
+    }
+    if (c->state == CHECKPOINT_WAITING)
         end(kv, out);
 }

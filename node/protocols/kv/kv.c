@@ -75,6 +75,7 @@ static void init(void *core, const struct core_config *config)
     struct kv *kv = core;
     kv->memory = config->memory;
     kv->epoch_ms = config->epoch_ms;
+    kv->edition = config->edition;
     kv->connections = (struct connections){
         .memory = config->memory, .calls = machine_calls, .about = kv_about, .ctx = kv};
     use_settings(kv, config->settings);

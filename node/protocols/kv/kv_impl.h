@@ -36,6 +36,7 @@ struct checkpoint {
 struct kv {
     const Kv__Settings *settings;
     struct memory *memory;
+    uint32_t edition; /* See EDITION in core.h. */
     bool flaw_ack;
     bool flaw_pages;
     int64_t epoch_ms; /* For key_time(). */
