@@ -33,6 +33,9 @@ it('keeps its cluster, faults and results until Reset, which keeps only the resu
     await page.locator('svg').getByText('1 false positive').waitFor();
     const [run, results] = [await runOf(page), await rows(page)];
     expect(results).toHaveLength(2);
+    await page.setViewportSize({ ...laptop, height: 480 }); // The account no longer fits, so it has to scroll.
+    const table = await page.locator('.attempt-results').boundingBox();
+    expect(table && table.y + table.height).toBeLessThan(481);
     await page.setViewportSize(hand);
     await expectDrawn(page, 'sandbox-phone');
     expect(await unsound(page)).toEqual([]);
