@@ -17,6 +17,7 @@ it('runs the values of a slider on real processes, with the keyboard on a small 
     await visit(page, own.address, '#/lab/rate-limiting?step=2');
     const slider = page.getByRole('slider', { name: 'Burst size' });
     await slider.waitFor();
+    expect(await page.getByRole('button', { name: /^Explore/ }).count()).toBe(0);
 
     // A visit to the explore view leaves the step to the reader.
     await page.keyboard.press('i');
@@ -31,6 +32,7 @@ it('runs the values of a slider on real processes, with the keyboard on a small 
         await page.locator('.drawn', { hasText: new RegExp(`${size}\\s+accepted`) }).waitFor();
         expect(await verdict(page)).toBe('Goal not reached yet');
     }
+    expect(await page.getByRole('button', { name: /^Why/, includeHidden: true }).count()).toBe(0);
     await expectDrawn(page, 'hands-on-slider');
     expect(await axe(page)).toEqual([]);
     await page.getByRole('button', { name: 'Show me' }).click();

@@ -24,6 +24,7 @@ export class Staged {
     view = $state.raw<Component<StageProps<unknown>> | undefined>();
     picture = $state.raw<Component<PictureProps<unknown>> | undefined>(); // that a walk shows instead
     liveView = $state.raw<(LiveView<unknown> & { picture: Component<PictureProps<unknown>> }) | undefined>();
+    pictureOnly = $state(false);
     private cluster = $state.raw<Travel<ClusterState> | undefined>();
     curves = $state.raw<Curves<unknown> | undefined>();
     travel = $state.raw<Travel<unknown> | undefined>();
@@ -60,6 +61,7 @@ export class Staged {
         this.view = view.default;
         // A lab that was written for an earlier picture gets the explore view's drawing instead of a wrong one.
         this.picture = hasStage(stage) && partsNamed(session.lab).every(part => picture?.parts.includes(part)) ? picture?.default : undefined;
+        this.pictureOnly = parts.pictureOnly === true && this.picture !== undefined;
         this.curves = curves;
         return from;
     }

@@ -5,4 +5,5 @@ export default stage({
     reducer: async () => (await import('./ratelimit')).ratelimit,
     view: () => import('./RateLimit.svelte'),
     picture: () => import('./picture/Picture.svelte'),
+    pictureOnly: true,
 });
