@@ -14,6 +14,7 @@ import {
     buildTrack,
     type Limiter,
 } from '../src/stages/rate-limiting/picture/requests';
+import Sandbox from '../src/stages/rate-limiting/picture/Sandbox.svelte';
 import type { Verdict } from '../src/stages/rate-limiting/limits';
 import { apply, ratelimit, type RateLimit } from '../src/stages/rate-limiting/ratelimit';
 import { happenings } from './recorded';
@@ -102,6 +103,33 @@ it('shows the traffic that the compared limiters received', () => {
     const svg = draw(['bucket', 'window', 'leaky', 'busiest', 'sustained'], burst + 1.1 * second, 1050, 720);
     expect(svg).toContain('a burst of 8, then steady traffic');
     expect(svg.match(/<rect class="soft"/g)).toHaveLength(requestsAt('bucket', burst + 1.1 * second).length);
+});
+
+it('marks the same peak as the row of an attempt, which ends while the traffic continues', () => {
+    const peakAt = (at: number, toNs: number): string | undefined => {
+        const deliveries = requestsAt('bucket', burst + 1.1 * second).map((verdict) => ({
+            number: verdict.number,
+            send: verdict.event,
+            to: 2,
+            sentAt: verdict.at,
+            lostAt: 0,
+            verdict,
+        }));
+        const props = {
+            state: { ...stateAt(burst + 1.1 * second), deliveries },
+            at,
+            width: 1050,
+            height: 600,
+            attempt: { value: 'burst', fromNs: burst, toNs },
+            beads: [],
+            onbead: () => undefined,
+        };
+        return /(\d+) in 1 s/.exec(render(Sandbox, { props }).body)?.[1];
+    };
+    expect(peakAt(burst + 1.1 * second, 0)).toBe('9');
+    expect(peakAt(burst + 1.1 * second, burst + 0.1 * second)).toBe('5');
+    // A peak disappears instead of shrinking when its first requests scroll away.
+    expect(peakAt(burst + 8.02 * second, 0)).toBeUndefined();
 });
 
 const scenes: [string[], number][] = [

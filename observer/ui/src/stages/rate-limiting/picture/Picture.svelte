@@ -48,6 +48,7 @@
         asking,
         live,
         attempt,
+        sandbox,
         cluster,
         roleOf,
         term,
@@ -197,7 +198,7 @@
 </script>
 
 <svg class="picture limiting" data-term={term} {width} {height} aria-hidden="true">
-    {#if show.has('sandbox')}<Sandbox state={s} {at} {width} {height} {attempt} {cluster} {beads} {onbead} />
+    {#if show.has('sandbox')}<Sandbox state={s} {at} {width} {height} {attempt} {sandbox} {cluster} {beads} {onbead} />
     {:else if show.has('recent')}<Recent state={s} {at} {width} {height} nameOf={roleOf} />
     {:else if show.has('gateways')}
         <Gateways state={s} nodes={sharers} {burst} box={page} {scale} shared={show.has('shared')} {roleOf} />

@@ -14,9 +14,9 @@
 
     type Props = Pick<
         PictureProps<RateLimit>,
-        'state' | 'at' | 'width' | 'height' | 'attempt' | 'cluster' | 'beads' | 'onbead'
+        'state' | 'at' | 'width' | 'height' | 'attempt' | 'sandbox' | 'cluster' | 'beads' | 'onbead'
     >;
-    let { state: s, at, width, height, attempt, cluster, beads, onbead }: Props = $props();
+    let { state: s, at, width, height, attempt, sandbox, cluster, beads, onbead }: Props = $props();
 
     const usualDelayNs = 1e8; // The sandbox adds this delay itself, so that requests can be seen on their way.
     const togetherNs = 6e7;
@@ -35,7 +35,6 @@
     const { period = 1e9 } = $derived({ ...track?.lane.rule });
     const seconds = $derived(isNarrow(width) ? 4 : 8);
     const since = $derived(at - seconds * 1e9);
-    const changedAt = $derived(attempt?.value ? attempt.fromNs : -Infinity);
     const deliveries = $derived(
         s.deliveries.filter(({ verdict, lostAt }) => (lostAt || (verdict ? leftAt(verdict) : at)) >= since),
     );
@@ -46,14 +45,16 @@
     const lastSecond = $derived(track?.lane.verdicts.filter((v) => !lostAt(v) && leftAt(v) > at - period) ?? []);
     const passed = $derived(forwardedRequests(requests, at).map((v) => v.out));
     const columns = $derived(stackNearbyTimes(passed, togetherNs));
-    const peaks = $derived(
-        [passed.filter((ns) => ns < changedAt), passed.filter((ns) => ns >= changedAt)]
-            .map((times) => busiestWindow(times, period))
-            .filter(
-                ({ count, from }) =>
-                    count >= (track?.lane.rule.count ?? 1) && (from >= changedAt || from + period < changedAt),
-            ),
-    );
+    // Each peak covers exactly one attempt, including any part that has scrolled away, so that it equals the attempt's row.
+    const peaks = $derived.by(() => {
+        const decided = s.deliveries.flatMap((one) => one.verdict ?? []);
+        const times = forwardedRequests(decided, at).map((v) => v.out);
+        return [...(sandbox?.earlier.slice(-1) ?? []), ...(attempt?.value ? [attempt] : [])]
+            .map(({ fromNs, toNs }) => times.filter((ns) => ns >= fromNs && (!toNs || ns <= toNs)))
+            .map((during) => busiestWindow(during, period))
+            .filter(({ count, from }) => count >= (track?.lane.rule.count ?? 1) && from >= since)
+            .filter(({ from }, i, all) => from + period < (all[i + 1]?.from ?? Infinity));
+    });
 
     /** Returns when a request left the limiter, or the displayed time if it is still queued. */
     function leftAt(request: Verdict): number {
