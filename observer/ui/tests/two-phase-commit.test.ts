@@ -53,6 +53,8 @@ describe('a participant', () => {
     it('shows a delivered message only briefly in the live view', () => {
         const s = stateAt(first.endedAt);
         expect(liveMessage(s, database(s, 3), first.endedAt)?.label).toBe('COMMIT');
+        // Another participant may learn the outcome a whole inquiry interval later.
+        expect(liveMessage(s, database(s, 3), first.endedAt + 650e6)?.label).toBe('COMMIT');
         expect(liveMessage(s, database(s, 3), first.endedAt + 1e9)).toBeUndefined();
     });
     it('receives messages while only the opposite direction is cut', () => {

@@ -172,6 +172,7 @@ export function lastMessage(
 const isBlocked = (s: TwoPhaseState, { from, to }: Trip): boolean => s.cuts.has(`${from}>${to}`);
 
 const lingerNs = 300e6; // How long the live view shows a message after its arrival.
+const decisionLingerNs = 800e6; // Participants ask for the decision at different times, but the answers belong together.
 const overdueNs = 3e9; // How long the live view shows a message that does not arrive.
 
 /** Returns the message that the live view draws on a participant's link. Old messages disappear, so that they are not
@@ -181,7 +182,8 @@ export function liveMessage(s: TwoPhaseState, d: Database, at: number): Flight<M
         if ((f.from !== d.node && f.to !== d.node) || f.kind === 'ack' || f.sent > at) return false;
         if (isDown(s, f.from)) return false;
         if (f.kind === 'inquiry' && findParticipantTxn(d, f.transaction)?.endedAt) return false;
-        if (hasArrived(f)) return at < f.ended + lingerNs && !isBlocked(s, f) && !isDown(s, f.to);
+        const shownNs = f.kind === 'decision' ? decisionLingerNs : lingerNs;
+        if (hasArrived(f)) return at < f.ended + shownNs && !isBlocked(s, f) && !isDown(s, f.to);
         return at < f.sent + overdueNs;
     });
     const newest = recent.findLast((f) => progress(f, at, s.flights) > 0.1);
