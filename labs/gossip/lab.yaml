@@ -318,6 +318,7 @@ sandbox:
         - {as: missed, measure: unheard from=n$origin}
         - {as: sent, measure: "count event='send Call news.origin=$origin news.number=$update'"}
         - {as: syncs, measure: "count event='send Exchange answer=false'"}
+        - {as: stranded, measure: unheard from=n$origin, to: syncs}
         - {as: updates, measure: "count event='gossip.Told'"}
       explains: "{update} > 0 and {updates} = 1 or {updates} = 0 and {nodes_down} > 0"
       found:
@@ -335,12 +336,18 @@ sandbox:
       row: [{if: "{syncs} > 0", say: "{limit} per node, {loss} loss, anti-entropy"}, "{limit} per node, {loss} loss"]
   # Peers are chosen at random, so one run cannot show that a setting is better.
   results:
-    - {title: Stale nodes, say: [{if: "{missed} > 0 and {syncs} > 0", say: "{missed} so far"}, "{missed}"]}
+    - title: Stale nodes
+      say:
+        - {if: "{sync} = 0 and {syncs} > 0", say: "{stranded}, then {missed}"}
+        - {if: "{missed} > 0 and {syncs} > 0", say: "{missed} so far"}
+        - "{missed}"
     - {title: Gossip messages, say: "{sent}"}
     - {title: Sync requests, say: "{syncs}"}
   experiments:
     - goal: Let an update die out before it reaches every node.
-      reached: "{ended.number} > 0 and {missed} > {nodes_down} and {sent} > 0 and {syncs} = 0"
+      reached: >-
+        {ended.number} > 0 and {missed} > {nodes_down} and {sent} > 0 and {syncs} = 0 and {limit} < 8 or
+        {ended.number} > 0 and {missed} > 0 and {syncs} = 0 and {disturbed} = 0
       show_me: limit=1
     - goal: Using at most two gossip messages per node, make sure that every node gets the update.
       reached: "{missed} = 0 and {limit} <= 2 and {syncs} > 0 and {nodes_down} < 8"
