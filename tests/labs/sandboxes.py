@@ -83,7 +83,8 @@ def play_at_random(lab: str) -> None:
     faults = chance.sample(FAULTS if sandbox["nodes"] > 1 else FAULTS[:2], 2)
     nodes = [f"n{node}" for node in chance.sample(range(1, sandbox["nodes"] + 1), min(2, sandbox["nodes"]))]
     for (fault, repair), node in zip(faults, nodes):
-        assert "with your own changes" not in rows_of(lab, fault.format(node), attempt(), repair.format(node), attempt())[-1]
+        rows = rows_of(lab, fault.format(node), attempt(), repair.format(node), attempt())
+        assert "with your own changes" not in rows[-1] and not any("A command was refused" in row for row in rows)
     # Overlapping faults strike during an attempt, and stay for the next one.
     assert rows_of(lab, attempt(), *(soon(fault.format(node)) for (fault, _), node in zip(faults, nodes)), attempt())
     if sandbox["nodes"] > 1:
@@ -111,10 +112,24 @@ class Rules(unittest.TestCase):
             ("heartbeat", "pause n2", {2}),
             ("heartbeat", "pause n3", {2}),
             ("heartbeat", "link n4 all --cut", {2}),
+            *(("heartbeat", f"isolate n{node}", {2}) for node in (2, 3, 4)),
             ("consistent-hashing", "do n2 leave", {1}),
+            ("consumer-groups", "do n2 leave", {1}),
+            ("rate-limiting", "do n1 burst 20", {1}),
         ]
         for lab, line, goals in cases:
             self.assertEqual(goals_of(lab, line), goals, line)
+
+    def test_a_fault_from_a_menu_is_undone_or_named_in_the_next_row(self) -> None:
+        for fault in ("kill n3", "pause n3", "isolate n3"):
+            self.assertIn(3, goals_of("heartbeat", fault, "crash timeout=800"), fault)
+        self.assertIn(3, goals_of("heartbeat", "kill n3", "pause n2", "crash timeout=800"))
+        self.assertIn("with your own changes", rows_of("raft", "kill leader", "kill leader", "failover")[-1])
+
+    def test_the_server_that_only_pauses_is_never_restarted(self) -> None:
+        recording = str(Path(tempfile.mkdtemp()) / "run.orr")
+        orrery("run", "heartbeat", "--chapter", "sandbox", "--sim", "--headless", "--record", recording)
+        self.assertEqual(set(re.findall(r": restart (\S+)", orrery("replay", recording, "--all").stdout)), {"n4"})
 
     def test_an_election_without_a_majority_is_no_split_vote(self) -> None:
         printed = output_of("raft", "kill n4", "kill n5", "timeouts='election_ms_min=300 election_ms_max=310'")
@@ -237,6 +252,7 @@ class Rules(unittest.TestCase):
                 "rate=10": "saturated",
                 "activation=relu": "A dead ReLU",
                 "activation=linear": "overflowed after 9 updates",
+                "rate=2": "the boundary stays straight",
                 "rate=0.1 activation=sigmoid": "vanishing gradients",
                 "further": "Updates: 600",
             },
@@ -266,8 +282,11 @@ class Rules(unittest.TestCase):
             ("eventual-consistency", ["interval=3000", "interval=100"], "(?s)kept: 1 of 6.*kept: 6 of 6"),
             ("eventual-consistency", ["key=likes partition=1", "+2500ms heal"], r"Attempt 1 .*partition\)\. New likes kept: 6 of 6"),
             ("eventual-consistency", ["pause n1", "key=likes"], "have not converged"),
-            ("gossip", ["limit=1", "+1500ms set all exchange_ms=500"], r"Attempt 1 .*anti-entropy\)\. Stale nodes: 0"),
+            ("lamport-clock", ["order", "clock n3 --skew 2s"], r"Attempt 2 \(50 ms delay\)"),
+            ("two-phase-commit", ["do n5 pay Amy Bob=20 Cleo=10"], "Attempt 1 .*Outcome: committed"),
+            ("gossip", ["limit=1", "+1500ms set all exchange_ms=500"], r"Attempt 1 .*anti-entropy\)\. Stale nodes: [1-9]\d*, then 0"),
             ("wal", ["sync=never failure=none", "+500ms power n1", "+900ms restart n1"], "lost 9 acknowledged writes"),
+            ("wal", ["sync=never", "do n1 ask INCR x", "+900ms power n1", "+1500ms restart n1"], "lost 1 acknowledged write"),
         ]
         for lab, lines, expected in cases:
             self.assertRegex(play(lab, *lines).stdout, expected)
@@ -276,9 +295,11 @@ class Rules(unittest.TestCase):
         cases = [
             ("circuit-breaker", ["recover breaker=in-stock cooldown=3000"], set()),
             ("rate-limiting", ["burst algorithm=leaky-bucket capacity=4", "burst algorithm=sliding-log"], set()),
+            ("circuit-breaker", ["database=hung breaker=in-stock"], {2}),
             ("rate-limiting", ["steady rate=10"], {1}),
             ("log-compaction", ["update", "delete offline=4000"], set()),
             ("kafka-partitioning", ["partitions=1 hot=100", "partitioner=murmur2"], set()),
+            ("kafka-partitioning", ["partitions=2 hot=67 partitioner=murmur2"], set()),
             ("consumer-groups", ["crash timeout=3000", "crash size=1 timeout=1000"], set()),
             ("consumer-groups", ["add timeout=1000", "kill n1"], {1, 3}),
             ("producer-acks", ["crash=leader acks=0", "crash=followers acks=1 minimum=2"], set()),
