@@ -42,15 +42,19 @@ static void start_incoming_stream(struct hashing *node, struct peer *peer, struc
     send_pull(node, peer, BATCH_WINDOW, out);
 }
 
-/* Prepares to pull keys from every other node of the previous ring. */
+/* Prepares to pull keys from every other node of the previous ring. If one of them has been
+ * removed, it may have handed a key to only some of its new owners, so they are asked too. */
 void handoff_reset_incoming(struct hashing *node)
 {
-    bool receives = node->ring.migrating && layout_contains(&node->ring.current, node->self);
+    const struct ring *ring = &node->ring;
+    bool receives = ring->migrating && layout_contains(&ring->current, node->self);
+    bool asks_new_owners = node->edition >= 5 && layout_has_removed_node(node, &ring->previous);
     for (uint32_t i = 0; i < node->n_peers; i++) {
         struct peer *peer = &node->peers[i];
-        peer->in = (struct handoff_stream){
-            .done = !receives || peer->removed || peer->node == node->self ||
-                    !layout_contains(&node->ring.previous, peer->node)};
+        bool is_source = layout_contains(&ring->previous, peer->node) ||
+                         (asks_new_owners && layout_contains(&ring->current, peer->node));
+        peer->in = (struct handoff_stream){.done = !receives || peer->removed ||
+                                                   peer->node == node->self || !is_source};
     }
 }
 
@@ -138,6 +142,9 @@ void handoff_handle_pull(struct hashing *node, const Hashing__Pull *m, node_id f
     struct peer *peer = peer_find_or_add(node, from);
     if (!ring_check_peer_version(node, from, m->number, out))
         return;
+    /* After a crash, the new owner may not know that the migration has ended. */
+    if (node->edition >= 5 && !node->ring.migrating)
+        ring_send(node, from, out);
     for (size_t i = 0; i < m->n_gone; i++)
         ring_mark_removed(node, m->gone[i]);
     if (peer->out.id != m->flow)
@@ -147,16 +154,17 @@ void handoff_handle_pull(struct hashing *node, const Hashing__Pull *m, node_id f
 }
 
 /* Returns whether this node must send a key to node `to`. A key moves only to an owner that did not
- * store it before, and only its first remaining previous owner sends it. With consistent hashing, a
- * join moves about 1/n of the keys. */
+ * store it before, and only its first remaining previous owner sends it. If none remains, any new
+ * owner that has the key sends it. With consistent hashing, a join moves about 1/n of the keys. */
 static bool should_hand_off(const struct hashing *node, const struct stored_value *stored,
                             node_id to)
 {
     const struct preference_list previous = previous_owners(node, stored->placed),
                                  current = current_owners(node, stored->placed);
-    return stored->found && !(stored->flags & STORED_TOMBSTONE) && previous.n > 0 &&
-           previous.nodes[0] == node->self && owners_contain(&current, to) &&
-           !owners_contain(&previous, to);
+    bool is_sender = previous.n > 0 ? previous.nodes[0] == node->self
+                                    : node->edition >= 5 && owners_contain(&current, node->self);
+    return stored->found && !(stored->flags & STORED_TOMBSTONE) && is_sender &&
+           owners_contain(&current, to) && !owners_contain(&previous, to);
 }
 
 static int compare_by_hash(const void *a, const void *b)

@@ -164,10 +164,7 @@ static bool all_peers_reported(const struct hashing *node)
 /* Returns whether there is a ring, and none of its nodes has been removed. */
 static bool ring_is_intact(const struct hashing *node)
 {
-    for (uint32_t i = 0; i < node->n_peers; i++)
-        if (node->peers[i].removed && layout_contains(&node->ring.current, node->peers[i].node))
-            return false;
-    return node->ring.version > 0;
+    return node->ring.version > 0 && !layout_has_removed_node(node, &node->ring.current);
 }
 
 static void announce_ring(struct hashing *node, const Hashing__Ring *ring, struct out *out)

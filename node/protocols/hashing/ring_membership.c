@@ -118,6 +118,14 @@ bool peer_is_removed(const struct hashing *node, node_id id)
     return false;
 }
 
+bool layout_has_removed_node(const struct hashing *node, const struct ring_layout *layout)
+{
+    for (uint32_t i = 0; i < layout->n; i++)
+        if (peer_is_removed(node, layout->nodes[i]))
+            return true;
+    return false;
+}
+
 /* Returns the key's owners in the previous ring, except removed nodes. The list is empty unless a
  * migration is in progress. */
 struct preference_list previous_owners(const struct hashing *node, struct hashed_key key)

@@ -188,6 +188,7 @@ void send_to_peer(node_id to, Hashing__Message *m, struct out *out);
 struct peer *peer_find_or_add(struct hashing *node, node_id id);
 bool peer_is_removed(const struct hashing *node, node_id id);
 bool layout_contains(const struct ring_layout *layout, node_id id);
+bool layout_has_removed_node(const struct hashing *node, const struct ring_layout *layout);
 struct preference_list layout_owners(const struct ring_layout *layout, struct hashed_key key);
 struct preference_list current_owners(const struct hashing *node, struct hashed_key key);
 struct preference_list previous_owners(const struct hashing *node, struct hashed_key key);

@@ -11,8 +11,9 @@ enum { HASHING_NODES_TRACKED = 256, HASHING_STORE_NODES = 64 };
 typedef uint64_t nodes; /* A bit set of nodes, in which bit 0 is the cluster's first node. */
 
 struct key_model {
-    nodes holders; /* The nodes that store the key. */
-    nodes had;     /* The nodes that store the key, or that stored it when they last went down. */
+    nodes holders;   /* The nodes that store the key. */
+    nodes had;       /* The nodes that store the key, or that stored it when they last went down. */
+    uint32_t copies; /* The number of replicas per key when this key was last stored. */
     bool deleted;
     bool forfeited;        /* The user removed all of its owners. */
     bool rewritten;        /* A remaining node has executed a write since then. */

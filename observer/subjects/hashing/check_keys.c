@@ -120,7 +120,8 @@ static void check_minimal_movement(struct hashing_check *c, const struct entry *
 static void note_removals(struct key_model *k, nodes removed, uint32_t copies)
 {
     nodes gone = k->had & removed;
-    k->forfeited |= gone && (!(k->holders & ~removed) || count_nodes(gone) >= copies);
+    uint32_t replicas = k->copies < copies ? k->copies : copies;
+    k->forfeited |= gone && (!(k->holders & ~removed) || count_nodes(gone) >= replicas);
 }
 
 void hashing_on_keys_stored(struct hashing_check *c, const struct entry *e, const Hashing__Kept *m)
@@ -133,6 +134,8 @@ void hashing_on_keys_stored(struct hashing_check *c, const struct entry *e, cons
             k->rewritten = k->forfeited;
             k->written_ring = c->nodes[e->node].number;
         }
+        if (m->why != HASHING__WHY__FOUND || !k->copies)
+            k->copies = c->nodes[e->node].copies;
         if (m->why == HASHING__WHY__MOVED)
             check_minimal_movement(c, e, k, m->held[i]);
         k->unacknowledged =
