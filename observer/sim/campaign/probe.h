@@ -7,7 +7,7 @@
 
 #include "sim/campaign/trial.h"
 
-enum { PROBE_TIMEOUT_S = 60, PROBE_TYPES_MAX = 11 };
+enum { PROBE_TIMEOUT_S = 60, PROBE_TYPES_MAX = 12 };
 
 struct probe;
 

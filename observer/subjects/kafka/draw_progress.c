@@ -170,14 +170,19 @@ static bool lost_committed_records(const struct probe *p, const Kafka__Led *part
     return false;
 }
 
+static bool power_failed(const struct trial *t)
+{
+    bool failed = t->aimed;
+    for (size_t i = 0; i < t->n_faults; i++)
+        failed |= !t->faults[i].out && strstr(t->faults[i].begin, "power ");
+    return failed;
+}
+
 /* A transaction hangs if power failures erase its marker or its coordinator's state (KIP-664). */
 static bool transaction_may_hang(const struct probe *p)
 {
     enum { ATTEMPTS_FIRST = 4 }; /* Most clusters recover from such a loss. */
-    bool power_failed = p->trial->aimed;
-    for (size_t i = 0; i < p->trial->n_faults; i++)
-        power_failed |= !p->trial->faults[i].out && strstr(p->trial->faults[i].begin, "power ");
-    if (!power_failed || p->attempt < ATTEMPTS_FIRST ||
+    if (!power_failed(p->trial) || p->attempt < ATTEMPTS_FIRST ||
         !probe_latest(p, &writer__named__descriptor, 0, 0))
         return false;
     FOR_EVENTS (e, p, &kafka__led__descriptor, 0, 0)
@@ -186,16 +191,28 @@ static bool transaction_may_hang(const struct probe *p)
     return false;
 }
 
-static bool records_flow(struct probe *p)
+/* As in Apache Kafka, the application must replace a client that has been fenced. No other process
+ * shares a consumer's instance ID, so only the loss of the group's metadata may fence it. */
+static void replace_fenced_clients(struct probe *p)
 {
-    uint64_t written = 0;
-    /* As in Apache Kafka, the application must replace a producer that has been fenced. */
     for (uint32_t node = 1; node <= p->last_node; node++) {
         const struct probe_event *e =
             probe_previous_event(p, NULL, &writer__fenced__descriptor, node, 0);
-        if (e && e->boot == p->nodes[node].boot && p->attempt > 1)
+        FOR_EVENTS (refusal, p, &consumer__refused__descriptor, node, 0)
+            if (!e && power_failed(p->trial) &&
+                strcmp(((const Consumer__Refused *)refusal->message)->why, "FENCED_INSTANCE_ID") ==
+                    0)
+                e = refusal;
+        if (e && e->boot == p->nodes[node].boot)
             probe_command(p, "restart n%u", node);
     }
+}
+
+static bool records_flow(struct probe *p)
+{
+    uint64_t written = 0;
+    if (p->attempt > 1)
+        replace_fenced_clients(p);
     probe_wait(p, DRAIN_MS * p->attempt);
     if (awaits_first_registration(p))
         return probe_exempt(p);
@@ -235,7 +252,7 @@ const struct progress_rules kafka_progress = {
               &producer__chose__descriptor, &producer__confirmed__descriptor,
               &producer__failed__descriptor, &consumer__read__descriptor,
               &worker__wrote__descriptor, &writer__fenced__descriptor, &writer__named__descriptor,
-              &kafka__watermark__descriptor},
+              &kafka__watermark__descriptor, &consumer__refused__descriptor},
     .tolerated = tolerates_minority,
     .has_leader = true,
     .delay_ms = 100,
