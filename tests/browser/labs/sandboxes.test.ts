@@ -33,9 +33,12 @@ it('keeps its cluster, faults and results until Reset, which keeps only the resu
     await page.locator('svg').getByText('1 false positive').waitFor();
     const [run, results] = [await runOf(page), await rows(page)];
     expect(results).toHaveLength(2);
-    await page.setViewportSize({ ...laptop, height: 480 }); // The account no longer fits, so it has to scroll.
+    // A long account scrolls instead of pushing the results out of the window.
+    const account = page.locator('.account');
+    await account.evaluate((element) => element.style.setProperty('min-height', '1000px'));
     const table = await page.locator('.attempt-results').boundingBox();
-    expect(table && table.y + table.height).toBeLessThan(481);
+    expect(table && table.y + table.height).toBeLessThan(laptop.height + 1);
+    await account.evaluate((element) => element.style.removeProperty('min-height'));
     await page.setViewportSize(hand);
     await expectDrawn(page, 'sandbox-phone');
     expect(await unsound(page)).toEqual([]);
