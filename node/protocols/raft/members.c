@@ -250,8 +250,10 @@ void members_reset(struct raft *r, lsn index, const struct members *m, struct ou
 {
     uint32_t kept = 1;
     struct membership first = {index, *m};
+    /* The snapshot also replaces the uncommitted configurations in the entries that it covers. */
+    lsn replaced = r->edition >= 5 ? r->entries.base : index;
     for (uint32_t i = 0; i < r->n_memberships; i++)
-        if (r->memberships[i].index > index && kept < MEMBERSHIPS_MAX)
+        if (r->memberships[i].index > replaced && kept < MEMBERSHIPS_MAX)
             r->memberships[kept++] = r->memberships[i];
     r->memberships[0] = first;
     r->n_memberships = kept;
