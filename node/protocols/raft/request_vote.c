@@ -65,7 +65,9 @@ static void answer(struct raft *r, node_id from, const Raft__RequestVote *m, Raf
 
 void receive_request_vote(struct raft *r, node_id from, const Raft__RequestVote *m, struct out *out)
 {
-    bool protects = (m->pre || r->settings->check_quorum) && !m->transfer;
+    /* A server that has missed its own removal would otherwise depose every leader. */
+    bool outsider = r->edition >= 5 && !members_vote(members_now(r), from);
+    bool protects = (m->pre || r->settings->check_quorum || outsider) && !m->transfer;
     if (protects && m->term >= r->term && hears_a_leader(r)) {
         answer(r, from, m, RAFT__REFUSAL__LEADER_KNOWN, out);
         return;

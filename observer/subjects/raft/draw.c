@@ -27,6 +27,13 @@ static void plan_new_voters(struct trial *t, struct random *r)
 
 static void adapt_trial(struct trial *t, struct random *r)
 {
+    /* Every vote waits for the disk, so a disk as slow as the timeout splits every election. */
+    enum { SYNCS_PER_TIMEOUT = 3 };
+    nsec slowest = (nsec)trial_number(t, "election_ms_min", 250) * NSEC_PER_MS / SYNCS_PER_TIMEOUT;
+    if (t->world.sync_ns > slowest) {
+        t->world.sync_ns = slowest;
+        t->world.sync_spread = slowest / 2;
+    }
     /* The preset turns off pre-vote, which this setting requires. */
     if (t->world.base_latency)
         trial_override(t, "trust_resets=false");
