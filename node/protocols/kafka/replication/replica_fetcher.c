@@ -147,7 +147,9 @@ static void append_fetched_batches(struct broker *broker, struct replica *replic
                     fetched->log_start_offset > replica->log.start;
     if (unproven)
         replica_truncate(broker, replica, replica->log.start, out);
-    if (unproven || (out_of_range && fetched->log_start_offset > replica->log.end))
+    /* An empty log has no epoch to compare. It is ahead if the leader has lost deleted records. */
+    bool is_empty = broker->edition >= 5 && log_index_latest_epoch(&replica->log) < 0;
+    if (unproven || (out_of_range && (is_empty || fetched->log_start_offset > replica->log.end)))
         replica_reset_to(broker, replica, fetched->log_start_offset, out);
     else if (out_of_range)
         replica->replication.truncating = true;
