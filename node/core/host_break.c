@@ -109,7 +109,8 @@ bool host_go_on(struct host *h)
     message.breakpoint = b.id;
     message.action = (char *)(uintptr_t)action_names[b.action];
     message.seq = h->input_seq;
-    remove_at(h, (uint32_t)h->hit);
+    /* The observer forgets every breakpoint with this ID, and those of a trial all have ID 0. */
+    clear(h, &(Orrery__Break){.has_id = true, .id = b.id});
     h->hit = -1;
     return halt(h, &message);
 }
