@@ -129,6 +129,15 @@ static void drop_conflict_losers(struct key_model *k, const struct reported_stat
     k->changed = false;
 }
 
+/* Until an update is durable, a crash can undo it and bring back the value that it replaced. */
+static bool has_pending_update(const struct eventual_check *c, uint32_t key)
+{
+    for (uint32_t i = 0; i < c->n_pending; i++)
+        if (c->pending[i].key == key)
+            return true;
+    return false;
+}
+
 void eventual_check_replica(struct eventual_check *c, uint32_t node)
 {
     uint32_t n = replica_count(c), complete[REPLICAS_TRACKED], n_complete = 0, alive = 0;
@@ -149,7 +158,7 @@ void eventual_check_replica(struct eventual_check *c, uint32_t node)
             check_counter_sum(c, k, node);
         if (!k->preexisting && !s->partly)
             check_entries(c, k, node);
-        if (n_complete + 1 == alive)
+        if (n_complete + 1 == alive && !has_pending_update(c, c->changed[i]))
             drop_conflict_losers(k, s);
         else
             c->changed[left++] = c->changed[i];
