@@ -73,9 +73,19 @@ static bool job_step(struct viewer *v, struct job *job)
     return more;
 }
 
+static bool holds_finished_attempt(const struct lab_played *lab)
+{
+    const Orrery__SandboxState *sandbox = lab->lab ? lab->state(lab->play)->sandbox : NULL;
+    return sandbox && sandbox->holds;
+}
+
 void viewer_pump(struct viewer *v)
 {
-    if (v->ops->waiting(v->ctx) < QUEUE_MAX)
+    bool has_room = v->ops->waiting(v->ctx) < QUEUE_MAX;
+    /* The page draws a finished attempt at once, so it needs that attempt's events first. */
+    bool events_first = has_room && v->opened && v->lab_turn != v->of->lab_turn &&
+                        holds_finished_attempt(&v->of->lab);
+    if (has_room && !events_first)
         viewer_send_updates(v);
     for (size_t i = 0; i < v->n_jobs;) {
         struct job *job = &v->jobs[i];
@@ -87,6 +97,8 @@ void viewer_pump(struct viewer *v)
         else
             i++;
     }
+    if (events_first)
+        viewer_send_updates(v);
 }
 
 static struct job *new_job(struct viewer *v, uint64_t ask)

@@ -132,8 +132,16 @@ it('keeps the text field and the picture in agreement', async () => {
     await dimmed.waitFor({ state: 'detached' });
     await page.locator('.sketch-target').nth(3).click();
     await page.getByText('How “the” attends to “sat” in layer 2').waitFor();
+    const softmaxStep = await page.locator('.picture-frame').evaluateHandle((frame) => {
+        const seen = { vanished: false };
+        const check = (): void => void (seen.vanished ||= !frame.textContent.includes('Softmax:'));
+        new MutationObserver(check).observe(frame, { subtree: true, childList: true });
+        return seen;
+    });
     await page.locator('.sketch-target').nth(6).click(); // This is the prediction.
     await expect.poll(() => field.inputValue(), polling).toBe('The cat sat on the cat');
+    await page.getByText('query: What came after “cat”?').waitFor();
+    expect(await softmaxStep.jsonValue()).toEqual({ vanished: false }); // A half-finished pass is never drawn.
     expect(complaints).toEqual([]);
     own.orrery('end', '--run', await runOf(page));
 });
