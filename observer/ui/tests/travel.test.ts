@@ -31,6 +31,16 @@ function straight(ns: number): Heartbeats {
 }
 
 describe('time travel', () => {
+    it('returns the same object for an instant while later events arrive', () => {
+        const fold = new Fold(heartbeat);
+        const earlier = until(all, end / 2);
+        for (const h of earlier) fold.add(h);
+        const shown = fold.at(end / 2);
+        for (const h of all.slice(earlier.length)) fold.add(h);
+        expect(fold.at(end / 2)).toBe(shown);
+        expect(fold.at(end / 4)).toEqual(straight(end / 4));
+    });
+
     it('shows at every instant what was shown live, though most has been forgotten', async () => {
         let told = 0;
         const travel = new Travel(heartbeat, g => {

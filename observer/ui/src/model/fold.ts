@@ -34,6 +34,7 @@ export class Fold<S> {
     private base: S; // of what was forgotten,
     private baseOrdinal = 0; // up to here: who joins again is told some of it once more
     private newest: Saved<S>;
+    private visited: Saved<S> | undefined; // The latest result of at().
     private waypoints: Waypoint<S>[] = []; // of what was forgotten; the first one is always kept
 
     /** `from`: since when it knows everything; what was before has to be asked for. */
@@ -72,6 +73,7 @@ export class Fold<S> {
     }
 
     private refold(from: number): void {
+        this.visited = undefined;
         this.saved = this.saved.filter(s => s.n <= from);
         this.newest = this.saved[this.saved.length - 1] ?? { n: 0, state: this.base };
         for (const h of this.all.slice(this.newest.n)) this.step(h);
@@ -134,15 +136,16 @@ export class Fold<S> {
         return this.newest.state;
     }
 
-    /** As it was at an instant of cluster time. */
+    /** Returns the state at an instant of cluster time. Until the instant passes an event, the result is the same
+     * object, so a picture is not drawn again. */
     at(ns: number): S {
         if (ns < this.begins) return this.reducer.initial;
         const n = this.until(ns);
-        if (n >= this.newest.n) return this.newest.state;
         let from: Saved<S> = { n: 0, state: this.base };
-        for (const s of this.saved) if (s.n <= n && s.n >= from.n) from = s;
+        for (const s of [...this.saved, this.newest, this.visited ?? from]) if (s.n <= n && s.n >= from.n) from = s;
         let state = from.state;
         for (const h of this.all.slice(from.n, n)) state = this.reducer.apply(state, h);
+        this.visited = { n, state };
         return state;
     }
 
