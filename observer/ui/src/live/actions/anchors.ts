@@ -19,6 +19,8 @@ export const noAnchors: Anchors = { nodes: [], restarts: [], links: [] };
 
 /** Measures the nodes, links and Restart button slots in `frame`. Positions are in pixels from its top left corner. */
 export function measureAnchors(frame: Element): Anchors {
+    // Measuring forces a layout, which a picture without nodes does not need.
+    if (!frame.querySelector('[data-anchor], [data-restart], [data-link]')) return noAnchors;
     const origin = frame.getBoundingClientRect();
     const toFrameCoordinates = ({ x, y }: Point): Point => ({
         x: Math.round(x - origin.x),

@@ -6,7 +6,7 @@
 </script>
 
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -- the dials and Details offer the same by keyboard -->
-<rect class="sketch-target" {...box} {onclick} />
+<rect class="sketch-target" x={box.x} y={box.y} width={box.width} height={box.height} {onclick} />
 
 <style>
     rect {
