@@ -117,6 +117,17 @@ describe('a partition whose consumer crashed', () => {
     });
 });
 
+it('shows the session timeout with which the consumers restarted', () => {
+    const t = takeover();
+    const settings = [
+        { key: 'group_id', value: group },
+        ...['2000', '1000'].map((value) => ({ key: 'session_timeout_ms', value })),
+    ];
+    for (const node of [2, 3])
+        t.event(node, { case: 'start', value: { instances: [{ protocol: 'consumer', settings }] } });
+    expect(t.draw(Picture, ['coordinator', 'heartbeats'], sizes[2])).toContain('session timeout: 1 s');
+});
+
 it('follows a consumer outside the cluster by its assignment and its fetches', () => {
     const t = takeover();
     t.emit(1, MemberSchema, { group, member: 'n3', client: 'n3', what: Member_What.LEFT });

@@ -576,7 +576,8 @@ const roles: Record<string, Role> = { kafka: 'broker', producer: 'producer', con
 function onStart(s: Topics, h: Happening, start: BodyOf<'start'>): Topics {
     const instance = start.instances.find((i) => roles[i.protocol]);
     if (!instance) return s;
-    const getSetting = (key: string): string => instance.settings.find((kv) => kv.key === key)?.value ?? '';
+    // After a restart, the changed settings follow the original ones.
+    const getSetting = (key: string): string => instance.settings.findLast((kv) => kv.key === key)?.value ?? '';
     const role = roles[instance.protocol] ?? 'broker';
     const member = {
         ...newProcess,
