@@ -344,7 +344,7 @@ sandbox:
     - {title: Gossip messages, say: "{sent}"}
     - {title: Sync requests, say: "{syncs}"}
   experiments:
-    - goal: Let an update die out before it reaches every node.
+    - goal: Limit the messages so that an update dies out before it reaches every node.
       reached: >-
         {ended.number} > 0 and {missed} > {nodes_down} and {sent} > 0 and {syncs} = 0 and {limit} < 8 or
         {ended.number} > 0 and {missed} > 0 and {syncs} = 0 and {disturbed} = 0
