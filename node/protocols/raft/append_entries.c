@@ -9,6 +9,7 @@ bool hear_leader(struct raft *r, node_id from, uint64_t term, struct out *out)
     if (term > r->term || r->role != ROLE_FOLLOWER || r->leader != from)
         become_follower(r, term, from, from, out);
     r->heard = true;
+    r->may_be_removed = false;
     r->heard_at = r->now;
     timer_restart(r);
     return true;

@@ -51,6 +51,12 @@ void trace_ballot(node_id candidate, uint64_t term, bool pre, Raft__Refusal refu
     out_trace_held(out, &m.base); /* With the vote, which is none before it is on disk. */
 }
 
+/* A server that has missed its own removal keeps campaigning, and would depose every leader. */
+static bool is_outsider(const struct raft *r, node_id candidate)
+{
+    return r->edition >= 5 && !members_vote(members_now(r), candidate);
+}
+
 static void answer(struct raft *r, node_id from, const Raft__RequestVote *m, Raft__Refusal refusal,
                    struct out *out)
 {
@@ -60,14 +66,13 @@ static void answer(struct raft *r, node_id from, const Raft__RequestVote *m, Raf
     vote.term = vote.granted ? m->term : r->term;
     vote.pre = m->pre;
     vote.refusal = refusal;
+    vote.outsider = is_outsider(r, from);
     SEND(out, from, vote, VOTE, &vote);
 }
 
 void receive_request_vote(struct raft *r, node_id from, const Raft__RequestVote *m, struct out *out)
 {
-    /* A server that has missed its own removal would otherwise depose every leader. */
-    bool outsider = r->edition >= 5 && !members_vote(members_now(r), from);
-    bool protects = (m->pre || r->settings->check_quorum || outsider) && !m->transfer;
+    bool protects = (m->pre || r->settings->check_quorum || is_outsider(r, from)) && !m->transfer;
     if (protects && m->term >= r->term && hears_a_leader(r)) {
         answer(r, from, m, RAFT__REFUSAL__LEADER_KNOWN, out);
         return;

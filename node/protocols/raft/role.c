@@ -223,6 +223,7 @@ void become_leader(struct raft *r, struct out *out)
     trace_elected(r, out);
     r->leader = r->self;
     r->heard = true;
+    r->may_be_removed = false;
     r->led_since = r->now;
     r->handed_over = false;
     r->epoch_ms = key_epoch(r->epoch_ms, r->now, newest_time(r));

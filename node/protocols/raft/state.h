@@ -182,6 +182,7 @@ struct raft {
     nsec timeout;     /* how long. */
     nsec heard_at;    /* From the leader. */
     bool heard;
+    bool may_be_removed; /* Since the last leader, a peer has said that this server is no voter. */
 
     struct entries entries;
     lsn durable;  /* Of "log". */
