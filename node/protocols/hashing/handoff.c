@@ -154,17 +154,22 @@ void handoff_handle_pull(struct hashing *node, const Hashing__Pull *m, node_id f
 }
 
 /* Returns whether this node must send a key to node `to`. A key moves only to an owner that did not
- * store it before, and only its first remaining previous owner sends it. If none remains, any new
- * owner that has the key sends it. With consistent hashing, a join moves about 1/n of the keys. */
+ * store it before, and only its first remaining previous owner sends it. With consistent hashing, a
+ * join moves about 1/n of the keys.
+ *
+ * A removed owner may have left a write or a handoff half done, so every node that has such a key
+ * sends it to all of its owners. */
 static bool should_hand_off(const struct hashing *node, const struct stored_value *stored,
                             node_id to)
 {
     const struct preference_list previous = previous_owners(node, stored->placed),
                                  current = current_owners(node, stored->placed);
-    bool is_sender = previous.n > 0 ? previous.nodes[0] == node->self
-                                    : node->edition >= 5 && owners_contain(&current, node->self);
-    return stored->found && !(stored->flags & STORED_TOMBSTONE) && is_sender &&
-           owners_contain(&current, to) && !owners_contain(&previous, to);
+    if (!stored->found || !owners_contain(&current, to))
+        return false;
+    if (node->edition >= 5 && previous.n < layout_owners(&node->ring.previous, stored->placed).n)
+        return true;
+    return !(stored->flags & STORED_TOMBSTONE) && previous.n > 0 &&
+           previous.nodes[0] == node->self && !owners_contain(&previous, to);
 }
 
 static int compare_by_hash(const void *a, const void *b)

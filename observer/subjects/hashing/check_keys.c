@@ -106,7 +106,8 @@ static void check_minimal_movement(struct hashing_check *c, const struct entry *
     struct finding *f = check_find(c->check, "hashing", "moves");
     f->judged++;
     nodes left = n->before & ~n->now;
-    bool lacks_replica = (k->had & left) || (left && count_nodes(k->had & n->before) < n->copies);
+    bool lacks_replica = (k->had & (left | removed_nodes(c, n->store))) ||
+                         (left && count_nodes(k->had & n->before) < n->copies);
     if ((hashing_node_bit(c, e->node) & n->before) && !lacks_replica)
         finding_refute(f, &e->ordinal, 1,
                        "the key %.*s moved to n%u, although neither that node nor the key's "
