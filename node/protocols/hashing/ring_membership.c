@@ -201,6 +201,9 @@ static void finish_migration(struct hashing *node, struct out *out)
     store_drop_unowned_keys(node, &node->ring.current, out);
     node->ring.migrating = false;
     placement_free(&node->ring.previous.placement, node->memory);
+    /* The tombstones are gone, so a batch that is still on its way could restore a deleted key. */
+    if (node->edition >= 5)
+        handoff_reset_incoming(node);
     persist_ring(node, out);
     event.number = node->ring.version;
     event.keys = node->n_live_keys;
