@@ -342,7 +342,8 @@ static void append_verified_batches(struct broker *broker, struct request_contex
             context.client_name = message.client;
         }
         const struct kafka_produce_topic *topic = &request->topics.at[status->topic];
-        struct bytes records = topic->partitions.at[in_topic].records;
+        /* The batch is written after this step, and the request may be freed before then. */
+        struct bytes records = step_copy(out, topic->partitions.at[in_topic].records);
         status->error = (int16_t)produce_to_partition(broker, &context, request, topic->name,
                                                       records, status, out);
     }
