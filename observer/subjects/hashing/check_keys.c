@@ -106,8 +106,9 @@ static void check_minimal_movement(struct hashing_check *c, const struct entry *
     struct finding *f = check_find(c->check, "hashing", "moves");
     f->judged++;
     nodes left = n->before & ~n->now;
+    nodes other_holders = k->had & n->before & ~hashing_node_bit(c, e->node);
     bool lacks_replica = (k->had & (left | removed_nodes(c, n->store))) ||
-                         (left && count_nodes(k->had & n->before) < n->copies);
+                         (left && count_nodes(other_holders) < n->copies);
     if ((hashing_node_bit(c, e->node) & n->before) && !lacks_replica)
         finding_refute(f, &e->ordinal, 1,
                        "the key %.*s moved to n%u, although neither that node nor the key's "
