@@ -378,13 +378,20 @@ static void print_sandbox_attempt(struct lab_printer *t, const Orrery__SandboxAt
         buf_printf(&text, "= %s", attempt->headline);
         put_line(t, &text);
     }
-    print_sentences(t, attempt->shown);
     for (size_t i = 0; i < t->lab->sandbox->n_experiments; i++)
         if (attempt->met & 1U << i) {
             buf_printf(&text, "= This meets goal %zu.", i + 1);
             put_line(t, &text);
         }
+    print_sentences(t, attempt->shown);
     buf_free(&text);
+}
+
+/* Returns whether the action only follows a command that the learner gives. */
+static bool only_follows(const Orrery__Sandbox *sandbox, const Orrery__AttemptPlan *action)
+{
+    const Orrery__AttemptPlan *plan = action->n_steps ? action : sandbox->common;
+    return action->n_same_as && plan && plan->n_steps && !plan->steps[0]->n_do_;
 }
 
 static void print_sandbox_prompt(struct lab_printer *t, const Orrery__SandboxState *s)
@@ -401,8 +408,9 @@ static void print_sandbox_prompt(struct lab_printer *t, const Orrery__SandboxSta
         buf_printf(&text, "%sEvery experiment is complete.", t->one_line ? "? " : "");
     if (t->one_line) {
         buf_printf(&text, "   Press : and type %s'try ", next < s->n_met ? "'show me' or " : "");
-        for (size_t i = 0; i < sandbox->n_actions; i++)
-            buf_printf(&text, "%s%s", i ? "|" : "", sandbox->actions[i]->name);
+        for (size_t i = 0, listed = 0; i < sandbox->n_actions; i++)
+            if (!only_follows(sandbox, sandbox->actions[i]))
+                buf_printf(&text, "%s%s", listed++ ? "|" : "", sandbox->actions[i]->name);
         for (size_t i = 0; i < s->n_dials; i++)
             buf_printf(&text, " %s=%s", sandbox->dials[i]->as,
                        sandbox->dials[i]->text ? "\"TEXT\"" : s->dials[i]);
