@@ -578,11 +578,10 @@ function onStart(s: Topics, h: Happening, start: BodyOf<'start'>): Topics {
     if (!instance) return s;
     // After a restart, the changed settings follow the original ones.
     const getSetting = (key: string): string => instance.settings.findLast((kv) => kv.key === key)?.value ?? '';
-    const role = roles[instance.protocol] ?? 'broker';
     const member = {
         ...newProcess,
         ...s.members[h.node],
-        role,
+        role: roles[instance.protocol] ?? 'broker',
         name: getSetting('client_id') || `n${h.node}`,
         topic: getSetting('topic') || defaultTopic,
         results: getSetting('results'),
