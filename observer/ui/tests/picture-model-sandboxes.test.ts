@@ -67,10 +67,12 @@ describe.each([
         return shapes.flatMap((one) => ('text' in one ? one.text : []));
     }
 
-    it('keep the earlier loss curve when training overflows', () => {
-        const step = create(StepSchema, { step: 1n, setLoss: 0.5 });
+    it('keep the loss curve of a finished run, but not of an interrupted one, when training overflows', () => {
+        const steps = Array.from({ length: 300 }, (_, i) => create(StepSchema, { step: BigInt(i + 1), setLoss: 0.5 }));
+        const begun = [network, ...steps.slice(0, 1)];
         const overflow = create(StepSchema, { step: 2n, setLoss: Infinity, weights: Array<number>(9).fill(NaN) });
-        const net = replay(backpropagation, network, step, network, step, overflow, create(BrokenSchema)).nets[1]!;
+        const events = [network, ...steps, ...begun, ...begun, overflow, create(BrokenSchema)];
+        const net = replay(backpropagation, ...events).nets[1]!;
         const texts = labels((s) => drawTraining(s, net));
         expect(texts).toContain('A number overflowed');
         expect(texts.filter((text) => text.startsWith('rate'))).toHaveLength(2);

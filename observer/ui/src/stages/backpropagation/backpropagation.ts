@@ -51,7 +51,7 @@ export interface Update {
     after: readonly number[];
 }
 
-export type TrainingRun = Pick<Net, 'curve' | 'rate' | 'activation' | 'data' | 'options'>;
+export type TrainingRun = Pick<Net, 'curve' | 'rate' | 'activation' | 'data' | 'options' | 'broken'>;
 
 export interface Net {
     node: number;
@@ -128,7 +128,7 @@ function grow(curve: readonly LossPoint[], point: LossPoint): LossPoint[] {
 }
 
 function onNetwork(n: Net, m: Network): Net {
-    const run = { curve: n.curve, rate: n.trainedRate, activation: n.activation, data: n.data, options: n.options };
+    const run = { curve: n.curve, rate: n.trainedRate, activation: n.activation, data: n.data, options: n.options, broken: n.broken };
     return {
         ...blank(n.node), rate: n.rate, flaws: n.flaws, cut: n.cut, sizes: m.sizes, activation: m.activation, data: m.data,
         points: m.points, labels: m.labels, weights: m.weights, batchSize: n.batchSize, optimizer: n.optimizer,

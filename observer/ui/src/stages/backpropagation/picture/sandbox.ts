@@ -102,7 +102,10 @@ function drawBoundary(s: Sketch, net: Net, box: Box, training: boolean): void {
 function drawLosses(s: Sketch, net: Net, box: Box): void {
     const f = s.font;
     const current: TrainingRun = { ...net, rate: net.trainedRate };
-    const earlier = net.earlier.filter((run) => run.data === net.data);
+    // A run that was interrupted has no row in the results, so it gets no curve either.
+    const earlier = net.earlier.filter(
+        ({ data, curve, broken }) => data === net.data && (broken > 0 || (curve.at(-1)?.made ?? 0) >= UPDATES_PER_RUN),
+    );
     const updates = UPDATES_PER_RUN * Math.ceil((net.curve.at(-1)?.made || 1) / UPDATES_PER_RUN);
     const runs = [...earlier, current].map((run) => ({
         run,
