@@ -72,7 +72,9 @@
     });
     // On a phone, move the ring up into the space that layoutRing() reserves for a heading.
     const lift = $derived(small ? 20 : 0);
-    const ring = $derived(layoutRing(nodes, area.width, area.height + lift + (small ? 14 : 0)));
+    // It also takes the space below it, unless a sandbox needs that for its legend.
+    const overhang = $derived(small ? (sandbox ? -4 : 14) : 0);
+    const ring = $derived(layoutRing(nodes, area.width, area.height + lift + overhang));
     const arrowBetween = (from: number, to: number, share: number) => {
         const [a, b] = [ring.places.get(from), ring.places.get(to)];
         return a && b ? partialArc(ring, a, b, share) : undefined;
