@@ -168,6 +168,19 @@ static struct change_summary summarize_metadata_request(const void *body)
     return (struct change_summary){request->topics.n, 0, false};
 }
 
+/* Returns whether a topic that was created now would permanently have too few replicas. It gets
+ * only live brokers, and with fewer than min.insync.replicas it could never accept acks=all. */
+static bool awaits_brokers(const struct broker *broker)
+{
+    uint32_t registered = broker->metadata.n_brokers;
+    uint32_t live = metadata_count_alive(&broker->metadata);
+    if (registered < broker->n_expected &&
+        registered < broker->settings->default_replication_factor)
+        return true;
+    return broker->edition >= 5 && live < broker->n_expected &&
+           live < broker->settings->min_insync_replicas;
+}
+
 /* Builds the metadata change that creates a missing topic, if both the client and
  * auto.create.topics.enable allow it. */
 static enum kafka_error build_auto_create(struct broker *broker, const void *body, uint32_t i,
@@ -179,10 +192,7 @@ static enum kafka_error build_auto_create(struct broker *broker, const void *bod
         is_requested_by_id(&request->topics.at[i]) ||
         metadata_find_topic(&broker->metadata, name) || is_internal_topic(name))
         return KAFKA_NONE;
-    /* Make the client retry until enough brokers have registered. A topic created earlier would
-     * permanently have too few replicas. */
-    if (broker->metadata.n_brokers < broker->n_expected &&
-        broker->metadata.n_brokers < broker->settings->default_replication_factor)
+    if (awaits_brokers(broker))
         return KAFKA_LEADER_NOT_AVAILABLE;
     change->kind_case = KAFKA_METADATA__CHANGE__KIND_CREATE;
     change->create = step_alloc(out, sizeof *change->create);
