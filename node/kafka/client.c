@@ -126,6 +126,17 @@ static void rotate_broker(struct kafka_client *client)
         client->bootstrap_index++;
 }
 
+node_id kafka_client_lookup_broker(struct kafka_client *client)
+{
+    if (client->edition >= 5 && client->has_looked_up) {
+        client->bootstrap_index = client->lookup_index;
+        rotate_broker(client);
+    }
+    client->has_looked_up = true;
+    client->lookup_index = client->bootstrap_index;
+    return kafka_client_any_broker(client);
+}
+
 static void track_responsiveness(struct kafka_client *client, node_id broker,
                                  enum link_reason state)
 {

@@ -56,8 +56,10 @@ struct kafka_client {
     /* Until when a broker that did not respond is skipped, by its ID modulo the array's size. */
     nsec skip_until[CLIENT_BACKOFF_SLOTS];
     uint32_t bootstrap_index; /* Selects the broker that gets Metadata requests. */
-    bool refreshing;          /* True while a Metadata request is in flight. */
-    nsec refresh_at;          /* When to send the next Metadata request. */
+    uint32_t lookup_index;    /* Its value at the last coordinator lookup, if `has_looked_up`. */
+    bool has_looked_up;
+    bool refreshing; /* True while a Metadata request is in flight. */
+    nsec refresh_at; /* When to send the next Metadata request. */
 };
 
 /* The outcome of a request. */
@@ -97,6 +99,9 @@ nsec kafka_client_deadline(const struct kafka_client *client);
 
 /* Picks a broker for a request that any broker can serve. Returns NODE_NONE if there is none. */
 node_id kafka_client_any_broker(const struct kafka_client *client);
+/* Likewise, but for FindCoordinator. The brokers take turns, because one that is cut off from the
+ * others keeps naming a former coordinator. */
+node_id kafka_client_lookup_broker(struct kafka_client *client);
 nsec kafka_client_time_after(const struct kafka_client *client, uint32_t ms);
 
 #endif

@@ -145,7 +145,7 @@ void member_set_position(struct member *member, uint32_t partition, int64_t next
 static uint64_t send_request(struct member *member, enum kafka_api api, const void *body,
                              uint32_t extra_wait_ms, struct out *out)
 {
-    node_id to = api == KAFKA_FIND_COORDINATOR ? kafka_client_any_broker(member->client)
+    node_id to = api == KAFKA_FIND_COORDINATOR ? kafka_client_lookup_broker(member->client)
                                                : member->coordinator;
     return kafka_client_send(member->client, to, api, body, extra_wait_ms, ++member->last_tag, out)
                ? member->last_tag

@@ -149,7 +149,7 @@ static bool send_find_coordinator(const struct txn_manager *txn, struct kafka_cl
     struct kafka_find_coordinator_request request = {
         bytes_str(for_transaction ? txn->id : txn->offset.group),
         for_transaction ? KEY_TYPE_TRANSACTION : KEY_TYPE_GROUP};
-    return kafka_client_send(client, kafka_client_any_broker(client), KAFKA_FIND_COORDINATOR,
+    return kafka_client_send(client, kafka_client_lookup_broker(client), KAFKA_FIND_COORDINATOR,
                              &request, 0, 0, out);
 }
 

@@ -52,8 +52,8 @@ void request_producer_id(struct worker *worker, struct out *out)
 static void send_find_coordinator(struct worker *worker, struct out *out)
 {
     struct kafka_find_coordinator_request request = {.key = bytes_str(worker->settings->group_id)};
-    send_request(worker, kafka_client_any_broker(&worker->client), KAFKA_FIND_COORDINATOR, &request,
-                 0, out);
+    send_request(worker, kafka_client_lookup_broker(&worker->client), KAFKA_FIND_COORDINATOR,
+                 &request, 0, out);
 }
 
 static void send_list_offsets(struct worker *worker, struct out *out)
