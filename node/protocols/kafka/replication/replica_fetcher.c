@@ -70,6 +70,14 @@ static void finish_request(struct broker *broker, uint64_t request_id, bool answ
 
 /* --- truncation --- */
 
+/* Returns the end of the last batch below `offset`. A log must not end in a gap that compaction has
+ * left, because a follower that fetches it could never reach that end. */
+static int64_t end_of_batch_before(const struct log_index *log, int64_t offset)
+{
+    uint32_t next = log_index_find_batch(log, offset);
+    return next > 0 ? batch_end_offset(&log->batches[next - 1]) : log->start;
+}
+
 /* Truncates the records that the leader does not have. `epoch` is the leader's latest epoch that is
  * not above the follower's, and `end` is where that epoch ends in the leader's log. Only one broker
  * writes in each epoch, so two logs that share an epoch agree up to its end in the shorter log. */
@@ -82,6 +90,8 @@ static void truncate_to_leader(struct broker *broker, struct replica *replica, i
         own_end = replica->log.start;
     else if (own_epoch == epoch && end < own_end)
         own_end = end;
+    if (broker->edition >= 5 && own_end < replica->log.end)
+        own_end = end_of_batch_before(&replica->log, own_end);
     replica_truncate(broker, replica, own_end, out);
     /* If the leader's epoch ends before this log starts, start an empty log at `end`. The leader
      * has lost records that were already deleted here, and it will reuse their offsets. */
