@@ -116,6 +116,31 @@ static void errors_are_not_progress_and_a_stuck_run_shrinks(void **state)
     trial_free(&t);
 }
 
+/* Only about one seed in 5,000 reaches each of these situations. */
+static void rare_situations_pass(void **state)
+{
+    static const struct {
+        const char *protocol;
+        uint64_t seed;
+    } cases[] = {
+        {"kafka", 371968},    /* A cut-off broker names a deposed transaction coordinator. */
+        {"kafka", 373738},    /* A replica truncates into a compacted gap, and then leads. */
+        {"kafka", 320051},    /* Power failures erase a static member's ID. */
+        {"eventual", 324807}, /* A crash undoes a write while no other replica is running. */
+        {"hashing", 323879},  /* The number of replicas grows after a key's owner is removed. */
+        {"hashing", 352112},  /* A replica loses a key in a crash, and gets it in a migration. */
+        {"raft", 320979},     /* A node hits two breakpoints. */
+        {"cap", 310115},      /* A node is paused for good while it starts. */
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct trial t = draw(
+            (struct trial_wish){.protocol = cases[i].protocol, .edition = EDITION}, cases[i].seed);
+        assert_false(run(&t).failed);
+        trial_free(&t);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -124,6 +149,7 @@ int main(void)
         cmocka_unit_test(the_metadata_livelock_is_caught),
         cmocka_unit_test(a_second_raft_cluster_is_caught),
         cmocka_unit_test(errors_are_not_progress_and_a_stuck_run_shrinks),
+        cmocka_unit_test(rare_situations_pass),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
