@@ -23,7 +23,8 @@ static void break_at(struct toy *t, uint32_t body)
     p.body = body;
     uint8_t packed[32];
     Orrery__Break b = ORRERY__BREAK__INIT;
-    b.has_compiled = true;
+    b.has_id = b.has_compiled = true;
+    b.id = body;
     b.compiled.len = orrery__pattern__pack(&p, packed);
     b.compiled.data = packed;
     assert_int_equal(host_break(t->host, &b), 0);
