@@ -16,6 +16,11 @@
     let typed = $state<string>(); // The text being typed. It takes priority over the saved name, which may lag behind.
     let warned = $state(false);
     let allNames = $state(false);
+    let editing = $state(false);
+
+    $effect(() => {
+        if (!editing && typed?.trim() === session.student) typed = undefined;
+    });
 
     function handleNameInput(): void {
         [typed, warned] = [field.value, false];
@@ -53,7 +58,8 @@
             value={typed ?? session.student}
             bind:this={field}
             oninput={handleNameInput}
-            onblur={() => (typed = undefined)}
+            onfocus={() => (editing = true)}
+            onblur={() => (editing = false)}
         />
     </label>
     <button
