@@ -16,11 +16,12 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { TWICE = 4, PINNED = 8 };
+enum { TWICE = 4, PINNED = 8, PINNED_PER_EDITION = 4, FIRST_PINNED_EDITION = 5 };
 
-static struct outcome run(const char *protocol, uint64_t seed, const char *recording)
+static struct outcome run_edition(const char *protocol, uint32_t edition, uint64_t seed,
+                                  const char *recording)
 {
-    struct trial_wish wish = {.protocol = protocol};
+    struct trial_wish wish = {.protocol = protocol, .edition = edition};
     struct trial_watch watch = {.recording = recording};
     struct trial t;
     struct outcome o;
@@ -30,6 +31,11 @@ static struct outcome run(const char *protocol, uint64_t seed, const char *recor
         fail_msg("%s", why);
     trial_free(&t);
     return o;
+}
+
+static struct outcome run(const char *protocol, uint64_t seed, const char *recording)
+{
+    return run_edition(protocol, 0, seed, recording);
 }
 
 static void same_seed_same_events(void **state)
@@ -54,7 +60,7 @@ static char *read_pinned(const char *protocol, bool seeds)
     struct buf lines = {0};
     FILE *f = fopen(pinned_path(protocol), "r");
     while (f && fgets(line, sizeof line, f))
-        if ((strncmp(line, "seed ", 5) == 0) == seeds)
+        if ((strncmp(line, "seed ", 5) == 0 || strncmp(line, "edition ", 8) == 0) == seeds)
             buf_printf(&lines, "%s", line);
     buf_printf(&lines, "%c", 0);
     if (f)
@@ -91,6 +97,10 @@ static void hashes_are_pinned(void **state)
         for (uint64_t seed = 1; seed <= PINNED; seed++)
             buf_printf(&now, "seed %" PRIu64 " %016" PRIx64 "\n", seed,
                        run(protocol, seed, NULL).hash);
+        for (uint32_t edition = FIRST_PINNED_EDITION; edition < EDITION; edition++)
+            for (uint64_t seed = 1; seed <= PINNED_PER_EDITION; seed++)
+                buf_printf(&now, "edition %u seed %" PRIu64 " %016" PRIx64 "\n", edition, seed,
+                           run_edition(protocol, edition, seed, NULL).hash);
         buf_printf(&now, "%c", 0);
         if (rewrite && *rewrite == '1') {
             FILE *f = fopen(pinned_path(protocol), "w");
