@@ -102,7 +102,7 @@ static bool do_cluster(struct call *c)
         const char *equals = strchr(c->words[i], '=');
         if (strncmp(c->words[i], "flaw:", 5) == 0) {
             w->flaws[w->n_flaws++] = strdup(c->words[i] + 5);
-        } else if (strncmp(c->words[i], "edition:", 8) == 0) { /* See core.h; without: of old. */
+        } else if (strncmp(c->words[i], "edition:", 8) == 0) { /* The default is the latest. */
             w->edition = (uint32_t)strtoul(c->words[i] + 8, NULL, 10);
         } else if (equals) {
             Orrery__KeyValue *kv = malloc(sizeof *kv);

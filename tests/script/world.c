@@ -480,7 +480,7 @@ void world_forge(struct world *w, node_id from, node_id to, struct bytes body)
 
 void world_init(struct world *w, struct buf *text)
 {
-    *w = (struct world){.latency = NSEC_PER_MS, .text = text};
+    *w = (struct world){.latency = NSEC_PER_MS, .edition = EDITION, .text = text};
 }
 
 void world_release(struct world *w)
