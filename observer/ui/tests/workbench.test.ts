@@ -181,6 +181,15 @@ describe('a saved program', () => {
         const [newer, older] = twoTabs(10);
         expect([newer.save('finished', ''), older.save('start ', ''), older.source]).toEqual([true, false, 'finished']);
     });
+
+    it('keeps a program that one edit replaces, however many smaller ones follow', () => {
+        const [program] = twoTabs(Infinity);
+        const work = 'const line = 1;\n'.repeat(20);
+        for (const source of [work, `${work}more`, work]) program.save(source, '');
+        expect(program.versions).toEqual([]);
+        for (let i = 0; i < 26; i++) program.save(String.fromCharCode(65 + i).repeat(30), '');
+        expect([program.versions.length, program.versions.at(-1)?.source]).toEqual([10, work]);
+    });
 });
 
 describe('a scenario on several workers', () => {

@@ -1,4 +1,4 @@
-// Saves a learner's program in browser storage. When the whole program is replaced, for example by a reset, the old
+// Saves a learner's program in browser storage. When most of the program is replaced, for example by a reset, the old
 // code is kept as an earlier version.
 import { localStore, readStoredList, type SafeStorage } from '../model/web-storage';
 import { programId, type Named } from './drafts';
@@ -11,6 +11,15 @@ export interface Version {
 }
 
 const versionsMax = 10;
+const largeEditMin = 20; // In characters.
+
+function replacesMost(before: string, after: string): boolean {
+    const shorter = Math.min(before.length, after.length);
+    let [start, end] = [0, 0];
+    while (start < shorter && before[start] === after[start]) start++;
+    while (start + end < shorter && before.at(-1 - end) === after.at(-1 - end)) end++;
+    return before.length - start - end >= Math.max(largeEditMin, before.length / 2);
+}
 
 export class SavedProgram {
     private readonly id: string;
@@ -46,13 +55,12 @@ export class SavedProgram {
         return now === null || now === before ? undefined : now;
     }
 
-    /** Saves the code, and returns false if the browser could not store it. Code from another tab or author is archived
-     * first. */
+    /** Saves the code, and returns false if the browser could not store it. The stored code is archived first if it
+     * is from another tab or author, or if the edit replaces most of it. */
     save(source: string, author: string): boolean {
         const stored = this.source;
-        const reason =
-            stored !== this.known ? 'From another tab' : author !== this.author ? 'Before the name changed' : '';
-        if (stored && reason && !this.archive(stored, reason)) return false;
+        const reason = stored && this.reasonToArchive(stored, source, author);
+        if (reason && !this.archive(stored, reason)) return false;
         this.shelf.setItem(`orrery-code-${this.id}`, source);
         this.shelf.setItem(`orrery-author-${this.id}`, author);
         this.known = this.source;
@@ -60,11 +68,22 @@ export class SavedProgram {
     }
 
     archive(source: string, label: string): boolean {
-        const older = this.versions.filter((version) => version.source !== source).slice(0, versionsMax - 1);
+        const older = this.versions.filter((version) => version.source !== source);
+        if (older.length >= versionsMax) {
+            // The oldest version makes room, unless it is the longest, so that scraps cannot push out a whole program.
+            const oldest = older.pop() as Version;
+            if (older.every((version) => version.source.length < oldest.source.length)) older.splice(-1, 1, oldest);
+        }
         this.shelf.setItem(
             `orrery-versions-${this.id}`,
             JSON.stringify([{ label, time: Date.now(), source }, ...older]),
         );
         return this.versions[0]?.source === source;
+    }
+
+    private reasonToArchive(stored: string, source: string, author: string): string {
+        if (stored !== this.known) return 'From another tab';
+        if (author !== this.author) return 'Before the name changed';
+        return replacesMost(stored, source) && this.versions[0]?.source !== stored ? 'Before a large edit' : '';
     }
 }
