@@ -51,7 +51,7 @@ static void begin_life(struct durable_check *h, const struct entry *e)
         if (s->start->instances[i]->n_logs)
             served = s->start->instances[i];
     const char *sync = instance_setting(served, "sync");
-    bool promises = !sync || strcmp(sync, "never") != 0;
+    bool promises = !sync || (strcmp(sync, "never") != 0 && strcmp(sync, "manual") != 0);
     bool lost = store->boot != 0 && !store->promises;
     store->promises = promises;
     store->boot = e->boot;

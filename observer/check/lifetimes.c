@@ -238,7 +238,7 @@ static void handle_exit(struct lifetimes_check *l, const Orrery__Instance *store
                         uint32_t boot)
 {
     const char *sync = instance_setting(store, "sync");
-    if (sync && strcmp(sync, "never") == 0)
+    if (sync && (strcmp(sync, "never") == 0 || strcmp(sync, "manual") == 0))
         l->epoch++;
     drop_pending_requests(l, node, boot);
 }

@@ -438,7 +438,8 @@ static bool skips_sync(const struct telling *w)
     bool never = false;
     for (size_t i = 0; instance && i < instance->n_settings; i++)
         if (strcmp(instance->settings[i]->key, "sync") == 0)
-            never = strcasecmp(instance->settings[i]->value, "never") == 0;
+            never = strcasecmp(instance->settings[i]->value, "never") == 0 ||
+                    strcasecmp(instance->settings[i]->value, "manual") == 0;
     return never || (instance && strcmp(instance->protocol, "kafka") == 0 &&
                      w->event->durable->log >= instance->n_logs);
 }

@@ -157,17 +157,50 @@ static bool dispatch_message(struct cap *replica, const struct input *in, struct
     return false;
 }
 
-/* Runs the user's `ask` command as a client request, or reports that it is malformed. */
-static void on_user_command(struct cap *replica, const struct input *in, struct out *out)
+/* Runs `ask` as a client request. Like the other commands, it returns an error message or NULL. */
+static const char *run_ask_command(struct cap *replica, const struct input *in, struct out *out)
 {
     struct input request;
-    if (request_from_user_command(in, replica->last_user_request + 1, &request, out)) {
-        replica->last_user_request++;
-        client_handle_request(replica, &request, out);
+    if (!request_from_user_command(in, replica->last_user_request + 1, &request, out))
+        return "expected a command, such as: ask SET x 1";
+    replica->last_user_request++;
+    client_handle_request(replica, &request, out);
+    return NULL;
+}
+
+/* Makes every request that is waiting for other replicas time out in this step. */
+static const char *run_timeout_command(struct cap *replica, const struct input *in)
+{
+    if (in->order.n > 0)
+        return "timeout takes no arguments";
+    if (replica->n_requests == 0)
+        return "no request is waiting on this replica, so nothing can time out";
+    for (uint32_t i = 0; i < replica->n_requests; i++)
+        if (replica->requests[i].phase != PHASE_QUEUED)
+            replica->requests[i].deadline = replica->now;
+    return NULL;
+}
+
+/* Makes the retransmission timer of every value expire in this step. */
+static const char *run_sync_command(struct cap *replica, const struct input *in)
+{
+    if (in->order.n > 0)
+        return "sync takes no arguments";
+    for (uint32_t i = 0; i < replica->n_registers; i++)
+        replica->registers[i].resend_at = replica->now;
+    return NULL;
+}
+
+/* Runs a user's command, and emits an event if it is rejected. */
+static void on_user_command(struct cap *replica, const struct input *in, struct out *out)
+{
+    const char *why = resp_word_is(in->order.verb, "timeout") ? run_timeout_command(replica, in)
+                      : resp_word_is(in->order.verb, "sync")  ? run_sync_command(replica, in)
+                                                              : run_ask_command(replica, in, out);
+    if (!why)
         return;
-    }
     Cap__OrderRefused m = CAP__ORDER_REFUSED__INIT;
-    m.why = (char *)(uintptr_t) "expected a command, such as: ask SET x 1";
+    m.why = (char *)(uintptr_t)why;
     m.number = in->order.number;
     out_trace(out, &m.base);
 }
@@ -248,7 +281,7 @@ static const ProtobufCMessageDescriptor *const traces[] = {
     &cap__kept__descriptor,  &cap__order_refused__descriptor, NULL,
 };
 static const char *const logs[] = {"log", NULL};
-static const char *const orders[] = {"ask", NULL};
+static const char *const orders[] = {"ask", "timeout", "sync", NULL};
 
 /* Uses small log segments to speed up recovery, which reads each segment to its end. */
 static void cap_log_options(const ProtobufCMessage *settings, uint32_t log,

@@ -115,7 +115,7 @@ static void broadcast_delta(struct eventual *replica, const struct edit *edits, 
     m.seen = encode_context(seen, out);
     message.kind_case = EVENTUAL__MESSAGE__KIND_CHANGE;
     message.change = &m;
-    eventual_broadcast(replica, &message, out);
+    eventual_send(replica, NODE_NONE, &message, out);
 }
 
 static void emit_changed(const struct command_context *cmd, const struct edit *edit,

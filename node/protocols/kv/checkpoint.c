@@ -61,6 +61,7 @@ static void write_image(struct kv *kv, uint32_t number, struct out *out)
     struct page *p = &kv->machine.table.pages[number];
     struct body body = pack_page(out, p, number, kv->machine.table.n);
     CHECK(body.n > 0); /* TABLE_PAGE_MAX is below what a step may take. */
+    kv_sync_wal(kv, out);
     lsn at = kv->flaw_pages ? out_append(out, LOG_PAGES, RECORD_PAGE, body)
                             : out_append_after(out, LOG_PAGES, LOG_WAL, RECORD_PAGE, body);
     kv->last[LOG_PAGES] = at;

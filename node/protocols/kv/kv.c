@@ -51,7 +51,7 @@ static void log_options(const ProtobufCMessage *settings, uint32_t log, struct l
     *options = (struct log_options){.segment_bytes = s->segment_bytes};
     options->no_checksum = has_flaw(s, KV__FLAW__NO_CHECKSUM);
     options->trusts_cache = has_flaw(s, KV__FLAW__TRUST_CACHE);
-    if (s->sync == KV__SYNC__NEVER)
+    if (s->sync == KV__SYNC__NEVER || (s->sync == KV__SYNC__MANUAL && log == LOG_WAL))
         options->sync = SYNC_NEVER;
     else if (s->sync == KV__SYNC__EACH && log == LOG_WAL)
         options->sync = SYNC_EACH;
@@ -79,6 +79,7 @@ static void init(void *core, const struct core_config *config)
     kv->connections = (struct connections){
         .memory = config->memory, .calls = machine_calls, .about = kv_about, .ctx = kv};
     use_settings(kv, config->settings);
+    kv->manual_sync = kv->settings->sync == KV__SYNC__MANUAL;
 }
 
 /* Of the held replies, which ones still wait. */
@@ -92,8 +93,37 @@ static void release(struct kv *kv)
     kv->waiting_until = all ? LSN_NONE : kv->last[LOG_WAL];
 }
 
+void kv_sync_wal(struct kv *kv, struct out *out)
+{
+    if (kv->manual_sync && kv->last_sync < kv->last[LOG_WAL])
+        kv->last_sync = kv->last[LOG_WAL] =
+            out_append_synced(out, LOG_WAL, RECORD_SYNC, (struct body){NULL, 0});
+}
+
+static void refuse_order(const struct input *in, const char *why, struct out *out)
+{
+    Kv__OrderRefused m = KV__ORDER_REFUSED__INIT;
+    m.why = (char *)(uintptr_t)why;
+    m.number = in->order.number;
+    out_trace(out, &m.base);
+}
+
+static void run_sync_command(struct kv *kv, const struct input *in, struct out *out)
+{
+    if (in->order.n > 0)
+        refuse_order(in, "sync takes no arguments", out);
+    else if (!kv->manual_sync)
+        refuse_order(in, "to sync by hand, set sync=manual and restart the store", out);
+    else
+        kv_sync_wal(kv, out);
+}
+
 static void order(struct kv *kv, const struct input *in, struct out *out)
 {
+    if (bytes_equal(in->order.verb, bytes_str("sync"))) {
+        run_sync_command(kv, in, out);
+        return;
+    }
     if (bytes_equal(in->order.verb, bytes_str("checkpoint")) && in->order.n == 0) {
         checkpoint_begin(kv, out);
         return;
@@ -105,10 +135,7 @@ static void order(struct kv *kv, const struct input *in, struct out *out)
         kv_request(kv, &request, out);
         return;
     }
-    Kv__OrderRefused m = KV__ORDER_REFUSED__INIT;
-    m.why = (char *)(uintptr_t) "expected checkpoint without arguments, or ask SET x 7";
-    m.number = in->order.number;
-    out_trace(out, &m.base);
+    refuse_order(in, "expected checkpoint without arguments, or ask SET x 7", out);
 }
 
 static void step(void *core, const struct input *in, struct out *out)
@@ -245,7 +272,7 @@ static const ProtobufCMessageDescriptor *const traces[] = {
 };
 
 static const char *const logs[] = {[LOG_PAGES] = "pages", [LOG_WAL] = "wal", NULL};
-static const char *const orders[] = {"checkpoint", "ask", NULL};
+static const char *const orders[] = {"checkpoint", "ask", "sync", NULL};
 static const struct fsm_table *const machines[] = {&kv_checkpoint_table, NULL};
 
 const struct core_ops kv_ops = {

@@ -17,8 +17,8 @@
 #include "machine/machine.h"
 
 enum { LOG_PAGES, LOG_WAL };
-enum { RECORD_CHANGE = 1, RECORD_CHECKPOINT_END = 2 }; /* Of the wal. */
-enum { RECORD_PAGE = 1 };                              /* Of the pages. */
+enum { RECORD_CHANGE = 1, RECORD_CHECKPOINT_END = 2, RECORD_SYNC = 3 }; /* Of the wal. */
+enum { RECORD_PAGE = 1 };                                               /* Of the pages. */
 
 enum checkpoint_state { CHECKPOINT_IDLE, CHECKPOINT_WRITING, CHECKPOINT_WAITING };
 
@@ -49,7 +49,9 @@ struct kv {
     lsn durable[2];      /* on disk. */
     uint64_t waiting[2]; /* Bytes of held replies: those up to waiting_until, and later ones. */
     lsn waiting_until;
-    uint64_t asked; /* Requests that came from the `ask` command in this incarnation. */
+    bool manual_sync; /* The logs were opened with sync=manual. */
+    lsn last_sync;    /* The latest RECORD_SYNC of this incarnation. */
+    uint64_t asked;   /* Requests that came from the `ask` command in this incarnation. */
     struct {
         uint64_t replayed;
         uint64_t skipped;
@@ -58,6 +60,11 @@ struct kv {
 };
 
 extern const struct fsm_table kv_checkpoint_table;
+
+/* kv.c */
+/* With sync=manual, syncs the wal by appending an empty record that forces all earlier ones to the
+ * disk. Does nothing under the other policies. */
+void kv_sync_wal(struct kv *kv, struct out *out);
 
 /* request.c */
 void kv_request(struct kv *kv, const struct input *in, struct out *out);

@@ -153,7 +153,7 @@ void recover_record(struct kv *kv, const struct input *in, struct out *out)
         recover_change(kv, in, out);
     else if (in->kind == INPUT_RECORD && in->record.type == RECORD_CHECKPOINT_END)
         recover_end(kv, in, out);
-    else
+    else if (in->kind != INPUT_RECORD || in->record.type != RECORD_SYNC)
         drop(kv, in, out);
 }
 

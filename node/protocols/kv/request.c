@@ -90,7 +90,7 @@ void kv_about(const void *ctx, struct arena *a, struct about *about)
     const char *const values[CONFIG_MAX][2] = {
         {"save", ""},
         {"appendonly", "yes"},
-        {"appendfsync", kv->settings->sync == KV__SYNC__NEVER ? "no" : "always"},
+        {"appendfsync", kv->settings->sync == KV__SYNC__NEVER || kv->manual_sync ? "no" : "always"},
         {"maxmemory", memory},
         {"databases", "1"},
     };

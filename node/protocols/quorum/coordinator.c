@@ -472,6 +472,20 @@ static void run_request_timers(struct quorum *node, struct client_request *reque
                                        : due);
 }
 
+/* Runs `timeout`, which makes the oldest unanswered request expire in this step. That request is
+ * never queued. Returns an error message, or NULL on success. */
+const char *coordinator_handle_timeout_command(struct quorum *node, const struct input *in)
+{
+    struct client_request *oldest = node->lists[false].oldest;
+    if (in->order.n > 0)
+        return "timeout takes no arguments";
+    if (!oldest)
+        return "no request is waiting for a quorum on this node, so nothing can time out";
+    oldest->deadline = node->now;
+    requests_schedule_wakeup(node, node->now);
+    return NULL;
+}
+
 void coordinator_run_timers(struct quorum *node, struct out *out)
 {
     if (node->now < node->requests_deadline)

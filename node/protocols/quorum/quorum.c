@@ -134,12 +134,22 @@ static void on_message(struct quorum *node, const struct input *in, struct out *
         quorum_dispatch_message(node, m, from, node->now, out);
 }
 
-/* Runs `ask`, `race` or `series`, and emits an event if the command is rejected. */
+/* Returns an error message, or NULL on success. */
+static const char *run_user_command(struct quorum *node, const struct input *in, struct out *out)
+{
+    if (resp_word_is(in->order.verb, "ask"))
+        return client_handle_ask_command(node, in, out);
+    if (resp_word_is(in->order.verb, "timeout"))
+        return coordinator_handle_timeout_command(node, in);
+    if (resp_word_is(in->order.verb, "race"))
+        return trials_start_concurrent(node, in);
+    return trials_start_series(node, in);
+}
+
+/* Runs a user's command, and emits an event if it is rejected. */
 static void on_user_command(struct quorum *node, const struct input *in, struct out *out)
 {
-    const char *why = resp_word_is(in->order.verb, "ask") ? client_handle_ask_command(node, in, out)
-                      : resp_word_is(in->order.verb, "race") ? trials_start_concurrent(node, in)
-                                                             : trials_start_series(node, in);
+    const char *why = run_user_command(node, in, out);
     if (!why)
         return;
     Quorum__OrderRefused m = QUORUM__ORDER_REFUSED__INIT;
@@ -264,7 +274,7 @@ static const ProtobufCMessageDescriptor *const traces[] = {
 };
 
 static const char *const logs[] = {"log", NULL};
-static const char *const orders[] = {"ask", "race", "series", NULL};
+static const char *const orders[] = {"ask", "race", "series", "timeout", NULL};
 
 /* Uses small log segments to speed up recovery, which reads each segment to its end. */
 static void quorum_log_options(const ProtobufCMessage *settings, uint32_t log,

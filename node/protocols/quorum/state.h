@@ -228,6 +228,7 @@ void request_start_write(struct quorum *node, struct client_request *request,
                          const struct dvv *context, struct out *out);
 void request_free(struct quorum *node, struct client_request *request);
 void request_mark_replied(struct quorum *node, struct client_request *request, struct out *out);
+const char *coordinator_handle_timeout_command(struct quorum *node, const struct input *in);
 void coordinator_run_timers(struct quorum *node, struct out *out);
 void requests_schedule_wakeup(struct quorum *node, nsec at);
 struct target *request_find_target(struct client_request *request, node_id id, node_id owner);

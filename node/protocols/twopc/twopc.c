@@ -138,11 +138,27 @@ static void on_message(struct twopc *node, const struct input *in, struct out *o
     }
 }
 
-/* Runs `ask`, `veto` or `decide`, and emits an event if the command is rejected. */
+/* Runs `timeout`, which makes the timer of every open transaction on this node expire in this step.
+ * Returns an error message, or NULL on success. */
+static const char *expire_timers(struct twopc *node, const struct input *in)
+{
+    if (in->order.n > 0)
+        return "timeout takes no arguments";
+    if (!node->transactions && !node->local_txns)
+        return "this node has no open transaction, so nothing can time out";
+    for (struct coordinator_txn *txn = node->transactions; txn; txn = txn->next)
+        txn->deadline = node->now;
+    for (struct participant_txn *txn = node->local_txns; txn; txn = txn->next)
+        txn->next_inquiry = node->now;
+    return NULL;
+}
+
+/* Runs a user's command, and emits an event if it is rejected. */
 static void on_user_command(struct twopc *node, const struct input *in, struct out *out)
 {
-    const char *why = resp_word_is(in->order.verb, "ask")
-                          ? client_handle_ask_command(node, in, out)
+    const char *why = resp_word_is(in->order.verb, "ask") ? client_handle_ask_command(node, in, out)
+                      : resp_word_is(in->order.verb, "timeout")
+                          ? expire_timers(node, in)
                           : participant_handle_command(node, in, out);
     if (!why)
         return;
@@ -248,7 +264,7 @@ static const ProtobufCMessageDescriptor *const traces[] = {
 };
 
 static const char *const logs[] = {"log", NULL};
-static const char *const orders[] = {"ask", "veto", "decide", NULL};
+static const char *const orders[] = {"ask", "veto", "decide", "timeout", NULL};
 static const struct fsm_table *const machines[] = {&twopc_transaction_machine,
                                                    &twopc_participant_machine, NULL};
 

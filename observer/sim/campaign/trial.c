@@ -141,12 +141,20 @@ static void take_event(struct run *run, uint32_t node, uint32_t boot, struct byt
     take_entry(run, &e);
 }
 
-/* kv declared its last command, `ask`, after its hashes were published, and declaring it changes
- * nothing in a run. */
+/* Omits the commands that a protocol gained after its hashes were published, because declaring a
+ * command changes nothing in a run. New commands go at the end of the protocol's list. */
 static void omit_later_orders(Orrery__Instance *instance)
 {
-    if (strcmp(instance->protocol, "kv") == 0 && instance->n_orders == 2)
-        free(instance->orders[--instance->n_orders]);
+    static const struct {
+        const char *protocol;
+        size_t n_orders;
+    } published[] = {
+        {"cap", 1}, {"eventual", 3}, {"kv", 1}, {"quorum", 3}, {"twopc", 3},
+    };
+    for (size_t i = 0; i < sizeof published / sizeof published[0]; i++)
+        while (strcmp(instance->protocol, published[i].protocol) == 0 &&
+               instance->n_orders > published[i].n_orders)
+            free(instance->orders[--instance->n_orders]);
 }
 
 /* What a node declares for those who look on, what its states mean and its messages are made of, is

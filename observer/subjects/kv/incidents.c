@@ -38,6 +38,11 @@ static bool never_syncs(const struct tracker *t, uint32_t node)
     return tracker_setting(t, node, "sync") == KV__SYNC__NEVER;
 }
 
+static bool waits_for_sync(const struct tracker *t, uint32_t node)
+{
+    return !never_syncs(t, node) && tracker_setting(t, node, "sync") != KV__SYNC__MANUAL;
+}
+
 static void on_append(struct tracker *t, struct log_story *log, struct bytes append)
 {
     bool changes = wire_number(append, FIELD_TYPE) == RECORD_CHANGE;
@@ -57,7 +62,7 @@ static void on_append(struct tracker *t, struct log_story *log, struct bytes app
     else if (never_syncs(t, t->now.node) && !t->in_task)
         step_append(s,
                     "It never calls fsync, so it does not wait for the record to reach the disk.");
-    else if (t->in_lab_sandbox)
+    else if (t->in_lab_sandbox && waits_for_sync(t, t->now.node))
         step_append(s, "The reply had to wait for fsync.");
 }
 
@@ -65,7 +70,7 @@ static void on_durable(struct tracker *t, struct log_story *log, uint64_t lsn)
 {
     for (uint64_t at = lsn; at > log->durable && log->appended - at < RECORDS_MAX; at--) {
         struct incident *x = incident_get(t, log->records[at % RECORDS_MAX].incident);
-        if (!x || never_syncs(t, t->now.node))
+        if (!x || !waits_for_sync(t, t->now.node))
             continue;
         struct incident_step *s = step_add_event(x, "synced", t->now);
         s->index = at;
