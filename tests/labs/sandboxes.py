@@ -272,6 +272,8 @@ class Rules(unittest.TestCase):
         cases = [
             ("cap", ["link n1 n3 --cut", "kill n2", "write"], "“gate0”. This is a stale read"),
             ("cap", ["cut n3/n1,n2", "link n3 all --no-cut"], r"(?s)Replica 3 cut off.*meets goal 1.*\(AP\)\).*read the new value"),
+            ("cap", ["isolated=3", "isolated=0"], "(?s)Attempt 2.*caught up with “gate1”.*acknowledged “gate2”"),
+            ("eventual-consistency", ["key=likes interval=100 partition=1"], r"Time to converge: \d+ ms"),
             ("cap", ["isolate n3"], "Neither AP nor CP can help"),
             ("cap", ["isolated=1", "design=sure"], "(?s)Attempt 2.*Bob got “gate1”"),
             ("quorum", ["kill n2", "link n4 n1 --cut"], "Read result: failed write"),

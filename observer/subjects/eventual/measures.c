@@ -15,7 +15,23 @@ struct key_history {
     uint32_t agreeing; /* The size of the largest group of changed replicas with the same state. */
     double increments, lowest_total, total;
     uint64_t written_ns, changed_ns, last_event;
+    uint64_t repaired_ns; /* The last repair of a fault before `changed_ns`. */
 };
+
+static bool is_repair(const struct entry *e)
+{
+    if (e->head.body != ORRERY__EVENT__BODY_OPERATOR)
+        return false;
+    Orrery__Operator *m = orrery__operator__unpack(NULL, e->head.payload.len, e->head.payload.base);
+    const Orrery__Command *c = m ? m->command : NULL;
+    bool repairs =
+        c && (c->verb_case == ORRERY__COMMAND__VERB_HEAL ||
+              c->verb_case == ORRERY__COMMAND__VERB_RESTART ||
+              c->verb_case == ORRERY__COMMAND__VERB_RESUME ||
+              (c->verb_case == ORRERY__COMMAND__VERB_LINK && c->link->has_cut && !c->link->cut));
+    orrery__operator__free_unpacked(m, NULL);
+    return repairs;
+}
 
 static bool record_state(struct key_history *h, const char *key, const struct entry *e,
                          const Eventual__Holds *now)
@@ -35,8 +51,11 @@ static struct key_history read_history(struct taking *t)
 {
     struct key_history h = {.lowest_total = HUGE_VAL};
     struct entry e;
+    uint64_t repaired_ns = 0;
     for (uint64_t at = taking_first(t); taking_step(t, &at, &e);) {
-        if (taking_trace_is(t, &e, "eventual.Changed")) {
+        if (is_repair(&e)) {
+            repaired_ns = e.head.mono_ns;
+        } else if (taking_trace_is(t, &e, "eventual.Changed")) {
             struct bytes body = trace_body(e.head.payload);
             Eventual__Changed *m = eventual__changed__unpack(NULL, body.len, body.base);
             if (m && record_state(&h, t->args[0], &e, m->now)) {
@@ -48,7 +67,8 @@ static struct key_history read_history(struct taking *t)
         } else if (taking_trace_is(t, &e, "eventual.Merged")) {
             struct bytes body = trace_body(e.head.payload);
             Eventual__Merged *m = eventual__merged__unpack(NULL, body.len, body.base);
-            (void)record_state(&h, t->args[0], &e, m ? m->now : NULL);
+            if (record_state(&h, t->args[0], &e, m ? m->now : NULL))
+                h.repaired_ns = repaired_ns;
             eventual__merged__free_unpacked(m, NULL);
         }
     }
@@ -83,9 +103,9 @@ static void measure_agreement(struct taking *t)
 static void measure_convergence_time(struct taking *t)
 {
     struct key_history h = read_history(t);
-    double ms = ((double)h.changed_ns - (double)h.written_ns) / 1e6;
+    double ms = ((double)h.changed_ns - fmax((double)h.written_ns, (double)h.repaired_ns)) / 1e6;
     if (require_convergence(t, &h))
-        taking_is(t, ms, "the replicas converged %.0f ms after the last write", ms);
+        taking_is(t, ms, "the replicas converged %.0f ms after the last write or repair", ms);
 }
 
 /* The total can also grow by older increments that were still spreading, which do not count. */
@@ -127,7 +147,7 @@ const struct measure eventual_measures[] = {
      {{"key", 't', true, NULL}},
      measure_convergence_time,
      OF_THE_SPAN,
-     "the time from the last write until all nodes agree"},
+     "the time from the last write or repair until all nodes agree"},
     {"increments-kept",
      "",
      {{"key", 't', true, NULL}},
