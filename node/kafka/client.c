@@ -142,10 +142,14 @@ static void track_responsiveness(struct kafka_client *client, node_id broker,
 {
     if (client->edition < 5)
         return;
+    /* Trying a dead broker again can cost a whole request timeout, so wait at least that long. */
+    uint32_t backoff_ms = UNRESPONSIVE_BACKOFF_MS;
+    if (client->edition >= 6 && client->settings.request_timeout_ms > backoff_ms)
+        backoff_ms = client->settings.request_timeout_ms;
     client->skip_until[broker % CLIENT_BACKOFF_SLOTS] =
         state == LINK_OK        ? 0
         : state == LINK_REMOVED ? NSEC_NEVER
-                                : kafka_client_time_after(client, UNRESPONSIVE_BACKOFF_MS);
+                                : kafka_client_time_after(client, backoff_ms);
     if (state != LINK_OK && broker == kafka_client_any_broker(client))
         rotate_broker(client);
 }

@@ -247,6 +247,18 @@ static void send_offset_commit(struct member *member, struct out *out)
     member->commit_at = time_after(member, member->settings.auto_commit_interval_ms);
 }
 
+const char *member_commit(struct member *member, struct out *out)
+{
+    if (member->state != MEMBER_STABLE)
+        return "only a member of a stable consumer group can commit offsets";
+    if (!member->coordinator)
+        return "the group coordinator is not available";
+    if (member->commit_request)
+        return "the previous commit is still in progress";
+    send_offset_commit(member, out);
+    return member->commit_request ? NULL : "there is no new offset to commit";
+}
+
 /* Leaves the group. A dynamic member sends LeaveGroup, so that the group need not wait for its
  * session to expire. A static member normally leaves silently, so that it can return without a
  * rebalance (KIP-345). */

@@ -106,6 +106,8 @@ bool member_next_change(struct member *member, struct member_change *change);
 bool member_must_pause(const struct member *member);
 /* Marks the records before offset `next` as processed, so that the offset may be committed. */
 void member_set_position(struct member *member, uint32_t partition, int64_t next);
+/* Commits the member's positions now. Returns the reason if it cannot, and NULL otherwise. */
+const char *member_commit(struct member *member, struct out *out);
 
 /* Sends the member's requests that are due, such as heartbeats. Call this at the end of every step.
  * `busy` is true while the application is processing a record. */

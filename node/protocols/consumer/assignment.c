@@ -20,7 +20,7 @@ void assignment_configure(struct consumer *consumer)
         .session_timeout_ms = settings->session_timeout_ms,
         .heartbeat_interval_ms = settings->heartbeat_interval_ms,
         .max_poll_interval_ms = settings->max_poll_interval_ms,
-        .auto_commit = true,
+        .auto_commit = settings->enable_auto_commit,
         .auto_commit_interval_ms = settings->auto_commit_interval_ms};
     /* Appending the client ID gives consumers that share their settings distinct instance IDs. */
     if (settings->group_instance_id[0])

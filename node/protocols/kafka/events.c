@@ -134,11 +134,13 @@ void emit_key_indexed(const struct replica *replica, const struct record *record
     out_detail(out, &event.base);
 }
 
-void emit_record_retained(const struct replica *replica, int64_t offset, struct out *out)
+void emit_record_retained(const struct replica *replica, int64_t offset, int64_t expires_in_ms,
+                          struct out *out)
 {
     Kafka__Kept event = KAFKA__KEPT__INIT;
     SET_PARTITION(event, replica);
     event.offset = offset;
+    event.expires_in_ms = (uint64_t)expires_in_ms;
     out_detail(out, &event.base);
 }
 
@@ -150,6 +152,14 @@ void emit_compaction_finished(const struct replica *replica, int64_t end, uint32
     event.end = end;
     event.kept = kept;
     event.of = total;
+    out_trace(out, &event.base);
+}
+
+void emit_caught_up(const struct replica *replica, struct out *out)
+{
+    Kafka__CaughtUp event = KAFKA__CAUGHT_UP__INIT;
+    SET_PARTITION(event, replica);
+    event.end = replica->log.end;
     out_trace(out, &event.base);
 }
 

@@ -14,6 +14,7 @@ void kafka_default_settings(ProtobufCMessage *settings)
     s->segment_bytes = 1 << 20;
     s->delete_retention_ms = 24 * 3600 * 1000;
     s->min_cleanable_dirty_ratio = 0.5;
+    s->log_cleaner_enable = s->replica_fetcher_enable = true;
     s->records_told = 32;
     s->session_ms = 2000;
     s->alive_ms = 200;

@@ -41,6 +41,9 @@ struct replica {
     int64_t saving_start;
     uint32_t saving_writes;
     uint32_t extra_writes; /* An upper bound on the queued disk writes that truncations added. */
+    /* True if the user has closed the active segment, so that the next batch starts a new one. An
+     * empty segment is not stored, so a restart forgets this. */
+    bool rolled;
     /* The remaining fields are updated whenever the cluster's metadata changes. */
     node_id leader;
     int32_t leader_epoch;
@@ -100,6 +103,11 @@ bool kafka_validate_settings(const ProtobufCMessage *settings, char *why, size_t
 void kafka_log_options(const ProtobufCMessage *settings, uint32_t log, struct log_options *options);
 bool kafka_has_flaw(const struct broker *broker, Kafka__Flaw flaw);
 
+/* --- step_commands.c --- */
+/* Returns false if the command is not a single-step command. Sets *why if it is rejected. */
+bool broker_run_step_command(struct broker *broker, const struct input *in, const char **why,
+                             struct out *out);
+
 /* --- log/replica_log.c --- */
 /* Replays one stored record during recovery, before INPUT_START. */
 void replica_recover(struct broker *broker, const struct input *in, struct out *out);
@@ -116,6 +124,8 @@ void replica_reset_to(struct broker *broker, struct replica *replica, int64_t of
 /* Appends a batch to the replica's log. Returns false if log_index_append() rejects it. */
 bool replica_append(struct broker *broker, struct replica *replica,
                     const struct record_batch *batch, struct bytes client_name, struct out *out);
+/* Closes the active segment. Returns the reason if it cannot, and NULL otherwise. */
+const char *replica_roll(struct replica *replica, struct out *out);
 void replica_truncate(struct broker *broker, struct replica *replica, int64_t offset,
                       struct out *out);
 /* Advances the log start offset to `offset`, and deletes the batches entirely below it. */
@@ -154,12 +164,14 @@ void emit_duplicate_sequence(const struct replica *replica, const struct record_
 void emit_segment_expired(const struct replica *replica, int64_t offset, uint32_t count,
                           int64_t cutoff_ms, struct out *out);
 void emit_segment_rolled(const struct replica *replica, int64_t offset, struct out *out);
+void emit_caught_up(const struct replica *replica, struct out *out);
 void emit_high_watermark(const struct replica *replica, struct out *out);
 void emit_truncated(const struct replica *replica, int64_t old_end, struct out *out);
 void emit_records_removed(const struct replica *replica, int64_t offset, uint32_t count,
                           Kafka__Cleaned__Why why, int64_t stayed_ms, struct out *out);
 void emit_key_indexed(const struct replica *replica, const struct record *record, struct out *out);
-void emit_record_retained(const struct replica *replica, int64_t offset, struct out *out);
+void emit_record_retained(const struct replica *replica, int64_t offset, int64_t expires_in_ms,
+                          struct out *out);
 void emit_compaction_finished(const struct replica *replica, int64_t end, uint32_t kept,
                               uint32_t total, struct out *out);
 void emit_transaction_state(struct bytes id, const struct transaction_metadata *txn,

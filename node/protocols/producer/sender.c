@@ -428,7 +428,7 @@ static void handle_batch_failure(struct producer *producer, uint32_t partition,
         batch->sequence = -1;
         producer->needs_new_id = true;
     }
-    if (is_fatal_error(error))
+    if (is_fatal_error(error) || batch->attempts > producer->settings->retries)
         abandon_batch(producer, partition, at, out);
 }
 

@@ -15,6 +15,7 @@ void producer_default_settings(ProtobufCMessage *settings)
     s->batch_size = 16384;
     s->max_in_flight_requests_per_connection = 5;
     s->request_timeout_ms = 1000;
+    s->retries = INT32_MAX;
     s->retry_backoff_ms = 100;
     s->delivery_timeout_ms = 10000;
     s->metadata_max_age_ms = 1000;

@@ -66,7 +66,7 @@ static void schedule_wakeup(struct worker *worker, nsec deadline)
 
 static void fetch_if_requested(struct worker *worker, struct out *out)
 {
-    if (worker->settings->by_itself || worker->records_requested > 0)
+    if (worker->settings->by_itself || worker->records_requested > 0 || worker->stepping)
         send_fetch(worker, out);
 }
 
@@ -177,16 +177,40 @@ static void start_next_iteration(struct worker *worker)
     worker->step = steps_for_guarantee(worker->settings);
 }
 
+/* Returns true for a step that only prepares the next one. One `step` command runs both. */
+static bool is_preparation(enum step step)
+{
+    return step == STEP_INIT_PRODUCER_ID || step == STEP_PROCESS || step == STEP_BEGIN_TXN;
+}
+
+static void finish_step_command(struct worker *worker, struct out *out)
+{
+    const enum step *next = worker->step;
+    Worker__Stepped event = WORKER__STEPPED__INIT;
+    while (is_preparation(*next))
+        next++;
+    event.next = *next == STEP_FETCH        ? WORKER__STEPPED__NEXT__FETCH
+                 : *next == STEP_PRODUCE    ? WORKER__STEPPED__NEXT__PRODUCE
+                 : *next == STEP_COMMIT_TXN ? WORKER__STEPPED__NEXT__COMMIT_TRANSACTION
+                                            : WORKER__STEPPED__NEXT__COMMIT_OFFSET;
+    out_trace(out, &event.base);
+    worker->steps_requested--;
+}
+
 void pipeline_advance(struct worker *worker, struct out *out)
 {
     while (out_has_room(out)) {
         const enum step *at = worker->step;
+        if (worker->stepping && worker->steps_requested == 0)
+            return;
         if (!worker->step_done)
             run_current_step(worker, out);
         if (!worker->step_done && worker->step == at)
             return;
         if (worker->step_done && *++worker->step == STEP_END)
             start_next_iteration(worker);
+        if (worker->step_done && worker->stepping && !is_preparation(*at))
+            finish_step_command(worker, out);
         worker->step_done = false;
     }
     worker->deadline = worker->now;

@@ -275,7 +275,7 @@ static bool collect_inputs(struct worker *worker, const struct record_batch *bat
 {
     uint32_t limit = worker->settings->max_poll_records;
     if (!worker->settings->by_itself && worker->records_requested < limit)
-        limit = worker->records_requested;
+        limit = worker->stepping ? 1 : worker->records_requested;
     for (uint32_t i = 0; i < batch->count; i++) {
         if (records[i].offset < worker->next_offset)
             continue; /* Skip earlier records, which arrive because batches are sent whole. */
@@ -330,6 +330,10 @@ static int handle_fetch_response(struct worker *worker, const struct kafka_fetch
         emit_records_fetched(worker, out);
     else
         worker->offset = worker->next_offset;
+    if (worker->stepping && worker->steps_requested > 0 && fetched->records.len == 0) {
+        worker->steps_requested = 0;
+        worker_reject_command(worker->step_command, "there is no new record to process", out);
+    }
     return 0;
 }
 

@@ -53,17 +53,46 @@ bool worker_validate_settings(const ProtobufCMessage *settings, char *why, size_
            settings_within("metadata_max_age_ms", s->metadata_max_age_ms, 1, HOUR_MS, why, size);
 }
 
-/* Handles "work N", which asks the worker to process N more records. */
-void worker_handle_command(struct worker *worker, const struct input *in, struct out *out)
+void worker_reject_command(uint64_t number, const char *why, struct out *out)
+{
+    Worker__OrderRefused event = WORKER__ORDER_REFUSED__INIT;
+    event.why = (char *)(uintptr_t)why;
+    event.number = number;
+    out_trace(out, &event.base);
+}
+
+/* Handles "work N", which asks the worker to process N more records. Like handle_step(), it returns
+ * the reason for rejecting the command, or NULL. */
+static const char *handle_work(struct worker *worker, const struct input *in)
 {
     int64_t number;
-    if (in->order.n == 1 && resp_number(in->order.words[0], &number) && number > 0 &&
-        number <= UINT32_MAX / 2 && worker->records_requested <= UINT32_MAX / 2) {
-        worker->records_requested += (uint32_t)number;
-        return;
-    }
-    Worker__OrderRefused event = WORKER__ORDER_REFUSED__INIT;
-    event.why = (char *)(uintptr_t) "work needs the number of records to process, as in 'work 1'";
-    event.number = in->order.number;
-    out_trace(out, &event.base);
+    if (in->order.n != 1 || !resp_number(in->order.words[0], &number) || number <= 0 ||
+        number > UINT32_MAX / 2 || worker->records_requested > UINT32_MAX / 2)
+        return "work needs the number of records to process, as in 'work 1'";
+    worker->records_requested += (uint32_t)number;
+    worker->stepping = false;
+    return NULL;
+}
+
+static const char *handle_step(struct worker *worker, const struct input *in)
+{
+    if (in->order.n > 0)
+        return "step takes no arguments";
+    if (worker->settings->by_itself)
+        return "this worker already runs continuously; set autostart=false first";
+    if (worker->txn.state == TXN_FENCED)
+        return "this worker has been fenced; restart it to continue";
+    worker->steps_requested = worker->stepping ? worker->steps_requested + 1 : 1;
+    worker->stepping = true;
+    worker->records_requested = 0;
+    worker->step_command = in->order.number;
+    return NULL;
+}
+
+void worker_handle_command(struct worker *worker, const struct input *in, struct out *out)
+{
+    const char *why =
+        resp_word_is(in->order.verb, "step") ? handle_step(worker, in) : handle_work(worker, in);
+    if (why)
+        worker_reject_command(in->order.number, why, out);
 }

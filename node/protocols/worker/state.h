@@ -46,6 +46,10 @@ struct worker {
     /* The number of records that the user has asked the worker to process and that are still to be
      * done. */
     uint32_t records_requested;
+    /* True if the latest command was `step`, so the worker stops after each step. */
+    bool stepping;
+    uint32_t steps_requested;
+    uint64_t step_command; /* The number of the latest `step` command. */
 
     node_id coordinator;   /* The group coordinator, or NODE_NONE if it is not known. */
     node_id output_leader; /* The output partition's leader, or NODE_NONE if it is not known. */
@@ -77,6 +81,7 @@ static inline bool worker_is_transactional(const struct worker *worker)
 /* --- settings.c --- */
 void worker_default_settings(ProtobufCMessage *settings);
 bool worker_validate_settings(const ProtobufCMessage *settings, char *why, size_t size);
+void worker_reject_command(uint64_t number, const char *why, struct out *out);
 void worker_handle_command(struct worker *worker, const struct input *in, struct out *out);
 
 /* --- consume_transform_produce.c --- */

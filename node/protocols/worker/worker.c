@@ -11,6 +11,7 @@ static void apply_settings(struct worker *worker, const ProtobufCMessage *settin
 {
     const Worker__Settings *s = (const Worker__Settings *)settings;
     worker->settings = s;
+    worker->stepping = worker->stepping && !s->by_itself;
     /* Point to the new settings' strings, because the old ones are no longer valid. */
     worker->txn.topic = s->results;
     worker->txn.offset.group = s->group_id;
@@ -46,7 +47,7 @@ static void init(void *core, const struct core_config *config)
  * command. Initializing earlier would fence any other worker with the same transactional ID. */
 static bool has_started(const struct worker *worker)
 {
-    return worker->settings->by_itself || worker->records_requested > 0 ||
+    return worker->settings->by_itself || worker->records_requested > 0 || worker->stepping ||
            worker->txn.state != TXN_UNINITIALIZED || worker->offset >= 0;
 }
 
@@ -107,20 +108,13 @@ static void check(const void *core)
 }
 
 static const ProtobufCMessageDescriptor *const traces[] = {
-    &worker__took__descriptor,
-    &worker__sent__descriptor,
-    &worker__wrote__descriptor,
-    &worker__marked__descriptor,
-    &worker__began__descriptor,
-    &worker__failed__descriptor,
-    &writer__named__descriptor,
-    &writer__ended__descriptor,
-    &writer__fenced__descriptor,
-    &worker__order_refused__descriptor,
-    NULL,
+    &worker__took__descriptor,          &worker__sent__descriptor,    &worker__wrote__descriptor,
+    &worker__marked__descriptor,        &worker__began__descriptor,   &worker__failed__descriptor,
+    &writer__named__descriptor,         &writer__ended__descriptor,   &writer__fenced__descriptor,
+    &worker__order_refused__descriptor, &worker__stepped__descriptor, NULL,
 };
 static const struct fsm_table *const machines[] = {&txn_manager_machine, NULL};
-static const char *const orders[] = {"work", NULL};
+static const char *const orders[] = {"work", "step", NULL};
 
 const struct core_ops worker_ops = {
     .name = "worker",

@@ -44,6 +44,8 @@ static const struct event_wording events[] = {
     {"Topic gone", "Topic deleted", 0, "{node} learned that the topic {name} was deleted"},
     {"Topic", "Topic change", 0,
      "{node} learned that the topic {name} has {partitions partition/partitions}"},
+    {"CaughtUp", "Follower caught up", 0,
+     "{node} fetched {topic}-{partition} up to its end at offset {end}"},
     {"Rolled", "New segment", 0,
      "{node} started a new segment of {topic}-{partition} at offset {offset}"},
     {"Noted", "Compaction scan", 0,

@@ -15,6 +15,7 @@ static const struct event_wording events[] = {
     {"Began bookmark", "Position set", 0,
      "{node} resumed partition {partition} at its group's committed offset, {offset}"},
     {"Began", "Position set", 0, "{node} started reading partition {partition} at offset {offset}"},
+    {"Stepped", "Step finished", 0, "{node} finished a step and is waiting for the next command"},
     {"Failed", "Request failed", SHOWN_NEGATIVE, "{node}'s {what} request failed[: {why}]"},
     {0},
 };

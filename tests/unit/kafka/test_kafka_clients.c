@@ -281,6 +281,67 @@ static void changed_settings_make_member_rejoin(void **state)
     free_scene(&s);
 }
 
+/* --- single steps --- */
+
+static void a_producer_gives_up_after_its_retries(void **state)
+{
+    (void)state;
+    struct scene s = start_scene("producer", one_by_one);
+    change_setting(&s, "retries=1");
+    refusals[0] = refusals[1] = refusals[2] = KAFKA_NOT_ENOUGH_REPLICAS;
+    n_refusals = 3;
+    send_command(&s, "send hall a");
+    run_for_ms(&s, 400);
+    assert_int_equal(n_sent, 2);
+    assert_int_equal(count_events(&s, &producer__gave_up__descriptor), 1);
+    free_scene(&s);
+}
+
+static void each_poll_processes_one_record(void **state)
+{
+    static const char *const config[] = {
+        "topic", "t", "paused", "true", "record_ms_min", "0", "record_ms_max", "0", NULL};
+    (void)state;
+    struct scene s = start_scene("consumer", config);
+    append_record(1, "hall", "a");
+    append_record(1, "hall", "b");
+    append_record(1, "hall", "c");
+    send_command(&s, "poll 1");
+    send_command(&s, "poll 1");
+    run_for_ms(&s, 50);
+    assert_int_equal(count_events(&s, &consumer__read__descriptor), 2);
+    assert_read(&s, 1, 1, 1, "b");
+    send_command(&s, "poll"); /* Partition 0 is empty, and the poll does not wait for a record. */
+    run_for_ms(&s, 50);
+    append_record(0, "porch", "d");
+    send_command(&s, "poll 9");
+    send_command(&s, "poll x");
+    send_command(&s, "commit");
+    run_for_ms(&s, 50);
+    assert_int_equal(count_events(&s, &consumer__read__descriptor), 2);
+    assert_int_equal(count_events(&s, &consumer__order_refused__descriptor), 4);
+    free_scene(&s);
+}
+
+static void without_auto_commit_only_the_command_commits(void **state)
+{
+    (void)state;
+    struct scene s = start_member("range");
+    change_setting(&s, "enable_auto_commit=false");
+    send_command(&s, "commit");
+    run_for_ms(&s, 10);
+    assert_request_count(KAFKA_OFFSET_COMMIT, 1);
+    send_command(&s, "commit");
+    assert_int_equal(count_events(&s, &consumer__order_refused__descriptor), 1);
+    append_record(0, "hall", "off");
+    run_for_ms(&s, 100);
+    send_command(&s, "leave");
+    run_for_ms(&s, 100);
+    assert_request_count(KAFKA_LEAVE_GROUP, 1);
+    assert_request_count(KAFKA_OFFSET_COMMIT, 1);
+    free_scene(&s);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -293,6 +354,9 @@ int main(void)
         cmocka_unit_test(eager_rebalance_revokes_all_partitions),
         cmocka_unit_test(cooperative_rebalance_keeps_partitions),
         cmocka_unit_test(changed_settings_make_member_rejoin),
+        cmocka_unit_test(a_producer_gives_up_after_its_retries),
+        cmocka_unit_test(each_poll_processes_one_record),
+        cmocka_unit_test(without_auto_commit_only_the_command_commits),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -151,14 +151,11 @@ static void register_if_needed(struct broker *broker, struct out *out)
 
 /* --- the controller --- */
 
-/* Proposes to fence a broker whose session has expired. The record names the broker epoch and the
+/* Proposes to fence a broker. The record names the broker epoch and the
  * controller epoch, so it has no effect if either has changed by the time it is committed. */
-static void fence_if_expired(struct broker *broker, const struct metadata_broker *registration,
-                             struct out *out)
+static uint64_t propose_fence(struct broker *broker, const struct metadata_broker *registration,
+                              struct out *out)
 {
-    struct broker_session *session = find_or_add_session(broker, registration->node);
-    if (session->fence_proposal || !registration->alive || !session_expired(broker, session))
-        return;
     KafkaMetadata__Leaves leaves = KAFKA_METADATA__LEAVES__INIT;
     KafkaMetadata__Change change = KAFKA_METADATA__CHANGE__INIT;
     leaves.node = registration->node;
@@ -167,7 +164,27 @@ static void fence_if_expired(struct broker *broker, const struct metadata_broker
     leaves.unclean = allows_unclean_election(broker);
     change.kind_case = KAFKA_METADATA__CHANGE__KIND_LEAVES;
     change.leaves = &leaves;
-    session->fence_proposal = metadata_log_propose(broker, &change, out);
+    return metadata_log_propose(broker, &change, out);
+}
+
+static void fence_if_expired(struct broker *broker, const struct metadata_broker *registration,
+                             struct out *out)
+{
+    struct broker_session *session = find_or_add_session(broker, registration->node);
+    if (!session->fence_proposal && registration->alive && session_expired(broker, session))
+        session->fence_proposal = propose_fence(broker, registration, out);
+}
+
+const char *liveness_fence(struct broker *broker, node_id node, struct out *out)
+{
+    const struct metadata_broker *registration = metadata_find_broker(&broker->metadata, node);
+    if (!registration)
+        return "no broker with that number has registered";
+    if (!registration->alive)
+        return "that broker is already fenced";
+    return propose_fence(broker, registration, out)
+               ? NULL
+               : "too many metadata changes are pending; try again later";
 }
 
 /* Returns whether the controller has been silent long enough for this broker to take over. The

@@ -96,6 +96,8 @@ struct broker_liveness {
 void liveness_handle_heartbeat(struct broker *broker, node_id from, const Kafka__Alive *heartbeat,
                                struct out *out);
 void liveness_handle_proposal_result(struct broker *broker, uint64_t proposal_id);
+/* Fences a broker as if its session had expired. Returns the reason if it cannot, or NULL. */
+const char *liveness_fence(struct broker *broker, node_id node, struct out *out);
 void liveness_advance(struct broker *broker, struct out *out);
 nsec liveness_deadline(const struct broker *broker);
 

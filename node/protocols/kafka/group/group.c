@@ -304,6 +304,12 @@ void group_leave(struct group *group, struct group_member *member, nsec now, str
     remove_member(group, member, now, "leaves", KAFKA__MEMBER__WHAT__LEFT, out);
 }
 
+void group_expire_session(struct group *group, struct group_member *member, nsec now,
+                          struct out *out)
+{
+    remove_member(group, member, now, "is silent", KAFKA__MEMBER__WHAT__EXPIRED, out);
+}
+
 /* --- joining --- */
 
 enum kafka_error group_find_member(const struct group *group, struct bytes member_id,
@@ -552,7 +558,7 @@ void group_handle_timeouts(struct group *group, nsec now, struct out *out)
 {
     for (struct group_member *member = group->members; member;)
         if (now >= session_deadline(group, member)) {
-            remove_member(group, member, now, "is silent", KAFKA__MEMBER__WHAT__EXPIRED, out);
+            group_expire_session(group, member, now, out);
             /* Start over, because other members may have been removed too. */
             member = group->members;
         } else {

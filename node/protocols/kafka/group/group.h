@@ -136,6 +136,8 @@ void group_leave(struct group *group, struct group_member *member, nsec now, str
 void group_complete_rebalance(struct group *group, nsec now, struct out *out);
 void group_mark_deleted(struct group *group, nsec now, struct out *out);
 void group_mark_expired(struct group *group, nsec now, struct out *out);
+void group_expire_session(struct group *group, struct group_member *member, nsec now,
+                          struct out *out);
 void group_handle_timeouts(struct group *group, nsec now, struct out *out);
 nsec group_deadline(const struct group *group);
 

@@ -377,7 +377,8 @@ static int64_t max_segment_age_ms(const struct topic_config *config)
 bool replica_append(struct broker *broker, struct replica *replica,
                     const struct record_batch *batch, struct bytes client_name, struct out *out)
 {
-    bool rolls = log_index_should_roll(&replica->log, batch, replica->config.segment_bytes,
+    bool rolls = replica->rolled ||
+                 log_index_should_roll(&replica->log, batch, replica->config.segment_bytes,
                                        max_segment_age_ms(&replica->config));
     if (!log_index_append(&replica->log, batch, rolls))
         return false;
@@ -396,8 +397,9 @@ bool replica_append(struct broker *broker, struct replica *replica,
     lsn at = (must_sync(&replica->config, batch) ? out_append_synced : out_append)(
         out, store_log_number(replica), rolls ? SEGMENT_START : BATCH, (struct body){slices, 2});
     CHECK(at == replica_batch_slice(replica, replica->log.n_batches - 1).at);
-    if (rolls)
+    if (rolls && !replica->rolled)
         emit_segment_rolled(replica, batch->base_offset, out);
+    replica->rolled = false;
     emit_appended(replica, batch, replica->leader != broker->self, out);
     if (replica->leader == broker->self) {
         emit_records(replica, batch, broker->settings->records_told, client_name, out);
@@ -407,6 +409,15 @@ bool replica_append(struct broker *broker, struct replica *replica,
     }
     schedule_log_cleanup(broker);
     return true;
+}
+
+const char *replica_roll(struct replica *replica, struct out *out)
+{
+    if (replica->rolled || replica->log.n_batches == replica->compacted.n)
+        return "the active segment is empty";
+    replica->rolled = true;
+    emit_segment_rolled(replica, replica->log.end, out);
+    return NULL;
 }
 
 /* Handles a completed disk write. This may advance the high watermark, which cannot pass the

@@ -22,6 +22,7 @@ void replica_become_follower(struct broker *broker, struct replica *replica, str
 {
     struct replication *replication = &replica->replication;
     replication->retry_at = broker->now;
+    replication->fetch_requested = false;
     replication->truncating = log_index_latest_epoch(&replica->log) >= 0;
     if (replication->truncating && kafka_has_flaw(broker, KAFKA__FLAW__TRUNCATE_TO_WATERMARK)) {
         replica_truncate(broker, replica, replica->log.high_watermark, out);
@@ -36,7 +37,20 @@ static bool is_ready_to_send(const struct broker *broker, const struct replica *
 {
     return replica->leader != NODE_NONE && replica->leader != broker->self &&
            replica->replication.request_id == 0 &&
+           (broker->settings->replica_fetcher_enable || replica->replication.fetch_requested) &&
            (replica->replication.truncating || replica->written == replica->log.end);
+}
+
+const char *replica_fetch_once(const struct broker *broker, struct replica *replica)
+{
+    if (broker->settings->replica_fetcher_enable)
+        return "this broker already fetches continuously; set replica_fetcher_enable=false first";
+    if (replica->leader == broker->self)
+        return "this broker is the partition's leader";
+    if (replica->leader == NODE_NONE)
+        return "the partition has no leader";
+    replica->replication.fetch_requested = true;
+    return NULL;
 }
 
 static void schedule_retry(const struct broker *broker, struct replica *replica)
@@ -168,6 +182,10 @@ static void append_fetched_batches(struct broker *broker, struct replica *replic
         return;
     }
     replica->replication.just_truncated = false;
+    if (replica->replication.fetch_requested && remaining.len == 0) {
+        replica->replication.fetch_requested = false;
+        emit_caught_up(replica, out);
+    }
     while (remaining.base && out_has_room(out) && record_batch_read(remaining, &batch) == 1) {
         if (!record_batch_checksum_ok(&batch) ||
             !replica_append(broker, replica, &batch, bytes_of(NULL, 0), out)) {

@@ -49,6 +49,7 @@ struct replication {
     /* True if the follower has checked its log against the leader's epochs and has not fetched
      * since. */
     bool just_truncated;
+    bool fetch_requested; /* True while the follower carries out the user's `fetch` command. */
 };
 
 /* Returns the local replica if this broker leads the partition. Otherwise returns NULL and sets
@@ -73,6 +74,9 @@ nsec replica_manager_deadline(const struct broker *broker);
 void replica_manager_check(const struct broker *broker);
 
 void replica_become_follower(struct broker *broker, struct replica *replica, struct out *out);
+/* Makes a follower fetch until it has caught up or the leader changes. Returns the reason if it
+ * cannot, and NULL otherwise. */
+const char *replica_fetch_once(const struct broker *broker, struct replica *replica);
 void replica_fetcher_advance(struct broker *broker, struct out *out);
 nsec replica_fetcher_deadline(const struct broker *broker);
 void handle_offset_for_leader_epoch(struct broker *broker, const struct request_context *context,
