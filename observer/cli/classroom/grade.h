@@ -70,7 +70,7 @@ struct grade_totals {
 struct grade_totals grade_totals(const Orrery__GradeRow *row);
 double grade_max_points(const Orrery__ProblemSet *set);
 /* Returns the row's notes as one string, which the caller frees. If `set` is not NULL, the string
- * also explains each item that earned no points. */
+ * also explains each item that lost points. */
 char *grade_join_notes(const Orrery__GradeRow *row, const Orrery__ProblemSet *set,
                        const char *separator);
 /* The first bytes of the HTML and JSON output. They identify an earlier output file, which is safe

@@ -47,6 +47,8 @@ export interface Commands {
     enough: { args: [passed: number, inconclusive: number]; result: boolean };
     /** Returns a notebook file that records that the assignment was passed. */
     pass: { args: []; result: string };
+    /** Returns a notebook file that records that a test of all scenarios failed in this one. */
+    fail: { args: [scenario: number]; result: string };
 }
 
 export interface Setup {

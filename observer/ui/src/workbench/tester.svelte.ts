@@ -58,7 +58,7 @@ export class Tester {
         return this.outcome.kind === 'live';
     }
 
-    /** Runs every seed of every scenario. If all scenarios pass, it marks the assignment as passed in the notebook. */
+    /** Runs every seed of every scenario. The notebook records a pass, or how far the program got. */
     testAll(code: Code): Promise<void> {
         return this.runWithNewRunner(code, async (runner, setup) => {
             const total = this.scenarios.reduce((sum, scenario) => sum + scenario.seeds, 0);
@@ -147,6 +147,10 @@ export class Tester {
         if (failed) this.outcome = { kind: 'busy', text: `Seed ${seed} did not pass. Looking for the cause…` };
         const report = await first.call('explain', index, seed, 1);
         if (failed && report.verdict === 'proven') throw new Error(slowComputer);
+        const { generation } = this;
+        // The scenarios before this one have passed, which may earn partial credit.
+        if (index > 0 && report.verdict === 'refuted') await this.page.notebookFile?.(await first.call('fail', index));
+        if (generation !== this.generation) return false;
         const intro = failed ? '' : `${inconclusive.length} of ${seeds} seeds were inconclusive, which is too many.`;
         this.showReport(first, { kind: 'report', scenario: name, seed, report, intro });
         return false;
