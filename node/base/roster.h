@@ -10,6 +10,9 @@
 
 /* The size of a buffer for one name, including the terminating NUL. */
 enum { ROSTER_NAME_SIZE = 32 };
+/* The programs may form replica groups, which share the keys. Key k is in shard k % ROSTER_SHARDS.
+ */
+enum { ROSTER_GROUPS_MAX = 4, ROSTER_SHARDS = 4 };
 
 /* The client that sends `init`. The workload's clients start at c1. */
 #define ROSTER_INIT_CLIENT "c0"
@@ -44,6 +47,18 @@ static inline uint32_t roster_clients(const struct roster *r)
 static inline uint32_t roster_services(const struct roster *r)
 {
     return r->nodes + 2;
+}
+
+/* Returns `wanted` if the programs can form that many equally large groups, and otherwise 1. */
+static inline uint32_t roster_group_count(const struct roster *r, uint32_t wanted)
+{
+    return wanted >= 1 && wanted <= ROSTER_GROUPS_MAX && r->nodes % wanted == 0 ? wanted : 1;
+}
+
+/* Returns the group of the program on node `lane`. Groups consist of consecutive nodes. */
+static inline uint32_t roster_group(const struct roster *r, uint32_t lane, uint32_t groups)
+{
+    return (lane - 1) * groups / r->nodes;
 }
 
 /* Returns the node number for a name, or 0 if the name is unknown. */

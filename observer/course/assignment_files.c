@@ -159,7 +159,8 @@ bool assignments_find(struct assignments *list, const char *word, struct buf *er
     assignments_built_in(list, errors);
     for (size_t i = 0; i < list->n; i++) {
         struct assignment *a = list->all[i];
-        if (*word && (strcmp(a->name, word) == 0 || strcmp(a->file->series, word) == 0))
+        bool is_stage = !a->file->extension && strcmp(a->file->series, word) == 0;
+        if (*word && (strcmp(a->name, word) == 0 || is_stage))
             list->all[kept++] = a;
         else
             assignment_free(a);

@@ -105,6 +105,11 @@ static bool validate_text_options(const struct try_options *o, char *why, size_t
         if (!strchr(o->settings[i], '='))
             return fail_with_message(why, why_size, "--set takes KEY=VALUE, not '%.60s'",
                                      o->settings[i]);
+    /* Settings reach only the clients, but the nodes must learn of their groups too. */
+    for (size_t i = 0; i < o->n_settings; i++)
+        if (strncmp(o->settings[i], "groups=", strlen("groups=")) == 0)
+            return fail_with_message(
+                why, why_size, "groups is not a setting; use the scenario key groups instead");
     return validate_consistency_models(o->consistency, why, why_size);
 }
 
@@ -141,8 +146,25 @@ static bool validate_numeric_options(const struct try_options *o, char *why, siz
     return true;
 }
 
+static bool validate_groups(const struct try_options *o, char *why, size_t why_size)
+{
+    const uint32_t groups = o->nemesis.groups;
+    if (groups > ROSTER_GROUPS_MAX)
+        return fail_with_message(why, why_size, "groups is %u, but the limit is %d", groups,
+                                 ROSTER_GROUPS_MAX);
+    if (groups && o->nodes % groups != 0)
+        return fail_with_message(
+            why, why_size, "%u nodes cannot form %u equally large groups; use a multiple of %u",
+            o->nodes, groups, groups);
+    if (groups < 2 && (o->nemesis.faults & NEMESIS_GROUP_PARTITION))
+        return fail_with_message(why, why_size,
+                                 "the fault group-partition needs a scenario with several groups");
+    return true;
+}
+
 bool try_options_check(const struct try_options *options, char *why, size_t why_size)
 {
     return validate_text_options(options, why, why_size) &&
-           validate_numeric_options(options, why, why_size);
+           validate_numeric_options(options, why, why_size) &&
+           validate_groups(options, why, why_size);
 }

@@ -2,16 +2,18 @@
 
 tests/assignments/NAME/cases.txt has these kinds of lines, and comments that start with #:
 
-    source ../OTHER/solution.c              the solution's source (default: solution.c)
+    source ../OTHER/solution.c              the source for the cases below, in C, Python or JavaScript (default: solution.c)
     passes ARGUMENT                         another correct design, which must pass every scenario
     fails ARGUMENT | SCENARIO | PHRASE      a mistake, whose explanation must contain the phrase
 
+Slow solutions save time by naming one seed, as in `passes ARGUMENT | SCENARIO SEED` and `fails ARGUMENT | SCENARIO SEED | PHRASE`.
 The solution receives ARGUMENT on its command line. Without an argument, it must pass. A mistake must fail
 within the scenario's default seeds. This prints "ok WHAT" or "not ok WHAT" for each case."""
 
 import argparse
 import json
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -19,23 +21,29 @@ from pathlib import Path
 from typing import Any
 
 HERE = Path(__file__).resolve().parent
+INTERPRETERS = {".py": ("python", sys.executable), ".js": ("javascript", "node")}
 
 
 class Checker:
     def __init__(self, options: argparse.Namespace, scratch: Path) -> None:
         self.options = options
         self.scratch = scratch
-        self.solution = scratch / "solution"
+        self.solution: list[str | Path] = [scratch / "solution"]
         self.failed = False
 
     def compile(self, source: Path) -> None:
-        subprocess.run(["cc", "-std=c11", "-Wall", "-Wextra", "-Werror", source, "-o", self.solution], check=True)
+        if source.suffix == ".c":
+            subprocess.run(["cc", "-std=c11", "-Wall", "-Wextra", "-Werror", source, "-o", *self.solution], check=True)
+            return
+        language, interpreter = INTERPRETERS[source.suffix]
+        shutil.copy(HERE.parents[1] / "starters" / language / f"orrery{source.suffix}", self.scratch)
+        self.solution = [interpreter, shutil.copy(source, self.scratch)]
 
     def run(self, argument: str, *flags: str) -> dict[str, Any]:
         """Returns the result of the last scenario that ran."""
         command = [self.options.orrery.resolve(), "try", self.options.name, "--json", "--jobs=1", "--no-record", *flags]
         state = {"XDG_STATE_HOME": str(self.scratch), "XDG_RUNTIME_DIR": str(self.scratch)}
-        done = subprocess.run([*command, "--", self.solution, *argument.split()], cwd=self.scratch, env={**os.environ, **state},
+        done = subprocess.run([*command, "--", *self.solution, *argument.split()], cwd=self.scratch, env={**os.environ, **state},
                               stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True, check=False)
         result: dict[str, Any] = json.loads(done.stdout)["scenarios"][-1] if done.stdout else {"verdict": "error"}
         return result
@@ -47,20 +55,26 @@ class Checker:
             print(explanation(result), result.get("nondeterminism", ""), flush=True)
         self.failed |= not good
 
-    def passes(self, argument: str) -> None:
-        result = self.run(argument, "--no-shrink", f"--seeds={self.options.seeds}")
+    def passes(self, argument: str, scenario: str = "") -> None:
+        result = self.run(argument, "--no-shrink", *(select(scenario) if scenario else [f"--seeds={self.options.seeds}"]))
         self.report(result["verdict"] == "proven", f"{argument or 'the solution'} passes", result)
 
     def fails(self, argument: str, scenario: str, phrase: str) -> None:
         # Shrinking has a time limit, so its result would depend on the machine's load.
-        flags = [f"--scenario={scenario}", *([] if self.options.shrink else ["--no-shrink"])]
+        flags = [] if self.options.shrink else ["--no-shrink"]
         if self.options.margin:
-            results = [self.run(argument, *flags, "--seeds=1", f"--seed={seed + 1}") for seed in range(self.options.margin)]
+            results = [self.run(argument, *flags, *select(f"{scenario.split()[0]} {seed + 1}")) for seed in range(self.options.margin)]
             print(f"{argument}: {sum(result['verdict'] == 'refuted' for result in results)} of {len(results)} seeds fail,",
                   f"{sum(explains(result, phrase) for result in results)} with the phrase")
         else:
-            result = self.run(argument, *flags)
+            result = self.run(argument, *flags, *select(scenario))
             self.report(explains(result, phrase), f"{argument} fails with '{phrase}'", result)
+
+
+def select(scenario: str) -> list[str]:
+    """Returns the flags for "SCENARIO" or "SCENARIO SEED"."""
+    name, _, seed = scenario.partition(" ")
+    return [f"--scenario={name}", *(["--sim", "--headless", f"--seed={seed}"] if seed else [])]
 
 
 def failures(result: dict[str, Any]) -> list[dict[str, Any]]:
@@ -86,14 +100,18 @@ def main() -> int:
     parser.add_argument("--margin", type=int, metavar="N", help="count how many of N seeds catch each mistake")
     options = parser.parse_args()
     folder = HERE / options.name
-    lines = ["passes", *(folder / "cases.txt").read_text().splitlines()]
-    cases = [line.strip().partition(" ")[::2] for line in lines if line.strip() and not line.startswith("#")]
+    lines = [line.strip() for line in (folder / "cases.txt").read_text().splitlines() if line.strip() and not line.startswith("#")]
+    if not lines[0].startswith("source"):
+        lines.insert(0, "source solution.c")
+    if not any(line.startswith("passes |") for line in lines):
+        lines.insert(1, "passes")
     with tempfile.TemporaryDirectory() as scratch:
         checker = Checker(options, Path(scratch))
-        checker.compile(folder / dict(cases).get("source", "solution.c").strip())
-        for kind, rest in cases:
+        for kind, _, rest in (line.partition(" ") for line in lines):
             fields = [field.strip() for field in rest.split("|", 2)]
-            if kind != "source" and options.only in (None, fields[0] or "solution"):
+            if kind == "source":
+                checker.compile(folder / fields[0])
+            elif options.only in (None, fields[0] or "solution"):
                 {"passes": checker.passes, "fails": checker.fails}[kind](*fields)  # type: ignore[operator]
         return int(checker.failed)
 

@@ -31,6 +31,13 @@ scenarios:
     fault_interval: 300ms
     settings: timeout_ms=50
 """
+MILESTONES = """items:
+  - programming: ./ids
+    points: 5
+    partial:
+      - {through: calm, points: 1}
+      - {through: brief, points: 2.5}
+"""
 
 
 class Case(unittest.TestCase):
@@ -134,6 +141,10 @@ class Commands(WithSolution):
         self.assertRegex(self.orrery(0, "new both"), r"1\. zebra\.md\s+2\. middle\.md\s+3\. apple\.md")
         self.assertEqual((self.folder / "both/apple.md").read_text(), "# Statement of apple\n")
 
+    def test_the_name_of_a_series_leaves_out_its_extensions(self):
+        self.assertEqual([entry["name"] for entry in json.loads(self.orrery(0, "assignments raft --json"))],
+                         ["raft-election", "raft-replication", "raft-persistence"])
+
     def test_a_failure_is_recorded_and_can_be_repeated(self):
         out = self.attempt(1, "./ids", "name-and-counter")
         self.assertIn("failed in the scenario crashes", self.orrery(0, "notebook"))
@@ -175,6 +186,9 @@ class Commands(WithSolution):
                 ("unique-ids", "unique", "2:11: workload must be one of echo"),
                 ("timeout_ms=50", "[timeout=1, seed=1]", "13:16: there is no setting 'timeout'"),
                 ("name: crashes", "name: calm", "8:11: there is already a scenario called calm"),
+                ("nodes: 2", "groups: 2", "7:13: 3 nodes cannot form 2 equally large groups"),
+                ("[kill]", "[group-partition]", "11:14: the fault group-partition needs a scenario with several groups"),
+                ("timeout_ms=50", "moves=0.5", "13:15: moves needs clients that retry"),
                 ("seeds: 2", "seeds: 0", "3:8: seeds must be between"),
                 ("seeds: 2", "services: [redis]", "3:12: there is no service 'redis'")):
             self.write("bad.yaml", IDS.replace(old, new, 1))
@@ -200,7 +214,7 @@ class Commands(WithSolution):
         self.assertEqual(self.attempt(1, "echo --seeds 1").count("with error 10"), 1)
 
     def test_every_starter_runs_and_says_what_is_missing(self):
-        for name in dict.fromkeys(entry["series"] or entry["name"] for entry in self.built_in()):
+        for name in [*dict.fromkeys(entry["series"] or entry["name"] for entry in self.built_in()), "raft-retries"]:
             self.orrery(0, f"new {name} --language c")
             subprocess.run(["cc", "-Wall", "-Werror", "-o", "node", "node.c"], cwd=self.folder / name, check=True)
             out = self.orrery(1, f"try {name} --no-shrink --no-record -- {name}/node")
@@ -236,6 +250,44 @@ class Rules(WithSolution):
             self.write("results/anna/ids.json", json.dumps(failed))
             row = self.grade("anna.notebook --assignment list.yaml --results results", 0 if total else 1)["Anna"]
             self.assertEqual((row["total"], "tested with Python 3.8" in row["notes"]), (total, not total), row)
+
+    def test_a_failing_program_earns_its_last_milestone(self):
+        self.write("ids/assignment.yaml", IDS.replace("  - name: crashes", "  - {name: brief, duration: 200ms}\n  - name: crashes"))
+        self.write("list.yaml", MILESTONES)
+        self.write("plain.yaml", "items: [{programming: ./ids, points: 5}]")
+        for name, code, mistake in (("Anna", 0, ""), ("Ben", 1, "name-and-counter"), ("Cleo", 1, "counter")):
+            self.write(f"results/{name}/ids.json", self.attempt(code, f"./ids --json --no-shrink --student {name}", mistake, name))
+            self.orrery(0, f"notebook --save {name}.notebook", name)
+        self.write("results/Dan/ids.json", self.attempt(1, "./ids --json --no-shrink --scenario crashes", "name-and-counter"))
+        files = "Anna.notebook Ben.notebook Cleo.notebook"
+        for words, code, totals in (("list.yaml", 0, ["5", "2.5", "0"]), ("plain.yaml", 0, ["5", "0", "0"]),
+                                    ("list.yaml --results results", 1, ["5", "2.5", "0", ""])):
+            rows = self.grade(f"{files} --problem-set {words}", code)
+            self.assertEqual([row["total"] for row in rows.values()], totals, words)
+        self.assertEqual(list(rows["Dan"].values())[2], "0", "a single scenario says nothing about the earlier ones")
+        reason = "it earned partial credit for the scenarios through brief"
+        self.assertIn(reason, rows["Ben"]["notes"])
+        self.orrery(0, f"grade {files} --problem-set list.yaml --page grades.html", "teacher")
+        self.assertRegex((self.folder / "grades.html").read_text(), f"<td>2.5<small>[^<]*{reason}")
+        self.orrery(0, "grade Ben.notebook --problem-set list.yaml --gradescope ben.json", "teacher")
+        [test] = json.loads((self.folder / "ben.json").read_text())["tests"]
+        self.assertEqual((test["score"], test["max_score"], reason in test["output"]), (2.5, 5, True))
+
+    def test_impossible_milestones_name_their_lines(self):
+        self.write("ids/assignment.yaml", IDS.replace("  - name: crashes", "  - {name: brief}\n  - name: crashes"))
+        for old, new, error in (
+                ("brief", "breif", "6:19: ids has no scenario 'breif'; choose from calm,brief,crashes"),
+                ("brief", "crashes", "6:19: crashes is the last scenario"),
+                ("brief", "calm", "6:19: list each milestone once"),
+                ("through: brief, ", "", "6:9: through is missing"),
+                (", points: 2.5", "", "6:9: points is missing"),
+                ("2.5", "6", "6:34: points is 6: a milestone's points are a total, so use more than 1 and at most the item's 5"),
+                ("2.5", "0.5", "6:34: points is 0.5"),
+                ("2.5", "2.555", "6:34: points is 2.555"),
+                ("points: 1}", "points: 1, later: crashes}", "5:43: a milestone has only"),
+                ("programming: ./ids", "walkthrough: raft", "5:9: only a programming item")):
+            self.write("bad.yaml", MILESTONES.replace(old, new))
+            self.assertIn(f"bad.yaml:{error}", self.orrery(2, "grade ids --problem-set bad.yaml"))
 
     def test_grading_runs_no_program_and_merges_results(self):
         self.write("trap", f"#!/bin/sh\ntouch {self.folder}/ran\nexec {self.solution}\n")

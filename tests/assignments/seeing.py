@@ -4,6 +4,7 @@ import json
 import os
 import re
 import shlex
+import shutil
 import subprocess
 import time
 import unittest
@@ -15,9 +16,13 @@ class Program(Case):
     def build(self, assignment):
         subprocess.run(["cc", ROOT / "tests/assignments" / assignment / "solution.c", "-o", self.folder / "node"], check=True)
 
-    def fail_with(self, test, mistake):
+    def copy(self, *paths):
+        for path in paths:
+            shutil.copy(ROOT / path, self.folder)
+
+    def fail_with(self, test, mistake, program="./node"):
         """Returns the report of a failing test, and the account of its first violation."""
-        report = self.orrery(1, f"try {test} --jobs 1 --no-shrink --record {mistake}.orr -- ./node {mistake}")
+        report = self.orrery(1, f"try {test} --jobs 1 --no-shrink --record {mistake}.orr -- {program} {mistake}")
         incidents = json.loads(self.orrery(0, f"incidents {mistake}.orr --json"))["incidents"]
         account = next(incident for incident in incidents if incident.get("evidence"))
         for step in account["steps"]:
@@ -66,6 +71,14 @@ class Failures(Program):
         narration = self.orrery(0, "incidents no-retry.orr --messages")
         self.assertRegex(narration, r"The test partitioned (ann|bo|cy)")
         self.assertNotRegex(narration, r"\bn\d\b|\bYou\b")
+
+    def test_a_lost_reply_its_retry_and_the_move_are_drawn(self):
+        self.copy("tests/assignments/raft-shards/solution.py", "starters/python/orrery.py")
+        _, account = self.fail_with("shard-moves --scenario moves --for 2s --seeds 1", "table-not-moved", "python3 solution.py")
+        drawn = {message["label"]: message for message in account["messages"]}
+        self.assertEqual((drawn["lost reply"]["fate"].lower(), drawn["retry"]["from"]), ("dropped", drawn["lost reply"]["to"]))
+        self.assertIn("freeze_ok", drawn)
+        self.assertRegex(" ".join(step["sentence"] for step in account["steps"]), "that reply was lost.* move shard 0 .* asked")
 
     def test_reported_events_become_sentences(self):
         self.build("raft-election")
@@ -233,6 +246,18 @@ class Sandbox(Program):
     def test_usage(self):
         for line in ["raft-election --", "-- true", "no-such-thing -- true", "raft --bug x -- true", "echo --nodes 999 -- true"]:
             self.orrery(2, f"sandbox {line}")
+
+    def test_a_shard_moves_and_a_request_is_repeated_by_hand(self):
+        self.copy("tests/assignments/shard-moves/solution.js", "starters/javascript/orrery.js")
+        self.start("shard-moves -- node solution.js")
+        first = re.search(r'"value": ?(\d+)', self.orrery(0, "ask n1 retry 4"))[1]
+        self.assertIn("move_ok", self.orrery(0, "ask n3 move 0"))
+        self.assertRegex(self.orrery(0, "ask n1 get 4"), rf'"value": ?{first}\b')
+        self.wait_for("n3 answered the read request")
+        for words, error in (("n3 move 0", "already owns shard 0"), ("n1 move 4", "no shard 4"), ("n1 get -1", "an integer from 0"),
+                             ("n1 write 1", "choose from: add")):
+            self.assertIn(error, self.orrery(1, f"ask {words}"))
+        self.assertIn("every add took effect once", self.finish(0))
 
 
 if __name__ == "__main__":

@@ -6,6 +6,7 @@
 #include "clients.h"
 
 #include "codec/resp.h"
+#include "retry.h"
 
 #include <string.h>
 #include <strings.h>
@@ -145,6 +146,34 @@ static bool apply_arguments(const struct clients *c, struct request *q, struct o
     return valid;
 }
 
+/* A client that retries belongs to no node, so any idle worker can send the request. */
+static bool build_retrying_request(struct clients *c, struct request *q)
+{
+    int64_t number = 0;
+    q->worker = c->workers;
+    while (q->worker < c->workers + c->n_workers && q->worker->rpc)
+        q->worker++;
+    if (q->n_arguments > 1 || (q->n_arguments == 1 && (!resp_number(q->arguments[0], &number) ||
+                                                       number < 0 || number > NUMBER_MAX))) {
+        buf_printf(&q->why, "expected at most one argument, which is an integer from 0 to %d",
+                   NUMBER_MAX);
+    } else if (q->worker == c->workers + c->n_workers) {
+        buf_printf(&q->why, "no client is idle; wait for a reply");
+    } else {
+        c->next_index++;
+        q->worker->node = q->node;
+        q->rpc = retry_build_manual(c, q->worker, q->type, (uint32_t)number, &q->fields, &q->why);
+    }
+    return q->rpc != NULL;
+}
+
+static bool build_request(struct clients *c, struct request *q, struct out *out)
+{
+    if (c->settings.retry_ms)
+        return build_retrying_request(c, q);
+    return draw_request(c, q) && (q->n_arguments == 0 || apply_arguments(c, q, out));
+}
+
 void clients_handle_ask(struct clients *c, const struct input *in, struct out *out)
 {
     struct request q = {0};
@@ -159,7 +188,7 @@ void clients_handle_ask(struct clients *c, const struct input *in, struct out *o
         buf_printf(&q.why, "the clients %s",
                    c->phase == WORKLOAD__PHASE__WAITING ? "are still waiting for the nodes to start"
                                                         : "have stopped sending requests");
-    } else if (draw_request(c, &q) && (q.n_arguments == 0 || apply_arguments(c, &q, out))) {
+    } else if (build_request(c, &q, out)) {
         q.worker->manual = true;
         q.worker->command = in->order.number;
         q.worker->index = c->next_index - 1;

@@ -35,6 +35,8 @@ static struct try_options assignment_options(const struct assignment *a)
         o.recovery = a->tests[i].recovery > o.recovery ? a->tests[i].recovery : o.recovery;
     }
     o.nodes = o.nodes < USUAL_NODES_MAX ? o.nodes : USUAL_NODES_MAX;
+    if (o.nemesis.groups)
+        o.nodes = a->tests[0].nodes;
     return o;
 }
 

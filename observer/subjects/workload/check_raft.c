@@ -306,14 +306,32 @@ static void check_state_machine_safety(struct run *r)
             property_explain(
                 p, "Check that recovery rebuilds exactly the log that the node had, without the "
                    "entries that it had replaced. If it does, check the replication.");
-        property_explain(
-            p,
-            "A follower must check the previous entry's term, replace conflicting "
-            "entries, and commit an entry only after confirming that it matches the leader's log.");
+        property_explain(p,
+                         "A follower must check the previous entry's term, replace conflicting "
+                         "entries, and commit an entry only after confirming that it matches the "
+                         "leader's log.%s",
+                         r->replaces_disk ? " Also check how indexes are computed after a snapshot."
+                                          : "");
     }
     property_pass(r, PROPERTY_STATE_MACHINE, applied.n,
                   "all nodes applied the same entries in the same order");
     free(applied.all);
+}
+
+/* Points out a snapshot that took a node back between the events `before` and `x`. */
+static void explain_old_snapshot(const struct run *r, struct property *p,
+                                 const struct reported *before, const struct reported *x)
+{
+    const struct reported *old =
+        p ? reports_find_last(r, 1 << RAFT_INSTALLED, x->node, before->event, x->event) : NULL;
+    if (!old || old->index >= before->index)
+        return;
+    property_explain(p,
+                     "At %s, it had installed a snapshot that ends at entry %" PRId64
+                     ", although it had already applied entry %" PRId64
+                     ". A node must ignore a snapshot that is older than its own state.",
+                     phrase_time(old->ns).text, old->index, before->index);
+    property_cite_event(p, old->event);
 }
 
 static void check_order_of_entries(struct run *r, const struct selection *commits)
@@ -340,6 +358,8 @@ static void check_order_of_entries(struct run *r, const struct selection *commit
                                  : "No leader had reported a 'committed' event with this index or "
                                    "a higher one.");
             cite_both_events(p, repeated ? before : x, x);
+            if (repeated)
+                explain_old_snapshot(r, p, before, x);
         }
         last[x->node] = *x;
     }
@@ -450,7 +470,7 @@ static void check_recoveries(struct run *r)
                  commit.event && x->index < commit.index && node <= r->roster.nodes; node++)
                 check_recovered_logs(r, nodes, nodes[node].recovery.index);
         }
-        if (x->kind != RAFT_STORED)
+        if (x->kind != RAFT_STORED && x->kind != RAFT_INSTALLED)
             check_recovery_reported(r, x->node, x->boot, x->event, m);
         if (x->kind == RAFT_VOTED && (!m->vote.event || x->term > m->vote.term))
             m->vote = *x;
@@ -470,7 +490,8 @@ static void explain_history(struct run *r, struct property *p, const struct sele
     const struct call *c = p->subject;
     const struct reported *own = NULL, *newest = NULL;
     size_t elections = 0;
-    if (!p->used || p->verdict != VERDICT_REFUTED || !c || run_find_refused_write(r, c))
+    if (!p->used || p->verdict != VERDICT_REFUTED || !c || r->retrying ||
+        run_find_refused_write(r, c))
         return;
     for (size_t i = 0; i < leaders->n; i++) {
         const struct reported *x = &leaders->all[i];

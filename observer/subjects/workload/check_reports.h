@@ -16,6 +16,7 @@ enum report_kind {
     RAFT_COMMITTED,
     RAFT_APPLIED,
     RAFT_STORED,
+    RAFT_INSTALLED,
     TXN_PREPARED,
     TXN_COMMITTED,
     TXN_ABORTED,
@@ -78,6 +79,9 @@ struct selection reports_select(const struct run *r, uint32_t kinds,
 /* Returns whether all events are present. If any are missing, marks the property as
  * inconclusive. */
 bool reports_complete(struct run *r, enum property_id id);
+/* Returns the node's last event of one of the `kinds` between two events, or NULL. */
+const struct reported *reports_find_last(const struct run *r, uint32_t kinds, uint32_t node,
+                                         uint64_t after, uint64_t before);
 struct phrase phrase_group(const struct run *r, const struct period *p, uint32_t group);
 
 static inline int compare_numbers(int64_t a, int64_t b)

@@ -32,6 +32,7 @@ const fieldsWithJson = new Map([
     ['workload.Operation', ['request', 'reply']],
     ['workload.SetupFailed', ['request', 'reply']],
     ['workload.Ignored', ['body']],
+    ['workload.Retry', ['reply']],
 ]);
 
 /** The fields of an event that hold JSON text. */
@@ -58,6 +59,9 @@ export function parseObject(text: string): Record<string, unknown> {
 
 export const isRaftWorkload = (workload: string): boolean => workload === 'raft-kv' || workload === 'leader-election';
 
+/** The shards of a store with several replica groups (see node/base/roster.h). */
+export const shards = [0, 1, 2, 3];
+
 const store = { Write: 'write', Read: 'read' };
 const accumulator = { Add: 'add', Read: 'read' };
 const transactions = { 'Run a transaction': 'txn' };
@@ -81,10 +85,13 @@ const requestButtons: Record<string, Record<string, string>> = {
     bank: { Transfer: 'transfer', 'Read balances': 'read' },
 };
 
+const retryButtons = { Add: 'add', 'Add with a lost reply': 'retry', Get: 'get' };
+
 /** Returns the buttons for a live run of a user's program. */
 export function programActions(nodes: readonly NodeStatus[]): SandboxAction[] {
     const settings = nodes.at(-2)?.settings ?? [];
-    const workload = settings.find((setting) => setting.startsWith('workload='))?.split('=')[1] ?? '';
+    const setting = (key: string): string => settings.find((pair) => pair.startsWith(`${key}=`))?.split('=')[1] ?? '';
+    const buttons = Number(setting('retry_ms')) > 0 ? retryButtons : (requestButtons[setting('workload')] ?? {});
     const action = (place: Place, label: string, command: string, role = ''): SandboxAction =>
         create(SandboxActionSchema, { place, label, commands: [command], role });
     const finish = action(Place.TOOLBAR, 'Finish and check', 'do clients finish');
@@ -95,10 +102,13 @@ export function programActions(nodes: readonly NodeStatus[]): SandboxAction[] {
         ...(hasLeader ? ['Pause', 'Kill'] : []).map((verb) =>
             action(Place.FIRST_STEP, `${verb} the leader`, `${verb.toLowerCase()} leader`),
         ),
-        ...Object.entries(requestButtons[workload] ?? {}).flatMap(([label, type]) => [
+        ...Object.entries(buttons).flatMap(([label, type]) => [
             action(Place.TOOLBAR, label, `ask {node} ${type}`, 'leader'),
             action(Place.NODE_MENU, `${label} here`, `ask {node} ${type}`),
         ]),
+        ...(Number(setting('groups')) > 1 ? shards : []).map((shard) =>
+            action(Place.NODE_MENU, `Move shard ${shard} here`, `ask {node} move ${shard}`),
+        ),
         finish,
     ];
 }

@@ -2,7 +2,7 @@
 // what the node reported.
 import { list, many } from '../../model/format';
 import { isDead } from '../../model/processes';
-import { isRecord, parseObject } from '../../model/program';
+import { isRecord, parseObject, shards } from '../../model/program';
 import { Failure, Type, type Operation } from '../../wire/gen/workload_pb';
 import { processLabel } from '../shared/cluster';
 import { roundDuration } from '../shared/labels';
@@ -21,7 +21,7 @@ export const legends: Record<string, string> = {
     bank: 'A node is in doubt from its yes vote until it reports the outcome.',
 };
 
-const envelope = ['type', 'msg_id', 'in_reply_to'];
+const envelope = ['type', 'msg_id', 'in_reply_to', 'client', 'seq'];
 const toText = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value));
 const valuesOf = (body: Record<string, unknown>): string[] =>
     Object.entries(body).flatMap(([key, value]) => (envelope.includes(key) ? [] : [toText(value)]));
@@ -76,6 +76,7 @@ function describeAccount(s: Test, p: Program, at: number): Caption[] {
 function requestLabel(operation: Operation): string {
     const request = parseObject(operation.request);
     if (typeof request.txn === 'number') return `coordinator of transaction ${request.txn}`;
+    if (operation.f === 'move') return `move shard ${toText(request.shard)}`;
     const { key, ...rest } = request;
     return [operation.f, ...(key === undefined ? [] : [`k${toText(key)}`]), ...valuesOf(rest)].join(' ');
 }
@@ -99,6 +100,14 @@ function describeRequest(s: Test, p: Program, at: number): Caption[] {
     ];
 }
 
+function describeShards(s: Test, p: Program): Caption[] {
+    if (s.groups < 2) return [];
+    const group = Math.floor(((p.node - 1) * s.groups) / programList(s).length);
+    const owned = shards.filter((shard) => (s.movedTo[shard] ?? shard % s.groups) === group);
+    const names = owned.length > 0 ? `shard${owned.length > 1 ? 's' : ''} ${owned.join(', ')}` : 'no shard';
+    return [{ text: `group ${group}: ${names}` }];
+}
+
 function describeState({ state }: Program): Caption[] {
     const fields = Object.entries(parseObject(state?.text ?? '')).map(([key, value]) => `${key}: ${toText(value)}`);
     return state ? [{ text: fields.join(', ') || state.text }] : [];
@@ -112,5 +121,5 @@ export function nodeCaptions(s: Test, p: Program, at: number): Caption[] {
     if (s.workload === 'detector') return describeSuspects(s, p, at);
     if (s.workload === 'broadcast') return [...describeValues(s, p), ...describeState(p)];
     if (s.workload === 'bank') return [...describeRequest(s, p, at).slice(0, 1), ...describeAccount(s, p, at)];
-    return [...describeRequest(s, p, at), ...describeState(p)];
+    return [...describeShards(s, p), ...describeRequest(s, p, at), ...describeState(p)];
 }

@@ -50,6 +50,8 @@ export interface Usage {
 
 export interface Test {
     workload: string;
+    groups: number; // The number of replica groups, or 0.
+    movedTo: Record<number, number>; // For each shard that has moved, the group of its last successful move.
     traffic: Traffic;
     broadcasts: unknown[]; // The latest values that nodes have acknowledged.
     lastRead?: Operation;
@@ -102,11 +104,26 @@ function onMessage(before: Test, h: Happening): Test {
     }));
 }
 
+/** A client that retries may get its reply from another node than the one that it asked first. */
+function followRetries(s: Test, { id, node }: Operation): Test {
+    const first = Object.values(s.nodes).find((p) => p.node !== node && p.observed.request?.operation.id === id);
+    if (!first) return s;
+    const { request, ...rest } = first.observed;
+    const left = updateProgram(s, first.node, () => ({ observed: rest }));
+    return updateProgram(left, node, (p) => ({
+        observed: { ...p.observed, request: request && { ...request, round: '', repliers: [] } },
+    }));
+}
+
 function onOperation(before: Test, operation: Operation, ns: number): Test {
-    const s = updateProgram(before, operation.node, (p) => ({
+    const s = updateProgram(followRetries(before, operation), operation.node, (p) => ({
         observed: observeOperation(p.observed, operation, ns, before.workload),
     }));
     if (operation.type !== Type.OK) return s;
+    if (operation.f === 'move') {
+        const { shard, to } = parseObject(operation.request);
+        return { ...s, movedTo: { ...s.movedTo, [Number(shard)]: Number(to) } };
+    }
     if (operation.f !== 'broadcast') return operation.f === 'read' ? { ...s, lastRead: operation } : s;
     return { ...s, broadcasts: [...s.broadcasts, parseObject(operation.request).message].slice(-broadcastsMax) };
 }
@@ -153,6 +170,7 @@ export function apply(before: Test, h: Happening): Test {
             return {
                 ...s,
                 workload: h.instance?.settings.find((pair) => pair.key === 'workload')?.value ?? '',
+                groups: Number(h.instance?.settings.find((pair) => pair.key === 'groups')?.value ?? 0),
                 progress: { ...(h.message as unknown as Progress), node: h.node, event },
             };
         case 'service.NodeView':
@@ -181,6 +199,8 @@ export const external: Reducer<Test> = {
     ],
     initial: {
         workload: '',
+        groups: 0,
+        movedTo: {},
         traffic: noTraffic,
         broadcasts: [],
         nodes: {},

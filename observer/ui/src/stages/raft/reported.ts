@@ -15,9 +15,10 @@ const toCount = (value: unknown): number | undefined =>
 export function commandLabel(command: unknown): string {
     if (command === null || command === undefined) return noOp;
     if (!isRecord(command)) return typeof command === 'string' ? command : JSON.stringify(command);
-    const { type, key, value, from, to } = command;
+    const { type, key, value, from, to, delta } = command;
     const [name, text] = [`k${JSON.stringify(key)}`, JSON.stringify];
-    if (key !== undefined && type === 'read') return `read ${name}`;
+    if (key !== undefined && (type === 'read' || type === 'get')) return `${type} ${name}`;
+    if (key !== undefined && type === 'add') return `${name}+${text(delta)}`;
     if (key !== undefined && type === 'write') return `${name}=${text(value)}`;
     if (key !== undefined && type === 'cas') return `${name} ${text(from)}→${text(to)}`;
     return typeof type === 'string' ? type : 'entry';
