@@ -244,18 +244,19 @@ sandbox:
     row: [{if: "{action} > 1", say: Your command}, {if: "{view} = 1", say: "{vocabulary}, “{text}”"}, "“{text}”"]
     found:
       - {if: "{split.bytes} > 0", say: "{vocabulary} turned {split.bytes|byte|bytes} into {encoded.count|token|tokens}"}
-      - {if: "{glove.terms} > 0 and {glove.nearest} > 0", say: "The sum is closest to “{glove.nearest}”"}
+      - {if: "{glove.terms} > 0 and {glove.nearest} > 0", say: "The other word closest to the sum is “{glove.nearest}”"}
       - {if: "{glove.nearest} > 0", say: "“{glove.example}” is closest to “{glove.nearest}”"}
       - There is no vector to compare
     tell:
       - {of: encoded, at: characters, if: "{split.bytes} > 0", say: "Each byte starts as one [token], and [byte-pair encoding] merges pairs within each word."}
       - {of: encoded, at: merged, if: "{split.digit_cuts} > 0", say: "{vocabulary} cuts numbers into groups of up to three digits."}
       - {of: encoded, at: merged, if: "{split.split_characters} > 0", say: "{split.split_characters|character is|characters are} still split, because the [vocabulary] has no merge for the remaining bytes."}
-      - {of: encoded, at: merged, if: "{split.split_characters} = 0 and {split.split_chunks} > 0", say: "“{split.costliest}” needs {split.costliest_tokens} [subwords], because only frequent strings get their own token. A leading space is part of the string."}
+      - {of: encoded, at: merged, if: "{split.split_characters} = 0 and {split.split_chunks} > 0", say: "“{split.costliest}” needs {split.costliest_tokens} [subwords], because only frequent strings get their own token."}
       - {of: encoded, at: ids, if: "{split.bytes} > 0", say: "The model reads only the [token IDs]. A larger [vocabulary] usually needs fewer tokens, but more [embeddings]."}
       - {of: glove, at: table, if: "{glove.missing} >= 0", say: "These pretrained GloVe [embeddings] belong to whole words, not to GPT's tokens."}
       - {of: glove, at: example, if: "{glove.example} > 0", say: "Words that occur in similar contexts have a high [cosine similarity], even if they are opposites."}
-      - {of: glove, at: example, if: "{glove.terms} > 0 and {glove.nearest} > 0", say: "A direction can represent a relationship. Apart from your own words, “{glove.nearest}” has the highest [cosine similarity] to the sum."}
+      - {of: glove, at: example, if: "{glove.terms} > 0 and {glove.nearest} > 0", say: "The search skips your own words. The sum's [cosine similarity] is {glove.similarity} to “{glove.nearest}” and {glove.term_similarity} to your “{glove.nearest_term}”."}
+      - {of: glove, at: similarity, if: "{glove.terms} > 0 and {glove.nearest} > 0", say: "A direction can represent a relationship, but it can also reflect a stereotype in the training text."}
       - {of: glove, at: missing, if: "{glove.missing} > 0", say: "“{glove.first_missing}” is [out-of-vocabulary], because this table holds only 20,000 common English words of two or more letters."}
   actions:
     - name: tokenize
@@ -283,4 +284,4 @@ sandbox:
   experiments:
     - {goal: GPT-2 learned mostly from English. Find a vocabulary that keeps “␣gracias” in one token., reached: "{whole} > 0", show_me: vocabulary=o200k}
     - {goal: Find a character that needs more than one token. Try a rare script or a rare emoji., reached: "{split.split_characters} > 0", show_me: "text='The king has a 🦩' vocabulary=o200k"}
-    - {goal: "In Word vectors, “paris - france + italy” gives “rome”. Write an analogy that gives “queen”.", reached: "{queens} > 0 and {glove.terms} >= 3 and {glove.subtractions} > 0", show_me: "text='king - man + woman' view=vectors"}
+    - {goal: "In Word vectors, “paris - france + italy” gives “rome”. Write an analogy that gives “queen”.", reached: "{queens} > 0 and {glove.terms} >= 3 and {glove.subtractions} > 0 and {glove.term_similarity} < 0.9", show_me: "text='king - man + woman' view=vectors"}

@@ -16,6 +16,8 @@
 enum old_bug {
     /* hashing: The old owners deleted keys whose receiver had been removed during a migration. */
     BUG_DELETES_LAST_COPY = 6,
+    /* tokenization: A sum of word vectors did not report how close it stayed to its own terms. */
+    BUG_OMITS_NEAREST_TERM = 6,
 };
 
 static inline bool replays_bug(uint32_t edition, enum old_bug bug)

@@ -261,12 +261,19 @@ class Rules(unittest.TestCase):
                 "text='你好🦩 café'": "3 characters are still split",
                 "text=1234567 vocabulary=cl100k": "up to three digits",
                 "text='king - xyzzy' view=vectors": "“xyzzy” is out-of-vocabulary",
+                "text='king - man + man' view=vectors": "to your “king”",
+                "text='doctor - man + woman' view=vectors": "stereotype",
                 "do n1 vectors king-man+woman": "meets goal 3",
             },
         }
         for lab, cases in causes.items():
             for cause, printed in zip(cases.values(), play(lab, *cases).stdout.split("> Attempt")[1:], strict=True):
                 self.assertIn(cause, printed)
+
+    def test_terms_that_cancel_are_no_analogy(self) -> None:
+        sums = ("princess - cat + cat", "princess - monday + tuesday")
+        printed = play("tokenization-embeddings", *(f"text='{words}' view=vectors" for words in sums)).stdout
+        self.assertEqual((printed.count("is “queen”") >= 2, "meets goal 3" in printed), (True, False), printed)
 
     def test_the_replicated_stores_explain_attempts_under_faults(self) -> None:
         cases = [

@@ -522,7 +522,7 @@ static const char *dispatch_command(struct module *m, const struct input *in, st
     if (verb_is(in, "vectors"))
         return word_vectors_emit(m->config->files[FILE_GLOVE],
                                  m->tokenizers[TOKENIZATION__LIST__OWN].classes,
-                                 arguments_join(in, out), out);
+                                 arguments_join(in, out), m->config->edition, out);
     if (verb_is(in, "embed"))
         return handle_embed_command(m, in, out);
     if (verb_is(in, "explain"))

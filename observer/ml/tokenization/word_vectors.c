@@ -2,6 +2,7 @@
 
 #include "base/check.h"
 #include "base/utf8.h"
+#include "core/old_bugs.h"
 #include "ml/tokenization/events.h"
 #include "ml/tokenization/letters.h"
 
@@ -188,6 +189,24 @@ static void solve_sum(struct lookup *l)
     }
 }
 
+/* If the sum is almost identical to one of its terms, the other terms have canceled each other. */
+static void find_nearest_term(struct lookup *l)
+{
+    double squares = 0, best = -INFINITY;
+    for (int k = 0; k < DIMENSIONS; k++)
+        squares += (double)l->sum.values[k] * (double)l->sum.values[k];
+    for (const struct word *w = l->words; w < l->words + l->event.n_words; w++) {
+        double product = 0;
+        for (int k = 0; k < DIMENSIONS; k++)
+            product += (double)w->values[k] * (double)l->sum.values[k];
+        if (product > best) {
+            best = product;
+            l->event.nearest_term = w->message.word;
+        }
+    }
+    l->event.term_similarity = round(100 * best / sqrt(squares)) / 100;
+}
+
 /* Frequent words such as "the" make poor examples. */
 static const struct word *rarest_word(const struct lookup *l)
 {
@@ -199,7 +218,7 @@ static const struct word *rarest_word(const struct lookup *l)
 }
 
 const char *word_vectors_emit(const struct core_file *table, const uint8_t *classes,
-                              struct bytes text, struct out *out)
+                              struct bytes text, uint32_t edition, struct out *out)
 {
     if (!table || !is_valid_table(table->bytes))
         return "the file glove.bin is missing or damaged; reinstall Orrery";
@@ -213,6 +232,8 @@ const char *word_vectors_emit(const struct core_file *table, const uint8_t *clas
     l->event.words = l->messages;
     if (read_words(l, text, out) && !l->event.missing && !l->event.omitted)
         solve_sum(l);
+    if (l->event.answer && !replays_bug(edition, BUG_OMITS_NEAREST_TERM))
+        find_nearest_term(l);
     if (l->event.n_words == 0)
         return "word vectors need at least one word, such as king";
     const struct word *example = l->event.sum ? &l->sum : rarest_word(l);

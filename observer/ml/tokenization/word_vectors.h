@@ -12,6 +12,6 @@
  * event also has its result. `table` may be NULL, and `classes` comes from letters_fill_classes().
  * Returns an error message, or NULL on success. */
 const char *word_vectors_emit(const struct core_file *table, const uint8_t *classes,
-                              struct bytes text, struct out *out);
+                              struct bytes text, uint32_t edition, struct out *out);
 
 #endif

@@ -30,7 +30,8 @@ function drawRow(
     if (isExample) mark('example');
     if (word.values.length === 0) {
         if (!s.markers.has('missing')) mark('missing');
-        return s.text(own.x + 7 * f, y, 'This word is not in the table.', { align: 'start', size: 0.9 });
+        const why = word.word.length === 1 ? 'This table omits one-letter words.' : 'This word is not in the table.';
+        return s.text(own.x + 7 * f, y, why, { align: 'start', size: 0.9 });
     }
     s.vector(inset(own, 0, 0, 0, 7 * f), word.values);
     const columns = others.width < 460 ? 3 : 4;
@@ -62,13 +63,16 @@ function drawAnalogy(s: Sketch, { words, sum, answer }: WordVectors, area: Box):
     const [across, side] = [unit(minus(a.values, b.values)), minus(c.values, b.values)];
     const down = unit(minus(side, across, dot(side, across)));
     const box = inset(area, (s.small ? 1.6 : 3) * f, s.small ? 4 * f : 0.25 * area.width, 3.2 * f);
-    const fractionAlong = (axis: Vector, { values }: WordVector): number => {
+    const extent = (axis: Vector): { middle: number; size: number } => {
         const all = [a, b, c, sum, answer].map((word) => dot(word.values, axis));
-        return (dot(values, axis) - Math.min(...all)) / (Math.max(...all) - Math.min(...all));
+        return { middle: (Math.max(...all) + Math.min(...all)) / 2, size: Math.max(...all) - Math.min(...all) };
     };
+    const [width, height] = [extent(across), extent(down)];
+    // Both axes have the same scale, so that similar words are drawn close together.
+    const scale = Math.min(box.width / width.size, box.height / height.size);
     const at = (word: WordVector): Point => ({
-        x: box.x + box.width * fractionAlong(across, word),
-        y: box.y + box.height * fractionAlong(down, word),
+        x: center(box).x + scale * (dot(word.values, across) - width.middle),
+        y: center(box).y + scale * (dot(word.values, down) - height.middle),
     });
     const shortOf = (word: WordVector): Point => ({ ...at(word), x: at(word).x - 7 });
     s.arrow(at(b), shortOf(a), { tone: 'blue', stroke: 2 });
@@ -77,8 +81,11 @@ function drawAnalogy(s: Sketch, { words, sum, answer }: WordVectors, area: Box):
     for (const word of [a, b, c, sum, answer]) {
         const tone = word === answer ? 'accent' : 'ink';
         s.circle(at(word), 4, { tone, fill: word === sum ? 0 : 1 });
-        s.text(at(word).x, at(word).y + (word === c || word === sum ? f : -f), word.word || 'sum', {
+        // Each label takes its own side, because the points can be close together.
+        const rise = word === answer ? 0 : word === c || word === sum ? -f : f;
+        s.text(at(word).x + (word === answer ? 0.7 * f : 0), at(word).y - rise, word.word || 'sum', {
             tone,
+            align: word === b || word === c ? 'end' : 'start',
             halo: true,
         });
     }
