@@ -32,6 +32,7 @@ function(orrery_cores library folder table)
     set(here ${CMAKE_CURRENT_SOURCE_DIR}/${folder})
     set(out ${CMAKE_CURRENT_BINARY_DIR}/${folder})
     file(GLOB sources CONFIGURE_DEPENDS RELATIVE ${here} ${here}/*/*.c ${here}/*/*/*.c)
+    list(FILTER sources EXCLUDE REGEX "/engine/") # The command line uses it too, so it stays visible.
     list(TRANSFORM sources REPLACE "/.*" "" OUTPUT_VARIABLE names)
     list(REMOVE_DUPLICATES names)
     list(FILTER names INCLUDE REGEX "${ORRERY_ONLY}")

@@ -47,5 +47,5 @@ message and every change of state as it happens.")
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 # This plugin is loaded at run time, so dpkg-shlibdeps cannot detect it.
 set(CPACK_DEBIAN_PACKAGE_DEPENDS libwebsockets-evlib-uv)
-set(CPACK_DEBIAN_PACKAGE_RECOMMENDS xdg-utils)
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "xdg-utils, curl")
 include(CPack)

@@ -8,6 +8,10 @@ set(ORRERY_PAGE_DIR ${PROJECT_BINARY_DIR}/page CACHE PATH "Where the page is bui
 file(MAKE_DIRECTORY ${ORRERY_PAGE_DIR}/data)
 configure_file(${PROJECT_SOURCE_DIR}/observer/ml/copyright ${ORRERY_PAGE_DIR}/data/copyright COPYONLY)
 configure_file(${PROJECT_SOURCE_DIR}/observer/ml/glove.bin ${ORRERY_PAGE_DIR}/data/glove.bin COPYONLY)
+# DistilBERT has the same license as Orrery, so its notice is followed by that text.
+file(READ ${PROJECT_SOURCE_DIR}/observer/ml/distilbert/NOTICE notice)
+file(READ ${PROJECT_SOURCE_DIR}/LICENSE apache_license)
+file(CONFIGURE OUTPUT ${ORRERY_PAGE_DIR}/data/distilbert-license.txt CONTENT "@notice@\n@apache_license@" @ONLY)
 find_program(BIBLE bible)
 if(BIBLE AND NOT EXISTS ${ORRERY_PAGE_DIR}/data/king-james.txt)
     execute_process(COMMAND ${BIBLE} -f gen1:1-rev22:21 COMMAND sed "s/^[^ ]* //"

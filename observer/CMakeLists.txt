@@ -45,6 +45,9 @@ set_source_files_properties(cluster/installed.c PROPERTIES COMPILE_DEFINITIONS
 observer_module(agent observer_io $<TARGET_NAME_IF_EXISTS:node_seal> PkgConfig::SODIUM)
 observer_module(ml node_core)
 orrery_cores(observer_ml ml modules_all)
+if(ORRERY_TAB)
+    target_compile_options(observer_ml PRIVATE -O3 -msimd128) # For DistilBERT's engine.
+endif()
 observer_module(sim observer_cluster observer_check observer_ml node_core node_store)
 observer_module(io observer_cluster PkgConfig::UV)
 observer_module(storage observer_io observer_check PkgConfig::UTF8PROC)
@@ -99,7 +102,7 @@ if(ORRERY_TAB)
 endif()
 observer_module(terminal observer_timeline PkgConfig::NCURSES)
 observer_module(web observer_runs PkgConfig::WEBSOCKETS PkgConfig::SODIUM PkgConfig::ZLIB)
-observer_module(cli observer_course observer_terminal observer_figure observer_web observer_page)
+observer_module(cli observer_course observer_terminal observer_figure observer_web observer_page PkgConfig::YAJL)
 # Minizip's folder has a crypt.h that would hide the system's, so only one file searches it.
 target_link_libraries(observer_cli INTERFACE $<LINK_ONLY:PkgConfig::MINIZIP>)
 list(TRANSFORM MINIZIP_INCLUDE_DIRS PREPEND -isystem OUTPUT_VARIABLE minizip_includes)

@@ -2,6 +2,7 @@
 
 #include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -15,4 +16,12 @@ void installed_folder(const char *name, char *out, size_t size)
     if (!slash || access(out, R_OK) != 0)
         (void)snprintf(out, size, "%s/%s",
                        strcmp(name, "data") == 0 ? ORRERY_BUILT_FILES : ORRERY_CHECKOUT, name);
+}
+
+bool cache_folder(char *out, size_t size)
+{
+    const char *cache = getenv("XDG_CACHE_HOME"), *home = getenv("HOME");
+    if (cache && *cache)
+        return (size_t)snprintf(out, size, "%s/orrery", cache) < size;
+    return home && *home && (size_t)snprintf(out, size, "%s/.cache/orrery", home) < size;
 }

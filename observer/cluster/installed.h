@@ -3,10 +3,14 @@
 #ifndef ORRERY_CLUSTER_INSTALLED_H
 #define ORRERY_CLUSTER_INSTALLED_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 /* Writes the absolute path of "labs", "assignments", "starters" or "data". In a browser, these
  * folders are at the root. */
 void installed_folder(const char *name, char *out, size_t size);
+/* Writes the path of the user's folder for downloaded data, which may not exist yet. Returns false
+ * if the user has no home folder. */
+bool cache_folder(char *out, size_t size);
 
 #endif

@@ -4,6 +4,7 @@
 
 #include "base/now.h"
 #include "registry/version.h"
+#include "sim/world/modules.h"
 
 #include <stdio.h>
 
@@ -36,7 +37,10 @@ static void relived(struct session *s)
         return;
     const char *run = past_forked(s->options.past)->run;
     const Orrery__SharedRun *shared = past_shared(s->options.past);
-    if (shared)
+    char lack[200];
+    if (sim_lacks_data(s->options.groups, s->options.n_groups, lack, sizeof lack))
+        snprintf(sentence, sizeof sentence, "this run cannot be repeated here: %s", lack);
+    else if (shared)
         snprintf(sentence, sizeof sentence,
                  "this run differs from the one in the link: Orrery %.20s created the link, and "
                  "this version, %s, behaves differently at %.3f s",

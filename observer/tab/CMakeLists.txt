@@ -29,3 +29,10 @@ set_source_files_properties(../storage/notebook.c TARGET_DIRECTORY observer_stor
 add_executable(seeds.wasm EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/tab/seeds.c)
 target_link_libraries(seeds.wasm PRIVATE warnings observer_sim observer_tab all_subjects)
 target_link_options(seeds.wasm PRIVATE ${link_options})
+
+# The same command checks that DistilBERT's engine gives the same bits as in native code.
+add_executable(transformer.wasm EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/tab/transformer.c)
+target_include_directories(transformer.wasm PRIVATE ${PROJECT_SOURCE_DIR}/tests)
+target_link_libraries(transformer.wasm PRIVATE warnings observer_ml)
+target_link_options(transformer.wasm PRIVATE ${link_options})
+add_dependencies(seeds.wasm transformer.wasm)

@@ -69,6 +69,11 @@ run_benches() {
         need_packages_of_site
         { build_site && build_for_tab seeds.wasm; } || exit 1
     fi
+    if [[ " ${names[*]} " == *" distilbert "* ]]; then
+        need_packages_of_site
+        need_packages "be compared with ONNX Runtime" 'python3-venv python:ensurepip'
+        build_for_tab transformer.wasm || exit 1
+    fi
     if [[ " ${names[*]} " == *" limits "* ]]; then
         need_packages "be tested" "$packages_to_test"
         build_with_tests 'unit_tests cluster_tests' || exit 1

@@ -31,6 +31,7 @@ install_for_tests() {
     if needed containers && [ "$(id -u)" = 0 ]; then need_packages "be tested in containers" "$packages_of_containers$(docker_client_package)"; fi
     if needed engines && [ "$(id -u)" = 0 ]; then need_packages "be tested on Kubernetes and Swarm" "$packages_of_engines"; fi
     if needed manifests; then need_packages "validate its manifests" "$packages_of_manifests"; fi
+    if needed curl; then need_packages "test the model's download" 'curl command:curl'; fi
     if needed yaml; then need_packages "play random commands in its tasks" "$packages_of_yaml"; fi
 }
 

@@ -20,6 +20,7 @@ KINDS = {
     "web": "the web server",
     "client": "real Redis and Kafka clients",
     "browser": "the page's types and modules, and the page in Chromium",
+    "model": "the pretrained language model and its installation",
     "tab": "the simulator compiled to WebAssembly",
     "manual": "every command in the README and the manual",
     "container": "the deployment manifests, and the Compose file under a private Docker engine",
@@ -153,6 +154,7 @@ class Catalog:
             *self.own_nodes(),
             *self.platforms(),
             *self.assignments(),
+            *self.pretrained_model(),
             *self.webassembly(),
             *self.fuzzers(),
             *self.sanitized(),
@@ -363,9 +365,16 @@ class Catalog:
         for file in self.find("tests/browser/*/*.test.ts"):
             yield vitest(file.name, Suite.BY_NAME, True, f"browser/{file.parent.name}/{file.name}")
 
+    def pretrained_model(self) -> Iterator[Test]:
+        for name, suite, load in (("install", Suite.DEFAULT, Load.COMPUTES), ("real", Suite.EXTENDED, Load.HEAVY)):
+            for script in self.find(f"tests/model/{name}.py"):
+                yield Test(f"model/{name}", [sys.executable, "-B", script], suite, load, ("curl",))
+
     def webassembly(self) -> Iterator[Test]:
         # Node can crash if it collects garbage inside a fast WASI call, so fast calls are off.
         node: list[str | Path] = ["node", "--no-warnings", "--no-turbo-fast-api-calls", self.root / "tests/tab/run.mjs"]
+        for _ in self.find("tests/tab/transformer.c"):
+            yield Test("tab/distilbert", [*node, self.build / "tab/observer/tab/transformer.wasm"], Suite.EXTENDED, needs=("tab",))
         for protocol in self.protocols:
             count = str(len(self.pinned(protocol, "seed")))
             yield Test(

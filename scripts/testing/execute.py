@@ -97,7 +97,7 @@ class Executor:
 
     def spawn(self, test: Test, command: list[str | Path], scratch: Path) -> tuple[int, str, float]:
         """Returns the exit code, the output and the processor time."""
-        private = {name: str(scratch) for name in ("TMPDIR", "XDG_STATE_HOME", "XDG_RUNTIME_DIR")}
+        private = {name: str(scratch) for name in ("TMPDIR", "XDG_STATE_HOME", "XDG_RUNTIME_DIR", "XDG_CACHE_HOME")}
         environment = {**self.environment, **test.environment, **private, MARK: self.mark + test.name}
         # Tests in real time run beside those that only compute, and must get a processor first.
         priority = ["nice", "-n", "15"] if test.load == Load.COMPUTES else ["env"]

@@ -407,6 +407,10 @@ PAGES = {
         Step("./orrery package", skip=MINUTES),
         Step("sudo apt install ./build/packages/orrery_*.deb", skip="it changes the machine"),
     ],
+    "docs/model.md": [
+        Step("./orrery model install", skip="tests/model/real.py downloads the model"),
+        Step('./orrery model fill "The _ of Japan is Tokyo."', skip="tests/model/real.py runs it"),
+    ],
     "docs/site.md": [
         Step("./orrery site lab", skip=MINUTES),
         Step("python3 -m http.server --directory lab", skip="it serves the result of the previous command"),

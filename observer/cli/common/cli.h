@@ -108,6 +108,8 @@ int new_main(const struct cli_command *c, int argc, char **argv);
 int sim_main(const struct cli_command *c, int argc, char **argv);
 int check_main(const struct cli_command *c, int argc, char **argv);
 int figure_main(const struct cli_command *c, int argc, char **argv);
+extern const struct opt model_opts[];
+int model_main(const struct cli_command *c, int argc, char **argv);
 int end_main(const struct cli_command *c, int argc, char **argv);
 int completion_main(const struct cli_command *c, int argc, char **argv);
 int help_main(const struct cli_command *c, int argc, char **argv);

@@ -3,7 +3,9 @@
 #include "base/errors.h"
 #include "core/listing.h"
 #include "core/registry.h"
+#include "ml/distilbert/engine/weights.h"
 #include "ml/modules.h"
+#include "sim/world/files.h"
 
 #include <stdio.h>
 
@@ -52,6 +54,35 @@ bool sim_unmixed(const struct cluster_group *groups, size_t n, char *why, size_t
     (void)snprintf(why, why_size,
                    "a cluster cannot mix AI modules, which run inside the observer, with protocols "
                    "that run as nodes");
+    return false;
+}
+
+static bool module_lacks_data(const struct core_ops *ops, char *why, size_t why_size)
+{
+    const struct core_file *files[FILES_MAX] = {0};
+    const char *missing = NULL;
+    struct weights weights;
+    for (size_t i = 0; ops && ops->files && ops->files[i]; i++) {
+        files[i] = sim_file(ops->files[i]);
+        missing = files[i] ? missing : ops->files[i];
+    }
+    if (ops && ops->files == weight_files) {
+        const char *problem = weights_open(&weights, files);
+        (void)snprintf(why, why_size, "it needs DistilBERT, but %s", problem ? problem : "");
+        return problem != NULL;
+    }
+    if (missing)
+        (void)snprintf(why, why_size, "it needs the data file %s, which is not installed here",
+                       missing);
+    return missing != NULL;
+}
+
+bool sim_lacks_data(const struct cluster_group *groups, size_t n, char *why, size_t why_size)
+{
+    for (size_t g = 0; g < n; g++)
+        for (size_t i = 0; i < groups[g].n_instances; i++)
+            if (module_lacks_data(module_find(groups[g].instances[i].protocol), why, why_size))
+                return true;
     return false;
 }
 

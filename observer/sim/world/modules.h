@@ -14,6 +14,8 @@ bool sim_module(const char *name); /* Whether a module is called that. */
 bool sim_has_modules(const struct cluster_group *groups, size_t n);
 /* Modules beside protocols are refused with a sentence. */
 bool sim_unmixed(const struct cluster_group *groups, size_t n, char *why, size_t why_size);
+/* Whether a data file of these groups' modules is missing. If so, `why` says how to get it. */
+bool sim_lacks_data(const struct cluster_group *groups, size_t n, char *why, size_t why_size);
 void sim_modules_print(void); /* One line for each module, on stdout. */
 /* 0, or negative and a sentence for a command that has no meaning there. */
 int sim_module_refuses(const Orrery__Command *command, char *why, size_t why_size);

@@ -15,6 +15,7 @@ const titles = new Map([
     ['kafka', 'Kafka'],
     ['tokenization', 'Tokenization'],
     ['attention', 'Attention'],
+    ['distilbert', 'DistilBERT'],
     ['backpropagation', 'Backpropagation'],
     ['producer', 'Kafka Producer'],
     ['consumer', 'Kafka Consumer'],

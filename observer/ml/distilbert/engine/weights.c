@@ -1,0 +1,29 @@
+#include "ml/distilbert/engine/weights.h"
+
+const char *const weight_files[] = {"distilbert-tokens.bin", "distilbert-lower.bin",
+                                    "distilbert-upper.bin", NULL};
+
+/* Packing gives the same bytes on every machine. Recordings and links depend on these bytes, so a
+ * different layout would need new file names. */
+static const struct {
+    size_t size;
+    uint32_t crc32c;
+} expected[WEIGHT_FILES] = {
+    {sizeof(struct token_table), 0xab2a092f},
+    {sizeof(struct lower_weights), 0x2211d1e5},
+    {sizeof(struct upper_weights), 0x05b79ae8},
+};
+
+const char *weights_open(struct weights *weights, const struct core_file *const *files)
+{
+    for (int i = 0; i < WEIGHT_FILES; i++) {
+        if (!files[i])
+            return "the model is not installed; run 'orrery model install' to download it (268 MB)";
+        if (files[i]->bytes.len != expected[i].size || files[i]->checksum != expected[i].crc32c)
+            return "the installed model is damaged; run 'orrery model install' to replace it";
+    }
+    weights->tokens = (const void *)files[0]->bytes.base;
+    weights->lower = (const void *)files[1]->bytes.base;
+    weights->upper = (const void *)files[2]->bytes.base;
+    return NULL;
+}

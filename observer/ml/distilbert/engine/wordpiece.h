@@ -1,0 +1,26 @@
+/* WordPiece, the tokenizer of BERT's uncased models. It lowercases the text, removes accents, and
+ * splits the text into words at spaces and punctuation. It then spells each word with the longest
+ * tokens that it knows. The IDs are the same as those of Hugging Face's `transformers`. */
+#ifndef ORRERY_ML_DISTILBERT_WORDPIECE_H
+#define ORRERY_ML_DISTILBERT_WORDPIECE_H
+
+#include "ml/distilbert/engine/weights.h"
+
+enum { TOKEN_PADDING = 0, TOKEN_UNKNOWN = 100, TOKEN_START, TOKEN_END, TOKEN_BLANK };
+
+struct sentence {
+    size_t n; /* The number of tokens, including the start and end markers. */
+    uint32_t ids[TOKENS_MAX];
+    struct span {
+        size_t start, end;
+    } words[TOKENS_MAX]; /* The bytes of the text that each token's whole word came from. */
+    size_t blanks;       /* The number of blanks. */
+    size_t blank;        /* The position of the last blank, or 0 if there is none. */
+};
+
+/* Tokenizes valid UTF-8. "[MASK]" is a blank, and so is "_" if `underscore_is_blank` is set. If
+ * `n` exceeds TOKENS_MAX afterward, only the first tokens were stored. */
+void wordpiece_encode(const struct token_table *table, struct bytes text, bool underscore_is_blank,
+                      struct sentence *sentence);
+
+#endif
