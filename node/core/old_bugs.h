@@ -14,6 +14,10 @@
 
 /* Each value is the edition that fixed the bug. */
 enum old_bug {
+    /* cap: Every pending request counted as a new key, and only 256 requests could be pending. */
+    BUG_REFUSES_PIPELINES = 6,
+    /* A store without transactions ran the commands between MULTI and EXEC, and refused EXEC. */
+    BUG_RUNS_REFUSED_TRANSACTION = 6,
     /* hashing: The old owners deleted keys whose receiver had been removed during a migration. */
     BUG_DELETES_LAST_COPY = 6,
     /* tokenization: A sum of word vectors did not report how close it stayed to its own terms. */

@@ -1,6 +1,7 @@
 #include "machine/connection.h"
 
 #include "base/check.h"
+#include "core/old_bugs.h"
 #include "machine/machine_impl.h"
 
 #include <stdio.h>
@@ -176,6 +177,11 @@ void connections_close(struct connections *all, client_id client)
     memory_free(all->memory, c);
 }
 
+static bool has_transactions(const struct connections *all)
+{
+    return call_find(all->calls, bytes_str("multi")) != NULL;
+}
+
 void connection_run_multi(struct run *r)
 {
     if (r->connection->multi) {
@@ -183,6 +189,7 @@ void connection_run_multi(struct run *r)
         return;
     }
     r->connection->multi = true;
+    r->connection->dirty = !has_transactions(r->all);
     reply_simple(r, "OK");
 }
 
@@ -237,7 +244,9 @@ void connection_run_exec(struct run *r)
     }
     end_multi(r->all, c);
     unwatch(r->all, c);
-    reply_error(r, "EXECABORT Transaction discarded because of previous errors.");
+    reply_error(r, has_transactions(r->all)
+                       ? "EXECABORT Transaction discarded because of previous errors."
+                       : "EXECABORT This store has no transactions, so none of the commands ran.");
 }
 
 /* As much of the words as Redis repeats. */
@@ -261,7 +270,10 @@ static void unknown_command(struct run *r)
 
 static void queue(struct run *r, struct bytes frame)
 {
-    if (r->connection->queued == MACHINE_CALLS_MAX)
+    if (r->connection->dirty && !has_transactions(r->all))
+        reply_error(r, "ERR this store has no transactions, so the command did not run; send it "
+                       "outside MULTI");
+    else if (r->connection->queued == MACHINE_CALLS_MAX)
         reply_error(r, "ERR a transaction can have at most 65536 commands");
     else if (add_queued(r, frame))
         reply_simple(r, "QUEUED");
@@ -290,6 +302,10 @@ static bool answer(struct run *r, struct bytes frame)
 {
     struct connection *c = r->connection;
     r->kind = call_find(r->all->calls, r->args[0]);
+    /* Clients send a whole transaction before they read a reply, so even a store without
+     * transactions must recognize one, in order to refuse all of its commands. */
+    if (!r->kind && !replays_bug(r->all->edition, BUG_RUNS_REFUSED_TRANSACTION))
+        r->kind = call_find((const struct call_kind *const[]){exec_calls, NULL}, r->args[0]);
     if (!r->kind) {
         unknown_command(r);
     } else if (!call_arity_ok(r->kind, r->n)) {

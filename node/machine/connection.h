@@ -51,6 +51,7 @@ struct connections {
     uint32_t limit;
     const struct call_kind *const *calls; /* Tables of the protocol's own commands, up to NULL. */
     const char *hint;                     /* What to ask instead of an unknown command; or NULL. */
+    uint32_t edition;                     /* Only a store without transactions must set this. */
     void (*about)(const void *ctx, struct arena *a, struct about *about); /* May be asked. */
     const void *ctx;
     struct connection **buckets;

@@ -104,7 +104,9 @@ static void cap_init(void *core, const struct core_config *config)
                                                  ? replica->settings->primary
                                                  : replica->n_voters) -
                                             1];
+    replica->edition = config->edition;
     replica->connections = (struct connections){.memory = config->memory,
+                                                .edition = config->edition,
                                                 .limit = CLIENTS_MAX,
                                                 .calls = cap_calls,
                                                 .hint = "there are GET and SET"};

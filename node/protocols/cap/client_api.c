@@ -5,6 +5,7 @@
 #include "base/check.h"
 #include "codec/resp.h"
 #include "core/history.h"
+#include "core/old_bugs.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -171,7 +172,8 @@ static const char *validate_request(struct cap *replica, const struct machine_ca
         return "ERR a key has at most 32 bytes here, and a value 128";
     if (is_write && !register_can_accept_key(replica, call->args[1]))
         return "ERR there is room for 64 keys";
-    return replica->n_requests == REQUESTS_MAX ? "ERR too much is under way, try again" : NULL;
+    uint32_t limit = replays_bug(replica->edition, BUG_REFUSES_PIPELINES) ? 256 : REQUESTS_MAX;
+    return replica->n_requests == limit ? "ERR too much is under way, try again" : NULL;
 }
 
 /* Queues a client's request. The request starts once the same client's earlier requests have

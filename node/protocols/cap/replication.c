@@ -3,6 +3,7 @@
 #include "protocols/cap/state.h"
 
 #include "base/check.h"
+#include "core/old_bugs.h"
 
 #include <string.h>
 
@@ -17,10 +18,28 @@ struct tagged_value *register_find(struct cap *replica, struct bytes key)
     return NULL;
 }
 
+/* A pending write reserves room for its key. */
 bool register_can_accept_key(struct cap *replica, struct bytes key)
 {
-    return register_find(replica, key) ||
-           replica->n_registers + replica->n_requests < KEYS_PER_REPLICA;
+    struct bytes reserved[KEYS_PER_REPLICA];
+    uint32_t n = 0;
+    if (register_find(replica, key))
+        return true;
+    if (replays_bug(replica->edition, BUG_REFUSES_PIPELINES))
+        return replica->n_registers + replica->n_requests < KEYS_PER_REPLICA;
+    for (uint32_t i = 0; i < replica->n_requests && n < KEYS_PER_REPLICA; i++) {
+        struct bytes other = text_bytes(&replica->requests[i].key);
+        if (!replica->requests[i].is_write || register_find(replica, other))
+            continue;
+        if (bytes_equal(other, key))
+            return true;
+        uint32_t at = 0;
+        while (at < n && !bytes_equal(reserved[at], other))
+            at++;
+        if (at == n)
+            reserved[n++] = other;
+    }
+    return replica->n_registers + n < KEYS_PER_REPLICA;
 }
 
 static struct tagged_value *find_requested_register(struct cap *replica,

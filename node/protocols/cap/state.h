@@ -17,7 +17,7 @@ enum {
      * may accept different keys. */
     KEYS_PER_REPLICA = 64,
     REGISTERS_MAX = REPLICAS_MAX * KEYS_PER_REPLICA,
-    REQUESTS_MAX = 256,
+    REQUESTS_MAX = 4096,
 };
 
 struct text {
@@ -62,6 +62,7 @@ struct cap {
     const struct mode_ops *mode;
     const Cap__Settings *settings;
     bool local_reads, write_first, wait_for_all, tell_once; /* These enable injected bugs. */
+    uint32_t edition;
     node_id self;
     node_id members[REPLICAS_MAX];
     uint32_t n_members;

@@ -84,6 +84,7 @@ static void hashing_init(void *core, const struct core_config *config)
     node->n_members = config->n_members;
     node->retry_at = NSEC_NEVER;
     node->connections = (struct connections){.memory = config->memory,
+                                             .edition = config->edition,
                                              .limit = CLIENTS_MAX,
                                              .calls = hashing_calls,
                                              .hint = "there are GET, SET, DEL and WHERE"};

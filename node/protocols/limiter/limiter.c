@@ -12,6 +12,7 @@ static void init(void *core, const struct core_config *config)
     n->memory = config->memory;
     n->self = config->self;
     n->connections = (struct connections){.memory = config->memory,
+                                          .edition = config->edition,
                                           .limit = UINT32_MAX, /* The client port has its own. */
                                           .calls = limiter_calls,
                                           .hint = "this is a rate limiter, ask it CL.THROTTLE"};

@@ -75,6 +75,7 @@ static void quorum_init(void *core, const struct core_config *config)
         add_member(node, config->members[i]);
     node->connections =
         (struct connections){.memory = config->memory,
+                             .edition = config->edition,
                              .limit = CLIENTS_MAX,
                              .calls = quorum_calls,
                              .hint = "this store supports GET, SET, DEL and SIBLINGS"};
