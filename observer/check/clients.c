@@ -438,9 +438,54 @@ static void take_found(struct clients_check *cs, const struct entry *e)
 
 /* --- the judge --- */
 
-static void refute(struct clients_check *cs, const struct operations *least)
+/* Returns the event that completed the last write to the key before `o` began, or 0. */
+static uint64_t last_write_before(const struct clients_check *cs, const struct operation *o,
+                                  uint32_t key)
+{
+    uint64_t last = key < cs->linear.n_keys ? cs->linear.last_write[key] : 0;
+    for (uint32_t i = 0; cs->whole && i < cs->history.operations.n; i++) {
+        const struct operation *w = cs->history.operations.all[i];
+        if (!w->stays && w->completed < o->invoked && w->complete_event > last &&
+            operation_touches(w, key))
+            last = w->complete_event;
+    }
+    return last;
+}
+
+/* A single operation contradicts only the state before it, so this shows that state, and cites the
+ * writes that led to it. */
+static void refute_by_state(struct clients_check *cs, struct finding *f, const struct operation *o,
+                            const uint32_t *base)
+{
+    struct buf text = {0};
+    uint64_t events[FINDING_EVENTS_MAX];
+    uint32_t n = 0, shown = 0;
+    history_print_operation(&cs->history, o, &text);
+    for (const struct action *a = o->actions; base && a < o->actions + o->n; a++) {
+        if (base[a->key] == VALUE_ANY || (a->kind == ACTION_READ && base[a->key] == a->value))
+            continue;
+        buf_printf(&text, shown++ ? " and" : "; earlier operations had left");
+        history_print_key(&cs->history, a->key, &text);
+        buf_printf(&text, " with ");
+        history_print_value(&cs->history, base[a->key], &text);
+        uint64_t write = last_write_before(cs, o, a->key);
+        if (write && n + 1 < FINDING_EVENTS_MAX && (n == 0 || write != events[n - 1]))
+            events[n++] = write;
+    }
+    events[n++] = o->complete_event;
+    f->at_ns = o->complete_ns;
+    finding_refute(f, events, n, "no write explains the result of this operation: %.*s",
+                   (int)text.len, (const char *)text.base);
+    buf_free(&text);
+}
+
+static void refute(struct clients_check *cs, const struct operations *least, const uint32_t *base)
 {
     struct finding *f = check_find(cs->check, "history", "linearizable");
+    if (least->n == 1) {
+        refute_by_state(cs, f, least->all[0], base);
+        return;
+    }
     struct buf text = {0};
     uint64_t events[FINDING_EVENTS_MAX];
     uint32_t n = 0;
@@ -466,8 +511,9 @@ static void judge(struct clients_check *cs, uint64_t steps)
         settle(cs, 0, FATE_UNKNOWN);
     if (linear_run(&cs->linear, &steps) == PROGRESS_REFUTED) {
         struct operations least;
-        free(linear_smallest(&cs->linear, SMALLEST_STEPS_LIVE, &least));
-        refute(cs, &least);
+        uint32_t *base = linear_smallest(&cs->linear, SMALLEST_STEPS_LIVE, &least);
+        refute(cs, &least, base);
+        free(base);
         operations_free(&least);
     } else if (cs->linear.progress == PROGRESS_TOO_MANY)
         stop(cs, "the concurrent operations have too many possible orders to check");
@@ -526,7 +572,7 @@ static uint64_t judge_whole(struct clients_check *cs)
     const struct patience patience = {slices_end, &slices, NULL};
     consistency_judge(&cs->history, CONSISTENCY_LINEARIZABLE, &patience, &j);
     if (j.verdict == VERDICT_REFUTED)
-        refute(cs, &j.example);
+        refute(cs, &j.example, j.base);
     else if (j.verdict == VERDICT_UNKNOWN)
         stop(cs, "%s", j.sentence);
     bool tested = j.verdict != VERDICT_NOTHING;

@@ -86,6 +86,19 @@ static bool untold(const History__Invoke *m)
     return m->partial;
 }
 
+/* A known time to live leaves the value alone until it is nearly over. The margin allows for clock
+ * error, as in lifetimes.c. */
+static void note_time_to_live(struct cell *c, const struct entry *e, int64_t ms, struct op *op)
+{
+    enum { MARGIN_MS = 100 };
+    if (ms <= MARGIN_MS || (uint64_t)ms >= UINT64_MAX / NS_PER_S)
+        return;
+    uint64_t ns = e->head.mono_ns + (uint64_t)(ms - MARGIN_MS) * NS_PER_MS;
+    c->expires_ns = c->expires_ns && c->expires_ns < ns ? c->expires_ns : ns;
+    c->expiry_ordinal = e->ordinal;
+    op->kind = OP_LOOK;
+}
+
 static void take_invoke(struct durable_check *h, const struct entry *e)
 {
     History__Invoke *m = request_read_invoke(h->check, e);
@@ -121,7 +134,9 @@ static void take_invoke(struct durable_check *h, const struct entry *e)
         };
         if (step->ops[i].kind == OP_SET)
             step->ops[i].value = words_add(&h->values.words, bytes_in(op->value));
-        (void)store_cell(s, step->ops[i].key);
+        struct cell *c = store_cell(s, step->ops[i].key);
+        if (strcmp(op->f, "expire") == 0)
+            note_time_to_live(c, e, op->number, &step->ops[i]);
     }
     history__invoke__free_unpacked(m, NULL);
 }
@@ -174,7 +189,7 @@ static void refute(struct durable_check *h, uint32_t node, const struct step *st
 
 /* False: it refutes, and nothing is known of what comes of the steps. */
 static bool verify(struct durable_check *h, uint32_t node, uint32_t i, const History__Complete *m,
-                   uint64_t ordinal)
+                   const struct entry *e)
 {
     struct store *s = store_of(h, node);
     const struct step *step = &s->steps[i];
@@ -192,9 +207,12 @@ static bool verify(struct durable_check *h, uint32_t node, uint32_t i, const His
         } else {
             continue;
         }
+        uint64_t expires_ns = store_cell(s, step->ops[o].key)->expires_ns;
+        if (expires_ns && e->head.mono_ns >= expires_ns)
+            continue;
         f->judged++;
         if (!store_read(h, s, i, o, value)) {
-            refute(h, node, step, o, value, ordinal);
+            refute(h, node, step, o, value, e->ordinal);
             return false;
         }
     }
@@ -219,7 +237,7 @@ static void take_complete(struct durable_check *h, const struct entry *e)
     if (step && m->outcome == HISTORY__OUTCOME__FAIL)
         step->nothing = true;
     bool answered = step && m->outcome != HISTORY__OUTCOME__INFO;
-    if (answered && (m->outcome != HISTORY__OUTCOME__OK || verify(h, e->node, i, m, e->ordinal)))
+    if (answered && (m->outcome != HISTORY__OUTCOME__OK || verify(h, e->node, i, m, e)))
         store_settle(h, s, i + 1, e->ordinal); /* It is durable, and all before. */
     if (m)
         history__complete__free_unpacked(m, NULL);
@@ -281,7 +299,7 @@ void durable_check_end(struct durable_check *h)
                    ")",
                    reads->judged);
     finding_proven(durability,
-                   "every acknowledged write survived, and no value appeared that was never "
-                   "written (shutdowns and crashes checked: %" PRIu64 ")",
+                   "no read showed that an acknowledged write was lost, or returned a value that "
+                   "was never written (shutdowns and crashes checked: %" PRIu64 ")",
                    h->crashes);
 }

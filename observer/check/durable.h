@@ -43,6 +43,8 @@ struct cell {
     uint32_t open;    /* Index among the open keys, from 1; 0: it is not. */
     uint64_t ordinal; /* Of the event that settled its value. */
     uint32_t boot;    /* The life in which that was. */
+    /* The earliest time at which the key may expire, or 0, and the last request that set one. */
+    uint64_t expires_ns, expiry_ordinal;
 };
 
 struct store {

@@ -141,6 +141,8 @@ void store_settle(struct durable_check *h, struct store *s, uint32_t n, uint64_t
             struct cell *c = store_cell(s, op->key);
             c->ordinal = ordinal;
             c->boot = s->boot;
+            if ((op->kind == OP_SET || op->kind == OP_DEL) && step->ordinal > c->expiry_ordinal)
+                c->expires_ns = 0;
             if (!c->open)
                 c->value = applied(h, op, c->value);
             for (uint32_t k = 0; c->open && k < s->n_states; k++) {

@@ -21,6 +21,15 @@ static void forget_operation(const struct linear *l, struct operation *o)
         free(o);
 }
 
+/* The operation's effect is now part of the base values. */
+static void fold_into_base(struct linear *l, struct operation *o)
+{
+    for (const struct action *a = o->actions; !o->stays && a < o->actions + o->n; a++)
+        if (a->kind != ACTION_READ && o->complete_event > l->last_write[a->key])
+            l->last_write[a->key] = o->complete_event;
+    forget_operation(l, o);
+}
+
 static void free_part(struct linear *l, struct part *p)
 {
     for (uint32_t i = 0; i < p->past.n; i++)
@@ -47,6 +56,7 @@ void linear_free(struct linear *l)
     free(l->part);
     free(l->place);
     free(l->base);
+    free(l->last_write);
     free(l->marked);
     operations_free(&l->copies);
     free(l->queue);
@@ -114,6 +124,7 @@ static struct part *part_of(struct linear *l, uint32_t key)
         l->place = must_grow(l->place, l->n_keys, n, sizeof *l->place);
         l->base = must_grow(l->base, l->n_keys, n, sizeof *l->base);
         l->marked = must_grow(l->marked, l->n_keys, n, sizeof *l->marked);
+        l->last_write = must_grow(l->last_write, l->n_keys, n, sizeof *l->last_write);
         l->n_keys = n;
         point_places(l);
     }
@@ -169,7 +180,7 @@ static void forget_marked(struct linear *l, struct part *p)
     p->past = (struct operations){0};
     for (uint32_t i = 0; i < past.n; i++) {
         if (i < p->marked)
-            forget_operation(l, past.all[i]);
+            fold_into_base(l, past.all[i]);
         else
             operations_add(is_open(f, past.all[i]) ? &open : &p->past, past.all[i]);
     }
@@ -193,7 +204,7 @@ static void part_keys(struct linear *l, struct part *p)
     for (uint32_t i = 0; i < p->past.n; i++) {
         struct operation *o = p->past.all[i];
         if (!is_open(f, o)) {
-            forget_operation(l, o);
+            fold_into_base(l, o);
             continue;
         }
         struct part *to = l->part[o->actions[0].key];

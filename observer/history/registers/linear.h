@@ -30,6 +30,7 @@ struct linear {
     uint32_t *place;          /* By key, in its part. */
     uint32_t *base;           /* By key: its value before the past of its part; */
     uint32_t *marked;         /* that before what is not marked. */
+    uint64_t *last_write;     /* By key: the completion of the last write that `base` includes. */
     uint32_t n_keys;
     struct linear_event *queue;
     uint64_t first, last, cap; /* Of the queue: a ring, cap a power of two. */

@@ -52,6 +52,33 @@ static void a_stale_read_violates_linearizability(void **state)
     }
 }
 
+static void read_two_stale_keys(bool whole)
+{
+    struct tale t = start_shared_store(whole);
+    for (uint64_t i = 0; i < 2; i++) {
+        History__Op writes[] = {make_op("set", "k", i ? "b" : "a", 0), make_op("set", "j", "a", 0)};
+        invoke_at(&t, 1, i + 1, writes, 2);
+        complete_at(&t, 1, i + 1, writes, 2);
+    }
+    History__Op reads[] = {make_op("get", "k", "a", 0), make_op("get", "j", "a", 0)};
+    invoke_at(&t, 2, 1, reads, 2);
+    complete_at(&t, 2, 1, reads, 2);
+    const struct finding *f;
+    check_end(t.check, t.now);
+    for (uint32_t n = check_findings(t.check, &f); n > 1 && f->verdict != VERDICT_REFUTED; n--)
+        f++;
+    assert_non_null(strstr(f->sentence, "had left k with 'b'"));
+    assert_int_equal(f->n_events, 2);
+    check_free(t.check);
+}
+
+static void a_stale_read_of_several_keys_cites_the_newer_write(void **state)
+{
+    (void)state;
+    read_two_stale_keys(false);
+    read_two_stale_keys(true);
+}
+
 static void an_interrupted_write_takes_effect_at_most_once(void **state)
 {
     (void)state;
@@ -304,6 +331,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_stale_read_violates_linearizability),
+        cmocka_unit_test(a_stale_read_of_several_keys_cites_the_newer_write),
         cmocka_unit_test(an_interrupted_write_takes_effect_at_most_once),
         cmocka_unit_test(pipelined_requests_must_apply_in_order),
         cmocka_unit_test(an_expiring_key_may_disappear_once),

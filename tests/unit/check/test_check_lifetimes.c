@@ -80,6 +80,19 @@ static void a_crash_must_not_shorten_a_ttl(void **state)
     }
 }
 
+static void a_key_is_durable_until_it_expires(void **state)
+{
+    (void)state;
+    for (int expired = 0; expired < 2; expired++) {
+        struct tale t = begin_kv();
+        set_with_ttl(&t, 1, "a", 2000);
+        crash(&t);
+        t.now += expired ? 2000 * MS : 0;
+        get(&t, 1, "a", NULL);
+        end(&t, "durability", expired ? VERDICT_PROVEN : VERDICT_REFUTED);
+    }
+}
+
 /* In a replicated store, the dropped events may have included a write to the key. */
 static void dropped_events_limit_the_verdict(void **state)
 {
@@ -119,6 +132,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_key_must_expire_neither_early_nor_late),
         cmocka_unit_test(a_read_that_overlaps_a_write_is_not_checked),
+        cmocka_unit_test(a_key_is_durable_until_it_expires),
         cmocka_unit_test(a_crash_must_not_shorten_a_ttl),
         cmocka_unit_test(dropped_events_limit_the_verdict),
         cmocka_unit_test(checking_resumes_after_flushall),
