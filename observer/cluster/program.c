@@ -3,6 +3,7 @@
 #include "base/bytes.h"
 #include "base/comma_list.h"
 #include "base/must.h"
+#include "cluster/units.h"
 
 #include <limits.h>
 #include <stdio.h>
@@ -30,7 +31,137 @@ static bool is_file(const char *path)
     return stat(path, &st) == 0 && S_ISREG(st.st_mode);
 }
 
-static char *search_path(const char *name, char *why, size_t why_size)
+static const char *file_name(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    return slash ? slash + 1 : path;
+}
+
+static bool has_extension(const char *path, const char *extensions)
+{
+    const char *dot = strrchr(file_name(path), '.');
+    return dot && dot[1] && comma_list_matches(extensions, dot + 1);
+}
+
+static bool starts_with_shebang(const char *path)
+{
+    char line[8] = "";
+    FILE *f = fopen(path, "re");
+    bool found = f && fgets(line, sizeof line, f) && strstr(line, "#!");
+    if (f)
+        (void)fclose(f);
+    return found;
+}
+
+static bool is_in_go_module(const char *folder)
+{
+    char path[PATH_MAX], manifest[PATH_MAX + 8];
+    char *end = realpath(folder, path) ? path + strlen(path) : NULL;
+    for (; end; end = strrchr(path, '/')) {
+        *end = '\0';
+        (void)snprintf(manifest, sizeof manifest, "%s/go.mod", path);
+        if (is_file(manifest))
+            return true;
+    }
+    return false;
+}
+
+/* Appends the command that runs a source file or an archive. Returns false if none is known. */
+static bool append_run_command(const char *path, struct buf *command)
+{
+    static const char *const runners[][2] = {{"py", "python3"},
+                                             {"js,mjs,cjs,ts", "node"},
+                                             {"jar", "java -jar"},
+                                             {"java", "java"},
+                                             {"rb", "ruby"}};
+    if (has_extension(path, "go") || strcmp(file_name(path), "go.mod") == 0) {
+        char folder[PATH_MAX];
+        int len = (int)(file_name(path) - path);
+        (void)snprintf(folder, sizeof folder, "%.*s", len ? len : 2, len ? path : "./");
+        bool is_module = is_in_go_module(folder);
+        buf_printf(command, "go run %s", is_module ? "-C " : "");
+        word_quote(folder, command);
+        buf_printf(command, "%s", is_module ? " ." : "*.go");
+        return true;
+    }
+    for (size_t i = 0; i < sizeof runners / sizeof *runners; i++)
+        if (has_extension(path, runners[i][0])) {
+            buf_printf(command, "%s ", runners[i][1]);
+            word_quote(path, command);
+            return true;
+        }
+    return false;
+}
+
+/* Explains how to run a file that no change of its mode would turn into a program. Returns false
+ * for any other file. */
+static bool explain_source(const char *path, char *why, size_t why_size)
+{
+    struct buf command = {0};
+    if (!is_file(path) || starts_with_shebang(path))
+        return false;
+    bool known = append_run_command(path, &command);
+    bool needs_build = has_extension(path, "c,cc,cpp,cs,h,hs,kt,rs,zig,class,json,toml,xml");
+    if (known)
+        (void)snprintf(why, why_size, "'%.100s' is not an executable. After --, write: %.*s", path,
+                       (int)command.len, (const char *)command.base);
+    else if (needs_build)
+        (void)snprintf(why, why_size,
+                       "'%.200s' is not an executable. Build the program first, and give the path "
+                       "of the result",
+                       path);
+    buf_free(&command);
+    return known || needs_build;
+}
+
+static void explain_folder(const char *folder, char *why, size_t why_size)
+{
+    static const char *const entries[] = {"go.mod", "main.go", "node.py", "node.js"};
+    struct buf command = {0};
+    for (size_t i = 0; !command.len && i < sizeof entries / sizeof *entries; i++) {
+        char path[PATH_MAX];
+        (void)snprintf(path, sizeof path, "%s%s%s", folder, *file_name(folder) ? "/" : "",
+                       entries[i]);
+        if (is_file(path))
+            (void)append_run_command(path, &command);
+    }
+    (void)snprintf(why, why_size, "'%.100s' is a folder, not a file. After --, write%s%.*s", folder,
+                   command.len ? ": " : " the command that starts your program", (int)command.len,
+                   command.len ? (const char *)command.base : "");
+    buf_free(&command);
+}
+
+static void explain_not_found(const char *name, char *why, size_t why_size)
+{
+    bool exists = access(name, F_OK) == 0;
+    const char *space = strchr(name, ' '), *slash = strchr(name, '/');
+    if (explain_source(name, why, why_size))
+        return;
+    if (exists && !is_file(name))
+        explain_folder(name, why, why_size);
+    else if (exists && slash)
+        snprintf(why, why_size, "the program '%.100s' is not executable. Run: chmod +x %.100s",
+                 name, name);
+    else if (exists)
+        snprintf(why, why_size,
+                 "the program '%.100s' was not found in PATH. To run the file in this directory, "
+                 "write ./%.100s",
+                 name, name);
+    else if (space)
+        snprintf(why, why_size,
+                 "there is no program called '%.200s'. If that is a command with arguments, write "
+                 "it without quotes",
+                 name);
+    else if (slash || has_extension(name, "py,js,go,jar"))
+        snprintf(why, why_size, "the program '%.200s' does not exist. Check its path, or build it",
+                 name);
+    else
+        snprintf(why, why_size,
+                 "the program '%.100s' was not found in PATH. Install it, or give its full path",
+                 name);
+}
+
+static char *search_path(const char *name)
 {
     const char *list = getenv("PATH");
     for (list = list ? list : "/usr/bin:/bin";; list += strcspn(list, ":") + 1) {
@@ -40,43 +171,31 @@ static char *search_path(const char *name, char *why, size_t why_size)
         if (is_file(path) && access(path, X_OK) == 0)
             return absolute_path(path);
         if (!list[len])
-            break;
+            return NULL;
     }
-    if (is_file(name))
-        snprintf(why, why_size,
-                 "the program '%.100s' was not found in PATH. To run the file in this directory, "
-                 "write ./%.100s",
-                 name, name);
-    else
-        snprintf(why, why_size,
-                 "the program '%.100s' was not found in PATH. Install it, or give its full path",
-                 name);
-    return NULL;
 }
 
 static char *find_program(const char *name, char *why, size_t why_size)
 {
+    char *path = NULL;
     if (!strchr(name, '/'))
-        return search_path(name, why, why_size);
-    if (access(name, F_OK) != 0)
-        snprintf(why, why_size, "the program '%.200s' does not exist. Check its path, or build it",
-                 name);
-    else if (!is_file(name))
-        snprintf(why, why_size, "the program '%.200s' is not a file. Name the executable itself",
-                 name);
-    else if (access(name, X_OK) != 0)
-        snprintf(why, why_size, "the program '%.100s' is not executable. Run: chmod +x %.100s",
-                 name, name);
-    else
-        return absolute_path(name);
-    return NULL;
+        path = search_path(name);
+    /* A shell would misread an executable source file, but Linux may know how to start a jar. */
+    else if (is_file(name) && access(name, X_OK) == 0 &&
+             (has_extension(name, "jar") || !explain_source(name, why, why_size)))
+        path = absolute_path(name);
+    if (!path)
+        explain_not_found(name, why, why_size);
+    return path;
 }
 
-/* Returns whether an argument is a path. A directory counts only if its name has a dot or a slash,
- * because a plain word such as "broadcast" may be a subcommand. */
-static bool is_path_argument(const char *word)
+/* Returns whether an argument is a path. A plain word such as "broadcast" may be a subcommand, even
+ * if a directory has that name, or a wrapper script that passes the subcommand to the program. */
+static bool is_path_argument(const char *word, bool follows_program)
 {
-    return is_file(word) || (strpbrk(word, "./") && access(word, F_OK) == 0);
+    if (strpbrk(word, "./"))
+        return access(word, F_OK) == 0;
+    return is_file(word) && !(follows_program && access(word, X_OK) == 0);
 }
 
 static bool program_exists(const char *name, char *why, size_t why_size)
@@ -85,12 +204,6 @@ static bool program_exists(const char *name, char *why, size_t why_size)
     bool found = path != NULL;
     free(path);
     return found;
-}
-
-static const char *file_name(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-    return slash ? slash + 1 : path;
 }
 
 static bool validate_shebang(const char *program, char *why, size_t why_size)
@@ -164,9 +277,13 @@ char **program_resolve(const char *const *argv, char *why, size_t why_size)
         n++;
     char **resolved = must_alloc(n + 1, sizeof *resolved);
     resolved[0] = program;
-    for (size_t i = 1; i < n; i++)
-        resolved[i] = argv[i] == script || is_path_argument(argv[i]) ? absolute_path(argv[i])
-                                                                     : must_copy(argv[i]);
+    /* Only a path outside a bin folder names the user's own program, rather than a tool. */
+    bool follows_program = strchr(argv[0], '/') && !strstr(argv[0], "bin/");
+    for (size_t i = 1; i < n; i++) {
+        bool is_path = argv[i] == script || is_path_argument(argv[i], follows_program);
+        resolved[i] = is_path ? absolute_path(argv[i]) : must_copy(argv[i]);
+        follows_program |= is_path;
+    }
     return resolved;
 }
 

@@ -6,8 +6,8 @@
 #include <stddef.h>
 
 /* Returns a copy of the NULL-terminated `argv` that works from any directory. The program is looked
- * up as a shell would do it. An argument becomes absolute if it names a file, or if it names a
- * directory and contains a dot or a slash. Returns NULL and sets `why` if the program cannot be
+ * up as a shell would do it. An argument becomes absolute if it names a file or a directory, unless
+ * it is a plain word that may be a subcommand. Returns NULL and sets `why` if the program cannot be
  * run. */
 char **program_resolve(const char *const *argv, char *why, size_t why_size);
 void program_argv_free(char **argv);

@@ -1,6 +1,7 @@
 # build_go.sh simulated|real GO [BUILD_FLAG...] PACKAGE...: builds what `go run` would run, and writes it to stdout.
 #
-# For the simulator, the result is a WASI module, unless the program speaks the step protocol itself.
+# For the simulator, the result is a WASI module, unless the program speaks the step protocol itself and
+# leaves clocks and random numbers to it.
 # The exit codes are those of `enum go_build` in observer/cli/programs/node_command.c.
 set -u
 readonly BROKEN=1 TOO_OLD=10 NOT_PORTABLE=11
@@ -13,18 +14,34 @@ work=$(mktemp -d) || exit $BROKEN
 trap 'rm -rf "$work"' EXIT
 
 build() {
-    "$go" build -o "$work/node" "$@" >&2 && cat "$work/node"
+    "$go" build -buildvcs=false -o "$work/node" "$@" >&2 || return
+    if head -c 7 "$work/node" | grep -q '^!<arch>'; then # Unlike `go run`, `go build` accepts a library.
+        echo "${*: -1} is not a main package. Its files must begin with: package main" >&2
+        return 1
+    fi
+    cat "$work/node"
 }
 
 build_wasi() {
     GOOS=wasip1 GOARCH=wasm CGO_ENABLED=0 build -overlay "$work/overlay.json" "$@"
 }
 
-speaks_step_protocol() {
-    local sources
-    # shellcheck disable=SC2016 # The dollar sign belongs to Go's template.
-    sources=$("$go" list -deps -f '{{if not .Standard}}{{range .GoFiles}}{{$.Dir}}/{{println .}}{{end}}{{end}}' "$@") || exit $BROKEN
-    [ -n "$(xargs -d '\n' grep -ls '"ORRERY_STEP"' <<<"$sources")" ]
+list_sources() { # GREP_ARGUMENT...
+    xargs -r -d '\n' grep -s "$@"
+}
+
+# Orrery's library simulates only its own clock and random numbers. Under WASI, Go's are simulated too.
+bypasses_library() {
+    local calls='"crypto/rand"|\brand\.((Int|Uint|Float)\w*|N|Perm|Shuffle|Read)\(|\btime\.(Now|Since|Until|Sleep|After\w*|Tick|NewT\w+)\('
+    [ -n "$(list_sources -l 'func (n \*Node) runSteps' <<<"$sources")" ] &&
+        [ -n "$(list_sources -L '"ORRERY_STEP"' <<<"$sources" | list_sources -lE "$calls")" ]
+}
+
+# Earlier starters selected Go 1.19, whatever version was installed.
+warn_about_loop_variables() {
+    if [ "$(head -n 3 go.mod 2>/dev/null | xargs)" = "module node go 1.19" ] && [ -d "$root/src/go/version" ]; then
+        echo "Warning: go.mod selects Go 1.19, in which all iterations of a loop share one variable. To change that, run: go -C ${PWD@Q} mod edit -go=1.22" >&2
+    fi
 }
 
 # Prints an overlay entry for an edited copy of a file in the standard library.
@@ -67,11 +84,21 @@ print_overlay() {
     printf '}}'
 }
 
-if [ "$mode" = real ] || speaks_step_protocol "$@"; then
+root=$("$go" env GOROOT)
+[[ ${*: -1} = *.go ]] || warn_about_loop_variables
+if [ "$mode" = real ]; then
     build "$@" || exit $BROKEN
     exit
 fi
-root=$("$go" env GOROOT)
+# shellcheck disable=SC2016 # The dollar sign belongs to Go's template.
+sources=$("$go" list -buildvcs=false -deps -f '{{if not .Standard}}{{range .GoFiles}}{{$.Dir}}/{{println .}}{{end}}{{end}}' "$@") || exit $BROKEN
+if [ -n "$(list_sources -l '"ORRERY_STEP"' <<<"$sources")" ]; then
+    if bypasses_library && command -v node >/dev/null && print_overlay >"$work/overlay.json" && build_wasi "$@" 2>/dev/null; then
+        exit
+    fi
+    build "$@" || exit $BROKEN
+    exit
+fi
 if [ ! -f "$root/src/runtime/os_wasip1.go" ]; then
     "$go" version >&2
     exit $TOO_OLD

@@ -21,6 +21,8 @@
 
 enum { SOURCE_MAX = 1 << 20 };
 
+struct project;
+
 struct language {
     const char *name, *starter, *library;
     /* In `build` and `command`, a word that starts with @ names a file in the new project's
@@ -28,14 +30,16 @@ struct language {
     /* The command that compiles the program, or NULL for an interpreted language. */
     const char *build;
     const char *command;
-    const char *manifest; /* A file that the language's tools need, or NULL. */
+    void (*add_manifest)(struct project *p); /* Adds a file that the tools need. May be NULL. */
 };
+
+static void add_go_module(struct project *p);
 
 static const struct language languages[] = {
     {"python", "node.py", "orrery.py", NULL, "python3 @node.py", NULL},
     {"javascript", "node.js", "orrery.js", NULL, "node @node.js", NULL},
     {"c", "node.c", "orrery.h", "cc -g -o @node @node.c", "@node", NULL},
-    {"go", "node.go", "orrery.go", NULL, "go run @node.go @orrery.go", "go.mod"},
+    {"go", "node.go", "orrery.go", NULL, "go run -C @ .", add_go_module},
 };
 
 static const char *language_name;
@@ -161,6 +165,22 @@ static struct buf *add_file(struct project *p, const char *name, const char *suf
     return &file->contents;
 }
 
+/* The version in go.mod selects the rules of the language, so it is the installed one, as with
+ * `go mod init`. Without Go, it is the first in which each loop iteration has its own variables. */
+static void add_go_module(struct project *p)
+{
+    char path[2 * PATH_ROOM], version[64] = "", minor[4] = "22";
+    (void)snprintf(path, sizeof path, "%s/go.mod", p->folder);
+    if (file_is_there(path))
+        return;
+    FILE *go = popen("GOTOOLCHAIN=local go env GOVERSION 2>/dev/null", "re");
+    if (go && fgets(version, sizeof version, go))
+        (void)sscanf(version, "go1.%3[0-9]", minor);
+    if (go)
+        (void)pclose(go);
+    buf_printf(add_file(p, "go.mod", ""), "module node\n\ngo 1.%s\n", minor);
+}
+
 static const char *project_name(const struct project *p)
 {
     return p->stages.n == 1 && *p->stages.all[0]->path ? p->stages.all[0]->name : p->word;
@@ -179,12 +199,8 @@ static bool add_starter_files(struct project *p)
         read_starter_file(".", "workloads.txt", &workloads) &&
         read_starter_file(language->name, "template.txt", &template) &&
         read_starter_file(language->name, language->library, add_file(p, language->library, ""));
-    char manifest[2 * PATH_ROOM];
-    (void)snprintf(manifest, sizeof manifest, "%s/%s", p->folder,
-                   language->manifest ? language->manifest : "");
-    if (read && language->manifest && !file_is_there(manifest))
-        read = read_starter_file(language->name, language->manifest,
-                                 add_file(p, language->manifest, ""));
+    if (language->add_manifest)
+        language->add_manifest(p);
     const char *section = read ? find_section(buffer_text(&workloads), name) : NULL;
     (void)snprintf(purpose, sizeof purpose, "%s %s", project_name(p),
                    p->stages.n ? "assignment" : "workload");

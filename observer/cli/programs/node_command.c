@@ -79,6 +79,22 @@ static char **build_wasi_host_command(const char *const *argv, char *why, size_t
     return all;
 }
 
+/* A plain word may have been meant as a subcommand, so the user is told once if it became a path.
+ */
+static char **report_changed_words(const char *const *argv, char **resolved)
+{
+    static bool reported;
+    if (!resolved || reported || count_words(argv) != count_words((const char *const *)resolved))
+        return resolved;
+    reported = true;
+    for (size_t i = 1; argv[i]; i++)
+        if (!strpbrk(argv[i], "./") && strcmp(argv[i], resolved[i]) != 0)
+            (void)fprintf(
+                stderr, "The argument '%s' is the name of a file, so the program gets it as %s.\n",
+                argv[i], resolved[i]);
+    return resolved;
+}
+
 static char **resolve_command(const char *const *argv, bool simulated, char *why, size_t why_size)
 {
     bool module = (strchr(argv[0], '/') || ends_with(argv[0], ".wasm")) && is_webassembly(argv[0]);
@@ -93,7 +109,7 @@ static char **resolve_command(const char *const *argv, bool simulated, char *why
         (void)snprintf(why, why_size, "'%.200s' %s. Check its path, or build it", argv[0],
                        access(argv[0], F_OK) ? "does not exist" : "is not a WebAssembly module");
     else
-        return program_resolve(argv, why, why_size);
+        return report_changed_words(argv, program_resolve(argv, why, why_size));
     return NULL;
 }
 
@@ -211,6 +227,19 @@ static void expose_python_modules(const char *const *argv)
     free(path);
 }
 
+/* `uv run python` looks for its project in the current folder too. */
+static void expose_uv_project(const char *const *argv)
+{
+    char here[PATH_MAX];
+    if (strcmp(basename(argv[0]), "uv") != 0 || !getcwd(here, sizeof here))
+        return;
+    size_t i = 1;
+    while (argv[i] && strncmp(argv[i], "python", 6) != 0 && !ends_with(argv[i], ".py"))
+        i++;
+    if (!argv[i] || !ends_with(argv[i], ".py")) /* Otherwise, uv starts from the script's folder. */
+        (void)setenv("UV_PROJECT", here, 0);
+}
+
 char **node_command_prepare(const char *const *argv, bool simulated, char *why, size_t why_size)
 {
     static int built = -1;
@@ -219,13 +248,17 @@ char **node_command_prepare(const char *const *argv, bool simulated, char *why, 
     if (debugger) {
         (void)snprintf(
             why, why_size,
-            "the simulator cannot wait for a debugger, so remove '%.60s' from the "
-            "command. After a test, 'orrery debug FILE EVENT -- COMMAND' replays one node "
-            "and starts the debugger for you",
-            debugger);
+            "the simulator cannot wait for a debugger, so run the program without '%.60s'. "
+            "After a test, 'orrery debug FILE EVENT -- COMMAND' replays one node %s",
+            debugger,
+            strcmp(debugger, "dlv") == 0
+                ? "and shows what it prints. Orrery has no debugger for Go"
+                : "in pdb, Node's inspector or gdb, if it is a Python or JavaScript program or "
+                  "uses Orrery's C library");
         return NULL;
     }
     expose_python_modules(argv);
+    expose_uv_project(argv);
     bool is_go = strcmp(argv[0], "go") == 0 || ends_with(argv[0], "/go");
     if (!is_go || !argv[1] || strcmp(argv[1], "run") != 0)
         return resolve_command(argv, simulated, why, why_size);

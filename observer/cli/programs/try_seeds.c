@@ -158,7 +158,9 @@ static int report_nondeterminism(const struct campaign *c, uint64_t seed, struct
     buf_printf(text, "The usual causes are random numbers or UUIDs that the simulator does not "
                      "seed, the real clock,\nprocess IDs, memory addresses, the iteration order of "
                      "a hash map (in Go, sort the keys), threads,\nand files outside the node's "
-                     "working directory. Remove the cause, or use real processes (--real).\n");
+                     "working directory. Remove the cause, or use real processes (--real).\n"
+                     "Orrery's C and Go libraries provide seeded numbers in node_random() and "
+                     "node.Random().\n");
     if (c->options.json) {
         put_json_start(c);
         buf_printf(c->json, "\"verdict\":\"%s\",\"seed\":%" PRIu64 ",\"nondeterminism\":",

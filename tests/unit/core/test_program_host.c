@@ -211,7 +211,12 @@ static void a_command_line_works_from_any_directory(void **state)
     const char *const cases[][2] = {{"./README.md", "chmod +x"},
                                     {"README.md", "write ./README.md"},
                                     {"./missing", "does not exist"},
-                                    {"./docs", "not a file"}};
+                                    {"./docs", "not a file"},
+                                    {".", "is a folder"},
+                                    {"go run .", "without quotes"},
+                                    {"starters/go/orrery.go", "go run starters/go/*.go"},
+                                    {"starters/python/orrery.py", "write: python3 starters/"},
+                                    {"starters/c/orrery.h", "Build the program"}};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         assert_null(program_resolve((const char *[]){cases[i][0], NULL}, why, sizeof why));
         assert_non_null(strstr(why, cases[i][1]));
