@@ -24,6 +24,8 @@ struct activity {
     /* The node's last stale read: the store, the key, the value returned and the key's latest
      * value. */
     struct phrase store, key, seen, latest;
+    /* The log has a stack trace or a warning, which says more than its last line. */
+    bool log_is_quoted;
 };
 
 static void record_sighting(struct sighting *s, const struct entry *e, uint32_t peer,
@@ -81,6 +83,7 @@ static void record_activity(const struct run *r, struct timeline *t, const struc
     } else if (e->node == node && e->head.body == ORRERY__EVENT__BODY_LOG_LINE &&
                !line_starts_with(wire_bytes(e->head.payload, 1), "@")) {
         record_sighting(&a->log, e, 0, wire_bytes(e->head.payload, 1));
+        a->log_is_quoted |= stderr_line_is_quoted(wire_bytes(e->head.payload, 1));
     } else if (e->node == roster_services(&r->roster)) {
         record_service_event(r, t, e, node, a);
     }
@@ -111,7 +114,8 @@ static void explain_stale_read(const struct run *r, struct property *p, uint32_t
         "its latest value was %s.",
         phrase_time(a->stale.ns).text, a->store.text, phrase_node(r, node).text, a->key.text,
         a->seen.text, a->latest.text);
-    if (strcmp(a->store.text, "seq-kv") == 0)
+    /* A fresh read would not isolate transactions from each other. */
+    if (strcmp(a->store.text, "seq-kv") == 0 && p != &r->properties[PROPERTY_ISOLATION])
         property_explain(p,
                          "Sequential consistency allows this, no matter how much time has passed. "
                          "To see the latest state, a node can first write a new value to any key.");
@@ -145,12 +149,8 @@ static void explain_no_reaction(const struct run *r, struct property *p, const s
                         : first_ignored                          ? first_ignored
                                                                  : o;
     }
-    property_explain(
-        p, "%s received the request and sent nothing to other nodes or services.%s",
-        phrase_node(r, c->node).text,
-        has_handler
-            ? ""
-            : " Check that it handles this message type, sets in_reply_to and flushes stdout.");
+    property_explain(p, "%s received the request and sent nothing to other nodes or services.",
+                     phrase_node(r, c->node).text);
     if (!first_ignored || !has_handler)
         return;
     property_explain(p, "Every request to %s since %s had timed out, so the node may be stuck.",
@@ -219,7 +219,7 @@ void diagnose_request(struct run *r, struct property *p, struct timeline *t)
             phrase_node(r, c->node).text, phrase_time(c->complete_ns).text);
     else
         explain_dropped(r, p, c->node, &a);
-    if (a.log.n && c->failure == WORKLOAD__FAILURE__TIMEOUT) {
+    if (a.log.n && !a.log_is_quoted && c->failure == WORKLOAD__FAILURE__TIMEOUT) {
         property_explain(p, "Its last line on stderr in that time was:\n  %s", a.log.text.text);
         property_cite_event(p, a.log.event);
     }

@@ -67,8 +67,7 @@ static bool reports_missing_file(const char *log)
 
 static bool reports_missing_import(const char *log)
 {
-    return strstr(log, "ModuleNotFoundError") || strstr(log, "Require stack:") ||
-           strstr(log, "ERR_MODULE_NOT_FOUND");
+    return strstr(log, "Require stack:") || strstr(log, "ERR_MODULE_NOT_FOUND");
 }
 
 static struct property *report_mistake(struct run *r, uint32_t node, External__MistakeKind kind)
@@ -113,7 +112,11 @@ void protocol_handle_mistake(struct run *r, const struct entry *e, struct bytes 
     property_quote_lines(p, m->line, "  ");
     bool at_start =
         m->kind == EXTERNAL__MISTAKE_KIND__EXITED && r->phase == WORKLOAD__PHASE__WAITING;
-    if (at_start && reports_missing_import(m->line))
+    if (at_start && strstr(m->line, "ModuleNotFoundError"))
+        property_explain(p, "Check the module's name, and that the module is installed or in your "
+                            "program's folder. To use a virtual environment, run its interpreter, "
+                            "such as .venv/bin/python.");
+    else if (at_start && reports_missing_import(m->line))
         property_explain(p, "Check the module's name, and that the module is installed or in your "
                             "program's folder.");
     else if (at_start && reports_missing_file(m->line))

@@ -4,9 +4,11 @@
 #include "base/must.h"
 
 #include <inttypes.h>
+#include <math.h>
+#include <stdio.h>
 #include <stdlib.h>
 
-enum { DUPLICATES_LISTED_MAX = 48, DELTA_MAX = 5, RANGES_LISTED_MAX = 48 };
+enum { DUPLICATES_LISTED_MAX = 48, DELTA_MAX = 5, RANGES_LISTED_MAX = 48, DOUBLE_DIGITS_MAX = 17 };
 
 void echo_check(struct run *r)
 {
@@ -57,14 +59,18 @@ static uint64_t find_clock_jump(struct timeline *t, uint32_t node, uint64_t from
     return found;
 }
 
-/* Checks whether a clock jump explains a duplicate ID. The ID was first returned at p->events[0],
- * and then again by p->subject. */
-static void diagnose_duplicate_id(struct run *r, struct property *p, struct timeline *t)
+/* Checks whether a restart or a clock jump explains why one node returned an ID twice. */
+static void explain_repeated_id(struct run *r, struct property *p, struct timeline *t)
 {
     struct entry e;
+    bool crashed =
+        run_find_crash(r, p->subject->node, p->other->invoke_event, p->subject->complete_event);
+    if (crashed)
+        property_explain(p, "A counter in memory starts over after a restart. An ID also needs "
+                            "something that differs between runs of the process.");
     uint64_t jump = find_clock_jump(t, p->subject->node, p->events[0], p->subject->complete_event);
     if (!jump || !timeline_get(t, jump, &e)) {
-        if (!run_find_crash(r, p->subject->node, p->events[0], p->subject->complete_event))
+        if (!crashed)
             property_explain(p,
                              "%s did not restart in between, so a single process produced the ID "
                              "twice. A coarse clock or a race on a counter can cause this.",
@@ -77,6 +83,51 @@ static void diagnose_duplicate_id(struct run *r, struct property *p, struct time
         "set back produces the same IDs again.",
         phrase_node(r, p->subject->node).text, phrase_time(e.head.mono_ns).text);
     property_cite_event(p, jump);
+}
+
+/* Returns whether a number above 2^53 is written as a float64 would be, with at most 17 significant
+ * digits that survive a conversion to float64 and back. */
+static bool looks_rounded(const struct json *id)
+{
+    char text[40], digits[40], again[40];
+    if (!json_is(id, JSON_NUMBER) || id->raw.len >= sizeof text)
+        return false;
+    (void)snprintf(text, sizeof text, "%.*s", (int)id->raw.len, (const char *)id->raw.base);
+    double value = fabs(strtod(text, NULL));
+    if (value < 0x1p53 || strpbrk(text, ".eE"))
+        return value >= 0x1p53;
+    const char *all = text + (*text == '-');
+    int n = (int)strlen(all);
+    while (all[n - 1] == '0')
+        n--;
+    (void)snprintf(digits, sizeof digits, "%c.%.*se", *all, n - 1, all + 1);
+    (void)snprintf(again, sizeof again, "%#.*e", n - 1, value);
+    return n <= DOUBLE_DIGITS_MAX && strncmp(again, digits, strlen(digits)) == 0;
+}
+
+/* The time in nanoseconds also ends in zeros, because clocks count in larger steps. */
+static bool is_wall_time(const struct json *id, const struct entry *reply)
+{
+    int64_t ns;
+    return json_int(id, &ns) && fabs((double)ns - (double)reply->head.wall_ns) < 86400e9;
+}
+
+/* Explains a duplicate ID, which was first returned by p->other and then by p->subject. */
+static void diagnose_duplicate_id(struct run *r, struct property *p, struct timeline *t)
+{
+    struct entry reply;
+    const struct json *id = json_get(run_parse(r, p->subject->reply), "id");
+    if (looks_rounded(id) && timeline_get(t, p->subject->complete_event, &reply) &&
+        !is_wall_time(id, &reply))
+        property_explain(p,
+                         "This ID is larger than 2^53, and it looks rounded. Such a number loses "
+                         "its low bits in a float64, which JavaScript and some JSON libraries "
+                         "use for all numbers. Send large IDs as strings.");
+    else if (p->other->node != p->subject->node)
+        property_explain(p, "Different nodes can generate the same ID unless it includes something "
+                            "that is unique to each node, such as the node's name.");
+    else
+        explain_repeated_id(r, p, t);
 }
 
 static void explain_duplicate(struct run *r, struct property *p, const struct call *a,
@@ -95,14 +146,9 @@ static void explain_duplicate(struct run *r, struct property *p, const struct ca
                          second.text, phrase_time(crash->ns).text);
         property_cite_event(p, crash->event);
     }
-    if (a->node != b->node)
-        property_explain(p, "Different nodes can generate the same ID unless it includes something "
-                            "that is unique to each node, such as the node's name.");
-    else if (crash)
-        property_explain(p, "A counter in memory starts over after a restart. An ID also needs "
-                            "something that differs between runs of the process.");
-    if (a->node == b->node)
-        property_set_tracer(p, diagnose_duplicate_id, b);
+    property_set_tracer(p, diagnose_duplicate_id, b);
+    if (p)
+        p->other = a;
 }
 
 static void list_duplicates(struct run *r, const struct words *ids, const uint32_t *times)

@@ -21,10 +21,26 @@ static bool read_log_line(struct timeline *t, uint64_t ordinal, struct entry *e,
     return true;
 }
 
-/* Recognizes a Python warning that names a line and suggests a bug, such as a missing await. */
+/* Recognizes a warning from Python or Orrery's libraries that names a line and suggests a bug, such
+ * as a missing await. */
 static bool is_warning(struct bytes line)
 {
     return line_contains(line, ": RuntimeWarning: ") || line_contains(line, ": SyntaxWarning: ");
+}
+
+static bool is_rust_panic(struct bytes text)
+{
+    return line_contains(text, "thread '") && line_contains(text, " panicked at ");
+}
+
+static bool has_trace(struct bytes text)
+{
+    return log_has_stack_trace(text) || is_rust_panic(text);
+}
+
+bool stderr_line_is_quoted(struct bytes line)
+{
+    return has_trace(line) || is_warning(line);
 }
 
 static struct findings search_log(struct timeline *t, uint64_t until)
@@ -40,7 +56,7 @@ static struct findings search_log(struct timeline *t, uint64_t until)
         else if (!f.prefixed_event &&
                  (line_contains(text, "@event {") || line_contains(text, "@event{")))
             f.prefixed_event = i;
-        else if (!f.first_frame && i <= until && log_line_is_stack_frame(text))
+        else if (!f.first_frame && i <= until && has_trace(text))
             f.first_frame = i;
         else if (!f.warning && is_warning(text))
             f.warning = i;
@@ -66,6 +82,22 @@ static void read_stack_trace(struct timeline *t, const struct entry *frame, stru
             buf_append(into, text);
         }
         n = indented ? n + 1 : TRACE_LINES_MAX;
+    }
+}
+
+/* Appends the line that locates a panic, and the message that follows it. */
+static void read_rust_panic(struct timeline *t, const struct entry *first, struct buf *into)
+{
+    struct entry e;
+    struct bytes text;
+    for (uint64_t i = first->ordinal, n = 0; i <= timeline_newest(t) && n < TRACE_LINES_MAX; i++) {
+        if (!read_log_line(t, i, &e, &text) || e.node != first->node)
+            continue;
+        if (line_starts_with(text, "note: ") || line_starts_with(text, "stack backtrace:") ||
+            (n > 1 && !line_starts_with(text, " ")))
+            return;
+        buf_printf(into, "%s", n++ ? "\n" : "");
+        buf_append(into, text);
     }
 }
 
@@ -106,11 +138,12 @@ void stderr_explain_failure(struct run *r, struct timeline *t)
                          "logger's prefix.\n  %s",
                          phrase_node(r, e.node).text, phrase_text(text).text);
     }
-    bool quoted = broke_protocol && log_has_stack_trace(buf_bytes(&p->explanation));
+    bool quoted = broke_protocol && has_trace(buf_bytes(&p->explanation));
     struct buf lines = {0};
-    if (!quoted && timeline_get(t, f.first_frame, &e)) {
-        read_stack_trace(t, &e, &lines);
-        quote_output(r, p, &e, "stack trace", &lines);
+    if (!quoted && read_log_line(t, f.first_frame, &e, &text)) {
+        bool is_panic = is_rust_panic(text);
+        (is_panic ? read_rust_panic : read_stack_trace)(t, &e, &lines);
+        quote_output(r, p, &e, is_panic ? "panic" : "stack trace", &lines);
     }
     if (!is_warning(buf_bytes(&p->explanation)) && read_log_line(t, f.warning, &e, &text)) {
         buf_append(&lines, text);
