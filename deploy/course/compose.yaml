@@ -3,6 +3,8 @@
 #   docker compose run --rm --service-ports course orrery try broadcast -- python3 broadcast/node.py
 #   docker compose run --rm --service-ports course      # opens a shell
 
+name: orrery-course # Compose would derive a name from the folder's, which may have no Latin letters.
+
 services:
   course:
     image: orrery-course
