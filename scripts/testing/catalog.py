@@ -238,6 +238,10 @@ class Catalog:
             yield Test("sim/programs/quick", [*command, "quick"], Suite.DEFAULT, Load.COMPILES, report=Report.LINES)
             yield Test("sim/programs/full", [*command, "full"], Suite.EXTENDED, Load.COMPILES, report=Report.LINES)
             yield Test("sim/programs/go", [*command, "go"], Suite.EXTENDED, Load.COMPILES, ("go",), Report.LINES)
+        for script in self.find("tests/programs/advice.py"):
+            command = [sys.executable, "-B", script, self.orrery]
+            yield Test("sim/programs/advice", [*command, "libraries"], Suite.EXTENDED, Load.COMPILES, report=Report.LINES)
+            yield Test("sim/programs/advice-go", [*command, "go"], Suite.EXTENDED, Load.COMPILES, ("go",), Report.LINES)
         for script in self.find("tests/programs/runtimes.sh"):
             needs = ("go", "wasi")
             yield Test("sim/programs/launchers", ["bash", script, "system"], Suite.EXTENDED, Load.COMPILES, needs, Report.LINES)

@@ -25,9 +25,12 @@ let stdin = null;
 // A tool that loads the program, such as tsx or npx, may do things that the user's own code does not.
 function refusal(action) {
     return function () {
-        const tool = /node_modules\/((?:@[\w.-]+\/)?\w[\w.-]*)/.exec(new Error().stack)?.[1];
+        const { stack } = new Error();
+        const tool = /node_modules\/((?:@[\w.-]+\/)?\w[\w.-]*)/.exec(stack)?.[1];
+        const own = stack.split('\n').find((frame) => frame.includes('/') && !/[ (]node:|node_modules|\/launchers\//.test(frame));
+        const place = own ? ` The call came from ${/[^/]+:\d+(?=:)/.exec(own)}.` : '';
         const advice = tool ? ' If it only starts your program, run the program directly with node.' : '';
-        refuse(`The ${tool ? `package ${tool}` : 'program'} ${action}, which cannot be simulated.${advice}`);
+        refuse(`The ${tool ? `package ${tool}` : 'program'} ${action}, which cannot be simulated.${place}${advice}`);
     };
 }
 

@@ -5,7 +5,6 @@ The launcher replaces the clocks, the random sources, stdin and stdout, and ever
 
 import atexit
 import builtins
-import copyreg
 import fcntl
 import gc
 import importlib
@@ -21,9 +20,10 @@ import time
 from typing import Any, Callable, Optional
 
 from orrery_threads import Lock, adopt_main_thread, order_thread_futures, replace_threads
-from orrery_world import RESET_STATUS, Substitute, real_read, real_write, refusal, refuse, replace, world
+from orrery_world import RESET_STATUS, describe_caller, real_read, real_write, refusal, refuse, replace, world
 
 PRELOADED = ("collections", "copy", "dataclasses", "enum", "inspect", "logging", "queue", "traceback")
+FOREIGN_SCHEDULERS = ("gevent.thread", "gevent.libev", "gevent.libuv", "eventlet.hubs")
 STREAMS = {0: 0, "/dev/stdin": 0, "/dev/fd/0": 0, 1: 1, "/dev/stdout": 1, "/dev/fd/1": 1}
 
 real_open, real_getpid, real_kill = io.open, os.getpid, os.kill
@@ -226,23 +226,20 @@ def explain_equal_times() -> None:
 
 
 def replace_datetime() -> None:
+    """Changes the built-in classes in place, because libraries such as orjson reject instances of a subclass."""
     import datetime
 
-    def substitute(original: Any, **constructors: Any) -> None:
-        def describe(moment: Any) -> str:
-            return ("datetime." if type(moment) is virtual else "") + original.__repr__(moment)
+    def override(built_in: Any, **constructors: Any) -> None:
+        members = gc.get_referents(vars(built_in))[0]  # This is the dictionary behind the read-only view.
+        for name, function in constructors.items():
+            members["_real_" + name], members[name] = members[name], classmethod(function)
 
-        # pickle finds a class by its name. Constants such as datetime.min still belong to the original class.
-        virtual = Substitute(original.__name__, (original,), {"_original": original, "__module__": "datetime", "__repr__": describe})
-        replace(virtual, **{name: classmethod(function) for name, function in constructors.items()})
-        copyreg.pickle(original, lambda moment: (virtual, tuple(moment.__reduce__()[1])))
-        setattr(datetime, original.__name__, virtual)
-
-    substitute(datetime.datetime,
-               now=lambda cls, tz=None: cls.fromtimestamp(time.time(), tz),
-               utcnow=lambda cls: cls.now(datetime.timezone.utc).replace(tzinfo=None))
+    override(datetime.datetime,
+             now=lambda cls, tz=None: cls.fromtimestamp(time.time(), tz),
+             utcnow=lambda cls: cls.now(datetime.timezone.utc).replace(tzinfo=None))
     if sys.version_info >= (3, 14):  # Earlier versions call time.time() themselves.
-        substitute(datetime.date, today=lambda cls: cls.fromtimestamp(time.time()))
+        override(datetime.date, today=lambda cls: cls.fromtimestamp(time.time()))
+    getattr(sys, "_clear_internal_caches" if sys.version_info >= (3, 13) else "_clear_type_cache")()
 
 
 def replace_randomness() -> None:
@@ -259,6 +256,15 @@ def replace_randomness() -> None:
     replace(uuid, _generate_time_safe=None, getnode=lambda: 1)
 
 
+class RefusingFinder:
+    """Stops a program when it loads a scheduler that would bypass the simulator's clock and threads."""
+
+    @staticmethod
+    def find_spec(name: str, path: Any = None, target: Any = None) -> None:
+        if name in FOREIGN_SCHEDULERS:
+            refuse(f"The program uses the scheduler of {name.split('.')[0]}, which cannot be simulated.{describe_caller()}")
+
+
 def refuse_outside_calls() -> None:
     import bdb
     import socket
@@ -267,8 +273,10 @@ def refuse_outside_calls() -> None:
     def forbid(target: Any, action: str, *names: str) -> None:
         for name in names:
             call = target.__name__ + ("" if name == "__init__" else "." + name)
-            setattr(target, name, refusal(f"The program {action} with {call}(), which cannot be simulated."))
+            reason = f"The program {action} with {call}(), which cannot be simulated."
+            setattr(target, name, lambda *args, reason=reason, **kwargs: refuse(reason + describe_caller()))
 
+    sys.meta_path.insert(0, RefusingFinder)
     forbid(subprocess.Popen, "starts another process", "__init__")
     forbid(os, "starts another process", "fork", "system", "posix_spawn")
     forbid(socket.socket, "opens a network socket", "bind", "connect")

@@ -183,6 +183,18 @@ def refuse(reason: str) -> NoReturn:
     os._exit(2)
 
 
+def describe_caller() -> str:
+    """Returns a sentence with the program's innermost line on the stack, and the package that this line called."""
+    through = ""
+    for frame, line in traceback.walk_stack(sys._getframe()):
+        file = frame.f_code.co_filename
+        if package := re.search(r"-packages/(\w+)", file):
+            through = f", through the package {package[1]}"
+        elif not file.startswith((*LIBRARY_FOLDERS, "<")):
+            return f" The call came from {os.path.basename(file)}:{line}{through}."
+    return ""
+
+
 def refusal(reason: str) -> Callable[..., NoReturn]:
     return lambda *args, **kwargs: refuse(reason)
 

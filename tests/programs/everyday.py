@@ -78,6 +78,7 @@ def calendars():
 def dates_as_values():
     moment = datetime.datetime.fromisoformat("2024-02-28T12:00:00") + datetime.timedelta(days=1)
     return (pickle.loads(pickle.dumps([moment, moment.date(), datetime.date(2024, 1, 1)])), f"{moment:%d %b}",
+            type(datetime.datetime.now()) is type(moment) is type(datetime.datetime.min),
             isinstance(moment, datetime.date), issubclass(datetime.datetime, datetime.date))
 
 

@@ -147,8 +147,13 @@ describe('the sandbox', () => {
         expect(handle('const t = setTimeout(() => {}, 5); clearTimeout(t); t.refresh();').wakeUs).toBeUndefined();
     });
 
+    it('sends printed text to the log, and names the line of a slip in using the library', () => {
+        expect(handle('console.log(request.src)')).toMatchObject({ stdout: '', stderr: 'c1\n' });
+        expect(handle('return { id: 1 };').stderr).toMatch(/^node\.js:3: .*node\.reply/);
+        expect(handle('node.every(100, node.log())').cause).toMatch(/node\.js:4.*expected a function/);
+    });
+
     it('names the library function that a program should call', () => {
-        expect(handle('console.log(request)').cause).toContain('node.log()');
         const idle = new Sandbox({ engine, library, source: "require('./orrery');" }, seed);
         expect(idle.step({ nowUs: 0, wallUs: epochUs, line: init }).cause).toContain('node.run()');
     });

@@ -91,11 +91,24 @@ describe.runIf(site !== '')('the Python sandbox', () => {
     it.each([
         ['request.body["missing"]', 'KeyError'],
         ['if True', 'SyntaxError'],
+        ['import radnom', 'Did you mean random?'],
+        ['node.every(0.1, node.now())', 'expected a function'],
         ['(f := lambda: f())()', 'RecursionError'],
         [`open(${JSON.stringify(join(root, 'LICENSE'))})`, 'FileNotFoundError'],
     ])('reports the crash of %j with its line', (body, error) => {
         const { exitCode, stderr } = prepare(programWith(body))();
         expect([exitCode, linesInStack(stderr)[0], stderr]).toEqual([1, 5, expect.stringContaining(error)]);
+    });
+
+    it('shows the exception that ends a task, or the main function of asyncio.run()', () => {
+        const crash = 'async def crash():\n    await asyncio.sleep(0.0001)\n    misspelled\n';
+        const inTask = programWith('async def crash(): misspelled\nasyncio.create_task(crash())');
+        expect(prepare(inTask)().stderr).toMatch(/line 5.*NameError/s);
+        const node = createPythonSandbox({ python, library, source: `import asyncio\n${crash}asyncio.run(crash())` })(
+            1,
+        );
+        const [, last] = [0, 1000].map((nowUs) => node.step({ nowUs, wallUs: 0, line: '' }));
+        expect(last).toMatchObject({ exitCode: 1, stderr: expect.stringMatching(/line 4.*NameError/s) });
     });
 
     it('restarts after a stack overflow inside the interpreter', () => {

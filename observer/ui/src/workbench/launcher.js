@@ -148,13 +148,6 @@
         stop(`crashed${places ? ` at ${places},` : ''} with ${text.split('\n')[0].slice(0, 200)}`);
     }
 
-    // Under `orrery try`, this output would be taken for a message, so it is an error here too.
-    const printToStdout = (name) =>
-        printer((line) => {
-            if (/^\{.*"dest":"/.test(line)) writeOut(line);
-            else stop(`called console.${name}(), whose output is reserved for messages. Use node.log() instead.`);
-        });
-
     function randomUUID() {
         const digit = (kind) => (kind === 'x' ? random32() & 15 : 8 | (random32() & 3)).toString(16);
         return 'xxxxxxxx-xxxx-4xxx-yxxx-xxxxxxxxxxxx'.replace(/[xy]/g, digit);
@@ -194,7 +187,7 @@
         performance: { now: readClock },
         crypto: { randomUUID },
         console: {
-            ...Object.fromEntries(['log', 'info', 'debug', 'dir', 'table'].map((name) => [name, printToStdout(name)])),
+            ...Object.fromEntries(['log', 'info', 'debug', 'dir', 'table'].map((name) => [name, printer(writeOut)])),
             error: log,
             warn: log,
             trace: log,

@@ -37,6 +37,7 @@ class Stepper:
     def __init__(self) -> None:
         self.run_once = importlib.import_module("orrery_asyncio").run_once
         self.loop: Any = None
+        self.main_task: Any = None  # What asyncio.run() was waiting for, once it has finished.
         self.ahead = False  # The program has slept, so its clock is ahead of the simulator's.
         self.wake_us = math.inf  # These two say what the event loop is waiting for.
         self.wants_input = False
@@ -56,6 +57,8 @@ class Stepper:
             return self.end_step()
         while self.iterate():
             if self.loop._stopping:
+                if self.main_task:
+                    self.main_task.result()  # A crash is reported with its traceback.
                 refuse(f"The program stops an event loop that has waited, {UNSUPPORTED}. "
                        "Use only node.run(), and put any startup code in an init handler.")
 
@@ -83,6 +86,10 @@ class Stepper:
         if not self.iterate():
             send_control(b'{"park":true}')
 
+    def finish_main_task(self, task: Any) -> None:
+        self.main_task = task
+        task.get_loop().stop()
+
     def end_step(self) -> None:
         send_control(b"{}" if self.wake_us == math.inf else b'{"wake":%d}' % self.wake_us)
 
@@ -106,6 +113,17 @@ class Stepper:
         world.now_us, self.ahead = int(wake_us), True
 
 
+def intended_module(name: str) -> Optional[str]:
+    """Returns the module that a name misspells. It differs by the order of its letters, or by about one letter."""
+    import difflib
+
+    known = sorted({"orrery", *getattr(sys, "stdlib_module_names")})
+    if name in known:
+        return None
+    similar = [each for each in known if sorted(each) == sorted(name.lower())] or difflib.get_close_matches(name, known, 1, 0.83)
+    return similar[0] if similar else None
+
+
 def report_limits() -> None:
     """Two kinds of uncaught exception make a test inconclusive, because the program may work outside the browser."""
     print_traceback = sys.excepthook
@@ -117,8 +135,12 @@ def report_limits() -> None:
         print_traceback(kind, error.with_traceback(trace), trace)
         if isinstance(error, MemoryError):
             send_control(b'{"out_of_memory":true}')
-        if isinstance(error, ModuleNotFoundError):
-            refuse(f"The program imports {error.name}, which is not available. "
+        if not isinstance(error, ModuleNotFoundError) or "." in (error.name or "."):
+            return
+        if intended := intended_module(str(error.name)):
+            print(f"Did you mean {intended}?", file=sys.stderr)
+        else:
+            refuse(f"The program imports {error.name}, which is not available. Check its spelling. "
                    "The browser version has only orrery and most of Python's standard library.")
 
     sys.excepthook = report
@@ -141,6 +163,7 @@ def install() -> None:
             _run_once=lambda loop: stepper.iterate_or_park(loop),
             _make_self_pipe=lambda loop: None,
             _close_self_pipe=lambda loop: None)
+    replace(importlib.import_module("asyncio.base_events"), _run_until_complete_cb=stepper.finish_main_task)
     replace(sys, argv=["node.py"], orrery_step=stepper.step)
     gc.collect()
     gc.freeze()

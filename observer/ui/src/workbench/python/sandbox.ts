@@ -159,7 +159,8 @@ class Incarnation {
         // After an uncaught exception, only the traceback still has the line.
         const line = this.python.linesOnStack('node.py')[0] ?? linesInStack(this.stderr.text)[0];
         this.answers = [];
-        this.answer({ stdout: '', stopped: line ? `${reason} It was stopped near node.py:${line}.` : reason });
+        const place = line && linesInStack(reason).length === 0 ? ` It was stopped near node.py:${line}.` : '';
+        this.answer({ stdout: '', stopped: reason + place });
     }
 
     private answer(fields: Partial<Step>, asleep = false): void {
