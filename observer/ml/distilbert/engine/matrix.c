@@ -39,8 +39,10 @@ void matrix_get_row(struct matrix matrix, size_t row, float *weights)
     const struct tile *tile = matrix.tiles + row / TILE_ROWS * (matrix.columns / TILE_COLUMNS);
     size_t r = row % TILE_ROWS;
     for (float *x = weights; x < weights + matrix.columns; x += TILE_COLUMNS, tile++)
-        for (size_t c = 0; c < TILE_COLUMNS; c++)
-            x[c] = (float)tile->weight[c / 2][r][c % 2] * tile->scale[r];
+        for (size_t c = 0; c < TILE_COLUMNS; c++) {
+            int8_t weight = tile->weight[c / 2][r][c % 2];
+            x[c] = (float)weight * tile->scale[r];
+        }
 }
 
 VECTORIZED static void quantize_vector(const float *x, size_t width, struct quantized *into)
