@@ -148,7 +148,7 @@ EXPERIMENTS = [
 
 def simulate(lab: str, edits: dict[str, str], attempt: str) -> Run:
     text = (LABS / lab / "lab.yaml").read_text()
-    text = re.sub(r"^sandbox:\n(?:(?: .*)?\n)*", "", text, flags=re.M)  # The edits are meant for the core alone.
+    text = re.sub(r"^(?:sandbox|by_hand):\n(?:(?: .*)?\n)*", "", text, flags=re.M)  # The edits are meant for the core alone.
     for old, new in edits.items():
         assert old in text, f"{lab}/lab.yaml does not contain {old!r}"
         text = text.replace(old, new)

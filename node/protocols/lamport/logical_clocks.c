@@ -173,8 +173,11 @@ void send_with_timestamp(struct lamport *process, uint32_t to, const char *word,
     Lamport__Stamp stamp;
     clocks_to_message(process, &stamp);
     message->stamp = &stamp;
+    /* The lock needs its messages in order, but the clocks do not. */
+    bool overtakes = process->reordering || (process->settings->overtaking &&
+                                             message->kind_case == LAMPORT__MESSAGE__KIND_WORD);
     out_send_many(out, nodes, (uint32_t)event.n_to,
-                  process->reordering ? TRANSPORT_DATAGRAM : TRANSPORT_STREAM, &message->base);
+                  overtakes ? TRANSPORT_DATAGRAM : TRANSPORT_STREAM, &message->base);
 }
 
 static bool timestamps_from_message(const Lamport__Stamp *m, struct timestamps *into)

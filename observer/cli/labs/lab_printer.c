@@ -426,7 +426,8 @@ static void print_sandbox(struct lab_printer *t, const Orrery__SandboxState *s)
     if (!t->accepts_attempts) {
         t->accepts_attempts = true;
         print_labeled(t, "", t->lab->sandbox->intro);
-        print_sandbox_prompt(t, s);
+        if (t->lab->sandbox->n_actions > 0)
+            print_sandbox_prompt(t, s);
     }
     if (!last || last->number == t->attempts)
         return;

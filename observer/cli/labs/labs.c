@@ -68,7 +68,7 @@ static void print_sandbox_json(const Orrery__Lab *lab)
         putchar(':');
         print_control_json(&control);
     }
-    fputs("}}", stdout);
+    printf("},\"by_hand\":%s}", lab->by_hand ? "true" : "false");
 }
 
 static void print_chapter_json(void *ctx, const Orrery__Lab *chapter)
@@ -95,6 +95,9 @@ static void print_lab(const char *path, const Orrery__Lab *lab)
     printf("%-*s %s\n", NAME_COLUMN, lab->name, cli_clean(lab->title));
     printf("%*s %s\n", NAME_COLUMN, "", cli_clean(lab->promise));
     chapters_each(path, lab, print_chapter, NULL);
+    if (lab->by_hand)
+        printf("%*s   " BY_HAND_CHAPTER ": Solve puzzles, one operation at a time\n", NAME_COLUMN,
+               "");
     if (lab->sandbox)
         printf("%*s   " SANDBOX_CHAPTER ": Run your own experiments\n", NAME_COLUMN, "");
 }
@@ -173,6 +176,8 @@ static int check(const char *path, const char *chapter)
         fprintf(stderr, "%.*s", (int)file.faults.len, (const char *)file.faults.base);
     else if (file.lab->task)
         printf("%s is valid; 'orrery tasks check %s' plays it\n", file.shown, file.lab->name);
+    else if (file.by_hand)
+        printf("%s has a valid by_hand section\n", file.shown);
     else if (sandbox_of_lab(file.lab))
         printf("%s has a valid sandbox with %zu experiments\n", file.shown,
                file.lab->sandbox->n_experiments);
@@ -184,6 +189,8 @@ static int check(const char *path, const char *chapter)
         code = check(path, file.lab->chapters[i]) == EXIT_DONE ? code : EXIT_RUN_FAILED;
     if (!faults && !file.is_chapter && file.lab->sandbox)
         code = check(path, SANDBOX_CHAPTER) == EXIT_DONE ? code : EXIT_RUN_FAILED;
+    if (!faults && !file.is_chapter && file.lab->by_hand)
+        code = check(path, BY_HAND_CHAPTER) == EXIT_DONE ? code : EXIT_RUN_FAILED;
     lab_file_free(&file);
     return code;
 }

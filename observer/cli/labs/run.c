@@ -43,7 +43,8 @@ const struct opt run_opts[] = {
     {"--terminal", OPT_FLAG, &given.terminal, NULL,
      "Run the lab in this terminal instead of the browser"},
     {"--chapter", OPT_TEXT, &given.chapter, "NAME",
-     "Run only this chapter; 'core' is the main part, and 'sandbox' is the sandbox"},
+     "Run only this chapter; 'core' is the main part, and 'by-hand' and 'sandbox' are the "
+     "sandbox's tabs"},
     LECTURE_OPTS(given.watch),
     {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER",

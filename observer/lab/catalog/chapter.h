@@ -6,8 +6,9 @@
 
 #include "lab/catalog/labs.h"
 
-/* The chapter that is made from the `sandbox` section of lab.yaml. */
+/* The chapters that are made from the `sandbox` and `by_hand` sections of lab.yaml. */
 #define SANDBOX_CHAPTER "sandbox"
+#define BY_HAND_CHAPTER "by-hand"
 
 /* Splits a name of the form "LAB" or "LAB/CHAPTER". Copies LAB into `core`, and returns CHAPTER, or
  * NULL if there is none. */

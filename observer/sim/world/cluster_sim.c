@@ -167,6 +167,16 @@ void cluster_sim_run(struct cluster *c, uint64_t until)
     world_run(world_of(c), until);
 }
 
+void cluster_sim_report(struct cluster *c)
+{
+    CHECK(c->ops == &ops);
+    const struct world *w = world_of(c);
+    for (uint32_t i = 0; i < w->n_nodes; i++)
+        if (w->nodes[i]->host && w->nodes[i]->state == NODE_RUNNING)
+            host_view(w->nodes[i]->host, sim_moment(w->nodes[i]));
+    cluster_sim_run(c, cluster_now(c)); /* The timeline then releases these events. */
+}
+
 struct usage {
     const struct disk *disk;
     uint64_t bytes;

@@ -88,7 +88,7 @@ describe.runIf(site !== '')('the WebAssembly observer', () => {
             expect(
                 requestAndWait(headless, {
                     case: 'act',
-                    value: { $typeName: 'orrery.Act', line: module ? 'pace 2' : 'kill n1' },
+                    value: { $typeName: 'orrery.Act', line: module ? 'pace 2' : 'kill n1', skipMs: 0, report: false },
                 }),
                 sandbox,
             ).toMatchObject({ case: 'done' });

@@ -17,6 +17,7 @@ export interface Part {
 }
 export interface Lab extends Part {
     chapters: Part[];
+    sandbox?: { by_hand: boolean };
 }
 
 /** The default suite walks these labs on a desktop screen, and the extended suite walks the others. */

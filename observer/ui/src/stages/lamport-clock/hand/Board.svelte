@@ -1,0 +1,135 @@
+<!-- Three services with their counters, the events that they have counted, and two ways to sort those events. -->
+<script lang="ts">
+    import type { BoardProps } from '../../../hand/hand';
+    import MoveButton from '../../../hand/MoveButton.svelte';
+    import NodeBox from '../../../hand/NodeBox.svelte';
+    import { nameOf } from '../../../hand/state';
+    import type { ClockEvent } from '../causality';
+    import { currentCounter, type LamportClock } from '../lamport-clock';
+    import Diagram from './Diagram.svelte';
+    import { billing, happensBefore, hueOf, send, skew, titleOf, vectorOf, work } from './events';
+    import SortedLog from './SortedLog.svelte';
+
+    let { s, puzzle }: BoardProps<LamportClock> = $props();
+
+    const actions = ['Take an order', 'Take a payment', 'Ship'];
+    const skews = [
+        { minutes: -10, label: '10 min slow' },
+        { minutes: 0, label: 'Correct' },
+        { minutes: 10, label: '10 min fast' },
+    ];
+    let vectors = $derived(puzzle === 'vector-clock');
+    let chosen = $state.raw<ClockEvent[]>([]);
+    const { events, nodes, skews: skewsNs } = $derived(s.stage);
+    const picked = $derived(events.filter((e) => chosen.includes(e)));
+    const [first, second] = $derived(picked);
+
+    function pick(e: ClockEvent): void {
+        chosen = picked.includes(e) ? [] : picked.length === 1 ? [...picked, e] : [e];
+    }
+</script>
+
+<div class="clocks">
+    <div class="services">
+        <div class="cards">
+            {#each nodes as node (node)}
+                {@const vector = events.findLast((e) => e.node === node)?.vector ?? nodes.map(() => 0)}
+                <NodeBox {node} hue={hueOf(node)}>
+                    <p class="counter">
+                        <b>{currentCounter(s.stage, node, Infinity)}</b>
+                        <small>{vectors ? vectorOf(vector) : 'counter'}</small>
+                    </p>
+                    <MoveButton move={work(node)}>{actions[node - 1] ?? 'Work'}</MoveButton>
+                    {#each nodes.filter((to) => to !== node) as to (to)}
+                        <MoveButton move={send(node, to)}>Tell {nameOf(s, to)}</MoveButton>
+                    {/each}
+                </NodeBox>
+            {/each}
+        </div>
+        <p class="rule" role="status">
+            {#if first && second && happensBefore(s, first, second)}
+                <b>{titleOf(s, first)} happens before {titleOf(s, second)},</b> because a chain leads from one to the other.
+            {:else if first && second}
+                <b>{titleOf(s, first)} and {titleOf(s, second)} are concurrent,</b> because no chain connects them.
+            {:else if first}
+                The rings mark the causes and effects of {titleOf(s, first)}. Click a second event to compare them.
+            {:else if vectors}A vector counts the known events at [{nodes.map((node) => nameOf(s, node)).join(', ')}].
+            {:else}An event adds 1, and a receive first catches up with its message.
+                {events.length > 1 ? 'Click two events to compare them.' : ''}{/if}
+        </p>
+        <Diagram {s} {vectors} {picked} onpick={pick} />
+    </div>
+    <div class="logs">
+        <div class="skew" role="group" aria-label="Billing’s wall clock">
+            <small>Billing’s wall clock</small>
+            <span class="seg">
+                {#each skews as { minutes, label } (minutes)}
+                    <MoveButton move={skew(minutes)} pressed={(skewsNs[billing] ?? 0) === minutes * 60e9}
+                        >{label}</MoveButton
+                    >
+                {/each}
+            </span>
+        </div>
+        <SortedLog {s} by="wall clock" />
+        <SortedLog {s} by="timestamp" />
+        <button class="b" type="button" aria-pressed={vectors} onclick={() => (vectors = !vectors)}
+            >Show vector clocks</button
+        >
+    </div>
+</div>
+
+<style>
+    .clocks {
+        display: grid;
+        grid-template: 100% / minmax(0, 1fr) 290px;
+        gap: 24px;
+        height: 100%;
+    }
+    .services {
+        display: flex;
+        flex-direction: column;
+    }
+    .cards {
+        display: grid;
+        grid-auto-columns: minmax(0, 1fr);
+        grid-auto-flow: column;
+        gap: 8px;
+    }
+    .counter b {
+        margin-right: 4px;
+        font: 400 32px/1 var(--sans);
+    }
+    .rule {
+        min-height: 34px;
+        padding: 8px 0 4px;
+        color: var(--ink-2);
+        font-size: 14px;
+    }
+    .logs {
+        display: grid;
+        grid-template: auto minmax(0, 1fr) auto / 4fr 3fr;
+        gap: 14px 10px;
+    }
+    .skew,
+    .logs > button {
+        display: grid;
+        grid-column: 1 / -1;
+        gap: 4px;
+    }
+    .seg > :global(.b) {
+        flex: 1;
+    }
+    @container board (max-width: 780px) {
+        .clocks {
+            display: block;
+            height: auto;
+        }
+        .services {
+            height: 520px;
+        }
+        .logs {
+            max-height: 420px;
+            margin-top: 12px;
+        }
+    }
+</style>

@@ -1,0 +1,184 @@
+<!-- The space-time diagram. Time runs downward, and each event has a row of its own. -->
+<script lang="ts">
+    import Envelope from '../../../hand/Envelope.svelte';
+    import type { Message } from '../../../hand/state';
+    import type { Message as Sent } from '../../../wire/gen/lamport_pb';
+    import { causalRelation, findCausalChain, messagePairs, type ClockEvent } from '../causality';
+    import { hueOf, labelOf, sumOf, titleOf, vectorOf, type State } from './events';
+
+    interface Props {
+        s: State;
+        vectors: boolean;
+        picked: ClockEvent[];
+        onpick: (e: ClockEvent) => void;
+    }
+    let { s, vectors, picked, onpick }: Props = $props();
+
+    let scroller = $state<HTMLElement>();
+    let width = $state(600);
+    const { events, nodes } = $derived(s.stage);
+    const narrow = $derived(width < 500);
+    const row = $derived(narrow && vectors ? 54 : 42);
+    const x = (node: number): number => (nodes.indexOf(node) * (width + 8)) / nodes.length + (narrow ? 20 : 30);
+    const rows = $derived(new Map(events.map((e, i) => [e.id, i])));
+    const y = (e: ClockEvent): number => 28 + (rows.get(e.id) ?? 0) * row;
+    const waitingY = (i: number): number => 34 + events.length * row + i * (narrow ? 48 : 38);
+    const height = $derived(waitingY(s.held.length));
+
+    const sendOf = ({ from, sent }: Message): ClockEvent | undefined =>
+        events.find(
+            (e) => e.node === from && e.timestamp === Number((sent?.message as Sent | undefined)?.stamp?.number),
+        );
+
+    /** An arrow crosses the middle lane between two rows, so that it never seems to pass through an event there. */
+    function route(from: ClockEvent, to: number, endY: number): string {
+        const side = Math.sign(to - from.node);
+        const bend = Math.abs(to - from.node) > 1 ? `L${x(from.node + side)} ${endY - row / 2}` : '';
+        return `M${x(from.node)} ${y(from)}${bend}L${x(to) - side * 19} ${endY - 8}`;
+    }
+
+    // One event lights up its causes and effects, and two events light up a chain between them.
+    const lit = $derived.by((): readonly ClockEvent[] => {
+        const [a, b] = picked;
+        if (!a) return [];
+        if (b) return findCausalChain(events, a.id, b.id) ?? picked;
+        return events.filter((e) => causalRelation(events, a.id, e.id) !== 'concurrent');
+    });
+    $effect(() => scroller?.scrollTo({ top: height }));
+</script>
+
+<div class="diagram" class:narrow bind:this={scroller} bind:clientWidth={width}>
+    <svg {width} {height} aria-hidden="true">
+        <marker id="clock-arrow" viewBox="0 0 10 10" refX="8" refY="5" markerWidth="6" markerHeight="6" orient="auto">
+            <path d="M0 0L10 5L0 10z" fill="var(--ink-2)" />
+        </marker>
+        {#each nodes as node (node)}<line x1={x(node)} x2={x(node)} y2="100%" stroke={hueOf(node)} />{/each}
+        {#each messagePairs(events) as [from, to] (to.id)}
+            <path class="arrow" class:lit={lit.includes(from) && lit.includes(to)} d={route(from, to.node, y(to))} />
+        {/each}
+        {#each s.held as message, i (message.event)}
+            {@const from = sendOf(message)}
+            {#if from}<path class="waiting" stroke={hueOf(from.node)} d={route(from, message.to, waitingY(i))} />{/if}
+        {/each}
+    </svg>
+    {#each events as e (e.id)}
+        <p class="event" style:left="{x(e.node)}px" style:top="{y(e)}px" style:--hue={hueOf(e.node)}>
+            <button
+                type="button"
+                class="ev"
+                class:lit={lit.includes(e)}
+                aria-label="{titleOf(s, e)}, {labelOf(e)}"
+                aria-pressed={picked.includes(e)}
+                onclick={() => onpick(e)}>{e.timestamp}</button
+            >
+            <span
+                ><b class:named={e.kind === 'note'}>{labelOf(e)}</b>
+                {#if vectors}<i>{vectorOf(e.vector)}</i>{/if}<small>{sumOf(e)}</small></span
+            >
+        </p>
+    {/each}
+    {#each s.held as message, i (message.event)}
+        <div
+            class="held"
+            style:left="{x(message.to) - 18}px"
+            style:top="{waitingY(i)}px"
+            style:--hue={hueOf(message.from)}
+        >
+            <Envelope {message} />
+        </div>
+    {/each}
+</div>
+
+<style>
+    .diagram {
+        position: relative;
+        flex: 1 1 0;
+        min-height: 220px;
+        overflow: hidden auto;
+        scrollbar-width: thin;
+    }
+    svg {
+        display: block;
+        min-height: 100%;
+    }
+    line {
+        stroke-width: 2;
+        opacity: 0.5;
+    }
+    .arrow,
+    .waiting {
+        fill: none;
+        stroke-width: 1.6;
+        stroke-linejoin: round;
+    }
+    .arrow {
+        stroke: var(--ink-2);
+        marker-end: url(#clock-arrow);
+    }
+    .arrow.lit {
+        stroke: var(--brass-g);
+        stroke-width: 2.4;
+    }
+    .waiting {
+        stroke-dasharray: 5 5;
+    }
+    .event,
+    .held {
+        position: absolute;
+        margin-top: -16px;
+    }
+    .event {
+        display: flex;
+        gap: 6px;
+        align-items: center;
+        height: 32px;
+        margin-left: -16px;
+        white-space: nowrap;
+    }
+    button {
+        min-width: 32px;
+        height: 32px;
+        padding: 0 4px;
+        border: 0;
+        border-radius: 16px;
+        background: var(--hue);
+        color: var(--bg-2);
+        font: 500 17px var(--sans);
+        cursor: pointer;
+    }
+    button.lit {
+        box-shadow:
+            0 0 0 2px var(--bg-1),
+            0 0 0 4px var(--brass-g);
+    }
+    button[aria-pressed='true'] {
+        box-shadow:
+            0 0 0 2px var(--bg-1),
+            0 0 0 7px var(--brass-g);
+    }
+    span {
+        padding: 0 3px;
+        border-radius: 3px;
+        background: color-mix(in srgb, var(--bg-1) 85%, transparent);
+        font-size: 14px;
+        line-height: 1.15;
+    }
+    span small {
+        display: block;
+        color: var(--ink-2);
+    }
+    span b:not(.named) {
+        color: var(--ink-2);
+        font-weight: 400;
+    }
+    i {
+        font-style: normal;
+    }
+    .narrow i {
+        display: block;
+    }
+    .narrow span,
+    .narrow span small {
+        font: 400 13px/1.15 var(--cond);
+    }
+</style>

@@ -1,0 +1,122 @@
+import { deliver, type Puzzle } from '../../../hand/hand';
+import { nameOf } from '../../../hand/state';
+import type { ClockEvent } from '../causality';
+import type { LamportClock } from '../lamport-clock';
+import { billing, happensBefore, send, shipping, skew, store, vectorOf, wallNs, work, type State } from './events';
+
+interface Sale {
+    paid: ClockEvent;
+    shipped: ClockEvent;
+    caused: boolean; // Whether the payment happens before the shipment.
+}
+
+/** Pairs the latest shipment with each payment that was taken earlier, starting with the newest. */
+function sales(s: State, since: number): Sale[] {
+    const notes = s.stage.events.filter((e) => e.kind === 'note');
+    const shipped = notes.findLast((e) => e.word === 'shipped' && e.id >= since);
+    if (!shipped) return [];
+    const payments = notes.filter((e) => e.word === 'paid' && e.id < shipped.id).reverse();
+    return payments.map((paid) => ({ paid, shipped, caused: happensBefore(s, paid, shipped) }));
+}
+
+/** Explains the latest shipment, once there is one. */
+function nearMiss(s: State, since: number, explain: (sale: Sale) => string): string | undefined {
+    const [sale] = sales(s, since);
+    if (sale) return explain(sale);
+    return s.stage.events.some((e) => e.word === 'shipped' && e.id >= since)
+        ? 'Billing had not taken a payment before that shipment.'
+        : undefined;
+}
+
+const noNews = 'News of the payment had not reached Shipping, so the two events are concurrent.';
+
+/** Whether Shipping received a message from Billing between the payment and the shipment. */
+const heardFromBilling = (s: State, { paid, shipped }: Sale): boolean =>
+    s.stage.events.some(
+        (e) =>
+            e.node === shipping &&
+            e.id > paid.id &&
+            e.id < shipped.id &&
+            s.stage.events.some((sent) => sent.id === e.from && sent.node === billing),
+    );
+
+const passedStore = (s: State, { paid, shipped }: Sale): boolean =>
+    s.stage.events.some(
+        (e) => e.node === store && e.kind === 'send' && happensBefore(s, paid, e) && happensBefore(s, e, shipped),
+    );
+
+export const puzzles: Puzzle<LamportClock>[] = [
+    {
+        name: 'skip',
+        goal: 'Make a service’s counter skip a number.',
+        hint: 'A local event adds only 1. Send a message to a service whose counter is behind, and deliver it.',
+        solved(s, since) {
+            const e = s.stage.events.find((e) => e.id >= since && e.timestamp > e.counterBefore + 1);
+            return (
+                e &&
+                `${nameOf(s, e.node)} went from ${e.counterBefore} to ${e.timestamp}, because a receive must get a larger timestamp than its send.`
+            );
+        },
+        missed(s, since) {
+            const e = s.stage.events.findLast((e) => e.id >= since && e.kind === 'receive');
+            return e && `The message carried ${e.receivedTimestamp}, which was not ahead of the receiver’s counter.`;
+        },
+        solution: [send(store, billing), deliver()],
+    },
+    {
+        name: 'wall-clock',
+        goal: 'Take a payment, tell Shipping about it, and ship. Make the wall clocks claim that the item shipped before it was paid for.',
+        hint: 'Change Billing’s wall clock before it takes the payment.',
+        solved(s, since) {
+            const sale = sales(s, since).find(({ paid, shipped, caused }) => caused && wallNs(shipped) < wallNs(paid));
+            return (
+                sale &&
+                `Clock skew put the effect before its cause. The Lamport clock ignores the wall clock, so the payment (${sale.paid.timestamp}) still comes before the shipment (${sale.shipped.timestamp}).`
+            );
+        },
+        missed: (s, since) =>
+            nearMiss(s, since, ({ caused }) => (caused ? 'The wall clocks still put the payment first.' : noNews)),
+        solution: [skew(10), work(billing), send(billing, shipping), deliver(), work(shipping)],
+    },
+    {
+        name: 'false-cause',
+        goal: 'Fake a cause. Take a payment, deliver a message from Billing to Shipping, and ship. The shipment must get a larger timestamp than the payment, yet the two must be concurrent.',
+        hint: 'A message carries news only of what happened before it was sent.',
+        solved(s, since) {
+            const sale = sales(s, since).find(
+                (sale) => !sale.caused && sale.paid.timestamp < sale.shipped.timestamp && heardFromBilling(s, sale),
+            );
+            return (
+                sale &&
+                `${sale.paid.timestamp} is less than ${sale.shipped.timestamp}, but Shipping never heard of that payment. A cause always has the smaller timestamp, yet a smaller timestamp does not prove a cause.`
+            );
+        },
+        missed: (s, since) =>
+            nearMiss(s, since, (sale) => {
+                if (sale.caused) return 'News of the payment reached Shipping, so it could be a real cause.';
+                if (!heardFromBilling(s, sale)) return 'No message from Billing arrived between the two events.';
+                return `They are concurrent, but ${sale.shipped.timestamp} is not larger than ${sale.paid.timestamp}.`;
+            }),
+        solution: [send(billing, shipping), work(billing), deliver(), work(shipping)],
+    },
+    {
+        name: 'vector-clock',
+        goal: 'A vector clock cannot be fooled that way. Take a payment, and pass the news on through Store. Ship once Shipping’s vector includes the payment.',
+        hint: 'The middle entry counts Billing’s events. It must be at least as large at Shipping as it was at the payment.',
+        solved(s, since) {
+            const [sale] = sales(s, since);
+            return (
+                sale?.caused &&
+                passedStore(s, sale) &&
+                `No entry of the payment’s vector ${vectorOf(sale.paid.vector)} exceeds the shipment’s ${vectorOf(sale.shipped.vector)}. Unlike a smaller timestamp, that proves that the payment happens before the shipment.`
+            );
+        },
+        missed: (s, since) =>
+            nearMiss(s, since, ({ paid, shipped, caused }) =>
+                caused
+                    ? 'The news reached Shipping, but not through Store.'
+                    : `The payment has ${vectorOf(paid.vector)} and the shipment has ${vectorOf(shipped.vector)}. ${noNews}`,
+            ),
+        solution: [work(billing), send(billing, store), deliver(), send(store, shipping), deliver(), work(shipping)],
+    },
+];

@@ -1,0 +1,43 @@
+import { expect, it } from 'vitest';
+import { deliver } from '../src/hand/hand';
+import { sortEvents } from '../src/stages/lamport-clock/causality';
+import { billing, misplaced, send, shipping, skew, store, work } from '../src/stages/lamport-clock/hand/events';
+import hand from '../src/stages/lamport-clock/hand/hand';
+import { currentCounter } from '../src/stages/lamport-clock/lamport-clock';
+import type { NodeView } from '../src/wire/gen/lamport_pb';
+import { testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+
+const lab = 'lamport-clock';
+const nodes = [store, billing, shipping];
+
+testSolutions(lab, hand);
+
+it('says that a payment whose news arrived could be a real cause', async () => {
+    const moves = [work(billing), send(billing, shipping), deliver(), work(shipping)];
+    const { nearMiss } = await tryPuzzle(lab, hand, 'false-cause', moves);
+    expect(nearMiss).toContain('could be a real cause');
+});
+
+it('accepts a false cause that is made by losing the later of two messages', async () => {
+    const tell = send(billing, shipping);
+    const moves = [tell, work(billing), tell, deliver({ serial: 2 }, '--drop'), deliver(), work(shipping)];
+    const { lesson, story } = await tryPuzzle(lab, hand, 'false-cause', moves);
+    expect(lesson, story).toContain('2 is less than 3');
+});
+
+testRandomMoves(lab, hand, {
+    moves: (s) => [
+        ...nodes.map(work),
+        ...nodes.flatMap((from) => nodes.filter((to) => to !== from).map((to) => send(from, to))),
+        ...s.held.flatMap(({ from, to, serial }) => [deliver({ from, to, serial }), deliver({ from, to }, '--drop')]),
+        skew(10),
+        skew(0),
+    ],
+    async check(cluster) {
+        const { stage } = cluster.s;
+        for (const [node, own] of await cluster.views<NodeView>())
+            expect(currentCounter(stage, node, Infinity)).toBe(Number(own.stamp?.number ?? 0));
+        const byTimestamp = sortEvents(stage.events, (e) => e.timestamp);
+        expect([...misplaced(stage.events, byTimestamp)]).toEqual([]);
+    },
+});

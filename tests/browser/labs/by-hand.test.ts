@@ -1,0 +1,98 @@
+// The By hand tabs in the page. observer/ui/tests/hand-*.test.ts cover the puzzles' rules.
+import type { Page } from 'playwright-core';
+import { afterAll, expect, it } from 'vitest';
+import { labsOf } from '../support/labs';
+import { ownObserver } from '../support/observer';
+import { browse, expectDrawn, go, hand, open, runOf, unsound, visitLive } from '../support/page';
+import { button, idle, solvePuzzles } from '../support/puzzles';
+
+const [own, browser] = await Promise.all([ownObserver(), browse()]);
+afterAll(() => browser.close());
+
+const laptop = { width: 1366, height: 768 };
+const polling = { timeout: 120_000 };
+const labs = labsOf(own).filter((lab) => lab.sandbox?.by_hand);
+const counters = (page: Page): Promise<string[]> => page.locator('.counter b').allTextContents();
+const inCard = (page: Page, service: string, name: string): Promise<void> =>
+    page.getByRole('region', { name: service, exact: true }).getByRole('button', { name, exact: true }).click();
+
+it.each(labs)('solves the puzzles of $name on real processes with the keyboard', async ({ name }) => {
+    const { page, complaints } = await open(browser, laptop, 'light');
+    await visitLive(page, own.address, `#/lab/${name}/chapter/by-hand`);
+    await solvePuzzles(page, (target) => target.press('Enter'));
+    await expectDrawn(page, `by-hand-${name}`);
+    await page.setViewportSize(hand);
+    await expectDrawn(page, `by-hand-${name}-phone`, true);
+    expect(await unsound(page)).toEqual([]);
+    own.orrery('end', '--run', await runOf(page));
+    expect(complaints).toEqual([]);
+});
+
+it('loses no quick click, undoes moves from anywhere, and keeps its place after a reload', async () => {
+    const { page, complaints } = await open(browser, laptop, 'dark');
+    const shows = (...values: number[]): Promise<void> =>
+        expect.poll(() => counters(page), polling).toEqual(values.map(String));
+    await visitLive(page, own.address, '#/lab/lamport-clock/chapter/by-hand');
+    await button(page, 'Take an order').click({ clickCount: 5 });
+    await inCard(page, 'Store', 'Tell Billing');
+    await inCard(page, 'Store', 'Tell Billing');
+    await button(page, 'Deliver 7 from Store to Billing').click();
+    await shows(7, 8, 0);
+    await page.getByText('Billing went from 0 to 8').waitFor();
+
+    own.orrery('kill', 'n3', '--run', await runOf(page));
+    await page.getByText('Shipping was killed.').waitFor();
+    await button(page, 'Ship').click({ force: true });
+    await page.getByText('Shipping is down.').waitFor();
+    await button(page, 'Undo').click();
+    await idle(page);
+    await button(page, 'Kill Shipping').waitFor();
+    await shows(7, 8, 0);
+    // The move is given while Undo is still at work, and the message is the one that the picture shows.
+    await button(page, 'Undo').click();
+    await button(page, 'Step').click();
+    await shows(7, 7, 0);
+
+    await button(page, 'Next puzzle').click();
+    await page.reload();
+    await button(page, 'What happened').click();
+    await page.getByText('Puzzle 2 of 4').waitFor();
+    await button(page, 'Puzzle 1, solved').waitFor();
+    await button(page, 'Open 7 from Store to Billing').click();
+    await page.getByRole('row', { name: 'Timestamp 7' }).waitFor();
+    await button(page, 'Drop').click();
+    await page.getByText('The message from Store to Billing was lost.').waitFor();
+
+    await button(page, 'Start over').click();
+    await idle(page);
+    await shows(0, 0, 0);
+    await page.getByRole('link', { name: 'Compare settings' }).click();
+    await page.getByText('Experiment 1 of 3').waitFor();
+    expect(complaints).toEqual([]);
+});
+
+it('shows the same picture from a link and from a recording, and gives no credit for them', async () => {
+    const { page, complaints } = await open(browser, laptop, 'light');
+    const shows = (...values: number[]): Promise<void> =>
+        expect.poll(() => counters(page), polling).toEqual(values.map(String));
+    await visitLive(page, own.address, '#/lab/lamport-clock/chapter/by-hand/sim?seed=4242');
+    await button(page, 'Puzzle 2').click();
+    await inCard(page, 'Store', 'Tell Billing');
+    await button(page, 'Step').click();
+    await shows(1, 2, 0);
+    const run = await runOf(page);
+    const link = own.orrery('share', run).trim();
+    own.orrery('end', '--run', run);
+
+    await go(page, `#/recording/${run}.orr`);
+    await shows(1, 2, 0);
+    await button(page, 'Previous move').click();
+    await shows(1, 0, 0);
+    await go(page, `#/link/${link}`);
+    await page.getByText('Billing went from 0 to 2').waitFor();
+    await button(page, 'Puzzle 1').waitFor();
+    await button(page, 'Undo').click();
+    await idle(page);
+    await shows(1, 0, 0);
+    expect(complaints).toEqual([]);
+});

@@ -1,0 +1,70 @@
+// Solves a lab's puzzles in the page. It watches which buttons Show me points at, and then presses them itself.
+import type { Locator, Page } from 'playwright-core';
+import { expect } from 'vitest';
+
+interface Press {
+    name: string; // The button's label.
+    index: number; // Among the buttons with that label.
+    inMessage: string; // The button to press in the message that this opens.
+    effects: number; // How many sentences and messages the earlier presses had caused.
+}
+
+export const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true });
+export const idle = (page: Page): Promise<void> => page.locator('.handview[aria-busy=false]').waitFor();
+const boardButtons = (page: Page): Locator => page.locator('.handview :is(.board, .movebar) button:visible');
+const effects = async (page: Page): Promise<number> =>
+    Number(await page.locator('.handview').getAttribute('data-effects'));
+
+async function pointedPress(page: Page): Promise<Press> {
+    const press = await boardButtons(page).evaluateAll((buttons) => {
+        const nameOf = (one: Element): string => one.getAttribute('aria-label') ?? one.textContent.trim();
+        const pointed = buttons.find((one) => one.closest('.pointed'))!;
+        const namesakes = buttons.filter((one) => nameOf(one) === nameOf(pointed));
+        const inside = pointed.closest('.envelope.pointed')?.querySelector('.pointed');
+        return {
+            name: nameOf(pointed),
+            index: namesakes.indexOf(pointed),
+            inMessage: inside?.textContent.trim() ?? '',
+        };
+    });
+    return { ...press, effects: await effects(page) };
+}
+
+async function watchSolution(page: Page): Promise<Press[]> {
+    const presses: Press[] = [];
+    const [pointed, shown] = [page.locator('.pointed:visible').first(), page.getByText('That is one way.')];
+    await button(page, /^Show me/).click();
+    await button(page, 'Pause').click();
+    for (;;) {
+        await pointed.or(shown).first().waitFor();
+        if (await shown.isVisible()) return presses;
+        presses.push(await pointedPress(page));
+        const given = await page.locator('.handview').getAttribute('data-commands');
+        await button(page, 'Step').click();
+        await page.locator(`.handview:not([data-commands="${given}"])`).waitFor();
+    }
+}
+
+/** `press` clicks a button, or uses the keyboard. */
+export async function solvePuzzles(page: Page, press = (one: Locator): Promise<void> => one.click()): Promise<void> {
+    await button(page, 'Hint').waitFor();
+    const count = await button(page, /^Puzzle \d/).count();
+    for (let puzzle = 1; puzzle <= count; puzzle++) {
+        await page.getByText(`Puzzle ${puzzle} of ${count}`).waitFor();
+        const presses = await watchSolution(page);
+        expect(await button(page, `Puzzle ${puzzle}, solved`).count(), 'credit for Show me').toBe(0);
+        await press(button(page, 'Try it yourself'));
+        for (const { name, index, inMessage, effects: earlier } of presses) {
+            await expect.poll(() => effects(page), { timeout: 60_000, interval: 20 }).toBeGreaterThanOrEqual(earlier);
+            await idle(page);
+            const target = boardButtons(page).and(button(page, name)).nth(index);
+            await target.and(page.locator(':not([aria-disabled=true])')).waitFor();
+            await press(target);
+            if (inMessage)
+                await press(page.locator(':popover-open').getByRole('button', { name: inMessage, exact: true }));
+        }
+        await button(page, `Puzzle ${puzzle}, solved`).waitFor();
+        if (puzzle < count) await press(button(page, 'Next puzzle'));
+    }
+    await page.getByRole('region', { name: 'Puzzle' }).getByRole('link', { name: 'Compare settings' }).waitFor();
+}
