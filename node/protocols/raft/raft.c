@@ -150,6 +150,19 @@ static void expiry_due(struct raft *r, struct out *out)
         take_command(r, &none, 0, bytes_of(NULL, 0), out);
 }
 
+/* Lets the leader's heartbeat timer expire now. */
+static void send_heartbeat(struct raft *r, const struct input *in, struct out *out)
+{
+    if (in->order.n > 0) {
+        refuse_order(r, "heartbeat takes no arguments", out);
+    } else if (r->role != ROLE_LEADER) {
+        refuse_order(r, "only the leader sends heartbeats", out);
+    } else {
+        r->heartbeat_at = r->now;
+        heartbeat_due(r, out);
+    }
+}
+
 static void order(struct raft *r, const struct input *in, struct out *out)
 {
     struct bytes verb = in->order.verb;
@@ -163,6 +176,8 @@ static void order(struct raft *r, const struct input *in, struct out *out)
         snapshot_begin(r, out);
     } else if (bytes_equal(verb, bytes_str("campaign"))) {
         campaign(r, false, out);
+    } else if (bytes_equal(verb, bytes_str("heartbeat"))) {
+        send_heartbeat(r, in, out);
     } else if (bytes_equal(verb, bytes_str("ask"))) {
         handle_ask_command(r, in, out);
     } else if (!parse_members_order(in->order.words, in->order.n, &wanted)) {
@@ -247,6 +262,7 @@ static void step(void *core, const struct input *in, struct out *out)
         return;
     }
     work(r, out);
+    out->view_changed = r->settings->report_progress && r->role == ROLE_LEADER;
 }
 
 static nsec earlier(nsec a, nsec b)
@@ -310,7 +326,8 @@ static const ProtobufCMessageDescriptor *const traces[] = {
 };
 
 static const char *const logs[] = {[LOG_VOTE] = "vote", [LOG_LOG] = "log", NULL};
-static const char *const orders[] = {"members", "transfer", "snapshot", "campaign", "ask", NULL};
+static const char *const orders[] = {"members", "transfer",  "snapshot", "campaign",
+                                     "ask",     "heartbeat", NULL};
 static const struct fsm_table *const machines[] = {&raft_role_table, &raft_progress_table, NULL};
 
 const struct core_ops raft_ops = {

@@ -1,7 +1,7 @@
 // The state from which Raft's picture is drawn. raft.ts computes it for the built-in Raft, and reported.ts for a user's
 // program. Times are in nanoseconds of cluster time.
 import { newProcess, type Process } from '../../model/processes';
-import type { Members } from '../../wire/gen/raft_pb';
+import type { FollowerView, Members } from '../../wire/gen/raft_pb';
 import type { Cuts } from '../shared/links';
 import type { Campaign } from './campaign';
 import type { ClientRequest } from './client-requests';
@@ -30,6 +30,7 @@ export interface Member extends Process {
     log: Log;
     logs: { vote: number; log: number }; // their indices among the instance's logs
     members: Members | undefined;
+    followers?: FollowerView[]; // A leader's nextIndex and matchIndex, as it last reported them.
     keys: number;
     waiting: number; // requests of its clients
     carries: boolean; // true if it has received entries that it has not acknowledged

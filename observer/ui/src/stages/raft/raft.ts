@@ -137,7 +137,7 @@ function onView(s: Raft, h: Happening, m: Member, v: NodeView): Raft {
     const wait = m.wait?.lasts === lasts || v.role === leader ? m.wait : { began: Math.min(h.ns, Number(v.deadlineNs) - lasts), lasts };
     return put(s, h.node, {
         term: Number(v.term), votedFor: v.votedFor, role: v.role, leader: v.leader, led: v.role === leader ? Number(v.term) : m.led, wait,
-        log: fromView(m.log, v, h.ordinal), members: v.members ?? m.members, keys: Number(v.keys), waiting: v.waiting,
+        log: fromView(m.log, v, h.ordinal), members: v.members ?? m.members, followers: v.followers, keys: Number(v.keys), waiting: v.waiting,
     });
 }
 

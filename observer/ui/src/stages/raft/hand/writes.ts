@@ -1,0 +1,51 @@
+// The learner's moves, and what has become of each write.
+import type { HandState } from '../../../hand/state';
+import { isWrite } from '../entry';
+import { cellAt, type Cell } from '../log';
+import { leader, memberList, type Member, type Raft } from '../model';
+
+export type State = HandState<Raft>;
+
+export interface Write {
+    cell: Cell;
+    holders: readonly number[]; // The servers that store it, whether or not they are running.
+    committed: boolean;
+}
+
+export const letterOf = (node: number): string => String.fromCharCode(64 + node);
+
+export const timeOut = (node: number): string => `do n${node} campaign`;
+export const heartbeat = (node: number): string => `do n${node} heartbeat`;
+/** Every write has a value of its own. */
+export const write =
+    (node: number) =>
+    (s: State): string =>
+        `do n${node} ask SET x ${s.commands.filter(({ line }) => line.includes(' SET ')).length + 1}`;
+
+export const stores = (m: Member | undefined, { index, term }: Pick<Cell, 'index' | 'term'>): boolean =>
+    m !== undefined && cellAt(m.log, index)?.term === term;
+
+/** A server that has just started is still reading its log, and starts its timer only afterward. */
+export const isRecovering = (m: Member): boolean => m.life === 'running' && m.role !== leader && !m.wait;
+
+const known = new WeakMap<State, Write[]>();
+
+/** Every write that a leader has accepted. A restart forgets the commit index, so earlier states count too. */
+export function writesOf(s: State): Write[] {
+    let writes = known.get(s);
+    if (writes) return writes;
+    const before = s.commands.at(-1)?.before;
+    const earlier = before ? writesOf(before) : [];
+    const servers = memberList(s.stage);
+    const all = [...earlier.map(({ cell }) => cell), ...servers.flatMap((m) => m.log.cells)];
+    const cells = new Map(
+        all.filter(({ short }) => isWrite(short)).map((cell) => [`${cell.index} ${cell.term}`, cell]),
+    );
+    writes = [...cells.values()].map((cell, i) => {
+        const holders = servers.filter((m) => stores(m, cell));
+        const committed = earlier[i]?.committed || holders.some((m) => m.log.commit >= cell.index);
+        return { cell, holders: holders.map(({ node }) => node), committed };
+    });
+    known.set(s, writes);
+    return writes;
+}

@@ -1,0 +1,49 @@
+import { expect, it } from 'vitest';
+import { deliver, deliverAll } from '../src/hand/hand';
+import hand from '../src/stages/raft/hand/hand';
+import { heartbeat, timeOut, write, writesOf } from '../src/stages/raft/hand/writes';
+import { leader, memberList } from '../src/stages/raft/model';
+import type { NodeView } from '../src/wire/gen/raft_pb';
+import { testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+
+const lab = 'raft';
+const round = [deliverAll(), deliverAll()];
+const establish = [timeOut(1), ...round, ...round];
+
+testSolutions(lab, hand);
+
+it('says that a write which every server stores gives no stale candidate', async () => {
+    const moves = [...establish, write(1), ...round, timeOut(5), deliverAll()];
+    const { nearMiss } = await tryPuzzle(lab, hand, 'election-restriction', moves);
+    expect(nearMiss).toContain('Every server has x=1');
+});
+
+it('accepts a stale candidate that was down during the write', async () => {
+    const moves = [...establish, 'kill n5', write(1), ...round, 'kill n1', 'restart n5', timeOut(5), deliverAll()];
+    const { lesson, story } = await tryPuzzle(lab, hand, 'election-restriction', moves);
+    expect(lesson, story).toContain('E cannot win without x=1');
+});
+
+it('does not take a log that is being read back for a lost write', async () => {
+    const moves = [...establish, write(1), 'kill n1', 'restart n1'];
+    const { lesson } = await tryPuzzle(lab, hand, 'lose-write', moves);
+    expect(lesson).toBe('');
+});
+
+testRandomMoves(lab, hand, {
+    count: 120,
+    moves: (s) => [
+        ...memberList(s.stage).flatMap(({ node, role }) => (role === leader ? [write(node), heartbeat(node)] : [])),
+        timeOut(1 + (s.commands.length % 5)),
+        ...[deliver(), deliver({}, '--drop'), deliverAll(), deliverAll(), deliverAll(), deliverAll()],
+    ],
+    async check(cluster) {
+        const { s } = cluster;
+        for (const [node, own] of await cluster.views<NodeView>()) {
+            const { term, role, votedFor, log } = s.stage.nodes[node]!;
+            const expected = [Number(own.term), own.role, own.votedFor, Number(own.lastIndex), Number(own.commit)];
+            expect([term, role, votedFor, log.last, log.commit]).toEqual(expected);
+        }
+        for (const { committed, holders } of writesOf(s)) if (committed) expect(holders.length).toBeGreaterThan(2);
+    },
+});
