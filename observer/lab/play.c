@@ -292,6 +292,11 @@ static bool viewer_wants(void *play, const Orrery__LabDo *verb, char *why, size_
     return tell(p, viewers_ms(p), verb, why, why_size);
 }
 
+bool lab_play_request(struct lab_play *p, const Orrery__LabDo *verb, char *why, size_t why_size)
+{
+    return p->task ? lab_play_do(p, verb, why, why_size) : viewer_wants(p, verb, why, why_size);
+}
+
 /* Only a simulated run is ever lived again. One that nobody is led through goes on by other rules.
  */
 static void begin_told(struct lab_play *p)

@@ -45,6 +45,9 @@ void lab_play_free(struct lab_play *p); /* Before its session, once that has end
 
 const Orrery__LabState *lab_play_state(struct lab_play *p); /* Lives until the next call. */
 bool lab_play_do(struct lab_play *p, const Orrery__LabDo *verb, char *why, size_t why_size);
+/* Like lab_play_do(), but also records the request, so that a share link can repeat it. Do not call
+ * this from the `changed` callback. */
+bool lab_play_request(struct lab_play *p, const Orrery__LabDo *verb, char *why, size_t why_size);
 struct lab_engine *lab_play_engine(struct lab_play *p); /* NULL for a task, or before it is up. */
 
 #endif

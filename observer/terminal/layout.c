@@ -488,6 +488,21 @@ void layout_header(struct canvas *c, int y, const struct geometry *g, const stru
     }
 }
 
+void layout_names(struct canvas *c, int y, const struct geometry *g,
+                  const struct terminal_options *options)
+{
+    bool is_short = false;
+    for (uint32_t i = g->first; i <= g->last; i++) {
+        const char *name = options->node_name(options->ctx, i, false);
+        is_short |= name && canvas_columns(name) >= g->pitch;
+    }
+    for (uint32_t i = g->first; i <= g->last; i++) {
+        const char *name = options->node_name(options->ctx, i, is_short);
+        if (name)
+            canvas_text(c, geometry_x(g, i), y, g->pitch - 1, name, STYLE_BRASS | STYLE_BOLD);
+    }
+}
+
 bool layout_has_roles(const struct model *m)
 {
     for (uint32_t i = 1; i < m->lanes.n; i++)

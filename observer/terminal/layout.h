@@ -48,6 +48,9 @@ struct row_view {
 /* Names, and how the lanes are at a row. */
 void layout_header(struct canvas *c, int y, const struct geometry *g, const struct model *m,
                    uint64_t row, uint32_t chosen);
+/* What a lab calls the nodes. This line goes above the header. */
+void layout_names(struct canvas *c, int y, const struct geometry *g,
+                  const struct terminal_options *options);
 /* How many lines the row would like. */
 int layout_lines(const struct geometry *g, const struct model *m, const struct row *r);
 void layout_row(struct canvas *c, int y, const struct geometry *g, const struct model *m,

@@ -10,7 +10,7 @@
 
 #define DOT " \xc2\xb7 "
 
-enum { RULE = 0x2500, LIVE = 0x25c9, STOPPED = 0x2016 };
+enum { RULE = 0x2500, LIVE = 0x25c9, STOPPED = 0x2016, SAID_LINES_MAX = 5 };
 
 static int wrap(struct canvas *c, int x, int y, int lines, const char *text, int style)
 {
@@ -101,15 +101,24 @@ void pane_rule(const struct view *v, struct canvas *c, int y)
     const struct row *r = view_row(v);
     for (int x = 0; x < c->width; x++)
         canvas_put(c, x, y, RULE, STYLE_FAINT);
+    const struct lesson *lesson = v->live && v->lesson.text ? &v->lesson : NULL;
     if (v->live)
-        snprintf(text, sizeof text, " what happened ");
+        snprintf(text, sizeof text, " %s ", lesson ? lesson->title : "what happened");
     else if (v->cone.focus)
         snprintf(text, sizeof text, " e%" PRIu64 ": %zu%s events led to it, it led to %zu%s ",
                  v->cone.focus, v->cone.n_past, v->cone.n_past == VIEW_CONE_MAX ? "+" : "",
                  v->cone.n_future, v->cone.n_future == VIEW_CONE_MAX ? "+" : "");
     else
         snprintf(text, sizeof text, " e%" PRIu64 " ", r ? r->entry ? r->entry : r->first : 0);
-    int n = canvas_text(c, 2, y, c->width - 2, text, STYLE_INK);
+    int n = canvas_text(c, 2, y, c->width - 2, text, STYLE_INK | (lesson ? STYLE_BOLD : 0));
+    if (lesson && lesson->text_lines > lesson->page_lines) {
+        const char *more = lesson->top + lesson->page_lines < lesson->text_lines
+                               ? " Tab: read on "
+                               : " Tab: back to the top ";
+        canvas_text(c, c->width - canvas_columns(more) - 2, y, c->width, more,
+                    STYLE_BRASS | STYLE_REVERSE);
+        return;
+    }
     snprintf(text, sizeof text, " shown: %s (+ \xe2\x88\x92) ", level_name(v->model.level));
     int at = c->width - canvas_columns(text) - 2;
     if (at > n + 4)
@@ -264,16 +273,20 @@ void pane_detail(const struct view *v, struct canvas *c, int y, int lines)
         buf_free(&text);
 }
 
-/* A question with its answers is long: it takes the lines above, too. */
+int pane_said_height(const struct view *v, int width)
+{
+    return v->said[0] ? canvas_wrap(NULL, 1, 0, width - 2, SAID_LINES_MAX, v->said, 0) : 1;
+}
+
+/* A long message takes the lines above, too. */
 static void put_said(const struct view *v, struct canvas *c, int y)
 {
-    enum { LINES = 5 };
     int style = v->refused ? STYLE_FAULT : STYLE_BRASS;
-    int top = y + 1 - canvas_wrap(NULL, 1, 0, c->width - 2, LINES, v->said, style);
+    int top = y + 1 - pane_said_height(v, c->width);
     for (int line = top; line <= y; line++)
         for (int x = 0; x < c->width; x++)
             canvas_put(c, x, line, ' ', STYLE_INK);
-    canvas_wrap(c, 1, top, c->width - 2, LINES, v->said, style);
+    canvas_wrap(c, 1, top, c->width - 2, SAID_LINES_MAX, v->said, style);
 }
 
 void pane_keys(const struct view *v, struct canvas *c, int y)

@@ -138,6 +138,11 @@ void terminal_incidents(struct terminal *t, Orrery__Incidents *update)
     view_merge_incidents(&t->view, update);
 }
 
+void terminal_lesson(struct terminal *t, const struct terminal_lesson *lesson)
+{
+    view_lesson(&t->view, lesson);
+}
+
 void terminal_say(struct terminal *t, const char *sentence, bool refused)
 {
     view_say(&t->view, sentence, refused);
@@ -149,21 +154,14 @@ static uint32_t key_of(int key)
         int curses;
         uint32_t key;
     } keys[] = {
-        {KEY_UP, VIEW_UP},
-        {KEY_DOWN, VIEW_DOWN},
-        {KEY_LEFT, VIEW_LEFT},
-        {KEY_RIGHT, VIEW_RIGHT},
-        {KEY_PPAGE, VIEW_PAGE_UP},
-        {KEY_NPAGE, VIEW_PAGE_DOWN},
-        {KEY_HOME, VIEW_HOME},
-        {KEY_END, VIEW_END},
-        {KEY_ENTER, VIEW_ENTER},
-        {'\r', VIEW_ENTER},
-        {'\n', VIEW_ENTER},
-        {27, VIEW_ESCAPE},
-        {KEY_BACKSPACE, VIEW_BACKSPACE},
-        {127, VIEW_BACKSPACE},
-        {8, VIEW_BACKSPACE},
+        {KEY_UP, VIEW_UP},         {KEY_DOWN, VIEW_DOWN},
+        {KEY_LEFT, VIEW_LEFT},     {KEY_RIGHT, VIEW_RIGHT},
+        {KEY_PPAGE, VIEW_PAGE_UP}, {KEY_NPAGE, VIEW_PAGE_DOWN},
+        {KEY_HOME, VIEW_HOME},     {KEY_END, VIEW_END},
+        {KEY_ENTER, VIEW_ENTER},   {'\r', VIEW_ENTER},
+        {'\n', VIEW_ENTER},        {'\t', '\t'},
+        {27, VIEW_ESCAPE},         {KEY_BACKSPACE, VIEW_BACKSPACE},
+        {127, VIEW_BACKSPACE},     {8, VIEW_BACKSPACE},
     };
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
         if (keys[i].curses == key)

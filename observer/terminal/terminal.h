@@ -45,7 +45,18 @@ struct terminal_options {
     /* Runs a command line such as "kill n2"; its outcome comes back by terminal_say(). NULL: none.
      */
     void (*act)(void *ctx, const char *line);
+    /* Returns what a lab calls a node ("server A"), or its short label ("A"), or NULL. The function
+     * itself is NULL if no node has such a name. */
+    const char *(*node_name)(void *ctx, uint32_t node, bool is_short);
     void *ctx;
+};
+
+/* The current step of a lab, or the state of a task. No string is NULL, and all are copied. */
+struct terminal_lesson {
+    const char *title;
+    const char *text;   /* Each paragraph ends in a newline. */
+    const char *prompt; /* What the learner can do next. */
+    bool continues;     /* Enter sends the command "next". */
 };
 
 /* The state of the run, for the line on top. Strings are copied. */
@@ -72,6 +83,8 @@ void terminal_entry(struct terminal *t, const struct entry *e);
 void terminal_status(struct terminal *t, const struct terminal_status *status);
 /* Takes ownership of an update of the run's incidents. NULL is ignored. */
 void terminal_incidents(struct terminal *t, Orrery__Incidents *update);
+/* Shows the lesson below the diagram, in place of the incidents, until another replaces it. */
+void terminal_lesson(struct terminal *t, const struct terminal_lesson *lesson);
 /* A sentence for the line at the bottom: what a command did, or why it was refused. */
 void terminal_say(struct terminal *t, const char *sentence, bool refused);
 void terminal_input(struct terminal *t);  /* stdin is readable: takes all keys there are. */

@@ -78,6 +78,7 @@ void view_free(struct view *v)
 {
     free_cone(v);
     model_free(&v->model);
+    lesson_free(&v->lesson);
     orrery__incidents__free_unpacked(v->incidents, NULL);
 }
 
@@ -456,7 +457,13 @@ static void command_key(struct view *v, uint32_t key)
             view_say(v, "There are no more matches.", true);
         break;
     case VIEW_ENTER:
-        enter(v);
+        if (!v->live || !v->lesson.text)
+            enter(v);
+        else if (v->lesson.continues)
+            view_act(v, "next");
+        break;
+    case '\t':
+        lesson_next_page(&v->lesson);
         break;
     case VIEW_ESCAPE:
         escape(v);
@@ -500,9 +507,12 @@ static void render_rows(struct view *v, struct canvas *c, int y, int lines)
     size_t at = v->live ? live_top(v, lines) : model_index(m, v->top);
     const struct row *selected = v->live ? NULL : view_row(v);
     uint64_t row = selected ? selected->id : UINT64_MAX;
-    layout_header(c, 1, g, m, row, v->chosen);
-    if (y > 2)
-        layout_roles(c, 2, g, m, row);
+    int names = v->options.node_name != NULL;
+    if (names)
+        layout_names(c, 1, g, &v->options);
+    layout_header(c, 1 + names, g, m, row, v->chosen);
+    if (y > 2 + names)
+        layout_roles(c, 2 + names, g, m, row);
     for (int end = y + lines; y < end; at++) {
         const struct row *r = model_row(m, at);
         if (!r && !v->live)
@@ -517,12 +527,17 @@ static void render_rows(struct view *v, struct canvas *c, int y, int lines)
     }
 }
 
-/* The pane grows to fit the current incident, but it leaves some lines for the diagram. */
+/* The pane grows to fit the lesson or the current incident, but it leaves some lines for the
+ * diagram. */
 static int pane_height(const struct view *v, const struct canvas *c)
 {
     int least = c->height < 20 ? 2 : c->height < 30 ? 4 : c->height < 45 ? 7 : 10;
     int most = (c->height - 4) * 2 / 3;
     int wanted = v->live ? pane_incident_height(v, c->width) : 0;
+    if (v->live && v->lesson.text) {
+        most = c->height - 8 > most ? c->height - 8 : most;
+        wanted = lesson_height(&v->lesson, c->width) + pane_said_height(v, c->width) - 1;
+    }
     return wanted < least ? least : wanted < most ? wanted : most;
 }
 
@@ -540,12 +555,14 @@ void view_render(struct view *v, struct canvas *c)
     int pane = pane_height(v, c);
     int lines = c->height - 2 - 1 - pane - 1;
     pane_status(v, c, 0);
-    int roles = layout_has_roles(&v->model);
-    render_rows(v, c, 2 + roles, lines - roles);
-    pane_rule(v, c, 2 + lines);
-    if (v->live)
-        pane_story(v, c, 3 + lines, pane);
-    else
+    int labels = layout_has_roles(&v->model) + (v->options.node_name != NULL);
+    render_rows(v, c, 2 + labels, lines - labels);
+    if (!v->live)
         pane_detail(v, c, 3 + lines, pane);
+    else if (v->lesson.text)
+        lesson_draw(&v->lesson, c, 3 + lines, pane + 1 - pane_said_height(v, c->width));
+    else
+        pane_story(v, c, 3 + lines, pane);
+    pane_rule(v, c, 2 + lines);
     pane_keys(v, c, c->height - 1);
 }

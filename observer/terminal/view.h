@@ -23,6 +23,14 @@ enum view_prompt { PROMPT_NONE, PROMPT_FIND, PROMPT_COMMAND };
 
 enum { VIEW_WIDTH_MIN = 40, VIEW_HEIGHT_MIN = 10, VIEW_CONE_MAX = 20000, VIEW_SAID_FOR = 60 };
 
+struct lesson {
+    char *title, *text, *prompt; /* All NULL outside a lab. */
+    bool continues;
+    size_t changed_at;          /* One past the first byte of text that is new; 0 once drawn. */
+    int top;                    /* The first visible line of the text. */
+    int text_lines, page_lines; /* As last drawn. */
+};
+
 struct view {
     struct terminal_options options;
     struct model model;
@@ -37,6 +45,7 @@ struct view {
     struct geometry geometry;
     struct cone cone;
     Orrery__Incidents *incidents; /* All updates, merged; NULL before the first. */
+    struct lesson lesson;
     enum view_prompt prompt;
     char typed[200];
     char find[200];
@@ -66,6 +75,7 @@ void pane_status(const struct view *v, struct canvas *c, int y);
 void pane_rule(const struct view *v, struct canvas *c, int y);
 void pane_story(const struct view *v, struct canvas *c, int y, int lines);
 void pane_detail(const struct view *v, struct canvas *c, int y, int lines);
+int pane_said_height(const struct view *v, int width); /* At least 1, the line of the keys. */
 void pane_keys(const struct view *v, struct canvas *c, int y);
 void pane_help(const struct view *v, struct canvas *c);
 
@@ -75,6 +85,13 @@ void view_merge_incidents(struct view *v, Orrery__Incidents *update); /* As term
 int pane_incident_height(const struct view *v, int width);
 /* Returns false, and draws nothing, if no incident has the focus. */
 bool pane_draw_incidents(const struct view *v, struct canvas *c, int y, int lines);
+
+/* lesson.c */
+void view_lesson(struct view *v, const struct terminal_lesson *lesson);
+void lesson_free(struct lesson *l);
+int lesson_height(const struct lesson *l, int width); /* The lines needed to show all of it. */
+void lesson_draw(struct lesson *l, struct canvas *c, int y, int lines);
+void lesson_next_page(struct lesson *l); /* The first page follows the last. */
 
 /* act.c */
 void view_act(struct view *v, const char *line);

@@ -102,7 +102,7 @@ static int left_behind(const struct desk *d)
     return found;
 }
 
-static bool sit_down(struct desk *d)
+static bool sit_down(struct desk *d, const char *words)
 {
     char line[1500], fifo[100];
     memset(d, 0, sizeof *d);
@@ -118,9 +118,9 @@ static bool sit_down(struct desk *d)
     assert_true(d->output >= 0);
     snprintf(line, sizeof line,
              "-f /dev/null new-session -d -x 80 -y 24 'LC_ALL=C.UTF-8 XDG_RUNTIME_DIR=%s "
-             "XDG_STATE_HOME=%s %s sandbox heartbeat --nodes 3; echo ended with $?; exec cat' "
+             "XDG_STATE_HOME=%s %s %s; echo ended with $?; exec cat' "
              "\\; pipe-pane 'cat >%s'",
-             d->folder, d->folder, ORRERY, fifo);
+             d->folder, d->folder, ORRERY, words, fifo);
     assert_int_equal(tmux(d, line), 0);
     return true;
 }
@@ -138,7 +138,7 @@ static void kills_and_reads(void **state)
 {
     struct desk d;
     (void)state;
-    if (!sit_down(&d)) {
+    if (!sit_down(&d, "sandbox heartbeat --nodes 3")) {
         print_message("tmux is missing: this test needs it, and is skipped\n");
         skip();
     }
@@ -170,10 +170,55 @@ static void kills_and_reads(void **state)
     get_up(&d);
 }
 
+static void a_task_keeps_its_goal_and_checklist(void **state)
+{
+    struct desk d;
+    (void)state;
+    if (!sit_down(&d, "task heartbeat/mutual-suspicion --terminal"))
+        skip();
+    wait_for(&d, "Type : and a command");
+    assert_false(shows(&d, "Try .kill"));
+    tmux(&d, "send-keys :hint Enter");
+    wait_for(&d, "Hint 1 of");
+    assert_true(shows(&d, "suspect each other"));
+    assert_true(shows(&d, "^ \\[ \\] .*\n(.*\n)* \\[.\\] "));
+    tmux(&d, "resize-window -x 60 -y 14");
+    wait_for(&d, "Tab: read on");
+    assert_false(shows(&d, "Hint 1 of"));
+    tmux(&d, "send-keys :hint Enter");
+    wait_for(&d, "Hint 2 of"); /* The pane scrolls to the new hint. */
+    tmux(&d, "send-keys Tab");
+    wait_for(&d, "suspect each other");
+    tmux(&d, "send-keys q");
+    wait_for(&d, "ended with 0");
+    get_up(&d);
+}
+
+static void a_walkthrough_waits_for_the_learner(void **state)
+{
+    struct desk d;
+    (void)state;
+    if (!sit_down(&d, "run raft --terminal --sim --seed 1 --pace 10"))
+        skip();
+    wait_for(&d, "Press Enter to continue");
+    assert_true(shows(&d, "1/6 Replicating a write.*\n 1  To survive(.*\n)+ 3  Once a majority"));
+    assert_true(shows(&d, "A +B +C +D +E *\n.* n1 +n2 +n3 +n4 +n5"));
+    tmux(&d, "send-keys Enter");
+    wait_for(&d, ":try VALUE");
+    tmux(&d, "send-keys ':try n5' Enter");
+    wait_for(&d, "Goal not reached");
+    assert_true(shows(&d, "Keep the next write from committing"));
+    tmux(&d, "send-keys q");
+    wait_for(&d, "ended with 0");
+    get_up(&d);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(kills_and_reads),
+        cmocka_unit_test(a_task_keeps_its_goal_and_checklist),
+        cmocka_unit_test(a_walkthrough_waits_for_the_learner),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

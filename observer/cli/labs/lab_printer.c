@@ -15,81 +15,44 @@
 #include <stdlib.h>
 #include <string.h>
 
-static const uint64_t second_ns = 1000000000, repeat_interval_ns = 1000000000;
-
-void lab_printer_init(struct lab_printer *t, const Orrery__Lab *lab, bool one_line,
+void lab_printer_init(struct lab_printer *t, const Orrery__Lab *lab,
                       void (*say)(void *ctx, const char *line), void *ctx)
 {
-    *t = (struct lab_printer){.lab = lab, .one_line = one_line, .say = say, .ctx = ctx};
+    *t = (struct lab_printer){.lab = lab, .say = say, .ctx = ctx};
     t->beats = must_alloc(lab->n_beats + 1, sizeof *t->beats);
     t->answers = must_alloc(lab->n_exercises, sizeof *t->answers);
 }
 
 void lab_printer_free(struct lab_printer *t)
 {
-    for (size_t i = 0; i < t->n_lines; i++)
-        free(t->lines[i]);
-    free(t->lines);
-    free(t->shown);
     free(t->beats);
     free(t->answers);
     orrery__task_state__free_unpacked(t->task, NULL);
     *t = (struct lab_printer){0};
 }
 
-/* Prints or queues the line, and clears the caller's buffer. */
+/* Prints the line, and clears the caller's buffer. */
 static void put_line(struct lab_printer *t, struct buf *text)
 {
     buf_append(text, bytes_of("", 1));
-    if (t->one_line) {
-        t->lines = must_grow(t->lines, t->n_lines, t->n_lines + 1, sizeof *t->lines);
-        t->lines[t->n_lines++] = must_copy((const char *)text->base);
-    } else {
+    if (t->pane)
+        buf_printf(&t->pane->text, "%s\n", (const char *)text->base);
+    else
         t->say(t->ctx, (const char *)text->base);
-    }
     buf_clear(text);
 }
 
-static size_t count_words(const char *line)
+static void write_title(const Orrery__Lab *lab, uint32_t i, struct buf *into)
 {
-    size_t n = 0;
-    for (size_t i = 0; line[i]; i++)
-        n += line[i] != ' ' && (i == 0 || line[i - 1] == ' ');
-    return n;
-}
-
-/* Shows the next queued line when it is due. The current line is repeated every second, because the
- * terminal would otherwise clear it. */
-void lab_printer_tick(struct lab_printer *t, uint64_t now_ns)
-{
-    if (t->n_lines && now_ns >= t->until_ns) {
-        free(t->shown);
-        t->shown = t->lines[0];
-        memmove(t->lines, t->lines + 1, --t->n_lines * sizeof *t->lines);
-        t->until_ns = now_ns + second_ns + count_words(t->shown) * second_ns / 3;
-        t->shown_ns = 0;
-    }
-    bool stays = now_ns < t->until_ns || (t->shown && strchr("?!", t->shown[0]));
-    if (t->shown && stays && now_ns - t->shown_ns >= repeat_interval_ns) {
-        t->say(t->ctx, t->shown);
-        t->shown_ns = now_ns;
-    }
-}
-
-/* Drops the queued lines, so that the next line appears at once. */
-static void drop_queue(struct lab_printer *t)
-{
-    while (t->n_lines > 0)
-        free(t->lines[--t->n_lines]);
-    t->until_ns = 0;
+    if (i < lab->n_beats)
+        buf_printf(into, "%u/%zu ", i + 1, lab->n_beats);
+    buf_printf(into, "%s", lab_beat(lab, i)->title);
 }
 
 static void print_title(struct lab_printer *t, uint32_t i)
 {
     struct buf text = {0};
-    if (i < t->lab->n_beats)
-        buf_printf(&text, "%u/%zu ", i + 1, t->lab->n_beats);
-    buf_printf(&text, "%s", lab_beat(t->lab, i)->title);
+    write_title(t->lab, i, &text);
     put_line(t, &text);
     buf_free(&text);
 }
@@ -99,7 +62,7 @@ static void print_sentences(struct lab_printer *t, const Orrery__Shown *shown)
     struct buf text = {0};
     for (size_t k = 0; shown && k < shown->n_told; k++) {
         const Orrery__Told *told = shown->told[k];
-        buf_printf(&text, "%s%zu  ", t->one_line ? "" : "    ", k + 1);
+        buf_printf(&text, "%s%zu  ", t->pane ? "" : "    ", k + 1);
         caption_text(told->parts, told->n_parts, &text);
         put_line(t, &text);
     }
@@ -116,44 +79,17 @@ static void print_walkthrough_step(struct lab_printer *t, uint32_t i, const Orre
 
 static void print_goal(struct lab_printer *t, const Orrery__HandsOnState *s)
 {
-    const Orrery__HandsOn *control = control_of_lab(t->lab);
     struct buf text = {0};
-    struct control_value value;
-    char values[200];
     buf_printf(&text, "? ");
     caption_text(s->goal, s->n_goal, &text);
-    if (t->one_line) {
-        control_describe(control, values, sizeof values);
-        buf_printf(&text, "   Press : and type %s'show me' or 'try VALUE', where VALUE is %s",
-                   s->attempts ? "'next', " : "", control->n_choices ? "one of" : values);
-        for (size_t i = 0; control_value_at(control, i, &value) && value.choice; i++) {
-            const char *label = value.choice->label;
-            if (!*label && value.choice->node)
-                label = lab_role(t->lab, value.choice->node);
-            buf_printf(&text, "%s %s", i ? "," : "", value.text);
-            if (label && *label)
-                buf_printf(&text, " (%s)", label);
-        }
-    }
     put_line(t, &text);
     buf_free(&text);
 }
 
-static void print_hands_on(struct lab_printer *t, uint32_t i, const Orrery__BeatState *beat)
+static void print_attempt(struct lab_printer *t, const Orrery__BeatState *beat)
 {
     const Orrery__HandsOnState *s = beat->hands_on;
     struct buf text = {0};
-    if (!t->beats[i]) {
-        print_title(t, i);
-        print_goal(t, s);
-    }
-    if (t->accepts_attempts && !s->open)
-        drop_queue(t); /* The prompt for another attempt is out of date. */
-    t->accepts_attempts = s->open;
-    if (s->attempts == t->attempts)
-        return;
-    t->attempts = s->attempts;
-    drop_queue(t);
     buf_printf(&text, "> Goal %s with '%s'.%s%s", s->reached ? "reached" : "not reached", s->value,
                *s->failed ? " " : "", s->failed);
     for (size_t k = 0; beat->shown && k < beat->shown->n_told; k++) {
@@ -162,8 +98,17 @@ static void print_hands_on(struct lab_printer *t, uint32_t i, const Orrery__Beat
     }
     put_line(t, &text);
     buf_free(&text);
-    if (t->one_line)
-        print_goal(t, s);
+}
+
+static void print_hands_on(struct lab_printer *t, uint32_t i, const Orrery__BeatState *beat)
+{
+    if (!t->beats[i]) {
+        print_title(t, i);
+        print_goal(t, beat->hands_on);
+    }
+    if (beat->hands_on->attempts != t->attempts)
+        print_attempt(t, beat);
+    t->attempts = beat->hands_on->attempts;
 }
 
 static void print_question(struct lab_printer *t, const Orrery__Exercise *x,
@@ -172,18 +117,12 @@ static void print_question(struct lab_printer *t, const Orrery__Exercise *x,
     struct buf text = {0};
     buf_printf(&text, "? ");
     caption_text(s->situation, s->n_situation, &text);
-    if (s->n_situation && t->one_line)
-        put_line(t, &text);
-    buf_printf(&text, "%s", s->n_situation ? (t->one_line ? "? " : " ") : "");
+    buf_printf(&text, "%s", s->n_situation ? " " : "");
     caption_text(s->ask, s->n_ask, &text);
     for (size_t i = 0; i < s->n_choices; i++)
-        buf_printf(&text, "%s%c  %s", t->one_line ? "   " : "\n    ", (int)('A' + i),
-                   s->choices[i]);
+        buf_printf(&text, "\n    %c  %s", (int)('A' + i), s->choices[i]);
     if (x->number)
         buf_printf(&text, " (%g to %g %s)", x->number->min, x->number->max, x->number->unit);
-    if (t->one_line)
-        buf_printf(&text, "   To answer, press : and type, for example, answer %s",
-                   x->n_choices ? "A" : "200");
     put_line(t, &text);
     buf_free(&text);
 }
@@ -225,7 +164,7 @@ static void print_answer(struct lab_printer *t, const Orrery__Exercise *x,
     if (chosen && expected_choice(x) >= 0 && expected_choice(x) != s->measured)
         buf_printf(&text, "(The lab expects %c.) ", 'A' + (char)expected_choice(x));
     /* Omit the feedback for a wrong answer in a headless run, which has no learner. */
-    const char *wrong = failed || !t->one_line ? "" : lab_answer_feedback(x, s);
+    const char *wrong = failed || !t->pane ? "" : lab_answer_feedback(x, s);
     buf_printf(&text, "%s%s", wrong, *wrong ? " " : "");
     caption_text(s->text, s->n_text, &text);
     put_line(t, &text);
@@ -332,8 +271,6 @@ static void print_failure(struct lab_printer *t, const Orrery__LabState *s)
     buf_printf(&text, "! %s", s->failed);
     if (*s->waiting)
         buf_printf(&text, " The lab was waiting for %s.", s->waiting);
-    if (t->one_line)
-        buf_printf(&text, "   Press : and type 'again' to retry this step, or 'next' to skip it.");
     put_line(t, &text);
     buf_free(&text);
 }
@@ -345,22 +282,11 @@ static void print_task_line(void *ctx, const char *line)
 
 static void print_task(struct lab_printer *t, const Orrery__TaskState *state)
 {
-    if (t->shown && strcmp(t->shown, t->lab->task->goal) != 0)
-        drop_queue(t);
     if (!t->task)
         task_text_intro(t->lab, print_task_line, t);
     task_text_changes(t->task, state, print_task_line, t);
-    if (t->one_line)
-        task_text_prompt(t->lab, state, print_task_line, t);
     orrery__task_state__free_unpacked(t->task, NULL);
     t->task = message_copy(&state->base);
-}
-
-void lab_printer_repeat_task(struct lab_printer *t, const Orrery__LabState *s)
-{
-    orrery__task_state__free_unpacked(t->task, NULL);
-    t->task = NULL;
-    print_task(t, s->task);
 }
 
 static void print_sandbox_attempt(struct lab_printer *t, const Orrery__SandboxAttempt *attempt)
@@ -387,54 +313,37 @@ static void print_sandbox_attempt(struct lab_printer *t, const Orrery__SandboxAt
     buf_free(&text);
 }
 
-/* Returns whether the action only follows a command that the learner gives. */
-static bool only_follows(const Orrery__Sandbox *sandbox, const Orrery__AttemptPlan *action)
+/* Returns false if every experiment is complete. */
+static bool print_experiment(struct lab_printer *t, const Orrery__SandboxState *s)
 {
-    const Orrery__AttemptPlan *plan = action->n_steps ? action : sandbox->common;
-    return action->n_same_as && plan && plan->n_steps && !plan->steps[0]->n_do_;
-}
-
-static void print_sandbox_prompt(struct lab_printer *t, const Orrery__SandboxState *s)
-{
-    const Orrery__Sandbox *sandbox = t->lab->sandbox;
     struct buf text = {0};
     size_t next = 0;
     while (next < s->n_met && s->met[next])
         next++;
     if (next < s->n_met)
         buf_printf(&text, "? Experiment %zu of %zu: %s", next + 1, s->n_met,
-                   sandbox->experiments[next]->goal);
+                   t->lab->sandbox->experiments[next]->goal);
     else
-        buf_printf(&text, "%sEvery experiment is complete.", t->one_line ? "? " : "");
-    if (t->one_line) {
-        buf_printf(&text, "   Press : and type %s'try ", next < s->n_met ? "'show me' or " : "");
-        for (size_t i = 0, listed = 0; i < sandbox->n_actions; i++)
-            if (!only_follows(sandbox, sandbox->actions[i]))
-                buf_printf(&text, "%s%s", listed++ ? "|" : "", sandbox->actions[i]->name);
-        for (size_t i = 0; i < s->n_dials; i++)
-            buf_printf(&text, " %s=%s", sandbox->dials[i]->as,
-                       sandbox->dials[i]->text ? "\"TEXT\"" : s->dials[i]);
-        buf_printf(&text, "'");
-    }
+        buf_printf(&text, "Every experiment is complete.");
     put_line(t, &text);
     buf_free(&text);
+    return next < s->n_met;
 }
 
 static void print_sandbox(struct lab_printer *t, const Orrery__SandboxState *s)
 {
     const Orrery__SandboxAttempt *last = s->n_attempts ? s->attempts[s->n_attempts - 1] : NULL;
-    if (!t->accepts_attempts) {
-        t->accepts_attempts = true;
+    if (!t->introduced) {
+        t->introduced = true;
         print_labeled(t, "", t->lab->sandbox->intro);
         if (t->lab->sandbox->n_actions > 0)
-            print_sandbox_prompt(t, s);
+            print_experiment(t, s);
     }
     if (!last || last->number == t->attempts)
         return;
     t->attempts = last->number;
-    drop_queue(t);
     print_sandbox_attempt(t, last);
-    print_sandbox_prompt(t, s);
+    print_experiment(t, s);
 }
 
 void lab_printer_update(struct lab_printer *t, const Orrery__LabState *s)
@@ -462,4 +371,174 @@ void lab_printer_update(struct lab_printer *t, const Orrery__LabState *s)
         print_summary(t);
         lab_printer_print_checks(t, s);
     }
+}
+
+/* --- the pane --- */
+
+static void describe_task(struct lab_printer *t, const Orrery__TaskState *state)
+{
+    task_text_intro(t->lab, print_task_line, t);
+    task_text_changes(NULL, state, print_task_line, t);
+    task_text_causes(t->lab, state, print_task_line, t);
+    buf_printf(&t->pane->prompt, "%s", task_text_prompt(state));
+}
+
+/* Returns whether the action only follows a command that the learner gives. */
+static bool only_follows(const Orrery__Sandbox *sandbox, const Orrery__AttemptPlan *action)
+{
+    const Orrery__AttemptPlan *plan = action->n_steps ? action : sandbox->common;
+    return action->n_same_as && plan && plan->n_steps && !plan->steps[0]->n_do_;
+}
+
+static void describe_sandbox(struct lab_printer *t, const Orrery__SandboxState *s)
+{
+    const Orrery__Sandbox *sandbox = t->lab->sandbox;
+    struct buf *prompt = &t->pane->prompt;
+    if (s->n_attempts)
+        print_sandbox_attempt(t, s->attempts[s->n_attempts - 1]);
+    else
+        print_labeled(t, "", sandbox->intro);
+    if (sandbox->n_actions == 0) {
+        buf_printf(prompt, "Type : and a command. The puzzles are available only in the browser.");
+        return;
+    }
+    bool has_experiment = print_experiment(t, s);
+    print_labeled(t, "", s->trouble);
+    if (s->current || s->queued) {
+        buf_printf(prompt, "The attempt is running.");
+        if (*s->waits_for)
+            buf_printf(prompt, " It is waiting for %s.", s->waits_for);
+        if (strcmp(sandbox->shape, "recovery") == 0)
+            buf_printf(prompt, " To bring a node back, press its number and then r.");
+        return;
+    }
+    buf_printf(prompt, "Type %s:try ", has_experiment ? ":show me, or " : "");
+    for (size_t i = 0, listed = 0; i < sandbox->n_actions; i++)
+        if (!only_follows(sandbox, sandbox->actions[i]))
+            buf_printf(prompt, "%s%s", listed++ ? "|" : "", sandbox->actions[i]->name);
+    for (size_t i = 0; i < s->n_dials; i++)
+        buf_printf(prompt, " %s=%s", sandbox->dials[i]->as,
+                   sandbox->dials[i]->text ? "\"TEXT\"" : s->dials[i]);
+}
+
+static void print_values(struct lab_printer *t, const Orrery__HandsOn *control)
+{
+    struct buf text = {0};
+    struct control_value value;
+    char values[200];
+    control_describe(control, values, sizeof values);
+    buf_printf(&text, "%s%sVALUE is %s", control->label, *control->label ? ": " : "",
+               control->n_choices ? "one of" : values);
+    for (size_t i = 0; control_value_at(control, i, &value) && value.choice; i++) {
+        const char *label = value.choice->label;
+        if (!*label && value.choice->node)
+            label = lab_role(t->lab, value.choice->node);
+        buf_printf(&text, "%s %s", i ? "," : "", value.text);
+        if (label && *label)
+            buf_printf(&text, " (%s)", label);
+    }
+    buf_printf(&text, ".");
+    put_line(t, &text);
+    buf_free(&text);
+}
+
+static const char *describe_hands_on(struct lab_printer *t, const Orrery__BeatState *beat)
+{
+    const Orrery__HandsOnState *s = beat->hands_on;
+    print_goal(t, s);
+    print_values(t, control_of_lab(t->lab));
+    if (s->busy)
+        return "The attempt is running.";
+    t->pane->continues = true;
+    if (!s->attempts)
+        return "Type :try VALUE, or press Enter to see a solution.";
+    print_attempt(t, beat);
+    return "Type :try VALUE or :show me, or press Enter to continue.";
+}
+
+static const char retry_prompt[] = "Type :again to retry this step, or :next to skip it.";
+static const char continue_prompt[] = "Press Enter to continue.";
+
+static const char *describe_exercise(struct lab_printer *t, const Orrery__Exercise *x,
+                                     const Orrery__ExerciseState *s)
+{
+    struct buf text = {0};
+    print_question(t, x, s);
+    if (s->state == ORRERY__ANSWER_STATE__ANSWER_OPEN)
+        return x->n_choices ? "Make a prediction by typing, for example, :answer A"
+                            : "Make a prediction by typing :answer and a number.";
+    if (x->n_choices)
+        buf_printf(&text, "You predicted %c.", 'A' + (char)s->mine);
+    else
+        buf_printf(&text, "You predicted %g %s.", s->mine_number, x->number ? x->number->unit : "");
+    put_line(t, &text);
+    buf_free(&text);
+    if (s->state == ORRERY__ANSWER_STATE__ANSWER_LOCKED)
+        return "The experiment is running.";
+    print_answer(t, x, s);
+    t->pane->continues = s->state == ORRERY__ANSWER_STATE__ANSWER_MEASURED;
+    return t->pane->continues ? continue_prompt : retry_prompt;
+}
+
+/* Returns the prompt. */
+static const char *describe_step(struct lab_printer *t, const Orrery__LabState *s)
+{
+    const Orrery__BeatState *beat = s->beats[s->beat - 1];
+    if (s->phase == ORRERY__BEAT_PHASE__BEAT_FAILED) {
+        print_failure(t, s);
+        return retry_prompt;
+    }
+    for (size_t i = s->n_exercises; i-- > 0;)
+        if (t->lab->exercises[i]->after_beat == s->beat &&
+            s->exercises[i]->state != ORRERY__ANSWER_STATE__ANSWER_NOT_YET)
+            return describe_exercise(t, t->lab->exercises[i], s->exercises[i]);
+    if (beat->hands_on)
+        return describe_hands_on(t, beat);
+    print_sentences(t, beat->shown);
+    t->pane->continues = beat->done;
+    return beat->done ? continue_prompt : "This step is running.";
+}
+
+/* The columns cannot tell "AP replica 1" from "CP replica 1", because both are labeled "1". */
+static bool has_ambiguous_labels(const Orrery__Lab *lab)
+{
+    for (uint32_t a = 1; a <= lab_nodes(lab); a++)
+        for (uint32_t b = 1; b < a && lab_role(lab, a); b++)
+            if (lab_role(lab, b) && strcmp(lab_role_label(lab, a), lab_role_label(lab, b)) == 0)
+                return true;
+    return false;
+}
+
+void lab_pane_init(struct lab_pane *pane, const Orrery__Lab *lab, const Orrery__LabState *s)
+{
+    struct lab_printer t = {.lab = lab, .pane = pane};
+    *pane = (struct lab_pane){0};
+    if (s->task) {
+        describe_task(&t, s->task);
+    } else if (s->sandbox) {
+        describe_sandbox(&t, s->sandbox);
+    } else if (s->phase == ORRERY__BEAT_PHASE__BEAT_ENDED) {
+        buf_printf(&pane->title, "Summary");
+        print_summary(&t);
+        lab_printer_print_checks(&t, s);
+        buf_printf(&pane->prompt,
+                   "Press q to quit, or type : and a command to keep experimenting.");
+    } else if (s->beat) {
+        write_title(lab, s->beat - 1, &pane->title);
+        buf_printf(&pane->prompt, "%s", describe_step(&t, s));
+    }
+    if (has_ambiguous_labels(lab))
+        lab_printer_print_roles(&t);
+    if (!pane->title.len)
+        buf_printf(&pane->title, "%s", lab->title);
+    buf_append(&pane->title, bytes_of("", 1));
+    buf_append(&pane->text, bytes_of("", 1));
+    buf_append(&pane->prompt, bytes_of("", 1));
+}
+
+void lab_pane_free(struct lab_pane *pane)
+{
+    buf_free(&pane->title);
+    buf_free(&pane->text);
+    buf_free(&pane->prompt);
 }

@@ -91,10 +91,8 @@ struct run {
 
 static void say(void *ctx, const char *text)
 {
-    const struct run *r = ctx;
-    if (r->screen.terminal)
-        terminal_say(r->screen.terminal, text, false);
-    for (size_t n; !r->screen.terminal && !given.json && *text; text += n + (text[n] == '\n')) {
+    (void)ctx;
+    for (size_t n; !given.json && *text; text += n + (text[n] == '\n')) {
         char one[LAB_TEXT_MAX * 4];
         n = strcspn(text, "\n");
         snprintf(one, sizeof one, "%.*s", (int)n, text);
@@ -105,7 +103,8 @@ static void say(void *ctx, const char *text)
 
 static bool wants(struct run *r, Orrery__LabDo *what, char *why, size_t why_size)
 {
-    return lab_play_do(r->play, what, why, why_size);
+    return r->screen.terminal ? lab_play_request(r->play, what, why, why_size)
+                              : lab_play_do(r->play, what, why, why_size);
 }
 
 /* With nobody to answer, the first choice stands: what is measured does not depend on it. */
@@ -141,11 +140,31 @@ static bool attempt(struct run *r, const char *value, char *why, size_t why_size
     return wants(r, &what, why, why_size);
 }
 
+static void show_lesson(struct run *r, const Orrery__LabState *s)
+{
+    struct lab_pane pane;
+    lab_pane_init(&pane, r->file.lab, s);
+    terminal_lesson(r->screen.terminal,
+                    &(struct terminal_lesson){.title = (const char *)pane.title.base,
+                                              .text = (const char *)pane.text.base,
+                                              .prompt = (const char *)pane.prompt.base,
+                                              .continues = pane.continues});
+    lab_pane_free(&pane);
+}
+
 static void changed(void *ctx, const Orrery__LabState *s)
 {
     struct run *r = ctx;
     char why[200];
-    lab_printer_update(&r->telling, s);
+    if (r->screen.terminal)
+        show_lesson(r, s);
+    else if (!r->drawn)
+        lab_printer_update(&r->telling, s);
+    if (s->yours) { /* Only the page offers to wait for the learner's own client. */
+        Orrery__LabDo what = ORRERY__LAB_DO__INIT;
+        what.verb_case = ORRERY__LAB_DO__VERB_INSTEAD;
+        lab_play_do(r->play, &what, why, sizeof why);
+    }
     if (r->drawn || given.headless)
         return;
     for (size_t i = 0; i < s->n_exercises; i++)
@@ -158,6 +177,15 @@ static void changed(void *ctx, const Orrery__LabState *s)
 }
 
 /* --- the terminal --- */
+
+static bool has_failed(const Orrery__Lab *lab, const Orrery__LabState *s)
+{
+    for (size_t i = 0; i < s->n_exercises; i++)
+        if (lab->exercises[i]->after_beat == s->beat &&
+            s->exercises[i]->state == ORRERY__ANSWER_STATE__ANSWER_FAILED)
+            return true;
+    return s->phase == ORRERY__BEAT_PHASE__BEAT_FAILED;
+}
 
 /* "answer A", "try 5", "show me", "again" and "next" are for the lab; everything else is for the
  * cluster. */
@@ -186,17 +214,14 @@ static bool lab_line(struct run *r, const char *line)
     } else if (strcmp(line, "again") == 0) {
         what.verb_case = ORRERY__LAB_DO__VERB_GO;
         what.go = s->beat;
-        done = wants(r, &what, why, sizeof why);
+        snprintf(why, sizeof why, "'again' only retries a step that has failed");
+        done = has_failed(r->file.lab, s) && wants(r, &what, why, sizeof why);
     } else if (strcmp(line, "next") == 0) {
         done = go_on(r, s, why, sizeof why);
     } else {
         return false;
     }
-    terminal_say(r->screen.terminal,
-                 !done     ? why
-                 : answers ? "Your answer is locked in."
-                           : "",
-                 !done);
+    terminal_say(r->screen.terminal, done ? "" : why, !done);
     return true;
 }
 
@@ -206,7 +231,7 @@ static bool task_line(struct run *r, const char *line)
     Orrery__LabDo what = ORRERY__LAB_DO__INIT;
     char why[200];
     if (strcmp(line, "goal") == 0) {
-        lab_printer_repeat_task(&r->telling, lab_play_state(r->play));
+        terminal_say(r->screen.terminal, "The goal is at the top of the pane above.", false);
         return true;
     }
     if (strncmp(line, "answer ", 7) == 0) {
@@ -217,8 +242,8 @@ static bool task_line(struct run *r, const char *line)
     } else {
         return false;
     }
-    if (!wants(r, &what, why, sizeof why))
-        terminal_say(r->screen.terminal, why, true);
+    bool done = wants(r, &what, why, sizeof why);
+    terminal_say(r->screen.terminal, done ? "" : why, !done);
     return true;
 }
 
@@ -267,6 +292,22 @@ static void on_entry(void *ctx, const struct entry *e)
         terminal_entry(r->screen.terminal, e);
 }
 
+static const char *node_name(void *ctx, uint32_t node, bool is_short)
+{
+    const struct run *r = ctx;
+    return is_short ? lab_role_label(r->file.lab, node) : lab_role(r->file.lab, node);
+}
+
+/* Each step then stays on the screen until the learner continues. */
+static void let_learner_lead(struct run *r)
+{
+    Orrery__LabDo what = ORRERY__LAB_DO__INIT;
+    char why[200];
+    what.verb_case = ORRERY__LAB_DO__VERB_LEAD;
+    what.lead = true;
+    wants(r, &what, why, sizeof why);
+}
+
 static bool draw(struct run *r, char *why, size_t why_size)
 {
     struct timeline *t = session_timeline(r->session);
@@ -276,13 +317,18 @@ static bool draw(struct run *r, char *why, size_t why_size)
                                        .level = TERMINAL_ROUNDS,
                                        .act = act,
                                        .ctx = r};
+    for (uint32_t node = 1; node <= lab_nodes(r->file.lab); node++)
+        if (lab_role(r->file.lab, node))
+            options.node_name = node_name;
     r->screen.status = fill_status;
     r->screen.done = quit;
     r->screen.ctx = r;
-    r->screen.viewers = session_viewers(r->session);
     if (!screen_open(&r->screen, &r->loop, &options, why, why_size))
         return false;
     timeline_follow(t, on_entry, r);
+    if (r->file.lab->n_beats)
+        let_learner_lead(r);
+    show_lesson(r, lab_play_state(r->play));
     return true;
 }
 
@@ -300,12 +346,14 @@ static void ready(void *ctx, bool up, const char *sentence)
     }
     if (*sentence)
         cli_fail(0, "%s", sentence);
-    lab_printer_init(&r->telling, r->file.lab, r->drawn, say, r);
+    lab_printer_init(&r->telling, r->file.lab, say, r);
     lab_play_up(r->play, r->session);
     if (r->drawn && !draw(r, why, sizeof why)) {
         cli_fail(0, "%s; the run continues without a timeline in this terminal", why);
-        r->drawn = r->telling.one_line = false;
+        r->drawn = false;
     }
+    if (r->drawn)
+        return;
     snprintf(why, sizeof why, "%s: %s", session_name(r->session), r->file.lab->title);
     say(r, why);
     lab_printer_print_roles(&r->telling);
@@ -336,7 +384,6 @@ static void conclude(struct run *r)
 static void ticked(void *ctx)
 {
     struct run *r = ctx;
-    lab_printer_tick(&r->telling, now_awake());
     if (!lab_play_tick(r->play))
         conclude(r);
 }

@@ -46,28 +46,32 @@ static void print_condition(struct writer *w, const Orrery__CheckState *c)
     end_line(w);
 }
 
-/* Prints a prompt that tells the learner what to type next. The prompt starts with '?' or '!',
- * which makes the terminal view show it until the next line arrives. */
-void task_text_prompt(const Orrery__Lab *lab, const Orrery__TaskState *state,
+void task_text_causes(const Orrery__Lab *lab, const Orrery__TaskState *state,
                       task_line_fn *print_line, void *ctx)
 {
     struct writer w = {.print_line = print_line, .ctx = ctx};
-    size_t met = 0;
-    for (size_t i = 0; i < state->n_conditions; i++)
-        met += state->conditions[i]->result == ORRERY__CHECK_RESULT__CHECK_PROVEN;
-    if (state->can_diagnose) {
-        buf_printf(&w.line, "? Pick the cause by typing, for example, :answer A");
-        for (size_t i = 0; i < lab->task->n_causes; i++)
-            buf_printf(&w.line, "   %c  %s", (int)('A' + i), lab->task->causes[i]->text);
-    } else if (state->phase == ORRERY__TASK_PHASE__TASK_PASSED) {
-        buf_printf(&w.line, "! Solved. Press q to quit.");
-    } else {
-        buf_printf(&w.line,
-                   "? %zu of %zu conditions are met. Type :goal to see the task, :hint for a hint, "
-                   "or : and a command.",
-                   met, state->n_conditions);
+    for (size_t i = 0; state->can_diagnose && i < lab->task->n_causes; i++) {
+        buf_printf(&w.line, "%c  %s", (int)('A' + i), lab->task->causes[i]->text);
+        end_line(&w);
     }
-    end_line(&w);
+}
+
+const char *task_text_prompt(const Orrery__TaskState *state)
+{
+    if (state->phase == ORRERY__TASK_PHASE__TASK_PREPARING)
+        return "Orrery is preparing the cluster.";
+    if (state->phase == ORRERY__TASK_PHASE__TASK_TESTING)
+        return "Orrery is testing your settings.";
+    if (state->phase == ORRERY__TASK_PHASE__TASK_PASSED)
+        return "Press q to quit.";
+    if (state->phase == ORRERY__TASK_PHASE__TASK_FAILED)
+        return state->hints_left
+                   ? "Type :hint for a hint. To try again, press q and restart the task."
+                   : "To try again, press q and restart the task.";
+    if (state->can_diagnose)
+        return "Pick the cause by typing, for example, :answer A";
+    return state->hints_left ? "Type : and a command, or :hint for a hint."
+                             : "Type : and a command.";
 }
 
 void task_text_changes(const Orrery__TaskState *before, const Orrery__TaskState *state,

@@ -11,8 +11,10 @@ void task_text_intro(const Orrery__Lab *lab, task_line_fn *print_line, void *ctx
 /* Prints what has changed since `before`, or everything if `before` is NULL. */
 void task_text_changes(const Orrery__TaskState *before, const Orrery__TaskState *state,
                        task_line_fn *print_line, void *ctx);
-/* Prints what the learner can do next. */
-void task_text_prompt(const Orrery__Lab *lab, const Orrery__TaskState *state,
+/* Prints the possible causes, if the learner can pick one now. */
+void task_text_causes(const Orrery__Lab *lab, const Orrery__TaskState *state,
                       task_line_fn *print_line, void *ctx);
+/* Returns what the learner can do next. */
+const char *task_text_prompt(const Orrery__TaskState *state);
 
 #endif

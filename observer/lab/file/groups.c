@@ -30,15 +30,30 @@ static size_t growing(const Orrery__Lab *lab)
     return n == 1 || lab->groups[n - 1]->grows ? n - 1 : n;
 }
 
-const char *lab_role(const Orrery__Lab *lab, uint32_t node)
+static const Orrery__Role *find_role(const Orrery__Lab *lab, uint32_t node)
 {
     for (size_t i = 0; i < lab->n_groups && node > 0; i++) {
         const Orrery__LabGroup *g = lab->groups[i];
         if (node <= count_of(g))
-            return node <= g->n_roles ? g->roles[node - 1]->name : NULL;
+            return node <= g->n_roles ? g->roles[node - 1] : NULL;
         node -= count_of(g);
     }
     return NULL;
+}
+
+const char *lab_role(const Orrery__Lab *lab, uint32_t node)
+{
+    const Orrery__Role *role = find_role(lab, node);
+    return role ? role->name : NULL;
+}
+
+const char *lab_role_label(const Orrery__Lab *lab, uint32_t node)
+{
+    const Orrery__Role *role = find_role(lab, node);
+    if (!role)
+        return NULL;
+    const char *space = strrchr(role->name, ' ');
+    return *role->label ? role->label : space ? space + 1 : role->name;
 }
 
 bool lab_nodes_allowed(const Orrery__Lab *lab, uint32_t nodes, char *why, size_t why_size)

@@ -37,5 +37,7 @@ void lab_groups_free(struct lab_groups *g);
 
 /* What the walkthrough calls a node, such as "server A". NULL if the node has no role. */
 const char *lab_role(const Orrery__Lab *lab, uint32_t node);
+/* The short form of that name, such as "A". */
+const char *lab_role_label(const Orrery__Lab *lab, uint32_t node);
 
 #endif

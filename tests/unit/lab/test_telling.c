@@ -40,15 +40,11 @@ static const char text[] = "name: toy\n"
 struct terminal_lines {
     struct lab_printer telling;
     char all[4000];
-    size_t n;
-    char last[400];
 };
 
 static void capture_line(void *ctx, const char *line)
 {
     struct terminal_lines *l = ctx;
-    l->n++;
-    snprintf(l->last, sizeof l->last, "%s", line);
     size_t len = strlen(l->all);
     snprintf(l->all + len, sizeof l->all - len, "%s\n", line);
 }
@@ -71,7 +67,7 @@ static void scrolling_mode_prints_the_whole_walkthrough(void **state)
     static struct terminal_lines l;
     struct scene *s = scene_begin(text, false);
     char why[300];
-    lab_printer_init(&l.telling, s->file.lab, false, capture_line, &l);
+    lab_printer_init(&l.telling, s->file.lab, capture_line, &l);
     narrate_until(s, &l.telling, 1, ORRERY__BEAT_PHASE__BEAT_ASKING);
     assert_true(answer(s, 0, 1, 0, why));
     narrate_until(s, &l.telling, 2, ORRERY__BEAT_PHASE__BEAT_FAILED);
@@ -96,28 +92,42 @@ static void scrolling_mode_prints_the_whole_walkthrough(void **state)
     scene_end(s);
 }
 
-/* Captions advance at reading speed, but a question stays on the screen. */
-static void single_line_mode_leaves_time_to_read(void **state)
+static void expect_pane(struct scene *s, const char *title, const char *lines, const char *prompt)
+{
+    struct lab_pane pane;
+    lab_pane_init(&pane, s->file.lab, state_of(s));
+    assert_string_equal((const char *)pane.title.base, title);
+    assert_string_equal((const char *)pane.text.base, lines);
+    assert_non_null(strstr((const char *)pane.prompt.base, prompt));
+    assert_int_equal(pane.continues, strcmp(prompt, "Enter") == 0);
+    lab_pane_free(&pane);
+}
+
+#define QUESTION "? It did not end by itself. By which signal?\n    A  9\n    B  15\n"
+
+static void the_pane_holds_the_whole_current_step(void **state)
 {
     (void)state;
     static struct terminal_lines l;
     struct scene *s = scene_begin(text, false);
-    uint64_t now = 0;
-    lab_printer_init(&l.telling, s->file.lab, true, capture_line, &l);
+    char why[300];
+    lab_printer_init(&l.telling, s->file.lab, capture_line, &l);
+    narrate_until(s, &l.telling, 1, ORRERY__BEAT_PHASE__BEAT_READING);
+    expect_pane(s, "1/3 Gone", "1  n3 is killed.\n2  Nobody says so.\n", "Enter");
     narrate_until(s, &l.telling, 1, ORRERY__BEAT_PHASE__BEAT_ASKING);
-    assert_int_equal(l.n, 0);
-    lab_printer_tick(&l.telling, now += 2000 * (uint64_t)MS);
-    assert_string_equal(l.last, "1/3 Gone");
-    lab_printer_tick(&l.telling, now += 500 * (uint64_t)MS);
-    assert_int_equal(l.n, 1);
-    lab_printer_tick(&l.telling, now += 1500 * (uint64_t)MS);
-    assert_string_equal(l.last, "1  n3 is killed.");
-    for (int i = 0; i < 600; i++)
-        lab_printer_tick(&l.telling, now += 100 * (uint64_t)MS);
-    assert_string_equal(
-        l.last,
-        "? By which signal?   A  9   B  15   To answer, press : and type, for example, answer A");
-    assert_true(l.n > 40);
+    expect_pane(s, "1/3 Gone", QUESTION, ":answer A");
+    assert_true(answer(s, 0, 1, 0, why));
+    narrate_until(s, &l.telling, 1, ORRERY__BEAT_PHASE__BEAT_READING);
+    run(s, 5);
+    expect_pane(s, "1/3 Gone",
+                QUESTION
+                "You predicted B.\n= A  Killed, and not asked. It had no time to say so.\n",
+                "Enter");
+    narrate_until(s, &l.telling, 2, ORRERY__BEAT_PHASE__BEAT_FAILED);
+    expect_pane(s, "2/3 Never",
+                "! This did not happen in time. Try again, or continue. The lab was waiting for n1 "
+                "to stop.\n",
+                ":again");
     lab_printer_free(&l.telling);
     scene_end(s);
 }
@@ -126,7 +136,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(scrolling_mode_prints_the_whole_walkthrough),
-        cmocka_unit_test(single_line_mode_leaves_time_to_read),
+        cmocka_unit_test(the_pane_holds_the_whole_current_step),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
