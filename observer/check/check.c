@@ -15,6 +15,11 @@ const char *verdict_name(enum verdict v)
     return (unsigned)v < 4 ? names[v] : "unknown";
 }
 
+const char *checker_word(const char *checker)
+{
+    return strcmp(checker, "lives") == 0 ? "process" : checker;
+}
+
 const char *verdict_word(enum verdict v)
 {
     static const char *const words[] = {"passed", "not tested", "inconclusive", "failed"};

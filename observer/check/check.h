@@ -17,6 +17,7 @@
 const char *verdict_name(enum verdict v); /* For JSON: "proven". */
 /* For people: "passed", "not tested", "inconclusive" or "failed"; at most 12 characters. */
 const char *verdict_word(enum verdict v);
+const char *checker_word(const char *checker); /* For text. JSON and labs use the name itself. */
 
 enum { FINDING_EVENTS_MAX = 8 };
 

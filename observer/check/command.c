@@ -138,7 +138,8 @@ static void print_text(const struct check *c, uint64_t entries, const char *path
     for (uint32_t i = 0; i < n; i++) {
         const struct finding *f = &all[i];
         char line[sizeof f->sentence + 200];
-        (void)snprintf(line, sizeof line, "%s %s: %s", f->checker, f->invariant, f->sentence);
+        (void)snprintf(line, sizeof line, "%s %s: %s", checker_word(f->checker), f->invariant,
+                       f->sentence);
         int at = printf("%-12s ", verdict_word(f->verdict));
         wrap_print(line, (size_t)at, wrap_width());
         print_explanation(c, f);

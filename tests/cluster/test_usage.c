@@ -72,6 +72,7 @@ static void misuse_is_told_in_a_sentence(void **state)
     SAYS(l, "show needs an event, as in 'orrery show e1323'; 'orrery timeline --all' lists events",
          "show");
     SAYS(l, "nothing is running; start a cluster with 'orrery sandbox heartbeat'", "why");
+    SAYS(l, "there is no command 'get'; did you mean ask?", "get", "x");
     SAYS(l, "there is no command 'quit'; did you mean end?", "quit");
     SAYS(l, "there is no command 'raft'; did you mean 'orrery run raft' or 'orrery sandbox raft'?",
          "raft");
@@ -145,7 +146,13 @@ static void everything_has_help(void **state)
                                            "link",    "break",  "status",   "show",
                                            "why",     "replay", "timeline", "log"};
     char text[32768];
+    assert_int_equal(LAB_RUN(l, text, "help", "--all"), 0);
+    assert_non_null(strstr(text, "Freeze nodes"));
     assert_int_equal(LAB_RUN(l, text, "--help"), 0);
+    size_t lines = 0;
+    for (const char *at = text; *at; at += strcspn(at, "\n") + 1, lines++)
+        assert_in_range(strcspn(at, "\n"), 0, 79);
+    assert_in_range(lines, 1, 22); /* That leaves room for the launcher's line and the prompt. */
     for (size_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
         char own[8192], heading[40];
         assert_non_null(strstr(text, commands[i]));
@@ -155,6 +162,31 @@ static void everything_has_help(void **state)
         assert_non_null(strstr(own, "Examples:"));
     }
     assert_int_equal(LAB_RUN(l, text, "--version"), 0);
+}
+
+/* Runs a shell command in which $0 is the program, and returns what it prints. */
+static void in_shell(const struct lab *l, const char *command, char *text, size_t size)
+{
+    char line[2000];
+    snprintf(line, sizeof line, "XDG_STATE_HOME=%s XDG_RUNTIME_DIR=%s bash -c '%s' '%s' 2>&1",
+             l->home, l->home, command, ORRERY);
+    FILE *shell = popen(line, "r");
+    assert_non_null(shell);
+    text[fread(text, 1, size - 1, shell)] = 0;
+    pclose(shell);
+}
+
+static void a_newcomer_is_told_what_to_do_instead(void **state)
+{
+    char text[4096];
+    in_shell(*state, "\"$0\" sandbox heartbeat --sim --for 10ms <<<\"kill n2\"", text, sizeof text);
+    assert_non_null(strstr(text, "does not read commands from standard input"));
+    in_shell(*state,
+             "exec 3< <(exec env -i XDG_STATE_HOME=$XDG_STATE_HOME \"$0\" --port 0); "
+             "timeout 60 grep -m 2 -e ssh.-L -e --terminal <&3; kill $!; wait $!",
+             text, sizeof text);
+    assert_non_null(strstr(text, "ssh -L"));
+    assert_non_null(strstr(text, "--terminal"));
 }
 
 static int connect_to(const struct lab *l)
@@ -310,6 +342,7 @@ int main(void)
         AT_HOME(misuse_is_told_in_a_sentence),
         AT_HOME(what_a_node_refuses_is_told),
         AT_HOME(everything_has_help),
+        AT_HOME(a_newcomer_is_told_what_to_do_instead),
         AT_HOME(strangers_cost_only_their_connection),
         AT_HOME(a_closed_pipe_is_no_crash),
         AT_HOME(an_event_can_be_shown_with_its_causes),

@@ -20,6 +20,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <unistd.h>
 
 static struct {
@@ -75,6 +76,7 @@ struct sandbox {
     int follow;
     struct ending ending;
     uv_timer_t length, notices;
+    bool warned_about_input;
     char notice[1000]; /* The latest one that was printed. */
     uint64_t began_ns;
     bool ended;
@@ -199,6 +201,17 @@ static void say_what_runs(struct sandbox *b)
     printf("Press Ctrl-C to end the run.\n");
 }
 
+static void warn_about_piped_input(struct sandbox *b)
+{
+    int waiting = 0;
+    if (b->warned_about_input || isatty(STDIN_FILENO) ||
+        ioctl(STDIN_FILENO, FIONREAD, &waiting) != 0 || waiting <= 0)
+        return;
+    b->warned_about_input = true;
+    cli_fail(0, "a sandbox does not read commands from standard input; run each one separately, "
+                "as in 'orrery kill n2'");
+}
+
 static void ready(void *ctx, bool up, const char *sentence)
 {
     struct sandbox *b = ctx;
@@ -254,6 +267,7 @@ static void length_over(uv_timer_t *timer)
 static void print_new_notice(uv_timer_t *timer)
 {
     struct sandbox *b = timer->data;
+    warn_about_piped_input(b);
     const char *notice = b->up && !b->drawn ? limits_notice(b->session) : NULL;
     if (!notice || strcmp(notice, b->notice) == 0)
         return;
@@ -336,6 +350,7 @@ static int run(struct sandbox *b, struct session_options *options)
     /* libuv takes SIGCHLD and others for a loop: set up before there is a cluster. */
     CHECK(uv_loop_init(&b->loop) == 0);
     listen_for_the_end(b);
+    warn_about_piped_input(b);
     if (given.sim || agents_open(&b->loop, &given.agents, &b->pool, why, sizeof why) >= 0) {
         options->agents = b->pool;
         b->session = session_new(&b->loop, options, why, sizeof why);

@@ -10,7 +10,7 @@ enum { EXIT_DONE = 0, EXIT_RUN_FAILED = 1, EXIT_BAD_USAGE = 2, EXIT_UNKNOWN = 3 
 
 struct cli_command {
     const char *name;
-    const char *group; /* Heading in `orrery --help`. */
+    const char *group; /* Heading in `orrery help --all`. */
     const char *usage; /* What follows the name. */
     const char *summary;
     const char *examples; /* Lines. */
@@ -48,7 +48,6 @@ const char *cli_notebook_path(void); /* "" if there is no state folder. */
 bool cli_flush(void);                /* False when nobody reads our output any more. */
 
 /* help.c */
-void help_all(void);
 void help_command(const struct cli_command *c);
 bool help_verb(const char *verb);
 extern const char help_nodes[]; /* How to name nodes. */

@@ -104,6 +104,26 @@ void page_print_public_url(const struct web *web, const char *url)
     fflush(stdout);
 }
 
+static bool has_browser(void)
+{
+    return variable("BROWSER") || variable("DISPLAY") || variable("WAYLAND_DISPLAY") ||
+           variable("WSL_DISTRO_NAME");
+}
+
+/* A page on another address, or behind a proxy, is meant to be opened from elsewhere. */
+static void suggest_alternatives(const struct observer *o, const struct page_wish *wish)
+{
+    if (has_browser() || page_host || variable("ORRERY_HOST") || *web_front(o->web))
+        return;
+    printf("This machine has no display. To open the URL on your own computer, first run\n"
+           "'ssh -L %u:127.0.0.1:%u THIS_MACHINE' there.\n",
+           web_port(o->web), web_port(o->web));
+    if (!wish->open)
+        printf("To stay in this terminal, try 'orrery run heartbeat --terminal'.\n");
+    else if (*wish->open->lab)
+        printf("To stay in this terminal, run the same command with --terminal.\n");
+}
+
 static void say_where(const struct observer *o, const struct page_wish *wish, const char *run)
 {
     char url[400];
@@ -126,6 +146,8 @@ static void say_where(const struct observer *o, const struct page_wish *wish, co
         page_print_public_url(o->web, url);
         if (*watch)
             printf("Spectators can open %s\n", watch);
+        if (!wish->no_open)
+            suggest_alternatives(o, wish);
     }
     fflush(stdout);
     if (!wish->no_open && !wish->json)

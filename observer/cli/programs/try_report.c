@@ -103,7 +103,8 @@ static void print_verdicts(const struct check *c, const struct report *r)
     bool explained = r && r->n_properties && r->properties[0].verdict == VERDICT_REFUTED;
     for (uint32_t i = 0, n = check_findings(c, &all); i < n && !explained; i++)
         if (is_non_workload_problem(&all[i])) {
-            buf_printf(&row, "%s %s: %s", all[i].checker, all[i].invariant, all[i].sentence);
+            buf_printf(&row, "%s %s: %s", checker_word(all[i].checker), all[i].invariant,
+                       all[i].sentence);
             print_row(verdict_word(all[i].verdict), &row);
         }
     buf_free(&row);
