@@ -71,10 +71,13 @@ configure_and_build() {
     mkdir -p "$folder"
     set -- "$@" "-DORRERY_PAGE_DIR=$build/page" ${ORRERY_WERROR:+"-DORRERY_WERROR=$ORRERY_WERROR"}
     begin_build "$folder"
-    # A build that was made for a folder of another name (this one was moved or copied) is no use.
-    if [ -f "$folder/CMakeCache.txt" ] &&
-        ! grep -qxF "CMAKE_HOME_DIRECTORY:INTERNAL=$root" "$folder/CMakeCache.txt"; then
-        rm -rf "$folder/CMakeCache.txt" "$folder/CMakeFiles" "$folder/build.ninja"
+    # CMake refuses a cache that was made for another source folder (this one was moved or copied)
+    # or for another generator (a plain `cmake -B build` chooses Make).
+    if [ -f "$folder/CMakeCache.txt" ] && ! {
+        grep -qxF "CMAKE_HOME_DIRECTORY:INTERNAL=$root" "$folder/CMakeCache.txt" &&
+            grep -qxF CMAKE_GENERATOR:INTERNAL=Ninja "$folder/CMakeCache.txt"
+    }; then
+        rm -rf "$folder"/{CMakeCache.txt,CMakeFiles,build.ninja,Makefile}
     fi
     if ! is_configured "$folder" "$@"; then
         need_room "$folder" "$@"

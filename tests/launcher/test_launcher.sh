@@ -106,8 +106,10 @@ STUB
     [ "$(cat "$out")" = '[a][b]' ] && [ ! -s "$err" ]
     verdict $? "--yes is the launcher's, and stdout the program's"
     expect "help tells of the launcher's own words, too" 0 '' "$dir/orrery" --help
-    grep -qF '[--help]' "$out" && grep -q 'orrery doctor ' "$out"
-    verdict $? "behind the program's"
+    grep -qF '[--help]' "$out" && grep -q ' doctor' "$out" && [ "$(wc -l <"$out")" = 1 ]
+    verdict $? "behind the program's, in one line"
+    "$dir/orrery" help --all | grep 'orrery doctor ' >"$out"
+    verdict $? "the full help describes the launcher's commands"
     touch "$dir/main.c"
     sed -i 's/\[%s\]/<%s>/' "$dir/main.c"
     expect "a changed source is built again" 0 '' "$dir/orrery" a
@@ -116,6 +118,17 @@ STUB
     mv "$dir" "$scratch/moved"
     expect "a folder that was moved builds anew" 0 '' "$scratch/moved/orrery" a
     expect "a link to the launcher finds its folder" 0 '' bash -c "ln -s '$scratch/moved/orrery' '$scratch/link' && '$scratch/link' a"
+}
+
+test_beside_plain_cmake() {
+    local dir=$scratch/cmake
+    house "$dir"
+    # shellcheck disable=SC2016
+    local plain=(sh -c 'cd "$0" && cmake -B build && cmake --build build' "$dir")
+    expect "plain CMake builds a fresh checkout" 0 '' env -u CMAKE_GENERATOR "${plain[@]}"
+    expect "the launcher works after plain CMake" 0 '' "$dir/orrery" a
+    expect "plain CMake works after the launcher" 0 '' env -u CMAKE_GENERATOR "${plain[@]}"
+    expect "the launcher still works" 0 '' "$dir/orrery" a
 }
 
 test_broken_source() {
@@ -303,6 +316,7 @@ test_site() {
 }
 
 test_first_and_second_start
+test_beside_plain_cmake
 test_broken_source
 test_packages
 test_read_only
