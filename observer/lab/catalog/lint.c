@@ -99,9 +99,6 @@ static void lint_flaws(struct lint *l)
 
 static void lint_invariants(struct lint *l)
 {
-    if (l->lab->n_invariants == 0 && !l->sandbox)
-        lab_fault(l->file, l->lab,
-                  "invariants is missing: list the properties that must always hold in this lab");
     for (size_t i = 0; i < l->lab->n_invariants; i++) {
         const Orrery__Invariant *v = l->lab->invariants[i];
         char name[200];

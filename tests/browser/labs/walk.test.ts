@@ -1,5 +1,6 @@
 // A sample of the walkthroughs: three from recordings, one on a phone, and one live in the simulator.
 // The files labs-*.test.ts walk the others.
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import {
@@ -87,6 +88,49 @@ describe('a walkthrough', () => {
         expect(await axe(page)).toEqual([]);
         await page.reload();
         await page.getByRole('button', { name: 'Autoplay', pressed: false }).waitFor();
+    });
+
+    it('follows the two buttons of a presentation remote', async () => {
+        const { page } = await open(browser, desk, 'dark', 'no-preference');
+        await openRecording(own, page, labNamed('raft'));
+        await readUntil(page, 'held');
+        await page.getByRole('button', { name: 'Autoplay', pressed: true }).click();
+        const current = page.locator('.told li:is(.now, .ahead)');
+        for (const [key, sentence] of [
+            ['PageUp', 2],
+            ['PageUp', 1],
+            ['PageDown', 2],
+            ['PageDown', 3],
+        ] as const) {
+            await page.keyboard.press(key);
+            await current.and(page.locator(`[data-sentence="${sentence}"]`)).waitFor();
+        }
+        await page.keyboard.press('PageDown'); // The step's final frame.
+        await page.keyboard.press('PageDown');
+        await page.locator('.say[data-scene="2"]').waitFor();
+    });
+
+    it('draws a sequence diagram for a lab without a stage', async () => {
+        const { page, complaints } = await open(browser, desk, 'light', 'no-preference');
+        const file = join(own.folder, 'bare.yaml');
+        const step =
+            '{title: Crash, do: kill n3, until: [{event: exit}, {event: move to=suspected}], say: n3 is down.}';
+        writeFileSync(
+            file,
+            'name: bare\ntitle: Bare\ngroup: ai\npromise: It is bare.\nstage: plain\n' +
+                `groups: [{protocol: heartbeat, count: 3}]\nbeats: [${step}]\n`,
+        );
+        const recording = join(own.folder, 'orrery', 'recordings', 'bare.orr');
+        expect(own.orrery('run', file, '--sim', '--headless', '--seed', '1', '--record', recording)).toContain(
+            'passed',
+        );
+        await visit(page, own.address, '#/recording/bare.orr');
+        await readUntil(page, 'held');
+        const diagram = page.getByRole('img', { name: 'Sequence diagram of this step' });
+        await diagram.getByText('killed').waitFor();
+        await diagram.locator('path[stroke="var(--k-data)"]').first().waitFor({ state: 'attached' });
+        await expectDrawn(page, 'walk-without-stage');
+        expect(complaints).toEqual([]);
     });
 
     it('runs live in the simulator, and puts each prediction into a notebook that can be handed in', async () => {
@@ -192,6 +236,9 @@ describe('the catalog', () => {
         expect(bytes).toBeLessThan(400 * 1024);
         expect(page.url()).not.toContain('token');
         await expectDrawn(page, 'real-catalogue');
+        await page.setViewportSize({ width: 1366, height: 768 });
+        for (const first of [page.getByRole('link', { name: /Kill a node/ }), page.locator('.card p').first()])
+            expect(await first.evaluate((element) => element.getBoundingClientRect().bottom)).toBeLessThan(768);
         expect(complaints).toEqual([]);
     });
 });

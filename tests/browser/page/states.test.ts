@@ -18,7 +18,7 @@ describe('not as usual', () => {
         fake.simulatesOnly = true;
         const { page } = await openFake(browser, fake, '', desk);
         await page.getByText('No labs were found.').waitFor();
-        expect(await page.getByRole('link', { name: /Sandbox\s*Experiment freely/ }).count()).toBe(1);
+        expect(await page.getByRole('link', { name: 'Sandbox', exact: true }).count()).toBe(1);
         await page.getByText('Orrery simulates clusters in this page').waitFor();
         await page.getByText('./orrery', { exact: true }).waitFor(); // how to get real ones
         expect(await page.getByText('real processes on your machine').count()).toBe(0);

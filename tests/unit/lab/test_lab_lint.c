@@ -442,9 +442,8 @@ static void a_lab_that_does_nothing(void **state)
                     "groups: [{protocol: kv}]\n"
                     "beats: [{title: One, say: So.}]\n");
     buf_append(&f.faults, bytes_of("", 1));
-    assert_int_equal(f.n_faults, 2);
+    assert_int_equal(f.n_faults, 1); /* A lab needs no invariants. */
     assert_non_null(strstr((const char *)f.faults.base, "this lab never acts on the cluster"));
-    assert_non_null(strstr((const char *)f.faults.base, "invariants is missing"));
     lab_file_free(&f);
 }
 

@@ -25,6 +25,7 @@ export class Staged {
     picture = $state.raw<Component<PictureProps<unknown>> | undefined>(); // that a walk shows instead
     liveView = $state.raw<(LiveView<unknown> & { picture: Component<PictureProps<unknown>> }) | undefined>();
     pictureOnly = $state(false);
+    isPlain = $state(false); // The run has no stage of its own.
     private cluster = $state.raw<Travel<ClusterState> | undefined>();
     curves = $state.raw<Curves<unknown> | undefined>();
     travel = $state.raw<Travel<unknown> | undefined>();
@@ -59,6 +60,7 @@ export class Staged {
         for (const h of earlier ?? []) this.cluster.add(h);
         this.liveView = picture?.liveView && (session.sandbox || !picture.liveView.sandboxOnly) ? { ...picture.liveView, picture: picture.default } : undefined;
         this.view = view.default;
+        this.isPlain = parts === findStage('plain', '');
         // A lab that was written for an earlier picture gets the explore view's drawing instead of a wrong one.
         this.picture = hasStage(stage) && partsNamed(session.lab).every(part => picture?.parts.includes(part)) ? picture?.default : undefined;
         this.pictureOnly = parts.pictureOnly === true && this.picture !== undefined;

@@ -494,7 +494,7 @@ export class Walker {
     }
 
     /* Skips the rest of the current caption's time. A scene is left only after its final frame has been shown. */
-    private nextCaption(): void {
+    nextCaption(): void {
         const textMs = this.shot?.textTimes[this.textCount];
         this.stopped = false;
         this.autoAdvance = true;
