@@ -1,5 +1,5 @@
-# Adding a protocol with its checker, lab and stage must require only new files. This test adds the files in tide/ to
-# a copy of the tree, builds it, and runs each part. It reuses the main build's objects for unchanged sources.
+# Adding a protocol with its checker, lab and stage must require only new files. This test adds examples/election
+# to a copy of the tree, builds it, and runs each part. It reuses the main build's objects for unchanged sources.
 set -u
 root=${ORRERY_ROOT:?} built=${ORRERY_BIN%/bin}
 scratch=$(mktemp -d)
@@ -38,9 +38,9 @@ builds() {
         -DCMAKE_C_COMPILER_LAUNCHER="$scratch/reuse" && ninja -C "$copy/build" orrery-observer orrery-node
 }
 
-# Runs a tide sandbox until an event matches, calls COMMAND with the run's name, and ends the run.
+# Runs a sandbox until an event matches, calls COMMAND with the run's name, and ends the run.
 run_until_event() { # PATTERN COMMAND WORD...
-    "$orrery" sandbox tide --headless --for 60s "${@:3}" | {
+    "$orrery" sandbox election --headless --for 60s "${@:3}" | {
         IFS=: read -r run _
         "$orrery" timeline --run "$run" --follow --from 1 --pattern "$1" | head -n 1 >/dev/null
         "$2" "$run"
@@ -52,30 +52,29 @@ run_until_event() { # PATTERN COMMAND WORD...
 
 mkdir "$copy"
 (cd "$root" && cp -r CMakeLists.txt LICENSE cmake proto node observer labs "$copy/")
-cp -r "$root"/tests/launcher/tide/* "$copy/"
+cp -r "$root"/examples/election/* "$copy/"
 orrery=$copy/build/bin/orrery
 expect_result "a tree with a new protocol builds" 0 '' builds
-expect_result "the protocol is simulated and passes its own checker" 0 ' 0 failed' "$orrery" sim tide --seeds 5
-expect_result "the checker sees the client nodes' events" 0 'tide heard: passed' "$orrery" sim tide --seed 1 --verbose
-expect_result "the checker catches the injected bug" 1 'tide.rising' "$orrery" sim tide --seeds 5 --flaw ebb
-asked() { run_until_event 'swimmer.Heard height>0' true --record "$scratch/asked.orr" && "$orrery" replay "$scratch/asked.orr" --all; }
-expect_result "the client nodes also run as real processes" 0 'read a height of [1-9]' asked
-narrated() {
-    "$orrery" sandbox tide --sim --headless --for 300ms --record "$scratch/calm.orr" &&
-        "$orrery" fork "$scratch/calm.orr" --headless --at 250ms --for 1s --command 'restart n2' --record "$scratch/restart.orr" &&
-        "$orrery" incidents "$scratch/restart.orr"
+expect_result "the protocol is simulated and passes its own checker" 0 ' 0 failed' "$orrery" sim election --edition latest --seeds 20
+expect_result "the checker catches the injected bug" 1 'both won term' "$orrery" sim election --edition latest --seeds 20 --bug no-majority
+crash_leader() {
+    "$orrery" sandbox election --sim --seed 1 --headless --pace 10 --for 1s --record "$scratch/calm.orr" &&
+        "$orrery" fork "$scratch/calm.orr" --headless --at 2s --for 4s --command 'kill leader' --record "$scratch/crash.orr" &&
+        "$orrery" incidents "$scratch/crash.orr"
 }
-expect_result "the new narrator describes a restart" 0 'n2 began to rise from zero' narrated
-expect_result "the new lab is listed" 0 'tide' "$orrery" labs
-expect_result "the new lab passes with real processes" 0 'No height ever falls' "$orrery" run tide --headless
+expect_result "the new narrator names the next leader" 0 'n. won the election for term 2' crash_leader
+expect_result "the new rules trace the election to the crash" 0 'killed' "$orrery" why "$scratch/crash.orr"
+expect_result "the new lab is listed" 0 'election' "$orrery" labs
+expect_result "the new lab passes with real processes" 0 'at most one leader' "$orrery" run election --headless
+expect_result "the new lab shows the injected bug" 1 'both won term' "$orrery" run election --headless --sim --seed 1 --bug no-majority
 
 # Captures the messages that a run sends to the page, as a fixture for the stage's unit test.
 page=$copy/observer/ui
 capture() { # RUN
-    "$orrery" pace 0 --run "$1" && node "$page/tests/fixtures/capture.mjs" "$scratch/orrery/$1.sock" "$page/tests/fixtures/tide.tells.gz"
+    "$orrery" pace 0 --run "$1" && node "$page/tests/fixtures/capture.mjs" "$scratch/orrery/$1.sock" "$page/tests/fixtures/election.tells.gz"
 }
 draws() {
-    ln -s "$ORRERY_BUILD/page/node_modules" "$page/" && run_until_event 'tide.Risen node=n3 height>=5' capture --sim &&
-        cd "$page" && node scripts/wire.mjs && node_modules/.bin/vitest run tests/tide.test.ts
+    ln -s "$ORRERY_BUILD/page/node_modules" "$page/" && run_until_event 'receive Heartbeat node=n3' capture --sim &&
+        cd "$page" && node scripts/wire.mjs && node_modules/.bin/vitest run tests/election.test.ts
 }
 expect_result "the page finds and draws the new stage" 0 '1 passed' draws
