@@ -39,20 +39,20 @@ RUN micromamba create -q -y -p /opt/languages --override-channels -c conda-forge
 FROM cluster AS course
 USER root
 COPY --from=languages /opt/languages /opt/languages
-COPY scripts/course-entrypoint.sh /usr/local/lib/
+COPY scripts/course-entrypoint.sh /usr/local/bin/as-student
 RUN apt-get update -q \
-    && apt-get install -q -y --no-install-recommends ca-certificates gcc gdb git libc6-dev make \
+    && apt-get install -q -y --no-install-recommends ca-certificates gcc gdb git kcat libc6-dev make \
     && rm -rf /var/lib/apt/lists/* \
     && find / -xdev -type f -perm /6000 -exec chmod a-s {} + \
     && for program in python python3 node; do ln -s "/opt/languages/bin/$program" /usr/local/bin/; done \
     && useradd --uid 1000 --create-home --shell /bin/bash student \
     && printf '%s\n' "PS1='course:\w\$ '" >>/etc/bash.bashrc \
-    && chmod a+r /usr/local/lib/course-entrypoint.sh \
+    && chmod 755 /usr/local/bin/as-student \
     && chmod 1777 /home
 USER student
 ENV PATH=/usr/local/bin:/usr/sbin:/usr/bin XDG_STATE_HOME="" LANG=C.UTF-8
 WORKDIR /course
-ENTRYPOINT ["bash", "/usr/local/lib/course-entrypoint.sh"]
+ENTRYPOINT ["as-student"]
 CMD ["bash"]
 
 FROM cluster

@@ -1,7 +1,8 @@
 # Runs Orrery, Python, Node.js and a C compiler on the folder that contains this file.
 #
 #   docker compose run --rm --service-ports course orrery try broadcast -- python3 broadcast/node.py
-#   docker compose run --rm --service-ports course      # opens a shell
+#   docker compose run --rm --service-ports --name orrery-course course   # opens a shell
+#   docker exec -it orrery-course as-student                              # opens a second shell beside it
 
 name: orrery-course # Compose would derive a name from the folder's, which may have no Latin letters.
 

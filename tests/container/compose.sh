@@ -2,11 +2,13 @@
 # shellcheck source=tests/container/scenario.sh
 . "$ORRERY_ROOT/tests/container/scenario.sh"
 
-compose() {
+compose_file() { # FILE ARGUMENT...
     local -a program=(docker compose)
     if command -v docker-compose >/dev/null; then program=(docker-compose); fi
-    "${program[@]}" -p orrery -f "$ORRERY_ROOT/docker-compose.yml" "$@"
+    "${program[@]}" -f "$@"
 }
+
+compose() { compose_file "$ORRERY_ROOT/docker-compose.yml" -p orrery "$@"; }
 
 diagnose() { compose logs --tail 20; }
 in_observer() { docker exec "$observer" "$@"; }

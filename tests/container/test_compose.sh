@@ -5,6 +5,8 @@
 isolate
 # shellcheck source=tests/container/compose.sh
 . "$ORRERY_ROOT/tests/container/compose.sh"
+# shellcheck source=tests/container/course.sh
+. "$ORRERY_ROOT/tests/container/course.sh"
 
 # Swarm drops an option that it does not support with a mere warning. The node is drained, so nothing starts.
 swarm_accepts_stack() {
@@ -18,4 +20,5 @@ swarm_accepts_stack() {
 docker_start engine
 require "an image is made from the built programs" import_built_programs orrery
 check_compose
+check_course
 check "Swarm accepts every option in the stack file" swarm_accepts_stack
