@@ -14,12 +14,7 @@ work=$(mktemp -d) || exit $BROKEN
 trap 'rm -rf "$work"' EXIT
 
 build() {
-    "$go" build -buildvcs=false -o "$work/node" "$@" >&2 || return
-    if head -c 7 "$work/node" | grep -q '^!<arch>'; then # Unlike `go run`, `go build` accepts a library.
-        echo "${*: -1} is not a main package. Its files must begin with: package main" >&2
-        return 1
-    fi
-    cat "$work/node"
+    "$go" build -buildvcs=false -o "$work/node" "$@" >&2 && cat "$work/node"
 }
 
 build_wasi() {
@@ -84,6 +79,11 @@ print_overlay() {
     printf '}}'
 }
 
+package=$("$go" list -e -find -buildvcs=false -f '{{.Name}}' "$@" 2>/dev/null)
+if [ "${package:-main}" != main ]; then # Unlike `go run`, `go build` accepts a library.
+    echo "The package $package is not a main package. Its files must begin with: package main" >&2
+    exit $BROKEN
+fi
 root=$("$go" env GOROOT)
 [[ ${*: -1} = *.go ]] || warn_about_loop_variables
 if [ "$mode" = real ]; then

@@ -47,7 +47,7 @@ def check_libraries():
         shutil.copy(STARTERS / library, ".")
     reply = "node.reply(request, {'id': node.random()})"
     python("print() logs", f"print(request.body); {reply}", 0)
-    python("a returned reply", "return {'id': 1}", 1, r"node\.py:5: .*node\.reply", "flush")
+    python("a returned reply", "return {'id': 1}", 1, r"node\.py:[56]: .*node\.reply", "flush")
     python("a kept task crashes", "kept.append(asyncio.create_task(crash()))", 1, "line 9.*NameError")
     python("a task's exception is handled", "task = asyncio.create_task(crash()); await asyncio.sleep(0.1)\n"
            "    await asyncio.gather(task, return_exceptions=True)", 1, "", "NameError")
