@@ -107,6 +107,7 @@ export class Cluster<S> {
     /** The cluster ends with the test. */
     static async start<S>(lab: string, hand: Hand<S>): Promise<Cluster<S>> {
         const connection = await startRun(lab);
+        await connection.ask({ case: 'act', value: { line: `pace ${pace}`, skipMs: stepMs } }); // The nodes start.
         const opened = await connection.ask({ case: 'open', value: {} });
         if (opened.case !== 'opened' || !opened.value.lab) throw new Error(`${lab}/by-hand could not be opened.`);
         const ready = await connection.take(
