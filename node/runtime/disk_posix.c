@@ -20,6 +20,9 @@
 #include <unistd.h>
 
 enum { FILES_MAX = 256, NAME_SIZE = 128, ZEROS_SIZE = 256 << 10, MAP_STEP = 16 << 20 };
+/* Mapped pages count as resident memory once they have been read. All files are therefore unmapped
+ * after about MAPPED_READS_MAX bytes. A jump within a file counts as at most JUMP_MAX bytes. */
+enum { MAPPED_READS_MAX = 16 << 20, JUMP_MAX = 1 << 20 };
 
 #define LOCK_NAME ".lock"
 #define SLOW_MAX  (UINT64_MAX / 4) /* Far away, and still no overflow. */
@@ -32,9 +35,10 @@ struct file {
     int fd;
     unsigned users;
     uint64_t used_at;
-    bool unsynced; /* Written to since its last sync. */
-    uint8_t *map;  /* Where it lies in memory, or NULL; */
-    size_t mapped; /* so much of it. */
+    bool unsynced;      /* Written to since its last sync. */
+    uint8_t *map;       /* Where it lies in memory, or NULL; */
+    size_t mapped;      /* so much of it. */
+    uint64_t last_look; /* The offset of the latest read through the map. */
 };
 
 struct disk_posix {
@@ -42,8 +46,9 @@ struct disk_posix {
     int lock_fd;
     pthread_mutex_t lock; /* Guards all below. */
     struct file files[FILES_MAX];
-    int n_files;         /* Places that were ever used. */
-    struct file *looked; /* At whose memory somebody looks, as one of its users. */
+    int n_files;           /* Places that were ever used. */
+    struct file *looked;   /* At whose memory somebody looks, as one of its users. */
+    uint64_t mapped_reads; /* An estimate of the bytes read through the current maps. */
     uint64_t uses;
     bool full;
     bool eio;
@@ -94,12 +99,17 @@ static bool closed_before(const struct file *a, const struct file *b)
     return a->unsynced != b->unsynced ? b->unsynced : a->used_at < b->used_at;
 }
 
-static void shut(struct file *f)
+static void unmap_file(struct file *f)
 {
-    close(f->fd);
     if (f->map)
         munmap(f->map, f->mapped);
     f->map = NULL;
+}
+
+static void shut(struct file *f)
+{
+    close(f->fd);
+    unmap_file(f);
 }
 
 /* A free place, or that of the file which nobody used for the longest time. */
@@ -347,13 +357,28 @@ static bool map_file(struct file *f, uint64_t upto)
         return false;
     if (upto <= f->mapped && f->map)
         return true;
-    if (f->map)
-        munmap(f->map, f->mapped);
+    unmap_file(f);
     f->mapped = ((size_t)upto / MAP_STEP + 1) * MAP_STEP;
     f->map = mmap(NULL, f->mapped, PROT_READ, MAP_SHARED, f->fd, 0);
     if (f->map == MAP_FAILED)
         f->map = NULL;
     return f->map;
+}
+
+/* A caller looks at the rest of a file but reads only one record, so the distance between two looks
+ * tells how much was read. */
+static void limit_mapped_reads(struct disk_posix *d, struct file *f, uint64_t offset)
+{
+    uint64_t distance = offset > f->last_look ? offset - f->last_look : f->last_look - offset;
+    f->last_look = offset;
+    pthread_mutex_lock(&d->lock);
+    d->mapped_reads += distance < JUMP_MAX ? distance : JUMP_MAX;
+    if (d->mapped_reads >= MAPPED_READS_MAX) {
+        for (int i = 0; i < d->n_files; i++)
+            unmap_file(&d->files[i]);
+        d->mapped_reads = 0;
+    }
+    pthread_mutex_unlock(&d->lock);
 }
 
 static const uint8_t *disk_look(void *ctx, const char *name, uint64_t offset, size_t n)
@@ -365,6 +390,7 @@ static const uint8_t *disk_look(void *ctx, const char *name, uint64_t offset, si
     if (d->looked)
         unuse(d, d->looked);
     d->looked = f;
+    limit_mapped_reads(d, f, offset);
     return map_file(f, offset + n) ? f->map + offset : NULL;
 }
 

@@ -279,6 +279,40 @@ static void threads_write_side_by_side_while_others_read(void **state)
     }
 }
 
+static long resident_kib(void)
+{
+    char line[128];
+    FILE *statm = fopen("/proc/self/statm", "r");
+    assert_non_null(fgets(line, sizeof line, statm));
+    fclose(statm);
+    long pages = strtol(strchr(line, ' '), NULL, 10);
+    return pages * (sysconf(_SC_PAGESIZE) / 1024);
+}
+
+/* Like a broker, this reads several logs in turn, and looks at the whole rest of each file. */
+static void reading_logs_does_not_keep_them_in_memory(void **state)
+{
+    enum { FILES = 3, FILE_BYTES = 32 << 20, STEP = 4 << 10, GROWTH_MAX_KIB = 48 << 10 };
+    static const char *const names[FILES] = {"a", "b", "c"};
+    struct world *w = *state;
+    const struct disk_ops *ops = w->disk.ops;
+    for (int i = 0; i < FILES; i++) {
+        assert_int_equal(ops->create(w->disk.ctx, names[i], 0), 0);
+        assert_int_equal(ops->write(w->disk.ctx, names[i], FILE_BYTES - STEP, bytes_str(names[i])),
+                         0);
+        assert_int_equal(ops->write(w->disk.ctx, names[i], FILE_BYTES, bytes_str(".")), 0);
+    }
+    long before = resident_kib();
+    for (size_t offset = 0; offset < FILE_BYTES; offset += STEP)
+        for (int i = 0; i < FILES; i++) {
+            const uint8_t *at = ops->look(w->disk.ctx, names[i], offset, FILE_BYTES - offset);
+            assert_non_null(at);
+            assert_int_equal(*at, offset == FILE_BYTES - STEP ? *names[i] : 0);
+            if (offset % (256 * STEP) == 0)
+                assert_true(resident_kib() - before < GROWTH_MAX_KIB);
+        }
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
@@ -286,6 +320,7 @@ int main(void)
         TEST(a_new_file_is_zeros_of_its_size),
         TEST(writes_truncations_and_names_are_as_asked),
         TEST(more_files_than_are_kept_open),
+        TEST(reading_logs_does_not_keep_them_in_memory),
         TEST(two_nodes_cannot_share_a_folder),
         TEST(links_are_not_followed),
         TEST(faults_are_what_they_are_called),
