@@ -22,6 +22,18 @@ enum old_bug {
     BUG_DELETES_LAST_COPY = 6,
     /* tokenization: A sum of word vectors did not report how close it stayed to its own terms. */
     BUG_OMITS_NEAREST_TERM = 6,
+    /* kafka: Only live brokers got replicas, so a topic was rejected or had too few of them. */
+    BUG_PLACES_ON_LIVE_BROKERS_ONLY = 6,
+    /* kafka: The topics a.b and a_b could both exist. */
+    BUG_ALLOWS_COLLIDING_TOPICS = 6,
+    /* kafka: A min.insync.replicas above the replication factor blocked the topic. */
+    BUG_UNREACHABLE_MIN_ISR = 6,
+    /* kafka: The log cleaner started when the dirty ratio merely equaled its minimum. */
+    BUG_CLEANS_AT_EQUAL_RATIO = 6,
+    /* kafka: A distant broker could lose every race to append to the metadata log. */
+    BUG_METADATA_PROPOSAL_STARVES = 6,
+    /* kafka: Brokers filled the metadata log with records that they knew to be obsolete. */
+    BUG_APPENDS_OBSOLETE_PROPOSALS = 6,
 };
 
 static inline bool replays_bug(uint32_t edition, enum old_bug bug)

@@ -1,6 +1,7 @@
 #include "protocols/kafka/internal_topics.h"
 
 #include "base/check.h"
+#include "core/old_bugs.h"
 #include "core/stored.h"
 #include "modules/partitioner.h"
 #include "protocols/kafka/state.h"
@@ -54,12 +55,17 @@ static void propose_internal_topic(struct broker *broker, const struct internal_
     }
     topic.name = (char *)(uintptr_t)internal->name;
     topic.partitions = PARTITIONS;
-    topic.replication_factor = factor < alive ? factor : alive;
+    topic.replication_factor = factor;
+    topic.n_candidates = liveness_list_candidates(broker, &topic.candidates, out);
+    if (replays_bug(broker->edition, BUG_PLACES_ON_LIVE_BROKERS_ONLY))
+        topic.replication_factor = factor < alive ? factor : alive;
+    else if (topic.n_candidates < factor)
+        return;
     topic.configs = list;
     topic.n_configs = CONFIGS;
     change.kind_case = KAFKA_METADATA__CHANGE__KIND_CREATE;
     change.create = &topic;
-    (void)metadata_log_propose(broker, &change, out);
+    (void)metadata_log_propose_automatic(broker, &change, out);
     broker->coordinators.last_proposed = internal;
     broker->coordinators.retry_at = broker->now + RETRY_BACKOFF_MS * NSEC_PER_MS;
 }

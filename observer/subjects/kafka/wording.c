@@ -119,6 +119,7 @@ static const struct message_wording messages[] = {
     {"Placed", "Metadata update", CATEGORY_CONTROL, 0, " {number}"},
     {"Wanted record", "Metadata proposal", CATEGORY_CONTROL, 0, " {number}"},
     {"Wanted", "Metadata fetch", CATEGORY_REQUEST, 0, " {number}"},
+    {"Starving", "Request for a turn", CATEGORY_CONTROL, 0, NULL},
     {"Verify", "Verify transaction", CATEGORY_REQUEST, 0, NULL},
     {"Verified error", "Verification failure", CATEGORY_REQUEST, SHOWN_REPLY | SHOWN_NEGATIVE,
      NULL},

@@ -278,6 +278,38 @@ static void test_max_compaction_lag_forces_a_cleaning(void **state)
     assert_int_equal(first_batch(r).count, 1);
 }
 
+/* A log that has never been compacted has a dirty ratio of exactly 1. */
+static void test_the_dirty_ratio_must_exceed_its_minimum(void **state)
+{
+    struct rig *r = *state;
+    const char *configs = "cleanup.policy=compact;segment.bytes=14;min.cleanable.dirty.ratio=1";
+    assert_int_equal(admin_create_topic(r, "t", 1, configs).error, KAFKA_NONE);
+    for (int i = 0; i < 3; i++)
+        assert_int_equal(produce(r, now_ms(r), now_ms(r)).error, KAFKA_NONE);
+    rig_advance_ms(r, 1000);
+    assert_int_equal(first_batch(r).base_offset, 0);
+    assert_int_equal(alter_topic(r, SET, "min.cleanable.dirty.ratio=0.999"), KAFKA_NONE);
+    rig_advance_ms(r, 1000);
+    assert_int_equal(first_batch(r).base_offset, 2);
+}
+
+static void test_topic_names_must_not_collide(void **state)
+{
+    static const char *const accepted[] = {"a_b.c", "a-b.c", "a_b.", "a_b.cd", "a_b"};
+    static const char *const rejected[] = {"a.b.c", "a_b_c", "a.b_c"};
+    struct rig *r = *state;
+    for (size_t i = 0; i < sizeof accepted / sizeof *accepted; i++)
+        assert_int_equal(admin_create_topic(r, accepted[i], 1, "").error, KAFKA_NONE);
+    for (size_t i = 0; i < sizeof rejected / sizeof *rejected; i++) {
+        struct kafka_created_topic result = admin_create_topic(r, rejected[i], 1, "");
+        assert_int_equal(result.error, KAFKA_INVALID_TOPIC);
+        assert_non_null(strstr(admin_string(result.error_message), "existing topic 'a_b.c'"));
+    }
+    admin_restart(r);
+    admin_delete_topic(r, "a_b.c");
+    assert_int_equal(admin_create_topic(r, "a.b.c", 1, "").error, KAFKA_NONE);
+}
+
 static void test_log_append_time(void **state)
 {
     struct rig *r = *state;
@@ -421,6 +453,8 @@ int main(void)
         TEST(test_the_source_of_a_setting),
         TEST(test_flushed_records_survive_a_power_loss),
         TEST(test_max_compaction_lag_forces_a_cleaning),
+        TEST(test_the_dirty_ratio_must_exceed_its_minimum),
+        TEST(test_topic_names_must_not_collide),
         TEST(test_log_append_time),
         TEST(test_timestamps_out_of_range),
         TEST(test_the_offset_with_the_highest_timestamp),

@@ -1,5 +1,6 @@
 /* The admin requests that create, delete, extend, and configure topics. Any broker accepts them,
  * because any broker can append to the metadata log. */
+#include "core/old_bugs.h"
 #include "core/step_memory.h"
 #include "protocols/kafka/state.h"
 
@@ -96,16 +97,19 @@ static struct change_summary summarize_create_topics(const void *body)
     return (struct change_summary){request->topics.n, request->timeout_ms, request->validate_only};
 }
 
-/* Sets the partition count and the replication factor. A value of -1 selects the broker's default,
- * and the default factor is limited to the number of live brokers. */
-void admin_set_topic_size(const struct broker *broker, KafkaMetadata__Topic *t, int32_t partitions,
-                          int32_t factor)
+void admin_plan_topic(const struct broker *broker, KafkaMetadata__Topic *t, int32_t partitions,
+                      int32_t factor, struct out *out)
 {
-    uint32_t alive = metadata_count_alive(&broker->metadata);
+    t->n_candidates = liveness_list_candidates(broker, &t->candidates, out);
+    t->rejects_collisions = !replays_bug(broker->edition, BUG_ALLOWS_COLLIDING_TOPICS);
+    uint32_t brokers =
+        t->n_candidates > broker->n_expected ? (uint32_t)t->n_candidates : broker->n_expected;
+    if (replays_bug(broker->edition, BUG_PLACES_ON_LIVE_BROKERS_ONLY))
+        brokers = metadata_count_alive(&broker->metadata);
     uint32_t default_factor = broker->settings->default_replication_factor;
     t->partitions = partitions == -1 ? broker->settings->num_partitions : (uint32_t)partitions;
     t->replication_factor =
-        factor == -1 ? (default_factor < alive ? default_factor : alive) : (uint32_t)factor;
+        factor == -1 ? (default_factor < brokers ? default_factor : brokers) : (uint32_t)factor;
 }
 
 static enum kafka_error build_create_topic(struct broker *broker, const void *body, uint32_t i,
@@ -118,7 +122,7 @@ static enum kafka_error build_create_topic(struct broker *broker, const void *bo
     t->name = copy_name(from->name, out);
     t->configs = convert_configs(from->configs, out);
     t->n_configs = from->configs.n;
-    admin_set_topic_size(broker, t, from->partitions, from->replication_factor);
+    admin_plan_topic(broker, t, from->partitions, from->replication_factor, out);
     change->kind_case = KAFKA_METADATA__CHANGE__KIND_CREATE;
     change->create = t;
     t->n_places = from->assignments.n;
@@ -197,8 +201,8 @@ static enum kafka_error build_create_partitions(struct broker *broker, const voi
     const struct kafka_create_partitions_topic *from =
         &((const struct kafka_create_partitions_request *)body)->topics.at[i];
     KafkaMetadata__Grow *g = step_alloc(out, sizeof *g);
-    (void)broker;
     kafka_metadata__grow__init(g);
+    g->n_candidates = liveness_list_candidates(broker, &g->candidates, out);
     g->topic = copy_name(from->name, out);
     g->partitions = from->count < 0 ? 0 : (uint32_t)from->count;
     g->places = step_alloc(out, from->assignments.n * sizeof(void *));

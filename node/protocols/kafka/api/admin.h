@@ -38,8 +38,10 @@ void metadata_changes_handle_result(struct broker *broker, uint64_t proposal_id,
 /* Copies a name into a C string that lasts for the step. A name that contains a zero byte becomes
  * the empty string, which is never valid. */
 char *copy_name(struct bytes b, struct out *out);
-void admin_set_topic_size(const struct broker *broker, KafkaMetadata__Topic *t, int32_t partitions,
-                          int32_t factor);
+/* Sets the size of a new topic, and the rules for creating it. A value of -1 selects the broker's
+ * default. The default replication factor is limited to the size of the cluster. */
+void admin_plan_topic(const struct broker *broker, KafkaMetadata__Topic *t, int32_t partitions,
+                      int32_t factor, struct out *out);
 /* Validates the settings in a change, and converts their values to canonical form. */
 enum kafka_error admin_canonicalize_configs(KafkaMetadata__Change *change, struct out *out);
 /* Explains why a change was rejected. The text lasts until the end of the step. */

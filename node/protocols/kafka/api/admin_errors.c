@@ -1,4 +1,5 @@
 /* The messages that explain to a client, or to a user, why a metadata change was rejected. */
+#include "core/old_bugs.h"
 #include "core/step_memory.h"
 #include "protocols/kafka/state.h"
 
@@ -118,15 +119,33 @@ static const char *explain_invalid_replication_factor(const struct broker *broke
                                                       const char *topic, struct out *out)
 {
     const struct metadata_topic *info = metadata_find_topic(&broker->metadata, bytes_str(topic));
-    uint32_t alive = metadata_count_alive(&broker->metadata),
-             factor = info ? info->partitions[0].n_replicas : 0;
+    struct placement_request request = {0};
     if (change->kind_case == KAFKA_METADATA__CHANGE__KIND_CREATE)
-        factor = change->create->replication_factor;
+        request = placement_of_topic(change->create);
+    else if (info)
+        request = placement_of_growth(info, change->grow);
     return format_message(
         out,
         "Replication factor %d is not possible. It must be at least 1, and at most the "
-        "number of live brokers (%u) or %d, whichever is lower.",
-        (int)factor, alive, REPLICATION_MAX);
+        "number of %s brokers (%u) or %d, whichever is lower.",
+        (int)request.factor,
+        replays_bug(broker->edition, BUG_PLACES_ON_LIVE_BROKERS_ONLY) ? "live" : "registered",
+        metadata_count_placeable(&broker->metadata, &request), REPLICATION_MAX);
+}
+
+static const char *explain_invalid_topic(const struct broker *broker, const char *topic,
+                                         struct out *out)
+{
+    const struct metadata_topic *similar = metadata_find_collision(&broker->metadata, topic);
+    if (is_internal_topic(bytes_str(topic)))
+        return format_message(out, "Cannot add partitions to the internal topic '%s'.", topic);
+    if (similar)
+        return format_message(out,
+                              "Topic '%.200s' collides with the existing topic '%.200s'. Choose a "
+                              "name that differs in more than '.' and '_'.",
+                              topic, similar->name);
+    return format_message(
+        out, "Invalid topic name '%.249s'. Use 1 to 249 letters, digits, '.', '_' and '-'.", topic);
 }
 
 static const char *changed_topic_name(const KafkaMetadata__Change *change)
@@ -160,11 +179,7 @@ const char *admin_error_message(const struct broker *broker, const KafkaMetadata
     case KAFKA_TOPIC_ALREADY_EXISTS:
         return format_message(out, "Topic '%s' already exists.", topic);
     case KAFKA_INVALID_TOPIC:
-        if (is_internal_topic(bytes_str(topic)))
-            return format_message(out, "Cannot add partitions to the internal topic '%s'.", topic);
-        return format_message(
-            out, "Invalid topic name '%.249s'. Use 1 to 249 letters, digits, '.', '_' and '-'.",
-            topic);
+        return explain_invalid_topic(broker, topic, out);
     case KAFKA_INVALID_PARTITIONS:
         return explain_invalid_partitions(broker, change, topic, out);
     case KAFKA_INVALID_REPLICATION_FACTOR:

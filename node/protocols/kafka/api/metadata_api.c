@@ -1,6 +1,7 @@
 /* The Metadata and DescribeLogDirs requests. Any broker answers Metadata from its own copy of the
  * cluster metadata, so a client may briefly be directed to a partition's former leader. */
 #include "base/check.h"
+#include "core/old_bugs.h"
 #include "core/step_memory.h"
 #include "protocols/kafka/state.h"
 
@@ -168,10 +169,12 @@ static struct change_summary summarize_metadata_request(const void *body)
     return (struct change_summary){request->topics.n, 0, false};
 }
 
-/* Returns whether a topic that was created now would permanently have too few replicas. It gets
- * only live brokers, and with fewer than min.insync.replicas it could never accept acks=all. */
-static bool awaits_brokers(const struct broker *broker)
+/* Returns whether the topic must wait for a broker that has never registered. A partition cannot
+ * gain replicas later. */
+static bool awaits_brokers(const struct broker *broker, const KafkaMetadata__Topic *topic)
 {
+    if (!replays_bug(broker->edition, BUG_PLACES_ON_LIVE_BROKERS_ONLY))
+        return topic->n_candidates < topic->replication_factor;
     uint32_t registered = broker->metadata.n_brokers;
     uint32_t live = metadata_count_alive(&broker->metadata);
     if (registered < broker->n_expected &&
@@ -192,14 +195,12 @@ static enum kafka_error build_auto_create(struct broker *broker, const void *bod
         is_requested_by_id(&request->topics.at[i]) ||
         metadata_find_topic(&broker->metadata, name) || is_internal_topic(name))
         return KAFKA_NONE;
-    if (awaits_brokers(broker))
-        return KAFKA_LEADER_NOT_AVAILABLE;
     change->kind_case = KAFKA_METADATA__CHANGE__KIND_CREATE;
     change->create = step_alloc(out, sizeof *change->create);
     kafka_metadata__topic__init(change->create);
     change->create->name = copy_name(name, out);
-    admin_set_topic_size(broker, change->create, -1, -1);
-    return KAFKA_NONE;
+    admin_plan_topic(broker, change->create, -1, -1, out);
+    return awaits_brokers(broker, change->create) ? KAFKA_LEADER_NOT_AVAILABLE : KAFKA_NONE;
 }
 
 static void respond_metadata(struct broker *broker, const struct request_context *context,

@@ -123,7 +123,9 @@ void handle_metadata_change_request(struct broker *broker, const struct request_
             error = metadata_validate(&broker->metadata, &change);
         all[i] = (struct change_result){.error = (int16_t)error};
         if (has_change && !summary.validate_only) {
-            all[i].proposal_id = metadata_log_propose(broker, &change, out);
+            all[i].proposal_id = kind == &metadata_api
+                                     ? metadata_log_propose_automatic(broker, &change, out)
+                                     : metadata_log_propose(broker, &change, out);
             if (!all[i].proposal_id)
                 all[i].error = KAFKA_REQUEST_TIMED_OUT; /* The proposal queue is full. */
         }

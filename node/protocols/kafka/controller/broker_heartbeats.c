@@ -6,6 +6,7 @@
  * In the protobuf files, Alive is a heartbeat, Joins is a registration, and Leaves fences a
  * broker. */
 #include "base/check.h"
+#include "core/old_bugs.h"
 #include "core/step_memory.h"
 #include "protocols/kafka/state.h"
 
@@ -36,6 +37,34 @@ static struct broker_session *find_or_add_session(struct broker *broker, node_id
     liveness->sessions[liveness->n] =
         (struct broker_session){.node = node, .last_heartbeat = broker->now};
     return &liveness->sessions[liveness->n++];
+}
+
+void liveness_mark_removed(struct broker *broker, node_id node)
+{
+    for (uint32_t i = 0; i < broker->n_members; i++)
+        broker->n_expected -= broker->members[i] == node;
+    if (!replays_bug(broker->edition, BUG_PLACES_ON_LIVE_BROKERS_ONLY))
+        find_or_add_session(broker, node)->removed = true;
+}
+
+static bool is_removed(const struct broker_liveness *liveness, node_id node)
+{
+    for (uint32_t i = 0; i < liveness->n; i++)
+        if (liveness->sessions[i].node == node)
+            return liveness->sessions[i].removed;
+    return false;
+}
+
+size_t liveness_list_candidates(const struct broker *broker, node_id **candidates, struct out *out)
+{
+    size_t n = 0;
+    if (replays_bug(broker->edition, BUG_PLACES_ON_LIVE_BROKERS_ONLY))
+        return 0;
+    *candidates = step_alloc(out, broker->metadata.n_brokers * sizeof **candidates);
+    for (uint32_t i = 0; i < broker->metadata.n_brokers; i++)
+        if (!is_removed(&broker->liveness, broker->metadata.brokers[i].node))
+            (*candidates)[n++] = broker->metadata.brokers[i].node;
+    return n;
 }
 
 /* Sends a heartbeat, which also reports this broker's last applied metadata record and whether it

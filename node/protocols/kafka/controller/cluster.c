@@ -11,6 +11,8 @@ void cluster_handle_message(struct broker *broker, const struct input *in, struc
         metadata_log_handle_committed(broker, message->placed, out);
     else if (message && message->kind_case == KAFKA__MESSAGE__KIND_WANTED)
         metadata_log_handle_forwarded(broker, in->message.from, message->wanted, out);
+    else if (message && message->kind_case == KAFKA__MESSAGE__KIND_STARVING)
+        metadata_log_handle_starving(broker, in->message.from, message->starving);
     else if (message && message->kind_case == KAFKA__MESSAGE__KIND_VERIFY)
         verification_handle_request(broker, in->message.from, message->verify, out);
     else if (message && message->kind_case == KAFKA__MESSAGE__KIND_VERIFIED)

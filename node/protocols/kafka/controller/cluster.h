@@ -23,6 +23,7 @@ nsec cluster_deadline(const struct broker *broker);
 struct proposal {
     struct proposal *next;
     uint64_t id;
+    bool automatic;
     uint32_t len;
     uint8_t bytes[];
 };
@@ -48,17 +49,33 @@ struct metadata_log {
     /* True if the metadata has changed and the local replicas do not reflect the change yet. */
     bool replicas_stale;
     nsec retry_at; /* The earliest time for the next request. */
+    /* The position and time of the first attempt to append the oldest proposal, or 0. */
+    uint64_t first_attempt;
+    nsec first_attempt_at;
+    uint64_t complained_after; /* The last applied record when this broker last sent Starving. */
+    /* The broker that has been starving longest. This broker lets it append first. */
+    struct starving_broker {
+        node_id node;
+        uint64_t first_attempt;
+        nsec until;
+    } starving;
 };
 
 /* Queues a metadata change and returns its proposal ID, or 0 if the queue is full. The result is
  * later passed to cluster_handle_proposal_result(). */
 uint64_t metadata_log_propose(struct broker *broker, KafkaMetadata__Change *change,
                               struct out *out);
+/* Likewise, for a change that no user asked for. It is dropped once the local metadata makes it
+ * invalid. A user's change always goes through the log, because the local metadata may be stale. */
+uint64_t metadata_log_propose_automatic(struct broker *broker, KafkaMetadata__Change *change,
+                                        struct out *out);
 void metadata_log_raise_highest_known(struct broker *broker, uint64_t known);
 void metadata_log_handle_committed(struct broker *broker, const Kafka__Placed *committed,
                                    struct out *out);
 void metadata_log_handle_forwarded(struct broker *broker, node_id from,
                                    const Kafka__Wanted *forwarded, struct out *out);
+void metadata_log_handle_starving(struct broker *broker, node_id from,
+                                  const Kafka__Starving *starving);
 void metadata_log_handle_raft_reply(struct broker *broker, const struct input *in, struct out *out);
 void metadata_log_recover(struct broker *broker, const struct input *in, struct out *out);
 void metadata_log_advance(struct broker *broker, struct out *out);
@@ -73,6 +90,7 @@ struct broker_session {
     nsec unanswered_since;
     /* The ID of the pending proposal to fence this broker (declare it dead), or 0. */
     uint64_t fence_proposal;
+    bool removed; /* The user has removed this broker, so it will never return. */
 };
 
 struct broker_liveness {
@@ -98,6 +116,10 @@ void liveness_handle_heartbeat(struct broker *broker, node_id from, const Kafka_
 void liveness_handle_proposal_result(struct broker *broker, uint64_t proposal_id);
 /* Fences a broker as if its session had expired. Returns the reason if it cannot, or NULL. */
 const char *liveness_fence(struct broker *broker, node_id node, struct out *out);
+void liveness_mark_removed(struct broker *broker, node_id node);
+/* Lists the brokers that may get new replicas even if they are offline, and returns their number.
+ * These are the brokers that have registered and have not been removed. */
+size_t liveness_list_candidates(const struct broker *broker, node_id **candidates, struct out *out);
 void liveness_advance(struct broker *broker, struct out *out);
 nsec liveness_deadline(const struct broker *broker);
 

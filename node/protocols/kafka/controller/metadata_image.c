@@ -86,12 +86,50 @@ uint32_t metadata_count_alive(const struct metadata_image *image)
     return n;
 }
 
-static node_id nth_live_broker(const struct metadata_image *image, uint32_t index)
+const struct metadata_topic *metadata_find_collision(const struct metadata_image *image,
+                                                     const char *name)
 {
-    uint32_t at = index % metadata_count_alive(image);
-    for (uint32_t i = 0;; i++)
-        if (image->brokers[i].alive && at-- == 0)
-            return image->brokers[i].node;
+    for (const struct metadata_topic *topic = image->topics; topic; topic = topic->next) {
+        const char *a = topic->name, *b = name;
+        for (; *a && *b && (*a == *b || (strchr("._", *a) && strchr("._", *b))); a++)
+            b++;
+        if (!*a && !*b)
+            return topic;
+    }
+    return NULL;
+}
+
+/* --- replica placement --- */
+
+static bool is_placeable(const struct metadata_broker *broker,
+                         const struct placement_request *request)
+{
+    for (size_t i = 0; i < request->n_candidates; i++)
+        if (request->candidates[i] == broker->node)
+            return true;
+    return broker->alive;
+}
+
+uint32_t metadata_count_placeable(const struct metadata_image *image,
+                                  const struct placement_request *request)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < image->n_brokers; i++)
+        n += is_placeable(&image->brokers[i], request);
+    return n;
+}
+
+/* Chooses the broker for a partition's k-th replica. As in Kafka, an offline broker gets a replica
+ * only if every live broker already has one. */
+static node_id place_replica(const struct metadata_image *image,
+                             const struct placement_request *request, uint32_t rotation, uint32_t k)
+{
+    uint32_t live = metadata_count_alive(image);
+    bool alive = k < live;
+    uint32_t at = (rotation + k) % (alive ? live : metadata_count_placeable(image, request) - live);
+    for (const struct metadata_broker *broker = image->brokers;; broker++)
+        if (broker->alive == alive && is_placeable(broker, request) && at-- == 0)
+            return broker->node;
 }
 
 /* --- leader election --- */
@@ -227,8 +265,7 @@ static struct metadata_partition *add_partition(struct metadata_image *image,
 /* Adds partitions until the topic has `partitions` of them. Unless the client assigned the
  * replicas, they are placed round-robin to spread the leaders. */
 static void create_partitions(struct metadata_image *image, struct metadata_topic *topic,
-                              uint32_t partitions, uint32_t factor,
-                              KafkaMetadata__Replicas *const *assignments, size_t n_assignments)
+                              uint32_t partitions, struct placement_request request)
 {
     uint32_t first = topic->n_partitions, rotation = image->n_logs;
     resize_partitions(image, topic, partitions);
@@ -237,11 +274,13 @@ static void create_partitions(struct metadata_image *image, struct metadata_topi
         while (image->logs[log])
             log = (log + 1) % PARTITIONS_MAX;
         struct metadata_partition *partition = add_partition(image, topic, log);
-        const KafkaMetadata__Replicas *assignment = n_assignments ? assignments[i - first] : NULL;
-        partition->n_replicas = assignment ? (uint32_t)assignment->n_nodes : factor;
+        const KafkaMetadata__Replicas *assignment =
+            request.n_assignments ? request.assignments[i - first] : NULL;
+        partition->n_replicas = assignment ? (uint32_t)assignment->n_nodes : request.factor;
         for (uint32_t k = 0; k < partition->n_replicas; k++) {
-            partition->replicas[k] = assignment ? assignment->nodes[k]
-                                                : nth_live_broker(image, rotation + i - first + k);
+            partition->replicas[k] = assignment
+                                         ? assignment->nodes[k]
+                                         : place_replica(image, &request, rotation + i - first, k);
             partition->isr |= (uint32_t)metadata_is_alive(image, partition->replicas[k]) << k;
         }
         elect_leader(image, partition, false);
@@ -334,7 +373,7 @@ static void create_topic(struct metadata_image *image, const KafkaMetadata__Topi
     struct metadata_topic *topic = add_topic(image, c->name, image->last_applied);
     replace_configs(image, topic, c->configs, c->n_configs);
     create_partitions(image, topic, c->n_places ? (uint32_t)c->n_places : c->partitions,
-                      c->replication_factor, c->places, c->n_places);
+                      placement_of_topic(c));
 }
 
 static void alter_configs(struct metadata_image *image, const KafkaMetadata__Configure *c)
@@ -413,8 +452,8 @@ static void apply_valid_change(struct metadata_image *image, const KafkaMetadata
         break;
     case KAFKA_METADATA__CHANGE__KIND_GROW:
         topic = metadata_find_topic(image, bytes_str(change->grow->topic));
-        create_partitions(image, topic, change->grow->partitions, topic->partitions[0].n_replicas,
-                          change->grow->places, change->grow->n_places);
+        create_partitions(image, topic, change->grow->partitions,
+                          placement_of_growth(topic, change->grow));
         break;
     case KAFKA_METADATA__CHANGE__KIND_DELETE:
         remove_topic(image, metadata_find_topic(image, bytes_str(change->delete_->topic)));

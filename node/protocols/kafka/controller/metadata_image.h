@@ -80,6 +80,28 @@ struct metadata_image {
     uint32_t n_logs;
 };
 
+/* Where a record wants the replicas of new partitions to go. */
+struct placement_request {
+    uint32_t factor;
+    KafkaMetadata__Replicas *const *assignments; /* The client's own choice, if it made one. */
+    size_t n_assignments;
+    const node_id *candidates; /* The brokers that may get replicas even if they are offline. */
+    size_t n_candidates;
+};
+
+static inline struct placement_request placement_of_topic(const KafkaMetadata__Topic *c)
+{
+    return (struct placement_request){c->replication_factor, c->places, c->n_places, c->candidates,
+                                      c->n_candidates};
+}
+
+static inline struct placement_request placement_of_growth(const struct metadata_topic *topic,
+                                                           const KafkaMetadata__Grow *c)
+{
+    return (struct placement_request){topic->partitions[0].n_replicas, c->places, c->n_places,
+                                      c->candidates, c->n_candidates};
+}
+
 void metadata_init(struct metadata_image *image, struct memory *memory);
 void metadata_free(struct metadata_image *image);
 
@@ -108,6 +130,13 @@ const struct metadata_broker *metadata_find_broker(const struct metadata_image *
                                                    node_id node);
 bool metadata_is_alive(const struct metadata_image *image, node_id node);
 uint32_t metadata_count_alive(const struct metadata_image *image);
+/* Returns the number of brokers that can get replicas, whether they are alive or offline. */
+uint32_t metadata_count_placeable(const struct metadata_image *image,
+                                  const struct placement_request *request);
+/* Returns a topic whose name is the same if '.' and '_' count as equal, or NULL. Kafka forbids such
+ * pairs, because their metrics would have the same names. */
+const struct metadata_topic *metadata_find_collision(const struct metadata_image *image,
+                                                     const char *name);
 bool metadata_is_in_isr(const struct metadata_partition *partition, node_id node);
 /* Returns the broker's index in the partition's replica list, or -1 if it is not a replica. */
 int metadata_replica_index(const struct metadata_partition *partition, node_id node);

@@ -6,12 +6,16 @@
  * tries the following key. The controller periodically appends a snapshot that replaces the earlier
  * records.
  *
+ * The broker that is closest to the Raft leader wins every race. A broker that keeps losing
+ * therefore says that it is starving, and the others let it append first.
+ *
  * Without Raft, the last founding broker acts as the sequencer and keeps the log on its
  * own disk. This mode is meant for a single broker and for tests.
  *
  * In kafka.proto, Placed announces a committed record and Wanted forwards a proposal. */
 #include "base/check.h"
 #include "codec/resp.h"
+#include "core/old_bugs.h"
 #include "core/step_memory.h"
 #include "protocols/kafka/state.h"
 
@@ -28,6 +32,11 @@ enum {
     KEY_MAX = 24,
     RETRY_BACKOFF_MS = 20,
     TIMEOUT_MS = 1000,
+    /* A broker is starving if it has lost this many races, and has tried for at least TIMEOUT_MS.
+     */
+    STARVING_LOSSES = 3,
+    /* A turn lasts long enough to finish an outdated request, catch up, and append. */
+    YIELD_MAX_MS = 4 * TIMEOUT_MS,
     LOG = 0,
 };
 
@@ -88,6 +97,8 @@ static void remove_proposal(struct broker *broker, uint64_t proposal_id)
     struct proposal *proposal = *at;
     if (!proposal)
         return;
+    if (proposal == broker->metadata_log.proposals)
+        broker->metadata_log.first_attempt = 0;
     *at = proposal->next;
     memory_free(broker->memory, proposal);
 }
@@ -141,6 +152,32 @@ uint64_t metadata_log_propose(struct broker *broker, KafkaMetadata__Change *chan
     return proposal->id;
 }
 
+uint64_t metadata_log_propose_automatic(struct broker *broker, KafkaMetadata__Change *change,
+                                        struct out *out)
+{
+    uint64_t id = metadata_log_propose(broker, change, out);
+    for (struct proposal *p = broker->metadata_log.proposals; p; p = p->next)
+        p->automatic |= p->id == id;
+    return id;
+}
+
+/* Several brokers often propose the same topic, and each useless record would delay the others. */
+static void drop_obsolete_proposals(struct broker *broker, struct out *out)
+{
+    if (replays_bug(broker->edition, BUG_APPENDS_OBSOLETE_PROPOSALS))
+        return;
+    for (const struct proposal *p;
+         (p = broker->metadata_log.proposals) && p->automatic && step_has_capacity(out);) {
+        uint64_t id = p->id;
+        enum kafka_error error =
+            metadata_validate(&broker->metadata, decode_record(bytes_of(p->bytes, p->len), out));
+        if (!error)
+            return;
+        remove_proposal(broker, id);
+        cluster_handle_proposal_result(broker, id, error);
+    }
+}
+
 /* Returns the record to append for a proposal. A snapshot is built here instead of when it was
  * proposed, because it must describe the state at its position in the log. */
 static struct bytes encode_proposal(const struct broker *broker, const struct proposal *proposal,
@@ -155,6 +192,13 @@ static struct bytes encode_proposal(const struct broker *broker, const struct pr
     return bytes_of(at, kafka_metadata__change__pack(&change, at));
 }
 
+static void broadcast(const struct broker *broker, const Kafka__Message *message, struct out *out)
+{
+    for (uint32_t i = 0; i < broker->metadata.n_brokers; i++)
+        if (broker->metadata.brokers[i].node != broker->self)
+            out_send(out, broker->metadata.brokers[i].node, TRANSPORT_STREAM, &message->base);
+}
+
 /* Announces a committed record, so that the other brokers need not poll for it. A broker that
  * misses the announcement notices the gap from a later heartbeat. */
 static void broadcast_record(struct broker *broker, uint64_t number, struct bytes record,
@@ -167,9 +211,55 @@ static void broadcast_record(struct broker *broker, uint64_t number, struct byte
         placed.record = (ProtobufCBinaryData){record.len, (uint8_t *)(uintptr_t)record.base};
     message.kind_case = KAFKA__MESSAGE__KIND_PLACED;
     message.placed = &placed;
-    for (uint32_t i = 0; i < broker->metadata.n_brokers; i++)
-        if (broker->metadata.brokers[i].node != broker->self)
-            out_send(out, broker->metadata.brokers[i].node, TRANSPORT_STREAM, &message.base);
+    broadcast(broker, &message, out);
+}
+
+/* --- taking turns --- */
+
+/* A broker complains only once for each race that it loses. If it cannot append even while the
+ * others wait, they are therefore not blocked for good. */
+static void complain_if_starving(struct broker *broker, struct out *out)
+{
+    struct metadata_log *log = &broker->metadata_log;
+    if (!log->first_attempt || next_record_number(broker) < log->first_attempt + STARVING_LOSSES ||
+        broker->now < log->first_attempt_at + TIMEOUT_MS * NSEC_PER_MS ||
+        log->complained_after == broker->metadata.last_applied ||
+        replays_bug(broker->edition, BUG_METADATA_PROPOSAL_STARVES))
+        return;
+    Kafka__Starving starving = KAFKA__STARVING__INIT;
+    Kafka__Message message = KAFKA__MESSAGE__INIT;
+    starving.since = log->first_attempt;
+    message.kind_case = KAFKA__MESSAGE__KIND_STARVING;
+    message.starving = &starving;
+    broadcast(broker, &message, out);
+    log->complained_after = broker->metadata.last_applied;
+}
+
+/* Returns whether the starving broker goes before `node`. The lower ID breaks a tie. */
+static bool goes_before(const struct starving_broker *starving, node_id node,
+                        uint64_t first_attempt)
+{
+    return starving->first_attempt != first_attempt ? starving->first_attempt < first_attempt
+                                                    : starving->node < node;
+}
+
+void metadata_log_handle_starving(struct broker *broker, node_id from,
+                                  const Kafka__Starving *starving)
+{
+    struct starving_broker *known = &broker->metadata_log.starving;
+    if (broker->now >= known->until || known->node == from ||
+        !goes_before(known, from, starving->since))
+        *known = (struct starving_broker){from, starving->since,
+                                          broker->now + YIELD_MAX_MS * NSEC_PER_MS};
+}
+
+/* Returns the time until which this broker holds back its proposals for a starving broker. */
+static nsec yields_until(const struct broker *broker)
+{
+    const struct metadata_log *log = &broker->metadata_log;
+    return !log->first_attempt || goes_before(&log->starving, broker->self, log->first_attempt)
+               ? log->starving.until
+               : 0;
 }
 
 /* --- without Raft --- */
@@ -326,6 +416,9 @@ static void handle_committed_record(struct broker *broker, uint64_t number, stru
 {
     const KafkaMetadata__Change *change = decode_record(record, out);
     bool snapshot = change->kind_case == KAFKA_METADATA__CHANGE__KIND_SNAPSHOT;
+    struct starving_broker *starving = &broker->metadata_log.starving;
+    if (change->by == starving->node && number >= starving->first_attempt)
+        starving->until = 0;
     if (change->kind_case == KAFKA_METADATA__CHANGE__KIND_REPLACED &&
         number >= next_record_number(broker))
         broker->metadata_log.skip_to = change->replaced;
@@ -437,6 +530,17 @@ static bool needs_catch_up(const struct broker *broker)
            log->skip_to > broker->metadata.last_applied;
 }
 
+/* Returns the earliest time for the next request, or NSEC_NEVER if none is needed. */
+static nsec next_request_time(const struct broker *broker)
+{
+    const struct metadata_log *log = &broker->metadata_log;
+    if (needs_catch_up(broker))
+        return log->retry_at;
+    if (!log->proposals)
+        return NSEC_NEVER;
+    return yields_until(broker) > log->retry_at ? yields_until(broker) : log->retry_at;
+}
+
 void metadata_log_advance(struct broker *broker, struct out *out)
 {
     struct metadata_log *log = &broker->metadata_log;
@@ -450,13 +554,22 @@ void metadata_log_advance(struct broker *broker, struct out *out)
         log->request_id = 0;
         log->raft_target++;
     }
-    if (log->request_id || broker->now < log->retry_at ||
-        !(needs_catch_up(broker) || log->proposals))
+    /* A late reply refers to the oldest proposal, so that one must stay while a reply may come. */
+    bool may_get_reply = log->first_request_id && log->request_record == next_record_number(broker);
+    if (!may_get_reply && !needs_catch_up(broker))
+        drop_obsolete_proposals(broker, out);
+    complain_if_starving(broker, out);
+    if (log->request_id || broker->now < next_request_time(broker))
         return;
     if (!log->first_request_id || log->request_record != next_record_number(broker))
         log->first_request_id = broker->last_request_id + 1;
     log->request_record = next_record_number(broker);
     if (has_raft(broker)) {
+        /* A read counts as an attempt too, because a busy log can keep a broker catching up. */
+        if (log->proposals && !log->first_attempt) {
+            log->first_attempt = log->request_record;
+            log->first_attempt_at = broker->now;
+        }
         if (needs_catch_up(broker))
             send_read(broker, out);
         else
@@ -475,7 +588,5 @@ nsec metadata_log_deadline(const struct broker *broker)
 {
     if (broker->metadata_log.request_id)
         return broker->metadata_log.request_deadline;
-    return !(needs_catch_up(broker) || broker->metadata_log.proposals)
-               ? NSEC_NEVER
-               : broker->metadata_log.retry_at;
+    return next_request_time(broker);
 }

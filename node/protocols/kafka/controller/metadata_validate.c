@@ -74,14 +74,17 @@ static bool is_valid_assignment(const struct metadata_image *image,
     return alive && r->n_nodes <= REPLICATION_MAX;
 }
 
-static enum kafka_error validate_placement(const struct metadata_image *image,
-                                           KafkaMetadata__Replicas *const *all, size_t n,
-                                           uint32_t partitions, uint32_t factor)
+static enum kafka_error validate_placement(const struct metadata_image *image, uint32_t partitions,
+                                           struct placement_request request)
 {
+    KafkaMetadata__Replicas *const *all = request.assignments;
+    size_t n = request.n_assignments;
     if (partitions == 0 || partitions > PARTITIONS_MAX - image->n_logs)
         return KAFKA_INVALID_PARTITIONS;
     if (n == 0)
-        return factor > 0 && factor <= REPLICATION_MAX && factor <= metadata_count_alive(image)
+        return request.factor > 0 && request.factor <= REPLICATION_MAX &&
+                       metadata_count_alive(image) > 0 &&
+                       request.factor <= metadata_count_placeable(image, &request)
                    ? KAFKA_NONE
                    : KAFKA_INVALID_REPLICATION_FACTOR;
     for (size_t i = 0; i < n; i++)
@@ -97,10 +100,12 @@ static enum kafka_error validate_create_topic(const struct metadata_image *image
         return KAFKA_INVALID_TOPIC;
     if (metadata_find_topic(image, bytes_str(c->name)))
         return KAFKA_TOPIC_ALREADY_EXISTS;
+    if (c->rejects_collisions && metadata_find_collision(image, c->name))
+        return KAFKA_INVALID_TOPIC;
     if (!are_valid_configs(c->configs, c->n_configs))
         return KAFKA_INVALID_CONFIG;
     uint32_t partitions = c->n_places ? (uint32_t)c->n_places : c->partitions;
-    return validate_placement(image, c->places, c->n_places, partitions, c->replication_factor);
+    return validate_placement(image, partitions, placement_of_topic(c));
 }
 
 static enum kafka_error validate_create_partitions(const struct metadata_image *image,
@@ -111,8 +116,8 @@ static enum kafka_error validate_create_partitions(const struct metadata_image *
         return KAFKA_UNKNOWN_TOPIC_OR_PARTITION;
     if (c->partitions <= topic->n_partitions)
         return KAFKA_INVALID_PARTITIONS;
-    return validate_placement(image, c->places, c->n_places, c->partitions - topic->n_partitions,
-                              topic->partitions[0].n_replicas);
+    return validate_placement(image, c->partitions - topic->n_partitions,
+                              placement_of_growth(topic, c));
 }
 
 static enum kafka_error validate_alter_configs(const struct metadata_image *image,

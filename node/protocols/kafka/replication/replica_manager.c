@@ -3,6 +3,7 @@
  * the high watermark. */
 #include "base/check.h"
 #include "base/isr_reasons.h"
+#include "core/old_bugs.h"
 #include "core/step_memory.h"
 #include "protocols/kafka/state.h"
 
@@ -94,7 +95,7 @@ static void isr_propose(struct broker *broker, struct replica *replica, uint32_t
     record.known = broker->metadata.last_applied;
     change.kind_case = KAFKA_METADATA__CHANGE__KIND_IN_SYNC;
     change.in_sync = &record;
-    replication->isr_proposal = metadata_log_propose(broker, &change, out);
+    replication->isr_proposal = metadata_log_propose_automatic(broker, &change, out);
     replication->proposed_isr = replication->isr_proposal ? isr : 0;
 }
 
@@ -215,6 +216,10 @@ static void apply_partition_change(struct broker *broker, struct replica *replic
     bool new_epoch = replica->leader_epoch != (int32_t)partition->leader_epoch;
     uint32_t old_isr = replication->isr;
     resolve_topic_config(broker, partition->topic, &replica->config);
+    /* As in Kafka, a partition never needs more in-sync replicas than it has replicas. */
+    if (replica->config.min_insync_replicas > partition->n_replicas &&
+        !replays_bug(broker->edition, BUG_UNREACHABLE_MIN_ISR))
+        replica->config.min_insync_replicas = partition->n_replicas;
     schedule_log_cleanup(broker);
     if (!new_epoch && replication->partition_epoch == partition->partition_epoch)
         return;
