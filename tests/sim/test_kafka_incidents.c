@@ -47,6 +47,17 @@ static const struct story {
     {{{"do n1 config lamps min.insync.replicas=3", 2000}, {"kill n3", 2500}},
      "than min.insync.replicas requires",
      "can succeed"},
+    /* A minimum above the replication factor requires all replicas, and no more. */
+    {{{"do n1 config lamps min.insync.replicas=4", 2000}, {"set n4 rate=2", 2000}},
+     "can succeed",
+     "cannot"},
+    /* The status names its topic if there is another one, which may have no leader. */
+    {{{"do n1 topic notes 3 1", 1000}, {"kill n3", 6000}},
+     "Writes to the topic lamps can succeed",
+     "every partition"},
+    {{{"do n1 topic notes 3 1", 1000}, {"pause n1", 100}},
+     "to partition 0 of the topic lamps must wait",
+     "every partition"},
     /* Retention removes records that a consumer has not read. */
     {{{"do n1 config lamps retention.ms=2000 segment.bytes=200", 1000},
       {"set n6 paused=true", 12000},
@@ -54,7 +65,7 @@ static const struct story {
      "although processing had stopped",
      "exactly where"},
     /* A rejected command was never queued. */
-    {{{"kill n2", 6000}, {"do n1 partitions lamps 4", 1000}}, "rejected the command", ".."},
+    {{{"do n1 partitions lamps 2", 1000}}, "rejected the command", ".."},
     {{{"do n4 send hall on porch", 100}}, "rejected the command", "queued"},
     /* A repair does not hide the records that the producer has abandoned. */
     {{{"isolate n4", 14000}}, "n4 gave up on", "No node"},
@@ -130,6 +141,85 @@ static void a_failover_finishes_although_commits_are_slow(void **state)
     }
 }
 
+/* n5 leads Raft, so its backlog of changes would win every race for the metadata log. */
+static void a_busy_broker_does_not_starve_a_registration(void **state)
+{
+    (void)state;
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        struct scene s;
+        print_message("busy broker, seed %" PRIu64 "\n", seed);
+        begin(&s, (struct cluster_instance){.protocol = "kafka"}, 5,
+              (struct session_options){.seed = seed, .watchable = true});
+        run(&s, 6000);
+        assert_true(act(&s, "do n1-n4 transfer n5 --instance 2"));
+        run(&s, 1000);
+        assert_true(act(&s, "link all all --delay 100ms"));
+        for (int i = 0; i < 80; i++) /* These take at least 16 s. */
+            assert_true(act(&s, PHRASE("do n5 config lamps retention.ms=%d", 1000000 + i)));
+        assert_true(act(&s, "restart n2,n3"));
+        run(&s, 10000);
+        const struct kafka_story *k = s.tracker->state;
+        assert_false(k->unregistered);
+        end_run(&s);
+        view_free(&s.view);
+    }
+}
+
+/* Runs a command, checks the headline of the latest rebalance, and returns that incident. */
+static const Orrery__Incident *expect_rebalance(struct scene *s, const char *command,
+                                                const char *headline)
+{
+    assert_true(act(s, command));
+    run(s, 4000);
+    const Orrery__Incidents *all = s->view.incidents;
+    size_t i = all->n_incidents - 1;
+    while (i > 0 && strcmp(all->incidents[i]->label, "Rebalance") != 0)
+        i--;
+    assert_string_equal(all->incidents[i]->headline, headline);
+    return all->incidents[i];
+}
+
+/* A consumer whose client ID is not its node's name looks like an external client. */
+static void rebalances_name_the_right_member_and_group(void **state)
+{
+    static const char *const settings[] = {"consumer.group_id=billing", "consumer.autostart=false"};
+    struct scene s;
+    (void)state;
+    begin(&s, (struct cluster_instance){.protocol = "kafka", .settings = settings, .n_settings = 2},
+          0, (struct session_options){.seed = 1, .watchable = true});
+    run(&s, 4000);
+    assert_true(act(&s, "set n6 client_id=ann") && act(&s, "set n7 client_id=bob") &&
+                act(&s, "restart n6,n7"));
+    run(&s, 1000);
+    expect_rebalance(&s, "do n6 join", "ann joined the consumer group billing");
+    expect_rebalance(&s, "do n7 join", "bob joined the consumer group billing");
+    expect_rebalance(&s, "do n7 leave", "bob left the consumer group billing");
+    expect_rebalance(&s, "do n6 leave", "ann left the consumer group billing");
+    assert_false(mentions(
+        expect_rebalance(&s, "do n7 join", "bob joined the consumer group billing"), "ann"));
+
+    assert_true(act(&s, "set n6 group_id=archive") && act(&s, "restart n6"));
+    expect_rebalance(&s, "do n7 leave", "bob left the consumer group billing");
+    assert_true(act(&s, "do n7 join"));
+    run(&s, 150); /* The first group is still rebalancing. */
+    const Orrery__Incident *x =
+        expect_rebalance(&s, "do n6 join", "ann joined the consumer group archive");
+    assert_true(mentions(x, "The group rebalanced.") && !mentions(x, "bob"));
+
+    /* A built-in member's incident must not overlook the partitions of an external one. */
+    assert_true(act(&s, "set n6 group_id=billing client_id=n6") && act(&s, "restart n6"));
+    run(&s, 4000);
+    assert_true(act(&s, "do n6 join"));
+    run(&s, 4000);
+    x = focus_of(s.view.incidents);
+    assert_true(mentions(x, "The group rebalanced.") && !mentions(x, "processing had stopped"));
+    assert_true(act(&s, "kill n6"));
+    run(&s, 5000);
+    assert_false(mentions(focus_of(s.view.incidents), "no working consumer"));
+    end_run(&s);
+    view_free(&s.view);
+}
+
 static void no_wait_is_reported_after_everything_is_repaired(void **state)
 {
     static const char *const verbs[] = {"kill",    "restart", "pause", "resume",
@@ -167,6 +257,8 @@ int main(void)
         cmocka_unit_test(the_accounts_hold_for_any_controller),
         cmocka_unit_test(a_failover_is_explained_without_message_bodies),
         cmocka_unit_test(a_failover_finishes_although_commits_are_slow),
+        cmocka_unit_test(a_busy_broker_does_not_starve_a_registration),
+        cmocka_unit_test(rebalances_name_the_right_member_and_group),
         cmocka_unit_test(no_wait_is_reported_after_everything_is_repaired)};
     struct lab lab = {0};
     lab_home(&lab);

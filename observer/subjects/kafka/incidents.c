@@ -14,8 +14,10 @@
 
 bool kafka_follows_topic(struct kafka_story *k, const char *topic)
 {
-    if (!*k->topic.text && strncmp(topic, "__", 2) != 0)
+    bool internal = strncmp(topic, "__", 2) == 0;
+    if (!*k->topic.text && !internal)
         k->topic = phrase_of("%s", topic);
+    k->has_other_topics |= !internal && strcmp(topic, k->topic.text) != 0;
     return strcmp(topic, k->topic.text) == 0;
 }
 

@@ -7,6 +7,7 @@
 
 enum { NARRATED_PARTITIONS = 32, NARRATED_BATCHES = 64, NARRATED_COMMANDS = 16 };
 enum { NARRATED_RANGES = 16, NARRATED_ATTEMPTS = 8, NARRATED_PROPOSALS = 256 };
+enum { NARRATED_GROUPS = 64, MEMBER_SLOTS = 1 << 14 };
 /* For this long after a fault is repaired, the brokers may still react to it. */
 enum { AFTERMATH_MS = 5000 };
 
@@ -68,7 +69,17 @@ struct send_command {
     uint32_t incident, records, taken, first_number;
 };
 
+struct group_story {
+    uint32_t checksum;        /* The checksum of the group's ID. */
+    uint64_t last_used;       /* The ordinal of the group's latest event. */
+    uint32_t rebalance;       /* The incident of the latest rebalance. */
+    bool rebalancing, shrank; /* After a departure, the group may be empty for any time. */
+    bool has_external; /* Some member was not a node, so the run does not show what it has read. */
+    int64_t processed[NARRATED_PARTITIONS];
+};
+
 struct kafka_client_story {
+    struct group_story *group; /* This is NULL unless the client is a consumer with a group ID. */
     uint32_t joining, leaving; /* The incidents of such commands, until they take effect. */
     struct batch_story *sending;
     struct send_command queued[NARRATED_COMMANDS];
@@ -92,7 +103,8 @@ enum topic_setting { MIN_IN_SYNC, UNCLEAN_ELECTION, TOPIC_SETTINGS };
  * first one that is not internal. */
 struct kafka_story {
     struct phrase topic;
-    bool topic_exists;
+    bool topic_exists, has_other_topics;
+    uint64_t minimum_limit; /* The replication factor if it limits min.insync.replicas, or 0. */
     struct {
         bool present;
         uint64_t value;
@@ -115,7 +127,8 @@ struct kafka_story {
     struct kafka_client_story clients[NODE_SET_SIZE];
     node_set producers, transactional, fenced_producers;
     node_set group, joined; /* The consumers that use a group, and those that are members now. */
-    int64_t group_processed[NARRATED_PARTITIONS];
+    struct group_story groups[NARRATED_GROUPS];
+    uint32_t member_ids[MEMBER_SLOTS]; /* A hash table of the checksums of the IDs seen so far. */
     struct broker_story brokers[NODE_SET_SIZE];
     node_set voters; /* The controller quorum, which adding or removing a broker does not change. */
     node_set suspected, fenced;
@@ -128,10 +141,10 @@ struct kafka_story {
     uint32_t controller, monitor;
     uint64_t controller_term;
     uint64_t monitor_epoch; /* The number of the metadata record that appointed the monitor. */
-    /* The incidents of the current controller election, group rebalance and topic deletion. */
-    uint32_t election, rebalance, deletion;
+    /* The incidents of the current controller election and topic deletion. */
+    uint32_t election, deletion;
     uint32_t overruns; /* The incident about consumers that exceed their poll interval. */
-    bool has_external_clients, rebalancing, without_majority, controller_resigned;
+    bool has_external_clients, without_majority, controller_resigned;
     struct batch_story batches[NARRATED_BATCHES];
 };
 
@@ -215,6 +228,8 @@ void kafka_narrate_gave_up(struct tracker *t, const void *trace);
 /* Reports that an unacknowledged batch took effect, if a consumer has read it. */
 void kafka_resolve_unknown_outcome(struct tracker *t, const struct batch_story *b);
 
+/* If the group is new, it replaces the one that has been idle longest. */
+struct group_story *kafka_find_group(const struct tracker *t, const char *id);
 void kafka_narrate_group_command(struct tracker *t, struct incident *x, const char *verb);
 void kafka_narrate_membership_change(struct tracker *t, const void *trace);
 void kafka_narrate_assignment(struct tracker *t, const void *trace);

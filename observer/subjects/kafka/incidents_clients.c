@@ -203,11 +203,12 @@ void kafka_track_client_start(struct tracker *t, uint32_t node)
     const char *topic = find_text(m->settings, m->n_settings, "topic", usual.topic);
     bool produces = strcmp(m->protocol, "producer") == 0;
     c->is_consumer = strcmp(m->protocol, "consumer") == 0;
-    bool joins = c->is_consumer && *find_text(m->settings, m->n_settings, "group_id", "");
+    const char *group = find_text(m->settings, m->n_settings, "group_id", "");
+    c->group = c->is_consumer && *group ? kafka_find_group(t, group) : NULL;
     k->producers |= produces ? node_bit(node) : 0;
     if (produces && *find_text(m->settings, m->n_settings, "transactional_id", ""))
         k->transactional |= node_bit(node);
-    k->group = joins ? k->group | node_bit(node) : k->group & ~node_bit(node);
+    k->group = c->group ? k->group | node_bit(node) : k->group & ~node_bit(node);
     k->joined &= ~node_bit(node);
     k->fenced_producers &= ~node_bit(node);
     c->uses = produces && kafka_follows_topic(k, topic) ? UINT32_MAX : 0;

@@ -2,6 +2,7 @@
  * are read twice. */
 #include "subjects/kafka/incidents.h"
 
+#include "base/crc32c.h"
 #include "cluster/units.h"
 #include "consumer.pb-c.h"
 #include "kafka.pb-c.h"
@@ -15,6 +16,18 @@ static uint32_t parse_client_node_id(const char *client_id)
 {
     uint32_t node = 0;
     return node_parse(client_id, &node) && node_bit(node) ? node : 0;
+}
+
+struct group_story *kafka_find_group(const struct tracker *t, const char *id)
+{
+    struct group_story *all = ((struct kafka_story *)t->state)->groups, *g = all;
+    uint32_t checksum = crc32c(0, id, strlen(id));
+    for (size_t i = 1; i < NARRATED_GROUPS && g->checksum != checksum; i++)
+        g = all[i].checksum == checksum || all[i].last_used < g->last_used ? &all[i] : g;
+    if (g->checksum != checksum)
+        *g = (struct group_story){.checksum = checksum};
+    g->last_used = t->now.ordinal;
+    return g;
 }
 
 void kafka_narrate_group_command(struct tracker *t, struct incident *x, const char *verb)
@@ -77,6 +90,9 @@ static void describe_membership_change(struct tracker *t, struct incident *x,
     s->about |= node_bit(member);
     struct phrase who =
         member ? phrase_names(t->timeline, s->about) : phrase_untrusted(bytes_str(m->client), 32);
+    struct phrase group =
+        phrase_of("the consumer group%s",
+                  member ? "" : PHRASE(" %s", phrase_value(bytes_str(m->group)).text));
     const char *id = k->clients[member].member_id.text;
     bool earlier = expired && member && *id && strcmp(id, m->member) != 0;
     if (earlier)
@@ -89,7 +105,7 @@ static void describe_membership_change(struct tracker *t, struct incident *x,
                  silent ? PHRASE("after %s without a heartbeat", DURATION(m->silent_ns))
                         : "for not responding in time");
     else
-        step_say(s, "%s %s the consumer group.", who.text, verb);
+        step_say(s, "%s %s %s.", who.text, verb, group.text);
     ARROW(t, x, t->links[member][t->now.node].heard.ordinal, .step = verb);
     if (expired && !earlier && tracker_has_run_since(t, member, tracker_ago(t, m->silent_ns)))
         incident_harm_headline(x, step_add_harm(t, x, verb, FACT(DECLARED_DEAD), node_bit(member)),
@@ -98,7 +114,7 @@ static void describe_membership_change(struct tracker *t, struct incident *x,
     if ((fault || x->kind == KIND(PROTOCOL) || x->kind == KIND(REQUEST)) && x->id != k->overruns)
         incident_result(x, fault ? STATE(DETECTED) : STATE(DONE), "%s",
                         expired ? CLAUSE("The group coordinator removed %s", who.text)
-                                : CLAUSE("%s %s the consumer group", who.text, verb));
+                                : CLAUSE("%s %s %s", who.text, verb, group.text));
 }
 
 void kafka_narrate_membership_change(struct tracker *t, const void *trace)
@@ -109,10 +125,14 @@ void kafka_narrate_membership_change(struct tracker *t, const void *trace)
     struct kafka_client_story *c = &k->clients[member];
     bool joined = m->what == KAFKA__MEMBER__WHAT__JOINED,
          left = m->what == KAFKA__MEMBER__WHAT__LEFT;
-    bool known = set_has(k->joined, member) && strcmp(c->member_id.text, m->member) == 0;
-    /* Every member has to rejoin during a rebalance, and an offline coordinator has been replaced.
-     */
-    if ((joined && known && k->rebalancing) || set_has(k->fenced, t->now.node) ||
+    struct group_story *g = kafka_find_group(t, m->group);
+    uint32_t id = crc32c(0, m->member, strlen(m->member));
+    bool known = member ? set_has(k->joined, member) && strcmp(c->member_id.text, m->member) == 0
+                        : k->member_ids[id % MEMBER_SLOTS] == id;
+    k->member_ids[id % MEMBER_SLOTS] = id;
+    g->has_external |= !member;
+    /* Every member rejoins during a rebalance, and an offline coordinator has been replaced. */
+    if ((joined && known && g->rebalancing) || set_has(k->fenced, t->now.node) ||
         m->what == KAFKA__MEMBER__WHAT__FENCED)
         return;
     if (left)
@@ -123,9 +143,10 @@ void kafka_narrate_membership_change(struct tracker *t, const void *trace)
     bool next_round = joined && known && c->revoked &&
                       tracker_setting(t, member, "partition_assignment_strategy") ==
                           CONSUMER__STRATEGY__COOPERATIVE_STICKY;
-    struct incident *x = cause_of_membership_change(t, m, member),
-                    *current = incident_get(t, k->rebalance);
-    if (next_round || (!x && current && current->kind == KIND(PROTOCOL) && k->rebalancing))
+    struct incident *x = member ? cause_of_membership_change(t, m, member) : NULL,
+                    *current = incident_get(t, g->rebalance);
+    if (next_round || (!x && current && current->kind == KIND(PROTOCOL) && g->rebalancing &&
+                       !(joined && g->shrank) && current->root.node == t->now.node))
         x = current;
     if (!x) {
         x = incident_open(t, KIND(PROTOCOL), "Rebalance");
@@ -140,8 +161,9 @@ void kafka_narrate_membership_change(struct tracker *t, const void *trace)
     } else if (known) {
         k->joined &= ~node_bit(member);
     }
-    k->rebalance = x->id;
-    k->rebalancing = true;
+    g->rebalance = x->id;
+    g->rebalancing = true;
+    g->shrank = !joined;
     const char *verb = left ? "left" : !joined ? "expired" : known ? "rejoined" : "joined";
     if (left && c->overran)
         describe_poll_overrun(t, x, member);
@@ -154,30 +176,32 @@ void kafka_narrate_assignment(struct tracker *t, const void *trace)
 {
     const Kafka__Plan *m = trace;
     struct kafka_story *k = t->state;
-    struct incident *x = incident_get(t, k->rebalance);
+    struct group_story *g = kafka_find_group(t, m->group);
+    struct incident *x = incident_get(t, g->rebalance);
     const struct incident_step *known = x ? step_find(x, "assigned") : NULL;
-    bool continues = !k->rebalancing && known && known->total == (uint64_t)m->generation;
+    bool continues = !g->rebalancing && known && known->total == (uint64_t)m->generation;
     uint32_t member = parse_client_node_id(m->client);
-    if (!x || (!k->rebalancing && !continues))
+    if (!x || (!g->rebalancing && !continues))
         return;
     struct incident_step *s =
         continues ? step_add_reaction(x, "assigned", t->now) : step_replace(x, "assigned", t->now);
-    k->rebalancing = false;
+    g->rebalancing = false;
     k->joined |= node_bit(member);
     k->clients[member].revoked = false;
     s->total = (uint64_t)m->generation;
     s->about |= m->n_partitions ? node_bit(member) : 0;
     step_say(s, "The group rebalanced%s.",
-             s->about ? PHRASE(", and partitions were assigned to %s", NAMES(t, s->about)) : "");
+             s->about && !g->has_external
+                 ? PHRASE(", and partitions were assigned to %s", NAMES(t, s->about))
+                 : "");
     if (x->kind != KIND(PROTOCOL) && x->id != k->overruns)
         kafka_set_result(t, x, "The group rebalanced");
 }
 
 static int64_t *processed_offset_slot(const struct tracker *t, uint32_t partition)
 {
-    struct kafka_story *k = t->state;
-    return set_has(k->group, t->now.node) ? &k->group_processed[partition]
-                                          : &current_client(t)->processed[partition];
+    struct kafka_client_story *c = current_client(t);
+    return c->group ? &c->group->processed[partition] : &c->processed[partition];
 }
 
 /* Describes a client's first record after the repair that let it fetch again. */
@@ -237,8 +261,8 @@ static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_
     if (partition >= NARRATED_PARTITIONS || offset < 0)
         return;
     int64_t reached = *processed_offset_slot(t, partition);
-    struct incident *x = incident_get(
-        t, set_has(k->group, t->now.node) ? k->rebalance : t->nodes[t->now.node].down.repair);
+    struct incident *x =
+        incident_get(t, c->group ? c->group->rebalance : t->nodes[t->now.node].down.repair);
     /* On a partition that the client was already reading, its offset may have gone out of range. */
     if (c->uses & partition_bit(partition))
         x = offset > reached && t->nodes[t->now.node].last_command < t->latest
@@ -248,7 +272,7 @@ static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_
     c->uses |= partition_bit(partition);
     if (offset > reached) /* Records are skipped only once. */
         *processed_offset_slot(t, partition) = offset;
-    if (!x || x->id < t->latest)
+    if (!x || x->id < t->latest || (c->group && c->group->has_external))
         return;
     struct incident *crash = incident_get(t, t->nodes[t->now.node].down.fault);
     if (x->hidden && crash && crash->repaired_by == x->id) /* A lab does not show its repairs. */
@@ -279,7 +303,7 @@ static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_
         step_append(s, "With at-least-once processing, this can duplicate results.");
     ARROW(t, x, tracker_input(t), .step = "resumed");
     /* With transactions, a gap may be a marker. In a group, another member may have read it. */
-    if (reached && offset > reached && !k->transactional && !set_has(k->group, t->now.node))
+    if (reached && offset > reached && !k->transactional && !c->group)
         incident_harm_headline(x, step_add_harm(t, x, s->key, FACT(LOST), node_bit(t->now.node)),
                                "n%u skipped %s", t->now.node,
                                offset - reached > 1 ? "several records" : "a record");

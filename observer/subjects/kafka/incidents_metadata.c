@@ -25,8 +25,11 @@ static const struct {
 uint64_t kafka_topic_setting(const struct tracker *t, uint32_t broker, enum topic_setting which)
 {
     const struct kafka_story *k = t->state;
-    return k->overrides[which].present ? k->overrides[which].value
-                                       : tracker_setting(t, broker, setting_names[which].of_broker);
+    uint64_t value = k->overrides[which].present
+                         ? k->overrides[which].value
+                         : tracker_setting(t, broker, setting_names[which].of_broker);
+    return which == MIN_IN_SYNC && k->minimum_limit && value > k->minimum_limit ? k->minimum_limit
+                                                                                : value;
 }
 
 /* A NULL value removes the override. */
@@ -107,6 +110,8 @@ static void on_topic_created(struct tracker *t, const KafkaMetadata__Topic *m)
     if (!kafka_follows_topic(k, m->name) || k->topic_exists)
         return;
     k->topic_exists = true;
+    if (m->n_candidates) /* The editions that list no candidates have no such limit. */
+        k->minimum_limit = m->n_places ? m->places[0]->n_nodes : m->replication_factor;
     configure_topic(k, m->configs, m->n_configs, 0);
     if (x)
         step_say(

@@ -1,6 +1,8 @@
 /* Says whether a Kafka cluster works, what it is waiting for, and why a fault may go unnoticed. */
 #include "subjects/kafka/incidents.h"
 
+#define TOPIC(k) (phrase_value(bytes_str((k)->topic.text)).text)
+
 /* Some partitions that share a problem, and the brokers that cause it. */
 struct problem {
     uint64_t partitions;
@@ -116,9 +118,12 @@ static void claim_writes(const struct tracker *t, const struct incident *x, stru
                                                    : k->partitions[i].replicas;
         else
             everywhere &= !k->partitions[i].replicas;
-    struct phrase scope =
-        phrase_of("%s%s%s", everywhere ? "" : PHRASE("to %s", PARTITIONS(claim.partitions)),
-                  !everywhere && claim.scope ? " " : "", claim.scope ? claim.scope : "");
+    struct phrase to =
+        phrase_of("%s", everywhere ? "" : PHRASE("to %s", PARTITIONS(claim.partitions)));
+    if (k->has_other_topics)
+        to = phrase_of("%s the topic %s", everywhere ? "to" : PHRASE("%s of", to.text), TOPIC(k));
+    struct clause scope = clause_of("%s%s%s", to.text, *to.text && claim.scope ? " " : "",
+                                    claim.scope ? claim.scope : "");
     claim.scope = scope.text;
     claim.operations = OP(WRITE);
     size_t first = o->n_claims;
@@ -161,7 +166,8 @@ static bool claim_partitions(const struct tracker *t, const struct incident *x,
     WRITES(BLOCKED, h->unreached, "no producer can reach the leader");
     if (h->producers || !t->in_lab_sandbox)
         WRITES(WORKS, UINT64_MAX,
-               healthy ? "every partition has a leader"
+               healthy ? (k->has_other_topics ? "each of its partitions has a leader"
+                                              : "every partition has a leader")
                        : CLAUSE("%s %s a leader", PARTITIONS(left),
                                 left & (left - 1) ? "each have" : "has"));
 #undef WRITES
@@ -233,7 +239,8 @@ static void describe_working_brokers(const struct tracker *t, const struct incid
                             kafka_partitions_led_by(k, tracker_reachable(t, b->producer))))
             retrying |= node_bit(b->producer);
     if (!h->all)
-        outlook_say(o, state_when_working(x), "There is no partition to write to yet.");
+        outlook_say(o, state_when_working(x), "%s no partition to write to yet.",
+                    k->has_other_topics ? PHRASE("The topic %s has", TOPIC(k)) : "There is");
     if (outlook_works(o) && (retrying || lagging || kafka_needs_controller(t)))
         o->state = STATE(UNFOLDING);
     if (retrying)
@@ -323,6 +330,9 @@ static void describe_group(const struct tracker *t, uint64_t partitions, node_se
     node_set active = k->joined & t->all & ~lost, silent = k->joined & ~active;
     node_set cut_off = k->group & ~k->joined & lost & tracker_running(t);
     uint64_t unread = partitions;
+    FOR_NODES (node, k->group)
+        if (k->clients[node].group->has_external)
+            return;
     FOR_NODES (node, k->group & t->all & ~lost)
         unread &= ~(uint64_t)k->clients[node].uses;
     if (unread)

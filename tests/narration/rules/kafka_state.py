@@ -98,9 +98,13 @@ def monitor(s):
     return [None, *(r.subject for r in until(records(s.run, "controls"), s.now))][-1]
 
 
+def replication_factor(s):
+    return dict(until(records(s.run, "create", subject=topic(s.run)), s.now)[-1].fields)[3]
+
+
 def topic_setting(s, name, broker):
     r = until(records(s.run, "create", "configure", subject=topic(s.run)), s.now)[-1]
-    overrides = dict([value.decode() for _, value in decode(config)[:2]] for _, config in r.fields[1:] if isinstance(config, bytes))
+    overrides = dict([value.decode() for _, value in decode(config)[:2]] for field, config in r.fields if field == (5 if r.kind == "create" else 2))
     return overrides.get(name, str(s.world.settings[broker][name.replace(".", "_")]).lower())
 
 

@@ -48,7 +48,7 @@ def used_by(s, node):
     return set(state(s)) if s.world.protocols[node] == "producer" else {i for i, e in latest.items() if "bookmark" in e}
 
 
-@rules.present("every partition has a leader")
+@rules.present("(every partition|each of its partitions) has a leader")
 def all_led(s):
     assert all(p.leader in s.world.running for p in state(s).values())
 
@@ -58,9 +58,9 @@ def some_led(s, *named):
     assert k.names_some_of(k.led_by(s.run, s.now, s.world.running), *named)
 
 
-@rules.present("There is no partition to write to yet")
-def no_topic(s):
-    assert not state(s)
+@rules.present("(There is|The topic {word} has) no partition to write to yet")
+def no_topic(s, topic):
+    assert not state(s) and topic in (None, k.topic(s.run))
 
 
 @rules.present("a leader or an in-sync replica is unavailable")
@@ -90,7 +90,7 @@ def follower_awaited(s, node):
 @rules.present("more replicas are in sync", "fewer replicas are in sync than min.insync.replicas requires")
 def too_few(s):
     def minimum(p):
-        return int(k.topic_setting(s, "min.insync.replicas", p.leader))
+        return min(int(k.topic_setting(s, "min.insync.replicas", p.leader)), k.replication_factor(s))
     assert holds(s, lambda p: p.leader and len(p.in_sync) < minimum(p))
     assert "must wait" not in s.text or holds(s, lambda p: p.leader and len(p.replicas & s.world.reachable(p.leader)) >= minimum(p))
 
