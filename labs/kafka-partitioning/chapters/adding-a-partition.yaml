@@ -9,7 +9,8 @@ terms:
 ending:
   what: >
     Adding a partition remaps most keys, but Kafka never moves existing records. If order matters, create enough
-    partitions at the start, or stop the producers and let the consumers catch up before you add one.
+    partitions at the start, or stop the producers and let the consumers catch up before you add one. Then restart the
+    producers, because a running one can keep the old mapping for five minutes (metadata.max.age.ms).
   show: [history, topic, partitioner, lamps]
   at: late
 
@@ -72,7 +73,7 @@ beats:
       - {event: consumer.Read key=kitchen value=off, as: obeyed}
     within_ms: 20000
     tell:
-      - {of: drained, at: consumer, pause: true, say: "To add a partition safely, stop the producers and wait until the consumer lag is zero."}
+      - {of: drained, at: consumer, pause: true, say: "To add a partition safely, stop the producers, wait until the consumer lag is zero, and restart them afterward."}
       - {of: obeyed, at: lamps, pause: true, say: "A fifth partition moves the key again. This time no older record is waiting, so the commands are applied in order."}
     shot: {from: drained, to: obeyed, pace: 0.09}
 

@@ -61,7 +61,7 @@ task:
     - Click n$owner and choose Pause. Send “on”, set the partition count to $more, and send “off”. Then resume n$owner.
   lesson: >-
     Adding partitions changes where many keys go, but the records that were already written stay where they are.
-    To keep each key's records in order, stop the producers and let the consumers catch up before you add partitions.
+    To keep each key's records in order, stop the producers and let the consumers catch up before you add partitions. Then restart the producers, so that they all use the new mapping.
   essential: 'partitions'
   solution:
     steps:

@@ -5,7 +5,7 @@ seconds: 61
 
 terms:
   - {name: segment roll, say: "Closing the active segment and starting a new one, when it reaches segment.bytes or segment.ms."}
-  - {name: dirty ratio, say: "The share of the closed segments' bytes that has not been compacted yet. The cleaner waits until it reaches min.cleanable.dirty.ratio."}
+  - {name: dirty ratio, say: "The share of the closed segments' bytes that has not been compacted yet. The cleaner waits until it exceeds min.cleanable.dirty.ratio."}
 
 ending:
   what: >
@@ -45,7 +45,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: closed, at: dirty, pause: true, say: "After another roll, four of the seven records in closed segments had not been compacted yet."}
-      - {of: starts, at: cleaner, say: "By default, the cleaner starts only when that share, the [dirty ratio], reaches one half."}
+      - {of: starts, at: cleaner, say: "By default, the cleaner starts only when that share, the [dirty ratio], exceeds one half."}
       - {of: cleaned_again, at: active-segment, pause: true, say: "The old coffee price is finally gone, but now cake appears twice."}
     shot: {from: closed, to: cleaned_again, pace: 0.05}
 

@@ -75,7 +75,7 @@ beats:
     tell:
       - {of: alone, at: broker-2, pause: true, say: "Broker 2 crashes and leaves the ISR too. A new record would now have only one copy."}
       - {of: rejected, at: minimum, say: "For acks=all, this cluster requires two in-sync replicas ([min.insync.replicas]), so the leader rejects C."}
-      - {of: gave_up, at: producer, pause: true, say: "The producer retries and finally reports an error, so the application knows that C was not written."}
+      - {of: gave_up, at: producer, pause: true, say: "The producer retries and finally reports an error, so the application knows that C was not acknowledged."}
     shot: {from: alone, to: gave_up, pace: 0.3}
 
 exercises:
@@ -98,7 +98,7 @@ exercises:
       - The ISR holds only the followers that keep up, so broker 3 cannot stay in it.
       - ""
     tell:
-      - {of: shrunk, at: isr, say: "A follower is removed when it has lagged for replica.lag.time.max.ms. That is 1.5 seconds here, but 30 seconds by default."}
+      - {of: shrunk, at: isr, say: "Broker 3 is removed after lagging for replica.lag.time.max.ms, 1.5 seconds here. Kafka waits 30 seconds, or 9 if the heartbeats stop too."}
       - {of: acked_b, at: ack, pause: true, say: "Both remaining replicas have B, so the leader acknowledges it after {acked_b - sent_b}."}
     shot: {from: shrunk, to: acked_b, pace: 0.05}
 

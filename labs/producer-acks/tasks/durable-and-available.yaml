@@ -69,11 +69,12 @@ task:
       failed: Record D was acknowledged although no follower could copy it.
   hints:
     - With acks=all, the leader waits for every in-sync replica. It rejects the write if the ISR has fewer members than min.insync.replicas.
-    - A failed follower blocks writes until the leader removes it from the ISR, which happens after replica.lag.time.max.ms. That time must be longer than the stall but shorter than $limit ms.
+    - A follower that is cut off from the leader blocks writes until it leaves the ISR. These followers still send heartbeats, so that takes replica.lag.time.max.ms. That time must be longer than the stall but shorter than $limit ms.
     - Set acks to all, min.insync.replicas to 2, and replica.lag.time.max.ms to $best ms.
   lesson: >-
     With three replicas, acks=all and min.insync.replicas=2 tolerate one failure and never rely on a single replica.
     A shorter replica.lag.time.max.ms (30 seconds by default in Kafka) unblocks writes sooner, but it also removes followers that are only briefly slow.
+    A broker that crashes leaves the ISR when its session expires, after 9 seconds by default.
   solution:
     settings: [acks=all, min_isr=2, lag_ms=$best]
   mistakes:
