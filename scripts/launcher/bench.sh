@@ -59,8 +59,9 @@ run_benches() {
         esac
         shift
     done
+    # The comparison with Apache Kafka is a large download, so it runs only by name.
     # shellcheck disable=SC2206
-    [ ${#names[@]} -gt 0 ] || names=($all)
+    [ ${#names[@]} -gt 0 ] || names=(${all/apache-kafka /})
     choose_build_folder
     need_packages "be measured" "$packages_to_run$packages_to_bench$(browser_package)
 "
@@ -80,6 +81,9 @@ run_benches() {
     fi
     if [[ " ${names[*]} " == *" engines "* ]] && [ "$(id -u)" = 0 ]; then
         need_packages "be measured on Kubernetes" "$packages_of_containers$packages_of_engines"
+    fi
+    if [[ " ${names[*]} " == *" apache-kafka "* ]]; then
+        need_jars "be compared with Apache Kafka" "$root/tests/bench/apache-kafka.pom.xml" "$build/jars/apache-kafka"
     fi
     lines=$(mktemp)
     for name in "${names[@]}"; do

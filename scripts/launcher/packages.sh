@@ -70,6 +70,12 @@ packages_of_go='
 golang-go           command:go
 '
 
+# Apache Kafka's client runs in the extended suite, and its brokers in a benchmark.
+packages_of_java='
+default-jdk-headless command:javac
+maven               command:mvn
+'
+
 # The extended suite stops a C program in gdb, as `orrery debug` does for a user.
 packages_to_debug='
 gdb                 command:gdb
@@ -259,6 +265,17 @@ need_packages() {
         esac
     fi
     install_packages "$missing" "$install"
+}
+
+# need_jars WHAT POM FOLDER installs Java, and copies the libraries that the POM pins into FOLDER.
+need_jars() {
+    need_packages "$1" "$packages_of_java"
+    cmp -s "$2" "$3/pom.xml" && return
+    say "Downloading the Java libraries in ${2#"$root"/}."
+    rm -rf "$3"
+    mvn -B -q -f "$2" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies "-DoutputDirectory=$3" >&2 ||
+        refuse "Maven could not download the libraries (see above). Check your network connection, then try again."
+    cp "$2" "$3/pom.xml"
 }
 
 install_packages() {

@@ -141,6 +141,7 @@ class Catalog:
             *self.scripts("engines", Load.HEAVY, Suite.ENGINES, ("containers", "engines")),
             *self.scripts("manual", Load.HEAVY, Suite.EXTENDED),
             *self.scripts("client", Load.WAITS),
+            *self.java_client(),
             *self.programs("cluster", Load.WAITS),
             *self.own_programs(),
             *self.programs("web", Load.WAITS),
@@ -177,6 +178,10 @@ class Catalog:
         for script in self.find("tests/container/manifests.py"):
             command: list[str | Path] = ["/usr/bin/python3", "-B", script]  # It imports Debian's modules.
             yield Test("container/manifests", command, Suite.EXTENDED, needs=("manifests",), report=Report.LINES)
+
+    def java_client(self) -> Iterator[Test]:
+        for script in self.find("tests/client/java/run.sh"):
+            yield Test("client/java", ["bash", script], Suite.EXTENDED, Load.HEAVY, ("java",), Report.LINES)
 
     def own_programs(self) -> Iterator[Test]:
         for script in self.find("tests/cluster/try.py"):
