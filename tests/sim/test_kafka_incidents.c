@@ -36,8 +36,8 @@ static const struct story {
     /* Only the brokers that lead a partition are said to do so. */
     {{{"cut n1,n4/n2,n3,n5,n6,n7", 6000}}, "n1 led partition 0", "n4 led"},
     /* A consumer depends only on the leaders of its own partitions. */
-    {{{"link n6 n1 --cut", 500}}, "n6 is waiting to reach n1", "exchange no records"},
-    {{{"link n6 n2 --cut", 500}}, "n2 and n6 exchange no records", "is waiting"},
+    {{{"link n6 n1 --cut", 500}}, "n6 is waiting to reach n1", "n2, the leader"},
+    {{{"link n6 n2 --cut", 500}}, "can succeed", "is waiting"},
     /* A repair says which node noticed it, or why none did. */
     {{{"pause n4", 2000}, {"resume n4", 2000}}, "heard from n4 again", "No node"},
     {{{"kill n3", 6000}, {"isolate n3", 500}, {"heal", 500}}, "because n3 is not running", "again"},

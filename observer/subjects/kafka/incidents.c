@@ -268,18 +268,6 @@ static void on_isr_changed(struct tracker *t, const void *trace)
         update_isr(t, p, set_of(m->in_sync, m->n_in_sync), m->partition);
 }
 
-/* Draws the last request that a stopped or disconnected client got through. */
-static void draw_last_request(struct tracker *t, struct incident *x, uint32_t client)
-{
-    const struct kafka_story *k = t->state;
-    uint64_t last = 0;
-    FOR_NODES (broker, t->members & ~tracker_reachable(t, client))
-        if (k->requests[client][broker] > last &&
-            tracker_since(t, t->links[client][broker].heard.ns) < MILLISECONDS(AFTERMATH_MS))
-            last = k->requests[client][broker];
-    ARROW(t, x, last, .step = "root");
-}
-
 static void on_incident_opened(struct tracker *t, struct incident *x)
 {
     const struct kafka_story *k = t->state;
@@ -295,9 +283,6 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
                     PARTITIONS(kafka_partitions_led_by(k, leaders)));
     x->own_losses = true;
     x->own_steps = x->splits && (x->nodes & t->members) && (t->members & ~x->nodes);
-    if (x->kind == KIND(FAULT) && !x->own_steps)
-        FOR_NODES (client, x->nodes & ~t->members)
-            draw_last_request(t, x, client);
     kafka_track_majority(t, x);
 }
 

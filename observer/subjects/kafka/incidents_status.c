@@ -352,7 +352,6 @@ static void describe_group(const struct tracker *t, uint64_t partitions, node_se
 static void describe_missing_reaction(const struct tracker *t, const struct incident *x,
                                       struct outlook *o)
 {
-    const struct kafka_story *k = t->state;
     node_set stopped = 0, ends = 0;
     FOR_NODES (node, t->all)
         FOR_NODES (peer, t->all) {
@@ -361,13 +360,6 @@ static void describe_missing_reaction(const struct tracker *t, const struct inci
             stopped |= pair & ~tracker_running(t);
             ends |= pair & stopped ? 0 : pair;
         }
-    uint32_t client =
-        set_size(ends) == 2 && (ends & t->members) ? set_next(ends & ~t->members, 0) : 0;
-    if (client && !x->has_result && !(k->clients[client].uses & kafka_partitions_led_by(k, ends)) &&
-        k->clients[client].is_consumer)
-        outlook_append(
-            o, "%s exchange no records, because n%u uses no partition that this broker leads.",
-            NAMES(t, ends), client);
     /* A shorter delay needs no reaction, and a lab's sandbox does not report its latency. */
     if (t->in_lab_sandbox && x->kind == KIND(REPAIR) && (ends || !stopped))
         return;

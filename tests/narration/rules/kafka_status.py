@@ -209,12 +209,6 @@ def member_silent(s, nodes):
     assert all(kafka_consumers.is_member(s.run, s.now, node) and not connected(s, node) for node in nodes)
 
 
-@rules.present("{nodes} exchange no records, because {node} uses no partition that this broker leads")
-def link_unused(s, nodes, client):
-    broker, = nodes - {client}
-    assert broker in k.brokers(s) and not used_by(s, client) & k.led_by(s.run, s.now, {broker})
-
-
 @rules.present("clients talk only to brokers")
 def between_clients(s):
     assert not set(common_status.latest_action(s).nodes) & k.brokers(s) & s.world.running
