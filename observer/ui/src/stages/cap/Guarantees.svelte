@@ -18,8 +18,10 @@
     const left = $derived(layout.x + (beside ? layout.clients[1].width / 2 + 30 : -56 * k));
     const top = $derived(layout.footer - (beside ? 2.3 * rowHeight * k : 0));
     const rows = $derived([
-        { name: 'Consistent', letter: 'C', kept: verdicts.consistent },
-        { name: 'Available', letter: 'A', kept: verdicts.available },
+        { name: 'Consistent', suffix: '(C)', kept: verdicts.consistent },
+        beside && verdicts.servedClients
+            ? { name: 'Available', suffix: 'to both', kept: true }
+            : { name: 'Available', suffix: '(A)', kept: verdicts.available },
     ]);
     const latest = $derived(s.requests.findLast((t) => t.startedAt >= fromNs && t.finishedAt > 0));
     const scope = $derived(
@@ -32,7 +34,7 @@
 </script>
 
 {#if beside}<text class="scope" x={left - 8.5 * k} y={top - 6 * k} font-size={12 * k}>{scope}</text>{/if}
-{#each rows as { name, letter, kept }, i (letter)}
+{#each rows as { name, suffix, kept }, i (name)}
     <g
         class="guarantee"
         data-kept={kept}
@@ -41,7 +43,7 @@
         <circle r="8.5" />
         {#if kept !== undefined}<path d={kept ? 'M-4 0l3 3.4l5.4 -6.6' : 'M-3.4 -3.4l6.8 6.8m0 -6.8l-6.8 6.8'} />{/if}
         <text x="15" y="5" font-size="14"
-            >{kept === undefined ? `${name}?` : kept ? `${name} (${letter})` : `Not ${name.toLowerCase()}`}</text
+            >{kept === undefined ? `${name}?` : kept ? `${name} ${suffix}` : `Not ${name.toLowerCase()}`}</text
         >
     </g>
 {/each}

@@ -1,5 +1,5 @@
 // Selects the requests and messages that the picture shows for a cluster.
-import { hasArrived, progress, type Flight, type Trip } from '../shared/flights';
+import { hasArrived, inFlight, progress, type Flight, type Trip } from '../shared/flights';
 import { replicaValue, type Cap, type Store, type ClientRequest } from './cap';
 import type { MessageDetails } from './messages';
 
@@ -60,9 +60,10 @@ export function visibleMessages(
             return !request || request.startedAt < changed || ![f.from, f.to].includes(request.replica);
         return f.kind === 'replicate' && f.lost && !(request?.isWrite && request.value === f.value);
     };
+    const underWay = inFlight(s.flights, at).filter((f) => f.ended === 0 && f.sent >= changed);
     const current = s.flights.filter(
         (f) =>
-            (f.sent >= since || (f.kind === 'replicate' && f.ended === 0)) &&
+            (f.sent >= since || (f.kind === 'replicate' && underWay.includes(f))) &&
             (store.members.includes(f.from) || store.members.includes(f.to)) &&
             !isFromEarlierRequest(f) &&
             // Skip a message until it has traveled a tenth of the way, so that the link's previous message stays

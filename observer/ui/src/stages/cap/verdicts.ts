@@ -8,6 +8,8 @@ import type { Cap, Store, ClientRequest } from './cap';
 export interface Verdicts {
     available: boolean | undefined;
     consistent: boolean | undefined;
+    // True if `available` is undecided only because no client has tried one side of a partition.
+    servedClients?: true | undefined;
 }
 
 /** Returns whether the store has been available and consistent since the network last changed, or since `fromNs` if
@@ -28,10 +30,10 @@ export function checkGuarantees(s: Cap, store: Store, fromNs = 0): Verdicts {
     const rejected =
         recent.some((t) => t.refused && !t.unreachable) ||
         store.members.some((node) => (s.rejectedAt[node] ?? 0) > since);
+    const allServed = !rejected && everyClientAnswered && !recent.some((t) => t.refused);
     return {
-        available: rejected
-            ? false
-            : (everySideAnswered && everyClientAnswered && !recent.some((t) => t.refused)) || undefined,
+        available: rejected ? false : (allServed && everySideAnswered) || undefined,
+        servedClients: (allServed && !everySideAnswered) || undefined,
         consistent: recent.some((t) => t.stale)
             ? false
             : recent.some((t) => !t.isWrite && !t.unreachable && t.startedAt >= since) || undefined,

@@ -155,9 +155,15 @@
             ? s.flights.filter((f) => f.sent >= attempt.fromNs && !f.lost).slice(0, 1)
             : updatesInFlight(s, key, at),
     );
-    // A sandbox keeps the messages that mattered in view, until a newer one takes the same link.
+    // A sandbox keeps the messages that mattered in view, until a newer one takes the same link or a replica stops or
+    // starts.
+    const unchangedSince = $derived(Math.max(...nodes.map((node) => s.processes[node]?.since ?? 0)));
     const delivered = $derived(
-        decisiveMessages(s, key, sandbox ? Math.max(attempt?.fromNs ?? 0, action?.atNs ?? 0) : Infinity).filter(
+        decisiveMessages(
+            s,
+            key,
+            sandbox ? Math.max(attempt?.fromNs ?? 0, action?.atNs ?? 0, unchangedSince) : Infinity,
+        ).filter(
             (f) => !isCut(s.cuts, f.from, f.to) && !updates.some((next) => next.from === f.from && next.to === f.to),
         ),
     );
