@@ -1,0 +1,164 @@
+<!-- A sequence diagram with one lane for each node. Time runs downward, and held messages wait at the bottom. -->
+<script lang="ts">
+    import Envelope from './Envelope.svelte';
+    import { laneHue, type Row } from './lanes';
+    import { usePlay } from './play.svelte';
+    import { nameOf } from './state';
+
+    interface Props {
+        nodes: readonly number[];
+        rows: readonly Row[];
+        duplicates?: boolean; // Whether a held message can be delivered twice.
+    }
+    let { nodes, rows, duplicates = false }: Props = $props();
+
+    const id = $props.id();
+    const { shown } = usePlay();
+    let scroller = $state<HTMLElement>();
+    let width = $state(600);
+    const held = $derived(shown().held.filter(({ from, to }) => nodes.includes(from) && nodes.includes(to)));
+    const laneWidth = $derived((width + 8) / nodes.length);
+    const narrow = $derived(laneWidth < 240);
+    const rowHeight = $derived(narrow ? 48 : 42);
+    const x = (node: number): number => nodes.indexOf(node) * laneWidth + (narrow ? 10 : laneWidth / 2 - 4);
+    const y = (row: number): number => 36 + row * rowHeight;
+    const height = $derived(y(rows.length + held.length));
+
+    /** An arrow leaves from the sender's latest row, or from just below any other node's. */
+    function arrow({ from, send, lost }: NonNullable<Row['message']>, to: number, row: number): string {
+        const own = rows.findLastIndex((one) => one.event < send && !one.message?.lost && one.node === from);
+        const latest = rows.findLastIndex((one) => one.event < send);
+        const startY = y(own >= 0 && own === latest ? own : latest + 0.45);
+        const side = Math.sign(x(to) - x(from));
+        const endX = lost ? x(to) - side * 26 : x(to) - side * 8;
+        return `M${x(from)} ${startY}L${endX} ${y(row)}${lost ? 'm-5 -5l10 10m0 -10l-10 10' : ''}`;
+    }
+
+    /** Moves a label out of its arrow's way: to the left of the lane if there is room, and otherwise downward. */
+    function placeOf({ node, message }: Row): string {
+        const fromRight = message !== undefined && x(message.from) > x(node);
+        if (narrow) return fromRight ? 'below' : '';
+        return fromRight || node === nodes[0] ? 'left' : '';
+    }
+
+    $effect(() => scroller?.scrollTo({ top: height }));
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<section class="lanes" class:narrow aria-label="History" tabindex="0" bind:this={scroller} bind:clientWidth={width}>
+    <svg {width} {height} aria-hidden="true">
+        <marker {id} viewBox="0 0 10 10" refX="8" refY="5" markerWidth="6" markerHeight="6" orient="auto">
+            <path d="M0 0L10 5L0 10z" fill="var(--ink-2)" />
+        </marker>
+        {#each nodes as node (node)}<line x1={x(node)} x2={x(node)} y2="100%" stroke={laneHue(node)} />{/each}
+        {#each rows as { event, node, message }, i (event)}
+            {#if message}
+                <path
+                    class="arrow"
+                    stroke={message.lost ? 'var(--fault)' : 'var(--ink-2)'}
+                    marker-end={message.lost ? undefined : `url(#${id})`}
+                    d={arrow(message, node, i)}
+                />
+            {/if}
+            {#if !message?.lost}<circle cx={x(node)} cy={y(i)} r={message ? 4 : 7} fill={laneHue(node)} />{/if}
+        {/each}
+        {#each held as message, i (message.event)}
+            <path
+                class="arrow waiting"
+                stroke={laneHue(message.from)}
+                d={arrow(message, message.to, rows.length + i)}
+            />
+        {/each}
+    </svg>
+    {#each rows as row, i (row.event)}
+        {@const { node, title, detail, tone } = row}
+        <p
+            class={[tone, placeOf(row)]}
+            style:left="{x(node) + 10}px"
+            style:top="{y(i)}px"
+            style:max-width="{narrow ? laneWidth - 28 : laneWidth / 2 - 14}px"
+        >
+            <span class="sr">{nameOf(shown(), node)}:</span>
+            <b>{title}</b>
+            {#if detail}<span class="detail">{detail}</span>{/if}
+        </p>
+    {/each}
+    {#each held as message, i (message.event)}
+        <div
+            class="held"
+            style:left="min({x(message.to) - 10}px, 100% - 165px)"
+            style:top="{y(rows.length + i)}px"
+            style:--hue={laneHue(message.from)}
+        >
+            <Envelope {message} {duplicates} />
+        </div>
+    {/each}
+</section>
+
+<style>
+    .lanes {
+        position: relative;
+        flex: 1 1 0;
+        min-height: 220px;
+        overflow: hidden auto;
+        scrollbar-width: thin;
+    }
+    svg {
+        display: block;
+        min-height: 100%;
+    }
+    line {
+        stroke-width: 2;
+        opacity: 0.5;
+    }
+    .arrow {
+        fill: none;
+        stroke-width: 1.5;
+    }
+    .waiting {
+        stroke-dasharray: 5 5;
+    }
+    p {
+        position: absolute;
+        width: max-content;
+        padding: 0 3px;
+        border-radius: 3px;
+        background: color-mix(in srgb, var(--bg-1) 85%, transparent);
+        font-size: 14px;
+        line-height: 1.15;
+        translate: 0 -65%;
+    }
+    .left {
+        text-align: right;
+        translate: calc(-100% - 20px) -65%;
+    }
+    .below {
+        translate: 0 -10%;
+    }
+    .narrow p {
+        font: 400 13px/1.1 var(--cond);
+    }
+    .detail {
+        display: block;
+        color: var(--ink-2);
+    }
+    .good b {
+        color: var(--ok);
+    }
+    .bad b,
+    .discarded > * {
+        color: var(--fault);
+    }
+    .discarded b {
+        text-decoration: line-through;
+    }
+    p.faint b {
+        color: var(--ink-2);
+        font-weight: 400;
+    }
+    .held {
+        position: absolute;
+        margin-top: -16px;
+        white-space: nowrap;
+    }
+</style>
