@@ -1,0 +1,204 @@
+<!-- Three replicas of a like counter, above the history of their likes and merges. It shows one merge rule at a time. -->
+<script lang="ts">
+    import type { BoardProps } from '../../../hand/hand';
+    import { laneHue, type Row } from '../../../hand/lanes';
+    import Lanes from '../../../hand/Lanes.svelte';
+    import MoveButton from '../../../hand/MoveButton.svelte';
+    import NodeBox from '../../../hand/NodeBox.svelte';
+    import { nameOf } from '../../../hand/state';
+    import { many } from '../../../model/format';
+    import {
+        copyAt,
+        counts,
+        countsLabel,
+        hasConverged,
+        includedLikes,
+        isSame,
+        like,
+        likesOf,
+        lostLikes,
+        replicas,
+        sync,
+        total,
+        writtenAt,
+        type Arrival,
+        type History,
+        type Key,
+        type Like,
+    } from './history';
+
+    let { s, puzzle }: BoardProps<History> = $props();
+
+    const rules: [Key, string][] = [
+        ['plain', 'Last write wins'],
+        ['likes', 'G-counter'],
+    ];
+    const heartsShown = 8;
+    let key = $derived<Key>(puzzle === 'g-counter' ? 'likes' : 'plain');
+    const likes = $derived(likesOf(s.stage, key));
+    const lost = $derived(lostLikes(s.stage));
+    const converged = $derived(hasConverged(s.stage, key));
+    const agreed = $derived(total(copyAt(s.stage, 1)[key]));
+    const letter = (node: number): string => nameOf(s, node).slice(-1);
+
+    function likeRow(one: Like): Row {
+        const { event, node, before, after } = one;
+        if (key === 'likes') return { event, node, title: '♥ like', detail: countsLabel(after) };
+        const sum = `${total(before)}\u00a0+\u00a01\u00a0=\u00a0${total(after)} at\u00a0${writtenAt(after)}`;
+        return lost.has(one)
+            ? { event, node, title: '♥ lost like', detail: sum, tone: 'bad' }
+            : { event, node, title: '♥ like', detail: sum };
+    }
+
+    function arrivalRow({ event, node, from, send, duplicate, before, received, after }: Arrival): Row {
+        const row = { event, node, message: { from, send } };
+        const kept = isSame(before[key], after[key]);
+        if (key === 'plain' && !isSame(before.plain, received.plain)) {
+            const [winner, loser] = (kept ? [before, received] : [received, before]).map(({ plain }) =>
+                writtenAt(plain),
+            );
+            const tone = total(after.plain) < total(before.plain) ? 'bad' : undefined;
+            return {
+                ...row,
+                title: `${kept ? 'keeps' : 'takes'} ${total(after.plain)}`,
+                detail: winner === loser ? 'written later' : `${winner} > ${loser}`,
+                tone,
+            };
+        }
+        if (kept) return { ...row, title: duplicate ? 'duplicate, no change' : 'no change', tone: 'faint' };
+        const detail = `max with ${countsLabel(received.likes)}`;
+        return { ...row, title: countsLabel(after.likes), detail };
+    }
+
+    const firstMove = $derived(s.commands[0]?.event ?? Infinity);
+    const rows = $derived(
+        [...likes.map(likeRow), ...s.stage.arrivals.filter(({ event }) => event > firstMove).map(arrivalRow)].sort(
+            (a, b) => a.event - b.event,
+        ),
+    );
+</script>
+
+<div class="likes">
+    <header>
+        <span class="seg" role="group" aria-label="Merge rule">
+            {#each rules as [value, label] (value)}
+                <button class="b" type="button" aria-pressed={key === value} onclick={() => (key = value)}
+                    >{label}</button
+                >
+            {/each}
+        </span>
+        <p class:wrong={converged && agreed < likes.length}>
+            You have added <b>{many(likes.length, 'like')}</b> under this rule.
+            {converged ? `The replicas agree on ${agreed}.` : 'The replicas differ.'}
+        </p>
+    </header>
+    <div class="cards">
+        {#each replicas as node (node)}
+            {@const entries = copyAt(s.stage, node)[key]}
+            <NodeBox {node} hue={laneHue(node)}>
+                <div class="value">
+                    <b>{total(entries)}</b>
+                    {#if key === 'plain'}
+                        {@const included = includedLikes(s.stage, entries)}
+                        <span>
+                            <span class="hearts" aria-hidden="true">
+                                {included.length > heartsShown
+                                    ? '…'
+                                    : ''}{#each included.slice(-heartsShown) as one (one.event)}<span
+                                        style:color={laneHue(one.node)}>♥</span
+                                    >{/each}
+                            </span>
+                            <small>written at {writtenAt(entries)}</small>
+                        </span>
+                    {:else}
+                        <span class="counts">
+                            {#each counts(entries) as count, i (i)}
+                                <span style:color={laneHue(i + 1)}><small>{letter(i + 1)}</small> {count}</span>
+                            {/each}
+                        </span>
+                    {/if}
+                </div>
+                <div class="moves">
+                    <MoveButton move={like(node, key)} class="pri" label="Like at {nameOf(s, node)}">Like</MoveButton>
+                    {#each replicas.filter((to) => to !== node) as to (to)}
+                        <MoveButton move={sync(node, to)}>Send to {letter(to)}</MoveButton>
+                    {/each}
+                </div>
+            </NodeBox>
+        {/each}
+    </div>
+    <Lanes nodes={replicas} {rows} duplicates />
+</div>
+
+<style>
+    .likes {
+        display: flex;
+        flex-direction: column;
+        height: 100%;
+    }
+    header {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 6px 16px;
+        align-items: center;
+        margin-bottom: 12px;
+    }
+    .wrong {
+        color: var(--fault);
+    }
+    .cards {
+        display: grid;
+        grid-template-columns: repeat(3, minmax(0, 1fr));
+        gap: 8px;
+    }
+    .value,
+    .moves,
+    .counts {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 4px;
+        align-items: center;
+    }
+    .value {
+        gap: 0 12px;
+        min-height: 44px;
+    }
+    .value > b {
+        font: 400 40px/1 var(--sans);
+    }
+    .hearts {
+        display: block;
+        min-height: 20px;
+    }
+    .counts > span {
+        padding: 3px 8px;
+        border: 1px solid;
+        border-radius: 3px;
+        font-size: 18px;
+    }
+    .moves > :global(.b) {
+        flex: 1 1 auto;
+    }
+    @container board (max-width: 600px) {
+        .likes {
+            height: 720px;
+        }
+        header p {
+            min-height: 2lh; /* The buttons must not move when the sentence grows. */
+        }
+        .value > b {
+            width: 100%;
+            font-size: 30px;
+        }
+        .value small {
+            font: 400 13px var(--cond);
+        }
+        .counts > span {
+            padding: 2px 3px;
+            font: 400 15px var(--cond);
+        }
+        .moves > :global(.b) {
+            flex-basis: 100%;
+        }
+    }
+</style>

@@ -1,0 +1,43 @@
+import { expect, it } from 'vitest';
+import { deliver } from '../src/hand/hand';
+import hand from '../src/stages/eventual-consistency/hand/hand';
+import { copyAt, includedLikes, like, replicas, sync, total } from '../src/stages/eventual-consistency/hand/history';
+import { carry } from '../src/stages/eventual-consistency/hand/puzzles';
+import { decodeText } from '../src/stages/eventual-consistency/key-state';
+import type { NodeView } from '../src/wire/gen/eventual_pb';
+import { testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+
+const lab = 'eventual-consistency';
+
+testSolutions(lab, hand);
+
+it('says that a smaller total loses if it was written earlier', async () => {
+    const { nearMiss } = await tryPuzzle(lab, hand, 'backward', [like(2), like(1), like(1), ...carry(2, 1)]);
+    expect(nearMiss).toContain('written earlier');
+});
+
+it('accepts a total that falls because of a write that another replica passed on', async () => {
+    const moves = [like(3), like(3), like(3), like(1), ...carry(1, 2), ...carry(2, 3)];
+    const { lesson, story } = await tryPuzzle(lab, hand, 'backward', moves);
+    expect(lesson, story).toContain('from 3 to 1');
+    expect(story).toContain('That discards 3 likes.');
+});
+
+testRandomMoves(lab, hand, {
+    moves: (s) => [
+        ...replicas.flatMap((node) => [like(node), like(node, 'likes')]),
+        ...replicas.flatMap((from) => replicas.filter((to) => to !== from).map((to) => sync(from, to))),
+        ...s.held.flatMap(({ from, to }) =>
+            (['', '--drop', '--duplicate'] as const).map((how) => deliver({ from, to }, how)),
+        ),
+    ],
+    async check(cluster) {
+        const { stage } = cluster.s;
+        for (const [node, { keys }] of await cluster.views<NodeView>()) {
+            const own = (key: string): number => Number(keys.find((one) => decodeText(one.key) === key)?.number ?? 0);
+            const { plain, likes } = copyAt(stage, node);
+            const shown = [total(plain), includedLikes(stage, plain).length, total(likes)];
+            expect(shown).toEqual([own('plain'), own('plain'), own('likes')]);
+        }
+    },
+});
