@@ -280,6 +280,8 @@ export function onRecovered(d: Database, h: Happening, m: Recovered): Database {
                 prepareStartedAt: findParticipantTxn(d, t)?.prepareStartedAt || h.ns,
                 preparedAt: findParticipantTxn(d, t)?.preparedAt || h.ns,
                 vote: 'yes',
+                outcome: 'open', // The crash may have erased an abort record, which is not forced to disk.
+                endedAt: 0,
             }),
         kept,
     );

@@ -1,0 +1,73 @@
+import { expect, it } from 'vitest';
+import { deliver } from '../src/hand/hand';
+import hand from '../src/stages/two-phase-commit/hand/hand';
+import {
+    amy,
+    balance,
+    coordinator,
+    databases,
+    guess,
+    isInDoubt,
+    joe,
+    partAt,
+    pay,
+    timeout,
+} from '../src/stages/two-phase-commit/hand/payment';
+import { collectVotes, prepareBoth } from '../src/stages/two-phase-commit/hand/puzzles';
+import type { NodeView } from '../src/wire/gen/twopc_pb';
+import { testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+
+const lab = 'two-phase-commit';
+
+testSolutions(lab, hand);
+
+it('says that a crash before the commit point cannot leave a database committed', async () => {
+    const { nearMiss } = await tryPuzzle(lab, hand, 'blocked', [...prepareBoth, 'kill n1']);
+    expect(nearMiss).toContain('can only abort');
+});
+
+it('accepts a database that is blocked by the second crash of the coordinator', async () => {
+    const moves = [...collectVotes, 'kill n1', 'restart n1', deliver({ to: joe }), 'kill n1'];
+    const { lesson, story } = await tryPuzzle(lab, hand, 'blocked', moves);
+    expect(lesson, story).toContain('blocking');
+});
+
+it('accepts an abort that the restarted coordinator presumes', async () => {
+    const ask = (node: number) => [
+        timeout(node),
+        deliver({ from: node }),
+        deliver({ from: node }),
+        deliver({ to: node }),
+    ];
+    const moves = [...prepareBoth, 'kill n1', 'restart n1', ...ask(amy), ...ask(joe)];
+    const { lesson, story } = await tryPuzzle(lab, hand, 'abort', moves);
+    expect(lesson, story).not.toBe('');
+    expect(story).toContain('presumed abort');
+});
+
+testRandomMoves(lab, hand, {
+    count: 120,
+    moves: ({ stage, held }) => [
+        pay,
+        ...(stage.open.length > 0 ? [timeout(coordinator)] : []),
+        ...databases
+            .filter((node) => isInDoubt(partAt(stage, node)))
+            .flatMap((node) => [timeout(node), guess(node, node === amy ? 'commit' : 'abort')]),
+        ...held.flatMap(({ from, to }) =>
+            Array.from({ length: 6 }, (_, i) => deliver({ from, to }, i ? '' : '--drop')),
+        ),
+    ],
+    async check(cluster) {
+        const { stage } = cluster.s;
+        for (const [node, { accounts, locks, transactions }] of await cluster.views<NodeView>()) {
+            const part = partAt(stage, node);
+            if (node === coordinator) expect(stage.open).toEqual(transactions.map((t) => t.transaction));
+            else
+                expect([balance(stage, node), part?.outcome === 'open', isInDoubt(part)]).toEqual([
+                    Number(new TextDecoder().decode(accounts[0]?.value)),
+                    locks.length > 0,
+                    transactions.some(({ state }) => state === 2),
+                ]);
+        }
+    },
+});
