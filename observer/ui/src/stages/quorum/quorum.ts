@@ -32,6 +32,7 @@ export interface ReplicaExchange {
     done: number; // When the replica stored the write or answered the read.
     replyReceivedAt: number;
     writes: number; // The version that the replica returned, as a count of writes to the key.
+    values?: readonly string[]; // The values that the replica returned.
     event: number; // The request's send event, or its receive event once it has arrived.
 }
 
@@ -171,6 +172,8 @@ export const quorumSizeLabel = (w: number, n: number): string => `${w} of ${n}`;
 
 const utf8 = new TextDecoder();
 const countWrites = (versions: readonly Entry[]): number => versions.reduce((sum, e) => sum + Number(e.counter), 0);
+export const valuesIn = (versions: readonly Entry[]): string[] =>
+    versions.flatMap((entry) => entry.values.map(({ value }) => utf8.decode(value)));
 
 function applySettings(rules: Settings, settings: readonly { key: string; value: string }[]): Settings {
     const next = { ...rules };
@@ -444,6 +447,7 @@ function onSend(s: Quorum, h: Happening, to: readonly number[], m: Message): Quo
         return updateExchange(s, to[0] ?? 0, Number(kind.value.call), h.node, kind.value.owner, () => ({
             done: h.ns,
             writes: countWrites(kind.value.versions),
+            values: valuesIn(kind.value.versions),
         }));
     return s;
 }

@@ -1,0 +1,66 @@
+import { expect, it } from 'vitest';
+import { deliver } from '../src/hand/hand';
+import { isRunning } from '../src/hand/state';
+import hand from '../src/stages/quorum/hand/hand';
+import { readFrom, writeTo } from '../src/stages/quorum/hand/puzzles';
+import {
+    isWaiting,
+    read,
+    reader,
+    setR,
+    setRepair,
+    setW,
+    timeout,
+    write,
+    writer,
+} from '../src/stages/quorum/hand/register';
+import type { NodeView } from '../src/wire/gen/quorum_pb';
+import { testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+
+const lab = 'quorum';
+
+testSolutions(lab, hand);
+
+it('says where two majorities overlapped', async () => {
+    const { nearMiss } = await tryPuzzle(lab, hand, 'stale-read', [...writeTo(1, 2), ...readFrom(2, 3)]);
+    expect(nearMiss).toContain('overlapped at replica B');
+});
+
+it('does not accept reads that go backward because the quorums are too small', async () => {
+    const { nearMiss } = await tryPuzzle(lab, hand, 'backward', [
+        setR(1),
+        ...writeTo(1),
+        ...readFrom(1),
+        ...readFrom(2, 2),
+    ]);
+    expect(nearMiss).toContain('R + W was not more than N');
+});
+
+it('accepts reads that go backward with W = 3 and R = 1', async () => {
+    const moves = [setW(3), setR(1), ...writeTo(3), ...readFrom(3), ...readFrom(1, 1)];
+    const { lesson, story } = await tryPuzzle(lab, hand, 'backward', moves);
+    expect(lesson, story).toContain('v2 and then v1');
+});
+
+testRandomMoves(lab, hand, {
+    count: 120,
+    moves: (s) => [
+        isWaiting(s.stage, writer) ? timeout(writer) : write,
+        isWaiting(s.stage, reader) ? timeout(reader) : read,
+        ...(isRunning(s, writer) ? [setW((s.stage.w % 3) + 1)] : []),
+        ...(isRunning(s, reader) ? [setR((s.stage.r % 3) + 1), setRepair(!s.stage.repairs)] : []),
+        ...s.held.flatMap(({ from, to }) =>
+            Array.from({ length: 4 }, (_, i) => deliver({ from, to }, i ? '' : '--drop')),
+        ),
+    ],
+    async check(cluster) {
+        const { stage } = cluster.s;
+        for (const [node, { keys, w, r }] of await cluster.views<NodeView>()) {
+            const numbers =
+                keys[0]?.versions.map(({ value }) => Number(new TextDecoder().decode(value).slice(1))) ?? [];
+            if (node === writer) expect(stage.w).toBe(w);
+            else if (node === reader) expect(stage.r).toBe(r);
+            else expect(stage.stored[node]).toBe(`v${Math.max(...numbers)}`);
+        }
+    },
+});
