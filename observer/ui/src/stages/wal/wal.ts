@@ -127,6 +127,7 @@ export interface Wal {
     stores: Record<number, Store>;
 }
 
+export const syncRecordType = 3; // With sync=manual, this empty record forces the log to the disk.
 const recordsMax = 400;
 const syncsMax = 64;
 const text = new TextDecoder('utf-8', { fatal: false });
@@ -147,6 +148,7 @@ function clean(bytes: Uint8Array): string {
 /** "key1 = value", "key1 gone", "checkpoint: replay from 9" */
 export function wordsOf(type: number, body: Uint8Array): string {
     try {
+        if (type === syncRecordType) return 'fsync';
         if (type === 2) return `checkpoint: replay from ${fromBinary(CheckpointEndSchema, body).replayFrom}`;
         const writes = fromBinary(ChangeSchema, body).writes;
         const words = writes.slice(0, 3).map(w =>
@@ -224,9 +226,12 @@ function onOrder(st: Store, h: Happening): Store {
     return { ...st, asks: st.asks + 1, asking: `0:${st.asks + 1}` };
 }
 
-/* With `never`, durable is what replies need not wait for, and nothing is known to be synced. */
-function syncedKnown(st: Store): number {
-    return st.sync === 'never' ? 0 : st.durable;
+const repliesEarly = (st: Store): boolean => st.sync === 'never' || st.sync === 'manual';
+
+/* Returns the newest record that is known to be synced, given the newest one that replies need not wait for. */
+function syncedKnown(st: Store, durable = st.durable): number {
+    if (st.sync === 'manual') return st.records.findLast(r => r.type === syncRecordType && r.lsn <= durable)?.lsn ?? 0;
+    return st.sync === 'never' ? 0 : durable;
 }
 
 function onReach(st: Store, h: Happening): Store {
@@ -234,8 +239,9 @@ function onReach(st: Store, h: Happening): Store {
     if (body.case !== 'written' && body.case !== 'durable') return st;
     if (body.value.log !== st.log) return st;
     const lsn = Number(body.value.lsn);
-    const synced = body.case === 'durable' && st.sync !== 'never';
+    const onDisk = body.case === 'durable' ? syncedKnown(st, lsn) : 0;
     const records = mark(st.records, r => {
+        const synced = r.lsn <= onDisk;
         if (r.lsn > lsn || r.fate === 'lost' || r.fate === 'durable') return r;
         // Told late: the power is gone already, and with it perhaps these bytes.
         if (!synced && st.life === 'powerless') return { ...r, fate: 'doubtful' };
@@ -245,7 +251,7 @@ function onReach(st: Store, h: Happening): Store {
     const next = { ...st, records, written: Math.max(st.written, lsn), asking: '' };
     if (body.case === 'written') return next;
     const syncNs = Number(body.value.syncNs);
-    const syncs = synced ? [...st.syncs.slice(1 - syncsMax), { from: h.ns - syncNs, to: h.ns, records: lsn - st.durable }] : st.syncs;
+    const syncs = onDisk === lsn ? [...st.syncs.slice(1 - syncsMax), { from: h.ns - syncNs, to: h.ns, records: lsn - syncedKnown(st) }] : st.syncs;
     return { ...next, durable: lsn, syncNs, syncs };
 }
 
@@ -263,7 +269,7 @@ function onReply(st: Store, h: Happening): Store {
 
 function onAnswered(st: Store): Store {
     // Replies leave in order, after their records: all that is durable (or with a flaw, appended) is answered.
-    const early = st.sync === 'never' || st.flaws.some(f => f.replaceAll('_', '-').toLowerCase() === 'ack-before-sync');
+    const early = repliesEarly(st) || st.flaws.some(f => f.replaceAll('_', '-').toLowerCase() === 'ack-before-sync');
     const upto = early ? (st.records[st.records.length - 1]?.lsn ?? 0) : st.durable;
     if (upto <= st.acked) return st;
     return { ...st, acked: upto, records: mark(st.records, r => (r.lsn <= upto && !r.acked ? { ...r, acked: true } : r)) };
@@ -344,7 +350,7 @@ function onRecovered(st: Store, h: Happening): Store {
     const known = st.records.find(one => one.lsn === lsn);
     const writes = writesOf(r.type, r.body);
     // With sync=never, recovery reads a record from the page cache and leaves it unsynced.
-    const cached = st.sync === 'never' && known?.floor !== 'disk' && st.death?.how !== 'powerless';
+    const cached = repliesEarly(st) && known?.floor !== 'disk' && st.death?.how !== 'powerless';
     const record: LogRecord = known
         ? { ...asRead(known, r.body), fate: cached ? 'written' : 'durable', replayed: true, survived: true, event: h.ordinal, floor: cached ? 'kernel' : 'disk', steps: [...known.steps, h.ordinal] }
         : {

@@ -1,0 +1,72 @@
+import { expect, it } from 'vitest';
+import { isRunning } from '../src/hand/state';
+import {
+    checkpoint,
+    cutPower,
+    increment,
+    keys,
+    kill,
+    node,
+    restart,
+    restartWith,
+    sync,
+    valueIn,
+    writesIn,
+} from '../src/stages/wal/hand/database';
+import hand from '../src/stages/wal/hand/hand';
+import type { NodeView } from '../src/wire/gen/kv_pb';
+import { testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+
+const lab = 'wal';
+const [x, y] = [increment('x'), increment('y')];
+
+testSolutions(lab, hand);
+
+it('says that killing the process loses nothing', async () => {
+    const { nearMiss } = await tryPuzzle(lab, hand, 'lose', [x, kill, restart]);
+    expect(nearMiss).toContain('does not erase');
+});
+
+it('says that a write after the checkpoint still needs an fsync', async () => {
+    const { nearMiss } = await tryPuzzle(lab, hand, 'checkpoint', [x, checkpoint, y, cutPower, restart]);
+    expect(nearMiss).toContain('erased y = 1');
+});
+
+it('accepts a short recovery of one key under another sync policy', async () => {
+    const moves = [restartWith('each'), x, x, checkpoint, x, cutPower, restart];
+    const { lesson, story } = await tryPuzzle(lab, hand, 'checkpoint', moves);
+    expect(lesson, story).not.toBe('');
+});
+
+let expected: string[] | undefined; // What the picture says that the next recovery will find.
+
+testRandomMoves(lab, hand, {
+    count: 120,
+    moves(s) {
+        if (!isRunning(s, node)) return [];
+        const isManual = s.stage.stores[node]?.sync === 'manual';
+        return [
+            x,
+            y,
+            x,
+            y,
+            checkpoint,
+            cutPower,
+            ...(isManual ? [sync, restartWith('each')] : [restartWith('manual'), restartWith('manual')]),
+        ];
+    },
+    async check(cluster) {
+        const store = cluster.s.stage.stores[node];
+        if (!isRunning(cluster.s, node)) {
+            const drawn = writesIn(store).filter(({ fate }) => fate === 'durable' || fate === 'written');
+            expected = keys.map((key) => drawn.findLast(({ change }) => change?.key === key)?.change?.value ?? '0');
+            return;
+        }
+        const entries = (await cluster.views<NodeView>()).get(node)?.pages.flatMap((page) => page.entries) ?? [];
+        const text = new TextDecoder();
+        const own = keys.map((key) => text.decode(entries.find((entry) => text.decode(entry.key) === key)?.value));
+        expect(keys.map((key) => valueIn(store, key, 'held'))).toEqual(own);
+        expect(expected ?? own).toEqual(own);
+        expected = undefined;
+    },
+});
