@@ -1,0 +1,158 @@
+// Remembers the requests that the learner sent to the replicas, and the messages that carried their values.
+import { extend } from '../../../hand/extend';
+import type { Row } from '../../../hand/lanes';
+import type { HandState } from '../../../hand/state';
+import type { Happening } from '../../../model/happening';
+import { Way, type Answered, type Asked, type Kept, type Message, type Refused } from '../../../wire/gen/cap_pb';
+import type { Cuts } from '../../shared/links';
+import { cap, type Cap } from '../cap';
+
+export interface Operation {
+    began: number; // This and `ended` are event numbers.
+    ended: number; // Zero while the request waits.
+    node: number;
+    call: bigint;
+    write: boolean;
+    value: string; // What was written or read.
+    failed: boolean;
+    consistent: boolean; // Whether the store was in CP mode.
+    cuts: Cuts;
+    local: string; // For a read, the replica's value at the start. For a write, the value that it replaced there.
+    storedAt: readonly number[]; // The replicas that have ever stored a write's value.
+}
+
+interface Added {
+    operations: readonly Operation[];
+    messages: readonly Row[];
+    changed: number; // The latest event that changed a replica's value.
+}
+export type Operations = Cap & Added;
+export type State = HandState<Operations>;
+
+export const replicas = [1, 2, 3];
+export const links = [
+    [1, 2],
+    [1, 3],
+    [2, 3],
+] as const;
+const key = 'x';
+const places = ['park', 'zoo', 'cafe', 'beach', 'museum', 'pier', 'mall', 'gym'];
+const utf8 = new TextDecoder();
+
+export const valueAt = (s: Cap, node: number): string => s.held[node]?.[key] ?? '';
+export const agree = (s: Cap): boolean => replicas.every((node) => valueAt(s, node) === valueAt(s, 1));
+export const isConsistent = (s: Cap): boolean => s.stores[0]?.mode === Way.SURE;
+export const writesOf = (s: Operations): Operation[] => s.operations.filter((one) => one.write);
+export const writeOf = (s: Operations, value: string): Operation | undefined =>
+    writesOf(s).findLast((one) => one.value === value);
+export const hasSucceeded = (one: Operation): boolean => one.ended > 0 && !one.failed;
+export const waitingAt = (s: Operations, node: number): Operation | undefined =>
+    s.operations.find((one) => one.node === node && one.ended === 0);
+
+/** Every write gets its own value. Commands are counted, because a quick click may precede the last write's event. */
+export function nextValue({ commands }: State): string {
+    const n = commands.filter(({ line }) => line.includes(' SET ')).length + 1;
+    return `${places[n % places.length] ?? ''}${n < places.length ? '' : Math.floor(n / places.length) + 1}`;
+}
+
+/** Whether a write began after that of the value read had finished, and was acknowledged before the read began. */
+export function isStale(s: Operations, read: Operation): boolean {
+    const source = writeOf(s, read.value);
+    return (
+        source !== undefined &&
+        hasSucceeded(source) &&
+        hasSucceeded(read) &&
+        writesOf(s).some((later) => hasSucceeded(later) && later.began > source.ended && later.ended < read.began)
+    );
+}
+
+/** Returns the acknowledged writes that no replica has, and that were not replaced by a writer who had seen them. */
+export const discardedWrites = (s: Operations): Operation[] =>
+    writesOf(s).filter(
+        (one) =>
+            hasSucceeded(one) &&
+            replicas.every((node) => valueAt(s, node) !== one.value) &&
+            !writesOf(s).some((later) => later.storedAt.length > 0 && later.local === one.value),
+    );
+
+export const write =
+    (node: number) =>
+    (s: State): string =>
+        `do n${node} ask SET ${key} ${nextValue(s)}`;
+export const read = (node: number): string => `do n${node} ask GET ${key}`;
+export const timeout = (node: number): string => `do n${node} timeout`;
+export const resend = (node: number): string => `do n${node} sync`;
+export const cut = (a: number, b: number): string => `link n${a} n${b} --cut`;
+export const heal = (a: number, b: number): string => `link n${a} n${b} --no-cut`;
+/** A replica reads its mode only when it starts. */
+export const restartAs = (mode: 'always' | 'sure'): string[] => [`set n1-n3 mode=${mode}`, 'restart n1-n3'];
+
+function update(
+    s: Operations,
+    matches: (one: Operation) => boolean,
+    change: (one: Operation) => Partial<Operation>,
+): Pick<Added, 'operations'> {
+    return { operations: s.operations.map((one) => (matches(one) ? { ...one, ...change(one) } : one)) };
+}
+
+function onAsked(s: Operations, h: Happening, { call, saves, value }: Asked): Partial<Added> {
+    const request = { began: h.ordinal, ended: 0, node: h.node, call, write: saves, value: utf8.decode(value) };
+    const context = { consistent: isConsistent(s), cuts: s.cuts, local: valueAt(s, h.node) };
+    return { operations: [...s.operations, { ...request, ...context, failed: false, storedAt: [] }] };
+}
+
+function onKept(s: Operations, h: Happening, { from }: Kept, before: Operations): Partial<Added> {
+    const source = writeOf(s, valueAt(s, h.node));
+    const stored = (one: Operation): Partial<Operation> => ({
+        storedAt: [...new Set([...one.storedAt, h.node])],
+        local: from === h.node ? valueAt(before, h.node) : one.local,
+    });
+    return from === 0 ? {} : { changed: h.ordinal, ...update(s, (one) => one === source, stored) };
+}
+
+/** Returns the row of a value or a query on its way to a replica. Acknowledgments are not drawn. */
+function messageRow(s: Operations, h: Happening): Row | undefined {
+    const { body } = h.event;
+    const kind = h.message?.$typeName === 'cap.Message' ? (h.message as Message).kind : undefined;
+    if (body.case === 'drop')
+        return s.flights.some((f) => f.send === h.cause && f.to === body.value.to && !f.reply)
+            ? { event: h.ordinal, node: body.value.to, title: '', message: { from: h.node, send: h.cause, lost: true } }
+            : undefined;
+    if (body.case !== 'receive' || !kind) return undefined;
+    const row = {
+        event: h.ordinal,
+        node: h.node,
+        tone: 'faint',
+        message: { from: body.value.from, send: h.cause },
+    } as const;
+    if (kind.case === 'ask') return { ...row, title: 'query' };
+    if (kind.case !== 'news' && kind.case !== 'found') return undefined;
+    const value = utf8.decode(kind.value.copy?.value);
+    return kind.case === 'found' || value !== valueAt(s, h.node) ? { ...row, title: `“${value}”` } : undefined;
+}
+
+function apply(s: Operations, h: Happening, before: Operations): Partial<Operations> | undefined {
+    const { body } = h.event;
+    if (body.case === 'exit')
+        return update(
+            s,
+            (one) => one.node === body.value.node && !one.ended,
+            () => ({ ended: h.ordinal, failed: true }),
+        );
+    const row = messageRow(s, h);
+    if (row) return { messages: [...s.messages, row] };
+    if (body.case !== 'trace' || utf8.decode((h.message as Asked | undefined)?.key) !== key) return undefined;
+    if (h.type === 'cap.Asked') return onAsked(s, h, h.message as Asked);
+    if (h.type === 'cap.Kept') return onKept(s, h, h.message as Kept, before);
+    const isThis = (one: Operation): boolean =>
+        one.node === h.node && !one.ended && one.call === (h.message as Answered | Refused).call;
+    if (h.type === 'cap.Refused') return update(s, isThis, () => ({ ended: h.ordinal, failed: true }));
+    if (h.type !== 'cap.Answered') return undefined;
+    return update(s, isThis, () => ({ ended: h.ordinal, value: utf8.decode((h.message as Answered).value) }));
+}
+
+export const operations = extend<Cap, Added>(cap, {
+    kinds: ['cap.Asked', 'cap.Answered'],
+    initial: { operations: [], messages: [], changed: 0 },
+    apply,
+});

@@ -1,0 +1,141 @@
+import type { Puzzle } from '../../../hand/hand';
+import { nameOf } from '../../../hand/state';
+import { isCut } from '../../shared/links';
+import {
+    agree,
+    cut,
+    discardedWrites,
+    hasSucceeded,
+    heal,
+    isConsistent,
+    isStale,
+    read,
+    resend,
+    restartAs,
+    timeout,
+    valueAt,
+    write,
+    writeOf,
+    writesOf,
+    type Operation,
+    type Operations,
+    type State,
+} from './operations';
+
+export const isolate3 = [cut(1, 3), cut(2, 3)];
+const needsCp = 'The store is still in AP mode.';
+
+const lastRead = ({ stage }: State, since: number): Operation | undefined =>
+    stage.operations.findLast((one) => !one.write && one.ended >= since);
+
+/** Returns the writes that the latest change discarded, once all replicas agree. */
+function justDiscarded({ stage }: State, since: number): Operation[] {
+    const winner = writeOf(stage, valueAt(stage, 1));
+    if (!winner || !agree(stage) || stage.changed < since) return [];
+    const lastSeen = writeOf(stage, winner.local)?.began ?? 0;
+    return discardedWrites(stage).filter(({ began }) => began > lastSeen);
+}
+
+const sameCuts = (a: Operation, b: Operation): boolean =>
+    a.cuts.size === b.cuts.size && [...a.cuts].every((link) => b.cuts.has(link));
+
+export const puzzles: Puzzle<Operations>[] = [
+    {
+        name: 'stale-read',
+        goal: 'Get a stale read: make a replica return an old value after a newer write has been acknowledged.',
+        hint: 'Cut a link. Then write at one of its ends, and read at the other.',
+        solved(s, since) {
+            const done = lastRead(s, since);
+            return (
+                done &&
+                isStale(s.stage, done) &&
+                `The write never reached ${nameOf(s, done.node)}, which answered anyway. An AP system stays available, so it cannot stay consistent.`
+            );
+        },
+        missed(s, since) {
+            const done = lastRead(s, since);
+            return (
+                done &&
+                (done.consistent ? 'A CP system never returns a stale value.' : 'That replica had the latest value.')
+            );
+        },
+        solution: [cut(1, 3), write(1), read(3)],
+    },
+    {
+        name: 'vanish',
+        goal: 'Get a write acknowledged on each side of a partition. Then make all replicas agree, so that the write that two of them had vanishes.',
+        hint: 'The later write wins, however few replicas have it. After you heal the links, press Resend.',
+        solved(s, since) {
+            const gone = justDiscarded(s, since).find(({ storedAt }) => storedAt.length > 1);
+            return (
+                gone &&
+                `“${gone.value}” was acknowledged and reached a majority, but a later write that had never seen it won. Its client gets no error.`
+            );
+        },
+        missed(s, since) {
+            const [gone] = justDiscarded(s, since);
+            if (gone) return `“${gone.value}” vanished, but only one replica had it. The later write wins.`;
+            return isConsistent(s.stage) && 'A CP system acknowledges writes on one side only. Switch to AP.';
+        },
+        solution: [...isolate3, write(1), write(3), heal(1, 3), heal(2, 3), resend(3)],
+    },
+    {
+        name: 'refuse',
+        goal: 'Switch to CP, and again write on each side of a partition. Let both clients get their responses.',
+        hint: 'Cut both links of one replica. A write there waits until you let it time out.',
+        solved({ stage }, since) {
+            const writes = writesOf(stage).filter(({ consistent, ended }) => consistent && ended > 0);
+            const conflict = (refused: Operation, done: Operation): boolean =>
+                refused.failed &&
+                !done.failed &&
+                sameCuts(refused, done) &&
+                isCut(done.cuts, done.node, refused.node) &&
+                Math.max(refused.ended, done.ended) >= since;
+            return (
+                writes.some((refused) => writes.some((done) => conflict(refused, done))) &&
+                'Only one side can have a quorum, so the two sides never acknowledge conflicting writes. The other side gives up availability.'
+            );
+        },
+        missed({ stage }, since) {
+            const [first, second] = writesOf(stage)
+                .filter(({ began }) => began >= since)
+                .slice(-2);
+            if (first && !isConsistent(stage)) return needsCp;
+            return (
+                first?.consistent &&
+                second &&
+                hasSucceeded(first) &&
+                hasSucceeded(second) &&
+                'Both writes reached a quorum. Cut both links of one replica.'
+            );
+        },
+        solution: [restartAs('sure'), ...isolate3, write(1), write(3), timeout(3)],
+    },
+    {
+        name: 'overlap',
+        goal: 'In CP, let one replica miss a write. Then read the new value at that replica, while its link to the writer is still cut.',
+        hint: 'A read needs any two replicas. The third replica can reach both of the others.',
+        solved(s, since) {
+            const done = lastRead(s, since);
+            const source = done && writeOf(s.stage, done.value);
+            return (
+                source &&
+                done.consistent &&
+                hasSucceeded(done) &&
+                done.local !== done.value &&
+                isCut(done.cuts, done.node, source.node) &&
+                'These moves gave a stale read in AP. In CP, the read first asks a quorum, and any two quorums share a replica.'
+            );
+        },
+        missed(s, since) {
+            const done = lastRead(s, since);
+            if (!done) return undefined;
+            if (!done.consistent) return needsCp;
+            if (done.failed) return 'That read could not reach a second replica. Leave one of its links intact.';
+            return done.local === done.value
+                ? 'That replica had not missed a write.'
+                : 'Its link to the writer was not cut.';
+        },
+        solution: [restartAs('sure'), cut(1, 3), write(1), read(3)],
+    },
+];
