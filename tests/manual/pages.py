@@ -308,8 +308,7 @@ PAGES = {
         starts("./orrery sandbox heartbeat --set detector=phi-accrual --pace 0.2", "heartbeat", 5, status(pace=0.2)),
         END,
         stays("./orrery sandbox raft --nodes 3 --headless", "n1"),
-        Step("./orrery timeline --follow --from 1 --pattern 'move to=leader' | head -n 1", "leader"),
-        Step("./orrery kill leader", r"n\d"),
+        Step("until ./orrery kill leader; do sleep 0.2; done", r"kill n\d"),
         END,
     ],
     "docs/events.md": [
