@@ -252,6 +252,16 @@ controls:
   - {kind: setting, title: Indirect probes, setting: helpers, min: 0, max: 5, step: 1}
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
 
+by_hand:
+  intro: The nodes take turns passing a rumor on. You can choose each peer yourself, or leave the choice to chance.
+  strip: hide
+  seed: 1 # Undo repeats the same random choices.
+  groups:
+    - name: nodes
+      protocol: gossip
+      count: 8
+      settings: [manual=true, mode=push, retransmits=2, exchange_ms=0, membership=false]
+
 sandbox:
   shape: recovery
   revision: 5

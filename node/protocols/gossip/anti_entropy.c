@@ -134,19 +134,26 @@ static void skip_next_probe(struct gossip *node, node_id peer)
     node->next_probe += (node->health + 1) * node->settings.ping_ns;
 }
 
-/* Starts an exchange with a random peer when the next one is due. */
+/* Starts an exchange with a random peer and returns that peer, or NODE_NONE if there is none. */
+node_id anti_entropy_start(struct gossip *node, struct out *out)
+{
+    node_id peer = pick_exchange_peer(node, out);
+    if (peer == NODE_NONE)
+        return NODE_NONE;
+    node->exchange.parts = 0;
+    node->exchange.learned_at_start = node->learned;
+    send_exchange_request(node, peer, 1, out);
+    return peer;
+}
+
 void anti_entropy_tick(struct gossip *node, struct out *out)
 {
     if (node->now < node->next_exchange)
         return;
     schedule_next_exchange(node, out);
-    node_id peer = pick_exchange_peer(node, out);
-    if (peer == NODE_NONE)
-        return;
-    node->exchange.parts = 0;
-    node->exchange.learned_at_start = node->learned;
-    send_exchange_request(node, peer, 1, out);
-    skip_next_probe(node, peer);
+    node_id peer = anti_entropy_start(node, out);
+    if (peer != NODE_NONE)
+        skip_next_probe(node, peer);
 }
 
 static bool peer_has_seen(const Gossip__Exchange *exchange, const struct rumor *rumor)

@@ -237,9 +237,11 @@ static void on_timer(struct gossip *node, struct out *out)
     if (!local_is_inactive(node)) {
         if (node->settings.membership)
             probe_tick(node, out);
-        anti_entropy_tick(node, out);
+        if (!node->settings.manual)
+            anti_entropy_tick(node, out);
     }
-    gossip_run_round(node, out);
+    if (!node->settings.manual)
+        gossip_run_round(node, out);
 }
 
 static void gossip_init(void *core, const struct core_config *config)
@@ -292,6 +294,7 @@ static void gossip_step(void *core, const struct input *in, struct out *out)
         break;
     case INPUT_ORDER:
         handle_user_command(node, in, out);
+        out->view_changed = node->settings.manual;
         break;
     default:
         break;
@@ -326,11 +329,12 @@ static nsec gossip_deadline(const void *core)
     if (!node->started)
         return NSEC_NEVER;
     nsec at = earlier(failure_detector_deadline(node), local_ban_end_time(node));
-    if (gossip_round_needed(node))
+    if (gossip_round_needed(node) && !node->settings.manual)
         at = earlier(at, node->next_round);
     if (local_is_inactive(node))
         return at;
-    at = earlier(at, node->next_exchange);
+    if (!node->settings.manual)
+        at = earlier(at, node->next_exchange);
     return node->settings.membership ? earlier(at, earlier(node->next_probe, node->next_dead_probe))
                                      : at;
 }
@@ -365,7 +369,8 @@ static const ProtobufCMessageDescriptor *const traces[] = {
 };
 
 static const char *const logs[] = {"life", NULL};
-static const char *const orders[] = {"tell", "leave", "join", "name", "forget", NULL};
+static const char *const orders[] = {"tell",   "leave", "join",     "name",
+                                     "forget", "round", "exchange", NULL};
 static const struct fsm_table *const machines[] = {&gossip_member_machine, NULL};
 
 const struct core_ops gossip_ops = {

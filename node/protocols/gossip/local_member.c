@@ -212,14 +212,43 @@ static const char *command_start_rumor(struct gossip *node, const struct bytes *
     return NULL;
 }
 
-/* Runs `tell TEXT`, `leave`, `join`, `name NAME` or `forget NODE [SECONDS]`, and emits an event if
- * the command is rejected. */
+/* Runs one round now. The user may choose the peer that chance would otherwise choose. */
+static const char *command_round(struct gossip *node, const struct bytes *words, uint32_t n_words,
+                                 struct out *out)
+{
+    node_id peer = n_words ? parse_node_id_or_seconds(words[0], GOSSIP_NODES_MAX - 1) : NODE_NONE;
+    bool is_peer = false;
+    for (uint32_t i = 0; i < node->n_initial_members; i++)
+        is_peer |= node->initial_members[i] == peer && peer != node->self;
+    if (n_words > 1 || (n_words == 1 && !is_peer))
+        return "round takes nothing or another node, such as: round n2";
+    if (local_is_inactive(node) || !gossip_round_needed(node))
+        return "it has nothing to spread";
+    gossip_with_peers(node, peer, out);
+    return NULL;
+}
+
+static const char *command_exchange(struct gossip *node, uint32_t n_words, struct out *out)
+{
+    if (n_words > 0)
+        return "exchange takes no arguments";
+    if (local_is_inactive(node) || anti_entropy_start(node, out) == NODE_NONE)
+        return "it has no peer";
+    return NULL;
+}
+
+/* Runs `tell TEXT`, `round [NODE]`, `exchange`, `leave`, `join`, `name NAME` or
+ * `forget NODE [SECONDS]`, and emits an event if the command is rejected. */
 void handle_user_command(struct gossip *node, const struct input *in, struct out *out)
 {
     struct bytes verb = in->order.verb;
     const char *why = NULL;
     if (bytes_equal(verb, bytes_str("tell")))
         why = command_start_rumor(node, in->order.words, in->order.n, out);
+    else if (bytes_equal(verb, bytes_str("round")))
+        why = command_round(node, in->order.words, in->order.n, out);
+    else if (bytes_equal(verb, bytes_str("exchange")))
+        why = command_exchange(node, in->order.n, out);
     else if (!node->settings.membership)
         why = "with membership=false nobody joins or leaves";
     else if (bytes_equal(verb, bytes_str("leave")))

@@ -78,6 +78,17 @@ bool gossip_round_needed(const struct gossip *node)
     return !local_is_inactive(node) && (node->settings.pull || node->hot_rumors.n > 0);
 }
 
+/* Gossips with `peer`, or with `fanout` random peers if it is NODE_NONE. */
+void gossip_with_peers(struct gossip *node, node_id peer, struct out *out)
+{
+    node_id to[FANOUT_MAX] = {peer};
+    uint32_t states = 1 << MEMBER_ALIVE | 1 << MEMBER_SUSPECTED, picked = 1;
+    if (peer == NODE_NONE)
+        picked = pick_random_peers(node, states, node->settings.fanout, NODE_NONE, to, out);
+    for (uint32_t i = 0; i < picked; i++)
+        send_gossip(node, to[i], out);
+}
+
 /* Gossips with `fanout` random peers once per interval. Each recipient spreads the rumors in turn,
  * so a rumor reaches n nodes in O(log n) rounds without a coordinator. */
 void gossip_run_round(struct gossip *node, struct out *out)
@@ -85,13 +96,8 @@ void gossip_run_round(struct gossip *node, struct out *out)
     if (node->now < node->next_round)
         return;
     node->next_round = gossip_next_tick(node->next_round, node->settings.interval_ns, node->now);
-    if (!gossip_round_needed(node))
-        return;
-    node_id to[FANOUT_MAX];
-    uint32_t states = 1 << MEMBER_ALIVE | 1 << MEMBER_SUSPECTED;
-    uint32_t picked = pick_random_peers(node, states, node->settings.fanout, NODE_NONE, to, out);
-    for (uint32_t i = 0; i < picked; i++)
-        send_gossip(node, to[i], out);
+    if (gossip_round_needed(node))
+        gossip_with_peers(node, NODE_NONE, out);
 }
 
 /* Accepts the rumors that a peer pushed, and replies with this node's hot rumors if the peer

@@ -70,6 +70,7 @@ void gossip_settings_read(struct gossip_settings *r, const ProtobufCMessage *set
         .redundant_limit = s->lose_interest,
         .exchange_ns = interval_or_never(s->exchange_ms),
         .synchronous_rounds = s->in_step,
+        .manual = s->manual,
         .membership = s->membership,
         .seeds = s->seeds,
         .ping_ns = s->ping_ms * NSEC_PER_MS,

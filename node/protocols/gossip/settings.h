@@ -15,6 +15,7 @@ struct gossip_settings {
     /* The time between anti-entropy exchanges, or NSEC_NEVER to disable periodic ones. */
     nsec exchange_ns;
     bool synchronous_rounds;
+    bool manual;
     bool membership;
     uint32_t seeds;
     nsec ping_ns;

@@ -270,6 +270,7 @@ size_t packet_add_hot_rumors(struct gossip *node, struct packet *packet, Gossip_
 /* Implemented in rumor_mongering.c. */
 uint32_t pick_random_peers(struct gossip *node, uint32_t states, uint32_t count, node_id except,
                            node_id *into, struct out *out);
+void gossip_with_peers(struct gossip *node, node_id peer, struct out *out);
 void gossip_run_round(struct gossip *node, struct out *out);
 void gossip_handle_push_pull(struct gossip *node, const Gossip__Call *call, node_id from,
                              struct out *out);
@@ -290,6 +291,7 @@ void probe_cancel_all(struct gossip *node);
 void local_health_adjust(struct gossip *node, int delta, struct out *out);
 
 /* Implemented in anti_entropy.c. */
+node_id anti_entropy_start(struct gossip *node, struct out *out);
 void anti_entropy_tick(struct gossip *node, struct out *out);
 void anti_entropy_receive(struct gossip *node, const Gossip__Message *m, node_id from,
                           struct out *out);

@@ -36,9 +36,10 @@ void gossip_view(const void *core, struct out *out)
     uint32_t news = node->n_rumors < VIEW_NEWS ? node->n_rumors : VIEW_NEWS;
     v.members = out_alloc(out, members * sizeof *v.members);
     v.latest = out_alloc(out, news * sizeof *v.latest);
+    v.retired = out_alloc(out, news * sizeof *v.retired);
     Gossip__MemberView *each = out_alloc(out, members * sizeof *each);
     Gossip__News *latest = out_alloc(out, news * sizeof *latest);
-    CHECK(v.members && v.latest && each && latest);
+    CHECK(v.members && v.latest && v.retired && each && latest);
     for (uint32_t id = 0; id < node->member_index_size && v.n_members < members; id++) {
         const struct member *member = member_find(node, id);
         if (!member)
@@ -48,8 +49,10 @@ void gossip_view(const void *core, struct out *out)
         v.n_members++;
     }
     for (uint32_t i = node->n_rumors - news; i < node->n_rumors; i++) {
-        latest[v.n_latest] =
-            rumor_to_message(&node->rumors[(node->oldest_rumor + i) % node->n_rumors]);
+        const struct rumor *rumor = &node->rumors[(node->oldest_rumor + i) % node->n_rumors];
+        latest[v.n_latest] = rumor_to_message(rumor);
+        if (node->settings.manual && !rumor->hot)
+            v.retired[v.n_retired++] = &latest[v.n_latest];
         latest[v.n_latest].text.len = 0;
         v.latest[v.n_latest] = &latest[v.n_latest];
         v.n_latest++;

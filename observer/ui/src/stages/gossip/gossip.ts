@@ -35,6 +35,8 @@ export interface Member extends Process {
     allKnown: boolean; // The node starts with every initial member listed as alive.
     membership: boolean;
     interval: number; // The time between gossip rounds.
+    fanout: number;
+    limit: number; // How often the node passes on each rumor.
     records: Record<number, MemberRecord>; // The membership list, indexed by node.
     announcement: { incarnation: number; at: number; event: number }; // The latest status that the node announced about itself.
 }
@@ -44,6 +46,8 @@ export interface Delivery {
     from: number; // The peer that sent the rumor, or 0 if this node published it.
     hops: number;
     repaired?: boolean; // The rumor arrived through anti-entropy.
+    pushes?: number; // How often this node has passed the rumor on.
+    retired?: boolean; // The node has reported that it will not pass the rumor on again.
     firstAt?: number; // Set if the node had the rumor before a restart. It is when the node first received it.
     at: number;
     event: number;
@@ -101,6 +105,8 @@ function newMember(node: number): Member {
         allKnown: false,
         membership: true,
         interval: 1e8,
+        fanout: 1,
+        limit: 0,
         records: {},
         announcement: { incarnation: 0, at: 0, event: 0 },
     };
@@ -122,6 +128,8 @@ function applySettings(m: Member, settings: readonly { key: string; value: strin
         const key = typed.replaceAll('-', '_');
         if (key === 'seeds') next.allKnown = value === '0';
         if (key === 'membership') next.membership = value === 'true';
+        if (key === 'fanout') next.fanout = Number(value);
+        if (key === 'calls') next.limit = Number(value);
         if (key === 'interval_ms') next.interval = Number(value) * 1e6;
     }
     if (next.allKnown && next.membership && Object.keys(next.records).length === 0)
@@ -154,6 +162,15 @@ function onStart(s: Gossip, h: Happening, start: BodyOf<'start'>): Gossip {
 
 const carriesRumors = (m: Message): boolean => m.kind.case === 'call' || m.kind.case === 'answer';
 
+function updateDelivery(
+    { deliveries }: Rumor,
+    node: number,
+    change: (old: Delivery) => Partial<Delivery>,
+): Pick<Rumor, 'deliveries'> {
+    const old = deliveries[node];
+    return { deliveries: old ? { ...deliveries, [node]: { ...old, ...change(old) } } : deliveries };
+}
+
 function onSend(s: Gossip, h: Happening, send: BodyOf<'send'>): Gossip {
     const m = h.message as Message | undefined;
     if (!m) return s;
@@ -172,6 +189,7 @@ function onSend(s: Gossip, h: Happening, send: BodyOf<'send'>): Gossip {
             keys.includes(p.key)
                 ? {
                       ...p,
+                      ...updateDelivery(p, h.node, ({ pushes = 0 }) => ({ pushes: pushes + packets.length })),
                       messages: p.messages + packets.length,
                       pushes: p.pushes + (m.kind.case === 'call' ? packets.length : 0),
                       bytes: p.bytes + send.size * packets.length,
@@ -314,7 +332,10 @@ function onAnnouncement(s: Gossip, h: Happening, said: Said): Gossip {
 
 /* Replaces a node's membership list with the one in a snapshot. Unchanged records are reused, so that they keep their
  * timestamps. */
-function onView(s: Gossip, h: Happening, m: Member, v: NodeView): Gossip {
+function onView(before: Gossip, h: Happening, m: Member, v: NodeView): Gossip {
+    const retired = v.retired.map(rumorKey);
+    const retire = (p: Rumor): Rumor => ({ ...p, ...updateDelivery(p, h.node, () => ({ retired: true })) });
+    const s = { ...before, rumors: before.rumors.map((p) => (retired.includes(p.key) ? retire(p) : p)) };
     if (v.members.length === 0) return s;
     const records = v.members
         .filter((o) => o.member !== h.node && o.state > 0)
@@ -393,6 +414,7 @@ export const gossip: Reducer<Gossip> = {
         'setting',
         'gossip.Told',
         'gossip.Heard',
+        'gossip.Compared',
         'gossip.Belief',
         'gossip.Said',
     ],

@@ -1,0 +1,55 @@
+// The learner's moves, and how far the latest rumor has spread.
+import { isRunning, type HandState } from '../../../hand/state';
+import { isDead } from '../../../model/processes';
+import { memberList, type Delivery, type Gossip } from '../gossip';
+
+export type State = HandState<Gossip>;
+
+/** How the node got the latest rumor. A node keeps rumors only in memory, so it has none after a crash. */
+export function deliveryAt(s: State, node: number): Delivery | undefined {
+    const [delivery, member] = [s.stage.rumors.at(-1)?.deliveries[node], s.stage.nodes[node]];
+    return delivery && member && delivery.at >= member.startedAt && !isDead(member.life) ? delivery : undefined;
+}
+
+export const nodesOf = (s: State): number[] => memberList(s.stage).map(({ node }) => node);
+export const uninformed = (s: State): number[] => nodesOf(s).filter((node) => !deliveryAt(s, node));
+
+/** The nodes that still pass the rumor on. The first one has sent it least often, so its turn is next. */
+export function spreaders(s: State): number[] {
+    const pushes = (node: number): number => deliveryAt(s, node)?.pushes ?? 0;
+    const active = nodesOf(s).filter(
+        (node) => isRunning(s, node) && deliveryAt(s, node) && !deliveryAt(s, node)?.retired,
+    );
+    return active.sort((a, b) => pushes(a) - pushes(b));
+}
+
+export const publish = 'do n1 tell update';
+export const exchange = (node: number): string => `do n${node} exchange`;
+export const setFanout = (peers: number): string => `set all fanout=${peers}`;
+export const setLimit = (messages: number): string => `set all calls=${messages}`;
+
+export const pushTo =
+    (peer: number) =>
+    (s: State): string | undefined => {
+        const [sender] = spreaders(s);
+        return sender && sender !== peer ? `do n${sender} round n${peer}` : undefined;
+    };
+
+/** Only the nodes that have the rumor now take part, so that it travels one hop in each round. */
+export function round(s: State): string | undefined {
+    const senders = spreaders(s).sort((a, b) => a - b);
+    return senders.length > 0 ? `do ${senders.map((node) => `n${node}`).join()} round` : undefined;
+}
+
+const commandsSincePublishing = (s: State): string[] =>
+    s.commands.filter(({ event }) => event > (s.stage.rumors.at(-1)?.event ?? Infinity)).map(({ line }) => line);
+export const roundsRun = (s: State): number =>
+    commandsSincePublishing(s).filter((line) => line.endsWith(' round')).length;
+export const wasDisturbed = (s: State): boolean =>
+    commandsSincePublishing(s).some((line) => /^(kill|power|restart) /.test(line));
+
+/** Whether a message is on its way to a node that can still receive it. */
+export const isInFlight = (s: State): boolean =>
+    s.stage.packets.some(
+        ({ arrived, to, sent }) => !arrived && isRunning(s, to) && sent > (s.stage.nodes[to]?.startedAt ?? 0),
+    );
