@@ -1,0 +1,51 @@
+import type { Hand } from '../../../hand/hand';
+import { isRunning } from '../../../hand/state';
+import { list, many } from '../../../model/format';
+import type { Happening } from '../../../model/happening';
+import { Verb, type Answered, type Asked, type Refused } from '../../../wire/gen/hashing_pb';
+import { hashSpace } from '../angles';
+import { hashing, usesModulo, type Hashing } from '../hashing';
+import { decodeText, listKeys } from '../keys';
+import { isMigrating, letterOf, migrationOf, type State } from './migration';
+import { puzzles } from './puzzles';
+
+function describeRequest(h: Happening, s: State): string | undefined {
+    if (h.type === 'hashing.Asked') {
+        const { key, place, of, rest, owners } = h.message as Asked;
+        const owner = letterOf(owners[0] ?? 0);
+        return s.stage.clusters.some(usesModulo)
+            ? `The hash of ${decodeText(key)} mod ${of} is ${rest}, which selects ${owner}.`
+            : `The hash of ${decodeText(key)} lies ${Math.round((place / hashSpace) * 100)}% around the ring, and its successor is ${owner}.`;
+    }
+    if (h.type === 'hashing.Answered') {
+        const { key, by, verb } = h.message as Answered;
+        return `${letterOf(by)} ${verb === Verb.GET ? 'answered the read of' : 'wrote'} ${decodeText(key)}.`;
+    }
+    if (h.type !== 'hashing.Refused') return undefined;
+    const { key, silent } = h.message as Refused;
+    return `The request for ${decodeText(key)} failed${silent ? `, because ${letterOf(silent)} did not answer` : ''}.`;
+}
+
+function describe(h: Happening, s: State, before: State): string | undefined {
+    const m = h.type === 'hashing.Settled' && !migrationOf(before) && migrationOf(s);
+    if (!m) return describeRequest(h, s);
+    const change = m.joined
+        ? `${letterOf(m.joined)} joined`
+        : m.left
+          ? `${letterOf(m.left)} left`
+          : 'The placement changed';
+    const receivers = [...new Set(m.moves.map(({ to }) => letterOf(to)))].sort();
+    return `${change}, and ${m.moves.length > 0 ? `${many(m.moves.length, 'key')} moved to ${list(receivers)}` : 'no key moved'}.`;
+}
+
+export default {
+    reducer: hashing,
+    puzzles,
+    describe,
+    // A migration waits for a server that is down.
+    settled: (s) =>
+        s.stage.requests.every(({ node }) => !isRunning(s, node)) &&
+        s.stage.clusters.every(
+            (c) => listKeys(c.keys).length > 0 && (!isMigrating(c) || c.members.some((node) => !isRunning(s, node))),
+        ),
+} satisfies Hand<Hashing>;

@@ -1,0 +1,126 @@
+import type { Puzzle } from '../../../hand/hand';
+import { list, many } from '../../../model/format';
+import { isDead } from '../../../model/processes';
+import { usesModulo, type Hashing } from '../hashing';
+import {
+    heirsOf,
+    join,
+    leave,
+    letterOf,
+    migrationOf,
+    needlessMoves,
+    read,
+    useRing,
+    type Migration,
+    type State,
+} from './migration';
+
+export const wantedKey = 'photo:7';
+
+const deadServers = (s: State): number => Object.values(s.cluster.processes).filter(({ life }) => isDead(life)).length;
+const readOfWantedKey = (s: State, since: number): string | undefined =>
+    s.stage.clusters[0]?.reads.findLast(({ key, event }) => key === wantedKey && event >= since)?.outcome;
+const needless = (m: Migration): string =>
+    `${many(needlessMoves(m), 'key')} moved between servers that had not changed.`;
+
+export const puzzles: Puzzle<Hashing>[] = [
+    {
+        name: 'modulo',
+        goal: 'Add one server, and make more than half of the keys move.',
+        hint: 'Under hash mod N, a new server changes N for every key.',
+        solved(s, since) {
+            const m = migrationOf(s, since);
+            return (
+                m?.joined !== undefined &&
+                m.moves.length > m.keys / 2 &&
+                `${m.moves.length} of ${m.keys} keys moved, although a fair share for the new server is only ${Math.round(m.keys / m.layout.nodes.length)}.`
+            );
+        },
+        missed(s, since) {
+            const m = migrationOf(s, since);
+            return m?.joined !== undefined && `Only ${m.moves.length} of ${m.keys} keys moved.`;
+        },
+        solution: [join(4)],
+    },
+    {
+        name: 'ring',
+        goal: 'Add a server so that keys move only to that server.',
+        hint: 'Switch to the hash ring before the server joins.',
+        solved(s, since) {
+            const m = migrationOf(s, since);
+            return (
+                m?.joined !== undefined &&
+                m.moves.length > 0 &&
+                needlessMoves(m) === 0 &&
+                `${letterOf(m.joined)} took over ${many(m.moves.length, 'key')}, and every other key still has the same successor. That is consistent hashing.`
+            );
+        },
+        missed(s, since) {
+            const m = migrationOf(s, since);
+            return m?.joined !== undefined && (m.moves.length > 0 ? needless(m) : 'No key moved at all.');
+        },
+        solution: [useRing(1), join(4)],
+    },
+    {
+        name: 'owner',
+        goal: `On the hash ring, kill just one server so that a read of ${wantedKey} fails.`,
+        hint: 'Find key 7, and go clockwise to the next server.',
+        solved: (s, since) =>
+            readOfWantedKey(s, since) === 'refused' &&
+            deadServers(s) === 1 &&
+            s.stage.clusters.every((c) => !usesModulo(c)) &&
+            'A key belongs to the next server clockwise. A crash does not change the ring, so real systems also store each key on the servers that follow.',
+        missed(s, since) {
+            const outcome = readOfWantedKey(s, since);
+            if (!outcome) return false;
+            if (s.stage.clusters.some(usesModulo)) return 'The cluster is using hash mod N.';
+            return outcome === 'refused'
+                ? 'Exactly one server must be down.'
+                : `The owner of ${wantedKey} is still running.`;
+        },
+        solution: [useRing(1), 'kill n1', read(wantedKey)],
+    },
+    {
+        name: 'one-heir',
+        goal: 'Remove a server so that all of its keys land on a single survivor, while at least two servers remain.',
+        hint: 'With one position each, a server has only one successor.',
+        solved(s, since) {
+            const m = migrationOf(s, since);
+            const heirs = m ? heirsOf(m) : [];
+            return (
+                m?.left !== undefined &&
+                heirs.length === 1 &&
+                m.layout.nodes.length > 1 &&
+                `${list(heirs.map(letterOf))} got all of ${letterOf(m.left)}’s load, and the other servers got none of it. That can overload the successor.`
+            );
+        },
+        missed(s, since) {
+            const m = migrationOf(s, since);
+            if (m?.left === undefined) return false;
+            return m.layout.nodes.length > 1
+                ? `Its keys went to ${many(heirsOf(m).length, 'server')}.`
+                : 'Only one server remains.';
+        },
+        solution: [useRing(1), leave(2)],
+    },
+    {
+        name: 'virtual-nodes',
+        goal: 'Now share the load. Remove a server so that at least three survivors inherit its keys, and no other key moves.',
+        hint: 'With virtual nodes, a server has many positions, and each position has its own successor.',
+        solved(s, since) {
+            const m = migrationOf(s, since);
+            return (
+                m?.left !== undefined &&
+                heirsOf(m).length >= 3 &&
+                needlessMoves(m) === 0 &&
+                `${letterOf(m.left)} owned many small ranges, so ${list(heirsOf(m).map(letterOf))} each took over some of them.`
+            );
+        },
+        missed(s, since) {
+            const m = migrationOf(s, since);
+            if (m?.left === undefined) return false;
+            return needlessMoves(m) > 0 ? needless(m) : `Its keys went to ${many(heirsOf(m).length, 'server')}.`;
+        },
+        solution: [useRing(12), join(4), join(5), leave(3)],
+    },
+];
