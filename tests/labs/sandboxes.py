@@ -103,6 +103,16 @@ class Rules(unittest.TestCase):
     def test_an_older_lab_file_meets_its_goals(self) -> None:
         self.assertEqual(goals_of(str(OLDER_LAB)), {1, 2, 3})
 
+    def test_a_cluster_that_is_worked_by_hand_takes_commands_but_no_attempts(self) -> None:
+        by_hand = ["run", "lamport-clock", "--chapter", "by-hand", "--sim", "--headless", "--no-record"]
+        self.assertEqual(orrery(*by_hand, "--try", "do n1 note ordered").returncode, 0)
+        for attempt in ("order", ""):
+            refused = orrery(*by_hand, "--try", attempt)
+            self.assertEqual((refused.returncode, "worked by hand" in refused.stderr), (2, True), attempt)
+        path = Path(tempfile.mkdtemp()) / "lab.yaml"
+        path.write_text(OLDER_LAB.read_text() + "by_hand:\n  intro: Try it.\n  shape: race\n")
+        self.assertIn("by_hand has no shape", orrery("labs", "check", str(path)).stderr)
+
     def test_a_command_counts_like_the_control_that_does_the_same(self) -> None:
         cases = [
             ("raft", "kill leader", {1}),

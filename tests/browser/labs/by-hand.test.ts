@@ -1,4 +1,6 @@
 // The By hand tabs in the page. observer/ui/tests/hand-*.test.ts cover the puzzles' rules.
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, expect, it } from 'vitest';
 import { labsOf } from '../support/labs';
@@ -67,6 +69,7 @@ it('loses no quick click, undoes moves from anywhere, and keeps its place after 
     await idle(page);
     await shows(0, 0, 0);
     await page.getByRole('link', { name: 'Compare settings' }).click();
+    await button(page, 'What happened').click();
     await page.getByText('Experiment 1 of 3').waitFor();
     expect(complaints).toEqual([]);
 });
@@ -84,7 +87,8 @@ it('shows the same picture from a link and from a recording, and gives no credit
     const link = own.orrery('share', run).trim();
     own.orrery('end', '--run', run);
 
-    await go(page, `#/recording/${run}.orr`);
+    const recording = readdirSync(join(own.folder, 'orrery/recordings')).find((file) => file.includes(run));
+    await go(page, `#/recording/${recording}`);
     await shows(1, 2, 0);
     await button(page, 'Previous move').click();
     await shows(1, 0, 0);

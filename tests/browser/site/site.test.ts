@@ -26,6 +26,7 @@ import {
     type Opened,
     type Size,
 } from '../support/page';
+import { solvePuzzles } from '../support/puzzles';
 
 const own = await ownObserver();
 const { address } = own;
@@ -333,6 +334,21 @@ describe.runIf(site !== '')('the static site', () => {
         await go(page, '#/glossary');
         await page.locator('a[href*="/rate-limiting/chapter/"]').first().click();
         await page.locator('.say[data-scene]').waitFor();
+        expect(complaints).toEqual([]);
+    });
+
+    it('lets a learner solve puzzles by hand, and keeps the moves after a reload', async () => {
+        const { page, complaints } = await visitor();
+        await page.goto(`${served.address}#/sandbox`);
+        await page.getByRole('link', { name: 'Lamport Clocks' }).click();
+        await page.getByRole('button', { name: 'What happened' }).click();
+        await solvePuzzles(page);
+        expect(await page.locator('.handview').evaluate((view) => getComputedStyle(view).display)).toBe('grid');
+        await page.reload();
+        await page.getByRole('button', { name: 'What happened' }).click();
+        await page.getByText('Solved.').waitFor();
+        await page.getByRole('button', { name: 'Undo' }).click();
+        await page.getByText('Solved.').waitFor({ state: 'detached' });
         expect(complaints).toEqual([]);
     });
 

@@ -63,5 +63,11 @@
         section {
             padding: 4px 6px 6px;
         }
+        header {
+            gap: 0 3px;
+        }
+        header > :global(.b) {
+            padding: 0 4px;
+        }
     }
 </style>

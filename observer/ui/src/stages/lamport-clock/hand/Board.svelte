@@ -31,7 +31,7 @@
 
 <div class="clocks">
     <div class="services">
-        <div class="cards">
+        <div class="boxes">
             {#each nodes as node (node)}
                 {@const vector = events.findLast((e) => e.node === node)?.vector ?? nodes.map(() => 0)}
                 <NodeBox {node} hue={hueOf(node)}>
@@ -59,7 +59,7 @@
         </p>
         <Diagram {s} {vectors} {picked} onpick={pick} />
     </div>
-    <div class="logs">
+    <div class="sorted">
         <div class="skew" role="group" aria-label="Billing’s wall clock">
             <small>Billing’s wall clock</small>
             <span class="seg">
@@ -81,7 +81,7 @@
 <style>
     .clocks {
         display: grid;
-        grid-template: 100% / minmax(0, 1fr) 290px;
+        grid-template: 100% / minmax(0, 1fr) 300px;
         gap: 24px;
         height: 100%;
     }
@@ -89,7 +89,7 @@
         display: flex;
         flex-direction: column;
     }
-    .cards {
+    .boxes {
         display: grid;
         grid-auto-columns: minmax(0, 1fr);
         grid-auto-flow: column;
@@ -105,13 +105,13 @@
         color: var(--ink-2);
         font-size: 14px;
     }
-    .logs {
+    .sorted {
         display: grid;
         grid-template: auto minmax(0, 1fr) auto / 4fr 3fr;
         gap: 14px 10px;
     }
     .skew,
-    .logs > button {
+    .sorted > button {
         display: grid;
         grid-column: 1 / -1;
         gap: 4px;
@@ -125,9 +125,9 @@
             height: auto;
         }
         .services {
-            height: 520px;
+            height: 600px;
         }
-        .logs {
+        .sorted {
             max-height: 420px;
             margin-top: 12px;
         }

@@ -18,12 +18,17 @@
     let width = $state(600);
     const { events, nodes } = $derived(s.stage);
     const narrow = $derived(width < 500);
-    const row = $derived(narrow && vectors ? 54 : 42);
-    const x = (node: number): number => (nodes.indexOf(node) * (width + 8)) / nodes.length + (narrow ? 20 : 30);
+    const row = $derived(vectors ? 52 : 42);
+    const x = (node: number): number =>
+        (nodes.indexOf(node) * (width + 8)) / nodes.length + (narrow ? 20 : width / nodes.length / 2);
     const rows = $derived(new Map(events.map((e, i) => [e.id, i])));
     const y = (e: ClockEvent): number => 28 + (rows.get(e.id) ?? 0) * row;
     const waitingY = (i: number): number => 34 + events.length * row + i * (narrow ? 48 : 38);
     const height = $derived(waitingY(s.held.length));
+
+    /** A label stays clear of its event's arrow, unless there is no room on the left. */
+    const labelIsLeft = (e: ClockEvent): boolean =>
+        !narrow && (e.to?.[0] ?? events.find(({ id }) => id === e.from)?.node ?? 0) > e.node;
 
     const sendOf = ({ from, sent }: Message): ClockEvent | undefined =>
         events.find(
@@ -62,7 +67,13 @@
         {/each}
     </svg>
     {#each events as e (e.id)}
-        <p class="event" style:left="{x(e.node)}px" style:top="{y(e)}px" style:--hue={hueOf(e.node)}>
+        <p
+            class="moment"
+            class:left={labelIsLeft(e)}
+            style:left="{x(e.node)}px"
+            style:top="{y(e)}px"
+            style:--hue={hueOf(e.node)}
+        >
             <button
                 type="button"
                 class="ev"
@@ -122,12 +133,12 @@
     .waiting {
         stroke-dasharray: 5 5;
     }
-    .event,
+    .moment,
     .held {
         position: absolute;
         margin-top: -16px;
     }
-    .event {
+    .moment {
         display: flex;
         gap: 6px;
         align-items: center;
@@ -160,8 +171,7 @@
         padding: 0 3px;
         border-radius: 3px;
         background: color-mix(in srgb, var(--bg-1) 85%, transparent);
-        font-size: 14px;
-        line-height: 1.15;
+        font: 400 14px/1.1 var(--cond);
     }
     span small {
         display: block;
@@ -172,13 +182,13 @@
         font-weight: 400;
     }
     i {
+        display: block;
         font-style: normal;
     }
-    .narrow i {
-        display: block;
-    }
-    .narrow span,
-    .narrow span small {
-        font: 400 13px/1.15 var(--cond);
+    .left {
+        flex-direction: row-reverse;
+        margin-left: 16px;
+        text-align: right;
+        translate: -100%;
     }
 </style>

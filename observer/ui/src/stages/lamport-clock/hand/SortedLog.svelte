@@ -50,6 +50,7 @@
         list-style: none;
     }
     li {
+        display: flow-root;
         margin-bottom: 3px;
         padding: 3px 6px;
         border-left: 3px solid var(--hue);

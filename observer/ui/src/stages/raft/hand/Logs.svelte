@@ -16,7 +16,7 @@
     $effect(() => scroller?.scrollTo({ left: (length + 2) * 72 - scroller.clientWidth }));
 </script>
 
-<div class="logs">
+<div class="raftlogs">
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="scroller" bind:this={scroller} role="group" aria-label="Logs" tabindex="0">
         <table>
@@ -33,7 +33,7 @@
                         {#each indexes as index (index)}
                             {@const cell = cellAt(log, index)}
                             <td
-                                class:entry={cell}
+                                class:stored={cell}
                                 class:committed={cell && index <= log.commit}
                                 style:--hue={cell && `var(${hues[cell.term % hues.length]})`}
                                 title={cell?.long}
@@ -57,14 +57,14 @@
             </p>
         {/each}
     </div>
-    <small class="legend">
+    <small class="key-to-logs">
         t is an entry’s term. A solid border means that the server knows it is committed.
         {#if newest}{letterOf(newest.node)}’s matchIndex is ● and its nextIndex is ▲.{/if}
     </small>
 </div>
 
 <style>
-    .logs {
+    .raftlogs {
         display: grid;
         grid-template-columns: minmax(0, 1fr) 180px;
         gap: 2px 16px;
@@ -105,7 +105,7 @@
         color: var(--ink-2);
         font-size: 12px;
     }
-    .entry {
+    .stored {
         border: 1.5px dashed var(--hue);
     }
     td.committed {
@@ -134,11 +134,11 @@
     .writes .lost {
         color: var(--fault);
     }
-    .legend {
+    .key-to-logs {
         grid-column: 1 / -1;
     }
     @container board (max-width: 600px) {
-        .logs {
+        .raftlogs {
             grid-template-columns: minmax(0, 1fr);
         }
     }
