@@ -135,7 +135,7 @@ async function peakTabMb(page) {
 }
 
 /** Tests an assignment's solution with one worker, in the browser and natively. */
-async function measurePython(assignment) {
+async function measurePython(assignment, limitMb = 600) {
     const program = join(root, 'tests/assignments', assignment, 'solution.py');
     const { ms, mb } = await withFreshPage(async (page, served) => {
         await choosePython(page, served, assignment, readFileSync(program, 'utf8'));
@@ -150,7 +150,7 @@ async function measurePython(assignment) {
     const native = performance.now() - began;
     say(`${assignment} in Python: one worker`, (60_000 * scenarios.reduce((sum, one) => sum + one.passed + one.inconclusive, 0)) / ms, 'seeds/min');
     say(`${assignment} in Python: time relative to native Python`, ms / native, 'times', 2);
-    say(`${assignment} in Python: peak memory of the tab`, mb, 'MB', 600);
+    say(`${assignment} in Python: peak memory of the tab`, mb, 'MB', limitMb);
 }
 
 async function python() {
@@ -164,7 +164,7 @@ async function python() {
     for (const assignment of ['gossip-broadcast', 'raft-election']) await measurePython(assignment);
 }
 
-const parts = { visit, speed, turns, walks, python };
+const parts = { visit, speed, turns, walks, python, shards: () => measurePython('raft-shards', 800) };
 const wanted = words(process.env.ORRERY_BENCH_SITE, Object.keys(parts));
 if (wanted.some(part => !Object.hasOwn(parts, part))) {
     console.error(`ORRERY_BENCH_SITE wants some of: ${Object.keys(parts).join(' ')}`);

@@ -123,6 +123,18 @@ def seeds(broadcast: str, folder: str) -> None:
         figure(f"start-up and the first three seeds, {language}", seconds[0], "s")
 
 
+def assignments(folder: str) -> None:
+    os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
+    shutil.copy(PROGRAMS.parents[1] / "starters/python/orrery.py", folder)
+    solution = shutil.copy(PROGRAMS.parent / "assignments/raft-shards/solution.py", folder)
+    for name in ("shard-moves", "raft-retries", "raft-snapshots", "raft-shards")[:1 if QUICK else None]:
+        progress(f"the default seeds of {name} in Python")
+        began = time.monotonic()
+        orrery_try(f"{name} --seeds 1" if QUICK else name, sys.executable, solution)
+        seconds = time.monotonic() - began
+        figure(f"default test of {name}, Python", seconds, "s", "< 120", seconds < 120)
+
+
 def timed(command: list[str], typed: str = "") -> tuple[float, str]:
     began = time.monotonic()
     run = subprocess.run(command, input=typed, capture_output=True, text=True, check=False)
@@ -130,10 +142,12 @@ def timed(command: list[str], typed: str = "") -> tuple[float, str]:
 
 
 def failing_tests(folder: str) -> Iterator[list[str]]:
-    """Yields the arguments that run the first failing seed of each assignment's first known mistakes."""
+    """Yields the arguments that run the first failing seed of each C solution's first known mistakes."""
     for cases in sorted(PROGRAMS.parent.glob("assignments/*/cases.txt")):
         text, program = cases.read_text(), f"{folder}/solution"
         source = (re.findall(r"^source +(\S+)", text, re.M) or ["solution.c"])[0]
+        if not source.endswith(".c"):
+            continue
         subprocess.run(["cc", "-O1", "-o", program, cases.parent / source], check=True)
         for mistake, scenario in re.findall(r"^fails (.*?)\| *(\S+)", text, re.M)[:1 if QUICK else 2]:
             progress(f"shrinking {cases.parent.name} with {mistake.strip()}")
@@ -207,6 +221,7 @@ def main() -> None:
             "latency": latency,
             "flooding": lambda: flooding(broadcast),
             "seeds": lambda: seeds(broadcast, folder),
+            "assignments": lambda: assignments(folder),
             "shrinking": lambda: shrinking(folder),
             "debugging": lambda: debugging(folder),
         }
