@@ -25,11 +25,14 @@ static inline bool call_moves_shard_of(const struct call *move, const struct cal
 /* The functions below are defined in check_retry.c. */
 void retry_record(struct run *r, const struct entry *e, struct bytes body);
 /* Checks the values in the replies. This also fills in each call's numbers, so it must come before
- * retry_check_progress(). */
+ * the checks below. */
 void retry_check_results(struct run *r);
 
 /* The functions below are defined in check_retry_progress.c. */
 void retry_record_disk(struct run *r, const struct entry *e, struct bytes body);
+/* Reports a request that ended with an error. This explains any later lack of progress, so it
+ * must come before the other liveness checks. */
+void retry_check_errors(struct run *r);
 void retry_check_progress(struct run *r);
 
 /* The functions below are defined in check_retry_cause.c. */

@@ -237,5 +237,10 @@ void retry_diagnose_stall(struct run *r, struct property *p, struct timeline *t)
                      phrase_request(r, served).text, phrase_time(served->complete_ns).text);
     property_cite_event(p, served->complete_event);
     (void)explain_moves(r, p, c, 1U << r->stall.group, served->complete_event, first_refusal);
+    /* Without replicas, the shard's state depends on this one node's recovery. */
+    const uint32_t owner = r->stall.group + 1;
+    if (r->groups == r->roster.nodes &&
+        run_find_crash(r, owner, served->invoke_event, first_refusal))
+        (void)explain_last_crash(r, p, owner, first_refusal);
     explain_old_messages(r, p, t, r->stall.group, served->invoke_event, first_refusal);
 }

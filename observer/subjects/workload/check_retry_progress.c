@@ -127,7 +127,7 @@ static void report_failed_request(struct run *r, const struct call *c)
                               c->complete_ns, 0};
     const int64_t group = responsible_group(r, c, r->stall);
     r->stall.group = group < 0 ? r->groups : (uint32_t)group;
-    property_explain(p, "A client kept asking from %s to %s, although the faults had ended.",
+    property_explain(p, "A client kept asking from %s to %s, although no fault was in effect.",
                      phrase_time(r->stall.from_ns).text, phrase_time(r->stall.to_ns).text);
     property_set_tracer(p, retry_diagnose_stall, c);
 }
@@ -185,13 +185,16 @@ void retry_record_disk(struct run *r, const struct entry *e, struct bytes body)
         report_large_disk(r, e, bytes, wire_number(body, VALUES));
 }
 
+void retry_check_errors(struct run *r)
+{
+    for (const struct call *c = r->calls; c < r->calls + r->n_calls; c++)
+        if (c->complete_event && !call_ok(c) && c->failure == WORKLOAD__FAILURE__ERROR_REPLY)
+            report_failed_request(r, c);
+}
+
 void retry_check_progress(struct run *r)
 {
     const struct call *end = r->calls + r->n_calls;
-    /* A request that ended with an error explains the requests that then waited for it. */
-    for (const struct call *c = r->calls; c < end; c++)
-        if (c->complete_event && !call_ok(c) && c->failure == WORKLOAD__FAILURE__ERROR_REPLY)
-            report_failed_request(r, c);
     for (const struct call *c = r->calls; c < end; c++)
         for (size_t i = 0; i < r->reports->n_periods; i++)
             check_served(r, c, &r->reports->periods[i]);

@@ -1,10 +1,15 @@
 // The pictures of a user's program must show only what it reported, even if the reports are wrong.
+import { create } from '@bufbuild/protobuf';
 import { expect, it } from 'vitest';
 import { columnsByDistance, toEdges } from '../src/failure/layout';
 import { debugCommand, safeProgram } from '../src/failure/source';
+import type { Happening } from '../src/model/happening';
+import { nodeCaptions } from '../src/stages/external/captions';
+import { external, programList, type Test } from '../src/stages/external/external';
 import { nothingObserved, observeTransaction } from '../src/stages/external/observed';
 import { fresh, type Member } from '../src/stages/raft/model';
 import { applyReport, commandLabel, reportedEntry, reportedLabels } from '../src/stages/raft/reported';
+import { OperationSchema, Type } from '../src/wire/gen/workload_pb';
 
 const after = (...reports: unknown[]): Member =>
     reports.reduce<Member>(
@@ -40,6 +45,32 @@ it('keeps a transaction in doubt from its first yes vote until its outcome', () 
     const twice = observeTransaction(observeTransaction(nothingObserved, prepared, 1), prepared, 2);
     expect(twice.inDoubt).toEqual([{ txn: 7, sinceNs: 1 }]);
     expect(observeTransaction(twice, '{"type":"aborted","txn":7}', 3).inDoubt).toEqual([]);
+});
+
+it('shows a repeated move at the node that answered it, and only then changes the owner', () => {
+    const feed = (s: Test, node: number, type: string, message: object): Test =>
+        external.apply(s, { node, type, message, body: 'trace', ns: 0, event: { body: {} } } as Happening);
+    const move = (s: Test, node: number, type: Type): Test => {
+        const request = '{"type":"move","shard":0,"from":0,"to":1,"version":1}';
+        return feed(s, 5, 'workload.Operation', create(OperationSchema, { id: 1n, f: 'move', node, type, request }));
+    };
+    const captions = (s: Test): string[] =>
+        programList(s).map((p) =>
+            nodeCaptions(s, { ...p, life: 'running' }, 0)
+                .map(({ text }) => text)
+                .join('; '),
+        );
+    const started = [1, 2, 3, 4].reduce<Test>(
+        (s, node) => feed(s, node, 'external.NodeView', { name: `n${node}`, ready: true, state: '' }),
+        { ...external.initial, groups: 2 },
+    );
+    const open = move(started, 3, Type.INVOKE);
+    expect(captions(open)[2]).toMatch(/^group 1: shards 1, 3; move shard 0, open/);
+    expect(captions(move(open, 4, Type.OK)).slice(1)).toEqual([
+        'group 0: shard 2',
+        'group 1: shards 0, 1, 3',
+        'group 1: shards 0, 1, 3; move shard 0 → ok',
+    ]);
 });
 
 it('places every node on the path of a lost value, including unreachable ones', () => {

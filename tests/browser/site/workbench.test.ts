@@ -39,12 +39,13 @@ async function test(page: Page, source: string): Promise<string> {
     return result(page).innerText();
 }
 
+const cwd = own.folder;
+const env = { ...process.env, XDG_RUNTIME_DIR: cwd, XDG_STATE_HOME: cwd };
+const orrery = (line: string): Promise<{ stdout: string; stderr: string }> =>
+    promisify(execFile)(join(bin, 'orrery'), line.split(' '), { cwd, env });
+
 /** Does what a teacher does with a hand-in of the broadcast assignment, and returns the table of grades. */
 async function verifyAndGrade(notebook: string): Promise<string> {
-    const cwd = own.folder;
-    const env = { ...process.env, XDG_RUNTIME_DIR: cwd, XDG_STATE_HOME: cwd };
-    const orrery = (line: string): Promise<{ stdout: string; stderr: string }> =>
-        promisify(execFile)(join(bin, 'orrery'), line.split(' '), { cwd, env });
     writeFileSync(join(cwd, 'week.yaml'), 'items: [{programming: gossip-broadcast, points: 5}]');
     writeFileSync(join(cwd, 'ada.notebook'), notebook);
     const grade = 'grade ada.notebook --assignment week.yaml';
@@ -168,6 +169,20 @@ describe.runIf(site !== '')('the workbench', () => {
         await page.getByLabel('Your name or student ID').fill('Ada');
         const [, notebook] = await download(page, 'Save a file to hand in');
         expect(await verifyAndGrade(notebook)).toContain('5 of 5');
+        expect(complaints).toEqual([]);
+    });
+
+    it('records how far a failed test got, which earns partial credit', async () => {
+        const { page, complaints } = await visit('#/assignment/shard-moves');
+        const wrong = readSolution('shard-moves/solution.js').replace('data: mine', 'data: { ...mine, seen: {} }');
+        expect(await test(page, wrong)).toMatch(/The moves scenario failed.*The table must move with the shard/s);
+
+        await go(page, '#/tasks');
+        await page.getByLabel('Your name or student ID').fill('Ben');
+        writeFileSync(join(cwd, 'ben.notebook'), (await download(page, 'Save a file to hand in'))[1]);
+        const partial = '[{through: fixed, points: 2}, {through: moves, points: 4}]';
+        writeFileSync(join(cwd, 'shards.yaml'), `items: [{programming: shard-moves, points: 5, partial: ${partial}}]`);
+        expect((await orrery('grade ben.notebook --problem-set shards.yaml')).stdout).toContain('2 of 5');
         expect(complaints).toEqual([]);
     });
 
