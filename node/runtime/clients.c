@@ -14,7 +14,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-enum { READ_SIZE = 256 << 10, ACCEPTS_MAX = 64 };
+enum { READ_SIZE = 256 << 10, ACCEPTS_MAX = 64, PROBE_AFTER_MS = 500 };
 
 struct client {
     struct clients *all;
@@ -27,6 +27,8 @@ struct client {
     bool gone;  /* Closed; freed when libuv says so. */
     bool reset; /* Is to end so, in the next flush. */
     bool dirty;
+    bool probed;       /* See probe_ended_clients(). */
+    uint64_t ended_ms; /* The loop's time when `ended` was set. */
     struct client *next_dirty;
     struct client *next; /* In its bucket. */
     struct turns turns;
@@ -86,7 +88,7 @@ static void watch(struct client *c)
 {
     int events = turns_wants_input(&c->turns) || lingers(c) ? UV_READABLE : UV_DISCONNECT;
     if (c->ended || (c->half && events == UV_DISCONNECT))
-        events = 0;
+        events = c->probed ? UV_PRIORITIZED : 0; /* Any mask but 0 reports a reset. */
     if (turns_output(&c->turns).len > 0)
         events |= UV_WRITABLE;
     if (events == c->events)
@@ -126,9 +128,38 @@ static bool take_requests(struct client *c)
     return c->turns.next != first || turns_output(&c->turns).len != output;
 }
 
+/* A client that has left looks like one that has only finished sending, until something is sent to
+ * it. Its reply may be far off, and meanwhile its transaction keeps its locks. So it gets one byte
+ * of urgent data, which a listening client never reads and a closed socket answers with a reset. */
+static void probe_ended_clients(uv_timer_t *timer)
+{
+    struct clients *all = timer->data;
+    bool any_later = false;
+    for (int i = 0; i < CLIENTS_BUCKETS; i++)
+        for (struct client *c = all->buckets[i]; c; c = c->next) {
+            if (!c->ended || c->probed)
+                continue;
+            c->probed = uv_now(timer->loop) >= c->ended_ms + PROBE_AFTER_MS;
+            any_later |= !c->probed;
+            /* Unsent output has the same effect, and may be the rest of a reply. */
+            if (c->probed && turns_output(&c->turns).len == 0) {
+                (void)send(c->fd, "\n", 1, MSG_OOB | MSG_DONTWAIT | MSG_NOSIGNAL);
+                watch(c);
+            }
+        }
+    if (any_later)
+        CHECK(uv_timer_start(timer, probe_ended_clients, PROBE_AFTER_MS, 0) == 0);
+}
+
 /* No more will come; what was asked is still answered. */
 static void on_end_of_input(struct client *c)
 {
+    uv_timer_t *timer = &c->all->probe;
+    c->ended_ms = uv_now(timer->loop);
+    if (!uv_is_active((uv_handle_t *)timer)) {
+        CHECK(uv_timer_start(timer, probe_ended_clients, PROBE_AFTER_MS, 0) == 0);
+        loop_noticed(c->all->loop);
+    }
     c->turns.ending = true;
     c->ended = true;
     mark(c);
@@ -309,7 +340,8 @@ int clients_open(struct clients *all, const char *address, uint16_t port)
     if (all->fd < 0)
         return all->fd;
     all->spare_fd = open("/dev/null", O_RDONLY | O_CLOEXEC);
-    all->listener.data = all;
+    all->listener.data = all->probe.data = all;
+    CHECK(uv_timer_init(&all->loop->uv, &all->probe) == 0);
     return uv_poll_init(&all->loop->uv, &all->listener, all->fd);
 }
 
@@ -325,6 +357,7 @@ void clients_close(struct clients *all)
             end_client(all->buckets[i]);
     clients_flush(all);
     uv_close((uv_handle_t *)&all->listener, NULL);
+    uv_close((uv_handle_t *)&all->probe, NULL);
     close(all->fd);
     close(all->spare_fd);
     free(all->read_buffer);

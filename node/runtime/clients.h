@@ -32,6 +32,7 @@ struct clients {
     int spare_fd; /* Given up to turn a client away when there is no descriptor left. */
     uint16_t port;
     uv_poll_t listener;
+    uv_timer_t probe; /* Finds the clients that left while waiting for a reply. */
     client_id newest;
     bool cut;
     uint32_t n;

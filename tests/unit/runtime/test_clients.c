@@ -1,4 +1,4 @@
-/* Tests backpressure on the connections of a client port. */
+/* Tests backpressure and disconnections on a client port. */
 #include "unit/support/unit.h"
 
 #include "clients/turns.h"
@@ -7,6 +7,7 @@
 #include "runtime/clients.h"
 
 #include <arpa/inet.h>
+#include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -110,10 +111,52 @@ static void a_client_that_never_reads_does_not_block_others(void **state)
     close(other);
 }
 
+static void hold_request(void *ctx, client_id client, uint64_t request, struct bytes frame)
+{
+    (void)ctx, (void)client, (void)request, (void)frame;
+}
+
+static void stop_after_second_client(void *ctx, client_id client)
+{
+    struct port *p = ctx;
+    if (client != 2)
+        return;
+    clients_reply(&p->clients, 1, 1, bytes_str("reply"), false);
+    clients_push(&p->clients);
+    loop_stop(&p->loop);
+}
+
+static void a_waiting_client_is_gone_only_if_it_has_closed_both_directions(void **state)
+{
+    static const struct clients_io io = {hold_request, ignore_client, stop_after_second_client,
+                                         max_clients};
+    static struct port p;
+    char heard[8] = "";
+    (void)state;
+    assert_int_equal(loop_init(&p.loop, flush, &p), 0);
+    p.clients = (struct clients){
+        .loop = &p.loop, .language = language_lookup(CLIENTS_KAFKA), .io = &io, .ctx = &p};
+    assert_int_equal(clients_open(&p.clients, "127.0.0.1", 0), 0);
+    clients_start(&p.clients);
+    int listening = connect_client(&p), gone = connect_client(&p);
+    send_fetches(listening, 1);
+    send_fetches(gone, 1);
+    assert_int_equal(shutdown(listening, SHUT_WR), 0);
+    close(gone);
+    assert_int_equal(pthread_create(&p.thread, NULL, run_loop, &p), 0);
+    assert_int_equal(recv(listening, heard, sizeof heard - 1, 0), strlen("reply"));
+    assert_string_equal(heard, "reply");
+    assert_int_equal(pthread_join(p.thread, NULL), 0);
+    clients_close(&p.clients);
+    loop_close(&p.loop);
+    close(listening);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_client_that_never_reads_does_not_block_others),
+        cmocka_unit_test(a_waiting_client_is_gone_only_if_it_has_closed_both_directions),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
