@@ -7,9 +7,9 @@ enum { EVENTS_PER_PUMP = 50000, UPDATE_EVERY_NS = 50000000 };
 
 static unsigned incident_flags_for_lab(const Orrery__Lab *lab)
 {
-    unsigned flags = INCIDENTS_CHECKED | (!lab                        ? 0
-                                          : lab->task || lab->n_beats ? INCIDENTS_SCRIPTED
-                                                                      : INCIDENTS_LAB_SANDBOX);
+    unsigned flags = !lab                        ? 0
+                     : lab->task || lab->n_beats ? INCIDENTS_SCRIPTED
+                                                 : INCIDENTS_LAB_SANDBOX;
     if (lab && lab->task && lab->task->n_causes)
         flags |= INCIDENTS_HIDDEN_BUG;
     return lab && lab->task ? flags | INCIDENTS_TASK : flags;
@@ -46,18 +46,23 @@ static struct tracker *new_lab_tracker(struct timeline *t, const Orrery__Lab *la
     return tracker;
 }
 
-static struct tracker *new_recording_tracker(struct timeline *t)
+static struct tracker *new_recording_tracker(struct timeline *t, unsigned flags)
 {
     struct story story = {0};
     story_read(&story, t);
-    struct tracker *tracker = new_lab_tracker(t, story.lab, 0);
+    struct tracker *tracker = new_lab_tracker(t, story.lab, flags);
     story_free(&story);
     return tracker;
 }
 
 Orrery__Incidents *narration_find_recorded_incidents(struct timeline *t, uint64_t until)
 {
-    return incidents_read_recording(new_recording_tracker(t), until);
+    return incidents_read_recording(new_recording_tracker(t, INCIDENTS_CHECKED), until);
+}
+
+struct tracker *narration_new_unchecked_tracker(struct timeline *t, const Orrery__Lab *lab)
+{
+    return lab ? new_lab_tracker(t, lab, 0) : new_recording_tracker(t, 0);
 }
 
 static void send_update(struct viewer *v)
@@ -80,9 +85,9 @@ static bool read_pending_events(struct viewers *all)
     if (!all->narrates || !all->up)
         return false;
     if (!all->incidents)
-        all->incidents = all->recorded
-                             ? new_recording_tracker(all->timeline)
-                             : new_lab_tracker(all->timeline, all->lab.lab, INCIDENTS_LIVE);
+        all->incidents = all->recorded ? new_recording_tracker(all->timeline, INCIDENTS_CHECKED)
+                                       : new_lab_tracker(all->timeline, all->lab.lab,
+                                                         INCIDENTS_CHECKED | INCIDENTS_LIVE);
     /* Read the new events plus EVENTS_PER_PUMP more, so that any backlog shrinks. */
     uint64_t newest = timeline_newest(all->timeline);
     uint64_t arrived = all->narrated_newest ? newest - all->narrated_newest : 0;

@@ -16,5 +16,8 @@ void narration_end(struct viewers *all); /* Sends the last updates and frees the
 
 /* Returns a recording's incidents up to the event `until`, or all of them if `until` is 0. */
 Orrery__Incidents *narration_find_recorded_incidents(struct timeline *t, uint64_t until);
+/* Returns a tracker that does not look for violations. If `lab` is NULL, the recording supplies
+ * it. Free the result with incidents_free(). */
+struct tracker *narration_new_unchecked_tracker(struct timeline *t, const Orrery__Lab *lab);
 
 #endif

@@ -245,15 +245,15 @@ static void ask_why(struct viewer *v, uint64_t ask, const Orrery__WhyAsk *asked)
     Orrery__Tell tell = ORRERY__TELL__INIT;
     tell.kind_case = ORRERY__TELL__KIND_WHY;
     struct timeline *t = v->of->timeline;
-    uint64_t event = asked->event ? asked->event : timeline_latest_notable_event(t, asked->node);
-    if (!event) {
-        viewer_send_error(v, ask,
-                          "there are no events to explain yet; 'orrery status' lists the nodes");
+    tell.why = asked->event ? reasons_explain_event(t, v->of->lab.lab, asked->event)
+                            : reasons_explain_latest(t, v->of->lab.lab, asked->node);
+    if (!tell.why && asked->event) {
+        refuse_event(v, ask, asked->event);
         return;
     }
-    tell.why = reasons_explain_event(t, event);
     if (!tell.why) {
-        refuse_event(v, ask, event);
+        viewer_send_error(v, ask,
+                          "there are no events to explain yet; 'orrery status' lists the nodes");
         return;
     }
     viewer_send_reply(v, ask, &tell);

@@ -2,11 +2,16 @@
 
 #include "base/must.h"
 #include "timeline/why/why.h"
+#include "viewers/incident_causes.h"
+#include "viewers/narration.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-Orrery__Why *reasons_explain_event(struct timeline *t, uint64_t ordinal)
+/* Finding the incidents means reading the run from its start, during which a live run waits. */
+enum { INCIDENT_EVENTS_MAX = 2000000 };
+
+static Orrery__Why *trace_event(struct timeline *t, uint64_t ordinal)
 {
     struct why why;
     if (!timeline_why(t, ordinal, &why))
@@ -26,6 +31,58 @@ Orrery__Why *reasons_explain_event(struct timeline *t, uint64_t ordinal)
         turn->mark = must_copy(from->mark);
     }
     return message;
+}
+
+/* Reads the incidents only as far as the questions require, which must come in ascending order. */
+struct incident_reader {
+    struct tracker *tracker;
+    uint64_t read;
+};
+
+/* Returns NULL if there are none, or if the event is too far into the run. */
+static Orrery__Incidents *incidents_as_of(struct incident_reader *r, uint64_t ordinal)
+{
+    uint64_t revision = 0;
+    if (ordinal > INCIDENT_EVENTS_MAX)
+        return NULL;
+    if (ordinal > r->read) {
+        (void)incidents_read(r->tracker, ordinal - r->read);
+        r->read = ordinal;
+    }
+    return incidents_changes_since(r->tracker, &revision);
+}
+
+static Orrery__Why *explain(struct timeline *t, struct incident_reader *r, uint64_t ordinal)
+{
+    Orrery__Why *why = trace_event(t, ordinal);
+    Orrery__Incidents *all = why ? incidents_as_of(r, ordinal) : NULL;
+    if (all)
+        incident_causes_complete(why, t, all);
+    orrery__incidents__free_unpacked(all, NULL);
+    return why;
+}
+
+Orrery__Why *reasons_explain_event(struct timeline *t, const Orrery__Lab *lab, uint64_t ordinal)
+{
+    struct incident_reader reader = {narration_new_unchecked_tracker(t, lab), 0};
+    Orrery__Why *why = explain(t, &reader, ordinal);
+    incidents_free(reader.tracker);
+    return why;
+}
+
+Orrery__Why *reasons_explain_latest(struct timeline *t, const Orrery__Lab *lab, uint32_t node)
+{
+    uint64_t ordinal = timeline_latest_notable_event(t, node);
+    Orrery__Why *why = ordinal ? trace_event(t, ordinal) : NULL;
+    if (!why)
+        return NULL;
+    struct incident_reader reader = {narration_new_unchecked_tracker(t, lab), 0};
+    Orrery__Incidents *all = incidents_as_of(&reader, timeline_newest(t));
+    if (all)
+        incident_causes_prefer_latest(why, t, all, node);
+    orrery__incidents__free_unpacked(all, NULL);
+    incidents_free(reader.tracker);
+    return why;
 }
 
 /* --- Explanations for the events that a lab's narration links to --- */
@@ -94,10 +151,12 @@ Orrery__Why **reasons_explain_linked_events(struct timeline *t, Orrery__LabMomen
     for (size_t i = 0; i < moments; i++)
         collect_linked_events(&links, &story[i]->base);
     Orrery__Why **all = must_alloc(links.n + 1, sizeof *all);
+    struct incident_reader reader = {narration_new_unchecked_tracker(t, NULL), 0};
     *n = 0;
     for (size_t i = 0; i < links.n && links.all[i] <= until; i++) {
-        all[*n] = reasons_explain_event(t, links.all[i]);
+        all[*n] = explain(t, &reader, links.all[i]);
         *n += all[*n] != NULL;
     }
+    incidents_free(reader.tracker);
     return all;
 }

@@ -6,8 +6,11 @@
 #include "timeline/timeline.h"
 
 /* Returns the explanation of an event, or NULL if the event does not exist. Free the result with
- * orrery__why__free_unpacked(). */
-Orrery__Why *reasons_explain_event(struct timeline *t, uint64_t ordinal);
+ * orrery__why__free_unpacked(). `lab` is the lab that a live run plays, or NULL. */
+Orrery__Why *reasons_explain_event(struct timeline *t, const Orrery__Lab *lab, uint64_t ordinal);
+/* Explains the latest important thing that involves the node (0 for any node). Returns NULL if the
+ * node has reported nothing. */
+Orrery__Why *reasons_explain_latest(struct timeline *t, const Orrery__Lab *lab, uint32_t node);
 
 enum { REASONS_MAX = 2000 };
 /* Explains each event up to `until` that a lab's narration links to. The caller frees the array and

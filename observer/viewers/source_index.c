@@ -151,10 +151,34 @@ static const char *find_source_locations(struct source_lookup *lookup, struct ti
     return "In this version of Orrery, the work on this event starts in the following function.";
 }
 
+static bool mentions_edition(const Orrery__SourceFunction *f)
+{
+    for (size_t i = 0; f && i < f->n_lines; i++)
+        for (size_t k = 0; k < f->lines[i]->n_tokens; k++)
+            if (strstr(f->lines[i]->tokens[k]->text, "edition"))
+                return true;
+    return false;
+}
+
+static bool shows_edition_guard(const struct source_lookup *lookup)
+{
+    for (size_t i = 0; lookup->index && i < lookup->source.n_sites; i++)
+        for (size_t k = 0; k < lookup->source.sites[i]->n_frames; k++)
+            if (mentions_edition(lookup->source.sites[i]->frames[k]->function))
+                return true;
+    return false;
+}
+
 void source_lookup_event(struct source_lookup *lookup, struct timeline *t, const struct entry *e)
 {
     *lookup = (struct source_lookup){.source = ORRERY__SOURCE__INIT};
-    lookup->source.note = must_copy(find_source_locations(lookup, t, e));
+    struct buf note = {0};
+    buf_printf(&note, "%s", find_source_locations(lookup, t, e));
+    if (shows_edition_guard(lookup))
+        buf_printf(&note, " A branch for an older edition keeps a fixed bug so that old recordings "
+                          "still replay, and new runs never take it.");
+    buf_append(&note, bytes_of("", 1));
+    lookup->source.note = (char *)note.base;
 }
 
 void source_lookup_free(struct source_lookup *lookup)

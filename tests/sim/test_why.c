@@ -58,7 +58,7 @@ static void expect_readable(const char *lab, const Orrery__Turn *t)
 static void explain_scene(struct answers *a, const char *scene, const Orrery__Shown *shown)
 {
     uint64_t event = event_to_explain(shown);
-    Orrery__Why *why = event ? reasons_explain_event(a->timeline, event) : NULL;
+    Orrery__Why *why = event ? reasons_explain_event(a->timeline, NULL, event) : NULL;
     if (!why)
         return;
     assert_true(a->n < SCENES_MAX);

@@ -114,11 +114,11 @@ static int report_missing_event(const struct event_query *a)
 static int explain_event(struct event_query *a)
 {
     if (a->recording) {
-        a->event = a->event ? a->event : timeline_latest_notable_event(a->recording, a->node);
-        if (!a->event)
+        Orrery__Why *why = a->event ? reasons_explain_event(a->recording, NULL, a->event)
+                                    : reasons_explain_latest(a->recording, NULL, a->node);
+        if (!why && !a->event)
             return cli_fail(EXIT_RUN_FAILED, "the recording has no events to explain%s",
                             a->node ? " for that node" : "");
-        Orrery__Why *why = reasons_explain_event(a->recording, a->event);
         if (!why)
             return report_missing_event(a);
         print_explanation(why);

@@ -236,6 +236,15 @@ static bool found_root_cause(const struct why_search *w)
     return false;
 }
 
+static const char unknown_cause[] = "the cause was not recorded";
+
+void why_retract_unknown_cause(char *detail)
+{
+    char *found = strstr(detail, unknown_cause);
+    if (found)
+        detail[found - detail >= 2 ? found - detail - 2 : 0] = '\0';
+}
+
 static void select_turning_points(struct why_search *w, struct why *why)
 {
     enum why_kind least = minimum_importance(w);
@@ -251,8 +260,8 @@ static void select_turning_points(struct why_search *w, struct why *why)
         char detail[WHY_DETAIL_MAX];
         struct why_turn *first = &why->turns[0];
         memcpy(detail, first->detail, sizeof detail);
-        why_format(first->detail, sizeof first->detail, "%s%sthe cause was not recorded", detail,
-                   *detail ? "; " : "");
+        why_format(first->detail, sizeof first->detail, "%s%s%s", detail, *detail ? "; " : "",
+                   unknown_cause);
     }
 }
 

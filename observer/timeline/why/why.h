@@ -41,6 +41,9 @@ struct why { /* The turning points, oldest first. The last one is the event bein
 /* Fills `why` with the explanation of an event. Returns false if the event does not exist. */
 bool timeline_why(struct timeline *t, uint64_t ordinal, struct why *why);
 
+/* Removes the remark that the cause was not recorded from a turn's detail, if it has one. */
+void why_retract_unknown_cause(char *detail);
+
 /* Returns the latest election, suspicion, crash, restart or violation that involves the node (0 for
  * any node). Falls back to the latest event that the protocol can explain, and then to the node's
  * latest landmark. Returns 0 if the node has reported nothing. */

@@ -427,6 +427,15 @@ bool why_describe_leadership(struct why_search *w, uint32_t node, uint64_t ns,
     return true;
 }
 
+static void describe_last_words(const Orrery__Exit *x, struct why_turn *turn)
+{
+    struct buf words = {0};
+    text_put(bytes_str(x->words[x->n_words - 1]), &words);
+    why_format(turn->detail, sizeof turn->detail, "its last message was: %.*s", (int)words.len,
+               (const char *)words.base);
+    buf_free(&words);
+}
+
 static void describe_exit(struct why_search *w, const struct entry *e, struct why_turn *turn)
 {
     Orrery__Exit *x = orrery__exit__unpack(NULL, e->head.payload.len, e->head.payload.base);
@@ -451,8 +460,9 @@ static void describe_exit(struct why_search *w, const struct entry *e, struct wh
         why_format(turn->detail, sizeof turn->detail, "its agent was shut down");
     else if (x->unseen)
         why_format(turn->detail, sizeof turn->detail, "the connection to its agent was lost");
-    else if (!why_describe_leadership(w, x->node, e->head.mono_ns, turn) && !x->because)
-        why_format(turn->detail, sizeof turn->detail, "no command caused this");
+    else if (!why_describe_leadership(w, x->node, e->head.mono_ns, turn) && !x->because &&
+             x->n_words)
+        describe_last_words(x, turn);
     orrery__exit__free_unpacked(x, NULL);
 }
 

@@ -131,6 +131,17 @@ bool why_is_candidate(const struct why_step *s)
            s->to_meaning == ORRERY__MEANS__MEANS_ASKING;
 }
 
+/* A candidate reports its new term only after it has changed its role, later in the same step. */
+static uint64_t find_term_of_role(struct why_search *w, const struct why_step *s)
+{
+    struct why_step whole;
+    struct entry e;
+    if (!why_is_candidate(s) || !why_read_event(w, s->role, &e))
+        return s->term;
+    why_read_step(w, &e, true, &whole);
+    return whole.term;
+}
+
 void why_describe_role(struct why_search *w, const struct why_step *s, struct why_turn *turn)
 {
     const char *name = why_node_name(w, s->node);
@@ -155,7 +166,9 @@ void why_describe_role(struct why_search *w, const struct why_step *s, struct wh
         why_format(turn->detail, sizeof turn->detail, "it was the leader in term %" PRIu64,
                    s->term);
     else if (s->term)
-        why_format(turn->detail, sizeof turn->detail, "in term %" PRIu64, s->term);
+        why_format(turn->detail, sizeof turn->detail, "%s term %" PRIu64,
+                   s->to_meaning == ORRERY__MEANS__MEANS_ASKING ? "for" : "in",
+                   find_term_of_role(w, s));
     why_format(turn->mark, sizeof turn->mark, "%s", why_is_candidate(s) ? "asks" : s->to_state);
 }
 
@@ -176,9 +189,7 @@ static uint32_t count_other_nodes(const struct why_nodes *nodes, uint32_t exclud
 void why_describe_quorum(struct why_search *w, const struct why_step *s, struct why_turn *turn)
 {
     const struct why_facts *f = &s->votes;
-    const Orrery__Start *start = timeline_start_of(w->t, s->node, s->boot);
     uint32_t yes = count_other_nodes(&f->yes, s->node), no = count_other_nodes(&f->no, s->node);
-    uint32_t all = start ? (uint32_t)start->n_members : 0;
     char names[100], refused[60] = "";
     why_format_nodes(w, &f->yes, s->node, names, sizeof names);
     if (yes > 0 && yes <= 4)
@@ -189,10 +200,10 @@ void why_describe_quorum(struct why_search *w, const struct why_step *s, struct 
         why_format_nodes(w, &f->no, s->node, names, sizeof names);
         snprintf(refused, sizeof refused, "; %.40s voted no", names);
     }
-    if (yes < f->yes.n && all >= f->yes.n)
+    if (yes < f->yes.n)
         why_format(turn->detail, sizeof turn->detail,
-                   "counting its own vote, the candidate has %" PRIu32 " of %" PRIu32 "%s",
-                   f->yes.n, all, refused);
+                   "counting its own, the candidate has %" PRIu32 " %s%s", f->yes.n,
+                   f->yes.n == 1 ? "vote" : "votes", refused);
     else
         why_format(turn->detail, sizeof turn->detail, "%s", *refused ? refused + 2 : "");
     why_format(turn->mark, sizeof turn->mark, "votes");

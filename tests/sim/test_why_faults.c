@@ -1,0 +1,78 @@
+/* `why` must lead back to the fault that the user injected. */
+#include "sim/played_sandbox.h"
+
+#include "timeline/why/why.h"
+#include "viewers/reasons.h"
+
+#include <fnmatch.h>
+
+static void expect_text(Orrery__Why *why, const char *pattern)
+{
+    struct buf text = {0};
+    assert_non_null(why);
+    for (size_t i = 0; i < why->n_turns; i++)
+        buf_printf(&text, "%s (%s)\n", why->turns[i]->head, why->turns[i]->detail);
+    buf_append(&text, bytes_of("", 1));
+    if (fnmatch(pattern, (const char *)text.base, 0) != 0)
+        fail_msg("this does not match '%s':\n%s", pattern, (const char *)text.base);
+    buf_free(&text);
+    orrery__why__free_unpacked(why, NULL);
+}
+
+/* The patterns are for `why NODE`, and for the number of that node's latest notable event. */
+static void expect(struct play p, uint32_t node, const char *latest, const char *by_number)
+{
+    struct scene s;
+    play(&s, &p);
+    struct timeline *t = session_timeline(s.session);
+    expect_text(reasons_explain_latest(t, NULL, node), latest);
+    if (by_number)
+        expect_text(reasons_explain_event(t, NULL, timeline_latest_notable_event(t, node)),
+                    by_number);
+    end_run(&s);
+}
+
+static void a_lost_majority_is_the_cause_of_every_election(void **state)
+{
+    (void)state;
+    for (uint64_t ms = 1500; ms <= 6000; ms *= 2)
+        expect((struct play){"raft", {{"kill n2-n5", ms}}}, 0, "You killed n2, *stepped down*",
+               "You killed n2, *stepped down*");
+    expect((struct play){"raft", {{"kill n1", 100}, {"kill n2,n3", 4000}}}, 0,
+           "You killed n2 and n3*", NULL);
+    expect((struct play){"kafka", {{"kill n1,n2", 4000}}}, 0, "You killed n1 and n2*", NULL);
+}
+
+static void a_crash_is_the_cause_of_a_doubt(void **state)
+{
+    (void)state;
+    expect((struct play){"twopc",
+                         {{"break n1 --at 'twopc.Logging record=COMMIT'", 100},
+                          {"do n6 pay a b=5", 8000}}},
+           2, "*killed n1, the coordinator*in doubt*", NULL);
+}
+
+static void a_disk_fault_is_the_cause_of_an_exit(void **state)
+{
+    (void)state;
+    expect((struct play){"kv", {{"disk n1 --full", 100}, {"ask n1 SET z 1", 2000}}}, 1,
+           "You filled the disk of n1*", "You filled the disk of n1*");
+}
+
+static void an_election_has_the_right_term_and_votes(void **state)
+{
+    (void)state;
+    expect((struct play){"raft", {{"kill n1", 3000}}}, 0,
+           "n1 was killed*requested votes (in term 2)*has 3 votes*", NULL);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_lost_majority_is_the_cause_of_every_election),
+        cmocka_unit_test(a_crash_is_the_cause_of_a_doubt),
+        cmocka_unit_test(a_disk_fault_is_the_cause_of_an_exit),
+        cmocka_unit_test(an_election_has_the_right_term_and_votes),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
