@@ -34,6 +34,12 @@ enum old_bug {
     BUG_METADATA_PROPOSAL_STARVES = 6,
     /* kafka: Brokers filled the metadata log with records that they knew to be obsolete. */
     BUG_APPENDS_OBSOLETE_PROPOSALS = 6,
+    /* Any protocol: An added node ignored the settings that had been changed on all nodes. */
+    BUG_ADDED_NODE_IGNORES_SETTINGS = 6,
+    /* quorum: A node kept reporting its old replica set after the settings had changed. */
+    BUG_STALE_REPLICA_VIEW = 6,
+    /* The simulator: The progress test exempted or accepted runs that it could have tested. */
+    BUG_LENIENT_PROGRESS_TEST = 6,
 };
 
 static inline bool replays_bug(uint32_t edition, enum old_bug bug)

@@ -156,6 +156,8 @@ struct subject {
     /* The field of the node's view that holds its role. For an enum, the role is the field's value.
      * For a boolean that is true, the role is the field's name. */
     const char *role_field;
+    /* Replaces `role` for a node that was added later, or is NULL. */
+    const char *added_role;
     /* The role name for the leader of a helper protocol in `beside`, such as "controller". */
     const char *leader_role;
     /* Alternative names for the protocol's settings. The array ends with an entry whose names are

@@ -88,6 +88,10 @@ static bool alive(const struct session *s, uint32_t node)
 /* "suspected by n1,n3": only what living nodes hold, and only where it is not the first state. */
 void beliefs_of(const struct session *s, uint32_t node, Orrery__NodeStatus *into)
 {
+    struct cluster_node of;
+    /* The members stop tracking a removed node, so their last opinions no longer count. */
+    if (s->cluster->ops->node(s->cluster, node, &of) && of.state == NODE_REMOVED)
+        return;
     uint32_t *by = calloc(s->n_believers + 1, sizeof *by);
     into->beliefs = calloc(BELIEF_STATES_MAX, sizeof *into->beliefs);
     CHECK(by && into->beliefs);

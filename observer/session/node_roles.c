@@ -119,7 +119,9 @@ static void copy_membership(const struct voters *v, uint32_t node, Orrery__NodeS
 
 static void copy_roles(const struct session *s, uint32_t node, Orrery__NodeStatus *into)
 {
-    if (node >= s->n_roles)
+    struct cluster_node n;
+    if (node >= s->n_roles ||
+        (s->cluster->ops->node(s->cluster, node, &n) && n.state == NODE_REMOVED))
         return;
     const struct roles *r = &s->roles[node];
     into->roles = must_alloc(2, sizeof *into->roles);

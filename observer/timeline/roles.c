@@ -89,8 +89,10 @@ static void update_from_view(struct roles *r, const struct schema_type *type,
         return;
     if (subject->role_field)
         format_role_field(type, body, subject->role_field, value);
+    bool added = start->last_founder && start->node > start->last_founder;
     const char *role = strcmp(value, "true") == 0              ? subject->role_field
                        : *value && strcmp(value, "false") != 0 ? value
+                       : added && subject->added_role          ? subject->added_role
                                                                : subject->role;
     (void)snprintf(r->fixed, sizeof r->fixed, "%s", role ? role : "");
 }

@@ -4,6 +4,7 @@
 #include "base/check.h"
 #include "base/hash.h"
 #include "codec/resp.h"
+#include "core/old_bugs.h"
 #include "protocols/quorum/state.h"
 #include "schema_quorum.h"
 
@@ -202,6 +203,7 @@ static void dispatch_input(struct quorum *node, const struct input *in, struct o
         break;
     case INPUT_SETTINGS:
         apply_settings(node, in->settings);
+        out->view_changed |= !replays_bug(node->edition, BUG_STALE_REPLICA_VIEW);
         break;
     case INPUT_ORDER:
         on_user_command(node, in, out);

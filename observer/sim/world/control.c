@@ -2,6 +2,7 @@
 #include "sim/world/inner.h"
 
 #include "base/check.h"
+#include "core/old_bugs.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -241,6 +242,13 @@ static int instance_exists(const struct order *o, const uint32_t *nodes, size_t 
     return 0;
 }
 
+static bool group_of_member(const void *world, uint32_t node, size_t *group)
+{
+    const struct sim_node *n = ((const struct world *)world)->nodes[node - 1];
+    *group = n->group;
+    return n->state != NODE_REMOVED;
+}
+
 static int set(const struct order *o, const Orrery__Set *s)
 {
     int error = nodes_exist(o, s->nodes, s->n_nodes);
@@ -257,6 +265,8 @@ static int set(const struct order *o, const Orrery__Set *s)
         else
             keep_settings(n, instance, s);
     }
+    if (!error)
+        shared_settings_note(&o->w->shared_settings, s, o->w->n_nodes, group_of_member, o->w);
     return error;
 }
 
@@ -316,6 +326,16 @@ static int traffic(const struct order *o, const Orrery__Traffic *t)
     return ERROR_REFUSED;
 }
 
+static void inherit_settings(struct sim_node *n)
+{
+    const struct shared_settings *shared = &n->world->shared_settings;
+    if (replays_bug(world_edition(n->world), BUG_ADDED_NODE_IGNORES_SETTINGS))
+        return;
+    for (size_t i = 0; i < shared->n; i++)
+        if (shared->all[i].group == n->group)
+            kept_add(n, shared->all[i].instance, shared->all[i].text);
+}
+
 static int add(const struct order *o, const Orrery__Add *add)
 {
     uint32_t count = add->has_count ? add->count : 1;
@@ -333,8 +353,10 @@ static int add(const struct order *o, const Orrery__Add *add)
     uint32_t first = o->w->n_nodes;
     for (uint32_t i = 0; i < count; i++)
         network_joined(node_add(o->w, group));
-    for (uint32_t i = 0; i < count; i++)
+    for (uint32_t i = 0; i < count; i++) {
+        inherit_settings(o->w->nodes[first + i]);
         node_spawn(o->w->nodes[first + i], o->because);
+    }
     return 0;
 }
 

@@ -162,6 +162,7 @@ void world_free(struct world *w)
     roles_free(w);
     free(w->nodes);
     faults_free(&w->faults);
+    shared_settings_free(&w->shared_settings);
     free(w);
 }
 
@@ -203,7 +204,8 @@ static void run_until(struct world *w, nsec until)
 {
     for (const struct heap_item *top; (top = heap_peek(&w->heap)) && top->key <= until;) {
         struct heap_item item;
-        if (top->key > w->now && world_still(w))
+        if ((top->key > w->now && world_still(w)) ||
+            (w->options.events_max && w->events >= w->options.events_max))
             break;
         heap_pop(&w->heap, &item);
         w->under_way -= ((struct happening *)item.what)->under_way;

@@ -34,7 +34,8 @@ const struct subject subject_quorum = {
     .figures = NATIVE_ONLY(figures),
     .draw = quorum_generate_trial,
     .reasons = quorum_reasons,
-    .role = "replica",
+    .role = "coordinator",
+    .role_field = "replica",
     .aliases = aliases,
     .first_step = "Try 'do n1 ask SET x 7' to write a value, then 'do n2 ask GET x' to read it.",
 };

@@ -50,6 +50,7 @@ const struct subject subject_twopc = {
     .crash_points = crash_points,
     .role = "participant",
     .role_field = "coordinator",
+    .added_role = "spare",
     .aliases = aliases,
     .first_step =
         "Try 'kill coordinator' and watch transactions stop. 'restart coordinator' brings it back.",
