@@ -116,6 +116,29 @@ static void errors_are_not_progress_and_a_stuck_run_shrinks(void **state)
     trial_free(&t);
 }
 
+static void a_run_with_too_many_events_is_a_livelock(void **state)
+{
+    struct trial t = draw((struct trial_wish){.protocol = "raft", .edition = EDITION}, 1);
+    (void)state;
+    assert_int_equal(t.world.events_max, TRIAL_EVENTS_MAX);
+    t.world.events_max = 2000;
+    assert_string_equal(run(&t).invariant, "cluster livelock");
+    trial_free(&t);
+}
+
+static void a_draw_never_replaces_the_users_setting(void **state)
+{
+    static const char *const settings[] = {"max_wait_duration_in_half_open_state_ms=300"};
+    const struct trial_wish wish = {
+        .protocol = "breaker", .settings = settings, .n_settings = 1, .edition = EDITION};
+    (void)state;
+    for (uint64_t seed = 1; seed <= 100; seed++) {
+        struct trial t = draw(wish, seed);
+        assert_true(trial_has(&t, settings[0]));
+        trial_free(&t);
+    }
+}
+
 /* Only about one seed in 5,000 reaches each of these situations. */
 static void rare_situations_pass(void **state)
 {
@@ -149,6 +172,8 @@ int main(void)
         cmocka_unit_test(the_metadata_livelock_is_caught),
         cmocka_unit_test(a_second_raft_cluster_is_caught),
         cmocka_unit_test(errors_are_not_progress_and_a_stuck_run_shrinks),
+        cmocka_unit_test(a_run_with_too_many_events_is_a_livelock),
+        cmocka_unit_test(a_draw_never_replaces_the_users_setting),
         cmocka_unit_test(rare_situations_pass),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -190,7 +190,7 @@ static bool survey_nodes(struct probe *p)
     for (uint32_t node = 1; node <= p->last_node; node++) {
         struct cluster_node n;
         CHECK(world_node(p->world, node, &n));
-        bool faulty = has_lasting_fault(t, node), removed = n.state == NODE_REMOVED;
+        bool faulty = !p->repaired && has_lasting_fault(t, node), removed = n.state == NODE_REMOVED;
         p->nodes[node].removed = removed;
         p->nodes[node].healthy = !faulty && !removed;
         lost += node <= t->nodes && (faulty || (removed && !t->rules->reconfigures));
@@ -215,4 +215,11 @@ bool probe_run(struct probe *p)
             return false;
     }
     return probe_exempt(p);
+}
+
+bool probe_run_after_repair(struct probe *p)
+{
+    p->repaired = true;
+    p->exempt = false;
+    return probe_run(p);
 }

@@ -56,12 +56,15 @@ struct probe {
     nsec since;       /* When the current attempt began. */
     uint32_t attempt; /* Counted from 1. */
     bool exempt;
+    bool repaired; /* The lasting faults have been repaired too. */
     char why[OUTCOME_WHY_MAX / 4 * 3];
 };
 
 void probe_observe(struct probe *p, uint32_t node, uint32_t boot, const struct event_head *head);
 /* Returns false, with the reason in p->why, if the cluster is stuck. */
 bool probe_run(struct probe *p);
+/* Repeats the test once the lasting faults are gone, because they no longer exempt the run. */
+bool probe_run_after_repair(struct probe *p);
 void probe_free(struct probe *p);
 
 /* The rest of this file is for the protocols' tests. */

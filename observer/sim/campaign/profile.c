@@ -33,7 +33,7 @@ void trial_override(struct trial *t, const char *setting)
 {
     char *original = setting_original(t->protocol, setting);
     trial_set(t, "%s", original);
-    for (size_t i = 0; i < t->n_settings; i++)
+    for (size_t i = t->n_user_settings; i < t->n_settings; i++)
         if (strncmp(t->settings[i], original, strcspn(original, "=") + 1) == 0)
             (void)snprintf(t->settings[i], sizeof t->settings[i], "%s", original);
     free(original);

@@ -69,6 +69,7 @@ bool trial_draw(struct trial *t, uint64_t seed, const struct trial_wish *wish, c
         trial_set(t, "%s", setting);
         free(setting);
     }
+    t->n_user_settings = t->n_settings;
     for (size_t i = 0; i < wish->n_flaws && i < TRIAL_FLAWS_MAX; i++)
         (void)snprintf(t->flaws[t->n_flaws++], sizeof t->flaws[0], "%s", wish->flaws[i]);
     struct random r = random_split(seed, 0);
@@ -88,6 +89,9 @@ bool trial_draw(struct trial *t, uint64_t seed, const struct trial_wish *wish, c
         faults_draw(t, random_u64(&r));
     if (wish->edition && t->rules)
         progress_draw(t, wish);
+    /* The user's own size, duration or settings can justify any number of events. */
+    if (!wish->nodes && !wish->seconds && !wish->n_settings)
+        t->world.events_max = TRIAL_EVENTS_MAX;
     return true;
 }
 
@@ -113,6 +117,7 @@ struct run {
     struct outcome *o;
     struct probe probe;
     nsec probe_took;
+    bool probed; /* The progress phase is over. */
     bool stuck;
 };
 
@@ -188,7 +193,7 @@ static void sink_event(void *ctx, uint32_t node, uint32_t boot, struct bytes eve
     struct buf memory = {0};
     const struct event_head head = head_of(event);
     adversary_observe(run->adversary, node, &head);
-    if (run->t->probe && !run->probe_took)
+    if (run->t->probe && !run->probed)
         probe_observe(&run->probe, node, boot, &head);
     if (node == 1 && run->start.len == 0 && head.body == ORRERY__EVENT__BODY_START)
         buf_append(&run->start, head.payload);
@@ -396,6 +401,11 @@ static void run_phases(struct run *run)
         run->stuck = !probe_run(&run->probe);
         run->probe_took = world_now(run->world) - t->probe;
         calm(run, false);
+        if (run->probe.exempt && !trial_is_lenient(t)) {
+            run->stuck = !probe_run_after_repair(&run->probe);
+            run->probe_took = world_now(run->world) - t->probe;
+        }
+        run->probed = true;
     }
     run_plan(run, t->probe ? t->probe : t->calm, t->end);
 }
@@ -413,6 +423,15 @@ static void judge(struct run *run)
 {
     struct outcome *o = run->o;
     const struct finding *all;
+    char why[OUTCOME_WHY_MAX];
+    uint64_t events_max = run->t->world.events_max;
+    if (events_max && world_events(run->world) >= events_max) {
+        (void)snprintf(why, sizeof why,
+                       "the run was stopped after %" PRIu64
+                       " events, so its nodes are probably exchanging messages in an endless loop",
+                       events_max);
+        fail(o, "cluster livelock", why);
+    }
     check_end(run->check, run->t->end + run->probe_took);
     uint32_t n = check_findings(run->check, &all);
     for (uint32_t i = 0; i < n; i++) {
@@ -421,7 +440,6 @@ static void judge(struct run *run)
         if (all[i].verdict == VERDICT_REFUTED || all[i].verdict == VERDICT_UNKNOWN)
             fail(o, name, all[i].sentence);
     }
-    char why[OUTCOME_WHY_MAX];
     uint32_t node;
     if (run->stuck) {
         (void)snprintf(why, sizeof why, "at %.1f s, after %.0f s of attempts, %s",

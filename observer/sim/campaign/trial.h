@@ -14,6 +14,8 @@
 
 enum { TRIAL_SETTINGS_MAX = 64, TRIAL_FLAWS_MAX = 8, TRIAL_LINE_MAX = 160, TRIAL_ENDS_MAX = 2 };
 
+enum { TRIAL_EVENTS_MAX = 10000000 }; /* A run that reaches this many events is in a livelock. */
+
 /* In an aimed episode, the adversary chooses the commands during the run (see adversary.h). */
 enum fault_aim { AIM_NONE, AIM_LEADERS, AIM_UNSYNCED_WRITES };
 
@@ -35,6 +37,7 @@ struct trial {
     struct world_options world; /* Without groups: the one is made of the fields here. */
     char settings[TRIAL_SETTINGS_MAX][96];
     size_t n_settings;
+    size_t n_user_settings; /* These come first. */
     char flaws[TRIAL_FLAWS_MAX][48];
     size_t n_flaws;
     struct planned *faults;
@@ -119,8 +122,9 @@ void trial_set(struct trial *t, const char *format, ...) __attribute__((format(p
 /* the value that a setting has by now, in the unit of its name; */
 double trial_number(const struct trial *t, const char *key, double otherwise);
 const char *trial_text(const struct trial *t, const char *key); /* NULL if it is not set. */
-void trial_override(struct trial *t, const char *setting);      /* Replaces an earlier value. */
-bool trial_has(const struct trial *t, const char *text);        /* "KEY=VALUE" */
+/* Replaces an earlier value, unless the user set it. */
+void trial_override(struct trial *t, const char *setting);
+bool trial_has(const struct trial *t, const char *text); /* "KEY=VALUE" */
 bool trial_flawed(const struct trial *t, const char *flaw);
 uint64_t trial_between(struct random *r, uint64_t least, uint64_t most);
 /* something that the user does, to be filled in, and undone at `until`. */
@@ -132,6 +136,7 @@ void faults_draw(struct trial *t, uint64_t seed);
 
 /* draw_progress.c */
 void progress_draw(struct trial *t, const struct trial_wish *wish);
+bool trial_is_lenient(const struct trial *t); /* Its edition has BUG_LENIENT_PROGRESS_TEST. */
 nsec trial_time_before_calm(const struct trial *t, struct random *r, nsec after);
 
 #endif

@@ -65,9 +65,18 @@ static void plan_database_faults(struct trial *t, struct random *r)
     }
 }
 
+/* Nested breakers that enter and leave the half-open state on timers can starve each other, as the
+ * protocol's README explains. */
+static bool nested_breakers_may_starve(const struct trial *t)
+{
+    return trial_has(t, "breaker=everywhere") &&
+           trial_has(t, "automatic_transition_from_open_to_half_open_enabled=true") &&
+           trial_number(t, "max_wait_duration_in_half_open_state_ms", 0) > 0;
+}
+
 static bool purchases_succeed(struct probe *p)
 {
-    enum { FIRST_EDGE = 2, CHAIN_LENGTH = 4 };
+    enum { FIRST_EDGE = 2, CHAIN_LENGTH = 4, ATTEMPTS_FIRST = 4 };
     if (!probe_is_healthy(p, 1))
         return probe_exempt(p); /* n1 sends the requests. */
     for (uint32_t edge = FIRST_EDGE; edge + CHAIN_LENGTH - 1 <= p->trial->nodes;
@@ -80,19 +89,19 @@ static bool purchases_succeed(struct probe *p)
             served |= call->edge == edge && call->kind == BREAKER__KIND__BUY &&
                       call->outcome == BREAKER__OUTCOME__ANSWERED;
         }
+        if (intact && !served && p->attempt > ATTEMPTS_FIRST &&
+            nested_breakers_may_starve(p->trial))
+            return probe_exempt(p);
         if (intact && !served)
             return probe_fail(p, "no purchase succeeded through n%u", edge);
     }
     return true;
 }
 
-/* Nested breakers that enter and leave the half-open state on timers can starve each other, as the
- * protocol's README explains. */
 static void let_nested_breakers_wait_for_trials(struct trial *t, struct random *r)
 {
     (void)r;
-    if (trial_has(t, "breaker=everywhere") &&
-        trial_has(t, "automatic_transition_from_open_to_half_open_enabled=true"))
+    if (nested_breakers_may_starve(t))
         trial_override(t, "max_wait_duration_in_half_open_state_ms=0");
 }
 

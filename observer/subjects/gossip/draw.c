@@ -67,6 +67,26 @@ static uint32_t find_last_seed(const struct probe *p)
     return p->last_node;
 }
 
+/* A lasting delay can exceed the probe timeout, but otherwise every probe between healthy nodes
+ * must succeed. The wait covers two probes by a node with the worst local health. */
+static bool suspicions_stop(struct probe *p)
+{
+    const struct trial *t = p->trial;
+    if (trial_is_lenient(t) || t->delay_ms)
+        return true;
+    nsec since = world_now(p->world);
+    probe_wait(p, (uint32_t)(2 * trial_number(t, "ping_ms", 1000) *
+                             (trial_number(t, "health_max", 8) + 1)));
+    FOR_EVENTS (e, p, &gossip__belief__descriptor, 0, since) {
+        const Gossip__Belief *belief = (const Gossip__Belief *)e->message;
+        if (belief->why == GOSSIP__REASON__UNANSWERED && probe_is_healthy(p, e->node) &&
+            probe_is_healthy(p, belief->about))
+            return probe_fail(p, "n%u still suspected the healthy node n%u", e->node,
+                              belief->about);
+    }
+    return true;
+}
+
 static bool rumors_spread(struct probe *p)
 {
     enum { UNCHANGED, ALIVE, SUSPECTED };
@@ -87,12 +107,12 @@ static bool rumors_spread(struct probe *p)
         if (!has_heard(p, node, origin))
             return probe_fail(p, "no rumor from n%u had reached n%u", origin, node);
     }
-    return true;
+    return suspicions_stop(p);
 }
 
 static const struct progress_rules progress = {
     .test = rumors_spread,
-    .types = {&orrery__move__descriptor, &gossip__heard__descriptor},
+    .types = {&orrery__move__descriptor, &gossip__heard__descriptor, &gossip__belief__descriptor},
     .tolerated = tolerates_minority,
     .reconfigures = true,
     .delay_ms = 200,

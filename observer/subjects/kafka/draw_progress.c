@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-enum { PARTITIONS_TESTED = 64, DRAIN_MS = 500 };
+enum { PARTITIONS_TESTED = 64, DRAIN_MS = 500, CATCH_UP_S = 8 };
 
 static uint64_t partition_bit(int64_t partition)
 {
@@ -64,7 +64,7 @@ static bool awaits_first_registration(const struct probe *p)
     const struct trial *t = p->trial;
     uint32_t brokers = t->nodes;
     for (size_t i = 0; i < t->n_faults; i++) {
-        bool missing = t->faults[i].victim && !t->faults[i].out;
+        bool missing = t->faults[i].victim && !probe_is_healthy(p, t->faults[i].victim);
         FOR_EVENTS (e, p, &kafka__broker__descriptor, 0, 0)
             missing &= ((const Kafka__Broker *)e->message)->broker != t->faults[i].victim;
         brokers -= missing;
@@ -246,6 +246,38 @@ static void lengthen_delay(struct trial *t, struct random *r)
         trial_override(t, timeouts[i]);
 }
 
+static bool is_removal(const struct planned *f)
+{
+    return strncmp(f->begin, "remove ", strlen("remove ")) == 0;
+}
+
+/* A broker that fails before the others have caught up is often a partition's last in-sync replica,
+ * which exempts the run. So most lasting faults and removals wait until well after the repair. */
+static void let_replicas_catch_up(struct trial *t, struct random *r)
+{
+    const nsec wait = CATCH_UP_S * NSEC_PER_S;
+    bool loses_broker = false;
+    for (const struct planned *f = t->faults; t->n_faults && f < t->faults + t->n_faults; f++)
+        loses_broker |= f->victim || is_removal(f);
+    if (trial_is_lenient(t) || !loses_broker || random_chance(r, 0.25))
+        return;
+    for (struct planned *f = t->faults; f < t->faults + t->n_faults; f++)
+        if (is_removal(f)) {
+            f->at = f->until = t->calm + wait;
+        } else if (f->at >= t->calm) {
+            f->at += wait;
+            f->until += wait;
+        }
+    t->probe += wait;
+    t->end += wait;
+}
+
+static void adapt_trial(struct trial *t, struct random *r)
+{
+    lengthen_delay(t, r);
+    let_replicas_catch_up(t, r);
+}
+
 const struct progress_rules kafka_progress = {
     .test = records_flow,
     .types = {&kafka__broker__descriptor, &kafka__led__descriptor, &kafka__appended__descriptor,
@@ -256,5 +288,5 @@ const struct progress_rules kafka_progress = {
     .tolerated = tolerates_minority,
     .has_leader = true,
     .delay_ms = 100,
-    .adapt = lengthen_delay,
+    .adapt = adapt_trial,
 };

@@ -2,6 +2,7 @@
 #include "subjects/twopc/twopc.h"
 
 #include "teller.pb-c.h"
+#include "twopc.pb-c.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -51,6 +52,26 @@ static bool is_available(const struct probe *p, char account)
     return !participants || probe_is_healthy(p, 2 + (uint32_t)(account - 'a') % participants);
 }
 
+static bool has_finished(const struct probe *p, const struct probe_event *vote)
+{
+    uint32_t transaction = ((const Twopc__Voted *)vote->message)->transaction;
+    FOR_EVENTS (e, p, &twopc__finished__descriptor, vote->node, vote->at)
+        if (((const Twopc__Finished *)e->message)->transaction == transaction)
+            return true;
+    return false;
+}
+
+/* With a replicated decision log, the participants must not need the coordinator to end a doubt. */
+static bool doubts_end(struct probe *p)
+{
+    FOR_EVENTS (e, p, &twopc__voted__descriptor, 0, 0) {
+        const Twopc__Voted *vote = (const Twopc__Voted *)e->message;
+        if (vote->vote == TWOPC__CHOICE__YES && probe_is_healthy(p, e->node) && !has_finished(p, e))
+            return probe_fail(p, "n%u was still in doubt about T%u", e->node, vote->transaction);
+    }
+    return true;
+}
+
 /* Moves money around all accounts, so that a lock that was never released blocks a payment. */
 static bool payments_commit(struct probe *p)
 {
@@ -63,6 +84,9 @@ static bool payments_commit(struct probe *p)
         probe_command(p, "set n%u every_ms=0", node);
     FOR_SERVERS (node, p)
         probe_command(p, "set n%u overdraft=true", node);
+    if (!probe_is_healthy(p, 1) && trial_has(p->trial, "keeper=raft") &&
+        !trial_is_lenient(p->trial) && !doubts_end(p))
+        return false;
     for (size_t i = 0; i < sizeof payments / sizeof payments[0]; i++) {
         if (!probe_is_healthy(p, 1) || !is_available(p, payments[i][0]) ||
             !is_available(p, payments[i][2]))
@@ -88,7 +112,7 @@ static void keep_clients_busy(struct trial *t, struct random *r)
 
 static const struct progress_rules progress = {
     .test = payments_commit,
-    .types = {&teller__ends__descriptor},
+    .types = {&teller__ends__descriptor, &twopc__voted__descriptor, &twopc__finished__descriptor},
     .tolerated = tolerates_one,
     .delay_ms = 20,
     .adapt = keep_clients_busy,
