@@ -456,6 +456,7 @@ void check_end(struct check *c, uint64_t end_ns)
     lifetimes_check_end(c->lifetimes);
     checkers_finish(c);
     evidence_downgrade_verdicts(c);
+    excuses_replace_sentences(c);
 }
 
 uint32_t check_findings(const struct check *c, const struct finding **findings)

@@ -19,7 +19,18 @@ const char *verdict_name(enum verdict v); /* For JSON: "proven". */
 const char *verdict_word(enum verdict v);
 const char *checker_word(const char *checker); /* For text. JSON and labs use the name itself. */
 
-enum { FINDING_EVENTS_MAX = 8 };
+enum { FINDING_EVENTS_MAX = 8, FINDING_EXCUSES_MAX = 3 };
+
+/* Something that breaks an invariant's wording, but that the protocol's design allows. */
+struct excuse {
+    const char *one, *many; /* What happened, after a count: "key was lost", "keys were lost". */
+    const char *why;        /* The clause after "because". */
+};
+
+struct excused {
+    const struct excuse *excuse;
+    uint64_t count;
+};
 
 struct finding {
     const char *checker;   /* "heartbeat" */
@@ -31,7 +42,15 @@ struct finding {
     uint32_t n_events;
     uint64_t events[FINDING_EVENTS_MAX]; /* Ordinals that show it, in their order. */
     char sentence[FINDING_SENTENCE_MAX];
+    uint32_t n_excused;
+    struct excused excused[FINDING_EXCUSES_MAX];
 };
+
+const char *excused_what(const struct excused *e);
+/* Writes what was excused and why, or an empty string. */
+void finding_describe_excuses(const struct finding *f, char into[FINDING_SENTENCE_MAX]);
+/* Returns whether that text is the finding's sentence, as it is if nothing else was found. */
+bool finding_states_excuses(const struct finding *f);
 
 /* `name` is CHECKER/INVARIANT. */
 static inline bool finding_is_about(const struct finding *f, const char *name)

@@ -138,6 +138,10 @@ void finding_unknown(struct finding *f, const char *format, ...)
 /* Marks a finding as passed, unless it has already failed or is inconclusive. */
 void finding_proven(struct finding *f, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+/* Counts cases that the invariant's sentence would deny, but that are not violations. The verdict
+ * does not change. `excuse` must be static. */
+void finding_excuse(struct finding *f, const struct excuse *excuse, uint64_t count);
+void excuses_replace_sentences(struct check *c); /* Call this once all verdicts are final. */
 void seconds_print(char *into, size_t size, uint64_t ns); /* Formats a duration, as in "1.204 s". */
 
 void request_save_if_large(struct check *c, const struct entry *e);

@@ -79,6 +79,19 @@ static int exit_code(enum verdict v)
 
 /* --- recordings --- */
 
+static void print_excused_json(const struct finding *f)
+{
+    (void)printf(",\"excused\":[");
+    for (uint32_t i = 0; i < f->n_excused; i++) {
+        (void)printf("%s{\"count\":%" PRIu64 ",\"what\":", i ? "," : "", f->excused[i].count);
+        text_json_print(excused_what(&f->excused[i]));
+        (void)printf(",\"why\":");
+        text_json_print(f->excused[i].excuse->why);
+        (void)printf("}");
+    }
+    (void)printf("]");
+}
+
 static void print_json(const struct check *c, uint64_t entries)
 {
     const struct finding *all;
@@ -96,6 +109,8 @@ static void print_json(const struct check *c, uint64_t entries)
             (void)printf(",\"explanation\":");
             text_json_print(check_explanation(c, f));
         }
+        if (f->n_excused)
+            print_excused_json(f);
         (void)printf(",\"events\":[");
         for (uint32_t k = 0; k < f->n_events; k++)
             (void)printf("%s%" PRIu64, k ? "," : "", f->events[k]);
@@ -146,6 +161,10 @@ static void print_text(const struct check *c, uint64_t entries, const char *path
         for (uint32_t k = 0; k < f->n_events; k++)
             (void)printf("%s e%" PRIu64 "%s", k ? "," : "             shown by", f->events[k],
                          k + 1 == f->n_events ? "\n" : "");
+        if (f->n_excused && !finding_states_excuses(f)) {
+            finding_describe_excuses(f, line);
+            wrap_print(line, (size_t)printf("%-12s ", ""), wrap_width());
+        }
     }
     print_hint(c, path);
     (void)printf("%s, from %" PRIu64 " events\n", verdict_word(check_verdict(c)), entries);

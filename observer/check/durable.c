@@ -41,6 +41,39 @@ static struct store *store_of(struct durable_check *h, uint32_t node)
     return &h->stores[node - 1];
 }
 
+static const char unsynced[] = "the node was not set to sync every write, or its settings changed";
+static const struct excuse unchecked_restart = {"restart may have lost acknowledged writes",
+                                                "restarts may have lost acknowledged writes",
+                                                unsynced};
+static const struct excuse lost_value = {"key had lost its acknowledged value",
+                                         "keys had lost their acknowledged values", unsynced};
+
+/* Accepts any contents after a restart, but remembers the values so that a loss can be reported. */
+static void allow_lost_writes(struct durable_check *h, struct store *s)
+{
+    struct cell *before = must_alloc(s->n_cells + 1, sizeof *before);
+    for (uint32_t key = 0; key < s->n_cells; key++)
+        before[key] = s->cells[key];
+    store_forget(s);
+    for (uint32_t key = 0; key < s->n_cells; key++) {
+        const struct cell *c = &before[key];
+        s->cells[key].earlier = c->ordinal ? c->value : c->earlier;
+        s->cells[key].may_be_lost =
+            !c->open && !c->expires_ns && (c->ordinal ? c->value != VALUE_ANY : c->may_be_lost);
+    }
+    free(before);
+    if (h->seen)
+        finding_excuse(check_find(h->check, "history", "durability"), &unchecked_restart, 1);
+}
+
+/* Call this for a read that no pending write precedes. */
+static void report_lost_value(struct durable_check *h, struct cell *c, uint32_t read)
+{
+    if (c->may_be_lost && !c->ordinal && read != c->earlier)
+        finding_excuse(check_find(h->check, "history", "durability"), &lost_value, 1);
+    c->may_be_lost = false;
+}
+
 /* What a life does not sync, the next one may lack. */
 static void begin_life(struct durable_check *h, const struct entry *e)
 {
@@ -55,7 +88,9 @@ static void begin_life(struct durable_check *h, const struct entry *e)
     bool lost = store->boot != 0 && !store->promises;
     store->promises = promises;
     store->boot = e->boot;
-    if (lost || !promises)
+    if (lost)
+        allow_lost_writes(h, store);
+    else if (!promises)
         store_forget(store);
 }
 
@@ -211,6 +246,8 @@ static bool verify(struct durable_check *h, uint32_t node, uint32_t i, const His
         if (expires_ns && e->head.mono_ns >= expires_ns)
             continue;
         f->judged++;
+        if (i == 0 && step->n == 1 && step->ops[o].kind == OP_GET)
+            report_lost_value(h, store_cell(s, step->ops[o].key), value);
         if (!store_read(h, s, i, o, value)) {
             refute(h, node, step, o, value, e->ordinal);
             return false;

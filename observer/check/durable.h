@@ -45,6 +45,9 @@ struct cell {
     uint32_t boot;    /* The life in which that was. */
     /* The earliest time at which the key may expire, or 0, and the last request that set one. */
     uint64_t expires_ns, expiry_ordinal;
+    /* True if `earlier` was acknowledged before a restart that was allowed to lose it. */
+    bool may_be_lost;
+    uint32_t earlier;
 };
 
 struct store {

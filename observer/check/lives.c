@@ -43,9 +43,14 @@ static void judge(struct lives_check *l, const Orrery__Exit *m, uint64_t ordinal
         return;
     struct finding *f = check_find(l->check, "lives", "survival");
     f->judged++;
-    if (m->because || m->agent_shutdown || s->halted || (m->code == 0 && m->signal == 0) ||
-        s->disk_faulty)
+    if (m->because || m->agent_shutdown || s->halted || (m->code == 0 && m->signal == 0))
         return;
+    if (s->disk_faulty) {
+        static const struct excuse failed_disk = {"process exited", "processes exited",
+                                                  "a disk fault had been injected"};
+        finding_excuse(f, &failed_disk, 1);
+        return;
+    }
     uint64_t events[] = {m->node <= l->n ? l->spawned[m->node - 1] : 0, ordinal};
     const char *words = m->n_words ? m->words[m->n_words - 1] : "";
     if (m->unseen)

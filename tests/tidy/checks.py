@@ -41,6 +41,8 @@ NODE_IN_OBSERVER = {"sim": {"base", "core", "store"}, "agent": {"base", "seal"},
 # asked a node.
 OBSERVER_DOORS = {("observer/viewers/filter.c", "core/pattern.h"), ("observer/timeline/why/why_reasons.c", "core/pattern.h"),
                   ("observer/viewers/source_index.c", "core/pattern.h"), ("observer/viewers/redis_answer.c", "codec/resp.h"),
+                  # An older edition of the protocol loses keys that its checker must excuse.
+                  ("observer/subjects/hashing/check.c", "core/old_bugs.h"),
                   # A broker proposes a metadata record with a Redis command, which its narrator reads.
                   ("observer/subjects/kafka/incidents_metadata.c", "codec/resp.h"),
                   # Incidents quote a client's request and its reply, which are in the Redis protocol.

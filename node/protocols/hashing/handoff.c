@@ -43,7 +43,8 @@ static void start_incoming_stream(struct hashing *node, struct peer *peer, struc
 }
 
 /* Prepares to pull keys from every other node of the previous ring. If one of them has been
- * removed, it may have handed a key to only some of its new owners, so they are asked too. */
+ * removed, it may have handed a key to only some of its new owners, so they are asked too. If it
+ * left orphans, every node is asked. */
 void handoff_reset_incoming(struct hashing *node)
 {
     const struct ring *ring = &node->ring;
@@ -51,7 +52,8 @@ void handoff_reset_incoming(struct hashing *node)
     bool asks_new_owners = node->edition >= 5 && layout_has_removed_node(node, &ring->previous);
     for (uint32_t i = 0; i < node->n_peers; i++) {
         struct peer *peer = &node->peers[i];
-        bool is_source = layout_contains(&ring->previous, peer->node) ||
+        bool is_source = ring->previous.n_removed > 0 ||
+                         layout_contains(&ring->previous, peer->node) ||
                          (asks_new_owners && layout_contains(&ring->current, peer->node));
         peer->in = (struct handoff_stream){.done = !receives || peer->removed ||
                                                    peer->node == node->self || !is_source};
@@ -65,12 +67,18 @@ void handoff_mark_stream_for_restart(struct hashing *node, node_id from)
         peer->in.id = 0;
 }
 
-bool handoff_is_complete(const struct hashing *node)
+/* Returns a peer that has not yet sent all of this node's keys, or NODE_NONE. */
+node_id handoff_find_unfinished_source(const struct hashing *node)
 {
     for (uint32_t i = 0; node->ring.migrating && i < node->n_peers; i++)
         if (!node->peers[i].in.done)
-            return false;
-    return true;
+            return node->peers[i].node;
+    return NODE_NONE;
+}
+
+bool handoff_is_complete(const struct hashing *node)
+{
+    return handoff_find_unfinished_source(node) == NODE_NONE;
 }
 
 /* Returns whether the local state of a key can be trusted. Until its previous owner has sent

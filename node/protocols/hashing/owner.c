@@ -38,6 +38,10 @@ static node_id blocking_previous_owner(const struct hashing *node,
                                        struct hashed_key placed)
 {
     const struct preference_list previous = previous_owners(node, placed);
+    /* No ring says which nodes hold an orphan, so its value is known only once all have sent. */
+    if (request->verb != HASHING__VERB__SET && node->ring.migrating &&
+        layout_orphans_key(&node->ring.previous, placed))
+        return handoff_find_unfinished_source(node);
     if (request->verb != HASHING__VERB__SET && !request->fetch_answered &&
         !handoff_key_has_arrived(node, request->key, placed))
         return previous.nodes[request->fetch_attempts % previous.n];

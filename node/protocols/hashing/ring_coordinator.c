@@ -2,6 +2,8 @@
  * reports. While it is down, the others keep serving requests with the ring that they have. */
 #include "protocols/hashing/state.h"
 
+#include "core/old_bugs.h"
+
 #include <string.h>
 
 /* Returns the ring coordinator, which is the node with the lowest ID that has not been removed.
@@ -96,17 +98,31 @@ void status_receive(struct hashing *node, const Hashing__Here *m, node_id from, 
 /* --- Changing the ring --- */
 
 /* Returns whether every remaining node of both rings has adopted the new ring and received its
- * keys. */
+ * keys. If there are orphans, any node may hold them, so every node is involved. */
 static bool cluster_migration_is_done(const struct hashing *node)
 {
     for (uint32_t i = 0; i < node->n_peers; i++) {
         const struct peer *peer = &node->peers[i];
-        bool involved = layout_contains(&node->ring.current, peer->node) ||
+        bool involved = node->ring.previous.n_removed > 0 ||
+                        layout_contains(&node->ring.current, peer->node) ||
                         layout_contains(&node->ring.previous, peer->node);
         if (involved && !peer->removed && peer->migrated_version != node->ring.version)
             return false;
     }
     return true;
+}
+
+/* Names the removed receivers at the end of a migration, so that no node drops their keys. */
+static void list_removed_receivers(const struct hashing *node, Hashing__Layout *into,
+                                   uint32_t *removed)
+{
+    if (replays_bug(node->edition, BUG_DELETES_LAST_COPY))
+        return;
+    into->removed = removed;
+    into->n_removed = 0;
+    for (size_t i = 0; i < into->n_nodes; i++)
+        if (peer_is_removed(node, into->nodes[i]))
+            removed[into->n_removed++] = into->nodes[i];
 }
 
 /* Builds the ring layout that the settings and the nodes' status reports call for. A node that has
@@ -184,13 +200,14 @@ void coordinator_update_ring(struct hashing *node, struct out *out)
 {
     Hashing__Ring ring;
     Hashing__Layout layout = HASHING__LAYOUT__INIT;
-    uint32_t nodes[NODES_MAX], weights[NODES_MAX];
+    uint32_t nodes[NODES_MAX], weights[NODES_MAX], removed[NODES_MAX];
     bool is_first = node->ring.version == 0 || ring_needs_takeover(node);
     if (find_coordinator(node) != node->self || (is_first && !all_peers_reported(node)))
         return;
     (void)ring_to_message(&node->ring, &ring, out);
     if (node->ring.migrating) {
         ring.before = NULL;
+        list_removed_receivers(node, ring.now, removed);
         if (cluster_migration_is_done(node))
             announce_ring(node, &ring, out);
         return;

@@ -46,6 +46,13 @@ static bool build_placement(struct hashing *node, struct ring_layout *layout)
     return placement_build(&layout->placement, &rule, node->memory);
 }
 
+static void copy_removed_nodes(struct ring_layout *into, const uint32_t *removed, size_t n)
+{
+    into->n_removed = (uint32_t)(n < NODES_MAX ? n : NODES_MAX);
+    for (uint32_t i = 0; i < into->n_removed; i++)
+        into->removed[i] = removed[i];
+}
+
 static bool layout_from_message(struct hashing *node, const Hashing__Layout *m,
                                 struct ring_layout *into)
 {
@@ -66,6 +73,7 @@ static bool layout_from_message(struct hashing *node, const Hashing__Layout *m,
             m->weights[i] == 0 || m->weights[i] > WEIGHT_MAX)
             return false;
     }
+    copy_removed_nodes(into, m->removed, m->n_removed);
     return build_placement(node, into);
 }
 
@@ -81,6 +89,8 @@ static Hashing__Layout *layout_to_message(const struct ring_layout *layout, stru
     m->n_nodes = m->n_weights = layout->n;
     m->nodes = (uint32_t *)(uintptr_t)layout->nodes;
     m->weights = (uint32_t *)(uintptr_t)layout->weights;
+    m->n_removed = layout->n_removed;
+    m->removed = (uint32_t *)(uintptr_t)layout->removed;
     return m;
 }
 
@@ -102,6 +112,18 @@ struct preference_list layout_owners(const struct ring_layout *layout, struct ha
     for (uint32_t i = 0; i < owners.n; i++)
         owners.nodes[i] = layout->nodes[indexes[i]];
     return owners;
+}
+
+/* Returns whether all of the key's owners were removed during the migration to this layout. */
+bool layout_orphans_key(const struct ring_layout *layout, struct hashed_key key)
+{
+    if (layout->n_removed == 0)
+        return false;
+    const struct preference_list owners = layout_owners(layout, key);
+    uint32_t removed = 0;
+    for (uint32_t i = 0; i < layout->n_removed; i++)
+        removed += owners_contain(&owners, layout->removed[i]);
+    return removed >= owners.n;
 }
 
 struct preference_list current_owners(const struct hashing *node, struct hashed_key key)
@@ -182,6 +204,8 @@ static void add_layout_peers(struct hashing *node, const struct ring_layout *lay
 {
     for (uint32_t i = 0; i < layout->n; i++)
         (void)peer_find_or_add(node, layout->nodes[i]);
+    for (uint32_t i = 0; i < layout->n_removed; i++)
+        ring_mark_removed(node, layout->removed[i]);
 }
 
 static void persist_ring(struct hashing *node, struct out *out)
@@ -194,10 +218,12 @@ static void persist_ring(struct hashing *node, struct out *out)
 }
 
 /* Drops the keys that now belong to other nodes. This is safe only after the coordinator has
- * confirmed that every new owner has its keys. */
-static void finish_migration(struct hashing *node, struct out *out)
+ * confirmed that every new owner has its keys or is among the `removed` nodes. */
+static void finish_migration(struct hashing *node, const uint32_t *removed, size_t n_removed,
+                             struct out *out)
 {
     Hashing__Settled event = HASHING__SETTLED__INIT;
+    copy_removed_nodes(&node->ring.current, removed, n_removed);
     store_drop_unowned_keys(node, &node->ring.current, out);
     node->ring.migrating = false;
     placement_free(&node->ring.previous.placement, node->memory);
@@ -216,9 +242,10 @@ static void finish_migration(struct hashing *node, struct out *out)
 static void adopt_ring(struct hashing *node, struct ring *r, struct out *out)
 {
     bool was_on_ring = node->ring.version && layout_contains(&node->ring.current, node->self);
+    const struct ring_layout *settled = r->migrating ? &r->previous : &r->current;
     if (node->ring.migrating)
-        finish_migration(node, out);
-    store_drop_unowned_keys(node, r->migrating ? &r->previous : &r->current, out);
+        finish_migration(node, settled->removed, settled->n_removed, out);
+    store_drop_unowned_keys(node, settled, out);
     free_layouts(node, &node->ring);
     node->ring = *r;
     add_layout_peers(node, &node->ring.current);
@@ -238,8 +265,8 @@ bool ring_handle_announcement(struct hashing *node, const Hashing__Ring *m, stru
 {
     struct ring r;
     bool same = m->number == node->ring.version && m->keeper == node->ring.coordinator;
-    if (same && node->ring.migrating && !m->before)
-        finish_migration(node, out);
+    if (same && node->ring.migrating && m->now && !m->before)
+        finish_migration(node, m->now->removed, m->now->n_removed, out);
     if (m->number < node->ring.version ||
         (m->number == node->ring.version && m->keeper <= node->ring.coordinator))
         return true;

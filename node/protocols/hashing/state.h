@@ -42,6 +42,10 @@ struct ring_layout {
     uint32_t n;
     uint32_t nodes[NODES_MAX]; /* The IDs of the nodes on the ring, in ascending order. */
     uint32_t weights[NODES_MAX];
+    /* The nodes that were removed while keys were migrating to this layout. A key that has no other
+     * owner is an orphan. It stays on its earlier owners until the next migration moves it. */
+    uint32_t removed[NODES_MAX];
+    uint32_t n_removed;
     struct placement placement;
 };
 
@@ -190,6 +194,7 @@ bool peer_is_removed(const struct hashing *node, node_id id);
 bool layout_contains(const struct ring_layout *layout, node_id id);
 bool layout_has_removed_node(const struct hashing *node, const struct ring_layout *layout);
 struct preference_list layout_owners(const struct ring_layout *layout, struct hashed_key key);
+bool layout_orphans_key(const struct ring_layout *layout, struct hashed_key key);
 struct preference_list current_owners(const struct hashing *node, struct hashed_key key);
 struct preference_list previous_owners(const struct hashing *node, struct hashed_key key);
 bool owners_contain(const struct preference_list *owners, node_id id);
@@ -240,6 +245,7 @@ void store_snapshot_if_needed(struct hashing *node, struct out *out);
 /* Implemented in handoff.c. */
 void handoff_reset_incoming(struct hashing *node);
 void handoff_mark_stream_for_restart(struct hashing *node, node_id from);
+node_id handoff_find_unfinished_source(const struct hashing *node);
 bool handoff_is_complete(const struct hashing *node);
 bool handoff_key_has_arrived(const struct hashing *node, struct bytes key,
                              struct hashed_key placed);

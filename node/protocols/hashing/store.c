@@ -171,11 +171,14 @@ static bool should_purge(const struct hashing *node, const struct ring_layout *l
                          const struct stored_value *stored)
 {
     const struct preference_list owners = layout_owners(layout, stored->placed);
-    return !owners_contain(&owners, node->self) || stored->flags == STORED_TOMBSTONE;
+    if (stored->flags == STORED_TOMBSTONE)
+        return true;
+    return !owners_contain(&owners, node->self) && !layout_orphans_key(layout, stored->placed);
 }
 
 /* Drops the keys that this node does not own in `layout`, and fully replicated tombstones. A
- * leftover value would be stale if its key later returned to this node. */
+ * leftover value would be stale if its key later returned to this node. Orphans stay, because this
+ * may be their last copy. */
 void store_drop_unowned_keys(struct hashing *node, const struct ring_layout *layout,
                              struct out *out)
 {

@@ -111,18 +111,19 @@ static void print_json(const char *file, int code, const struct buf *output, str
     buf_free(&line);
 }
 
-/* Prints the file's verdict, followed by the checks that did not pass. */
+/* Prints the file's verdict, followed by the checks that did not pass or that excused something. */
 static void print_text(const char *file, int code, const struct buf *output, struct bytes why)
 {
     static const char *const words[CODES] = {"passed", "failed", "not read", "inconclusive"};
-    static const char proven[] = "passed ";
+    static const char proven[] = "passed ", excused[] = "which is excused";
     printf("%-12s %s%s%.*s\n", words[code], cli_clean(file), why.len ? ": " : "", (int)why.len,
            (const char *)why.base);
     const char *at = (const char *)output->base, *end = at + output->len;
-    while (code != EXIT_DONE && at < end) {
+    while (at < end) {
         const char *next = memchr(at, '\n', (size_t)(end - at));
         next = next ? next + 1 : end;
-        if (strncmp(at, proven, sizeof proven - 1) != 0)
+        if ((code != EXIT_DONE && strncmp(at, proven, sizeof proven - 1) != 0) ||
+            memmem(at, (size_t)(next - at), excused, sizeof excused - 1))
             printf("    %.*s%s", (int)(next - at), at, next == end ? "\n" : "");
         at = next;
     }

@@ -43,7 +43,8 @@ struct exercise_run {
 
 struct check_run { /* An invariant. */
     Orrery__CheckResult result;
-    bool refuted_live; /* By what has happened so far. */
+    bool has_exception; /* The sentence says what the checker has excused. */
+    bool refuted_live;  /* By what has happened so far. */
     uint32_t n_events;
     uint64_t events[FINDING_EVENTS_MAX];
     char sentence[FINDING_SENTENCE_MAX];

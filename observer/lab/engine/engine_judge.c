@@ -25,6 +25,7 @@ static void take_finding(struct lab_engine *e, struct check_run *run, const stru
     if (run->result == ORRERY__CHECK_RESULT__CHECK_REFUTED)
         return; /* A later look may see less. */
     run->result = results[f->verdict];
+    run->has_exception = finding_states_excuses(f) && *f->sentence;
     run->n_events = f->n_events;
     memcpy(run->events, f->events, sizeof run->events);
     snprintf(run->sentence, sizeof run->sentence, "%s", f->sentence);

@@ -85,9 +85,13 @@ static Orrery__CheckState *invariant_state(const struct lab_engine *e, size_t i)
     const struct check_run *run = &e->checks[i];
     Orrery__CheckState *s = must_alloc(1, sizeof *s);
     orrery__check_state__init(s);
-    s->text = must_copy(e->lab->invariants[i]->text);
+    struct buf text = {0};
+    buf_printf(&text, "%s%s%s%c", e->lab->invariants[i]->text,
+               run->has_exception ? ". Exception: " : "", run->has_exception ? run->sentence : "",
+               0);
+    s->text = (char *)text.base;
     s->result = run->result;
-    s->sentence = must_copy(run->sentence);
+    s->sentence = must_copy(run->has_exception ? "" : run->sentence);
     put_events(&s->events, &s->n_events, run->events, run->n_events);
     return s;
 }

@@ -117,9 +117,15 @@ static void check_reply_availability(struct cap_check *c, const struct entry *e,
         return;
     struct pending_request asked = r->open[i];
     r->open[i] = r->open[--r->n_open];
-    if (!r->always)
+    if (!r->always && !refused)
         return;
     struct finding *f = check_find(c->check, "cap", "available");
+    if (!r->always) {
+        static const struct excuse consistent = {"request was rejected", "requests were rejected",
+                                                 "the replica was set to prefer consistency"};
+        finding_excuse(f, &consistent, 1);
+        return;
+    }
     f->judged++;
     if (refused)
         finding_refute(f, (uint64_t[]){asked.event, e->ordinal}, 2,

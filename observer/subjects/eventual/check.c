@@ -465,8 +465,11 @@ static const struct invariant invariants[] = {
 static void finish_checks(void *checker)
 {
     struct eventual_check *c = checker;
-    if (c->seen)
-        eventual_check_delivery(c);
+    if (!c->seen)
+        return;
+    eventual_check_delivery(c);
+    if (!check_has_given_up(c->check, &eventual_checker))
+        eventual_excuse_stranded_updates(c);
 }
 
 const struct checker eventual_checker = {

@@ -139,6 +139,7 @@ const struct reported_state *eventual_reported_state(const struct key_model *k, 
 bool eventual_is_last_writer_wins(Eventual__Kind kind);
 /* After a long quiet period, checks that the running replicas have received the same updates. */
 void eventual_check_delivery(struct eventual_check *c);
+void eventual_excuse_stranded_updates(struct eventual_check *c); /* Call this once, at the end. */
 
 /* The functions below are defined in check_session.c. */
 void eventual_on_session_reply(struct eventual_check *c, const struct entry *e,

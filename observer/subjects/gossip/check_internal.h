@@ -58,6 +58,7 @@ struct tracked_rumor {
     uint32_t number;
     uint64_t ordinal;
     uint64_t published_at;
+    bool excused; /* True once the rumor has been reported as lost. */
     /* One bit per node, set if the node has received this rumor since its latest start. */
     uint8_t heard[NODES_TRACKED / 8];
 };

@@ -188,14 +188,20 @@ static bool is_outside_seen_window(const struct gossip_check *g, const struct tr
     return false;
 }
 
-static void check_rumor_delivery(struct gossip_check *g, const struct tracked_rumor *p, uint32_t n)
+static void check_rumor_delivery(struct gossip_check *g, struct tracked_rumor *p, uint32_t n)
 {
+    static const struct excuse lost = {"update is missing from every active member",
+                                       "updates are missing from every active member",
+                                       "every node that had a copy has stopped, restarted or left"};
     uint32_t knows = 0;
     for (uint32_t i = 1; i <= n && !knows; i++)
         knows = is_active_member(g, i) && rumor_has_reached(p, i) ? i : 0;
-    if (!knows)
-        return;
     struct finding *f = check_find(g->check, "gossip", "news");
+    if (!knows) {
+        finding_excuse(f, &lost, !p->excused);
+        p->excused = true;
+        return;
+    }
     for (uint32_t i = 1; i <= n; i++) {
         if (!is_active_member(g, i) || g->nodes[i].group != g->nodes[knows].group)
             continue;

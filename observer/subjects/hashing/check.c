@@ -3,6 +3,7 @@
 #include "subjects/hashing/check_internal.h"
 
 #include "base/must.h"
+#include "core/old_bugs.h"
 #include "subjects/hashing/hashing.h"
 
 #include <stdio.h>
@@ -35,6 +36,9 @@ static struct hashing_reads *read_history_for_node(struct hashing_check *c, uint
 static void check_for_stale_read(struct hashing_check *c, const struct entry *e,
                                  const Hashing__Answered *m)
 {
+    static const struct excuse lost_write = {"read missed an earlier write",
+                                             "reads missed earlier writes",
+                                             "every owner had been removed permanently"};
     struct hashing_verdict v =
         hashing_reads_on_reply(read_history_for_node(c, e->node), e->node, m,
                                c->nodes[e->node].copies == 1, c->check->now, e->ordinal);
@@ -42,7 +46,12 @@ static void check_for_stale_read(struct hashing_check *c, const struct entry *e,
         return;
     struct finding *f = check_find(c->check, "hashing", "reads");
     f->judged++;
-    if (v.missed && !(m->absent && hashing_all_holders_removed(c, e->node, m->key, v.event)))
+    if (!v.missed)
+        return;
+    if (hashing_was_reverted(c, e->node, m->key, v.event) ||
+        (m->absent && hashing_all_holders_removed(c, e->node, m->key, v.event)))
+        finding_excuse(f, &lost_write, 1);
+    else
         finding_refute(f, (uint64_t[]){v.event, e->ordinal}, 2,
                        "n%u read %s for %.*s, although a newer value had already been %s", e->node,
                        m->absent ? "nothing" : "a value", (int)(m->key.len < 40 ? m->key.len : 40),
@@ -72,6 +81,7 @@ static void dispatch_trace(struct hashing_check *c, const struct entry *e, int t
     } else if (trace == DROPPED) {
         hashing_on_keys_dropped(c, e, (const Hashing__Dropped *)m);
     } else if (trace == ASKED) {
+        hashing_on_request(c, e->node, (const Hashing__Asked *)m);
         hashing_reads_on_request(read_history_for_node(c, e->node), e->node,
                                  (const Hashing__Asked *)m, c->check->now);
     } else if (trace == ANSWERED) {
@@ -126,6 +136,7 @@ static void on_node_start(struct hashing_check *c, uint32_t node)
     if (!n->started) /* Look up the node's cluster only once, because its member list can change. */
         n->store = find_or_add_store(c, members ? all[0] : node);
     n->started = true;
+    n->drops_last_copies = replays_bug(w->start->edition, BUG_DELETES_LAST_COPY);
     n->number = n->settled = 0;
     hashing_reads_drop_pending(read_history_for_node(c, node), node);
     hashing_forget_node_keys(c, node);
@@ -181,8 +192,11 @@ static const struct invariant invariants[] = {
 static void finish_checks(void *checker)
 {
     struct hashing_check *c = checker;
-    for (uint32_t i = 0; i < c->n_stores; i++)
+    for (uint32_t i = 0; i < c->n_stores; i++) {
         hashing_check_placement(c, i);
+        if (!c->blind[0])
+            hashing_count_lost_keys(c, i);
+    }
     for (uint32_t i = 0; c->n_stores > 0 && c->blind[0] && invariants[i].name; i++)
         finding_unknown(check_find(c->check, "hashing", invariants[i].name), "%s", c->blind);
 }

@@ -19,9 +19,16 @@ struct key_model {
     bool rewritten;        /* A remaining node has executed a write since then. */
     uint64_t restored;     /* The acknowledgment that last ended a forfeit. */
     uint32_t written_ring; /* The version of the ring under which it was last written. */
-    bool unacknowledged;   /* No client knows of the write that created the key. */
-    uint64_t event;        /* The latest event about the key. */
-    uint64_t at;           /* When the key was last stored or deleted. */
+    bool counted_lost;     /* The verdict has reported that the key is gone. */
+    nodes servers;         /* The nodes that have answered a request for the key. */
+    /* Answers up to this event may have come from owners that were removed during a migration. The
+     * key then returned to the value that its previous owners had. */
+    uint64_t reverted;
+    nodes asked;   /* The owners at the time of the latest request. */
+    nodes writers; /* The owners that stored the latest acknowledged write, until it migrates. */
+    bool unacknowledged; /* No client knows of the write that created the key. */
+    uint64_t event;      /* The latest event about the key. */
+    uint64_t at;         /* When the key was last stored or deleted. */
 };
 
 struct store_model { /* One cluster, identified by its first node. */
@@ -30,6 +37,7 @@ struct store_model { /* One cluster, identified by its first node. */
     struct key_model *keys;
     uint32_t keys_cap;
     struct hashing_reads reads;
+    nodes abandoned; /* The nodes that were removed while keys were migrating to them. */
 };
 
 struct node_model {
@@ -42,6 +50,7 @@ struct node_model {
     nodes now, before; /* The members of the current ring and the previous one. */
     /* True if the latest ring change may move keys only to joining nodes or from leaving nodes. */
     bool same_rule;
+    bool drops_last_copies; /* The node runs an edition with BUG_DELETES_LAST_COPY. */
     uint32_t copies;
     /* The number of virtual nodes per node if the layout is a ring with equal weights, and
      * otherwise 0. */
@@ -64,12 +73,18 @@ void hashing_on_ring_change(struct hashing_check *c, uint32_t node, const Hashin
 void hashing_on_keys_stored(struct hashing_check *c, const struct entry *e, const Hashing__Kept *m);
 void hashing_on_keys_dropped(struct hashing_check *c, const struct entry *e,
                              const Hashing__Dropped *m);
+void hashing_on_request(struct hashing_check *c, uint32_t node, const Hashing__Asked *m);
 void hashing_on_reply(struct hashing_check *c, const struct entry *e, const Hashing__Answered *m);
 /* Records that a restarted node holds no keys until it recovers them from disk. */
 void hashing_forget_node_keys(struct hashing_check *c, uint32_t node);
 /* Returns whether the user has removed every node that stored the key after event `written`. */
 bool hashing_all_holders_removed(struct hashing_check *c, uint32_t node, ProtobufCBinaryData key,
                                  uint64_t written);
+/* Returns whether a migration that lost its receivers may have undone the answer in `event`. */
+bool hashing_was_reverted(struct hashing_check *c, uint32_t node, ProtobufCBinaryData key,
+                          uint64_t event);
+/* Reports the keys that only removed nodes still store. */
+void hashing_count_lost_keys(struct hashing_check *c, uint32_t store);
 void hashing_check_placement(struct hashing_check *c, uint32_t store);
 
 #endif

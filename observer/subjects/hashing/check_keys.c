@@ -38,13 +38,18 @@ static nodes removed_nodes(const struct hashing_check *c, uint32_t store)
 
 /* --- Rings --- */
 
-static nodes layout_node_mask(const struct store_model *s, const Hashing__Layout *l)
+static nodes mask_of(const struct store_model *s, const uint32_t *ids, size_t n)
 {
     nodes all = 0;
-    for (size_t i = 0; l && i < l->n_nodes; i++)
-        if (l->nodes[i] - s->first < HASHING_STORE_NODES)
-            all |= (nodes)1 << (l->nodes[i] - s->first);
+    for (size_t i = 0; i < n; i++)
+        if (ids[i] - s->first < HASHING_STORE_NODES)
+            all |= (nodes)1 << (ids[i] - s->first);
     return all;
+}
+
+static nodes layout_node_mask(const struct store_model *s, const Hashing__Layout *l)
+{
+    return l ? mask_of(s, l->nodes, l->n_nodes) : 0;
 }
 
 static bool has_equal_weights(const Hashing__Layout *l)
@@ -57,20 +62,41 @@ static bool has_equal_weights(const Hashing__Layout *l)
 
 static bool guarantees_minimal_movement(const Hashing__Layout *now, const Hashing__Layout *before)
 {
-    return before && now->way == before->way && now->points == before->points &&
-           now->copies == before->copies &&
+    return before && !before->n_removed && now->way == before->way &&
+           now->points == before->points && now->copies == before->copies &&
            (now->way == HASHING__WAY__RING || now->way == HASHING__WAY__RENDEZVOUS) &&
            has_equal_weights(now) && has_equal_weights(before) &&
            now->weights[0] == before->weights[0];
 }
 
+/* Notes the keys whose latest writes may have reached only the removed nodes of a layout. */
+static void note_abandoned_migration(struct hashing_check *c, struct store_model *s,
+                                     const Hashing__Layout *l)
+{
+    static const struct excuse lost_write = {
+        "key lost its latest write", "keys lost their latest writes",
+        "the new owners were removed during a migration, which left the older value"};
+    nodes removed = l ? mask_of(s, l->removed, l->n_removed) : 0;
+    if (!(removed & ~s->abandoned) || (l->n_removed < l->copies && l->n_removed < l->n_nodes))
+        return;
+    s->abandoned |= removed;
+    for (uint32_t i = 1; i < s->names.n && i < s->keys_cap; i++) {
+        struct key_model *k = &s->keys[i];
+        if (k->servers & removed)
+            k->reverted = c->check->ordinal;
+        if (k->writers && !(k->writers & ~removed) && (k->had & ~s->abandoned))
+            finding_excuse(check_find(c->check, "hashing", "lost"), &lost_write, 1);
+    }
+}
+
 void hashing_on_ring_change(struct hashing_check *c, uint32_t node, const Hashing__Follows *m)
 {
     struct node_model *n = &c->nodes[node];
-    const struct store_model *s = &c->stores[n->store];
+    struct store_model *s = &c->stores[n->store];
     const Hashing__Layout *now = m->ring ? m->ring->now : NULL;
     if (!now || now->n_weights != now->n_nodes || now->n_nodes == 0)
         return;
+    note_abandoned_migration(c, s, m->ring->before);
     n->number = m->ring->number;
     n->settled = m->ring->before ? n->settled : n->number;
     n->now = layout_node_mask(s, now);
@@ -126,22 +152,44 @@ static void note_removals(struct key_model *k, nodes removed, uint32_t copies)
     k->forfeited |= gone && (!(k->holders & ~removed) || count_nodes(gone) >= replicas);
 }
 
+static void count_if_lost(struct hashing_check *c, struct key_model *k, nodes removed)
+{
+    static const struct excuse removed_owners = {"key was lost", "keys were lost",
+                                                 "every owner had been removed permanently"};
+    if (k->counted_lost || k->deleted || (k->had & ~removed) || !(k->had || k->forfeited))
+        return;
+    k->counted_lost = true;
+    finding_excuse(check_find(c->check, "hashing", "lost"), &removed_owners, 1);
+}
+
+void hashing_count_lost_keys(struct hashing_check *c, uint32_t store)
+{
+    struct store_model *s = &c->stores[store];
+    nodes removed = removed_nodes(c, store);
+    for (uint32_t i = 1; i < s->names.n && i < s->keys_cap; i++)
+        count_if_lost(c, &s->keys[i], removed);
+}
+
 void hashing_on_keys_stored(struct hashing_check *c, const struct entry *e, const Hashing__Kept *m)
 {
     nodes removed = removed_nodes(c, c->nodes[e->node].store);
     for (size_t i = 0; i < m->n_held; i++) {
         struct key_model *k = find_or_add_key(c, e->node, m->held[i]->key);
         if (m->why == HASHING__WHY__WRITTEN) {
+            count_if_lost(c, k, removed);
             note_removals(k, removed, c->nodes[e->node].copies);
             k->rewritten = k->forfeited;
             k->written_ring = c->nodes[e->node].number;
         }
         if (m->why != HASHING__WHY__FOUND || !k->copies)
             k->copies = c->nodes[e->node].copies;
-        if (m->why == HASHING__WHY__MOVED)
+        if (m->why == HASHING__WHY__MOVED) {
             check_minimal_movement(c, e, k, m->held[i]);
+            k->writers = 0;
+        }
         k->unacknowledged =
             m->why == HASHING__WHY__WRITTEN && (k->unacknowledged || k->deleted || !k->event);
+        k->counted_lost = false;
         k->holders |= hashing_node_bit(c, e->node);
         k->had |= hashing_node_bit(c, e->node);
         /* A stored key no longer counts as deleted. The exception is a key recovered from disk,
@@ -152,33 +200,48 @@ void hashing_on_keys_stored(struct hashing_check *c, const struct entry *e, cons
     }
 }
 
-/* Returns whether a key's owners on this node's ring may all have been removed. */
-static bool may_lack_new_owners(const struct hashing_check *c, const struct node_model *n)
+/* Returns whether a previous owner may drop a key although its new owners have all been removed.
+ * That is correct only if they had received the key, and were removed after the migration. */
+static bool may_drop_last_copy(const struct node_model *n, const struct key_model *k, nodes removed)
 {
-    return n->now && count_nodes(n->now & removed_nodes(c, n->store)) >= n->copies;
+    return n->now && count_nodes(n->now & removed) >= n->copies &&
+           (n->drops_last_copies || (k->had & n->now & removed));
 }
 
 void hashing_on_keys_dropped(struct hashing_check *c, const struct entry *e,
                              const Hashing__Dropped *m)
 {
     const struct node_model *n = &c->nodes[e->node];
-    bool orphaned = !m->deleted && may_lack_new_owners(c, n);
+    nodes removed = removed_nodes(c, n->store);
     for (size_t i = 0; i < m->n_held; i++) {
         struct key_model *k = find_or_add_key(c, e->node, m->held[i]->key);
         k->holders &= ~hashing_node_bit(c, e->node);
         k->had &= ~hashing_node_bit(c, e->node);
         k->deleted |= m->deleted;
-        k->forfeited |= orphaned && !(k->had & n->now) && k->written_ring != n->number;
+        k->forfeited |= !m->deleted && may_drop_last_copy(n, k, removed) && !(k->had & n->now) &&
+                        k->written_ring != n->number;
         k->event = e->ordinal;
         k->at = m->deleted ? c->check->now : k->at;
     }
 }
 
+void hashing_on_request(struct hashing_check *c, uint32_t node, const Hashing__Asked *m)
+{
+    find_or_add_key(c, node, m->key)->asked =
+        mask_of(&c->stores[c->nodes[node].store], m->owners, m->n_owners);
+}
+
 void hashing_on_reply(struct hashing_check *c, const struct entry *e, const Hashing__Answered *m)
 {
+    struct key_model *k = find_or_add_key(c, e->node, m->key);
+    nodes server = mask_of(&c->stores[c->nodes[e->node].store], &m->by, 1);
+    k->servers |= server;
+    if (server & c->stores[c->nodes[e->node].store].abandoned)
+        k->reverted = e->ordinal; /* The answer was still on its way. */
     if (m->absent)
         return;
-    struct key_model *k = find_or_add_key(c, e->node, m->key);
+    if (m->verb != HASHING__VERB__GET)
+        k->writers = k->asked & server ? k->asked : server;
     k->unacknowledged = false;
     if (!k->rewritten || m->verb != HASHING__VERB__SET || !m->by || m->by > c->check->n ||
         check_witness(c->check, m->by)->removed)
@@ -201,15 +264,22 @@ bool hashing_all_holders_removed(struct hashing_check *c, uint32_t node, Protobu
                                  uint64_t written)
 {
     struct key_model *k = find_or_add_key(c, node, key);
-    note_removals(k, removed_nodes(c, c->nodes[node].store), c->nodes[node].copies);
+    nodes removed = removed_nodes(c, c->nodes[node].store);
+    note_removals(k, removed, c->nodes[node].copies);
     /* A previous owner that has left the ring may not have dropped such a key yet. */
     for (uint32_t i = 1; i <= c->check->n && i <= HASHING_NODES_TRACKED; i++) {
         const struct node_model *holder = &c->nodes[i];
         if (holder->started && holder->store == c->nodes[node].store &&
             (k->had & hashing_node_bit(c, i)) && !(k->had & holder->now))
-            k->forfeited |= may_lack_new_owners(c, holder);
+            k->forfeited |= may_drop_last_copy(holder, k, removed);
     }
     return k->forfeited || written < k->restored;
+}
+
+bool hashing_was_reverted(struct hashing_check *c, uint32_t node, ProtobufCBinaryData key,
+                          uint64_t event)
+{
+    return event <= find_or_add_key(c, node, key)->reverted;
 }
 
 /* --- After rebalancing --- */

@@ -217,8 +217,13 @@ void heartbeat_judge_suspicion(struct heartbeat_check *h, uint32_t node, uint32_
     uint64_t now = h->check->now;
     if (since == NS_NEVER || held_up(h, node) || held_up(h, peer) ||
         now - since <
-            memory_ns(r) + r->dead_after_ns * (heartbeat_pair(h, node, peer)->heard ? 0 : 1))
+            memory_ns(r) + r->dead_after_ns * (heartbeat_pair(h, node, peer)->heard ? 0 : 1)) {
+        static const struct excuse disturbed = {
+            "suspicion of a live node occurred", "suspicions of live nodes occurred",
+            "a fault, a stall or a recent start or change may have delayed the heartbeats"};
+        finding_excuse(f, &disturbed, check_witness(h->check, peer)->alive);
         return;
+    }
     f->judged++;
     char at[32];
     char quiet[32];

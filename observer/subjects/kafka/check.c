@@ -27,6 +27,7 @@ static void free_partition(struct partition_model *s)
         free(log);
     }
     free(s->table.rows);
+    free(s->acked_ranges);
     free(s->sent);
     free(s->found);
     free(s->stored);
@@ -275,7 +276,7 @@ static void on_producer_ack(struct kafka_check *c, const struct entry *e,
     if (m->acks == -1 && m->offset >= 0 && e->node < c->n_clients && c->clients[e->node].topic)
         kafka_on_acked_by_all(
             c, e, kafka_find_or_add_partition(c, c->clients[e->node].topic, m->partition),
-            m->offset + (int64_t)m->n_numbers);
+            m->offset, m->offset + (int64_t)m->n_numbers);
 }
 
 static void on_marker(struct kafka_check *c, const struct entry *e, const Kafka__Marker *m)
@@ -376,6 +377,8 @@ static void on_event(void *checker, const struct entry *e, int trace)
         kafka_flag_possible_data_loss(c);
     else if (e->head.body == ORRERY__EVENT__BODY_START)
         on_node_start(c, e->node);
+    else if (e->head.body == ORRERY__EVENT__BODY_VIEW)
+        kafka_read_log_ends(c, e);
     else if (trace >= 0)
         on_trace(c, e, trace);
 }
@@ -383,6 +386,7 @@ static void on_event(void *checker, const struct entry *e, int trace)
 static void finish_checks(void *checker)
 {
     kafka_check_external_keys(checker);
+    kafka_excuse_unknown_log_ends(checker);
 }
 
 static const struct invariant invariants[] = {

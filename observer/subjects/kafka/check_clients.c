@@ -150,7 +150,7 @@ void kafka_check_consumers_agree(struct kafka_check *c, const struct entry *e,
     struct partition_model *s =
         kafka_find_or_add_partition(c, c->clients[e->node].topic, m->partition);
     /* A consumer may still be processing the records of a deleted topic with the same name. */
-    if (s->power_loss || kafka_was_topic_deleted(c, s->topic))
+    if (kafka_was_topic_deleted(c, s->topic) || kafka_skips_check(c, "readers", s->power_loss))
         return;
     uint64_t hash = hash_bytes(hash_bytes(m->no_key ? 1 : 0, from_protobuf_bytes(m->key)),
                                from_protobuf_bytes(m->value));

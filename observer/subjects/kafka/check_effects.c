@@ -137,8 +137,7 @@ void kafka_track_uncommitted_result(struct kafka_check *c, const struct entry *e
 
 /* --- Commits and aborts --- */
 
-/* Returns whether any partition may have lost acknowledged records in a power failure. */
-static bool any_power_loss(const struct kafka_check *c)
+bool kafka_any_power_loss(const struct kafka_check *c)
 {
     for (uint32_t i = 0; i < c->n_partitions; i++)
         if (c->partitions[i]->power_loss)
@@ -183,7 +182,7 @@ static void check_committed_result(struct kafka_check *c, const struct open_resu
 void kafka_resolve_open_results(struct kafka_check *c, const struct partition_model *s,
                                 const Kafka__Marker *m)
 {
-    bool counts = m->committed && !any_power_loss(c);
+    bool after_loss = kafka_any_power_loss(c);
     uint32_t kept = 0;
     for (uint32_t i = 0; i < c->n_open; i++) {
         const struct open_result r = c->open[i];
@@ -192,7 +191,7 @@ void kafka_resolve_open_results(struct kafka_check *c, const struct partition_mo
             continue;
         }
         r.pipeline->effects[r.input_offset].open--;
-        if (counts)
+        if (m->committed && !kafka_skips_check(c, "results", after_loss))
             check_committed_result(c, &r);
     }
     c->n_open = kept;

@@ -228,11 +228,6 @@ static struct processing_guarantee combined_guarantee(const struct kafka_check *
         p.all = p.all && by->all;
         p.needs_read_committed = p.needs_read_committed || (by->once && by->all);
     }
-    /* Expect no guarantee after a power failure, which can lose committed offsets and transaction
-     * outcomes. */
-    for (uint32_t i = 0; i < c->n_partitions; i++)
-        if (c->partitions[i]->power_loss)
-            p.once = p.all = false;
     return p;
 }
 
@@ -264,11 +259,16 @@ static void check_processing_guarantee(struct kafka_check *c, const struct entry
     if (sscanf(key, "%" SCNu32 "/%" SCNd64, &partition, &offset) != 2 ||
         (guarantee.needs_read_committed && !reader->read_committed))
         return;
+    if (kafka_skips_check(c, "results", s->power_loss))
+        return;
     struct worker_pipeline *w = find_or_add_pipeline(c, s->topic, partition);
     struct result *r = find_or_add_result(w, offset);
     if (!r)
         return;
     struct finding *f = kafka_count_check(c, "results");
+    /* A power failure can also lose committed offsets and transaction outcomes. */
+    if (kafka_skips_check(c, "results", kafka_any_power_loss(c)))
+        return;
     if (guarantee.once && !r->may_repeat && r->position && r->position != place)
         finding_refute(f, (uint64_t[]){r->read, e->ordinal}, 2,
                        "the result of record %" PRId64 " of partition %u appears twice in %s",
@@ -301,9 +301,9 @@ void kafka_check_consumed_record(struct kafka_check *c, const struct entry *e,
     if (!reader || !reader->topic)
         return;
     struct partition_model *s = kafka_find_or_add_partition(c, reader->topic, m->partition);
-    if (s->power_loss || s->compacted)
+    if (s->compacted)
         return;
-    if (reader->read_committed)
+    if (reader->read_committed && !kafka_skips_check(c, "committed", s->power_loss))
         check_read_committed(c, e, s, m);
     check_processing_guarantee(c, e, s, m);
 }

@@ -133,7 +133,7 @@ void kafka_check_assignment(struct kafka_check *c, const struct entry *e, const 
             find_or_add_group_partition(c, g, m->topic, (uint32_t)m->partitions[i]);
         struct finding *f = kafka_count_check(c, "owners");
         if (s->owner && s->generation == m->generation && strcmp(s->owner, m->member) != 0 &&
-            !offsets_may_be_lost(c))
+            !kafka_skips_check(c, "owners", offsets_may_be_lost(c)))
             finding_refute(f, (uint64_t[]){s->assign_event, e->ordinal}, 2,
                            "generation %d of group %s assigns %s/%d to two members", m->generation,
                            m->group, m->topic, m->partitions[i]);
@@ -189,7 +189,9 @@ void kafka_check_offset_commit(struct kafka_check *c, const struct entry *e,
 {
     struct group *g = find_or_add_group(c, m->group);
     struct group_partition *s = find_or_add_group_partition(c, g, m->topic, (uint32_t)m->partition);
-    bool checkable = !g->external && !s->partition->power_loss && !offsets_may_be_lost(c);
+    bool checkable =
+        !g->external &&
+        !kafka_skips_check(c, "bookmarks", s->partition->power_loss || offsets_may_be_lost(c));
     if (!has_assignments(g)) {
         on_offset_reset(c, s, m, checkable);
     } else if (checkable) {
@@ -253,8 +255,8 @@ void kafka_check_resume_offset(struct kafka_check *c, const struct entry *e,
     s->repeated_until = m->offset >= s->committed ? s->done : 0;
     if (!m->bookmark) {
         s->committed = m->offset < s->committed ? m->offset : s->committed;
-    } else if (!s->group->external && !s->partition->power_loss && !s->partition->compacted &&
-               !s->partition->aborted) {
+    } else if (!s->group->external && !s->partition->compacted && !s->partition->aborted &&
+               !kafka_skips_check(c, "left-out", s->partition->power_loss)) {
         struct finding *f = kafka_count_check(c, "left-out");
         uint64_t record = find_skipped_record(s, m->offset, &offset);
         if (record)

@@ -38,6 +38,10 @@ struct acked_prefix {
     uint64_t at;
 };
 
+struct offset_range {
+    int64_t from, end;
+};
+
 struct sequenced_batch { /* An idempotent producer's batch in the leader's log. */
     int64_t offset;
     int64_t producer;
@@ -95,6 +99,10 @@ struct partition_model {
     struct replica_model *replicas;
     struct table_log table;
     struct acked_prefix acked;
+    struct offset_range *acked_ranges; /* The records that were acknowledged with acks=all. */
+    uint32_t n_acked_ranges, acked_ranges_cap;
+    /* True if the leader may have lost some of them, and has not yet shown where its log ends. */
+    bool awaits_log_end;
     /* Recent acknowledgments to producers, whatever their `acks` setting. The index is the end
      * offset modulo ACKS_MAX. */
     struct acked_prefix acks[ACKS_MAX];
@@ -195,9 +203,9 @@ void kafka_on_append(struct kafka_check *c, const struct entry *e, const Kafka__
 void kafka_on_truncate(struct kafka_check *c, const struct entry *e, const Kafka__Cut *m);
 void kafka_on_leader_change(struct kafka_check *c, const struct entry *e, const Kafka__Led *m);
 void kafka_on_produce_ack(struct kafka_check *c, const struct entry *e, const Kafka__Confirmed *m);
-/* Records that the log up to `end` was acknowledged with acks=all. */
+/* Records that the offsets from `from` up to `end` were acknowledged with acks=all. */
 void kafka_on_acked_by_all(struct kafka_check *c, const struct entry *e, struct partition_model *s,
-                           int64_t end);
+                           int64_t from, int64_t end);
 /* Marks the replicas that may have lost records in a power or disk failure. Call this whenever a
  * process may have exited. */
 void kafka_flag_possible_data_loss(struct kafka_check *c);
@@ -206,6 +214,15 @@ void kafka_on_broker_status(struct kafka_check *c, uint32_t node, const Kafka__B
  * known to have the leader's entire log. */
 void kafka_update_isr(struct kafka_check *c, struct partition_model *s, const uint32_t *nodes,
                       size_t n, bool caught_up);
+
+/* The functions below report what a power or disk failure excuses. See check_excuses.c. */
+void kafka_remember_acked_range(struct partition_model *s, int64_t from, int64_t end);
+/* Call this whenever the leader shows where its log ends. */
+void kafka_count_lost_records(struct kafka_check *c, struct partition_model *s, int64_t log_end);
+void kafka_read_log_ends(struct kafka_check *c, const struct entry *view);
+void kafka_excuse_unknown_log_ends(struct kafka_check *c); /* Call this at the end of the run. */
+/* Returns `after_loss`. If it is true, the invariant's verdict mentions one more unchecked case. */
+bool kafka_skips_check(struct kafka_check *c, const char *invariant, bool after_loss);
 
 /* The functions below check log compaction. See check_table.c. */
 void kafka_table_begin_batch(struct partition_model *s, uint32_t node, const Kafka__Appended *m);
@@ -277,6 +294,8 @@ void kafka_track_uncommitted_result(struct kafka_check *c, const struct entry *e
                                     const Kafka__Record *m);
 void kafka_resolve_open_results(struct kafka_check *c, const struct partition_model *s,
                                 const Kafka__Marker *m);
+/* Returns whether any partition may have lost acknowledged records in a power failure. */
+bool kafka_any_power_loss(const struct kafka_check *c);
 void kafka_forget_external_results(struct kafka_check *c);
 
 #endif

@@ -46,7 +46,7 @@ static void align_log_model_to_offset(struct partition_model *s, struct replica_
 static void check_log_matching(struct kafka_check *c, const struct entry *e,
                                struct partition_model *s, const struct replica_model *log)
 {
-    if (s->trimmed && (s->power_loss || s->forked))
+    if (kafka_skips_check(c, "log-matching", s->trimmed && (s->power_loss || s->forked)))
         return; /* Skip the check, because the replicas may have deleted different records. */
     uint64_t last = chain_last(&log->chain);
     const struct chain_link *ours = chain_at(&log->chain, last);
@@ -107,16 +107,17 @@ void kafka_on_produce_ack(struct kafka_check *c, const struct entry *e, const Ka
         return;
     s->acks[end % ACKS_MAX] = (struct acked_prefix){end, link->value, e->ordinal, c->check->now};
     if (m->acks == -1)
-        kafka_on_acked_by_all(c, e, s, end);
+        kafka_on_acked_by_all(c, e, s, m->offset, end);
 }
 
 void kafka_on_acked_by_all(struct kafka_check *c, const struct entry *e, struct partition_model *s,
-                           int64_t end)
+                           int64_t from, int64_t end)
 {
     const struct acked_prefix *ack = &s->acks[end % ACKS_MAX];
     if (ack->end != end || end <= s->acked.end)
         return;
     s->acked = *ack;
+    kafka_remember_acked_range(s, from, end);
     check_leader_has_acked_records(c, e, s, INT64_MAX);
 }
 
@@ -190,6 +191,7 @@ static void forget_acks_after_power_loss(struct partition_model *s)
     memset(s->acks, 0, sizeof s->acks);
     s->n_sent = 0;
     s->power_loss = true;
+    s->awaits_log_end = s->n_acked_ranges > 0;
 }
 
 void kafka_update_isr(struct kafka_check *c, struct partition_model *s, const uint32_t *nodes,
@@ -267,6 +269,7 @@ void kafka_on_append(struct kafka_check *c, const struct entry *e, const Kafka__
     check_log_matching(c, e, s, log);
     if (m->follower || m->leader_epoch < s->epoch)
         return;
+    kafka_count_lost_records(c, s, m->offset);
     s->seen_from_start = s->seen_from_start || m->offset == 0;
     kafka_table_begin_batch(s, e->node, m);
     check_sequence_numbers(c, e, s, m);

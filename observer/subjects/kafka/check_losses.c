@@ -154,7 +154,8 @@ void kafka_check_retention(struct kafka_check *c, const struct entry *e, const K
 {
     const struct partition_model *s =
         kafka_find_or_add_partition(c, m->topic, (uint32_t)m->partition);
-    if (m->cutoff_ms == 0 || m->offset < 0 || may_have_lost_records(s))
+    if (m->cutoff_ms == 0 || m->offset < 0 ||
+        kafka_skips_check(c, "retention", may_have_lost_records(s)))
         return;
     for (int64_t i = m->offset; i < s->table.cap && i - m->offset < m->count; i++) {
         const struct table_record *record = &s->table.rows[i];
@@ -187,7 +188,8 @@ void kafka_check_leader_log_start(struct kafka_check *c, const struct entry *e,
      * coordinator does not report the states that it loads. */
     if (is_transaction_log(s))
         c->n_endings = 0;
-    if (!s->deleted || lost_power || may_have_lost_records(s))
+    if (!s->deleted ||
+        kafka_skips_check(c, "delete-records", lost_power || may_have_lost_records(s)))
         return;
     struct finding *f = kafka_count_check(c, "delete-records");
     if (s->elected_start < s->deleted_below)

@@ -61,7 +61,8 @@ void kafka_check_compaction(struct kafka_check *c, const struct entry *e,
                             const struct partition_model *s, const Kafka__Cleaned *m)
 {
     const struct table_log *t = &s->table;
-    if (s->power_loss || s->forked || m->offset < 0 || m->offset >= t->cap)
+    if (kafka_skips_check(c, "table", s->power_loss || s->forked) || m->offset < 0 ||
+        m->offset >= t->cap)
         return; /* Skip the check, because the record at this offset is not known for certain. */
     const struct table_record *gone = &t->rows[m->offset];
     if (!gone->ordinal || gone->no_key)

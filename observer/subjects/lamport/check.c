@@ -241,7 +241,17 @@ static void on_missing_events(void *checker, uint32_t node)
 
 static void finish_checks(void *checker)
 {
-    lamport_check_lock_progress(checker);
+    static const struct excuse waiting = {
+        "process was still waiting for the lock", "processes were still waiting for the lock",
+        "the run ended during a fault or before the wait became too long"};
+    struct lamport_check *c = checker;
+    lamport_check_lock_progress(c);
+    for (uint32_t node = 1; node <= PROCESSES_TRACKED; node++) {
+        const struct lock_request *request = &c->processes[node].request;
+        struct finding *f = request->event ? check_find(c->check, "lamport", "entry") : NULL;
+        if (f && !request->entered && f->verdict != VERDICT_REFUTED)
+            finding_excuse(f, &waiting, 1);
+    }
 }
 
 static const struct invariant invariants[] = {

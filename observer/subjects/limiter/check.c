@@ -66,6 +66,27 @@ static uint32_t bucket_of(const struct limiter_lane *lane)
     return (uint32_t)((h ^ h >> 32 ^ lane->rule.count) % BUCKETS);
 }
 
+static struct finding *bound_of(struct limiter_check *l, const struct limiter_lane *lane)
+{
+    static const char *const names[] = {"token-bucket", "leaky-bucket", "fixed-window",
+                                        "sliding-log", "sliding-counter"};
+    return check_find(l->check, "limiter", lane->exact ? "shared-limit" : names[lane->algorithm]);
+}
+
+static void excuse_restart(struct limiter_check *l, const struct limiter_lane *fresh)
+{
+    static const struct excuse restarted = {"key's count started over", "keys' counts started over",
+                                            "a gateway loses its counts when it restarts"};
+    for (const struct limiter_lane *lane = fresh->next; lane; lane = lane->next) {
+        struct limiter_lane earlier = *fresh;
+        earlier.boot = lane->boot;
+        if (same(lane, &earlier)) {
+            finding_excuse(bound_of(l, fresh), &restarted, 1);
+            return;
+        }
+    }
+}
+
 /* The lane like `like`, found or made. */
 static struct limiter_lane *lane_of(struct limiter_check *l, const struct limiter_lane *like)
 {
@@ -82,14 +103,8 @@ static struct limiter_lane *lane_of(struct limiter_check *l, const struct limite
     lane->next = *at;
     *at = lane;
     l->n++;
+    excuse_restart(l, lane);
     return lane;
-}
-
-static struct finding *bound_of(struct limiter_check *l, const struct limiter_lane *lane)
-{
-    static const char *const names[] = {"token-bucket", "leaky-bucket", "fixed-window",
-                                        "sliding-log", "sliding-counter"};
-    return check_find(l->check, "limiter", lane->exact ? "shared-limit" : names[lane->algorithm]);
 }
 
 static const char *rule_text(const struct limiter_lane *lane, char *into, size_t size)
@@ -174,11 +189,30 @@ static bool read_lane(struct limiter_check *l, const struct entry *e, ProtobufCB
     return true;
 }
 
+/* Reports the decisions that the limit itself did not make. */
+static void excuse_fallback(struct limiter_check *l, const Limiter__Decision *m)
+{
+    static const struct excuse failed_open = {
+        "request was admitted without being counted",
+        "requests were admitted without being counted",
+        "the key's owner did not respond and fail_open is set"};
+    static const struct excuse failed_closed = {
+        "request was rejected regardless of the limit",
+        "requests were rejected regardless of the limit",
+        "the key's owner did not respond or the gateway could not track another key"};
+    if (m->outcome == LIMITER__OUTCOME__ADMITTED)
+        finding_excuse(check_find(l->check, "limiter", "shared-limit"), &failed_open, 1);
+    else
+        finding_excuse(check_find(l->check, "limiter", "no-needless-refusal"), &failed_closed, 1);
+}
+
 static void take_decision(struct limiter_check *l, const struct entry *e)
 {
     struct bytes body = trace_body(e->head.payload);
     Limiter__Decision *m = limiter__decision__unpack(NULL, body.len, body.base);
     struct limiter_lane like;
+    if (m && m->reason != LIMITER__REASON__RULE)
+        excuse_fallback(l, m);
     if (m && m->reason == LIMITER__REASON__RULE && m->quantity > 0 && m->quantity <= QUANTITY_MAX &&
         read_lane(l, e, m->key, m->algorithm, m->rule, &like)) {
         like.exact = m->share == LIMITER__SHARE__EXACT;

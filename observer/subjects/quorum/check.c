@@ -31,6 +31,7 @@ struct request_model {
     uint64_t asked; /* The event that started the request. */
     uint32_t write;
     struct pending_read reading;
+    struct pending_read reading_any; /* The same read in `any_quorums`. */
     uint64_t began;
     /* The replicas that stored the write. With hinted handoff, this lists the intended replica
      * instead of its substitute. */
@@ -60,6 +61,9 @@ struct replaced {
 struct quorum_check {
     struct check *check;
     struct regular *regular;
+    /* The same operations as if all quorums overlapped, which shows the stale reads that weaker
+     * quorums allow. Writes have the same numbers in both. */
+    struct regular *any_quorums;
     struct written_dots *written;
     /* The requests that each node is coordinating, indexed by node number. */
     struct coordinator *nodes;
@@ -69,6 +73,8 @@ struct quorum_check {
 };
 
 /* --- Quorum overlap --- */
+
+static const char weak_quorums[] = "the quorums were sloppy or R + W did not exceed N";
 
 /* Packs a request's quorum settings into one integer, which quorums_intersect() compares with
  * another request's. */
@@ -83,6 +89,13 @@ static bool quorums_intersect(uint64_t a, uint64_t b)
     return (a >> 16 & 1) && (b >> 16 & 1) && (a >> 8 & 255) + (b >> 8 & 255) > n;
 }
 
+static bool always_intersect(uint64_t a, uint64_t b)
+{
+    (void)a;
+    (void)b;
+    return true;
+}
+
 /* --- Requests --- */
 
 static void *create_checker(struct check *check)
@@ -90,6 +103,7 @@ static void *create_checker(struct check *check)
     struct quorum_check *c = must_alloc(1, sizeof *c);
     c->check = check;
     c->regular = regular_new(quorums_intersect);
+    c->any_quorums = regular_new(always_intersect);
     c->written = written_dots_new();
     c->nodes = must_alloc(COORDINATORS_MAX + 1, sizeof *c->nodes);
     return c;
@@ -110,6 +124,7 @@ static void free_checker(void *checker)
         free(c->nodes[i].all);
     }
     regular_free(c->regular);
+    regular_free(c->any_quorums);
     written_dots_free(c->written);
     free(c->nodes);
     free(c->replaced);
@@ -159,15 +174,16 @@ static void on_request(struct quorum_check *c, const struct entry *e, const Quor
                                 .asked = e->ordinal,
                                 .began = c->check->now};
     r->class = pack_quorum_class(m->n, m->needed, m->strict, m->repairs);
-    if (m->verb == QUORUM__VERB__READ)
+    if (m->verb == QUORUM__VERB__READ) {
         r->reading = regular_begin_read(c->regular, key, r->class);
-    else
-        r->write =
-            regular_begin_write(c->regular, key,
-                                m->verb == QUORUM__VERB__DELETE
-                                    ? (uint64_t)REGULAR_ABSENT
-                                    : regular_hash_value(bytes_of(m->value.data, m->value.len)),
-                                c->check->now);
+        r->reading_any = regular_begin_read(c->any_quorums, key, 0);
+        return;
+    }
+    uint64_t value = m->verb == QUORUM__VERB__DELETE
+                         ? (uint64_t)REGULAR_ABSENT
+                         : regular_hash_value(bytes_of(m->value.data, m->value.len));
+    r->write = regular_begin_write(c->regular, key, value, c->check->now);
+    (void)regular_begin_write(c->any_quorums, key, value, c->check->now);
 }
 
 static void check_causal_context(struct quorum_check *c, const struct entry *e,
@@ -249,20 +265,26 @@ static void check_no_replaced_versions(struct quorum_check *c, const struct entr
 {
     if (m->n_versions == 0)
         return;
+    static const struct excuse outdated = {"read returned a replaced value",
+                                           "reads returned replaced values", weak_quorums};
     struct finding *f = count_check(c, "siblings");
+    bool excused = false;
     for (size_t i = 0; i < m->n_versions; i++)
         for (uint32_t k = 0; k < c->n_replaced; k++) {
             const struct replaced *was = &c->replaced[k];
             const Quorum__Version *v = m->versions[i];
-            if (!v->deleted && was->key == r->key && was->dot.node == v->node &&
-                was->dot.life == v->life && was->dot.counter >= v->counter &&
-                was->since < r->began && quorums_intersect(r->class, was->class))
+            bool replaced = !v->deleted && was->key == r->key && was->dot.node == v->node &&
+                            was->dot.life == v->life && was->dot.counter >= v->counter &&
+                            was->since < r->began;
+            excused |= replaced && !quorums_intersect(r->class, was->class);
+            if (replaced && quorums_intersect(r->class, was->class))
                 finding_refute(
                     f, (uint64_t[]){was->event, e->ordinal}, 2,
                     "n%u read the value %.*s, which an acknowledged write had replaced or deleted",
                     e->node, (int)(v->value.len < 40 ? v->value.len : 40),
                     (const char *)v->value.data);
         }
+    finding_excuse(f, &outdated, excused);
 }
 
 /* --- Verdicts --- */
@@ -281,12 +303,14 @@ static void on_write_acknowledged(struct quorum_check *c, const struct entry *e,
                            e->node, r->n_stored, r->needed, r->strict ? "replicas" : "nodes");
     }
     regular_acknowledge_write(c->regular, r->write, r->class, c->check->now, e->ordinal);
+    regular_acknowledge_write(c->any_quorums, r->write, 0, c->check->now, e->ordinal);
     record_replaced_versions(c, r, e->ordinal);
     remove_request(c, e->node, r);
 }
 
-static void check_read_freshness(struct quorum_check *c, const struct entry *e,
-                                 const struct request_model *r, const Quorum__Answered *m)
+static struct regular_verdict complete_read(struct regular *history,
+                                            const struct pending_read *reading,
+                                            const Quorum__Answered *m, bool keeps, uint64_t event)
 {
     uint64_t values[VALUES_TRACKED] = {0};
     uint32_t n = 0;
@@ -295,14 +319,31 @@ static void check_read_freshness(struct quorum_check *c, const struct entry *e,
                           ? (uint64_t)REGULAR_ABSENT
                           : regular_hash_value(
                                 bytes_of(m->versions[i]->value.data, m->versions[i]->value.len));
-    struct regular_verdict v =
-        regular_complete_read(c->regular, &r->reading, values, n, r->repairs, e->ordinal);
+    struct regular_verdict v = regular_complete_read(history, reading, values, n, keeps, event);
     if ((v.stale || v.regressed) && n > 0 && n < VALUES_TRACKED) {
         /* The read looks stale, but the write that it missed may have been deleted since. Reads can
          * omit tombstones, so add one to the result and check again. */
         values[n++] = REGULAR_ABSENT;
-        v = regular_complete_read(c->regular, &r->reading, values, n, false, e->ordinal);
+        v = regular_complete_read(history, reading, values, n, false, event);
     }
+    return v;
+}
+
+static void check_read_freshness(struct quorum_check *c, const struct entry *e,
+                                 const struct request_model *r, const Quorum__Answered *m)
+{
+    static const struct excuse regressed = {
+        "read returned an older value than an earlier read",
+        "reads returned older values than earlier reads",
+        "only overlapping read quorums with read repair prevent that"};
+    static const struct excuse stale = {"read was stale", "reads were stale", weak_quorums};
+    struct regular_verdict v = complete_read(c->regular, &r->reading, m, r->repairs, e->ordinal);
+    struct regular_verdict any =
+        complete_read(c->any_quorums, &r->reading_any, m, true, e->ordinal);
+    if (any.stale && !v.stale)
+        finding_excuse(check_find(c->check, "quorum", "regular"), &stale, 1);
+    if (any.regressed && !v.regressed)
+        finding_excuse(check_find(c->check, "quorum", "forward"), &regressed, 1);
     struct finding *f = r->reading.written.write ? count_check(c, "regular") : NULL;
     if (v.stale)
         finding_refute(f, (uint64_t[]){r->reading.written.event, e->ordinal}, 2,

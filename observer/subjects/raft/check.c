@@ -8,6 +8,7 @@
  *   state-machine-safety  no two nodes apply different entries at an index, or differ in what
  *                         their machines are after it
  *   one-vote              no node votes for two candidates in a term, whatever lives it lives
+ *   election-majority     a leader has the votes of a majority from its own term
  *   commit-majority       what a leader counts as committed is on the disks of a majority
  *   commit-own-term       what a leader counts is of its own term, and older ones with it (5.4.2)
  *   durable-log           what a node said is on its disk is there when it starts again
@@ -39,6 +40,9 @@ static const struct invariant invariants[] = {
      .holds =
          "no two nodes applied different entries at the same index or reached different states"},
     {.name = "one-vote", .holds = "no node voted twice in a term"},
+    {.name = "election-majority",
+     .holds = "every leader had received the votes of a majority in its own term",
+     .by_absence = true},
     {.name = "commit-majority",
      .holds = "every committed entry was on the disks of a majority",
      .by_absence = true},
@@ -52,7 +56,8 @@ enum { INVARIANTS = sizeof invariants / sizeof invariants[0] - 1 };
 /* Judged by entries, whose bodies only level full tells. */
 static bool of_entries(const struct invariant *i)
 {
-    return strcmp(i->name, "election-safety") != 0 && strcmp(i->name, "one-vote") != 0;
+    return strcmp(i->name, "election-safety") != 0 && strcmp(i->name, "one-vote") != 0 &&
+           strcmp(i->name, "election-majority") != 0;
 }
 
 enum { ELECTED, STEPPED_DOWN, BALLOT, MEMBERSHIP, COMMITTED, APPLIED, COMPACTED };
@@ -137,9 +142,12 @@ static void take_start(struct raft_check *r, uint32_t node)
     uint64_t most = founders ? strtoull(founders, NULL, 10) : 0;
     if (s->start->last_founder && (most == 0 || most > s->start->last_founder))
         most = s->start->last_founder;
-    for (size_t k = 0; k < s->start->n_members && n->n_voters < MEMBERS_SHOWN_MAX; k++)
-        if (most == 0 || s->start->members[k] <= most)
-            n->voters[n->n_voters++] = s->start->members[k];
+    /* An instance lists its own members if some of the node's members do not run Raft. */
+    const uint32_t *members = i->n_members ? i->members : s->start->members;
+    size_t n_members = i->n_members ? i->n_members : s->start->n_members;
+    for (size_t k = 0; k < n_members && n->n_voters < MEMBERS_SHOWN_MAX; k++)
+        if (most == 0 || members[k] <= most)
+            n->voters[n->n_voters++] = members[k];
     for (size_t k = 0; k < INVARIANTS; k++)
         (void)raft_finding(r, invariants[k].name);
 }
@@ -269,6 +277,43 @@ static void take_applied(struct raft_check *r, const struct raft_node *n, const 
                        e->node, index);
 }
 
+static bool has_voted_for(const struct raft_node *candidate, uint32_t voter, uint64_t term)
+{
+    for (uint32_t i = 0; candidate->campaign_term == term && i < candidate->n_supporters; i++)
+        if (candidate->supporters[i] == voter)
+            return true;
+    return false;
+}
+
+static void record_vote(struct raft_node *candidate, uint32_t voter, uint64_t term)
+{
+    if (!candidate || term < candidate->campaign_term || has_voted_for(candidate, voter, term))
+        return;
+    if (term > candidate->campaign_term)
+        candidate->n_supporters = 0;
+    candidate->campaign_term = term;
+    if (candidate->n_supporters < MEMBERS_SHOWN_MAX)
+        candidate->supporters[candidate->n_supporters++] = voter;
+}
+
+/* Counts the votes that the voters themselves have reported, and the leader's own. */
+static void check_majority_of_votes(struct raft_check *r, const struct raft_node *leader,
+                                    const struct entry *e, const uint32_t *voters, uint32_t n)
+{
+    if (n == 0 || leader->unled || r->check->holes)
+        return;
+    struct finding *f = raft_finding(r, "election-majority");
+    uint32_t votes = 0;
+    for (uint32_t i = 0; i < n; i++)
+        votes += voters[i] == e->node || has_voted_for(leader, voters[i], leader->term);
+    f->judged++;
+    if (votes <= n / 2)
+        finding_refute(f, &e->ordinal, 1,
+                       "n%u became the leader of term %" PRIu64
+                       ", but only %u of the %u voters had voted for it in that term",
+                       e->node, leader->term, votes, n);
+}
+
 static void take_elected(struct raft_check *r, struct raft_node *n, const struct entry *e,
                          struct bytes m)
 {
@@ -276,6 +321,8 @@ static void take_elected(struct raft_check *r, struct raft_node *n, const struct
     struct finding *f = raft_finding(r, "election-safety");
     n->term = wire_number(m, 1);
     n->elected = e->ordinal;
+    check_majority_of_votes(r, n, e, n->voters, n->n_voters);
+    check_majority_of_votes(r, n, e, n->outgoing, n->n_outgoing);
     f->judged++;
     uint64_t kept = c->n_leaders < TERMS_MAX ? c->n_leaders : TERMS_MAX;
     for (uint64_t i = 0; i < kept; i++) {
@@ -321,6 +368,7 @@ static void take_ballot(struct raft_check *r, struct raft_node *n, const struct 
         finding_refute(f, (uint64_t[]){n->voted_told, e->ordinal}, 2,
                        "n%u voted in term %" PRIu64 " after it had already voted in term %" PRIu64,
                        e->node, term, n->voted_term);
+    record_vote(raft_node_of(r, candidate), e->node, term);
     n->voted_term = term;
     n->voted_for = candidate;
     n->voted_told = e->ordinal;

@@ -52,6 +52,9 @@ struct raft_node {
     uint64_t voted_term;
     uint32_t voted_for;
     uint64_t voted_told;
+    uint64_t campaign_term; /* The latest term in which the node was granted a vote. */
+    uint32_t supporters[MEMBERS_SHOWN_MAX]; /* The nodes that voted for it in that term. */
+    uint32_t n_supporters;
     uint32_t voters[MEMBERS_SHOWN_MAX];
     uint32_t outgoing[MEMBERS_SHOWN_MAX];
     uint32_t n_voters;

@@ -165,6 +165,7 @@ static void compacted(struct tale *t, uint32_t node, uint64_t index, uint64_t di
 static struct tale one_committed(void)
 {
     struct tale t = three();
+    ballot(&t, 2, 1, 1);
     elected(&t, 1, 1);
     stored(&t, 1, 1, 1, "a");
     stored(&t, 2, 1, 1, "a");
@@ -174,9 +175,9 @@ static struct tale one_committed(void)
 }
 
 static const char *const invariants[] = {
-    "election-safety",     "leader-append-only",   "log-matching",
-    "leader-completeness", "state-machine-safety", "one-vote",
-    "commit-majority",     "commit-own-term",      "durable-log",
+    "election-safety",      "leader-append-only", "log-matching",    "leader-completeness",
+    "state-machine-safety", "one-vote",           "commit-majority", "commit-own-term",
+    "durable-log",          "election-majority",
 };
 enum { INVARIANTS = sizeof invariants / sizeof invariants[0] };
 
@@ -216,6 +217,16 @@ static void all_is_well(void **state)
         succeed(&t);
         assert_int_equal(end(&t, invariants[i], VERDICT_PROVEN), VERDICT_PROVEN);
     }
+}
+
+static void a_vote_from_an_earlier_term_does_not_count(void **state)
+{
+    (void)state;
+    struct tale t = three();
+    ballot(&t, 2, 1, 1);
+    ballot(&t, 1, 2, 1);
+    elected(&t, 1, 2);
+    end(&t, "election-majority", VERDICT_REFUTED);
 }
 
 /* Whichever event is missing: that all was well is not proven then, and it is not refuted. */
@@ -523,10 +534,10 @@ static void without_bodies(void **state)
         struct tale t = begin();
         for (uint32_t node = 1; node <= 3; node++)
             born_at(&t, node, ORRERY__LEVEL__LEVEL_SUMMARY);
-        elected(&t, 1, 1);
         ballot(&t, 2, 1, 1);
+        elected(&t, 1, 1);
         bool told =
-            strcmp(invariants[i], "election-safety") == 0 || strcmp(invariants[i], "one-vote") == 0;
+            strncmp(invariants[i], "election-", 9) == 0 || strcmp(invariants[i], "one-vote") == 0;
         end(&t, invariants[i], told ? VERDICT_PROVEN : VERDICT_UNKNOWN);
     }
 }
@@ -535,6 +546,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(all_is_well),
+        cmocka_unit_test(a_vote_from_an_earlier_term_does_not_count),
         cmocka_unit_test(what_is_missing_proves_nothing),
         cmocka_unit_test(two_leaders),
         cmocka_unit_test(leader_cuts_its_log),

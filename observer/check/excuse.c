@@ -1,0 +1,49 @@
+/* Records what a checker has seen but does not count as a violation, so that no verdict denies it.
+ */
+#include "check/checker.h"
+
+#include "base/check.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+void finding_excuse(struct finding *f, const struct excuse *excuse, uint64_t count)
+{
+    if (count == 0)
+        return;
+    uint32_t i = 0;
+    while (i < f->n_excused && f->excused[i].excuse != excuse)
+        i++;
+    CHECK(i < FINDING_EXCUSES_MAX);
+    if (i == f->n_excused)
+        f->excused[f->n_excused++] = (struct excused){excuse, 0};
+    f->excused[i].count += count;
+}
+
+const char *excused_what(const struct excused *e)
+{
+    return e->count == 1 ? e->excuse->one : e->excuse->many;
+}
+
+void finding_describe_excuses(const struct finding *f, char into[FINDING_SENTENCE_MAX])
+{
+    size_t at = 0;
+    into[0] = '\0';
+    for (uint32_t i = 0; i < f->n_excused && at < FINDING_SENTENCE_MAX; i++)
+        at += (size_t)snprintf(into + at, FINDING_SENTENCE_MAX - at,
+                               "%s%" PRIu64 " %s, which is excused because %s", i ? "; " : "",
+                               f->excused[i].count, excused_what(&f->excused[i]),
+                               f->excused[i].excuse->why);
+}
+
+bool finding_states_excuses(const struct finding *f)
+{
+    return f->n_excused > 0 && f->verdict < VERDICT_UNKNOWN;
+}
+
+void excuses_replace_sentences(struct check *c)
+{
+    for (struct finding *f = c->findings; f < c->findings + c->n_findings; f++)
+        if (finding_states_excuses(f))
+            finding_describe_excuses(f, f->sentence);
+}

@@ -1,0 +1,89 @@
+/* Kafka acknowledges records before it syncs them, so a power or disk failure can erase them from
+ * every in-sync replica. Such a loss is no violation, but the verdict reports it. */
+#include "subjects/kafka/check_internal.h"
+
+#include "base/must.h"
+#include "base/wire.h"
+
+#include <string.h>
+
+enum { VIEW_BODY = 1 }; /* The field number in orrery.View. */
+
+static const char unsynced[] =
+    "Kafka acknowledges before it syncs, and a power or disk failure hit the in-sync replicas";
+
+void kafka_remember_acked_range(struct partition_model *s, int64_t from, int64_t end)
+{
+    struct offset_range *last = s->n_acked_ranges ? &s->acked_ranges[s->n_acked_ranges - 1] : NULL;
+    if (from >= end || (last && end <= last->end))
+        return;
+    if (last && from <= last->end) {
+        last->end = end;
+        return;
+    }
+    if (s->n_acked_ranges == s->acked_ranges_cap) {
+        uint32_t cap = 2 * s->acked_ranges_cap + 16;
+        s->acked_ranges = must_grow(s->acked_ranges, s->acked_ranges_cap, cap, sizeof *last);
+        s->acked_ranges_cap = cap;
+    }
+    s->acked_ranges[s->n_acked_ranges++] = (struct offset_range){from, end};
+}
+
+void kafka_count_lost_records(struct kafka_check *c, struct partition_model *s, int64_t log_end)
+{
+    static const struct excuse lost = {"record acknowledged with acks=all was lost",
+                                       "records acknowledged with acks=all were lost", unsynced};
+    if (!s->awaits_log_end || log_end < 0)
+        return;
+    s->awaits_log_end = false;
+    while (s->n_acked_ranges && s->acked_ranges[s->n_acked_ranges - 1].end > log_end) {
+        struct offset_range *last = &s->acked_ranges[s->n_acked_ranges - 1];
+        int64_t kept_end = last->from > log_end ? last->from : log_end;
+        finding_excuse(check_find(c->check, "kafka", "confirmed"), &lost,
+                       (uint64_t)(last->end - kept_end));
+        last->end = kept_end;
+        s->n_acked_ranges -= last->from == last->end;
+    }
+}
+
+void kafka_read_log_ends(struct kafka_check *c, const struct entry *view)
+{
+    const Orrery__Instance *broker = witness_instance(check_witness(c->check, view->node), "kafka");
+    bool wanted = false;
+    for (uint32_t i = 0; i < c->n_partitions; i++)
+        wanted |= c->partitions[i]->awaits_log_end && c->partitions[i]->leader == view->node;
+    if (!wanted || !broker || broker->number != view->head.instance)
+        return;
+    struct bytes body = wire_bytes(view->head.payload, VIEW_BODY);
+    Kafka__NodeView *m = kafka__node_view__unpack(NULL, body.len, body.base);
+    for (size_t i = 0; m && i < m->n_partitions; i++) {
+        const Kafka__PartitionView *log = m->partitions[i];
+        for (uint32_t k = 0; k < c->n_partitions; k++) {
+            struct partition_model *s = c->partitions[k];
+            if (s->leader == view->node && s->index == (uint32_t)log->partition &&
+                strcmp(s->topic, log->topic) == 0)
+                kafka_count_lost_records(c, s, log->end);
+        }
+    }
+    kafka__node_view__free_unpacked(m, NULL);
+}
+
+void kafka_excuse_unknown_log_ends(struct kafka_check *c)
+{
+    static const struct excuse possible = {"partition may have lost acknowledged records",
+                                           "partitions may have lost acknowledged records",
+                                           unsynced};
+    for (uint32_t i = 0; i < c->n_partitions; i++)
+        if (c->partitions[i]->awaits_log_end)
+            finding_excuse(check_find(c->check, "kafka", "confirmed"), &possible, 1);
+}
+
+bool kafka_skips_check(struct kafka_check *c, const char *invariant, bool after_loss)
+{
+    static const struct excuse unchecked = {
+        "case was not checked", "cases were not checked",
+        "a power or disk failure or an unclean election may have erased records"};
+    if (after_loss)
+        finding_excuse(check_find(c->check, "kafka", invariant), &unchecked, 1);
+    return after_loss;
+}
