@@ -152,6 +152,7 @@ static void rare_situations_pass(void **state)
         {"eventual", 324807}, /* A crash undoes a write while no other replica is running. */
         {"hashing", 323879},  /* The number of replicas grows after a key's owner is removed. */
         {"hashing", 352112},  /* A replica loses a key in a crash, and gets it in a migration. */
+        {"hashing", 477},     /* A replica of the previous ring serves a read during a migration. */
         {"raft", 320979},     /* A node hits two breakpoints. */
         {"cap", 310115},      /* A node is paused for good while it starts. */
     };

@@ -39,9 +39,11 @@ static void check_for_stale_read(struct hashing_check *c, const struct entry *e,
     static const struct excuse lost_write = {"read missed an earlier write",
                                              "reads missed earlier writes",
                                              "every owner had been removed permanently"};
-    struct hashing_verdict v =
-        hashing_reads_on_reply(read_history_for_node(c, e->node), e->node, m,
-                               c->nodes[e->node].copies == 1, c->check->now, e->ordinal);
+    const struct node_model *n = &c->nodes[e->node];
+    /* Until the migration ends, a replica from the previous ring may still serve reads. */
+    bool single = n->copies == 1 && !(n->was_replicated && n->settled != n->number);
+    struct hashing_verdict v = hashing_reads_on_reply(read_history_for_node(c, e->node), e->node, m,
+                                                      single, c->check->now, e->ordinal);
     if (!v.checked)
         return;
     struct finding *f = check_find(c->check, "hashing", "reads");

@@ -50,6 +50,7 @@ struct node_model {
     nodes now, before; /* The members of the current ring and the previous one. */
     /* True if the latest ring change may move keys only to joining nodes or from leaving nodes. */
     bool same_rule;
+    bool was_replicated;    /* The previous ring has several replicas of each key. */
     bool drops_last_copies; /* The node runs an edition with BUG_DELETES_LAST_COPY. */
     uint32_t copies;
     /* The number of virtual nodes per node if the layout is a ring with equal weights, and

@@ -101,6 +101,7 @@ void hashing_on_ring_change(struct hashing_check *c, uint32_t node, const Hashin
     n->settled = m->ring->before ? n->settled : n->number;
     n->now = layout_node_mask(s, now);
     n->before = layout_node_mask(s, m->ring->before);
+    n->was_replicated = count_nodes(n->before) > 1 && m->ring->before->copies > 1;
     n->same_rule = guarantees_minimal_movement(now, m->ring->before);
     n->copies = now->copies < now->n_nodes ? now->copies : (uint32_t)now->n_nodes;
     n->points = now->way == HASHING__WAY__RING && has_equal_weights(now) ? now->points : 0;
