@@ -52,10 +52,11 @@ static bool is_available(const struct probe *p, char account)
     return !participants || probe_is_healthy(p, 2 + (uint32_t)(account - 'a') % participants);
 }
 
+/* A vote is reported only once it is durable, so an abort can finish the transaction earlier. */
 static bool has_finished(const struct probe *p, const struct probe_event *vote)
 {
     uint32_t transaction = ((const Twopc__Voted *)vote->message)->transaction;
-    FOR_EVENTS (e, p, &twopc__finished__descriptor, vote->node, vote->at)
+    FOR_EVENTS (e, p, &twopc__finished__descriptor, vote->node, 0)
         if (((const Twopc__Finished *)e->message)->transaction == transaction)
             return true;
     return false;
