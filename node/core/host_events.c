@@ -50,6 +50,9 @@ struct happening happening_effect(const struct host *h, const struct instance *i
     return (struct happening){.kind = asker ? ORRERY__EVENT__BODY_SEND : kinds[e->kind],
                               .instance = in->number,
                               .detail = e->kind == EFFECT_TRACE && e->trace.detail,
+                              .undeclared = e->kind == EFFECT_TRACE &&
+                                            e->trace.type >= in->n_traces && in->ops->traces &&
+                                            in->ops->traces[in->n_traces],
                               .trace_base = in->trace_base,
                               .bulk = bulk,
                               .effect = e,
@@ -493,7 +496,7 @@ uint64_t host_emit(struct host *h, const struct happening *what)
         if (h->n_vclock > 0)
             h->vclock[h->config.self - 1]++;
     }
-    if (!shown(h->config.level, what))
+    if (!shown(h->config.level, what) || what->undeclared)
         return 0;
     h->seq++;
     h->since_view += !h->logging;

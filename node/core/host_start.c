@@ -193,7 +193,7 @@ static void describe_types(struct host *h, Orrery__Start *start)
     for (uint32_t i = 0; i < h->config.n_instances; i++) {
         struct instance *in = &h->instances[i];
         CHECK(in->trace_base == start->n_types);
-        for (size_t t = 0; in->ops->traces && in->ops->traces[t]; t++)
+        for (size_t t = 0; t < in->n_traces; t++)
             start->types[start->n_types++] = text(in->ops->traces[t]->name);
         if (!in->ops->clients ||
             host_trace_type(h, in->number, &history__invoke__descriptor) < start->n_types)

@@ -38,6 +38,8 @@ enum old_bug {
     BUG_ADDED_NODE_IGNORES_SETTINGS = 6,
     /* quorum: A node kept reporting its old replica set after the settings had changed. */
     BUG_STALE_REPLICA_VIEW = 6,
+    /* kafka, worker: No event reported the end of the commands `fetch` and `step`. */
+    BUG_LACKS_STEP_EVENTS = 6,
     /* The simulator: The progress test exempted or accepted runs that it could have tested. */
     BUG_LENIENT_PROGRESS_TEST = 6,
 };
