@@ -22,7 +22,6 @@ struct key {
     node_set holders; /* The slot is free if this is empty. */
     uint32_t hash;
     bool lost;
-    uint32_t writer; /* The sole owner that acknowledged a write during this handoff, or 0. */
 };
 
 struct story {
@@ -68,21 +67,6 @@ static void end_commands(struct tracker *t, node_set nodes, Orrery__Incident__St
     }
 }
 
-/* A previous owner keeps a key whose new owner was removed, but it lacks that owner's writes. */
-static void report_lost_write(struct tracker *t, struct key *key)
-{
-    node_set writer = key->writer ? node_bit(key->writer) & ~t->all : 0;
-    struct incident *x = writer && (key->holders & t->all) ? find_command(t, 0, writer) : NULL;
-    key->writer = 0;
-    if (!x)
-        return;
-    struct incident_step *s = step_add_harm(t, x, "lost writes", FACT(LOST), writer);
-    step_say(s, "Only %s had the latest write to %s. A previous owner kept the older value.",
-             NAMES(t, s->subjects), COUNT(s->count, "key", "keys"));
-    incident_harm_headline(x, s, "Removing %s lost the latest write to %s", NAMES(t, x->nodes),
-                           COUNT(s->count, "key", "keys"));
-}
-
 /* Reports the keys that only removed nodes had, and returns how many keys remain. Call this only
  * between handoffs, when no key is on its way from a removed node. */
 static uint32_t take_inventory(struct tracker *t)
@@ -91,7 +75,6 @@ static uint32_t take_inventory(struct tracker *t)
     uint32_t remaining = 0;
     for (struct key *key = story->known; key < story->known + KEY_SLOTS; key++) {
         remaining += (key->holders & t->all) != 0;
-        report_lost_write(t, key);
         bool gone = key->holders && !(key->holders & t->all) && !key->lost;
         struct incident *x = gone ? find_command(t, 0, key->holders) : NULL;
         if (!x)
@@ -156,7 +139,7 @@ static void on_keys_stored(struct tracker *t, const void *trace)
     for (size_t i = 0; i < m->n_held; i++) {
         uint32_t hash = m->held[i]->place;
         struct key *key = find_key(story, hash);
-        *key = (struct key){(key->holders & t->all) | node_bit(t->now.node), hash, false, 0};
+        *key = (struct key){(key->holders & t->all) | node_bit(t->now.node), hash, false};
     }
     struct incident *x = m->why == HASHING__WHY__MOVED ? incident_get(t, story->migration) : NULL;
     if (!x)
@@ -232,11 +215,7 @@ static void on_request_answered(struct tracker *t, const void *trace)
     const Hashing__Answered *m = trace;
     struct story *story = t->state;
     struct incident *x = m->absent ? find_request(t, t->now.node, m->call) : NULL;
-    const struct call *call = &story->calls[t->now.node][m->call % CALLS_MAX];
-    struct key *key = find_key(story, call->hash);
-    if (m->verb != HASHING__VERB__GET && !m->absent && call->number == m->call &&
-        story->handing_off && story->copies == 1 && key != &story->overflow)
-        key->writer = m->by % NODE_SET_SIZE;
+    const struct key *key = find_key(story, story->calls[t->now.node][m->call % CALLS_MAX].hash);
     if (!x || !x->reads || key == &story->overflow || !key->holders || (key->holders & t->all))
         return;
     struct incident_step *s = step_add_harm(t, x, "stale", FACT(STALE), node_bit(t->now.node));
@@ -244,10 +223,9 @@ static void on_request_answered(struct tracker *t, const void *trace)
     incident_harm_headline(x, s, "%s found no value, because the key was lost", x->request.text);
 }
 
-static bool is_listed_or_may_show_loss(const struct tracker *t)
+static bool is_listed_or_follows_removal(const struct tracker *t)
 {
-    return current_request_incident(t) || (t->down & ~t->all) ||
-           ((const struct story *)t->state)->handing_off;
+    return current_request_incident(t) || (t->down & ~t->all);
 }
 
 static void on_request_rejected(struct tracker *t, const void *trace)
@@ -365,9 +343,9 @@ static const struct trace_handler traces[] = {
     {&hashing__kept__descriptor, on_keys_stored, NULL},
     {&hashing__dropped__descriptor, on_keys_dropped, NULL},
     {&hashing__settled__descriptor, on_migration_finished, NULL},
-    {&hashing__asked__descriptor, on_key_lookup, is_listed_or_may_show_loss},
+    {&hashing__asked__descriptor, on_key_lookup, is_listed_or_follows_removal},
     {&hashing__refused__descriptor, on_request_rejected, NULL},
-    {&hashing__answered__descriptor, on_request_answered, is_listed_or_may_show_loss},
+    {&hashing__answered__descriptor, on_request_answered, is_listed_or_follows_removal},
     {0},
 };
 

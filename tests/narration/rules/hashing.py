@@ -32,7 +32,6 @@ scenario = Scenario(
         "hashing 1 0 slow replicas=2; 3000; kill n4; 100; ask n1 SET x 1; 2000; ask n1 GET x; 500",
         "hashing 1 0 slow; 3000; cut n2/n4; 100; do n4 leave; 3000",
         "hashing 1 0 slow; 3000; cut n1/n3; 100; do n3 leave; 3000",
-        "hashing 1 0 slow; 4000; set all part_keys=1 part_ms=3000; add; 1000; ask n1 SET photo:1 2; 800; remove n6; 9000; ask n1 GET photo:1; 1000",
         "hashing 1 2 slow; 3000; add 2; 150; remove n1; 3000",
         "hashing 1 0 lab; 3000; pause n2; 20; do n3 leave; 2000; resume n2; 2000; set n2 algorithm=jump; 500",
         "hashing 1 0 slow; 1; kill n2; 2000; restart n2; 2000; do n1 where x; disk n3 --slow 5s; ask n3 SET x 1; 2000",
@@ -41,7 +40,7 @@ scenario = Scenario(
         "hashing 1 0 slow; 4000; do n4 leave; cut n2/others --one-way; do n4 join; 3500; remove n1; heal; 1500",
     ))
 rules = Rules(common.rules, store.without_stale_reads)
-rules.timeless("A removed node cannot hand over its keys", "A previous owner kept the older value")
+rules.timeless("A removed node cannot hand over its keys")
 PLACEMENT = {"algorithm": "way", "virtual_nodes": "points", "replicas": "copies", "load": "load"}
 
 
@@ -170,20 +169,6 @@ def existed_only(s, count, nodes):
 @rules.past("Removing {nodes} lost {count} key[s]")
 def removal_lost(s, nodes, count):
     assert command_to(s, "remove", nodes) and count == len(lost_by(s))
-
-
-def lost_writes(s):
-    """Returns the keys that a remaining node has stored since before their latest write, which a removed node executed."""
-    at = s.run.event(next(step.event for step in s.incident.steps if "the latest write" in step.sentence))
-    latest = {e.key: e for e in s.run.events("hashing.Answered", None, at, absent=False) if e.verb != "GET"}
-    holders, remaining = holders_at(s.run, at), s.run.world(at).nodes
-    return {key: e.by for key, e in latest.items() if e.by in s.root.nodes and holders.get(key, set()) & remaining
-            and not any(held.key == key for kept in s.run.events("hashing.Kept", e, at) for held in kept.held)}
-
-
-@rules.past("Only {nodes} had the latest write to {count} key[s]", "Removing {nodes} lost the latest write to {count} key[s]")
-def write_lost(s, nodes, count):
-    assert count == len(lost_writes(s)) and (nodes == set(lost_writes(s).values()) if s.step else command_to(s, "remove", nodes))
 
 
 @rules.past("The key was lost in the removal of {nodes}", "{request} found no value, because the key was lost")
