@@ -251,7 +251,7 @@ class Sandbox(Program):
         self.copy("tests/assignments/shard-moves/solution.js", "starters/javascript/orrery.js")
         self.start("shard-moves -- node solution.js")
         first = re.search(r'"value": ?(\d+)', self.orrery(0, "ask n1 retry 4"))[1]
-        self.wait_for(rf"(?s)n1 returned {first}, but that reply was lost.*sent the request again, to n1")
+        self.wait_for(f"was lost: .*{first}", "timeline --from 1 --pattern Retry")
         self.assertIn("move_ok", self.orrery(0, "ask n3 move 0"))
         self.assertRegex(self.orrery(0, "ask n1 get 4"), rf'"value": ?{first}\b')
         self.wait_for("n3 answered the read request")
