@@ -44,7 +44,7 @@ jobs:
     timeout-minutes: 60
     container: debian:12
     steps:
-      - run: apt-get update -q && apt-get install -q -y git ca-certificates
+      - run: apt-get update -q && apt-get install -q -y git ca-certificates curl
       - uses: actions/checkout@v5
       - name: Check that the tag matches the version
         run: |
@@ -54,6 +54,7 @@ jobs:
         run: |
           ./orrery package x86-64 --yes
           ./orrery package arm64 --yes
+          ./orrery model install # The site includes the model if it is installed.
           ./orrery site build/orrery-site --yes
           tar -C build -czf "build/packages/orrery-${GITHUB_REF_NAME#v}-site.tar.gz" orrery-site
       - uses: actions/upload-artifact@v6

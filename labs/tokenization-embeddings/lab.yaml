@@ -210,6 +210,12 @@ controls:
   - {kind: setting, title: Merges per tick, setting: burst, min: 1, max: 20, step: 1}
   - {kind: pace, title: Speed, min: 0.05, max: 4, step: 0.05, log_scale: true}
 
+by_hand:
+  intro: DistilBERT is a real language model. Follow a token as it becomes an embedding, which here is a vector of 768 numbers.
+  strip: hide
+  groups:
+    - {protocol: distilbert, count: 1, settings: [tokens_max=26], roles: [{name: the model, label: M}]}
+
 sandbox:
   shape: instant
   revision: 6

@@ -32,7 +32,7 @@ install_for_tests() {
     if needed containers && [ "$(id -u)" = 0 ]; then need_packages "be tested in containers" "$packages_of_containers$(docker_client_package)"; fi
     if needed engines && [ "$(id -u)" = 0 ]; then need_packages "be tested on Kubernetes and Swarm" "$packages_of_engines"; fi
     if needed manifests; then need_packages "validate its manifests" "$packages_of_manifests"; fi
-    if needed curl; then need_packages "test the model's download" 'curl command:curl'; fi
+    if needed 'curl|model'; then need_packages "test the model's download" 'curl command:curl'; fi
     if needed yaml; then need_packages "play random commands in its tasks" "$packages_of_yaml"; fi
 }
 
@@ -45,7 +45,9 @@ copy_page_tests() {
 
 build_webassembly() {
     if needed tab; then build_for_tab seeds.wasm || return; fi
-    if needed site; then build_site || return; fi
+    # A failed download fails only the tests that use the model.
+    if needed model; then XDG_CACHE_HOME=$build/cache "$build/bin/orrery" model install; fi
+    if needed site; then XDG_CACHE_HOME=$build/cache build_site || return; fi
 }
 
 # Clang builds the fuzzers and the sanitized tests, which also shows that a seed does not depend on the compiler.

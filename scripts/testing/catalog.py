@@ -348,12 +348,13 @@ class Catalog:
             config = ["--config", "vitest.browser.config.ts"] if in_browser else []
             # Vitest fails if a worker is silent for a minute, which a WebAssembly lab can be at a low priority.
             load = Load.COMPILES if suite == Suite.EXTENDED else Load.COMPUTES
+            needs = ("page", "site") if in_browser and suite != Suite.DEFAULT else ("page",)
             return Test(
                 f"browser/{name}",
                 [tools / "vitest", "run", *config, *files],
                 suite,
                 Load.HEAVY if in_browser else load,
-                ("page", "site") if in_browser and suite != Suite.DEFAULT else ("page",),
+                (*needs, "model") if name == "real-model.test.ts" else needs,
                 Report.VITEST,
                 folder=page,
                 environment={

@@ -13,7 +13,8 @@ afterAll(() => browser.close());
 
 const laptop = { width: 1366, height: 768 };
 const polling = { timeout: 120_000 };
-const labs = labsOf(own).filter((lab) => lab.sandbox?.by_hand);
+const realModelLabs = ['attention', 'tokenization-embeddings']; // See site/real-model.test.ts.
+const labs = labsOf(own).filter((lab) => lab.sandbox?.by_hand && !realModelLabs.includes(lab.name));
 const counters = (page: Page): Promise<string[]> => page.locator('.counter b').allTextContents();
 const inCard = (page: Page, service: string, name: string): Promise<void> =>
     page.getByRole('region', { name: service, exact: true }).getByRole('button', { name, exact: true }).click();

@@ -12,6 +12,7 @@ const types: Record<string, string> = {
     '.svg': 'image/svg+xml',
 };
 const packed = new Set(['.woff2']);
+const isWeights = (file: string): boolean => /distilbert-\w+\.bin$/.test(file); // They hardly compress.
 const under = '/some/where/';
 
 export interface Served {
@@ -38,7 +39,7 @@ export async function serve(folder: string): Promise<Served> {
             answer.writeHead(404).end();
             return;
         }
-        const zips = !packed.has(extname(file));
+        const zips = !packed.has(extname(file)) && !isWeights(file);
         const bytes = zips ? zipped(file) : readFileSync(file);
         sent.push({ path: path.slice(under.length), bytes: bytes.length });
         answer

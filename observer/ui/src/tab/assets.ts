@@ -13,6 +13,7 @@ export interface SiteAssets {
     assignments?: Record<string, string>; // The text of each assignment.yaml, keyed by assignment name.
     onDemand?: Record<string, { size: number; url: string }>; // Guides, chapters, tasks and sandboxes, keyed by path.
     data: Record<string, { size: number; url: string }>; // Data files that only some labs read.
+    model?: Record<string, { size: number; url: string }>; // The pretrained model, which is downloaded after a click.
     base: string; // The base URL for the downloads in `onDemand` and `data`.
 }
 

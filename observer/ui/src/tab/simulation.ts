@@ -2,8 +2,8 @@
 import { downloadSync, createFileSystem, blobSource, type SiteAssets } from './assets';
 import { JobQueue } from './jobs';
 import { StorageSync } from './storage-sync';
-import { instantiateObserver, type Observer, type StepProgram } from './module';
-import { normalizePath } from './files';
+import { instantiateObserver, paths, type Observer, type StepProgram } from './module';
+import { File, normalizePath } from './files';
 import { mergeNotebook, type MergedNotebook } from './notebook';
 import { openStore } from './store';
 import { ActiveClock, TurnStats } from './turns';
@@ -24,6 +24,7 @@ export type FromPage = Uint8Array | number | null;
 
 export interface Simulation {
     connect: (port: MessagePort) => void;
+    addData: (files: Record<string, Blob>) => void;
     hidden: () => void; // Saves immediately, because a hidden tab may be closed without further notice.
     seen: () => void;
     notebook: (joining: string) => Promise<MergedNotebook>;
@@ -135,6 +136,10 @@ export async function startSimulation(
                     runTurn((it) => it.gone(page));
                 }
             };
+        },
+        addData(added) {
+            for (const [name, blob] of Object.entries(added))
+                files.addFile(`${paths.data}/${name}`.slice(1), new File(blobSource(blob), assets.mark));
         },
         hidden() {
             hiddenAt = Math.min(hiddenAt, performance.now());

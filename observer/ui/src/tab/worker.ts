@@ -8,6 +8,7 @@ export type ToWorker =
     | JobRequest
     | { kind: 'begin'; assets: SiteAssets }
     | { kind: 'join'; port: MessagePort }
+    | { kind: 'data'; files: Record<string, Blob> }
     | { kind: 'hidden' }
     | { kind: 'seen' }
     | { kind: 'notebook'; joining: string; port: MessagePort };
@@ -42,6 +43,7 @@ scope.onmessage = ({ data }) => {
         );
         simulation.catch(listener.onCrash);
     } else if (data.kind === 'join') void simulation?.then((it) => it.connect(data.port));
+    else if (data.kind === 'data') void simulation?.then((it) => it.addData(data.files));
     else if (data.kind === 'notebook')
         void simulation?.then((it) => it.notebook(data.joining)).then((joined) => data.port.postMessage(joined));
     else void simulation?.then((it) => it[data.kind]());

@@ -1,15 +1,10 @@
 <!-- Switches between the two tabs of a lab's sandbox. Each tab has a cluster of its own. -->
 <script lang="ts" module>
-    import { parentLabName } from '../../model/chapters';
+    import { parentLabName, sandboxTabs, tabTitle, type Tab } from '../../model/chapters';
     import { routeText } from '../../model/route';
     import type { Session } from '../../model/session.svelte';
 
-    const tabs = [
-        { chapter: 'by-hand', title: 'By hand' },
-        { chapter: 'sandbox', title: 'Compare settings' },
-    ] as const;
-
-    export function tabHref(session: Session, chapter: (typeof tabs)[number]['chapter']): string {
+    export function tabHref(session: Session, chapter: Tab): string {
         const simulated = !session.simulatesOnly && !session.module && (session.run?.simulated ?? false);
         const name = `${parentLabName(session.lab?.name ?? '')}/${chapter}`;
         return routeText({ page: 'lab', name, simulated, nodes: 0 });
@@ -20,11 +15,13 @@
     let { session }: { session: Session } = $props();
 
     const core = $derived(session.labs.find(({ name }) => name === parentLabName(session.lab?.name ?? '')));
+    const tabs = $derived(core ? sandboxTabs(core) : []);
 </script>
 
-{#if core?.byHand && !session.recorded && !session.looksOnly}
+{#if core && tabs.length > 1 && !session.recorded && !session.looksOnly}
     <nav class="sandboxtabs" aria-label="Sandbox">
-        {#each tabs as { chapter, title } (chapter)}
+        {#each tabs as chapter (chapter)}
+            {@const title = tabTitle(core.name, chapter)}
             {#if session.lab?.name.endsWith(`/${chapter}`)}<span aria-current="page">{title}</span>
             {:else}<a href={tabHref(session, chapter)}>{title}</a>{/if}
         {/each}

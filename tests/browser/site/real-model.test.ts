@@ -1,0 +1,157 @@
+// The Real model tabs with the real weights, in the local page and on the static site.
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { bin, startObserver, type Observer } from '../support/observer';
+import { browse, desk, expectDrawn, go, hand, open, openPrivate, unsound, visitLive } from '../support/page';
+import { serve } from '../support/plain';
+import { button, idle } from '../support/puzzles';
+
+const site = process.env.ORRERY_SITE ?? '';
+const installed = join(process.env.ORRERY_BUILD ?? '', 'cache');
+const byName = !process.env.ORRERY_SUITE; // To save time, the extended suite runs only a part of this file.
+const laptop = { width: 1366, height: 768 };
+const spain = 'I left Spain and grew up in France, so I speak _.';
+
+/** A string is a button to press, and a pair is a field and the text to type into it. */
+type Step = string | RegExp | [string, string];
+const solutions: Record<string, Step[][]> = {
+    attention: [
+        ['Token 8: france', 'Hide'],
+        ['Swap their values'],
+        ['Swap their keys', 'Swap their values'],
+        ['Token 7: he', 'Attend from here', 'Token 3: john', /^Layer 5, head 2:/],
+        ['5', '3'],
+    ],
+    'tokenization-embeddings': [
+        [['Text A', 'antidisestablishmentarianism']],
+        [['Text C', 'vast']],
+        [['Text C', 'A duck swam to the muddy bank.']],
+        [['Text C', 'The muddy bank of the river approved my loan.']],
+        ['Off', ['Text C', 'I got a loan from the bank.']],
+    ],
+};
+
+/** Other tests expect no model, so the variables apply only to this observer. */
+async function observerWith(variables: Record<string, string>): Promise<Observer> {
+    const usual = process.env;
+    process.env = { ...usual, ...variables };
+    return startObserver([]).finally(() => (process.env = usual));
+}
+
+const own = await observerWith({ XDG_CACHE_HOME: installed });
+const browser = await browse();
+afterAll(() => Promise.all([browser.close(), own.end()]));
+beforeAll(() => {
+    const env = { ...process.env, XDG_CACHE_HOME: installed };
+    expect(spawnSync(join(bin, 'orrery'), ['model', 'install'], { env, stdio: 'inherit' }).status).toBe(0);
+});
+
+const field = (page: Page, name: string) => page.getByRole('textbox', { name, exact: true });
+const said = (page: Page, text: string | RegExp) => page.locator('.journal [aria-live]').getByText(text).waitFor();
+
+async function take(page: Page, step: Step): Promise<void> {
+    await idle(page);
+    if (!Array.isArray(step)) return button(page, step).press('Enter');
+    await field(page, step[0]).press('Control+a');
+    await page.keyboard.insertText(step[1]);
+    await page.keyboard.press('Enter');
+}
+
+async function solveWithKeyboard(page: Page, lab: string, name: string): Promise<void> {
+    for (const [i, steps] of (solutions[lab] ?? []).entries()) {
+        await page.getByText(`Puzzle ${i + 1} of 5`).waitFor();
+        await page.locator('.journal [aria-live] p').first().waitFor();
+        await idle(page);
+        expect(await page.getByText('Solved.').count(), 'credit before any move').toBe(0);
+        for (const step of steps) await take(page, step);
+        await button(page, `Puzzle ${i + 1}, solved`).waitFor();
+        await expectDrawn(page, `${name}-${lab}-${i + 1}`, (page.viewportSize()?.width ?? 0) < 700);
+        if (i < 4) await take(page, 'Next puzzle');
+    }
+    expect(await unsound(page)).toEqual([]);
+}
+
+const views = [
+    { lab: 'attention', size: hand, theme: 'dark' },
+    { lab: 'tokenization-embeddings', size: laptop, theme: 'dark' },
+    { lab: 'attention', size: laptop, theme: 'light' },
+    { lab: 'tokenization-embeddings', size: hand, theme: 'light' },
+] as const;
+
+it.each(byName ? views : views.slice(0, 2))(
+    'solves the puzzles of $lab at a width of $size.width',
+    async ({ lab, size, theme }) => {
+        const { page, complaints } = await open(browser, size, theme);
+        await visitLive(page, own.address, `#/lab/${lab}/chapter/by-hand`);
+        await solveWithKeyboard(page, lab, `real-model-${size.width}`);
+        expect(complaints).toEqual([]);
+    },
+);
+
+it('reads the learner’s own sentences, survives bad ones, and undoes moves', async () => {
+    const { page, complaints } = await open(browser, desk, 'dark');
+    await visitLive(page, own.address, '#/lab/attention/chapter/by-hand');
+    await said(page, 'The model guesses “french”');
+    await take(page, ['Sentence', 'He called her a _.']);
+    await page.getByRole('region', { name: 'Guesses' }).getByText('(withheld)').first().waitFor();
+    await take(page, ['Sentence', 'word '.repeat(25)]);
+    await said(page, 'The text has 25 tokens, so shorten it to 24 or fewer.');
+    await take(page, 'Token 2: called');
+    await take(page, 'Make it the blank');
+    await expect.poll(() => field(page, 'Sentence').inputValue(), { timeout: 60_000 }).toMatch(/^He _ her a \w+\.$/);
+    await page.locator('.without').getByText('%').first().waitFor();
+    await take(page, ['Sentence', 'Kubernetes doesn\'t restart "<b>unhealthy</b>" _ 👍.']);
+    await button(page, /^Token \d+: \[UNK\]/).waitFor();
+    await expectDrawn(page, 'real-model-own-sentence');
+    for (let i = 0; i < 4; i++) await take(page, 'Undo');
+    await expect.poll(() => field(page, 'Sentence').inputValue(), { timeout: 60_000 }).toBe(spain);
+    await take(page, /^Show me/);
+    await page.getByText('That is one way.').waitFor();
+    expect(complaints).toEqual([]);
+});
+
+it('says why an installation failed, and starts the puzzle after the next attempt', async () => {
+    const cache = mkdtempSync(join(tmpdir(), 'orrery-cache-'));
+    const emptyHub = await serve(cache);
+    const bare = await observerWith({ XDG_CACHE_HOME: cache, HF_ENDPOINT: emptyHub.address, no_proxy: '*' });
+    onTestFinished(async () => {
+        await bare.end();
+        emptyHub.end();
+        rmSync(cache, { recursive: true });
+    });
+    const { page, complaints } = await open(browser, laptop, 'light');
+    await visitLive(page, bare.address, '#/lab/attention/chapter/by-hand');
+    await take(page, 'Download the model (268 MB)');
+    await page
+        .getByRole('alert')
+        .getByText(/failed .*404/)
+        .waitFor();
+    await expectDrawn(page, 'real-model-install');
+    cpSync(installed, cache, { recursive: true });
+    await take(page, 'Download the model (268 MB)');
+    await said(page, 'The model guesses “french”');
+    await go(page, '#/sandbox');
+    await page.locator('a[href*="attention/chapter/by-hand"]').first().waitFor();
+    expect(complaints).toEqual([]);
+});
+
+it.runIf(byName)('downloads the model from the static site once, after a click', async () => {
+    const served = await serve(site);
+    onTestFinished(served.end);
+    const downloads = (): number => served.sent.filter(({ path }) => /distilbert-.*\.bin/.test(path)).length;
+    const { page, complaints } = await openPrivate(browser, desk, 'light');
+    await visitLive(page, served.address, '#/lab/attention/chapter/by-hand');
+    await button(page, 'Download the model (72 MB)').waitFor();
+    expect(downloads()).toBe(0);
+    await take(page, 'Download the model (72 MB)');
+    await solveWithKeyboard(page, 'attention', 'real-model-site');
+    await visitLive(page, served.address, '#/');
+    await go(page, '#/lab/tokenization-embeddings/chapter/by-hand');
+    await solveWithKeyboard(page, 'tokenization-embeddings', 'real-model-site');
+    expect(downloads()).toBe(3);
+    expect(complaints).toEqual([]);
+});
