@@ -17,8 +17,8 @@ it('says that hash mod N shares the keys but also moves others', async () => {
 });
 
 it('accepts virtual nodes that are chosen last, and another server', async () => {
-    const { lesson, story } = await tryPuzzle(lab, hand, 'virtual-nodes', [join(5), join(4), useRing(12), leave(5)]);
-    expect(lesson, story).toContain('E owned many small ranges');
+    const { lesson, story } = await tryPuzzle(lab, hand, 'virtual-nodes', [join(5), join(4), useRing(100), leave(1)]);
+    expect(lesson, story).toContain('A owned many small ranges');
 });
 
 testRandomMoves(lab, hand, {
@@ -30,7 +30,7 @@ testRandomMoves(lab, hand, {
         const changes = c!.members.flatMap((node) =>
             !members.includes(node) ? join(node) : members.length > 1 ? leave(node) : [],
         );
-        return [...changes, useModulo, useRing(1), useRing(12), read('photo:7')];
+        return [...changes, useModulo, useRing(1), useRing(100), read('photo:7')];
     },
     async check(cluster) {
         const views = await cluster.views<NodeView>();

@@ -21,7 +21,7 @@
     const placements = [
         { points: 0, label: 'Hash mod N', move: useModulo },
         { points: 1, label: 'Hash ring', move: useRing(1) },
-        { points: 12, label: '12 virtual nodes', move: useRing(12) },
+        { points: 100, label: '100 virtual nodes', move: useRing(100) },
     ];
 </script>
 

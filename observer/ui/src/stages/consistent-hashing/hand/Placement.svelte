@@ -1,5 +1,6 @@
 <!-- Every key at its place: on the ring by its hash, or under hash mod N in the row of its remainder. -->
 <script lang="ts">
+    import { MediaQuery } from 'svelte/reactivity';
     import MoveButton from '../../../hand/MoveButton.svelte';
     import { hashSpace, separateAngles } from '../angles';
     import { ringMembers, usesModulo, type Cluster } from '../hashing';
@@ -26,13 +27,18 @@
             0.19,
         ),
     );
+    const isLabeled = $derived(ranges.length <= 20);
     const labelAngles = $derived(
-        separateAngles(
-            ranges.map(({ to }) => angleOf(to)),
-            0.075,
-        ),
+        isLabeled
+            ? separateAngles(
+                  ranges.map(({ to }) => angleOf(to)),
+                  0.12,
+              )
+            : [],
     );
+    const touch = new MediaQuery('max-width: 700px'); // The keys in the picture are then too small for a finger.
     const moved = $derived(new Map(migrationOf(s)?.moves.map(({ key, from }) => [key.name, from])));
+    const numberOf = (key: Key): string => key.name.replace('photo:', '');
     const rowY = (node: number): number => 14 + members.indexOf(node) * 18;
 
     function placeOf(key: Key, i: number): [number, number] {
@@ -48,18 +54,22 @@
     }
 </script>
 
+{#snippet reader(key: Key, style: string)}
+    <MoveButton class={style} move={read(key.name)} label="Read {key.name}">{numberOf(key)}</MoveButton>
+{/snippet}
+
 <div class="placement">
     <svg viewBox="0 0 100 100" aria-hidden="true">
         {#each ranges as { from, to, node }, i (`${node} ${to}`)}
-            {@const [[x, y], [labelX, labelY]] = [
-                point(angleOf(to), ringRadius),
-                point(labelAngles[i] ?? 0, ringRadius + 5.5),
-            ]}
-            <path d={arc(from, to)} stroke={hueOf(node)} stroke-width="1.2" fill="none" />
-            <circle cx={x} cy={y} r={ranges.length > 5 ? 1.1 : 2} fill={hueOf(node)} />
-            <text class="middle" x={labelX} y={labelY} fill={hueOf(node)} font-size={ranges.length > 5 ? 3.4 : 5}
-                >{letterOf(node)}</text
-            >
+            <path d={arc(from, to)} stroke={hueOf(node)} stroke-width={isLabeled ? 1.2 : 3} fill="none" />
+            {#if isLabeled}
+                {@const [[x, y], [labelX, labelY]] = [
+                    point(angleOf(to), ringRadius),
+                    point(labelAngles[i] ?? 0, ringRadius + 5.5),
+                ]}
+                <circle cx={x} cy={y} r="2" fill={hueOf(node)} />
+                <text class="middle" x={labelX} y={labelY} fill={hueOf(node)} font-size="5">{letterOf(node)}</text>
+            {/if}
         {/each}
         {#if usesModulo(c)}
             <text x="0" y="5" font-size="3.4" fill="var(--ink-2)">hash mod {members.length}</text>
@@ -74,24 +84,34 @@
                     stroke-width="0.25"
                 />
             {/each}
-            <text class="middle" x="50" y="50" font-size="3.4" fill="var(--ink-2)"
-                >A key belongs to the next server clockwise.</text
-            >
+            <text class="middle" x="50" y="47" font-size="3.4" fill="var(--ink-2)">A key belongs to the</text>
+            <text class="middle" x="50" y="52" font-size="3.4" fill="var(--ink-2)">next server clockwise.</text>
         {/if}
     </svg>
     {#each keys as key, i (key.name)}
         {@const [x, y] = placeOf(key, i)}
         {@const from = moved.get(key.name)}
         <span class:moved={from} style:left="{x}%" style:top="{y}%" style:--hue={hueOf(ownerOf(key))}>
-            <MoveButton class="ev" move={read(key.name)} label="Read {key.name}"
-                >{key.name.replace('photo:', '')}</MoveButton
-            >
+            {#if touch.current}<span class="keydisc">{numberOf(key)}</span>{:else}{@render reader(key, 'keydisc')}{/if}
             <span class="sr">on {letterOf(ownerOf(key))}{from ? `, moved from ${letterOf(from)}` : ''}</span>
         </span>
     {/each}
 </div>
+{#if touch.current}
+    <div class="keypad">
+        {#each keys.toSorted((a, b) => Number(numberOf(a)) - Number(numberOf(b))) as key (key.name)}{@render reader(
+                key,
+                '',
+            )}{/each}
+    </div>
+{/if}
 
 <style>
+    .keypad {
+        display: grid;
+        grid-template-columns: repeat(8, 1fr);
+        gap: 4px;
+    }
     .placement {
         position: relative;
         container-type: inline-size;
@@ -113,7 +133,10 @@
             left calc(3 * var(--m-panel)),
             top calc(3 * var(--m-panel));
     }
-    .placement > span > :global(.b.b.ev) {
+    .placement > span > :global(.keydisc.keydisc.keydisc) {
+        display: grid;
+        place-content: center;
+        background: var(--bg-2);
         width: 5.8cqw;
         min-width: 0;
         height: 5.8cqw;
@@ -123,7 +146,7 @@
         border-radius: 50%;
         font-size: max(12px, 2.6cqw);
     }
-    .placement > .moved > :global(.b.b.ev) {
+    .placement > span.moved > :global(.keydisc.keydisc.keydisc) {
         background: var(--hue);
         color: var(--bg-2);
     }

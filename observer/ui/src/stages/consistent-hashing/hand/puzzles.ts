@@ -121,6 +121,6 @@ export const puzzles: Puzzle<Hashing>[] = [
             if (m?.left === undefined) return false;
             return needlessMoves(m) > 0 ? needless(m) : `Its keys went to ${many(heirsOf(m).length, 'server')}.`;
         },
-        solution: [useRing(12), join(4), join(5), leave(3)],
+        solution: [useRing(100), join(4), join(5), leave(3)],
     },
 ];

@@ -40,7 +40,7 @@
         {@const [x, y] = placeOf(node)}
         {@const why =
             active.length === 0
-                ? 'No node is spreading a rumor.'
+                ? 'No node is spreading an update.'
                 : active[0] === node && 'It is this node’s turn to send.'}
         <span
             class:knows={deliveryAt(s, node)}

@@ -10,7 +10,7 @@ function describe(h: Happening, s: State, before: State): string | undefined {
     const [now, was] = [s.stage.nodes[h.node], before.stage.nodes[h.node]];
     if (h.body === 'setting' && h.node === 1 && now && was)
         return now.fanout === was.fanout
-            ? `Each node now sends a rumor ${many(now.limit, 'time')}.`
+            ? `Each node now sends an update ${many(now.limit, 'time')}.`
             : `Each node now picks ${many(now.fanout, 'random peer')} in a round.`;
     if (h.event.body.case === 'receive') {
         const isDuplicate = s.stage.rumors.at(-1)?.duplicates !== before.stage.rumors.at(-1)?.duplicates;
@@ -36,6 +36,6 @@ export default {
     reducer: gossip,
     puzzles,
     describe,
-    step: { move: round, impossible: 'No node is spreading a rumor.' },
+    step: { move: round, impossible: 'No node is spreading an update.' },
     settled: (s) => !isInFlight(s),
 } satisfies Hand<Gossip>;

@@ -62,7 +62,7 @@ export const puzzles: Puzzle<Gossip>[] = [
     },
     {
         name: 'die-out',
-        goal: 'Let a rumor die out with exactly one node uninformed. Do not kill any node.',
+        goal: 'Let an update die out with exactly one node uninformed. Do not kill any node.',
         hint: 'A node stops at its message limit, and a message to an informed node counts too. A low limit saves clicks.',
         solved: (s) =>
             hasDiedOut(s) &&
@@ -72,14 +72,14 @@ export const puzzles: Puzzle<Gossip>[] = [
             `All ${pushes(s)} messages missed node ${uninformed(s).join()}, and no node can know that. With random peers, this happens by chance.`,
         missed(s) {
             if (!hasDiedOut(s)) return false;
-            if (wasDisturbed(s)) return 'A node was killed while this rumor spread. Publish again.';
-            return `The rumor died out with ${many(uninformed(s).length, 'node')} uninformed. Publish again.`;
+            if (wasDisturbed(s)) return 'A node was killed while this update spread. Publish again.';
+            return `The update died out with ${many(uninformed(s).length, 'node')} uninformed. Publish again.`;
         },
         solution: dieOut,
     },
     {
         name: 'anti-entropy',
-        goal: 'Repair that. Once a rumor has died out without reaching every node, get it to all of them without publishing again.',
+        goal: 'Repair that. Once an update has died out without reaching every node, get it to all of them without publishing again.',
         hint: 'In an exchange, a node compares everything that it knows with a random peer.',
         solved: (s) =>
             uninformed(s).length === 0 &&
@@ -87,8 +87,9 @@ export const puzzles: Puzzle<Gossip>[] = [
                 ({ event, before }) =>
                     event > (s.stage.rumors.at(-1)?.event ?? 0) && hasDiedOut(before) && uninformed(before).length > 0,
             ) &&
-            'Anti-entropy does not depend on anybody still spreading the rumor. It costs more, so real systems run it less often.',
-        missed: (s) => uninformed(s).length === 0 && 'This rumor reached every node before it died out. Publish again.',
+            'Anti-entropy does not depend on anybody still spreading the update. It costs more, so real systems run it less often.',
+        missed: (s) =>
+            uninformed(s).length === 0 && 'This update reached every node before it died out. Publish again.',
         solution: [...dieOut, exchange(8)],
     },
 ];
