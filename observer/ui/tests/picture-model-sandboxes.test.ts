@@ -108,7 +108,8 @@ describe.each([
         const words = ['a', 'b', 'c'].map((word, i) => ({ word, values: [i, i * i], subtracted: i === 1 }));
         const result = { terms: 3, sum: { values: [1, 3] }, answer: { word: 'd', values: [1, 2] } };
         expect(draw(create(WordVectorsSchema, { words, ...result }))).toContain('both arrows are a − b');
-        expect(draw(create(WordVectorsSchema, { words: [{ word: 'x' }] }))).toContain('not in the table');
+        expect(draw(create(WordVectorsSchema, { words: [{ word: 'xy' }] }))).toContain('not in the table');
+        expect(draw(create(WordVectorsSchema, { words: [{ word: 'i' }] }))).toContain('omits one-letter words');
     });
 
     it.each([
