@@ -85,7 +85,7 @@ static void a_client_sets_the_pace(void **state)
                               "pace must stay at 1 until it disconnects\n");
     assert_int_equal(LAB_RUN(&l, text, "do", "n1", "chekpoint"), 1);
     assert_string_equal(
-        text, "orrery: kv has no command 'chekpoint'; its commands are: checkpoint, ask\n");
+        text, "orrery: kv has no command 'chekpoint'; its commands are: checkpoint, ask, sync\n");
     LAB_DO(&l, "do", "n1", "checkpoint");
     lab_wait(&l, slow + 1, "kv.Checkpoint", NULL, 0);
     close(client);

@@ -19,7 +19,7 @@
     const top = $derived(layout.footer - (beside ? 2.3 * rowHeight * k : 0));
     const rows = $derived([
         { name: 'Consistent', suffix: '(C)', kept: verdicts.consistent },
-        beside && verdicts.servedClients
+        fromNs > 0 && verdicts.servedClients
             ? { name: 'Available', suffix: 'to both', kept: true }
             : { name: 'Available', suffix: '(A)', kept: verdicts.available },
     ]);

@@ -171,6 +171,13 @@
         bottom: 0;
         width: 40%;
     }
+    /* The links already show the partition, and its label would make the box cover their buttons. */
+    .replica :global(section:not(.stopped) header small) {
+        display: none;
+    }
+    .replica :global(header) {
+        justify-content: space-between;
+    }
     .at2 {
         inset: 0 auto auto 30%;
     }
