@@ -387,7 +387,8 @@ sandbox:
         - {of: sends, at: producer, if: "{acks} > 1", say: "With acks=all, the [leader] acknowledges a record only once every [in-sync replica] has it."}
         - {of: rejections, at: watermark, if: "{rejections} > 0", say: "The ISR is smaller than min.insync.replicas, so the leader answers NOT_ENOUGH_REPLICAS. The producer keeps its copies."}
         - {of: acked, at: producer, if: "{acked.offset} >= 0", say: "After {latency}, the producer gets its acknowledgments and discards its copies."}
-        - {at: watermark, if: "{crash} = 3 and {accepted} > 0 and {copies} = 0", say: "One disk failure would now lose the records. The leader checks min.insync.replicas only for writes with acks=all."}
+        - {at: watermark, if: "{crash} = 3 and {accepted} > 0 and {copies} = 0 and {acks} > 1", say: "The ISR contains only the leader, so “all” now means one broker. One disk failure would lose the records."}
+        - {at: watermark, if: "{crash} = 3 and {accepted} > 0 and {copies} = 0 and {acks} <= 1", say: "One disk failure would now lose the records. The leader checks min.insync.replicas only for writes with acks=all."}
         - {of: crashed, if: "{crashed.node} > 0", say: "The leader crashes."}
         - {of: elected, at: controller, if: "{kept} >= 3", say: "The [controller] elects broker {survivor}, which has every record."}
         - {of: elected, at: controller, if: "{kept} < 3", say: "The [controller] elects broker {survivor}, which was in the ISR but had not fetched every record yet."}

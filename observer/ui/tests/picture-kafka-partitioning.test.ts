@@ -1,4 +1,5 @@
 // The picture of partitioning: consumer lag, lamps whose commands were reordered, and a layout that fits.
+import { create } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
 import { scaledFrame } from '../src/stages/kafka/partition/frame';
 import { layoutTopics } from '../src/stages/kafka-partitioning/layout';
@@ -9,8 +10,10 @@ import {
     partitionLanes,
     processingOrder,
     wholeTopicAsBurst,
+    withConsumerProgress,
     type Lane,
 } from '../src/stages/kafka-partitioning/scene';
+import { TopicSchema } from '../src/wire/gen/kafka_pb';
 import { markersAt, renderPicture, buildHistory, sizes } from './kafka-history';
 import { ms, KafkaEvents } from './kafka-events';
 
@@ -41,6 +44,22 @@ describe('the picture of partitioning', () => {
         const lags = (at?: number) => partitionLanes(done, wholeTopicAsBurst(done), at).map((lane) => lane.lag);
         expect(lags()).toEqual([0, 0, 0, 0]);
         expect(lags(250 * ms)).toEqual([0, 1, 0, 1]);
+    });
+
+    it('gives a consumer no credit for what it read in a deleted topic', () => {
+        const t = new KafkaEvents();
+        t.start(1, 'kafka');
+        t.start(5, 'consumer');
+        t.setPartitionCount(1);
+        t.append(0, 0, 10, 'hall', 'on');
+        t.consume(0, 0, 20, 'hall', 'on');
+        t.emit(1, 30, 'kafka.Topic', create(TopicSchema, { name: 'lamps', gone: true }));
+        t.setPartitionCount(1, 40);
+        t.append(0, 0, 50, 'hall', 'off');
+        const s = buildHistory(t);
+        expect(partitionLanes(s, wholeTopicAsBurst(s)).map((lane) => withConsumerProgress(s, lane, 5).lag)).toEqual([
+            1,
+        ]);
     });
 
     it('reports a record as overtaken while it is still waiting', () => {

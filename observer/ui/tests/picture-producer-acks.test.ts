@@ -4,7 +4,12 @@ import { findLostRecords } from '../src/stages/kafka/lost-records';
 import { acks, describeDelays, type Acks } from '../src/stages/producer-acks/acks';
 import { isrOutlines } from '../src/stages/producer-acks/picture/layout';
 import Picture, { parts } from '../src/stages/producer-acks/picture/Picture.svelte';
-import { replicaRecords, producerStatus, reconstructWriteTiming } from '../src/stages/producer-acks/writes';
+import {
+    replicaRecords,
+    producerStatus,
+    reconstructWriteTiming,
+    withWritesSince,
+} from '../src/stages/producer-acks/writes';
 import { DropReason } from '../src/wire/gen/event_pb';
 import { AppendedSchema, CutSchema, FetchedSchema, InSyncSchema, LedSchema } from '../src/wire/gen/kafka_pb';
 import { ChoseSchema, ConfirmedSchema, SentSchema } from '../src/wire/gen/producer_pb';
@@ -65,6 +70,12 @@ it('shows each broker its own truncated record when both have lost the same offs
             .map((record) => record.value)
             .join('');
     expect([values(1), values(2)]).toEqual(['AB', 'AC']);
+});
+
+it('keeps the offsets at which the replicas differ in view when a new attempt starts', () => {
+    const t = failover();
+    t.append(2, topic, 1, 'C');
+    expect(withWritesSince(t.state, Infinity).start).toBe(1);
 });
 
 it('remembers the moment of a crash, before the election', () => {

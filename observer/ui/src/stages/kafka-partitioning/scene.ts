@@ -103,7 +103,10 @@ export function partitionLanes(s: History, burst: Burst, at?: number): Lane[] {
 
 /** Gives a lane the position and lag of its consumer's current run. A restarted consumer starts again at offset 0. */
 export function withConsumerProgress(s: History, lane: Lane, node: number): Lane {
-    const next = Math.max(-1, ...(s.tables[node] ?? []).map(({ offset }) => offset)) + 1;
+    // A consumer that was down while the topic was recreated remembers offsets of the deleted topic.
+    const created = s.partitions.find((p) => p.index === lane.partition)?.event ?? 0;
+    const read = (s.tables[node] ?? []).filter(({ event }) => event > created);
+    const next = Math.max(-1, ...read.map(({ offset }) => offset)) + 1;
     const position = Math.max(lane.start, next);
     return { ...lane, position, lag: Math.max(0, lane.position + lane.lag - position), earlierLag: position - next };
 }

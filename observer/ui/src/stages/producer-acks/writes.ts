@@ -3,7 +3,7 @@
 import { isDead } from '../../model/processes';
 import { isRecordLost, isSameRecord } from '../kafka/lost-records';
 import type { RowRecord } from '../kafka/partition/layout';
-import { logEndOffset, type ProducedRecord } from '../kafka/topics';
+import { logEndOffset, type LogRecord, type ProducedRecord } from '../kafka/topics';
 import type { Acks } from './acks';
 
 /** The times of one attempt to write a record, in ns. A step that has not happened is undefined. */
@@ -112,7 +112,16 @@ export function producerStatus(s: Acks, record: ProducedRecord): { text: string;
     };
 }
 
-/** Forgets the records that were produced before `fromNs`. `start` is the first offset of the remaining ones. */
+/** Returns the first offset at which the replicas' logs differ, or Infinity if they are the same. */
+function firstDifference(s: Acks): number {
+    const logs = replicaNodes(s).map((node) => s.partitions[0]?.replicas[node]?.entries ?? []);
+    const isEverywhere = ({ offset, key, value }: LogRecord): boolean =>
+        logs.every((log) => log.some((e) => e.offset === offset && e.key === key && e.value === value));
+    return Math.min(...logs.map((log) => log.find((entry) => !isEverywhere(entry))?.offset ?? Infinity));
+}
+
+/** Forgets the records that were produced before `fromNs`. `start` is the first offset of the remaining ones, or an
+ * earlier offset at which the replicas differ. */
 export function withWritesSince(s: Acks, fromNs: number): { recent: Acks; start: number } {
     const produced = s.produced.filter((record) => record.ns >= fromNs);
     const p = s.partitions[0];
@@ -125,6 +134,6 @@ export function withWritesSince(s: Acks, fromNs: number): { recent: Acks; start:
     }));
     return {
         recent: { ...s, produced, partitions },
-        start: Math.min(p ? logEndOffset(p) : 0, ...stored.map((entry) => entry.offset)),
+        start: Math.min(p ? logEndOffset(p) : 0, firstDifference(s), ...stored.map((entry) => entry.offset)),
     };
 }
