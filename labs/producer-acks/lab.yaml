@@ -283,6 +283,30 @@ controls:
   - {kind: link, title: Delay on all links, setting: delay, group: all, min: 0, max: 200, step: 10, unit: ms}
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
 
+by_hand:
+  intro: A partition has three replicas. A follower fetches only when you say so, and a dead broker is noticed only when you let its session expire.
+  strip: hide
+  groups:
+    - name: brokers
+      protocol: kafka
+      count: 5
+      settings: [replica_fetcher_enable=false, replica_fetch_wait_max_ms=1, session_ms=86400000, replica_lag_time_max_ms=86400000, auto_create_topics_enable=false]
+      peers: [brokers, producer]
+      roles: [{name: broker 1, label: B1}, {name: broker 2, label: B2}, {name: broker 3, label: B3}, {name: broker 4, label: B4}, {name: broker 5, label: B5}]
+    - name: producer
+      protocol: producer
+      count: 1
+      settings: [topic=notes, acks=1, autostart=false, rate=1000, batch_size=1, enable_idempotence=false, retries=0, max_in_flight_requests_per_connection=50,
+        metadata_max_age_ms=150, request_timeout_ms=3600000, delivery_timeout_ms=3600000]
+      peers: [brokers, producer]
+      roles: [{name: the producer, label: P}]
+  # Broker 5 leads the metadata log, so that killing a replica does not also cause a Raft election.
+  prepare:
+    until:
+      - {event: kafka.Broker node=n1, count: 5, after: run, then: do n1 topic notes 1 3}
+      - {event: producer.Learned partitions=1, then: do n1-n4 transfer n5 --instance 2}
+    within_ms: 20000
+
 sandbox:
   shape: recovery
   revision: 6

@@ -140,7 +140,10 @@ export class Cluster<S> {
         await this.connection.ask({ case: 'act', value: { line: `pace ${pace}`, report: true } });
         const fresh = await this.read();
         for (const h of fresh) if (h.body !== 'view') this.apply(h);
-        return new Map(fresh.filter((h) => h.body === 'view').map((h) => [h.node, h.message as View]));
+        // A Kafka broker also runs a Raft node, whose report would replace the broker's own.
+        const hasBrokers = fresh.some((h) => h.type === 'kafka.NodeView');
+        const views = fresh.filter((h) => h.body === 'view' && !(hasBrokers && h.type === 'raft.NodeView'));
+        return new Map(views.map((h) => [h.node, h.message as View]));
     }
 
     get story(): string {

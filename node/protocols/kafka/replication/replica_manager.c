@@ -242,7 +242,10 @@ static void apply_partition_change(struct broker *broker, struct replica *replic
         else
             replica_become_follower(broker, replica, out);
         emit_leader_changed(replica, partition, out);
-    } else if (replica->leader == broker->self && replication->isr != old_isr) {
+    } else if (replication->isr != old_isr &&
+               (replica->leader == broker->self || !broker->settings->replica_fetcher_enable)) {
+        /* Followers that are stepped by hand report this too, because their leader may be dead for
+         * a long time before a user fences it. */
         emit_isr_changed(replica, partition, isr_change_reason(broker, replication, old_isr), out);
     }
     isr_advance_high_watermark(broker, replica, out);

@@ -1,0 +1,111 @@
+import type { Puzzle } from '../../../hand/hand';
+import type { LogRecord } from '../../kafka/topics';
+import {
+    billsFor,
+    guaranteeOf,
+    outcomeOf,
+    receivedFor,
+    recordsIn,
+    restartWith,
+    step,
+    wasSkipped,
+    worker,
+    type Billing,
+    type State,
+} from './model';
+
+const crash = [`kill n${worker}`, `restart n${worker}`];
+
+/** The orders for which the consumer has received a bill since that event. */
+const billedSince = (s: State, since: number): LogRecord[] =>
+    recordsIn(s, 'orders').filter((order) => receivedFor(s, order).some(({ event }) => event >= since));
+
+/** The order at which the worker resumed, if it has crashed and resumed since that event. */
+function resumedAt(s: State, since: number): number | undefined {
+    const { offset, event = 0 } = s.stage.resumed ?? {};
+    const run = s.stage.steps.slice(
+        0,
+        s.stage.steps.findLastIndex((one) => one.step === 'resume'),
+    );
+    const previousRun = run.slice(run.findLastIndex((one) => one.step === 'resume'));
+    return event >= since && previousRun.some((one) => one.step === 'read') ? offset : undefined;
+}
+
+export const puzzles: Puzzle<Billing>[] = [
+    {
+        name: 'bill',
+        goal: 'Get a bill to the consumer.',
+        hint: 'The worker has to read an order before it can write the bill.',
+        solved: (s, since) =>
+            billedSince(s, since).length > 0 &&
+            'The consumer has its bill. Writing the bill and committing the offset are separate steps, and a crash can come between them.',
+        solution: [step, step],
+    },
+    {
+        name: 'twice',
+        goal: 'Make the consumer receive two bills for one order.',
+        hint: 'A restarted worker remembers nothing, and continues from the committed offset. Kill it before that offset moves.',
+        solved(s, since) {
+            const order = billedSince(s, since).find((one) => receivedFor(s, one).length > 1);
+            return (
+                order &&
+                `The worker crashed after it billed the ${order.value} but before it committed the offset. At-least-once processing repeats such work.`
+            );
+        },
+        missed(s, since) {
+            const offset = resumedAt(s, since);
+            if (offset === undefined) return undefined;
+            if (guaranteeOf(s) !== 'at-least-once') return 'The worker’s present guarantee rules out a second bill.';
+            const order = recordsIn(s, 'orders')[offset];
+            return (
+                (!order || billsFor(s, order).length === 0) &&
+                'The worker resumed at an order that had no bill, so it repeats nothing.'
+            );
+        },
+        solution: [step, step, ...crash, step, step, step],
+    },
+    {
+        name: 'never',
+        goal: 'Make the worker skip an order without ever billing it.',
+        hint: 'Restart the worker with a guarantee that commits the offset first, and kill it right after that commit.',
+        solved(s, since) {
+            const order = recordsIn(s, 'orders')[(resumedAt(s, since) ?? 0) - 1];
+            return (
+                order &&
+                wasSkipped(s, order) &&
+                `The committed offset said that the ${order.value} was done. Swapping the two steps trades duplicates for losses, which is at-most-once processing.`
+            );
+        },
+        missed: (s, since) =>
+            resumedAt(s, since) !== undefined &&
+            guaranteeOf(s) !== 'at-most-once' &&
+            'The committed offset had not passed an unbilled order, so the worker skipped nothing.',
+        solution: [restartWith('at-most-once'), step, step, step, ...crash, step],
+    },
+    {
+        name: 'once',
+        goal: 'Prevent both failures. Kill the worker right after it writes a bill, and finish that order. The consumer must receive exactly one bill for it.',
+        hint: 'With exactly-once processing, the bill and the offset belong to one transaction.',
+        solved(s, since) {
+            const order = billedSince(s, since).find(
+                (one) =>
+                    receivedFor(s, one).length === 1 &&
+                    billsFor(s, one).some((bill) => outcomeOf(s, bill) === 'aborted'),
+            );
+            return (
+                order &&
+                `The worker billed the ${order.value} more than once, but the restart aborted the unfinished transaction. A read_committed consumer skips aborted records.`
+            );
+        },
+        missed(s, since) {
+            const order = billedSince(s, since).at(-1);
+            if (!order) return undefined;
+            if (receivedFor(s, order).length > 1)
+                return `The consumer received the ${order.value} bill more than once. Try the next order.`;
+            return billsFor(s, order).some((bill) => !outcomeOf(s, bill))
+                ? `The ${order.value} bill was written outside a transaction, so nothing can take it back.`
+                : `The worker was not killed before it committed the ${order.value} bill.`;
+        },
+        solution: [restartWith('exactly-once'), step, step, step, ...crash, step, step, step, step, step],
+    },
+];

@@ -1,0 +1,48 @@
+import { expect, it } from 'vitest';
+import { isRunning } from '../src/hand/state';
+import hand from '../src/stages/kafka-partitioning/hand/hand';
+import {
+    consumers,
+    keys,
+    poll,
+    positionIn,
+    send,
+    storedRecords,
+    usePartitioner,
+} from '../src/stages/kafka-partitioning/hand/model';
+import { broker } from '../src/stages/kafka/hand/clients';
+import type { NodeView } from '../src/wire/gen/consumer_pb';
+import type { NodeView as BrokerView } from '../src/wire/gen/kafka_pb';
+import { testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+
+const lab = 'kafka-partitioning';
+
+testSolutions(lab, hand);
+
+it('says that hashing has put both records into one partition', async () => {
+    const { nearMiss } = await tryPuzzle(lab, hand, 'reorder', [send('hall'), send('hall'), poll(0)]);
+    expect(nearMiss).toContain('in one partition');
+});
+
+it('accepts a key that moves because the partitioner changes', async () => {
+    const moves = [send('stairs'), usePartitioner('round-robin'), send('stairs'), poll(0)];
+    const { lesson, story } = await tryPuzzle(lab, hand, 'reorder', moves);
+    expect(lesson, story).toContain('stairs\u00a02 overtook stairs\u00a01');
+});
+
+testRandomMoves(lab, hand, {
+    moves: () => [
+        ...keys.map(send),
+        ...consumers.map((_, i) => poll(i)),
+        ...['murmur2', 'round-robin'].map(usePartitioner),
+    ],
+    async check(cluster) {
+        const views = await cluster.views();
+        const { s } = cluster;
+        for (const { partition, end } of isRunning(s, broker) ? (views.get(broker) as BrokerView).partitions : [])
+            expect(storedRecords(s).filter((record) => record.partition === partition)).toHaveLength(Number(end));
+        for (const node of consumers.filter((one) => isRunning(s, one)))
+            for (const { partition, offset } of (views.get(node) as NodeView).positions)
+                expect(positionIn(s, partition)).toBe(Math.max(0, Number(offset)));
+    },
+});
