@@ -34,6 +34,10 @@ enum old_bug {
     BUG_METADATA_PROPOSAL_STARVES = 6,
     /* kafka: Brokers filled the metadata log with records that they knew to be obsolete. */
     BUG_APPENDS_OBSOLETE_PROPOSALS = 6,
+    /* kafka: A client tried a dead broker again before one request timeout had passed. */
+    BUG_RETRIES_DEAD_BROKER_EARLY = 6,
+    /* kafka: The event for a retained tombstone did not say when the tombstone expires. */
+    BUG_OMITS_TOMBSTONE_EXPIRY = 6,
     /* Any protocol: An added node ignored the settings that had been changed on all nodes. */
     BUG_ADDED_NODE_IGNORES_SETTINGS = 6,
     /* quorum: A node kept reporting its old replica set after the settings had changed. */

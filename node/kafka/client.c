@@ -1,6 +1,7 @@
 #include "kafka/client.h"
 
 #include "base/check.h"
+#include "core/old_bugs.h"
 #include "core/step_memory.h"
 
 #include <stdio.h>
@@ -144,7 +145,8 @@ static void track_responsiveness(struct kafka_client *client, node_id broker,
         return;
     /* Trying a dead broker again can cost a whole request timeout, so wait at least that long. */
     uint32_t backoff_ms = UNRESPONSIVE_BACKOFF_MS;
-    if (client->edition >= 6 && client->settings.request_timeout_ms > backoff_ms)
+    if (client->settings.request_timeout_ms > backoff_ms &&
+        !replays_bug(client->edition, BUG_RETRIES_DEAD_BROKER_EARLY))
         backoff_ms = client->settings.request_timeout_ms;
     client->skip_until[broker % CLIENT_BACKOFF_SLOTS] =
         state == LINK_OK        ? 0
