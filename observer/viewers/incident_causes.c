@@ -103,15 +103,14 @@ static void replace_with_steps(Orrery__Why *why, struct timeline *t, size_t drop
 
 /* While an incident blocks the cluster, its nodes repeat the same attempts, such as elections. A
  * step then stands for the later events of its type too. */
-static bool step_covers(struct timeline *t, const Orrery__Incident *x,
-                        const Orrery__IncidentStep *step, const Orrery__Turn *turn)
+static bool step_covers(struct timeline *t, const Orrery__IncidentStep *step,
+                        const Orrery__Turn *turn)
 {
     struct entry e;
     if (turn->event == (uint64_t)step->event)
         return true;
-    if (x->state != ORRERY__INCIDENT__STATE__BLOCKED || turn->event < (uint64_t)step->event ||
-        !timeline_get(t, turn->event, &e) || e.head.body != ORRERY__EVENT__BODY_TRACE ||
-        !contains(step->nodes, step->n_nodes, e.node))
+    if (turn->event < (uint64_t)step->event || !timeline_get(t, turn->event, &e) ||
+        e.head.body != ORRERY__EVENT__BODY_TRACE || !contains(step->nodes, step->n_nodes, e.node))
         return false;
     const struct event_head head = e.head;
     return timeline_get(t, (uint64_t)step->event, &e) && e.head.body == head.body &&
@@ -123,7 +122,7 @@ static bool lead_with_steps(Orrery__Why *why, struct timeline *t, const Orrery__
 {
     for (size_t step = x->n_steps; step-- > 1;)
         for (size_t turn = why->n_turns; turn-- > 0;) {
-            if (!step_covers(t, x, x->steps[step], why->turns[turn]))
+            if (!step_covers(t, x->steps[step], why->turns[turn]))
                 continue;
             bool is_repetition = why->turns[turn]->event != (uint64_t)x->steps[step]->event;
             replace_with_steps(why, t, turn + !is_repetition, x, step + 1, "");
@@ -167,7 +166,9 @@ void incident_causes_complete(Orrery__Why *why, struct timeline *t, const Orrery
             return;
     for (size_t i = all->n_incidents; why->n_turns && i-- > 0;) {
         const Orrery__Incident *x = all->incidents[i];
-        if (!is_disturbance(x))
+        /* Other incidents also mention events that merely happened while they lasted. */
+        if (x->kind != ORRERY__INCIDENT__KIND__FAULT || !x->n_steps ||
+            x->state != ORRERY__INCIDENT__STATE__BLOCKED)
             continue;
         if (lead_with_steps(why, t, x))
             return;
