@@ -121,13 +121,22 @@ static void numbers_are_not_replaced_silently(void **state)
     static const struct {
         const char *protocol, *verb, *good, *bad;
     } cases[] = {
-        {"breaker", "buy", "50", "51"},           {"limiter", "burst", "3 b", "3 bob"},
-        {"limiter", "burst", "1", "0"},           {"tokenization", "LEARN", "20000", "30000"},
-        {"tokenization", "pull", "", "silver"},   {"tokenization", "like", "a b c", "a"},
-        {"attention", "look", "1", "999"},        {"attention", "learn", "0", "-1"},
-        {"backpropagation", "step", "2", "2001"}, {"backpropagation", "nudge", "1", "99"},
-        {"kv", "CHECKPOINT", "", "now"},          {"attention", "predict", "a b", "a"},
-        {"attention", "explain", "a b", "a"},     {"tokenization", "tokenize", "a", ""},
+        {"breaker", "buy", "50", "51"},
+        {"limiter", "burst", "3 b", "3 bob"},
+        {"limiter", "burst", "1", "0"},
+        {"tokenization", "LEARN", "20000", "30000"},
+        {"tokenization", "pull", "", "silver"},
+        {"tokenization", "like", "a b c", "a"},
+        {"attention", "look", "1", "999"},
+        {"attention", "learn", "0", "-1"},
+        {"backpropagation", "step", "2", "2001"},
+        {"backpropagation", "nudge", "1", "99"},
+        {"kv", "CHECKPOINT", "", "now"},
+        {"attention", "predict", "a b", "a"},
+        {"attention", "explain", "a b", "a"},
+        {"tokenization", "tokenize", "a", ""},
+        {"backpropagation", "pick", "200", "201"},
+        {"backpropagation", "adjust", "3 1 0 -0.5", "3 1 0 nan"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {

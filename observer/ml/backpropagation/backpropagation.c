@@ -6,6 +6,7 @@
 #include "ml/backpropagation/tell.h"
 #include "schema_backpropagation.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,6 +17,7 @@ enum {
     BURST_MAX = 2000,
     BATCH_MAX = 64,
     HIDDEN_TEXT_MAX = 32,
+    ADJUSTMENT_MAX = 100,
 };
 
 /* How far an order leads, tick by tick; then it stands. */
@@ -74,7 +76,12 @@ static bool module_accept(const ProtobufCMessage *settings, char *why, size_t si
                        NET_LAYERS_MAX - 1, NET_HIDDEN_MAX);
         return false;
     }
+    if (s->held_out && s->data == BACKPROPAGATION__DATA__DIGITS) {
+        (void)snprintf(why, size, "held_out must be 0 with data=digits");
+        return false;
+    }
     return within("points", s->points, 2, DATA_POINTS_MAX, why, size) &&
+           within("held_out", s->held_out, 0, DATA_POINTS_MAX, why, size) &&
            within("noise", s->noise, 0, 2, why, size) &&
            within("rate", s->rate, 0, 1000, why, size) &&
            within("batch", s->batch, 1, BATCH_MAX, why, size) &&
@@ -111,7 +118,7 @@ static void make_network(struct module *m, struct out *out)
     m->told_broken = false;
     m->summarizing = false;
     trainer_init(&m->trainer, &m->settings, m->seed);
-    tell_network(&m->trainer, m->settings.seed ? m->settings.seed : m->seed, out);
+    tell_network(&m->trainer, m->settings.seed ? m->settings.seed : m->seed, &m->scratch, out);
 }
 
 /* One phase, or up to `most` products of it; what is finer than a step is told. */
@@ -122,7 +129,7 @@ static void one_phase(struct module *m, Backpropagation__Grain grain, bool by_ha
     uint32_t layer = t->layer, next = t->next;
     bool fine = grain != BACKPROPAGATION__GRAIN__STEP;
     if (fine && phase == BACKPROPAGATION__PHASE__FORWARD && layer == 1 && next == 0)
-        tell_example(t, out);
+        tell_example(t, NULL, out);
     if (phase == BACKPROPAGATION__PHASE__UPDATE &&
         (by_hand || (t->step - 1) % m->settings.check_every == 0))
         tell_batch(t, &m->scratch, out);
@@ -215,8 +222,11 @@ static nsec every(const struct module *m)
 static void tick(struct module *m, nsec now, struct out *out)
 {
     const Backpropagation__Settings *s = &m->settings;
-    bool fine = s->grain != BACKPROPAGATION__GRAIN__STEP;
-    go(m, s->grain, fine && s->burst > FINE_BURST_MAX ? FINE_BURST_MAX : s->burst, false, out);
+    /* Whoever picks an example wants to see what each layer does with it. */
+    bool inspects = m->trainer.picked && s->grain == BACKPROPAGATION__GRAIN__STEP;
+    Backpropagation__Grain grain = inspects ? BACKPROPAGATION__GRAIN__PHASE : s->grain;
+    bool fine = grain != BACKPROPAGATION__GRAIN__STEP;
+    go(m, grain, fine && s->burst > FINE_BURST_MAX ? FINE_BURST_MAX : s->burst, false, out);
     bool there = goal_reached(m);
     m->goal = there ? GOAL_NONE : m->goal;
     m->next_tick = there || m->trainer.broken ? NSEC_NEVER : now + every(m);
@@ -240,15 +250,71 @@ static void take_settings(struct module *m, const Backpropagation__Settings *s, 
     go_on(m, now);
 }
 
+/* `at` holds a layer, a unit and an input. Input 0 is the bias. */
+static bool is_weight(const struct net *n, const uint32_t at[3])
+{
+    return at[0] >= 1 && at[0] <= n->n_layers && at[1] >= 1 && at[1] <= n->sizes[at[0]] &&
+           at[2] <= n->sizes[at[0] - 1];
+}
+
 static const char *nudge(struct module *m, const struct input *in, struct out *out)
 {
-    const struct net *n = &m->trainer.net;
     uint32_t at[] = {1, 1, 1};
-    if (!arguments_parse_numbers(in, at, 3) || at[0] < 1 || at[0] > n->n_layers || at[1] < 1 ||
-        at[1] > n->sizes[at[0]] || at[2] > n->sizes[at[0] - 1])
+    if (!arguments_parse_numbers(in, at, 3) || !is_weight(&m->trainer.net, at))
         return "nudge takes the layer, unit and input of an existing weight, for example: nudge 3 "
                "1 1";
     tell_nudge(&m->trainer, &m->scratch, at[0], at[1], at[2], out);
+    return NULL;
+}
+
+/* Handles `pick EXAMPLE`. Until `train` or `continue`, every batch is just that example. */
+static const char *pick(struct module *m, const struct input *in, struct out *out)
+{
+    uint32_t example = 0;
+    if (!arguments_parse_numbers(in, &example, 1) || example < 1 || example > m->trainer.data.n)
+        return "pick takes the number of a training example, counted from 1, for example: pick 2";
+    m->goal = GOAL_NONE;
+    m->summarizing = false;
+    trainer_pick(&m->trainer, &m->settings, example);
+    tell_example(&m->trainer, NULL, out);
+    go_on(m, in->now);
+    return NULL;
+}
+
+static bool parse_amount(struct bytes word, double *amount)
+{
+    char text[32] = {0}, *end;
+    if (word.len == 0 || word.len >= sizeof text)
+        return false;
+    memcpy(text, word.base, word.len);
+    *amount = strtod(text, &end);
+    return end == text + word.len && fabs(*amount) <= ADJUSTMENT_MAX;
+}
+
+/* Handles `adjust LAYER UNIT INPUT AMOUNT`, which adds the amount to one weight. */
+static const char *adjust(struct module *m, const struct input *in, struct out *out)
+{
+    struct trainer *t = &m->trainer;
+    struct input position = *in;
+    position.order.n = 3;
+    uint32_t at[3] = {0};
+    double amount;
+    if (in->order.n != 4 || !arguments_parse_numbers(&position, at, 3) || !is_weight(&t->net, at) ||
+        !parse_amount(in->order.words[3], &amount))
+        return "adjust takes the layer, unit and input of an existing weight, and an amount "
+               "between -100 and 100, for example: adjust 1 2 1 -0.5";
+    uint32_t input = at[2] ? at[2] - 1 : t->net.sizes[at[0] - 1];
+    double *weight = &t->net.weights[net_weight(&t->net, at[0], at[1] - 1, input)];
+    *weight += amount;
+    trainer_restart_batch(t); /* Its gradients so far belong to the old weight. */
+    Backpropagation__Fit fit = trainer_fit(t, &m->scratch);
+    Backpropagation__Adjustment adjustment = BACKPROPAGATION__ADJUSTMENT__INIT;
+    adjustment.layer = at[0];
+    adjustment.to = at[1];
+    adjustment.from = at[2];
+    adjustment.weight = *weight;
+    adjustment.fit = &fit;
+    tell_example(t, &adjustment, out);
     return NULL;
 }
 
@@ -275,6 +341,8 @@ static const char *train(struct module *m, const struct input *in, bool restarts
         make_network(m, out);
     if (m->trainer.broken)
         return "training cannot continue after an overflow; choose a smaller learning rate";
+    if (m->trainer.picked)
+        trainer_pick(&m->trainer, &m->settings, 0);
     bool extends = m->summarizing && m->goal == GOAL_UPDATE;
     m->goal_at = (extends ? m->goal_at : m->trainer.step) + steps;
     training_summary_start(&m->summary, &m->trainer, &m->scratch, m->goal_at - 1);
@@ -284,11 +352,11 @@ static const char *train(struct module *m, const struct input *in, bool restarts
     return NULL;
 }
 
-/* The first four as their grains, at once; the last five tick by tick. */
-static const char *const orders[] = {"multiply", "phase",    "example", "step",
-                                     "nudge",    "forward",  "back",    "update",
-                                     "train",    "continue", NULL};
-enum { ORDER_NUDGE = 4, ORDER_FORWARD, ORDER_TRAIN = 8 };
+/* The first four as their grains, at once; `forward` to `continue` tick by tick. */
+static const char *const orders[] = {"multiply", "phase",  "example", "step",  "nudge",
+                                     "forward",  "back",   "update",  "train", "continue",
+                                     "pick",     "adjust", NULL};
+enum { ORDER_NUDGE = 4, ORDER_FORWARD, ORDER_TRAIN = 8, ORDER_PICK = 10, ORDER_ADJUST };
 
 /* Returns why the command is refused, or NULL. */
 static const char *take_order(struct module *m, const struct input *in, struct out *out)
@@ -298,6 +366,10 @@ static const char *take_order(struct module *m, const struct input *in, struct o
         i++;
     if (!orders[i])
         return "unknown command";
+    if (i == ORDER_PICK)
+        return pick(m, in, out);
+    if (i == ORDER_ADJUST)
+        return adjust(m, in, out);
     if (i >= ORDER_TRAIN)
         return train(m, in, i == ORDER_TRAIN, out);
     if (i >= ORDER_FORWARD)

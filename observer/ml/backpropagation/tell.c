@@ -25,6 +25,11 @@ static uint32_t *sizes(const struct net *n)
     return (uint32_t *)(uintptr_t)n->sizes;
 }
 
+static double *coordinates(const struct data *d, size_t n, struct out *out)
+{
+    return memcpy(lend(out, n * sizeof d->xy[0]), d->xy, n * sizeof d->xy[0]);
+}
+
 static void fill_network(Backpropagation__Network *m, const struct trainer *t, uint64_t seed,
                          struct out *out)
 {
@@ -40,21 +45,26 @@ static void fill_network(Backpropagation__Network *m, const struct trainer *t, u
     m->n_labels = plane ? d->n : 0;
     m->labels = (uint32_t *)(uintptr_t)d->labels;
     m->n_points = 2 * m->n_labels;
-    m->points = lend(out, m->n_points * sizeof(double));
-    for (uint32_t i = 0; i < m->n_labels; i++) {
-        m->points[2 * i] = d->xy[i][0];
-        m->points[2 * i + 1] = d->xy[i][1];
-    }
+    m->points = coordinates(d, m->n_labels, out);
+    m->n_held_out_labels = t->held_out.n;
+    m->held_out_labels = (uint32_t *)(uintptr_t)t->held_out.labels;
+    m->n_held_out_points = 2 * m->n_held_out_labels;
+    m->held_out_points = coordinates(&t->held_out, t->held_out.n, out);
 }
 
-void tell_network(const struct trainer *t, uint64_t seed, struct out *out)
+void tell_network(const struct trainer *t, uint64_t seed, struct net *scratch, struct out *out)
 {
     Backpropagation__Network m = BACKPROPAGATION__NETWORK__INIT;
+    Backpropagation__Fit fit;
     fill_network(&m, t, seed, out);
+    if (t->held_out.n) {
+        fit = trainer_fit(t, scratch);
+        m.fit = &fit;
+    }
     out_trace(out, &m.base);
 }
 
-void tell_example(const struct trainer *t, struct out *out)
+void tell_example(const struct trainer *t, Backpropagation__Adjustment *adjustment, struct out *out)
 {
     Backpropagation__Example m = BACKPROPAGATION__EXAMPLE__INIT;
     m.step = t->step;
@@ -63,6 +73,7 @@ void tell_example(const struct trainer *t, struct out *out)
     m.label = t->data.labels[t->index];
     m.n_inputs = t->net.sizes[0];
     m.inputs = list(t->net.outputs[0]);
+    m.adjustment = adjustment;
     out_trace(out, &m.base);
 }
 
@@ -180,6 +191,11 @@ void tell_step(const struct trainer *t, uint32_t untold, struct net *scratch, st
     m.fade = last > 0 ? health[0].gradient / last : 0;
     if (scratch)
         m.set_loss = trainer_set_loss(t, scratch, &m.set_accuracy);
+    Backpropagation__Fit fit;
+    if (scratch && t->held_out.n) {
+        fit = trainer_fit(t, scratch);
+        m.fit = &fit;
+    }
     m.n_weights = m.n_gradient = n->n_weights <= TELL_WEIGHTS_MAX ? n->n_weights : 0;
     m.weights = list(n->weights);
     m.gradient = lend(out, m.n_gradient * sizeof *m.gradient);
@@ -273,5 +289,6 @@ void tell_view(const struct trainer *t, uint64_t seed, struct out *out)
     m.rate = t->rate;
     m.cut = t->cut;
     m.last_loss = t->last_loss;
+    m.picked = t->picked;
     out_view(out, &m.base);
 }

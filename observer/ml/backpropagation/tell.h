@@ -7,8 +7,10 @@
 
 enum { TELL_WEIGHTS_MAX = 400 }; /* Of a Step. */
 
-void tell_network(const struct trainer *t, uint64_t seed, struct out *out);
-void tell_example(const struct trainer *t, struct out *out);
+void tell_network(const struct trainer *t, uint64_t seed, struct net *scratch, struct out *out);
+/* `adjustment` is NULL unless the example starts again because a weight was changed. */
+void tell_example(const struct trainer *t, Backpropagation__Adjustment *adjustment,
+                  struct out *out);
 /* Of the product that comes next, after it has been taken. */
 void tell_multiply(const struct trainer *t, Backpropagation__Phase phase, uint32_t layer,
                    uint32_t k, struct out *out);

@@ -5,7 +5,7 @@
 #include <math.h>
 #include <string.h>
 
-enum { STREAM_POINTS = 1, STREAM_WEIGHTS };
+enum { STREAM_POINTS = 1, STREAM_WEIGHTS, STREAM_HELD_OUT };
 
 /* The example that the cursor has come to. */
 static void take_up(struct trainer *t)
@@ -24,19 +24,31 @@ static void clear_batch(struct trainer *t)
     memset(t->flat, 0, sizeof t->flat);
 }
 
+void trainer_restart_batch(struct trainer *t)
+{
+    memset(t->net.sums, 0, sizeof t->net.sums);
+    clear_batch(t);
+    t->batch_index = 0;
+    take_up(t);
+}
+
+void trainer_pick(struct trainer *t, const Backpropagation__Settings *s, uint32_t example)
+{
+    t->picked = example;
+    trainer_tune(t, s);
+    trainer_restart_batch(t);
+}
+
 void trainer_tune(struct trainer *t, const Backpropagation__Settings *s)
 {
     uint32_t cut = s->cut < t->net.n_layers ? s->cut : t->net.n_layers;
-    bool anew = t->step && (t->batch != s->batch || t->cut != cut);
+    uint32_t batch = t->picked ? 1 : s->batch;
+    bool anew = t->step && (t->batch != batch || t->cut != cut);
     t->rate = s->rate;
-    t->batch = s->batch;
+    t->batch = batch;
     t->cut = cut;
-    if (anew) { /* A batch is of one kind. */
-        memset(t->net.sums, 0, sizeof t->net.sums);
-        clear_batch(t);
-        t->batch_index = 0;
-        take_up(t);
-    }
+    if (anew) /* A batch is of one kind. */
+        trainer_restart_batch(t);
     if (t->optimizer.kind != s->optimizer)
         memset(&t->optimizer, 0, sizeof t->optimizer);
     t->optimizer.kind = s->optimizer;
@@ -46,7 +58,7 @@ bool trainer_differs(const Backpropagation__Settings *a, const Backpropagation__
 {
     return a->data != b->data || a->points != b->points || a->activation != b->activation ||
            a->noise < b->noise || a->noise > b->noise || a->seed != b->seed ||
-           strcmp(a->hidden, b->hidden) != 0;
+           a->held_out != b->held_out || strcmp(a->hidden, b->hidden) != 0;
 }
 
 static bool has_flaw(const Backpropagation__Settings *s, Backpropagation__Flaw flaw)
@@ -67,6 +79,8 @@ void trainer_init(struct trainer *t, const Backpropagation__Settings *s, uint64_
     bool written = s->data == BACKPROPAGATION__DATA__DIGITS;
     uint32_t n = written && s->points > DATA_DIGITS ? DATA_DIGITS : s->points;
     data_make(&t->data, s->data, n, s->noise, &points);
+    struct random held_out = random_split(s->seed ? s->seed : seed, STREAM_HELD_OUT);
+    data_make(&t->held_out, s->data, s->held_out, s->noise, &held_out);
     net_shape(&t->net, t->data.inputs, hidden, (uint32_t)n_hidden, written ? 10 : 1, s->activation);
     if (!has_flaw(s, BACKPROPAGATION__FLAW__ZERO_INIT))
         net_draw(&t->net, &weights);
@@ -79,6 +93,8 @@ void trainer_init(struct trainer *t, const Backpropagation__Settings *s, uint64_
 
 uint32_t trainer_index(const struct trainer *t, uint64_t step, uint32_t place)
 {
+    if (t->picked)
+        return t->picked - 1;
     return (uint32_t)(((step - 1) * t->batch + place) % t->data.n);
 }
 
@@ -206,19 +222,34 @@ bool trainer_go(struct trainer *t, uint32_t most)
     return true;
 }
 
-double trainer_set_loss(const struct trainer *t, struct net *scratch, double *accuracy)
+static double mean_loss(const struct trainer *t, const struct data *data, struct net *scratch,
+                        double *accuracy)
 {
     double inputs[NET_UNITS_MAX], sum = 0;
     uint32_t hits = 0;
     *scratch = t->net;
-    for (uint32_t i = 0; i < t->data.n; i++) {
+    for (uint32_t i = 0; i < data->n; i++) {
         bool right;
-        data_inputs(&t->data, i, inputs);
-        sum += net_try(scratch, inputs, t->data.labels[i], &right);
+        data_inputs(data, i, inputs);
+        sum += net_try(scratch, inputs, data->labels[i], &right);
         hits += right;
     }
-    *accuracy = (double)hits / t->data.n;
-    return sum / t->data.n;
+    *accuracy = (double)hits / data->n;
+    return sum / data->n;
+}
+
+double trainer_set_loss(const struct trainer *t, struct net *scratch, double *accuracy)
+{
+    return mean_loss(t, &t->data, scratch, accuracy);
+}
+
+Backpropagation__Fit trainer_fit(const struct trainer *t, struct net *scratch)
+{
+    Backpropagation__Fit fit = BACKPROPAGATION__FIT__INIT;
+    fit.training_loss = mean_loss(t, &t->data, scratch, &fit.training_accuracy);
+    if (t->held_out.n)
+        fit.held_out_loss = mean_loss(t, &t->held_out, scratch, &fit.held_out_accuracy);
+    return fit;
 }
 
 /* Values of the layers, one after the other, as a view tells them. */
@@ -245,6 +276,9 @@ bool trainer_restore(struct trainer *t, const Backpropagation__Settings *s, uint
 {
     memset(t, 0, sizeof *t);
     trainer_init(t, s, seed);
+    if (v->picked > t->data.n)
+        return false;
+    trainer_pick(t, s, v->picked);
     struct net *n = &t->net;
     if (!v->network || v->network->n_weights != n->n_weights || v->n_sums != n->n_weights ||
         v->n_first != n->n_weights || v->n_second != n->n_weights ||

@@ -10,10 +10,12 @@
 
 struct trainer {
     struct data data;
+    struct data held_out; /* Measured, but never trained on. */
     struct net net;
     struct optimizer optimizer;
     double rate;
     uint32_t batch;
+    uint32_t picked; /* If not 0, every batch is just this example, counted from 1. */
     uint32_t cut;
     bool never_cleared;
 
@@ -42,6 +44,10 @@ struct trainer {
 void trainer_init(struct trainer *t, const Backpropagation__Settings *s, uint64_t seed);
 /* Those of them that may change in the middle of a run: rate, batch, cut, optimizer. */
 void trainer_tune(struct trainer *t, const Backpropagation__Settings *s);
+/* Discards the gradients of the batch under way, and returns to its first example. */
+void trainer_restart_batch(struct trainer *t);
+/* Trains on one example, counted from 1, or with 0 on the usual batches again. */
+void trainer_pick(struct trainer *t, const Backpropagation__Settings *s, uint32_t example);
 /* Whether these ask for another network or other data than those do. */
 bool trainer_differs(const Backpropagation__Settings *a, const Backpropagation__Settings *b);
 
@@ -55,6 +61,7 @@ void trainer_mean(struct trainer *t);
 uint32_t trainer_index(const struct trainer *t, uint64_t step, uint32_t place);
 /* Of the whole set, with the weights as they are; `scratch` is for the work. */
 double trainer_set_loss(const struct trainer *t, struct net *scratch, double *accuracy);
+Backpropagation__Fit trainer_fit(const struct trainer *t, struct net *scratch);
 
 /* From a view on: the settings of the same life, with what was changed by then. False: it is none
  * of such a network. */

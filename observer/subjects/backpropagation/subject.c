@@ -22,6 +22,8 @@ static const struct model_result results[] = {
     {"continue", "backpropagation.Step", RESULT_TREND, RESULT_ONGOING},
     {"continue", "backpropagation.Trained", RESULT_TREND, RESULT_AT_END},
     {"nudge", "backpropagation.Nudge", RESULT_TREND, RESULT_AT_ONCE},
+    {"pick", "backpropagation.Example", RESULT_TREND, RESULT_AT_ONCE},
+    {"adjust", "backpropagation.Example", RESULT_TREND, RESULT_AT_ONCE},
     {"forward", "backpropagation.Loss", RESULT_TREND, RESULT_ONGOING},
     {"back", "backpropagation.Layer", RESULT_TREND, RESULT_ONGOING},
     {"update", "backpropagation.Step", RESULT_TREND, RESULT_ONGOING},

@@ -236,10 +236,15 @@ interface RandomMoves<S> {
     moves: (s: HandState<S>) => Move<S>[]; // Those that the board offers. Kills and restarts are added.
     check: (cluster: Cluster<S>) => void | Promise<void>; // Compares the picture's state with the nodes' own.
     count?: number;
+    kills?: boolean; // False for a module that runs inside the observer, which has no process to kill.
 }
 
 /** Makes seeded random moves, and checks the state and every puzzle's sentences after each one. */
-export function testRandomMoves<S>(lab: string, hand: Hand<S>, { moves, check, count = 60 }: RandomMoves<S>): void {
+export function testRandomMoves<S>(
+    lab: string,
+    hand: Hand<S>,
+    { moves, check, count = 60, kills = true }: RandomMoves<S>,
+): void {
     it(`${lab}: random moves leave the picture equal to the nodes' state`, async () => {
         let random = seed;
         const below = (n: number): number => (random = (random * 48271) % 0x7fffffff) % n;
@@ -253,7 +258,7 @@ export function testRandomMoves<S>(lab: string, hand: Hand<S>, { moves, check, c
             const possible = moves(s).filter((move) => linesOf(move, s)?.some(reachesDeadNode) === false);
             if (dead.length > 0 && (possible.length === 0 || below(3) === 0))
                 await cluster.make(`restart n${dead[below(dead.length)]}`);
-            else if (dead.length < 2 && below(10) === 0) {
+            else if (kills && dead.length < 2 && below(10) === 0) {
                 const alive = nodes.filter((node) => !dead.includes(node));
                 await cluster.make(`kill n${alive[below(alive.length)]}`);
             } else if (possible.length > 0) await cluster.make(possible[below(possible.length)]!);

@@ -3,6 +3,7 @@
 import type { Batch, Example, Layer, Loss, Multiply, Network, Nudge, Step, View } from '../../wire/gen/backpropagation_pb';
 import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
+import { weightIndex } from './network';
 
 export const phases = ['forward', 'loss', 'gradient', 'back', 'update'] as const;
 
@@ -163,8 +164,10 @@ function onView(n: Net, v: View): Net {
 
 function onExample(n: Net, m: Example): Net {
     const first = m.place === 0;
+    const edit = m.adjustment;
+    const weights = edit ? put(n.weights, weightIndex(n.sizes, { layer: edit.layer, to: edit.to - 1, from: edit.from - 1 }), edit.weight) : n.weights;
     return {
-        ...n, index: m.index, label: m.label, values: [m.inputs], sums: [], blame: [], loss: NaN, product: undefined, phase: 0, layer: 1,
+        ...n, weights, index: m.index, label: m.label, values: [m.inputs], sums: [], blame: [], loss: NaN, product: undefined, phase: 0, layer: 1,
         batch: first ? [m.index] : [...n.batch, m.index],
         step: Number(m.step), gradient: first && n.step !== Number(m.step) ? [] : n.gradient,
     };

@@ -17,6 +17,12 @@ export function offsetOf(sizes: readonly number[], layer: number): number {
     return at;
 }
 
+/** A weight's index. Neurons count from 0, and `from` is -1 for the bias. */
+export function weightIndex(sizes: readonly number[], { layer, to, from }: Omit<Edge, 'at'>): number {
+    const below = sizes[layer - 1] ?? 0;
+    return offsetOf(sizes, layer) + (from < 0 ? (sizes[layer] ?? 0) * below + to : to * below + from);
+}
+
 export function edgesOf(sizes: readonly number[]): Edge[] {
     const edges: Edge[] = [];
     for (let layer = 1; layer < sizes.length; layer++) {

@@ -1,0 +1,121 @@
+import type { Puzzle } from '../../../hand/hand';
+import { many } from '../../../model/format';
+import type { State, Workbench } from './history';
+import {
+    edit,
+    formatLoss,
+    isTraining,
+    netOf,
+    nextMistake,
+    nextPoint,
+    open,
+    reset,
+    setHidden,
+    setRate,
+    stepBack,
+    train,
+} from './moves';
+
+const outputBias = { layer: 3, to: 0, from: -1 };
+const overshoot = [setRate(30), train(1)];
+const updatesAllowed = 100;
+
+const lossOf = (s: State, index: number): number => s.stage.measurements.at(index)?.fit.trainingLoss ?? NaN;
+const updatesOf = (s: State): number => s.stage.measurements.at(-1)?.step ?? 0;
+
+export const puzzles: Puzzle<Workbench>[] = [
+    {
+        name: 'backward',
+        goal: 'Pick a point, and send its error one layer back.',
+        hint: 'Click a filled point, or press “Next point”. Then press “Back one layer”.',
+        solved: ({ stage }, since) =>
+            stage.reached < Infinity &&
+            stage.reachedAt >= since &&
+            'Each layer gets its error signals from the layer after it. Keep going, and one backward pass finds every gradient.',
+        solution: [nextPoint, stepBack],
+    },
+    {
+        name: 'edit',
+        goal: 'Pick a point that the network labels wrongly, and correct its label by editing a single weight.',
+        hint: 'Click a neuron or a line to open a weight. If its gradient is negative, increasing the weight lowers the loss.',
+        solved: (s, since) =>
+            s.stage.isRight &&
+            s.stage.edited.length === 1 &&
+            (netOf(s)?.lossEvent ?? 0) >= since &&
+            'Moving a weight against its gradient lowers the loss. Gradient descent does that for every weight at once.',
+        missed({ stage: { change, edited, wasWrong } }) {
+            if (change?.cause !== 'edit') return false;
+            if (!wasWrong)
+                return 'This point was already labeled correctly. Pick one that lies in the other color’s region.';
+            if (edited.length > 1)
+                return `You have edited ${edited.length} weights. Pick a point again, and edit only one.`;
+            return 'The label is still wrong. Move the weight against its gradient, or start over with a weight whose gradient is larger.';
+        },
+        solution: [
+            nextMistake,
+            stepBack,
+            open({ ...outputBias, from: 0 }),
+            open(outputBias),
+            (s) => edit(outputBias, netOf(s)?.label ? 1 : -1),
+        ],
+    },
+    {
+        name: 'overfit',
+        goal: 'Make the network memorize its points. Get the training loss below 0.05 while the held-out loss is above 0.6.',
+        hint: 'More neurons can bend the boundary around single points. Add some, and train for a long time.',
+        solved: (s, since) =>
+            s.stage.measurements
+                .slice(-1)
+                .some(({ event, fit }) => event >= since && fit.trainingLoss < 0.05 && fit.heldOutLoss > 0.6) &&
+            'This is overfitting. The network has learned the noise in its training set, and only the held-out points reveal that.',
+        missed(s) {
+            if (s.stage.change?.cause !== 'batch' || isTraining(s)) return false;
+            return lossOf(s, -1) < 0.05
+                ? 'The network also does well on the held-out points. Train further, or try data whose colors overlap.'
+                : `The training loss is still ${formatLoss(lossOf(s, -1))}. Train further, add neurons, or change the learning rate.`;
+        },
+        solution: [setHidden([4, 2]), setHidden([4, 3]), setRate(1), train(1000)],
+    },
+    {
+        name: 'overshoot',
+        goal: 'Make an update on all points raise the training loss, even though it follows the exact gradient.',
+        hint: 'The gradient describes the loss only near the current weights. What decides how far an update moves them?',
+        solved: ({ stage: { rise } }, since) =>
+            rise &&
+            rise.event >= since &&
+            `The loss rose from ${formatLoss(rise.from)} to ${formatLoss(rise.to)}. The direction was downhill, but the step was so long that it overshot the valley.`,
+        missed({ stage: { change } }, since) {
+            if (!change || change.event < since || change.cause === 'edit') return false;
+            return change.cause === 'point'
+                ? 'That update followed the gradient of only one point’s loss. Train on all points instead.'
+                : 'The loss did not rise, because the step was short enough for the gradient to be a good guide.';
+        },
+        solution: overshoot,
+    },
+    {
+        name: 'descend',
+        goal: `Prevent that. After an overshoot, reset the weights. Then halve the training loss within ${updatesAllowed} updates, without overshooting.`,
+        hint: 'Long steps overshoot, but very short ones need too many updates. Try a learning rate in between.',
+        solved: (s, since) =>
+            s.stage.hasOvershot &&
+            !s.stage.rise &&
+            s.stage.change?.cause === 'batch' &&
+            s.stage.change.event >= since &&
+            updatesOf(s) <= updatesAllowed &&
+            lossOf(s, -1) <= lossOf(s, 0) / 2 &&
+            `That took ${many(updatesOf(s), 'update')}. The gradient gives only the direction, so you must choose the learning rate by experiment.`,
+        missed(s) {
+            const { rise, hasOvershot, change } = s.stage;
+            if (rise)
+                return `An update raised the loss from ${formatLoss(rise.from)} to ${formatLoss(rise.to)}. Reset the weights, and take shorter steps.`;
+            if (change?.cause !== 'batch' || isTraining(s)) return false;
+            if (!hasOvershot)
+                return 'No update has overshot yet. Cause an overshoot first, and then reset the weights.';
+            return (
+                updatesOf(s) >= updatesAllowed &&
+                `${updatesAllowed} updates did not halve the loss. Reset the weights, and take longer steps.`
+            );
+        },
+        solution: [...overshoot, reset, setRate(0.3), train(100)],
+    },
+];
