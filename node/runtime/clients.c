@@ -2,6 +2,7 @@
 
 #include "base/check.h"
 #include "base/must.h"
+#include "base/now.h"
 #include "clients/turns.h"
 #include "runtime/address.h"
 
@@ -28,7 +29,7 @@ struct client {
     bool reset; /* Is to end so, in the next flush. */
     bool dirty;
     bool probed;       /* See probe_ended_clients(). */
-    uint64_t ended_ms; /* The loop's time when `ended` was set. */
+    uint64_t ended_at; /* The value of now_awake() when `ended` was set. */
     struct client *next_dirty;
     struct client *next; /* In its bucket. */
     struct turns turns;
@@ -139,7 +140,7 @@ static void probe_ended_clients(uv_timer_t *timer)
         for (struct client *c = all->buckets[i]; c; c = c->next) {
             if (!c->ended || c->probed)
                 continue;
-            c->probed = uv_now(timer->loop) >= c->ended_ms + PROBE_AFTER_MS;
+            c->probed = now_awake() >= c->ended_at + PROBE_AFTER_MS * NSEC_PER_MS;
             any_later |= !c->probed;
             /* Unsent output has the same effect, and may be the rest of a reply. */
             if (c->probed && turns_output(&c->turns).len == 0) {
@@ -155,7 +156,7 @@ static void probe_ended_clients(uv_timer_t *timer)
 static void on_end_of_input(struct client *c)
 {
     uv_timer_t *timer = &c->all->probe;
-    c->ended_ms = uv_now(timer->loop);
+    c->ended_at = now_awake();
     if (!uv_is_active((uv_handle_t *)timer)) {
         CHECK(uv_timer_start(timer, probe_ended_clients, PROBE_AFTER_MS, 0) == 0);
         loop_noticed(c->all->loop);

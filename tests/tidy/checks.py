@@ -74,7 +74,8 @@ SYMBOLS_ALLOWED = re.compile(
     r"|(in|de)flate\w*|crc32_z|snappy_\w+|yajl_\w+|(LZ4F|ZSTD)_\w+"
     r"|protobuf_c_\w+|[a-z]\w*__\w+|schema_\w+"
     r"|maths_\w+|bytes_\w+|buf_\w+|memory_\w+|arena_\w+|crc32c|error_\w+|check_failed"
-    r"|comma_list_matches|random_(split|below|unit)|roster_\w+|utf8_\w+|out_\w+|fsm_\w+|history_\w+"
+    r"|comma_list_matches|random_(split|below|unit|chance)"
+    r"|roster_\w+|utf8_\w+|out_\w+|fsm_\w+|history_\w+"
     r")$")
 PURE = ("modules", "codec", "machine", "kafka", "protocols")
 # What runs under a seed may ask the C library for no function whose last bits it does not promise.
