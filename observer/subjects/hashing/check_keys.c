@@ -76,7 +76,7 @@ static void note_abandoned_migration(struct hashing_check *c, struct store_model
     static const struct excuse lost_write = {
         "key lost its latest write", "keys lost their latest writes",
         "the new owners were removed during a migration, which left the older value"};
-    nodes removed = l ? mask_of(s, l->removed, l->n_removed) : 0;
+    nodes removed = mask_of(s, l->removed, l->n_removed);
     if (!(removed & ~s->abandoned) || (l->n_removed < l->copies && l->n_removed < l->n_nodes))
         return;
     s->abandoned |= removed;
@@ -96,13 +96,15 @@ void hashing_on_ring_change(struct hashing_check *c, uint32_t node, const Hashin
     const Hashing__Layout *now = m->ring ? m->ring->now : NULL;
     if (!now || now->n_weights != now->n_nodes || now->n_nodes == 0)
         return;
-    note_abandoned_migration(c, s, m->ring->before);
+    const Hashing__Layout *before = m->ring->before;
+    if (before)
+        note_abandoned_migration(c, s, before);
     n->number = m->ring->number;
-    n->settled = m->ring->before ? n->settled : n->number;
+    n->settled = before ? n->settled : n->number;
     n->now = layout_node_mask(s, now);
-    n->before = layout_node_mask(s, m->ring->before);
-    n->was_replicated = count_nodes(n->before) > 1 && m->ring->before->copies > 1;
-    n->same_rule = guarantees_minimal_movement(now, m->ring->before);
+    n->before = layout_node_mask(s, before);
+    n->was_replicated = before && count_nodes(n->before) > 1 && before->copies > 1;
+    n->same_rule = guarantees_minimal_movement(now, before);
     n->copies = now->copies < now->n_nodes ? now->copies : (uint32_t)now->n_nodes;
     n->points = now->way == HASHING__WAY__RING && has_equal_weights(now) ? now->points : 0;
 }

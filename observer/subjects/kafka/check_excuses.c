@@ -14,16 +14,19 @@ static const char unsynced[] =
 
 void kafka_remember_acked_range(struct partition_model *s, int64_t from, int64_t end)
 {
-    struct offset_range *last = s->n_acked_ranges ? &s->acked_ranges[s->n_acked_ranges - 1] : NULL;
-    if (from >= end || (last && end <= last->end))
+    if (from >= end)
         return;
-    if (last && from <= last->end) {
-        last->end = end;
-        return;
+    if (s->n_acked_ranges > 0) {
+        struct offset_range *last = &s->acked_ranges[s->n_acked_ranges - 1];
+        if (from <= last->end) {
+            last->end = end > last->end ? end : last->end;
+            return;
+        }
     }
     if (s->n_acked_ranges == s->acked_ranges_cap) {
         uint32_t cap = 2 * s->acked_ranges_cap + 16;
-        s->acked_ranges = must_grow(s->acked_ranges, s->acked_ranges_cap, cap, sizeof *last);
+        s->acked_ranges =
+            must_grow(s->acked_ranges, s->acked_ranges_cap, cap, sizeof *s->acked_ranges);
         s->acked_ranges_cap = cap;
     }
     s->acked_ranges[s->n_acked_ranges++] = (struct offset_range){from, end};

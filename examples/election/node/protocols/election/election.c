@@ -136,14 +136,19 @@ static void on_message(struct election *e, const struct input *in, struct out *o
 {
     const Election__Message *m =
         (Election__Message *)out_unpack(out, &election__message__descriptor, in->message.body);
-    if (m && m->kind_case == ELECTION__MESSAGE__KIND_REQUEST_VOTE)
+    switch (m ? m->kind_case : ELECTION__MESSAGE__KIND__NOT_SET) {
+    case ELECTION__MESSAGE__KIND_REQUEST_VOTE:
         on_request_vote(e, in, m->request_vote->term, out);
-    else if (m && m->kind_case == ELECTION__MESSAGE__KIND_VOTE)
+        break;
+    case ELECTION__MESSAGE__KIND_VOTE:
         on_vote(e, in, m->vote->term, out);
-    else if (m && m->kind_case == ELECTION__MESSAGE__KIND_HEARTBEAT)
+        break;
+    case ELECTION__MESSAGE__KIND_HEARTBEAT:
         on_heartbeat(e, in, m->heartbeat->term, out);
-    else
+        break;
+    default:
         out_violation(out, in->message.from, "the message is malformed", in->message.body);
+    }
 }
 
 static void recover_vote(struct election *e, struct bytes record, struct out *out)
