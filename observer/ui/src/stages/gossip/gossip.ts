@@ -333,7 +333,8 @@ function onAnnouncement(s: Gossip, h: Happening, said: Said): Gossip {
 /* Replaces a node's membership list with the one in a snapshot. Unchanged records are reused, so that they keep their
  * timestamps. */
 function onView(before: Gossip, h: Happening, m: Member, v: NodeView): Gossip {
-    const retired = v.retired.map(rumorKey);
+    // A recording is decoded with its own schema, and older ones do not have this field.
+    const retired = (v as Partial<NodeView>).retired?.map(rumorKey) ?? [];
     const retire = (p: Rumor): Rumor => ({ ...p, ...updateDelivery(p, h.node, () => ({ retired: true })) });
     const s = { ...before, rumors: before.rumors.map((p) => (retired.includes(p.key) ? retire(p) : p)) };
     if (v.members.length === 0) return s;
