@@ -21,10 +21,10 @@
 
 enum { SEED = 3, SAMPLES_PER_KIND = 12, KINDS = 64 };
 
-static struct timeline *simulate(const char *protocol)
+static struct timeline *simulate(const char *protocol, uint32_t edition)
 {
     char path[] = "/tmp/orrery-source-XXXXXX", why[300];
-    struct trial_wish wish = {.protocol = protocol, .seconds = 5};
+    struct trial_wish wish = {.protocol = protocol, .seconds = 5, .edition = edition};
     struct trial_watch watch = {.recording = path};
     struct trial trial;
     struct outcome outcome;
@@ -147,7 +147,7 @@ static void simulated_events_lead_to_specific_functions(void **state)
     (void)state;
     for (uint32_t i = 0; registry_at(i); i++) {
         const char *protocol = registry_at(i)->name;
-        struct timeline *t = simulate(protocol);
+        struct timeline *t = simulate(protocol, EDITION);
         problems += count_invalid_patterns(t, protocol);
         problems += count_unexplained_events(t, protocol, ORRERY__EVENT__BODY_TRACE);
         problems += count_unexplained_events(t, protocol, ORRERY__EVENT__BODY_MOVE);
@@ -159,7 +159,7 @@ static void simulated_events_lead_to_specific_functions(void **state)
 
 static void only_a_yes_vote_leads_to_vote_yes(void **state)
 {
-    struct timeline *t = simulate("twopc");
+    struct timeline *t = simulate("twopc", 0);
     const struct schema_type *voted = schema_find(timeline_schema(t), "twopc.Voted");
     int yes_votes = 0, other_votes = 0;
     struct entry e;
