@@ -252,7 +252,7 @@ static void print_faults(struct bytes lines)
         if (lines.base[i] == '\n' && ++count <= FAULTS_SHOWN)
             shown_len = i + 1;
     if (count == 0)
-        printf("It fails without any fault.\n");
+        printf("It fails without any fault in the nodes or in the links between them.\n");
     else
         printf("It has these faults:\n%.*s", (int)shown_len, (const char *)lines.base);
     if (count > FAULTS_SHOWN)
