@@ -257,8 +257,9 @@ static struct incident *follow_order(struct tracker *t, const struct entry *e)
     bool sends = e->head.body == BODY(SEND);
     if (sends && step == 1) {
         story->store = e->node;
-        *order =
-            (struct followed){t->now, incident_id(current_command(t, "order")), m->stamp->number};
+        bool latest = story->sent[e->node].number == m->stamp->number; /* Sends wait for disks. */
+        struct incident *command = latest ? current_command(t, "order") : NULL;
+        *order = (struct followed){t->now, incident_id(command), m->stamp->number};
     }
     /* A restarted process reuses its rounds, but with higher timestamps. */
     if (t->nodes[m->order->by].boot > 1 && m->stamp->number < order->timestamp)

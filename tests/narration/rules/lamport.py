@@ -30,6 +30,7 @@ scenario = Scenario(
         "lamport 1 0 slow; 1000; clock n2 --skew -1s; clock n3 --skew -5s; do n2 send n3 hello; 500",
         "lamport 1 0 fast; 1000; do n1,n2 request; 1000; disk n1 --slow 200ms; do n1 request; 2000",
         "lamport 1 0 lab; 1000; restart n2; 500; cut n2/n3; do n1 send n1 self; do n2 send n3 invoice; 4000; heal; 3000",
+        "lamport 51 1 slow adds=200; 400; do n1 order; do n1 order; 500",
     ),
 )
 rules = Rules(common.rules)
