@@ -58,7 +58,8 @@ async function startWorkbench({ given, assignment, student, program }: Setup): P
 }
 
 function callWorkbench(observer: Observer, command: string, args: number[]): void {
-    origins = command === 'explain' || command === 'watch' ? new Origins() : undefined;
+    // Recording a failure runs nothing, and the page still needs the origins of the run that explained it.
+    if (command !== 'fail') origins = command === 'explain' || command === 'watch' ? new Origins() : undefined;
     (observer.exports[`workbench_${command}`] as (...args: number[]) => void)(...args);
 }
 
