@@ -344,11 +344,14 @@ describe.runIf(site !== '')('the static site', () => {
         await page.getByRole('button', { name: 'What happened' }).click();
         await solvePuzzles(page);
         expect(await page.locator('.handview').evaluate((view) => getComputedStyle(view).display)).toBe('grid');
-        await page.reload();
-        await page.getByRole('button', { name: 'What happened' }).click();
-        await page.getByText('Solved.').waitFor();
         await page.getByRole('button', { name: 'Undo' }).click();
         await page.getByText('Solved.').waitFor({ state: 'detached' });
+        await page.getByRole('button', { name: 'Ship', exact: true }).click();
+        await page.getByText('Solved.').waitFor();
+        // An idle cluster stores nothing, so one more move shows when the earlier ones have been stored.
+        await Promise.all([kept(page), page.getByRole('button', { name: 'Take an order' }).click()]);
+        await page.reload();
+        await page.getByText('Solved.').waitFor();
         expect(complaints).toEqual([]);
     });
 
