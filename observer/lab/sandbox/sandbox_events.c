@@ -117,6 +117,13 @@ static bool start_by_hand(struct lab_engine *e, const char *line, const struct e
     return true;
 }
 
+/* A race's attempt sends requests, which the learner has not asked for by injecting a fault. A
+ * headless run has no button to press, so it shows the effect of each fault in --try. */
+static bool waits_for_button(const struct lab_engine *e)
+{
+    return e->sandbox->shape == SHAPE_RACE && !e->options.headless;
+}
+
 /* Treats a command as the sandbox's own if one of its controls does the same. */
 static bool adopt_command(struct lab_engine *e, const Orrery__Command *command,
                           const struct entry *entry)
@@ -132,7 +139,7 @@ static bool adopt_command(struct lab_engine *e, const Orrery__Command *command,
     buf_free(&line);
     if (!moved && !started)
         return false;
-    if (!started && !awaited)
+    if (!started && !awaited && !waits_for_button(e))
         sandbox_repeat_attempt(e);
     if (command->verb_case == VERB(HEAL))
         link_layers_record_own(&s->faults.links, command);
@@ -143,7 +150,7 @@ static bool adopt_command(struct lab_engine *e, const Orrery__Command *command,
     return true;
 }
 
-/* In most shapes, a fault, a repair or a setting acts like a dial. */
+/* In some shapes, a fault, a repair or a setting acts like a dial. */
 static bool repeats_attempt(const struct sandbox_run *s, const Orrery__Command *c)
 {
     return s->shape != SHAPE_PLAIN && s->shape != SHAPE_RECOVERY &&
@@ -159,7 +166,8 @@ static void note_own_command(struct lab_engine *e, const Orrery__Command *comman
                              ? set_of(command->restart->nodes, command->restart->n_nodes)
                              : 0;
     bool recovers = s->shape == SHAPE_RECOVERY && restarted && !(restarted & ~s->exited);
-    bool repeats = repeats_attempt(s, command); /* It is then no part of the running attempt. */
+    /* A command that repeats the attempt is no part of the running one. */
+    bool repeats = repeats_attempt(s, command) && !waits_for_button(e);
     /* Otherwise, a partition's switch would cut the repaired links again. */
     if (s->shape != SHAPE_PLAIN && link_layers_lifts_usual_cut(&s->faults.links, command))
         recovers = move_switch(e, "link all all --no-cut");
