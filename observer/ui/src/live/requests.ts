@@ -16,6 +16,15 @@ export function chooseRecipient(nodes: readonly NodeStatus[], role: string, sele
 /** Returns the number that will replace `{n}` in the next command. */
 export const nextValue = (): string => String(clicks + 1);
 
+/** Fills in the command of a lab's control. Each write gets a new value for `{n}`. Without a leader, a request goes to
+ * another node, so that the protocol answers it. */
+export function fillControl(line: string, nodes: readonly NodeStatus[] = []): string {
+    const numbered = line.replace('{n}', () => String(++clicks));
+    const recipient = chooseRecipient(nodes, 'leader', 0);
+    if (!recipient || recipient.roles.includes('leader')) return numbered;
+    return numbered.replace(/^do leader ask /, `do n${recipient.node} ask `);
+}
+
 export async function performAction(session: Session, action: SandboxAction, selected: number): Promise<void> {
     const node = session.nameOf(chooseRecipient(session.status?.nodes ?? [], action.role, selected)?.node ?? selected);
     if (action.commands.some((command) => command.includes('{n}'))) clicks++;
