@@ -30,10 +30,11 @@ void record_do_command(struct tracker *t, const Orrery__Operator *o, node_set no
     x->asks = strcmp(x->order.text, "ask") == 0;
     x->request = join_words(x->order.text, order->words, order->n_words);
     x->nodes = step_add_event(x, "root", t->now)->nodes = nodes;
-    step_say(x->steps, "%s sent the command \"%s\" to %s.", actor, x->request.text,
-             NAMES(t, nodes));
-    outlook_set_headline(&x->outlook, "%s %s not received \"%s\"", NAMES(t, nodes),
-                         agree(nodes, "has", "have"), x->request.text);
+    struct clause quoted = clause_of("the command \"%s\"", x->request.text);
+    const char *what = t->in_lab_sandbox ? "a command" : quoted.text; /* Buttons hide the words. */
+    step_say(x->steps, "%s sent %s to %s.", actor, what, NAMES(t, nodes));
+    outlook_set_headline(&x->outlook, "%s %s not received the command", NAMES(t, nodes),
+                         agree(nodes, "has", "have"));
     x->outlook.state = nodes & ~t->down ? STATE(UNFOLDING) : STATE(FAILED);
     const Orrery__Start *start = timeline_start(t->timeline, set_next(nodes & ~t->down, 0));
     if (start && start->level == ORRERY__LEVEL__LEVEL_OFF) { /* No event will show the receipt. */
@@ -149,8 +150,8 @@ void requests_receive_command(struct tracker *t, const struct entry *e)
     if (!x || x->has_result)
         return;
     x->outlook.state = STATE(DONE);
-    outlook_set_headline(&x->outlook, "%s received the command \"%s\"",
-                         NAMES(t, step_add_event(x, "received", t->now)->nodes), x->request.text);
+    outlook_set_headline(&x->outlook, "%s received the command",
+                         NAMES(t, step_add_event(x, "received", t->now)->nodes));
 }
 
 /* Adds the current event to the incident of the request that caused it. Requests thereby get a

@@ -62,8 +62,6 @@ static void on_append(struct tracker *t, struct log_story *log, struct bytes app
     else if (never_syncs(t, t->now.node) && !t->in_task)
         step_append(s,
                     "It never calls fsync, so it does not wait for the record to reach the disk.");
-    else if (t->in_lab_sandbox && waits_for_sync(t, t->now.node))
-        step_append(s, "The reply had to wait for fsync.");
 }
 
 static void on_durable(struct tracker *t, struct log_story *log, uint64_t lsn)
@@ -152,8 +150,6 @@ static void describe_recovery(struct tracker *t, struct incident *x, const Kv__R
                     lost == 1 ? "record" : COUNT(lost, "", "records"));
     else if (appended && intact && !m->malformed && !t->in_task)
         step_append(s, "The log was complete.");
-    if (t->in_lab_sandbox && !lost && intact && never_syncs(t, node))
-        step_append(s, "A process crash leaves unsynced records in the page cache.");
     incident_result(x, STATE(RECOVERED), "n%u recovered %s in %s", node,
                     COUNT(m->keys, "key", "keys"), DURATION(incident_age(t, x)));
 }

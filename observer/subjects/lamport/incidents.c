@@ -244,21 +244,18 @@ static void describe_loss(struct tracker *t, const struct followed *m)
 }
 
 /* Follows a book order, which its origin and its round identify, and returns its incident. */
-static struct incident *follow_order(struct tracker *t, const struct entry *e)
+static struct incident *follow_order(struct tracker *t, const struct entry *e,
+                                     const Lamport__Message *m, struct incident *command)
 {
     static const char *const stages[ORDER_STEPS] = {"ordered", "paid", "shipped"};
     struct story *story = t->state;
-    const Lamport__Message *m = tracker_unpack_message(t, &lamport__message__descriptor, e);
-    if (!m || m->kind_case != LAMPORT__MESSAGE__KIND_ORDER || !m->stamp ||
-        !node_bit(m->order->by) || m->order->step - 1 >= ORDER_STEPS)
+    if (!node_bit(m->order->by) || m->order->step - 1 >= ORDER_STEPS)
         return NULL;
     struct followed *order = &story->orders[m->order->by][m->order->round % ORDERS_MAX];
     uint32_t step = m->order->step;
     bool sends = e->head.body == BODY(SEND);
     if (sends && step == 1) {
         story->store = e->node;
-        bool latest = story->sent[e->node].number == m->stamp->number; /* Sends wait for disks. */
-        struct incident *command = latest ? current_command(t, "order") : NULL;
         *order = (struct followed){t->now, incident_id(command), m->stamp->number};
     }
     /* A restarted process reuses its rounds, but with higher timestamps. */
@@ -290,9 +287,16 @@ static void on_event(struct tracker *t, const struct entry *e)
         describe_blocked_lock_request(t, send_recipients(e));
     if (body == BODY(DROP) && story->messages[e->cause % SENT_MAX].sent.ordinal == e->cause)
         describe_loss(t, &story->messages[e->cause % SENT_MAX]);
-    struct incident *x = sent == LAMPORT__MESSAGE__KIND_WORD ? current_command(t, "send") : NULL;
-    if ((sent || body == BODY(RECEIVE)) && e->head.kind == LAMPORT__MESSAGE__KIND_ORDER)
-        x = follow_order(t, e);
+    bool is_order = (sent || body == BODY(RECEIVE)) && e->head.kind == LAMPORT__MESSAGE__KIND_ORDER;
+    if (!is_order && sent != LAMPORT__MESSAGE__KIND_WORD)
+        return;
+    const Lamport__Message *m = tracker_unpack_message(t, &lamport__message__descriptor, e);
+    if (!m || !m->stamp)
+        return;
+    bool latest = story->sent[e->node].number == m->stamp->number; /* Sends wait for disks. */
+    struct incident *x = latest ? current_command(t, is_order ? "order" : "send") : NULL;
+    if (m->kind_case == LAMPORT__MESSAGE__KIND_ORDER)
+        x = follow_order(t, e, m, x);
     if (!x || !x->has_result)
         return;
     story->messages[e->ordinal % SENT_MAX] = (struct followed){.sent = t->now, .incident = x->id};
@@ -341,10 +345,7 @@ static void describe_order_status(const struct tracker *t, const struct incident
     CLAIM(t, x, o, OP(REQUEST), *obstacle.text ? VERDICT(BLOCKED) : VERDICT(WORKS), node_bit(store),
           *obstacle.text ? obstacle.text : "each service on the route can reach the next one",
           .noun = "new order", .verb = "be completed", .scope = PHRASE("from n%u", store));
-    if (x->verb == VERB(DISK))
-        outlook_append(o,
-                       "A service uses its disk only to save an upper bound for its timestamps.");
-    else if (x->kind == KIND(REPAIR) && x->blocked_before)
+    if (x->kind == KIND(REPAIR) && x->blocked_before)
         outlook_append(o, "Any order whose message was dropped stays lost.");
 }
 

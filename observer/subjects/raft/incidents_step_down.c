@@ -86,7 +86,9 @@ void raft_narrate_step_down(struct tracker *t, const void *trace)
     band_end_everywhere(t, node, BAND(LEADING));
     if (node == r->leader && !r->election)
         r->election = incident_id(x);
-    if (node == r->leader && incident_id(latest) > incident_id(x))
+    struct incident *newest = x && t->in_lab_sandbox ? t->incidents[t->n_incidents - 1] : NULL;
+    latest = newest && newest->asks ? newest : latest; /* A request hides the fault's account. */
+    if ((node == r->leader || latest == newest) && incident_id(latest) > incident_id(x))
         step_say(step_replace(latest, "deposed meanwhile", t->now),
                  "Meanwhile, n%u stepped down as the leader, because it %s.", node,
                  format_reason(t, m).text);

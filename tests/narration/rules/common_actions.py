@@ -250,6 +250,11 @@ def do_command(s, actor, text, nodes):
     assert " ".join([m.verb, *m.words]).startswith(text.removesuffix("..."))
 
 
+@rules.past(f"{ACTOR} sent a command to {{nodes}}")
+def unquoted_command(s, actor, nodes):
+    command_to(s, "do", nodes, actor)
+
+
 @rules.past("An added replica receives every write, but never counts toward a majority",
             "An added node coordinates requests, but it never replaces a replica",
             "The participants are fixed, so an added node is a spare with no accounts",

@@ -242,13 +242,13 @@ def receivers(s):
     return {e.on for e in s.run.derived(receipts_of)[s.root.ordinal] if e.ordinal <= s.now.ordinal}
 
 
-@rules.past('{nodes} received the command "{text}"')
-def command_received(s, nodes, _text):
+@rules.past('{nodes} received the command')
+def command_received(s, nodes):
     assert nodes == receivers(s)
 
 
-@rules.present('{nodes} (has not received|have not received|was still starting, so it missed) "{text}"')
-def command_not_received(s, nodes, _text):
+@rules.present('{nodes} (has|have) not received the command', '{nodes} was still starting, so it missed "{text}"')
+def command_not_received(s, nodes, _text=None):
     assert nodes <= set(s.root.nodes) - receivers(s)
 
 

@@ -99,11 +99,6 @@ def syncs_of(s):
     return [e for e in in_process(s.run, "durable", record, log=WAL) if e.lsn >= record.lsn]
 
 
-@rules.past("The reply had to wait for fsync")
-def reply_waited(s):
-    assert not exchange(s).end or syncs_of(s)[0].ordinal < exchange(s).end.ordinal
-
-
 @rules.past("The disk finished syncing the record")
 def synced(s):
     assert syncs_of(s)[0] == s.event
@@ -164,7 +159,7 @@ def tail_lost(s, count):
     assert len(missing_records(s.run, s.event)) == (count or 1)
 
 
-@rules.past("The log was complete", "A process crash leaves unsynced records in the page cache")
+@rules.past("The log was complete")
 def log_complete(s):
     assert not missing_records(s.run, s.event)
 

@@ -31,6 +31,7 @@ scenario = Scenario(
         "lamport 1 0 fast; 1000; do n1,n2 request; 1000; disk n1 --slow 200ms; do n1 request; 2000",
         "lamport 1 0 lab; 1000; restart n2; 500; cut n2/n3; do n1 send n1 self; do n2 send n3 invoice; 4000; heal; 3000",
         "lamport 51 1 slow adds=200; 400; do n1 order; do n1 order; 500",
+        "lamport 51 3 slow adds=200; 1000; kill n2; do n3 send n2 one; do n3 send n1 two; 1500",
     ),
 )
 rules = Rules(common.rules)
@@ -268,7 +269,7 @@ def route_stopped(s, store, node, _state):
     assert order_route(s)[0][0] == store and node in dict(order_route(s)).keys() - s.world.running
 
 
-rules.timeless("A service uses its disk only to save an upper bound for its timestamps", "Any order whose message was dropped stays lost")
+rules.timeless("Any order whose message was dropped stays lost")
 
 
 @rules.duty
@@ -289,7 +290,7 @@ def orders_that_die_are_explained(run, _statements):
 @rules.duty
 def notes_have_results(run, _statements):
     for x in run.looks[-1].incidents.values():
-        if 'received the command "note' in x.headline and len(x.nodes) == 1:
+        if x.headline.endswith("received the command") and "not received" not in x.headline and run.event(x.event).command.do.verb == "note" and len(x.nodes) == 1:
             root = run.event(x.event)
             notes = run.events("lamport.Happened", root, on=x.nodes[0], what="DO", word=root.command.do.words[0])
             assert not any(run.world(e) is run.world(root) for e in notes), x.headline
