@@ -63,6 +63,7 @@ static void test_switches_and_commands_in_a_live_sandbox(void **state)
     wait_for_phase(&p, ORRERY__SANDBOX_STATE__PHASE__READY);
     move_dial(&p, "timeout=2000");
     move_dial(&p, "timeout=200");
+    act(&p, "kill n4");
     while (!p.lab || !sandbox_of(&p)->met[0])
         uv_run(&loop, UV_RUN_ONCE);
     move_dial(&p, "a=paused");
@@ -86,6 +87,21 @@ static void test_rapid_clicks_leave_no_queue(void **state)
     expect_same_results_from_link(&p);
 }
 
+static void test_a_fault_starts_no_race(void **state)
+{
+    (void)state;
+    struct page p;
+    open_page(&p, "lamport-clock/sandbox", "");
+    wait_for_phase(&p, ORRERY__SANDBOX_STATE__PHASE__READY);
+    act(&p, "kill n2");
+    while (!p.lab || !sandbox_of(&p)->n_faults)
+        uv_run(&loop, UV_RUN_ONCE);
+    wait_for_phase(&p, ORRERY__SANDBOX_STATE__PHASE__READY);
+    assert_int_equal(sandbox_of(&p)->n_attempts, 0);
+    move_dial(&p, "skew=200");
+    expect_same_results_from_link(&p);
+}
+
 static void test_long_typing(void **state)
 {
     (void)state;
@@ -106,6 +122,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_switches_and_commands_in_a_live_sandbox),
         cmocka_unit_test(test_rapid_clicks_leave_no_queue),
+        cmocka_unit_test(test_a_fault_starts_no_race),
         cmocka_unit_test(test_long_typing),
     };
     return cmocka_run_group_tests(tests, begin_runs, end_runs);

@@ -26,9 +26,11 @@ it('keeps its cluster, faults and results until Reset, which keeps only the resu
     const finished = (label: string): Promise<void> => page.getByText(`${label} timeout · Replay`).waitFor();
     await visitLive(page, own.address, routeOf('heartbeat'));
     await timeout.fill('1200');
+    await press(page, 'Crash C and pause B');
     await finished('1.2 s');
     await page.getByText('Experiment 2 of 3').waitFor();
     await timeout.fill('200');
+    await press(page, 'Crash C and pause B');
     await page.getByRole('row', { name: /200\sms timeout .* better 1 worse/ }).waitFor();
     await page.locator('svg').getByText('1 false positive').waitFor();
     const [run, results] = [await runOf(page), await rows(page)];
@@ -65,6 +67,7 @@ it('keeps its cluster, faults and results until Reset, which keeps only the resu
     await chooseFromRunMenu(page, 'Reset');
     await expect.poll(() => runOf(page), polling).not.toBe(run);
     await timeout.fill('600');
+    await press(page, 'Crash C and pause B');
     await finished('600 ms');
     await press(page, 'Show all 4');
     expect(await page.getByRole('navigation', { name: 'Next steps' }).getByRole('link').count()).toBe(3);
@@ -110,6 +113,8 @@ it('lists the learner’s faults as they are now', async () => {
     const run = await runOf(page); // Another test's page may still be watching its own run.
     own.orrery('cut', 'n1,n4/n2,n3,n5', '--run', run);
     await faults.getByText('replica A and the writer are partitioned from the other nodes').waitFor();
+    await page.locator('.account .kicker', { hasText: 'Network partition' }).waitFor(); // No attempt has started.
+    expect(await rows(page)).toEqual([]);
     await press(page, 'Heal');
     own.orrery('break', 'n1', '--at', 'receive', '--then', 'kill', '--run', run);
     await press(page, 'Show me');
