@@ -284,7 +284,7 @@ controls:
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
 
 by_hand:
-  intro: A partition has three replicas. A follower fetches only when you say so, and a dead broker is noticed only when you let its session expire.
+  intro: A partition has three replicas. A follower fetches only when you say so. A killed broker keeps its role until you let its session expire.
   strip: hide
   groups:
     - name: brokers
