@@ -268,7 +268,7 @@ sandbox:
   intro: >-
     Sixteen nodes spread an update by forwarding it to one random peer every 100 ms. Choose how many messages each node
     sends before it stops.
-  hint: Changing the message limit or loss rate publishes a new update.
+  hint: Changing a setting publishes a new update, unless you turn on anti-entropy to repair this one.
   strip: hide
   groups:
     - name: nodes

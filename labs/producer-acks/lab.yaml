@@ -312,7 +312,7 @@ sandbox:
   revision: 6
   strip: hide
   intro: A producer sends three records to a partition with three replicas. Choose how many replicas it waits for, and which brokers crash.
-  hint: Crashed brokers rejoin as followers before each attempt. Brokers 4 and 5 hold no replicas.
+  hint: Changing a setting undoes the test's crashes and runs it again. Brokers 4 and 5 hold no replicas.
   # The request timeouts are longer than a round trip over a slow link.
   groups:
     - name: brokers
@@ -415,7 +415,7 @@ sandbox:
         - {at: watermark, if: "{crash} = 3 and {accepted} > 0 and {copies} = 0 and {acks} <= 1", say: "One disk failure would now lose the records. The leader checks min.insync.replicas only for writes with acks=all."}
         - {of: crashed, if: "{crashed.node} > 0", say: "The leader crashes."}
         - {of: elected, at: controller, if: "{kept} >= 3", say: "The [controller] elects broker {survivor}, which has every record."}
-        - {of: elected, at: controller, if: "{kept} < 3", say: "The [controller] elects broker {survivor}, which was in the ISR but had not fetched every record yet."}
+        - {of: elected, at: controller, if: "{kept} < 3", say: "The [controller] elects broker {survivor}, which was in the ISR but had fetched {kept} of the 3 records."}
   results:
     - {title: Ack latency, better: lower, noise: 100, value: "{latency}", say: [{if: "{acks} = 0", say: no wait}, "{latency}"]}
     - title: Records
