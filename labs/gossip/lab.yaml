@@ -253,7 +253,7 @@ controls:
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
 
 by_hand:
-  intro: The nodes take turns passing an update on. You can choose each peer yourself, or leave the choice to chance.
+  intro: In each round, every node that knows an update tells a random peer. A node stops when it reaches its message limit.
   strip: hide
   seed: 1 # Undo repeats the same random choices.
   groups:
