@@ -4,7 +4,7 @@ import { closeSync, openSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { WASI } from 'node:wasi';
 import { gunzipSync } from 'node:zlib';
-import { heapMb, load, quantile, say, sayLoad, startBrowser } from './ui_observer.mjs';
+import { heapMb, load, quantile, say, sayLoad, startBrowser, startObserver } from './ui_observer.mjs';
 
 const { ORRERY_ROOT: root, ORRERY_PAGE: built, ORRERY_BIN: bin, ORRERY_SEEDS: seeds, ORRERY_TAB: tab } = process.env;
 const words = (given, usual) => given?.split(/\s+/).filter(word => word !== '') ?? usual;
@@ -164,7 +164,49 @@ async function python() {
     for (const assignment of ['gossip-broadcast', 'raft-election']) await measurePython(assignment);
 }
 
-const parts = { visit, speed, turns, walks, python, shards: () => measurePython('raft-shards', 800) };
+/** Runs in the page. Hides or shows the selected word, and returns the time until a frame has the model's answer. */
+async function timeModelMove() {
+    const view = document.querySelector('.handview');
+    const [began, effects] = [performance.now(), view.dataset.effects];
+    [...view.querySelectorAll('[data-move]')].find(button => /^(Hide|Unhide)/.test(button.textContent)).click();
+    while (view.dataset.effects === effects) await new Promise(requestAnimationFrame);
+    return performance.now() - began;
+}
+
+/** The first puzzle's sentence has 16 tokens. */
+async function measureModelMoves(page, where) {
+    await page.getByRole('button', { name: 'Token 3: spain' }).click();
+    const times = [];
+    for (let i = 0; i < 21; i++) times.push(await page.evaluate(timeModelMove));
+    say(`real model ${where}: a move on 16 tokens, median`, quantile(times, 0.5), 'ms', 150);
+    say(`real model ${where}: the slowest of ${times.length} moves`, Math.max(...times), 'ms');
+}
+
+async function model() {
+    const route = '#/lab/attention/chapter/by-hand';
+    if (!readdirSync(join(built, 'site/data')).includes('distilbert-tokens.bin'))
+        return console.error('The real model is not measured. To install it, run: ./orrery model install');
+    await withFreshPage(async (page, served) => {
+        const download = page.getByRole('button', { name: 'Download the model' });
+        await page.goto(served.address + route);
+        await download.waitFor();
+        const before = await peakTabMb(page);
+        await download.click();
+        await measureModelMoves(page, 'on the site');
+        say('real model on the site: growth of the peak memory of the tab', (await peakTabMb(page)) - before, 'MB', 200);
+    });
+    const observer = await startObserver();
+    await withFreshPage(async page => {
+        await page.goto(observer.url);
+        await page.locator('.card').first().waitFor();
+        const before = observer.memoryMb();
+        await page.evaluate(hash => void (location.hash = hash), route);
+        await measureModelMoves(page, 'in the installed program');
+        say('real model in the installed program: growth of its memory', observer.memoryMb() - before, 'MB', 100);
+    }).finally(observer.stop);
+}
+
+const parts = { visit, speed, turns, walks, python, model, shards: () => measurePython('raft-shards', 800) };
 const wanted = words(process.env.ORRERY_BENCH_SITE, Object.keys(parts));
 if (wanted.some(part => !Object.hasOwn(parts, part))) {
     console.error(`ORRERY_BENCH_SITE wants some of: ${Object.keys(parts).join(' ')}`);

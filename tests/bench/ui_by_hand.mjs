@@ -37,7 +37,9 @@ async function play(name) {
 }
 
 const names = process.argv.slice(2);
-const labs = JSON.parse(orrery('labs', '--json')).filter(lab => lab.sandbox?.by_hand && (names.length === 0 || names.includes(lab.name)));
+const realModelLabs = ['attention', 'tokenization-embeddings']; // site.mjs measures the model.
+const labs = JSON.parse(orrery('labs', '--json'))
+    .filter(({ name, sandbox }) => sandbox?.by_hand && !realModelLabs.includes(name) && (names.length === 0 || names.includes(name)));
 const observer = await startObserver();
 let browser;
 try {
