@@ -2,10 +2,11 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { labsOf } from '../support/labs';
 import { ownObserver } from '../support/observer';
-import { browse, expectDrawn, go, hand, open, runOf, unsound, visitLive } from '../support/page';
+import { browse, desk, expectDrawn, go, hand, open, openPrivate, runOf, unsound, visitLive } from '../support/page';
+import { serve } from '../support/plain';
 import { button, idle, solvePuzzles } from '../support/puzzles';
 
 const [own, browser] = await Promise.all([ownObserver(), browse()]);
@@ -15,6 +16,9 @@ const laptop = { width: 1366, height: 768 };
 const polling = { timeout: 120_000 };
 const realModelLabs = ['attention', 'tokenization-embeddings']; // See site/real-model.test.ts.
 const labs = labsOf(own).filter((lab) => lab.sandbox?.by_hand && !realModelLabs.includes(lab.name));
+const byName = !process.env.ORRERY_SUITE; // The extended suite plays only one lab on the site, in site.test.ts.
+const recordingOf = (run: string): string | undefined =>
+    readdirSync(join(own.folder, 'orrery/recordings')).find((file) => file.includes(run));
 const counters = (page: Page): Promise<string[]> => page.locator('.counter b').allTextContents();
 const inCard = (page: Page, service: string, name: string): Promise<void> =>
     page.getByRole('region', { name: service, exact: true }).getByRole('button', { name, exact: true }).click();
@@ -31,6 +35,17 @@ it.each(labs)('solves the puzzles of $name on real processes with the keyboard',
     expect(complaints).toEqual([]);
 });
 
+const siteViews = labs.flatMap(({ name }) => [desk, hand].map((size) => ({ name, size })));
+it.runIf(byName).each(siteViews)('solves the puzzles of $name on the site at $size.width', async ({ name, size }) => {
+    const served = await serve(process.env.ORRERY_SITE ?? '');
+    onTestFinished(served.end);
+    const { page, complaints } = await openPrivate(browser, size, 'dark');
+    await visitLive(page, served.address, `#/lab/${name}/chapter/by-hand`);
+    await solvePuzzles(page);
+    await expectDrawn(page, `by-hand-${name}-site-${size.width}`, size === hand);
+    expect(complaints).toEqual([]);
+});
+
 it('loses no quick click, undoes moves from anywhere, and keeps its place after a reload', async () => {
     const { page, complaints } = await open(browser, laptop, 'dark');
     const shows = (...values: number[]): Promise<void> =>
@@ -43,7 +58,8 @@ it('loses no quick click, undoes moves from anywhere, and keeps its place after 
     await shows(7, 8, 0);
     await page.getByText('Billing went from 0 to 8').waitFor();
 
-    own.orrery('kill', 'n3', '--run', await runOf(page));
+    const firstRun = await runOf(page);
+    own.orrery('kill', 'n3', '--run', firstRun);
     await page.getByText('Shipping was killed.').waitFor();
     await button(page, 'Ship').click({ force: true });
     await page.getByText('Shipping is down.').waitFor();
@@ -51,6 +67,8 @@ it('loses no quick click, undoes moves from anywhere, and keeps its place after 
     await idle(page);
     await button(page, 'Kill Shipping').waitFor();
     await shows(7, 8, 0);
+    await expect.poll(() => recordingOf(firstRun), polling).toBeUndefined();
+    expect(recordingOf(await runOf(page))).toBeDefined();
     // The move is given while Undo is still at work, and the message is the one that the picture shows.
     await button(page, 'Undo').click();
     await button(page, 'Step').click();
@@ -88,8 +106,7 @@ it('shows the same picture from a link and from a recording, and gives no credit
     const link = own.orrery('share', run).trim();
     own.orrery('end', '--run', run);
 
-    const recording = readdirSync(join(own.folder, 'orrery/recordings')).find((file) => file.includes(run));
-    await go(page, `#/recording/${recording}`);
+    await go(page, `#/recording/${recordingOf(run)}`);
     await shows(1, 2, 0);
     await button(page, 'Previous move').click();
     await shows(1, 0, 0);

@@ -1,6 +1,6 @@
 <!-- A held message. Its label opens it as a table, and the button beside the label delivers it. -->
 <script lang="ts">
-    import { deliver, type Delivery, type Move } from './hand';
+    import { deliverShown, type Delivery, type Move } from './hand';
     import MoveButton from './MoveButton.svelte';
     import { usePlay } from './play.svelte';
     import { nameOf, type Message } from './state';
@@ -16,15 +16,13 @@
     const { from, to, serial, kind, inOrder } = $derived(message);
     const text = $derived(play.hand.message?.(message, shown()) ?? { label: kind, name: kind, rows: [] });
     const route = $derived(`from ${nameOf(shown(), from)} to ${nameOf(shown(), to)}`);
-    const delivery = (how: Delivery): Move<unknown> => deliver({ from, to, serial }, how);
+    const delivery = (how: Delivery): Move<unknown> => deliverShown(message, how);
     const waitsInLine = $derived(
         inOrder && shown().held.some((m) => m.inOrder && m.from === from && m.to === to && m.serial < serial),
     );
     const why = $derived(waitsInLine && 'TCP delivers in order, so the earlier message on this link must go first.');
     const pointed = $derived(
-        (['--drop', '--duplicate'] as const).some(
-            (how) => play.pointed === deliver({ from, to, serial }, how)(shown()),
-        ),
+        (['--drop', '--duplicate'] as const).some((how) => play.pointed === deliverShown(message, how)(shown())),
     );
 </script>
 

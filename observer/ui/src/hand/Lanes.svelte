@@ -1,7 +1,9 @@
 <!-- A sequence diagram with one lane for each node. Time runs downward, and held messages wait at the bottom. -->
 <script lang="ts">
     import Envelope from './Envelope.svelte';
+    import { deliverShown } from './hand';
     import { laneHue, type Row } from './lanes';
+    import MoveButton from './MoveButton.svelte';
     import { usePlay } from './play.svelte';
     import { nameOf } from './state';
 
@@ -17,6 +19,10 @@
     let scroller = $state<HTMLElement>();
     let width = $state(600);
     const held = $derived(shown().held.filter(({ from, to }) => nodes.includes(from) && nodes.includes(to)));
+    const messages = $derived([
+        ...rows.flatMap(({ message, node }) => (message ? [{ ...message, to: node }] : [])),
+        ...held,
+    ]);
     const laneWidth = $derived((width + 8) / nodes.length);
     const narrow = $derived(laneWidth < 240);
     const rowHeight = $derived(narrow ? 48 : 42);
@@ -35,10 +41,13 @@
     }
 
     /** Moves a label out of its arrow's way: to the left of the lane if there is room, and otherwise downward. */
-    function placeOf({ node, message }: Row): string {
+    function placeOf({ node, message, event }: Row, next = Infinity): string {
         const fromRight = message !== undefined && x(message.from) > x(node);
         if (narrow) return fromRight ? 'below' : '';
-        return fromRight || node === nodes[0] ? 'left' : '';
+        const sendsRight = messages.some(
+            ({ from, to, send }) => from === node && send > event && send < next && x(to) > x(node),
+        );
+        return (message ? fromRight : sendsRight) || node === nodes[0] ? 'left' : '';
     }
 
     $effect(() => scroller?.scrollTo({ top: height }));
@@ -73,7 +82,7 @@
     {#each rows as row, i (row.event)}
         {@const { node, title, detail, tone } = row}
         <p
-            class={[tone, placeOf(row)]}
+            class={[tone, placeOf(row, rows[i + 1]?.event)]}
             style:left="{x(node) + 10}px"
             style:top="{y(i)}px"
             style:max-width="{narrow ? laneWidth - 28 : laneWidth / 2 - 14}px"
@@ -86,11 +95,13 @@
     {#each held as message, i (message.event)}
         <div
             class="held"
-            style:left="min({x(message.to) - 10}px, 100% - 165px)"
+            style:left="min({x(message.to) - 10}px, 100% - {duplicates && !narrow ? 240 : 165}px)"
             style:top="{y(rows.length + i)}px"
             style:--hue={laneHue(message.from)}
         >
             <Envelope {message} {duplicates} />
+            {#if duplicates && !narrow}<MoveButton move={deliverShown(message, '--duplicate')}>Deliver twice</MoveButton
+                >{/if}
         </div>
     {/each}
 </section>
