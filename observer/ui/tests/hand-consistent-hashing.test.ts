@@ -18,7 +18,7 @@ it('says that hash mod N shares the keys but also moves others', async () => {
 
 it('accepts virtual nodes that are chosen last, and another server', async () => {
     const { lesson, story } = await tryPuzzle(lab, hand, 'virtual-nodes', [join(5), join(4), useRing(100), leave(1)]);
-    expect(lesson, story).toContain('A owned many small ranges');
+    expect(lesson, story).toContain('A owned several ranges');
 });
 
 testRandomMoves(lab, hand, {
@@ -26,11 +26,11 @@ testRandomMoves(lab, hand, {
     moves(s) {
         const [c] = s.stage.clusters;
         const members = ringMembers(c!);
-        if (c!.members.some((node) => !isRunning(s, node))) return [read('photo:3'), read('photo:7')];
+        if (c!.members.some((node) => !isRunning(s, node))) return [read('user:3'), read('user:7')];
         const changes = c!.members.flatMap((node) =>
             !members.includes(node) ? join(node) : members.length > 1 ? leave(node) : [],
         );
-        return [...changes, useModulo, useRing(1), useRing(100), read('photo:7')];
+        return [...changes, useModulo, useRing(1), useRing(100), read('user:7')];
     },
     async check(cluster) {
         const views = await cluster.views<NodeView>();

@@ -5,22 +5,44 @@
     import NodeBox from '../../../hand/NodeBox.svelte';
     import { isRunning } from '../../../hand/state';
     import { many } from '../../../model/format';
-    import { ringMembers, usesModulo, type Hashing } from '../hashing';
+    import { ringMembers, type Hashing } from '../hashing';
     import { listKeys } from '../keys';
-    import { hueOf, isMigrating, join, leave, ownerOf, useModulo, useRing } from './migration';
+    import {
+        hueOf,
+        join,
+        leave,
+        letterOf,
+        ownerOf,
+        pointsOf,
+        read,
+        resizeOf,
+        useModulo,
+        useRing,
+        wantedKey,
+    } from './migration';
     import Placement from './Placement.svelte';
 
     let { s }: BoardProps<Hashing> = $props();
 
     const c = $derived(s.stage.clusters[0]);
     const keys = $derived(c ? listKeys(c.keys) : []);
-    const points = $derived(c && !usesModulo(c) ? c.ring?.now?.points : 0);
+    const change = $derived(resizeOf(s));
+    const down = $derived(c?.members.find((node) => !isRunning(s, node)));
     const blocked = $derived(
-        c?.members.some((node) => !isRunning(s, node)) && 'Keys move only while every server is running.',
+        down !== undefined && `Bring server ${letterOf(down)} back before you add or remove a server.`,
     );
+    // The state after each of the latest joins and departures.
+    const outcomes = $derived(
+        s.commands
+            .flatMap(({ line }, i) => (/ (join|leave)$/.test(line) ? [s.commands[i + 1]?.before ?? s] : []))
+            .slice(-5),
+    );
+    const loads = $derived(c?.members.map((node) => keys.filter((key) => ownerOf(key) === node).length) ?? []);
+    const percent = (count: number): string => `${(count / Math.max(1, keys.length / 2, ...loads)) * 100}%`;
     const placements = [
         { points: 0, label: 'Hash mod N', move: useModulo },
         { points: 1, label: 'Hash ring', move: useRing(1) },
+        { points: 4, label: '4 virtual nodes', move: useRing(4) },
         { points: 100, label: '100 virtual nodes', move: useRing(100) },
     ];
 </script>
@@ -28,40 +50,65 @@
 {#if c}
     <div class="sharding">
         <div class="where">
-            <Placement {s} {c} />
-            <small
-                >{isMigrating(c)
-                    ? 'The keys are moving.'
-                    : 'Click a key to read it. Filled keys moved in the last change.'}</small
-            >
-        </div>
-        <div class="hosts">
             <span class="seg" role="group" aria-label="Placement">
-                {#each placements as placement (placement.points)}
-                    <MoveButton move={placement.move} why={blocked} pressed={points === placement.points}
-                        >{placement.label}</MoveButton
-                    >
+                {#each placements as { points, label, move } (points)}
+                    {@const pressed = points === pointsOf(s)}
+                    <MoveButton {move} why={!pressed && blocked} {pressed}>{label}</MoveButton>
                 {/each}
             </span>
-            {#each c.members as node (node)}
+            <Placement {s} {c} />
+            <p>
+                <MoveButton move={read(wantedKey)}>Read {wantedKey}</MoveButton>
+                <small class:blocked
+                    >{blocked ||
+                        (change
+                            ? 'Solid keys have just moved, and show their old server’s color.'
+                            : 'Each dot is a key, and a click reads it.')}</small
+                >
+            </p>
+        </div>
+        <div class="hosts">
+            {#each c.members as node, i (node)}
                 {@const isMember = ringMembers(c).includes(node)}
-                {@const held = keys.filter((key) => ownerOf(key) === node).length}
+                {@const held = loads[i] ?? 0}
+                {@const gained = change?.moves.filter(({ to }) => to === node).length ?? 0}
                 {@const isLast = isMember && ringMembers(c).length === 1}
                 <NodeBox
                     {node}
                     hue={isMember ? hueOf(node) : undefined}
-                    note={isMember ? many(held, 'key') : 'not a member'}
+                    note={isMember ? `${many(held, 'key')}${gained ? `, ${gained} new` : ''}` : 'not a member'}
                 >
                     <div class="share">
-                        <span><i style:width="{(held / Math.max(1, keys.length)) * 100}%"></i></span>
+                        <span
+                            ><i style:width={percent(held - gained)} style:opacity={change ? 0.4 : 1}></i><i
+                                style:width={percent(gained)}
+                            ></i></span
+                        >
                         <MoveButton
                             move={isMember ? leave(node) : join(node)}
+                            label="{isMember ? 'Remove' : 'Add'} server {letterOf(node)}"
                             why={blocked || (isLast && 'The last server cannot leave.')}
                             >{isMember ? 'Remove' : 'Add'}</MoveButton
                         >
                     </div>
                 </NodeBox>
             {/each}
+            {#if outcomes.length > 0}
+                <table>
+                    <thead><tr><th>Change</th><th>Placement</th><th>Keys moved</th></tr></thead>
+                    <tbody>
+                        {#each outcomes as after, i (i)}
+                            {@const m = resizeOf(after)}
+                            {#if m}<tr
+                                    ><td>{m.joined ? 'Add' : 'Remove'} {letterOf(m.joined ?? m.left ?? 0)}</td>
+                                    <td>{placements.find(({ points }) => points === pointsOf(after))?.label}</td><td
+                                        >{m.moves.length}</td
+                                    ></tr
+                                >{/if}
+                        {/each}
+                    </tbody>
+                </table>
+            {/if}
         </div>
     </div>
 {/if}
@@ -72,18 +119,31 @@
         grid-template-columns: minmax(0, 1fr) 310px;
         gap: 24px;
     }
-    .where {
-        width: min(100%, 100dvh - 170px);
-        margin: 0 auto;
-        text-align: center;
+    .where p,
+    .seg {
+        display: flex;
+    }
+    .where p {
+        gap: 10px;
+        align-items: center;
+    }
+    .blocked {
+        color: var(--fault);
+    }
+    th,
+    td {
+        padding: 2px 0;
+        font-size: 14px;
+        text-align: left;
     }
     .hosts {
         display: grid;
-        gap: 10px;
+        gap: 8px;
         align-content: start;
     }
     .seg > :global(.b) {
         flex: auto;
+        white-space: normal;
     }
     .share {
         display: grid;
@@ -92,10 +152,10 @@
         align-items: center;
     }
     .share span {
+        display: flex;
         background: var(--term-a);
     }
     .share i {
-        display: block;
         height: 12px;
         background: var(--hue);
     }

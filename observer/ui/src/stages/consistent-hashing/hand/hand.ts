@@ -6,7 +6,7 @@ import { Verb, type Answered, type Asked, type Refused } from '../../../wire/gen
 import { hashSpace } from '../angles';
 import { hashing, usesModulo, type Hashing } from '../hashing';
 import { decodeText, listKeys } from '../keys';
-import { isMigrating, letterOf, migrationOf, type State } from './migration';
+import { isMigrating, letterOf, migrationOf, pointsOf, type State } from './migration';
 import { puzzles } from './puzzles';
 
 function describeRequest(h: Happening, s: State): string | undefined {
@@ -14,26 +14,31 @@ function describeRequest(h: Happening, s: State): string | undefined {
         const { key, place, of, rest, owners } = h.message as Asked;
         const owner = letterOf(owners[0] ?? 0);
         return s.stage.clusters.some(usesModulo)
-            ? `The hash of ${decodeText(key)} mod ${of} is ${rest}, which selects ${owner}.`
-            : `The hash of ${decodeText(key)} lies ${Math.round((place / hashSpace) * 100)}% around the ring, and its successor is ${owner}.`;
+            ? `The key ${decodeText(key)} hashes to ${place.toLocaleString('en-US')}. Dividing by ${of} leaves a remainder of ${rest}, which selects server ${owner}.`
+            : `The hash of ${decodeText(key)} lies ${Math.round((place / hashSpace) * 100)}% around the ring, and its successor is server ${owner}.`;
     }
     if (h.type === 'hashing.Answered') {
         const { key, by, verb } = h.message as Answered;
-        return `${letterOf(by)} ${verb === Verb.GET ? 'answered the read of' : 'wrote'} ${decodeText(key)}.`;
+        return `Server ${letterOf(by)} ${verb === Verb.GET ? 'answered the read of' : 'wrote'} ${decodeText(key)}.`;
     }
     if (h.type !== 'hashing.Refused') return undefined;
     const { key, silent } = h.message as Refused;
-    return `The request for ${decodeText(key)} failed${silent ? `, because ${letterOf(silent)} did not answer` : ''}.`;
+    return `The request for ${decodeText(key)} failed${silent ? `, because server ${letterOf(silent)} did not answer` : ''}.`;
+}
+
+function describePlacement(points: number): string {
+    if (points === 0)
+        return 'Each key’s hash is now divided by the number of servers, and the remainder selects its server.';
+    if (points === 1) return 'Keys and servers are now hashed onto the same ring.';
+    return `Each server now has ${points} positions on the ring, which are called virtual nodes.`;
 }
 
 function describe(h: Happening, s: State, before: State): string | undefined {
     const m = h.type === 'hashing.Settled' && !migrationOf(before) && migrationOf(s);
     if (!m) return describeRequest(h, s);
-    const change = m.joined
-        ? `${letterOf(m.joined)} joined`
-        : m.left
-          ? `${letterOf(m.left)} left`
-          : 'The placement changed';
+    const server = m.joined ?? m.left;
+    if (!server) return describePlacement(pointsOf(s));
+    const change = `Server ${letterOf(server)} ${m.joined ? 'joined' : 'left'}`;
     const receivers = [...new Set(m.moves.map(({ to }) => letterOf(to)))].sort();
     return `${change}, and ${m.moves.length > 0 ? `${many(m.moves.length, 'key')} moved to ${list(receivers)}` : 'no key moved'}.`;
 }

@@ -1,12 +1,13 @@
 // The learner's moves, and what the latest change of the cluster did to the keys.
 import type { HandState } from '../../../hand/state';
 import type { Layout } from '../../../wire/gen/hashing_pb';
-import { ringMembers, type Cluster, type Hashing } from '../hashing';
+import { ringMembers, usesModulo, type Cluster, type Hashing } from '../hashing';
 import { findKey, listKeys, type Key } from '../keys';
 
 export type State = HandState<Hashing>;
 
 export const letterOf = (node: number): string => String.fromCharCode(64 + node);
+export const wantedKey = 'user:7';
 export const hueOf = (node: number): string =>
     `var(${['--k-request', '--k-vote', '--k-data', '--k-control', '--k-beat'][(node + 4) % 5]})`;
 
@@ -49,6 +50,19 @@ export function migrationOf(s: State, since = 0): Migration | undefined {
         left: before.find((node) => !now.includes(node)),
     };
 }
+
+/** Returns the migration that the latest command caused, if a server joined or left. */
+export function resizeOf(s: State): Migration | undefined {
+    const m = migrationOf(s, s.commands.at(-1)?.event);
+    return (m?.joined ?? m?.left) ? m : undefined;
+}
+
+/** The number of ring positions per server, or 0 under hash mod N. */
+export const pointsOf = ({
+    stage: {
+        clusters: [c],
+    },
+}: State): number => (c && !usesModulo(c) ? (c.ring?.now?.points ?? 0) : 0);
 
 export const heirsOf = ({ moves, left }: Migration): number[] =>
     [...new Set(moves.filter(({ from }) => from === left).map(({ to }) => to))].sort();

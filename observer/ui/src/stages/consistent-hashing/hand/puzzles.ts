@@ -9,13 +9,13 @@ import {
     letterOf,
     migrationOf,
     needlessMoves,
+    pointsOf,
     read,
     useRing,
+    wantedKey,
     type Migration,
     type State,
 } from './migration';
-
-export const wantedKey = 'photo:7';
 
 const deadServers = (s: State): number => Object.values(s.cluster.processes).filter(({ life }) => isDead(life)).length;
 const readOfWantedKey = (s: State, since: number): string | undefined =>
@@ -33,7 +33,7 @@ export const puzzles: Puzzle<Hashing>[] = [
             return (
                 m?.joined !== undefined &&
                 m.moves.length > m.keys / 2 &&
-                `${m.moves.length} of ${m.keys} keys moved, although a fair share for the new server is only ${Math.round(m.keys / m.layout.nodes.length)}.`
+                `${pointsOf(s) ? '' : 'A new N changes most remainders, so '}${m.moves.length} of ${m.keys} keys moved. A fair share for server ${letterOf(m.joined)} is only ${Math.round(m.keys / m.layout.nodes.length)}.`
             );
         },
         missed(s, since) {
@@ -52,7 +52,7 @@ export const puzzles: Puzzle<Hashing>[] = [
                 m?.joined !== undefined &&
                 m.moves.length > 0 &&
                 needlessMoves(m) === 0 &&
-                `${letterOf(m.joined)} took over ${many(m.moves.length, 'key')}, and every other key still has the same successor. That is consistent hashing.`
+                `Server ${letterOf(m.joined)} took over ${many(m.moves.length, 'key')}, and every other key still has the same successor. That is consistent hashing.`
             );
         },
         missed(s, since) {
@@ -64,12 +64,12 @@ export const puzzles: Puzzle<Hashing>[] = [
     {
         name: 'owner',
         goal: `On the hash ring, kill just one server so that a read of ${wantedKey} fails.`,
-        hint: 'Find key 7, and go clockwise to the next server.',
+        hint: `Go clockwise from ${wantedKey} to the next server. Kill that server, and then read the key.`,
         solved: (s, since) =>
             readOfWantedKey(s, since) === 'refused' &&
             deadServers(s) === 1 &&
             s.stage.clusters.every((c) => !usesModulo(c)) &&
-            'A key belongs to the next server clockwise. A crash does not change the ring, so real systems also store each key on the servers that follow.',
+            'A crashed server still owns its keys, so real systems keep replicas on the next servers clockwise. Restart the server before you continue.',
         missed(s, since) {
             const outcome = readOfWantedKey(s, since);
             if (!outcome) return false;
@@ -91,7 +91,7 @@ export const puzzles: Puzzle<Hashing>[] = [
                 m?.left !== undefined &&
                 heirs.length === 1 &&
                 m.layout.nodes.length > 1 &&
-                `${list(heirs.map(letterOf))} got all of ${letterOf(m.left)}’s load, and the other servers got none of it. That can overload the successor.`
+                `Server ${list(heirs.map(letterOf))} got all of server ${letterOf(m.left)}’s load, and the other servers got none of it. That can overload the successor.`
             );
         },
         missed(s, since) {
@@ -113,12 +113,13 @@ export const puzzles: Puzzle<Hashing>[] = [
                 m?.left !== undefined &&
                 heirsOf(m).length >= 3 &&
                 needlessMoves(m) === 0 &&
-                `${letterOf(m.left)} owned many small ranges, so ${list(heirsOf(m).map(letterOf))} each took over some of them.`
+                `Server ${letterOf(m.left)} owned several ranges, so ${list(heirsOf(m).map(letterOf))} each took over some of them.`
             );
         },
         missed(s, since) {
             const m = migrationOf(s, since);
             if (m?.left === undefined) return false;
+            if (m.layout.nodes.length < 3) return 'Fewer than three servers remain. Add some servers first.';
             return needlessMoves(m) > 0 ? needless(m) : `Its keys went to ${many(heirsOf(m).length, 'server')}.`;
         },
         solution: [useRing(100), join(4), join(5), leave(3)],
