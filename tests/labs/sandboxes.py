@@ -134,7 +134,13 @@ class Rules(unittest.TestCase):
         for fault in ("kill n3", "pause n3", "isolate n3"):
             self.assertIn(3, goals_of("heartbeat", fault, "crash timeout=800"), fault)
         self.assertIn(3, goals_of("heartbeat", "kill n3", "pause n2", "crash timeout=800"))
-        self.assertIn("with your own changes", rows_of("raft", "kill leader", "kill leader", "failover")[-1])
+        self.assertIn("with your own changes", rows_of("raft", "kill follower", "failover", "failover")[-1])
+        self.assertRegex(output_of("raft", *["kill leader"] * 3, "failover"), "(?s)3 down.*no majority.*started over")
+
+    def test_a_batch_of_writes_restarts_nothing(self) -> None:
+        recording = str(Path(tempfile.mkdtemp()) / "run.orr")
+        orrery("run", "wal", "--chapter", "sandbox", "--sim", "--headless", "--record", recording, "--try=write", "--try=write")
+        self.assertEqual(re.findall(r": (restart|power) n1", orrery("replay", recording, "--all").stdout), ["restart", "power"] * 2 + ["restart"])
 
     def test_the_server_that_only_pauses_is_never_restarted(self) -> None:
         recording = str(Path(tempfile.mkdtemp()) / "run.orr")
@@ -217,6 +223,10 @@ class Rules(unittest.TestCase):
         listed = json.loads(incidents(lifted, "burst", "burst", options=("--json",)))["incidents"]
         periods = [[band for band in one.get("bands", []) if band["style"] == "CUT_OFF"] for one in listed]
         self.assertEqual(next(len(bands) for bands in periods if bands), 2)
+
+    def test_the_account_quotes_no_command_of_a_button(self) -> None:
+        told = incidents("lamport-clock", "do n2 send n1 invoice", "order")
+        self.assertEqual(('"invoice"' in told, "send n1" in told), (True, False))
 
     def test_an_example_command_keeps_its_node_ids(self) -> None:
         self.assertIn('63 bytes each, such as: ask n1 SET x 2"', incidents("cap", f"do n4 ask n1 SET x {'a' * 64}", "write"))

@@ -75,7 +75,7 @@ static void describe_availability(const struct tracker *t, const struct incident
     node_set working =
         can_decide && (set_size(all & usable) >= 2 || !(all & ~usable)) ? all & usable : 0;
     CLAIM(t, x, o, OP(TRANSACTION), VERDICT(BLOCKED), all & ~working, list_faults(t, servers).text,
-          .verb = "commit", .noun = working ? NULL : "distributed transaction",
+          .verb = "commit", .noun = working ? "new transaction" : "distributed transaction",
           .scope = working ? PHRASE("that involve %s", NAMES(t, all & ~working)) : "");
     if (t->in_lab_sandbox && working != all)
         return; /* The lab's payment involves every participant. */

@@ -1,5 +1,6 @@
 import { create } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
+import { fillControl } from '../src/live/requests';
 import { choiceLabel } from '../src/model/choices';
 import { commandsFor, slidersFor, type SliderSpec } from '../src/model/commands';
 import { learnLine } from '../src/model/faults';
@@ -43,6 +44,13 @@ describe('the controls of a sandbox', () => {
         expect(first('raft', learnLine({}, 'traffic off', []))?.chosen).toBe('off');
         expect(first('heartbeat', {})?.label).not.toBe('Background traffic');
     });
+    it('write a new value each time, and reach a server even without a leader', () => {
+        const write = (role: string) =>
+            fillControl('do leader ask SET x {n}', [
+                create(NodeStatusSchema, { node: 2, state: 'running', roles: [role] }),
+            ]);
+        expect([write('leader'), write('follower')]).toEqual(['do leader ask SET x 1', 'do n2 ask SET x 2']);
+    });
     it('have plain labels', () => {
         expect([choiceLabel('0', 'interval'), choiceLabel('twopc.Voted vote=YES', '')]).toEqual(['Off', 'Voting yes']);
     });
@@ -55,6 +63,7 @@ describe('the results of a sandbox', () => {
             attempts: values.map((value, i) => ({
                 number: i + 1,
                 fromNs,
+                met: met.reduce((mask, isMet, goal) => mask | (Number(isMet) << goal), 0),
                 label: `Setting ${i}`,
                 dials: [`${i}`, ''],
                 disturbed: value < 0,
@@ -85,6 +94,17 @@ describe('the results of a sandbox', () => {
         expect([9, 5, 3, 2, 0].map(shown)).toEqual([[1, 2, 3, 4, 5, 6], [1, 3, 4, 5, 6], [1, 5, 6], [5, 6], []]);
         expect(results.met).toEqual([true, true]);
         expect(mergeResults(results, second, file)).toEqual(results);
+    });
+    it('credit a goal only if it is met while it is shown', () => {
+        let results = noResults;
+        const after = (...masks: number[]) => {
+            const attempts = masks.map((met, number) => ({ number, met }));
+            results = mergeResults(results, create(SandboxStateSchema, { attempts, met: [true, true, true] }), file);
+            return results.met.filter(Boolean).length;
+        };
+        expect([after(0b10), after(0b10, 0b11), after(0b10, 0b11)]).toEqual([0, 1, 1]);
+        // A live attempt can go on to meet the next goal.
+        expect([after(0b10, 0b11, 0b10), after(0b10, 0b11, 0b110)]).toEqual([2, 3]);
     });
     it('are compared with the row above, unless a fault or noise may explain the difference', () => {
         const state = stateWith([7, -1, 300, 310, 900], 1);

@@ -6,6 +6,7 @@ import { splitFragment, takeToken } from '../src/wire/token';
 import { parseRoute, routeText } from '../src/model/route';
 import { EventSchema } from '../src/wire/gen/event_pb';
 import { GapSchema, OpinionSchema } from '../src/wire/gen/heartbeat_pb';
+import { AppendEntriesSchema, EntrySchema } from '../src/wire/gen/raft_pb';
 import { unpack } from '../src/wire/flat';
 import { readHead } from '../src/wire/head';
 import { Schemas } from '../src/wire/schemas';
@@ -158,6 +159,10 @@ describe('what a run tells', () => {
         schemas.add(new Uint8Array([1, 2, 3]));
         expect(schemas.read('heartbeat.Beat', new Uint8Array([255]))).toBeUndefined();
         expect(schemas.find('no.Such')).toBeUndefined();
+    });
+    it('shows an encoded log entry as fields, and a damaged one in hexadecimal', () => {
+        const print = (...entry: number[]) => protoText(AppendEntriesSchema, create(AppendEntriesSchema, { entries: [Uint8Array.from(entry)] }), () => EntrySchema);
+        expect([print(8, 3), print(8, 255)]).toEqual(['entries {\n  term: 3\n}', 'entries: [<08 ff>]']);
     });
     it('is printed as protobuf text', () => {
         const h = happenings('heartbeat.tells.gz').find(one => one.type === 'heartbeat.Opinion')!;

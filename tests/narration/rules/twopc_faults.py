@@ -188,7 +188,7 @@ def reaches(s, which):
     assert missing == (s.parse_nodes(re.search("involve (.*?) cannot", s.paragraph)[1]) if "other" in which else set())
 
 
-@rules.present("(Transactions that involve {nodes}|Distributed transactions) cannot commit, because {clause}")
+@rules.present("(New transactions that involve {nodes}|Distributed transactions) cannot commit, because {clause}")
 def cannot_commit(s, nodes, _reason):
     usable = participants(s) & s.world.reachable(COORDINATOR)
     assert nodes == participants(s) - usable if nodes else len(usable) < 2

@@ -120,7 +120,10 @@
         const all = [clientsLane, ...operationLanes.map(({ node }) => node), ...ordered];
         if (opened?.lanes.length && !showsAll)
             return all.filter((node) => opened.lanes.some((lane) => lane.node === node));
-        return hasClients ? all : all.slice(1);
+        const showsClients = opened
+            ? arrows.some(({ from, to }) => from === clientsLane || to === clientsLane)
+            : hasClients;
+        return showsClients ? all : all.slice(1);
     });
     const nodes = $derived(chooseLanes(wanted, incident, laneCapacity({ width, height, upright })));
     const frame = $derived(layoutLaneFrame({ width, height, upright }, nodes));

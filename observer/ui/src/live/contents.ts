@@ -1,6 +1,6 @@
 // Selects the messages, highlighted periods and lanes for a sequence diagram, using the incidents and the timeline
 // data.
-import { shared } from '../timeline/clients';
+import { clientsLane, shared } from '../timeline/clients';
 import type { View } from '../timeline/geometry';
 import { categories } from '../timeline/kinds';
 import type { Piece } from '../timeline/paper';
@@ -182,7 +182,8 @@ export function chooseLanes(lanes: readonly number[], incident: Incident | undef
     const ranked = [
         ...(incident?.nodes.slice(0, 2) ?? []),
         ...steps.flatMap((step) => step.nodes.slice(0, 2)),
-        ...lanes,
+        ...lanes.filter((lane) => lane !== clientsLane),
+        clientsLane,
     ];
     const kept = new Set([...new Set(ranked)].filter((lane) => lanes.includes(lane)).slice(0, capacity));
     return lanes.filter((lane) => kept.has(lane));

@@ -1,18 +1,32 @@
 // A message as protobuf text, from its descriptor alone.
-import type { DescField, DescMessage, Message } from '@bufbuild/protobuf';
+import { fromBinary, type DescField, type DescMessage, type Message } from '@bufbuild/protobuf';
 import { reflect, type ReflectMessage } from '@bufbuild/protobuf/reflect';
 
 const linesMax = 400;
 const bytesMax = 64;
 
-function quote(bytes: Uint8Array): string {
-    let out = '"';
-    for (const b of bytes.subarray(0, bytesMax)) {
-        if (b === 34 || b === 92) out += `\\${String.fromCharCode(b)}`;
-        else if (b >= 32 && b < 127) out += String.fromCharCode(b);
-        else out += `\\${b.toString(8).padStart(3, '0')}`;
+type FindType = (name: string) => DescMessage | undefined;
+
+// These fields are declared as bytes, but hold an encoded message.
+const encodedTypes: Record<string, string> = { 'raft.AppendEntries.entries': 'raft.Entry', 'raft.NodeView.newest': 'raft.Entry', 'raft.Entry.command': 'machine.Command' };
+
+function decode(field: DescField, values: unknown[], find: FindType | undefined): ReflectMessage[] | undefined {
+    const name = encodedTypes[`${field.parent.typeName}.${field.name}`];
+    const desc = name ? find?.(name) : undefined;
+    try {
+        return desc && values.map(bytes => reflect(desc, fromBinary(desc, bytes as Uint8Array)));
+    } catch {
+        return undefined; // Damaged bytes are shown as they are.
     }
-    return `${out}"${bytes.length > bytesMax ? ` … ${bytes.length} bytes` : ''}`;
+}
+
+/** Shows text in quotation marks, and binary data in hexadecimal. */
+function quote(bytes: Uint8Array): string {
+    const shown = bytes.subarray(0, bytesMax);
+    const text = new TextDecoder().decode(shown, { stream: shown.length < bytes.length });
+    const isBinary = /[\p{Cc}\p{Cf}\ufffd]/u.test(text.replace(/[\t\r\n]/g, ''));
+    const out = isBinary ? `<${Array.from(shown, b => b.toString(16).padStart(2, '0')).join(' ')}>` : JSON.stringify(text);
+    return `${out}${bytes.length > bytesMax ? ` … ${bytes.length} bytes` : ''}`;
 }
 
 function scalar(field: DescField, value: unknown): string {
@@ -22,16 +36,17 @@ function scalar(field: DescField, value: unknown): string {
     return String(value);
 }
 
-function lines(m: ReflectMessage, indent: string, out: string[]): void {
+function lines(m: ReflectMessage, indent: string, out: string[], find?: FindType): void {
     for (const field of m.fields) {
         if (out.length >= linesMax) return;
         if (!m.isSet(field)) continue;
         const value: unknown = m.get(field);
         const each = field.fieldKind === 'list' ? [...(value as Iterable<unknown>)] : [value];
-        if (field.message) {
-            for (const one of each) {
+        const messages = field.message ? each : decode(field, each, find);
+        if (messages) {
+            for (const one of messages) {
                 out.push(`${indent}${field.name} {`);
-                lines(one as ReflectMessage, `${indent}  `, out);
+                lines(one as ReflectMessage, `${indent}  `, out, find);
                 out.push(`${indent}}`);
                 if (out.length >= linesMax) return;
             }
@@ -43,9 +58,9 @@ function lines(m: ReflectMessage, indent: string, out: string[]): void {
     }
 }
 
-export function protoText(desc: DescMessage, message: Message): string {
+export function protoText(desc: DescMessage, message: Message, find?: FindType): string {
     const out: string[] = [];
-    lines(reflect(desc, message), '', out);
+    lines(reflect(desc, message), '', out, find);
     if (out.length >= linesMax) out.push('…');
     return out.join('\n');
 }

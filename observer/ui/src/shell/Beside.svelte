@@ -38,7 +38,7 @@
         {#if staged.liveView?.aboveDetails}
             <div class="above-details"><LivePicture {session} {staged} at={looking.at} live={false} controls={[]} readOnly {target} {onpick} onjump={onselect} /></div>
         {/if}
-        <View {state} at={looking.at} live={false} {target} nameOf={n => session.nameOf(n)} onjump={onselect} {onpick} />
+        <View {state} at={looking.at} live={false} {target} nameOf={n => session.nameOf(n)} labelOf={n => session.nameOf(n)} onjump={onselect} {onpick} />
     {/if}
 </section>
 <div class="timebox other">

@@ -32,8 +32,12 @@
     const raw = $derived.by(() => {
         if (!chosen) return '';
         const { happening: h } = chosen;
-        const inner = own && h.message ? `${h.type} {\n${protoText(own, h.message).replace(/^/gm, '  ')}\n}\n` : '';
+        const inner = own && h.message ? `${h.type} {\n${protoText(own, h.message, type => session.describe(type)).replace(/^/gm, '  ')}\n}\n` : '';
         return inner + protoText(EventSchema, h.event);
+    });
+    const raftEntry = $derived.by(() => {
+        const [body, instance] = [chosen?.happening.event.body, chosen?.happening.instance];
+        return body?.case === 'append' && instance?.protocol === 'raft' && instance.logs[body.value.log] === 'log' ? body.value.body : undefined;
     });
     const json = $derived(chosen ? jsonFields(chosen.happening) : []);
     const ends = $derived(chosen ? endsOf(chosen.happening) : undefined);
@@ -74,7 +78,7 @@
             {@const note = agentNote(h)}
             <h2><span>{h.body === 'trace' && h.title ? h.title : headline(h, labelOf)}</span> <span class="mono">{eventName(h.ordinal)}</span></h2>
             <p class="lead">{h.node > 0 || h.body === 'operator' ? labelOf(h.node) : h.body === 'hole' || h.body === 'offset' || note ? 'reported by the observer' : session.run?.simulated ? 'reported by the simulator' : 'reported by the operating system'}, at {instant(h.ns)} s</p>
-            {#if h.sentence}<p class="lead">{h.sentence}</p>{/if}
+            {#if h.sentence}<p class="lead">{session.withLabels(h.sentence)}</p>{/if}
             {#if note}<p class="lead">{note}</p>{/if}
             {#each json as { name, text } (name)}
                 <p class="sub"><span>{name.charAt(0).toUpperCase() + name.slice(1)}</span><span>JSON</span></p>
@@ -83,7 +87,8 @@
             {#if h.instance && h.instance.protocol !== 'external'}<SourceButton {session} event={h.ordinal} />{/if}
             <Reasons {session} event={h.ordinal} {onjump} />
             <dl class="kv">
-                {#each fieldsOf(h, own, labelOf).filter(f => !json.some(j => j.name === f.name)) as f (f.name)}<dt>{f.name}</dt><dd>{f.value}</dd>{/each}
+                {#if raftEntry}{#await import('../stages/raft/entry') then { saidBy }}<dt>entry</dt><dd>{session.withLabels(saidBy(raftEntry)?.long ?? 'not recorded')}</dd>{/await}{/if}
+                {#each fieldsOf(h, own, labelOf).filter(f => !(raftEntry && f.name === 'body') && !json.some(j => j.name === f.name)) as f (f.name)}<dt>{f.name}</dt><dd>{f.value}</dd>{/each}
                 {#if h.lamport}<dt>Lamport time</dt><dd>{h.lamport}</dd>{/if}
                 {#if h.node > 0}<dt>incarnation</dt><dd>{h.boot}</dd>{/if}
                 {#if h.cause || h.previous}<dt>caused by</dt><dd><EventLink id={h.cause || h.previous} {onjump} /> <span class="q">{chosen.because ? `${headline(chosen.because, labelOf)}, ${latencyWords(h.ns - chosen.because.ns, chosen.bound)} earlier` : h.cause ? 'the send event' : 'the previous event'}</span></dd>{/if}
@@ -105,7 +110,7 @@
             </dl>
         {:else if node}
             {@render nodeActions()}
-            <NodeCard {node} flaws={session.flaws.get(node.node) ?? []} />
+            <NodeCard node={session.sandbox ? { ...node, label: labelOf(node.node) } : node} flaws={session.flaws.get(node.node) ?? []} />
         {/if}
         {#if line && typed.inShell}
             <p class="sub"><span>Equivalent command</span><span><Key of="copy" /> to copy</span></p>

@@ -21,12 +21,16 @@
     <ol aria-label="Why it happened">
         {#each turns as turn (turn.event)}
             <li>
-                {#if Number(turn.event) === event}<b>{turn.head}</b>{:else}<EventLink
+                {#if Number(turn.event) === event}<b>{session.withLabels(turn.head)}</b>{:else}<EventLink
                         id={Number(turn.event)}
-                        text={turn.head}
+                        text={session.withLabels(turn.head)}
                         {onjump}
                     />{/if}
-                <small><span class="mono">{instant(turn.atNs)} s</span>{turn.detail ? `, ${turn.detail}` : ''}</small>
+                <small
+                    ><span class="mono">{instant(turn.atNs)} s</span>{turn.detail
+                        ? `, ${session.withLabels(turn.detail)}`
+                        : ''}</small
+                >
             </li>
         {/each}
     </ol>

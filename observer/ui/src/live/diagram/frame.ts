@@ -18,7 +18,7 @@ export interface Frame extends Size {
 
 // The margins and lane spacing for each direction of time, in pixels. `start` and `end` are the margins along the time
 // axis, and `before` and `after` are those outside the first and last lanes.
-const sideways = { start: 136, end: 40, before: 52, after: 46, minPitch: 21, maxPitch: 84 };
+const sideways = { start: 136, end: 40, before: 52, after: 46, minPitch: 17, maxPitch: 84 };
 const downward = { start: 52, end: 18, before: 44, after: 44, minPitch: 37, maxPitch: 150 };
 
 export function laneCapacity({ width, height, upright }: Size): number {

@@ -10,7 +10,7 @@
     import type { StageProps } from '../stage';
     import { typed } from '../../model/typed.svelte';
 
-    let { state: s, at, target, nameOf, onjump, onpick }: StageProps<Heartbeats> = $props();
+    let { state: s, at, target, labelOf: nameOf, onjump, onpick }: StageProps<Heartbeats> = $props();
     const alive = $derived(s.nodes.filter(n => s.truth[n]?.life === 'running'));
     let chosen = $state(0);
     // A node cannot notice its own failure, so the view moves to a running node when the chosen one fails.

@@ -39,17 +39,14 @@
 {#if act}
     <h2>Actions of {nameOf(target)} <span class="qq">You can also drag between two lanes to send a message.</span></h2>
     <p class="row">
-        {#each others as to (to)}{@render button(
-                `do ${nameOf(target)} send ${nameOf(to)}`,
-                `Send to ${nameOf(to)}`,
-            )}{/each}
-        {@render button(`do ${nameOf(target)} note price`, 'Record a local event')}
-        {#if !basic}{@render button(`do ${nameOf(target)} order`, 'Place an order')}{/if}
+        {#each others as to (to)}{@render button(`do n${target} send n${to}`, `Send to ${nameOf(to)}`)}{/each}
+        {@render button(`do n${target} note price`, 'Record a local event')}
+        {#if !basic}{@render button(`do n${target} order`, 'Place an order')}{/if}
     </p>
     {#if picked && picked.node !== target && picked.word}
         <p class="row">
             {@render button(
-                `do ${nameOf(target)} call ${nameOf(picked.node)} ${picked.word}`,
+                `do n${target} call n${picked.node} ${picked.word}`,
                 `Phone ${nameOf(target)} about “${picked.word}”`,
             )}
         </p>
@@ -59,10 +56,10 @@
 {#if Object.keys(s.queues).length > 0}
     <h2>Distributed lock</h2>
     {#if act && !basic}<p class="row">
-            {#if queue?.holdsLock}{@render button(
-                    `do ${nameOf(target)} release`,
-                    'Release the lock',
-                )}{:else}{@render button(`do ${nameOf(target)} request`, 'Request the lock')}{/if}
+            {#if queue?.holdsLock}{@render button(`do n${target} release`, 'Release the lock')}{:else}{@render button(
+                    `do n${target} request`,
+                    'Request the lock',
+                )}{/if}
         </p>{/if}
     <p role="status">
         {holder ? `${nameOf(holder)} holds the lock. ` : ''}{heads.length > 1

@@ -15,7 +15,7 @@
     import { layoutLanes, eventPosition, type Spot } from './layout';
     import { clocks, formatTimestamp, type Clock } from './timestamps';
 
-    let { state: s, at, target, nameOf, onjump, onpick, act, probe }: StageProps<LamportClock> = $props();
+    let { state: s, at, target, labelOf: nameOf, onjump, onpick, act, probe }: StageProps<LamportClock> = $props();
     let measured = $state(640);
     let clock = $state<Clock>('lamport');
     // How far the user has dragged each node's lane along the time axis, in nanoseconds.
@@ -87,7 +87,7 @@
     }
     function endDrag(event: PointerEvent & { currentTarget: Element }): void {
         const to = laneAt(sheet, pointerPosition(event).y);
-        if (grip && tip && to && to !== grip.node) probe?.(`do ${nameOf(grip.node)} send ${nameOf(to)}`);
+        if (grip && tip && to && to !== grip.node) probe?.(`do n${grip.node} send n${to}`);
         grip = tip = undefined;
     }
 </script>

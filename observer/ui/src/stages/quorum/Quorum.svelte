@@ -12,7 +12,7 @@
     import OverlapMatrix from './OverlapMatrix.svelte';
     import { versionLabel, latestRead, quorumOverlap, latestWrite } from './scene';
 
-    let { state: s, at, nameOf, onjump, act, probe, future }: StageProps<Quorum> = $props();
+    let { state: s, at, labelOf: nameOf, onjump, act, probe, future }: StageProps<Quorum> = $props();
     let measured = $state(640);
     const width = $derived(Math.max(300, measured));
     const write = $derived(latestWrite(s));

@@ -29,7 +29,7 @@
         result = '';
         try {
             const from = dot.startedAt + later * 1e6;
-            const found = await future?.([`do ${nameOf(dot.reader)} ask GET ${dot.key}`], from, from + forkDurationNs);
+            const found = await future?.([`do n${dot.reader} ask GET ${dot.key}`], from, from + forkDurationNs);
             const read = found?.requests.findLast(
                 (r) => !r.write && r.key === dot.key && r.coordinator === dot.reader && r.startedAt >= from,
             );

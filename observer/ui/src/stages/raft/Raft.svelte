@@ -5,7 +5,7 @@
     import LogMatrix from './LogMatrix.svelte';
     import type { Raft } from './raft';
 
-    let { state: s, at, target, nameOf, onjump, onpick }: StageProps<Raft> = $props();
+    let { state: s, at, target, labelOf: nameOf, onjump, onpick }: StageProps<Raft> = $props();
 </script>
 
 <div class="raftstage">

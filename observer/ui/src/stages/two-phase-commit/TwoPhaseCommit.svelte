@@ -13,7 +13,7 @@
     import type { TwoPhaseState, Transaction } from './two-phase-commit';
     import InDoubtChart from './InDoubtChart.svelte';
 
-    let { state: s, at, live, target, nameOf, onjump, act, future }: StageProps<TwoPhaseState> = $props();
+    let { state: s, at, live, target, labelOf: nameOf, onjump, act, future }: StageProps<TwoPhaseState> = $props();
     const cluster = $derived(clusterContaining(s, target));
     const { coordinator, participants } = $derived(cluster);
     const focus = $derived(focusOnTransaction(s, cluster).focus ?? 0);

@@ -154,7 +154,7 @@
     const entryLegend = $derived(
         Object.entries({
             config: 'A config entry lists the servers.',
-            'no-op': 'A no-op starts a term.',
+            'no-op': 'A new leader adds a no-op.',
             session: 'A session entry prevents duplicate writes.',
         })
             .filter(([name]) => members.some((m) => entriesToDraw(m).some((entry) => entry?.short === name)))

@@ -55,9 +55,10 @@
     // moment, so the pages in memory are drawn from their copies on disk.
     const loading = $derived(show.has('load') && !show.has('redo'));
     const ordering = $derived(show.has('order') && !show.has('checkpoint'));
-    const requests = $derived(records.slice(hasPages ? -2 : -1));
     const drawn = $derived(records.filter((r) => !show.has('load') || !isLost(r)));
     const requestWidth = $derived(Math.min(font * 11.5, client.width - font * 3.6));
+    const showsEachKey = $derived(wholeLog && client.width >= 3 * requestWidth + font * 4.3);
+    const requests = $derived(records.slice(showsEachKey ? -3 : hasPages ? -2 : -1));
 
     function replyLabel(record: LogRecord): string {
         if (record.heard) return wholeLog ? 'acknowledged' : 'OK';
