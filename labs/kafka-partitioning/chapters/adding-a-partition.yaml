@@ -73,7 +73,7 @@ beats:
       - {event: consumer.Read key=kitchen value=off, as: obeyed}
     within_ms: 20000
     tell:
-      - {of: drained, at: consumer, pause: true, say: "To add a partition safely, stop the producers, wait until the consumer lag is zero, and restart them afterward."}
+      - {of: drained, at: consumer, pause: true, say: "To be safe, stop the producers and wait for zero consumer lag. Then add the partition and restart the producers."}
       - {of: obeyed, at: lamps, pause: true, say: "A fifth partition moves the key again. This time no older record is waiting, so the commands are applied in order."}
     shot: {from: drained, to: obeyed, pace: 0.09}
 

@@ -13,7 +13,7 @@ import {
     type PlacedTile,
 } from '../src/stages/eventual-consistency/state-grid';
 import { apply, eventual, type Eventual, type Flight } from '../src/stages/eventual-consistency/eventual';
-import { replicaNote as pictureNote } from '../src/stages/eventual-consistency/picture/labels';
+import { decisiveMessages, replicaNote as pictureNote } from '../src/stages/eventual-consistency/picture/labels';
 import { responseNote } from '../src/stages/eventual-consistency/response-notes';
 import { AnsweredSchema, AskSchema, KeptSchema, MessageSchema, RefusedSchema } from '../src/wire/gen/cap_pb';
 import { EventSchema } from '../src/wire/gen/event_pb';
@@ -91,6 +91,11 @@ describe('a counter', () => {
             (f) => !f.fullState && f.arrived > 0,
         );
         expect(alone.map((f) => notes(f).join(''))).toEqual(['', '', '', '']); // Two likes go to two peers each.
+    });
+    it('keeps a message in view only while its receiver holds some of its contents', () => {
+        const s = stateAt(equal);
+        expect(decisiveMessages(s, 'likes', cut)).not.toEqual([]);
+        expect(decisiveMessages({ ...s, states: {} }, 'likes', cut)).toEqual([]);
     });
     it('reaches the same value in any merge order', () => {
         const trial = end.mergeTrial;

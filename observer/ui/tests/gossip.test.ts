@@ -4,6 +4,7 @@ import { membershipCells } from '../src/stages/gossip/membership-table';
 import type { Happening } from '../src/model/happening';
 import { appendPackets, packetProgress, type Packet } from '../src/stages/gossip/packets';
 import { apply, gossip, memberList, type Gossip } from '../src/stages/gossip/gossip';
+import { countNodes, sandboxCurve } from '../src/stages/gossip/picture/rounds';
 import { happenings } from './recorded';
 
 const all = happenings('gossip.tells.gz');
@@ -25,6 +26,20 @@ describe('a rumor', () => {
         expect(hello?.duplicates).toBeGreaterThan(40);
         expect(end.traffic.news.bytes).toBeGreaterThanOrEqual(hello?.bytes ?? Infinity);
         expect(end.traffic.membership.messages).toBeGreaterThan(0);
+    });
+    it('counts a node that died with it as down', () => {
+        expect(countNodes(memberList(end), hello)).toEqual({ informed: 5, down: 1 });
+    });
+    it('takes the same number of rounds however long it was stalled', () => {
+        const [short, long] = [2e9, 60e9].map((stall) => {
+            const delayed = all.map((h) =>
+                h.ordinal > (hello?.event ?? 0) ? (Object.create(h, { ns: { value: h.ns + stall } }) as Happening) : h,
+            );
+            const { rumors, nodes } = delayed.reduce(apply, gossip.initial);
+            return rumors[0] && sandboxCurve(rumors[0], 6, Infinity, nodes[2]?.interval ?? 0);
+        });
+        expect(short?.at(-1)).toBe(6);
+        expect(long).toEqual(short);
     });
     it('arrives in a packet that the picture can draw', () => {
         const first = Object.values(hello?.deliveries ?? {})

@@ -29,7 +29,7 @@
             ? 'No recent responses'
             : latest.unreachable && verdicts.available === undefined
               ? 'No response to check'
-              : 'In the responses so far',
+              : 'In the latest responses',
     );
 </script>
 

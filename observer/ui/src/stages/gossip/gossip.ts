@@ -49,6 +49,7 @@ export interface Delivery {
     pushes?: number; // How often this node has passed the rumor on.
     retired?: boolean; // The node has reported that it will not pass the rumor on again.
     firstAt?: number; // Set if the node had the rumor before a restart. It is when the node first received it.
+    idleRounds?: number; // The rumor's idle rounds before the node first received it.
     at: number;
     event: number;
 }
@@ -66,6 +67,8 @@ export interface Rumor {
     duplicates: number; // The number of times that the rumor reached a node that already had it.
     duplicateRoutes: { from: number; to: number }[]; // The latest of those messages, which outlive their packets.
     lost: { from: number; to: number; at: number; antiEntropy: boolean }[];
+    activeAt?: number; // When a node last sent the rumor or started an anti-entropy exchange.
+    idleRounds?: number; // The rounds in which the rumor had stalled and waited for the learner.
 }
 
 export interface Traffic {
@@ -171,6 +174,14 @@ function updateDelivery(
     return { deliveries: old ? { ...deliveries, [node]: { ...old, ...change(old) } } : deliveries };
 }
 
+const silentRoundsMax = 5; // The sandbox's anti-entropy interval. Only the learner can end a longer silence.
+
+function noteActivity(rumor: Rumor, ns: number, interval = Infinity): Rumor {
+    const { activeAt = rumor.at, idleRounds = 0 } = rumor;
+    const silentRounds = Math.round((ns - activeAt) / interval);
+    return { ...rumor, activeAt: ns, idleRounds: idleRounds + Math.max(0, silentRounds - silentRoundsMax) };
+}
+
 function onSend(s: Gossip, h: Happening, send: BodyOf<'send'>): Gossip {
     const m = h.message as Message | undefined;
     if (!m) return s;
@@ -181,11 +192,14 @@ function onSend(s: Gossip, h: Happening, send: BodyOf<'send'>): Gossip {
         bytes: s.traffic[which].bytes + send.size * send.to.length,
     };
     const keys = packets[0]?.rumorKeys ?? [];
+    const rumors = s.rumors.map((p) =>
+        keys.includes(p.key) || m.kind.case === 'exchange' ? noteActivity(p, h.ns, s.nodes[h.node]?.interval) : p,
+    );
     return {
         ...s,
         packets: appendPackets(s.packets, packets, h.ns),
         traffic: { ...s.traffic, [which]: traffic },
-        rumors: s.rumors.map((p) =>
+        rumors: rumors.map((p) =>
             keys.includes(p.key)
                 ? {
                       ...p,
@@ -288,9 +302,11 @@ function onRumorPublished(s: Gossip, h: Happening, t: Told): Gossip {
 function onRumorReceived(s: Gossip, h: Happening, t: Heard): Gossip {
     const key = rumorKey(t);
     const carrier = s.packets.findLast((c) => c.from === t.from && c.to === h.node && c.arrived > 0 && !c.lost);
-    const before = s.rumors.find((p) => p.key === key)?.deliveries[h.node];
+    const rumor = s.rumors.find((p) => p.key === key);
+    const before = rumor?.deliveries[h.node];
     const delivery: Delivery = {
         ...(before && { firstAt: before.firstAt ?? before.at }),
+        idleRounds: (before ?? rumor)?.idleRounds ?? 0,
         from: t.from,
         hops: t.hops,
         repaired: carrier !== undefined && isAntiEntropy(s.packets, carrier),

@@ -174,9 +174,12 @@
         {/if}
         {#if rebalance}
             {@const x = toX(rebalance)}
+            {@const hasSurvivor = lanes.some(({ tenures }) => tenures.some((t) => t.to >= rebalance))}
             <path class="milestone" d="M{x} {bottom}v{fontSize + 5}" />
-            <text x={(toX(crash ?? from) + x) / 2} y={bottom + fontSize + 2} text-anchor="middle">session timeout</text>
-            <text x={x + 5} y={bottom + fontSize + 2}>rebalance</text>
+            <text x={(toX(crash ?? from) + x) / 2} y={bottom + fontSize + 2} text-anchor="middle"
+                >{firstThatFits(['session timeout', 'timeout'], x - toX(crash ?? from))}</text
+            >
+            <text x={x + 5} y={bottom + fontSize + 2}>{hasSurvivor ? 'rebalance' : 'removed'}</text>
         {/if}
     {/each}
     {#if delay && !period}<text x="4" y={height - 6} font-size="12"

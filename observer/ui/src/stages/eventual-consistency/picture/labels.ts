@@ -115,10 +115,14 @@ function likeCounterStatus(s: Eventual, key: string, node: number): Note | undef
         : undefined;
 }
 
-/** Returns the last message on each link that has changed its receiver's state since `fromNs`. */
+/** Returns the last message on each link that has changed its receiver's state since `fromNs`, unless the receiver has
+ * since replaced everything that the message carried. */
 export function decisiveMessages(s: Eventual, key: string, fromNs: number): Flight[] {
     const flights = s.merges.flatMap((m) => (m.key === key && m.at >= fromNs && m.flight) || []);
-    return [...new Map(flights.map((f) => [`${f.from} ${f.to}`, f])).values()];
+    return [...new Map(flights.map((f) => [`${f.from} ${f.to}`, f])).values()].filter((f) => {
+        const held = s.states[f.to]?.[key]?.entries ?? [];
+        return f.entries[key]?.some((sent) => held.some(({ by, count }) => by === sent.by && count === sent.count));
+    });
 }
 
 /** Says whether a merge since `fromNs` has replaced the replica's total with another replica's that is no higher. */

@@ -39,7 +39,7 @@
         const offset = `${small ? '' : 'committed '}offset ${committedOffset(s, worker)}`;
         return [
             { node: producer, lines: ['Producer', `${sent} sent`] },
-            { node: broker, lines: ['Broker', many(orders.length, 'order'), offset] },
+            { node: broker, lines: ['Broker', many(orders.length, small ? 'order' : 'new order'), offset] },
             { node: worker, lines: ['Worker', many(reads.length, 'read')] },
             { node: broker, lines: [small ? 'Broker' : 'Same broker', many(bills.length, 'bill')] },
             { node: consumer, lines: ['Consumer', `${received} received`, ...(small ? [] : ['read_committed'])] },

@@ -14,7 +14,7 @@
     import { memberList, type Gossip } from '../gossip';
     import { layoutRing, partialArc } from '../layout';
     import { slowLinksLabel } from './news';
-    import { expectedRounds, informedByRound, roundAt, sandboxCurve } from './rounds';
+    import { countNodes, expectedRounds, informedByRound, roundAt, sandboxCurve } from './rounds';
 
     let {
         state: s,
@@ -53,8 +53,7 @@
             : s.rumors.find(({ key }) => key === final.state.rumors[focus]?.key),
     );
     const source = $derived(update?.origin ?? 1);
-    const down = $derived(nodes.filter((node) => !update?.deliveries[node] && isDead(s.nodes[node]?.life)).length);
-    const informed = $derived(Object.keys(update?.deliveries ?? {}).length);
+    const { informed, down } = $derived(countNodes(memberList(s), update));
     const round = $derived(update ? roundAt(update, at, interval) : 0);
 
     const showsTrials = $derived(show.has('trials'));
@@ -157,12 +156,12 @@
 
     // A sandbox compares the latest update with those of the previous attempts.
     const earlierCurves = $derived(
-        (sandbox?.earlier ?? []).slice(-2).flatMap(({ number, label, fromNs, toNs }) => {
+        (sandbox?.earlier ?? []).slice(-2).flatMap(({ label, fromNs, toNs }, i) => {
             const one = s.rumors.find((rumor) => rumor.at >= fromNs && rumor.at <= toNs);
             if (!one) return [];
             // The curve ends with its attempt, so that it agrees with the table of results.
             const counts = sandboxCurve(one, nodes.length, toNs, interval);
-            return [{ color: colors[2 * (number % 2)], counts, repairedFrom: Infinity, label }];
+            return [{ color: colors[2 * i], counts, repairedFrom: Infinity, label }];
         }),
     );
     const ownCurves = $derived(
@@ -476,7 +475,9 @@
                 text-anchor="middle">informed</text
             >
         {:else}
-            <text class="note" x={chart.left - font * 1.4} y={chart.top - font * 1.5}>informed nodes</text>
+            <text class="note" x={chart.left - font * 1.4} y={chart.top - font * 1.5}
+                >{sandbox ? 'nodes reached' : 'informed nodes'}</text
+            >
             <text class="note" x={(chart.left + chart.right) / 2} y={chart.bottom + font * 2.6} text-anchor="middle"
                 >round</text
             >

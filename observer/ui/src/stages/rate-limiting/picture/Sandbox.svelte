@@ -170,7 +170,7 @@
         {#each columns as { ns, row }, i (i)}<circle class="request" cx={x(ns)} cy={rowY(row)} {r} />{/each}
         {#each rejections as { ns, row }, i (i)}
             <path class="cross" d={crossPath({ x: x(ns), y: axis.y + r * 2 }, r * 0.65)} />
-            {#if row > 0}<text class="rejected" x={x(ns) - r * 1.3} y={axis.y + r * 2 + font * 0.35} text-anchor="end"
+            {#if row > 0}<text class="rejected" x={x(ns)} y={axis.y + r * 2.8 + font * 0.8} text-anchor="middle"
                     >{row + 1}</text
                 >{/if}
         {/each}
