@@ -64,6 +64,10 @@
         border-radius: 0 14px 14px 0;
         color: var(--brass);
     }
+    [popovertarget] {
+        text-decoration: underline dotted 1px;
+        text-underline-offset: 3px;
+    }
     [popover] {
         max-width: min(420px, 100vw - 32px);
         margin: auto;

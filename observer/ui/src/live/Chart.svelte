@@ -42,10 +42,22 @@
         controls: Control[];
         cluster: ClusterState;
         upright: boolean;
+        numbered?: boolean; // Whether to mark the incident's steps, which need their sentences nearby.
         onpick: (node: number) => void;
         onjump: (event: number) => void;
     }
-    let { session, looking, viewer, paper, controls, cluster, upright, onpick, onjump }: Props = $props();
+    let {
+        session,
+        looking,
+        viewer,
+        paper,
+        controls,
+        cluster,
+        upright,
+        numbered = true,
+        onpick,
+        onjump,
+    }: Props = $props();
 
     const replayMs = 9000;
     const maxBrightArrows = 80;
@@ -135,7 +147,14 @@
             withLinkDelay,
         ),
     );
-    const sequence = $derived({ fromNs, toNs, lanes, arrows: drawn, bands, steps: incident?.steps ?? [] });
+    const sequence = $derived({
+        fromNs,
+        toNs,
+        lanes,
+        arrows: drawn,
+        bands,
+        steps: (numbered && incident?.steps) || [],
+    });
     const scale = $derived((opened ? idleCompressingScale : linearScale)(sequence, frame.length));
     const playheadNs = $derived(looking.at > toNs ? Infinity : looking.at);
     let previous: Drawing | undefined;
