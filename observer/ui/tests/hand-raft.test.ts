@@ -30,6 +30,27 @@ it('does not take a log that is being read back for a lost write', async () => {
     expect(lesson).toBe('');
 });
 
+it('explains a candidate that caught up because it only reached the term of the leader', async () => {
+    const moves = ['kill n5', ...establish, write(1), ...round, 'restart n5', timeOut(5), ...round];
+    const { nearMiss, story } = await tryPuzzle(lab, hand, 'election-restriction', moves);
+    expect(nearMiss, story).toContain('E only reached the leader’s term');
+});
+
+it('accepts a write that is lost without a crash, and says why the followers rejected it', async () => {
+    const moves = [...establish, write(1), timeOut(2), deliverAll({ from: 2 }), ...round];
+    const { lesson, story } = await tryPuzzle(lab, hand, 'lose-write', moves);
+    expect(lesson, story).toContain('x=1 was never committed');
+    expect(story).toContain('C rejected A’s message from term 1');
+});
+
+it('rescues a write only if the next leader has it', async () => {
+    const orphan = [...establish, write(1), deliver({ to: 3 }), 'kill n1'];
+    const saved = await tryPuzzle(lab, hand, 'rescue-write', [...orphan, timeOut(3), ...round, ...round, ...round]);
+    expect(saved.lesson, saved.story).toContain('The next leader had x=1');
+    const doomed = await tryPuzzle(lab, hand, 'rescue-write', [...orphan, timeOut(2), ...round]);
+    expect(doomed.nearMiss, doomed.story).toContain('lacks x=1');
+});
+
 testRandomMoves(lab, hand, {
     count: 120,
     moves: (s) => [

@@ -1,5 +1,6 @@
 <!-- The servers' logs, aligned by index, with the newest leader's nextIndex and matchIndex for each follower. -->
 <script lang="ts">
+    import { many } from '../../../model/format';
     import { cellAt } from '../log';
     import { leader, memberList } from '../model';
     import { letterOf, writesOf, type State } from './writes';
@@ -13,7 +14,7 @@
     const indexes = $derived(Array.from({ length: Math.max(7, length + 1) }, (_, i) => i + 1));
     const newest = $derived(servers.filter(({ role }) => role === leader).sort((a, b) => b.term - a.term)[0]);
     const writes = $derived(writesOf(s));
-    $effect(() => scroller?.scrollTo({ left: (length + 2) * 72 - scroller.clientWidth }));
+    $effect(() => scroller?.scrollTo({ left: (length + 2) * 84 - scroller.clientWidth }));
 </script>
 
 <div class="raftlogs">
@@ -53,20 +54,23 @@
         {#each writes.slice(-6) as { cell, holders, committed } (`${cell.index} ${cell.term}`)}
             <p class:committed class:lost={holders.length === 0}>
                 <b>{cell.short}</b>
-                {holders.length === 0 ? 'lost' : `${committed ? 'committed' : 'uncommitted'}, on ${holders.length}`}
+                {holders.length === 0
+                    ? 'lost'
+                    : `${committed ? 'committed' : 'uncommitted'}, in ${many(holders.length, 'log')}`}
             </p>
         {/each}
     </div>
     <small class="key-to-logs">
-        t is an entry’s term. A solid border means that the server knows it is committed.
-        {#if newest}{letterOf(newest.node)}’s matchIndex is ● and its nextIndex is ▲.{/if}
+        “t2” means term 2. An entry stays dashed until its server learns that it is committed, for example from a
+        heartbeat.<br />
+        The leader tracks each follower’s last matching entry (●&nbsp;matchIndex) and the next entry to send (▲ nextIndex).
     </small>
 </div>
 
 <style>
     .raftlogs {
         display: grid;
-        grid-template-columns: minmax(0, 1fr) 180px;
+        grid-template-columns: minmax(0, 1fr) 190px;
         gap: 2px 16px;
     }
     .scroller {
@@ -93,9 +97,9 @@
     td {
         position: relative;
         box-sizing: border-box;
-        min-width: 68px;
+        min-width: 80px;
         height: 27px;
-        padding: 0 4px;
+        padding: 0 12px;
         border-radius: 3px;
         background: var(--term-a);
         font-size: 13px;
@@ -114,14 +118,14 @@
     }
     i {
         position: absolute;
-        bottom: -3px;
-        font: normal 11px/1 var(--sans);
+        top: calc(50% - 5px);
+        font: normal 10px/1 var(--sans);
     }
     .match {
-        right: 0;
+        right: 2px;
     }
     .next {
-        left: 0;
+        left: 2px;
     }
     .writes p {
         color: var(--ink-2);

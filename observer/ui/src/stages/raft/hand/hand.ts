@@ -7,6 +7,11 @@ import { describeMessage, refusals } from './messages';
 import { puzzles } from './puzzles';
 import { isRecovering, letterOf, type State } from './writes';
 
+const purposes: Record<string, string> = {
+    config: ', which lists the servers',
+    'no-op': ', an empty entry that lets it commit entries from earlier terms',
+};
+
 function describeTrace(h: Happening, s: State, me: Member): string | undefined {
     const name = letterOf(h.node);
     switch (h.type) {
@@ -46,14 +51,19 @@ function describe(h: Happening, s: State, before: State): string | undefined {
     if (!me || h.body === 'view') return undefined;
     const [last, cut] = [me.log.cells.at(-1), me.log.cut];
     if (h.body === 'append' && last?.event === h.ordinal)
-        return `${name} ${me.role === leader ? 'appended' : 'stored'} entry ${last.index} (${last.short}).`;
+        return me.role === leader
+            ? `${name} appended entry ${last.index} (${last.short})${purposes[last.short] ?? ''}.`
+            : `${name} stored entry ${last.index} (${last.short}).`;
     if (cut?.event === h.ordinal)
-        return `${name} deleted ${list(cut.cells.map(({ short }) => short))}, because the leader’s log differs from entry ${cut.cells[0]?.index} on.`;
-    const kind = h.body === 'receive' ? (h.message as Message | undefined)?.kind : undefined;
-    if (kind?.case !== 'appended' || !kind.value.refused || h.event.body.case !== 'receive')
-        return describeTrace(h, s, me);
+        return `${name} deleted ${list(cut.cells.map(({ short }) => short))}, because the leader has a different entry ${cut.cells[0]?.index}.`;
+    if (h.event.body.case !== 'receive') return describeTrace(h, s, me);
+    const kind = (h.message as Message | undefined)?.kind;
+    const sender = letterOf(h.event.body.value.from);
+    if (kind?.case === 'appendEntries' && kind.value.term < me.term)
+        return `${name} rejected ${sender}’s message from term ${kind.value.term}, because ${name} is already in term ${me.term}.`;
+    if (kind?.case !== 'appended' || !kind.value.refused) return undefined;
     return me.role === leader && Number(kind.value.term) === before.stage.nodes[h.node]?.term
-        ? `${letterOf(h.event.body.value.from)}’s log did not match at entry ${kind.value.match}, so ${name} tries an earlier entry.`
+        ? `${sender}’s log did not match at entry ${kind.value.match}, so ${name} tries an earlier entry.`
         : undefined;
 }
 

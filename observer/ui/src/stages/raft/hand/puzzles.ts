@@ -124,7 +124,7 @@ export const puzzles: Puzzle<Raft>[] = [
             const saved = orphans(s).find(({ now, holders }) => holders.length === 2 && now.committed);
             return (
                 saved &&
-                `The next leader had ${saved.now.cell.short} and spread it. A leader without it could have overwritten it, so a client that gets no answer cannot know what happened.`
+                `The next leader had ${saved.now.cell.short} and spread it. Another leader might have deleted it. So a write that gets no answer may or may not take effect.`
             );
         },
         missed(s) {
@@ -152,7 +152,7 @@ export const puzzles: Puzzle<Raft>[] = [
     },
     {
         name: 'election-restriction',
-        goal: 'Now try to lose a committed write. Get a server that lacks it to ask at least two others for their votes.',
+        goal: 'Now try to lose a committed write. Time out a server that lacks the write until its term is ahead of all the others. Then deliver two of its vote requests.',
         hint: 'Three copies are enough to commit, so leave the messages to two followers undelivered. Then let one of those two time out.',
         solved(s, since) {
             const refused = staleElections(s, since).find(
@@ -169,11 +169,11 @@ export const puzzles: Puzzle<Raft>[] = [
             if (stale && stale.asked.length < 2) return `Only ${letters(stale.asked)} has received the request.`;
             if (stale) return 'The voters refused because of the term. Let the candidate time out again.';
             const last = writesOf(s).at(-1);
-            return (
-                last?.committed &&
-                last.holders.length === memberList(s.stage).length &&
-                `Every server has ${last.cell.short}. Try another write.`
-            );
+            if (!last?.committed || last.holders.length < memberList(s.stage).length) return false;
+            const campaign = s.stage.campaigns.at(-1);
+            return campaign?.term === last.cell.term && campaign.outcome !== 'won' && campaign.event >= since
+                ? `${letterOf(campaign.candidate)} only reached the leader’s term, and it now has ${last.cell.short}. Try another write.`
+                : `Every server has ${last.cell.short}. Try another write.`;
         },
         solution: [
             ...elect(1),
