@@ -25,6 +25,15 @@ it('accepts a false cause that is made by losing the later of two messages', asy
     expect(lesson, story).toContain('2 is less than 3');
 });
 
+it('needs a concurrent shipment before the one that knows of the payment', async () => {
+    const relay = [send(billing, store), deliver(), send(store, shipping), deliver(), work(shipping)];
+    const { nearMiss } = await tryPuzzle(lab, hand, 'vector-clock', [work(billing), ...relay]);
+    expect(nearMiss).toContain('before its news arrives');
+    const fake = [send(billing, shipping), work(billing), deliver(), work(shipping)];
+    const { lesson, story } = await tryPuzzle(lab, hand, 'vector-clock', [...fake, ...relay]);
+    expect(lesson, story).toContain('has only 1');
+});
+
 testRandomMoves(lab, hand, {
     moves: (s) => [
         ...nodes.map(work),

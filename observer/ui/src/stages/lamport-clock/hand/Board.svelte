@@ -7,8 +7,9 @@
     import type { ClockEvent } from '../causality';
     import { currentCounter, type LamportClock } from '../lamport-clock';
     import Diagram from './Diagram.svelte';
-    import { billing, happensBefore, hueOf, send, skew, titleOf, vectorOf, work } from './events';
+    import { billing, happensBefore, hueOf, latestSale, send, skew, titleOf, vectorOf, work } from './events';
     import SortedLog from './SortedLog.svelte';
+    import Vectors from './Vectors.svelte';
 
     let { s, puzzle }: BoardProps<LamportClock> = $props();
 
@@ -33,11 +34,14 @@
     <div class="services">
         <div class="boxes">
             {#each nodes as node (node)}
-                {@const vector = events.findLast((e) => e.node === node)?.vector ?? nodes.map(() => 0)}
+                {@const last = events.findLast((e) => e.node === node)}
+                {@const counter = currentCounter(s.stage, node, Infinity)}
                 <NodeBox {node} hue={hueOf(node)}>
                     <p class="counter">
-                        <b>{currentCounter(s.stage, node, Infinity)}</b>
-                        <small>{vectors ? vectorOf(vector) : 'counter'}</small>
+                        <b>{counter}</b>
+                        <small
+                            >{vectors && last && last.timestamp === counter ? vectorOf(last.vector) : 'counter'}</small
+                        >
                     </p>
                     <MoveButton move={work(node)}>{actions[node - 1] ?? 'Work'}</MoveButton>
                     {#each nodes.filter((to) => to !== node) as to (to)}
@@ -52,10 +56,10 @@
             {:else if first && second}
                 <b>{titleOf(s, first)} and {titleOf(s, second)} are concurrent,</b> because no chain connects them.
             {:else if first}
-                The rings mark the causes and effects of {titleOf(s, first)}. Click a second event to compare them.
-            {:else if vectors}A vector counts the known events at [{nodes.map((node) => nameOf(s, node)).join(', ')}].
-            {:else}An event adds 1, and a receive first catches up with its message.
-                {events.length > 1 ? 'Click two events to compare them.' : ''}{/if}
+                Solid rings mark the causes of {titleOf(s, first)}, and dashed rings mark its effects. Click a second
+                event.
+            {:else if events.length > 1}Time runs downward. Click two events to compare them.
+            {:else}Every event adds 1. A receiver first takes the larger of its counter and the message’s timestamp.{/if}
         </p>
         <Diagram {s} {vectors} {picked} onpick={pick} />
     </div>
@@ -70,8 +74,12 @@
                 {/each}
             </span>
         </div>
-        <SortedLog {s} by="wall clock" />
-        <SortedLog {s} by="timestamp" />
+        {#if vectors}
+            <Vectors {s} events={second ? picked : latestSale(s)} />
+        {:else}
+            <SortedLog {s} by="wall clock" />
+            <SortedLog {s} by="timestamp" />
+        {/if}
         <button class="b" type="button" aria-pressed={vectors} onclick={() => (vectors = !vectors)}
             >Show vector clocks</button
         >
@@ -81,8 +89,8 @@
 <style>
     .clocks {
         display: grid;
-        grid-template: 100% / minmax(0, 1fr) 300px;
-        gap: 24px;
+        grid-template: 100% / minmax(0, 1fr) 316px;
+        gap: 16px;
         height: 100%;
     }
     .services {
@@ -107,7 +115,7 @@
     }
     .sorted {
         display: grid;
-        grid-template: auto minmax(0, 1fr) auto / 4fr 3fr;
+        grid-template: auto minmax(0, 1fr) auto / 5fr 4fr;
         gap: 14px 10px;
     }
     .skew,

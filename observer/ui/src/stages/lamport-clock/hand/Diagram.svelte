@@ -18,7 +18,7 @@
     let width = $state(600);
     const { events, nodes } = $derived(s.stage);
     const narrow = $derived(width < 500);
-    const row = $derived(vectors ? 52 : 42);
+    const row = 42;
     const x = (node: number): number =>
         (nodes.indexOf(node) * (width + 8)) / nodes.length + (narrow ? 20 : width / nodes.length / 2);
     const rows = $derived(new Map(events.map((e, i) => [e.id, i])));
@@ -78,13 +78,14 @@
                 type="button"
                 class="ev"
                 class:lit={lit.includes(e)}
+                class:effect={lit.includes(e) && picked.every(({ id }) => id < e.id)}
                 aria-label="{titleOf(s, e)}, {labelOf(e)}"
                 aria-pressed={picked.includes(e)}
                 onclick={() => onpick(e)}>{e.timestamp}</button
             >
             <span
                 ><b class:named={e.kind === 'note'}>{labelOf(e)}</b>
-                {#if vectors}<i>{vectorOf(e.vector)}</i>{/if}<small>{sumOf(e)}</small></span
+                <small>{vectors ? vectorOf(e.vector) : sumOf(e)}</small></span
             >
         </p>
     {/each}
@@ -162,6 +163,11 @@
             0 0 0 2px var(--bg-1),
             0 0 0 4px var(--brass-g);
     }
+    button.effect:not(:focus-visible) {
+        box-shadow: none;
+        outline: 2px dashed var(--brass-g);
+        outline-offset: 2px;
+    }
     button[aria-pressed='true'] {
         box-shadow:
             0 0 0 2px var(--bg-1),
@@ -180,10 +186,6 @@
     span b:not(.named) {
         color: var(--ink-2);
         font-weight: 400;
-    }
-    i {
-        display: block;
-        font-style: normal;
     }
     .left {
         flex-direction: row-reverse;

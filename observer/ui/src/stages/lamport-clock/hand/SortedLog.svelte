@@ -14,10 +14,10 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <section aria-label="Events sorted by {by}" tabindex="0">
-    <h2>By {by}</h2>
+    <h2>By {by === 'timestamp' ? 'Lamport clock' : by}</h2>
     <p class:wrong={early.size > 0}>
-        {#if early.size > 0}{many(early.size, 'event comes', 'events come')} before a cause.
-        {:else if sorted.length > 1}Causes come first. {hasTie ? 'Service IDs break ties.' : ''}{/if}
+        {#if early.size > 0}{many(early.size, 'effect comes before its cause', 'effects come before their causes')}.
+        {:else if sorted.length > 1}Causes come first. {hasTie ? 'The left lane wins a tie.' : ''}{/if}
     </p>
     <ol>
         {#each sorted as e (e.id)}

@@ -23,6 +23,12 @@ export const wallNs = (e: ClockEvent): number => e.wallNs ?? e.ns;
 export const happensBefore = (s: State, a: ClockEvent, b: ClockEvent): boolean =>
     causalRelation(s.stage.events, a.id, b.id) === 'before';
 
+/** Returns the latest payment, followed by the shipments since then. */
+export function latestSale({ stage: { events } }: State): ClockEvent[] {
+    const paid = events.findLast((e) => e.word === 'paid');
+    return paid ? [paid, ...events.filter((e) => e.word === 'shipped' && e.id > paid.id)] : [];
+}
+
 /** Returns the IDs of the events that `sorted` puts ahead of one of their causes. `events` is in causal order. */
 export function misplaced(events: readonly ClockEvent[], sorted: readonly ClockEvent[]): Set<number> {
     const position = new Map(sorted.map((e, i) => [e.id, i]));

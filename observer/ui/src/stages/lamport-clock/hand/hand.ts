@@ -20,7 +20,7 @@ function describe(h: Happening, s: State, before: State): string | undefined {
     const [was, counter] = [before, s].map(({ stage }) => currentCounter(stage, h.node, Infinity));
     if (h.body === 'operator') return describeSkew(s, before);
     if (h.body === 'view' && counter !== was)
-        return `${name} resumed counting at ${counter}, a bound that it had saved, so that it never reuses a timestamp.`;
+        return `${name} skipped ahead to ${counter} to avoid reusing a timestamp. The crash erased its vector’s entries for the other services.`;
     const e = s.stage.events.at(-1);
     if (e?.id !== h.ordinal) return undefined;
     if (e.kind === 'receive')

@@ -2,7 +2,7 @@ import { deliver, type Puzzle } from '../../../hand/hand';
 import { nameOf } from '../../../hand/state';
 import type { ClockEvent } from '../causality';
 import type { LamportClock } from '../lamport-clock';
-import { billing, happensBefore, send, shipping, skew, store, vectorOf, wallNs, work, type State } from './events';
+import { billing, happensBefore, latestSale, send, shipping, skew, store, wallNs, work, type State } from './events';
 
 interface Sale {
     paid: ClockEvent;
@@ -40,11 +40,6 @@ const heardFromBilling = (s: State, { paid, shipped }: Sale): boolean =>
             s.stage.events.some((sent) => sent.id === e.from && sent.node === billing),
     );
 
-const passedStore = (s: State, { paid, shipped }: Sale): boolean =>
-    s.stage.events.some(
-        (e) => e.node === store && e.kind === 'send' && happensBefore(s, paid, e) && happensBefore(s, e, shipped),
-    );
-
 export const puzzles: Puzzle<LamportClock>[] = [
     {
         name: 'skip',
@@ -80,7 +75,8 @@ export const puzzles: Puzzle<LamportClock>[] = [
     },
     {
         name: 'false-cause',
-        goal: 'Fake a cause. Take a payment, deliver a message from Billing to Shipping, and ship. The shipment must get a larger timestamp than the payment, yet the two must be concurrent.',
+        goal: 'Fake a cause. Between a payment and a shipment, give Shipping a message from Billing that carries no news of the payment. The shipment must still get the larger timestamp.',
+        setup: skew(0),
         hint: 'A message carries news only of what happened before it was sent.',
         solved(s, since) {
             const sale = sales(s, since).find(
@@ -88,35 +84,41 @@ export const puzzles: Puzzle<LamportClock>[] = [
             );
             return (
                 sale &&
-                `${sale.paid.timestamp} is less than ${sale.shipped.timestamp}, but Shipping never heard of that payment. A cause always has the smaller timestamp, yet a smaller timestamp does not prove a cause.`
+                `${sale.paid.timestamp} is less than ${sale.shipped.timestamp}, but Shipping never heard of that payment, so the two events are concurrent. A cause always has the smaller timestamp, yet a smaller timestamp does not prove a cause.`
             );
         },
         missed: (s, since) =>
             nearMiss(s, since, (sale) => {
                 if (sale.caused) return 'News of the payment reached Shipping, so it could be a real cause.';
-                if (!heardFromBilling(s, sale)) return 'No message from Billing arrived between the two events.';
+                if (!heardFromBilling(s, sale))
+                    return 'No message from Billing reached Shipping between the two events.';
                 return `They are concurrent, but ${sale.shipped.timestamp} is not larger than ${sale.paid.timestamp}.`;
             }),
         solution: [send(billing, shipping), work(billing), deliver(), work(shipping)],
     },
     {
         name: 'vector-clock',
-        goal: 'A vector clock cannot be fooled that way. Take a payment, and pass the news on through Store. Ship once Shipping’s vector includes the payment.',
-        hint: 'The middle entry counts Billing’s events. It must be at least as large at Shipping as it was at the payment.',
+        goal: 'A vector clock exposes a fake cause. Follow one payment with two shipments that have larger timestamps. News of the payment must reach Shipping between the two.',
+        hint: 'Ship until Shipping’s counter passes the payment’s timestamp. Then send the news, and watch the Billing column.',
         solved(s, since) {
-            const [sale] = sales(s, since);
+            const [paid, ...shipments] = latestSale(s);
+            if (!paid) return false;
+            const entry = (e: ClockEvent): number => e.vector[billing - 1] ?? 0;
+            const fake = shipments.findLast((e) => e.timestamp > paid.timestamp && !happensBefore(s, paid, e));
+            const real = shipments.find((e) => e.id >= since && entry(e) >= entry(paid));
             return (
-                sale?.caused &&
-                passedStore(s, sale) &&
-                `No entry of the payment’s vector ${vectorOf(sale.paid.vector)} exceeds the shipment’s ${vectorOf(sale.shipped.vector)}. Unlike a smaller timestamp, that proves that the payment happens before the shipment.`
+                fake &&
+                real &&
+                `The payment’s vector has ${entry(paid)} for Billing. One shipment has only ${entry(fake)}, so it is concurrent. The last one has ${entry(real)}, which proves that the payment happens before it.`
             );
         },
         missed: (s, since) =>
-            nearMiss(s, since, ({ paid, shipped, caused }) =>
-                caused
-                    ? 'The news reached Shipping, but not through Store.'
-                    : `The payment has ${vectorOf(paid.vector)} and the shipment has ${vectorOf(shipped.vector)}. ${noNews}`,
-            ),
-        solution: [work(billing), send(billing, store), deliver(), send(store, shipping), deliver(), work(shipping)],
+            nearMiss(s, since, ({ paid, shipped, caused }) => {
+                if (caused) return 'Take another payment, and ship with a larger timestamp before its news arrives.';
+                return shipped.timestamp > paid.timestamp
+                    ? 'That shipment is concurrent with the payment. Ship again once the news has arrived.'
+                    : `The shipment needs a timestamp above ${paid.timestamp}.`;
+            }),
+        solution: [work(billing), work(shipping), work(shipping), send(billing, shipping), deliver(), work(shipping)],
     },
 ];
