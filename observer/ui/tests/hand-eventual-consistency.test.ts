@@ -20,7 +20,21 @@ it('accepts a total that falls because of a write that another replica passed on
     const moves = [like(3), like(3), like(3), like(1), ...carry(1, 2), ...carry(2, 3)];
     const { lesson, story } = await tryPuzzle(lab, hand, 'backward', moves);
     expect(lesson, story).toContain('from 3 to 1');
-    expect(story).toContain('That discards 3 likes.');
+    expect(story).toContain('That discards 3 likes that the later write had not counted.');
+});
+
+it('says why equal totals have not converged', async () => {
+    const { nearMiss } = await tryPuzzle(lab, hand, 'wrong-total', [like(1), ...carry(1, 2), like(3)]);
+    expect(nearMiss).toContain('their timestamps differ');
+});
+
+it('lets the replicas take turns in any order, even after a false start', async () => {
+    const early = [like(1), like(3)];
+    const { nearMiss } = await tryPuzzle(lab, hand, 'take-turns', early);
+    expect(nearMiss).toContain('before replica C heard');
+    const moves = [...early, ...carry(3, 2), like(2), ...carry(2, 1), like(1), ...carry(1, 2), ...carry(2, 3)];
+    const { lesson, story } = await tryPuzzle(lab, hand, 'take-turns', moves);
+    expect(lesson, story).toContain('coordination');
 });
 
 testRandomMoves(lab, hand, {

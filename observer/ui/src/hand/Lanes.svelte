@@ -44,9 +44,8 @@
     function placeOf({ node, message, event }: Row, next = Infinity): string {
         const fromRight = message !== undefined && x(message.from) > x(node);
         if (narrow) return fromRight ? 'below' : '';
-        const sendsRight = messages.some(
-            ({ from, to, send }) => from === node && send > event && send < next && x(to) > x(node),
-        );
+        const sent = messages.filter(({ from, send }) => from === node && send > event && send < next);
+        const sendsRight = sent.length > 0 && sent.every(({ to }) => x(to) > x(node));
         return (message ? fromRight : sendsRight) || node === nodes[0] ? 'left' : '';
     }
 

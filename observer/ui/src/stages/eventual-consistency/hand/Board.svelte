@@ -5,8 +5,9 @@
     import Lanes from '../../../hand/Lanes.svelte';
     import MoveButton from '../../../hand/MoveButton.svelte';
     import NodeBox from '../../../hand/NodeBox.svelte';
-    import { nameOf } from '../../../hand/state';
+    import { nameOf, type Command } from '../../../hand/state';
     import { many } from '../../../model/format';
+    import { isDead } from '../../../model/processes';
     import {
         copyAt,
         counts,
@@ -18,6 +19,7 @@
         likesOf,
         lostLikes,
         replicas,
+        showSameTotal,
         sync,
         total,
         writtenAt,
@@ -60,21 +62,33 @@
             const tone = total(after.plain) < total(before.plain) ? 'bad' : undefined;
             return {
                 ...row,
-                title: `${kept ? 'keeps' : 'takes'} ${total(after.plain)}`,
+                title: `${kept ? 'keeps' : 'adopts'} ${total(after.plain)}`,
                 detail: winner === loser ? 'written later' : `${winner} > ${loser}`,
                 tone,
             };
         }
-        if (kept) return { ...row, title: duplicate ? 'duplicate, no change' : 'no change', tone: 'faint' };
-        const detail = `max with ${countsLabel(received.likes)}`;
-        return { ...row, title: countsLabel(after.likes), detail };
+        if (kept) return { ...row, title: duplicate ? 'duplicate, no change' : 'nothing new', tone: 'faint' };
+        return { ...row, title: `now ${countsLabel(after.likes)}`, detail: `received ${countsLabel(received.likes)}` };
     }
 
-    const firstMove = $derived(s.commands[0]?.event ?? Infinity);
+    /** Returns the rows for a message that the command lost, or for a replica that it killed or restarted. */
+    function faultRows({ event, line, delivery, before }: Command<History>): Row[] {
+        const [, verb, node] = /^(kill|restart) n(\d+)/.exec(line) ?? [];
+        if (verb) return [{ event, node: Number(node), title: `${verb}ed`, tone: verb === 'kill' ? 'bad' : 'faint' }];
+        if (!delivery) return [];
+        const { from, to, serial } = delivery.message;
+        const held = before.held.find((m) => m.from === from && m.to === to && m.serial === serial);
+        return held && (delivery.how === '--drop' || isDead(before.cluster.processes[to]?.life))
+            ? [{ event, node: to, title: 'message lost', tone: 'bad', message: { from, send: held.send, lost: true } }]
+            : [];
+    }
+
+    // What happened before this counter's first like belongs to the other counter, if that one has any.
+    const start = $derived((likes.length < s.stage.likes.length ? likes : s.commands)[0]?.event ?? Infinity);
     const rows = $derived(
-        [...likes.map(likeRow), ...s.stage.arrivals.filter(({ event }) => event > firstMove).map(arrivalRow)].sort(
-            (a, b) => a.event - b.event,
-        ),
+        [...likes.map(likeRow), ...s.stage.arrivals.map(arrivalRow), ...s.commands.flatMap(faultRows)]
+            .filter(({ event }) => event >= start)
+            .sort((a, b) => a.event - b.event),
     );
 </script>
 
@@ -88,8 +102,10 @@
             {/each}
         </span>
         <p class:wrong={converged && agreed < likes.length}>
-            You have added <b>{many(likes.length, 'like')}</b> under this rule.
-            {converged ? `The replicas agree on ${agreed}.` : 'The replicas differ.'}
+            You have added <b>{many(likes.length, 'like')}</b> to this counter.
+            {#if converged}The replicas agree on {agreed}.
+            {:else if showSameTotal(s.stage, key)}The totals match, but the states differ.
+            {:else}The replicas differ.{/if}
         </p>
     </header>
     <div class="cards">
@@ -108,7 +124,7 @@
                                         style:color={laneHue(one.node)}>♥</span
                                     >{/each}
                             </span>
-                            <small>written at {writtenAt(entries)}</small>
+                            <small>{included.length > 0 ? 'written' : 'created'} at {writtenAt(entries)}</small>
                         </span>
                     {:else}
                         <span class="counts">

@@ -21,10 +21,10 @@ function describeRegisterMerge(s: State, arrival: Arrival): string {
     const { before, received, node } = arrival;
     const discarded = discardedBy(s.stage, arrival).length;
     const outcome = isSame(before.plain, arrival.after.plain)
-        ? `kept its own total, ${total(before.plain)}`
-        : `took the total in the message, ${total(received.plain)}`;
-    const loss = discarded > 0 ? ` That discards ${many(discarded, 'like')}.` : '';
-    return `${nameOf(s, node)} ${outcome}, because it has the later timestamp.${loss}`;
+        ? `kept its total of ${total(before.plain)}, which was written later than the message’s ${total(received.plain)}`
+        : `replaced its total of ${total(before.plain)} with the message’s ${total(received.plain)}, which was written later`;
+    const loss = discarded > 0 ? ` That discards ${many(discarded, 'like')} that the later write had not counted.` : '';
+    return `${nameOf(s, node)} ${outcome}.${loss}`;
 }
 
 function describe(h: Happening, s: State): string | undefined {
@@ -51,10 +51,11 @@ export default {
     reducer: history,
     puzzles,
     describe,
-    message({ sent }) {
+    message({ sent, send }, s) {
         const { plain, likes } = copyIn(sent);
+        const key = s.stage.likes.findLast(({ event }) => event < send)?.key;
         return {
-            label: 'State',
+            label: key === 'likes' ? countsLabel(likes) : many(total(plain), 'like'),
             name: 'Anti-entropy message',
             rows: [
                 ['Last write wins', `${total(plain)}, written at ${writtenAt(plain)}`],

@@ -65,6 +65,8 @@ const version = (entries: readonly Entry[]): string => entries.map(({ id, count 
 export const isSame = (a: readonly Entry[], b: readonly Entry[]): boolean => version(a) === version(b);
 export const hasConverged = (s: Eventual, key: Key): boolean =>
     replicas.every((node) => isSame(copyAt(s, node)[key], copyAt(s, 1)[key]));
+export const showSameTotal = (s: Eventual, key: Key): boolean =>
+    new Set(replicas.map((node) => total(copyAt(s, node)[key]))).size === 1;
 export const likesOf = (s: History, key: Key): Like[] => s.likes.filter((one) => one.key === key);
 
 /** Returns the likes that a register's total includes, oldest first. Each was added on top of the previous one. */

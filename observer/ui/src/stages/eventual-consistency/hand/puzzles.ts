@@ -8,6 +8,7 @@ import {
     isSame,
     like,
     likesOf,
+    showSameTotal,
     sync,
     total,
     type History,
@@ -18,6 +19,9 @@ import {
 
 /** Sends a replica's state to another one, and delivers it. */
 export const carry = (from: number, to: number): Move<History>[] => [sync(from, to), deliver({ from, to })];
+
+/** Changes nothing, but a puzzle with a setup opens on a new cluster, where no like has been lost. */
+const cleanBoard = 'hold n1';
 
 const justConverged = ({ stage }: State, key: Key, since: number): boolean =>
     stage.changed[key] >= since && hasConverged(stage, key);
@@ -65,12 +69,17 @@ export const puzzles: Puzzle<History>[] = [
             return (
                 justConverged(s, 'plain', since) &&
                 agreed < added &&
-                `The replicas agree on ${agreed}, but you added ${added}. Eventual consistency guarantees that they agree, not that every write survives.`
+                `The replicas agreed on ${agreed}, but you had added ${added}. Eventual consistency guarantees that they agree, not that every write survives.`
             );
         },
-        missed: (s, since) =>
-            justConverged(s, 'plain', since) &&
-            'They converged on the right total, because each like was added on top of all the earlier ones.',
+        missed(s, since) {
+            if (showSameTotal(s.stage, 'plain') && !hasConverged(s.stage, 'plain'))
+                return 'The totals match, but their timestamps differ. Spread the latest write.';
+            return (
+                justConverged(s, 'plain', since) &&
+                'They converged on the right total, because each like was added on top of all the earlier ones.'
+            );
+        },
         solution: [like(1), like(2), ...carry(2, 1), ...carry(2, 3)],
     },
     {
@@ -95,7 +104,8 @@ export const puzzles: Puzzle<History>[] = [
     },
     {
         name: 'take-turns',
-        goal: 'Add one like at each replica, and converge without last write wins losing any of the three.',
+        goal: 'Under last write wins, add one like at each replica. Make the replicas converge without losing any of the three.',
+        setup: cleanBoard,
         hint: 'A like is safe only if the next replica hears of it before adding its own.',
         solved(s, since) {
             const three = likesOf(s.stage, 'plain').slice(-3);
@@ -121,14 +131,15 @@ export const puzzles: Puzzle<History>[] = [
     },
     {
         name: 'g-counter',
-        goal: 'Now try to fool a G-counter. Add likes at two replicas before either hears from the other, deliver one message twice, and converge.',
-        hint: 'Click a message’s label to open it. Deliver twice is inside.',
+        goal: 'Now try to fool a G-counter. Add likes at two replicas before either hears from the other. Deliver one message twice. Then make all three replicas converge.',
+        setup: cleanBoard,
+        hint: 'Collect both likes at one replica, and send its state to the other two. Open a message to see every way to deliver it.',
         solved: (s, since) =>
             hasConverged(s.stage, 'likes') &&
             Math.max(s.stage.changed.likes, s.stage.arrivals.at(-1)?.event ?? 0) >= since &&
             hasConcurrentLikes(s) &&
             hasDuplicate(s) &&
-            `You added ${likesOf(s.stage, 'likes').length} likes, and every replica shows ${agreedTotal(s, 'likes')}. Each replica raises only its own count, and a maximum ignores both order and duplicates.`,
+            `You added ${likesOf(s.stage, 'likes').length} likes, and every replica counted ${agreedTotal(s, 'likes')}. Each replica raises only its own count, and a maximum ignores both order and duplicates.`,
         missed: (s, since) =>
             justConverged(s, 'likes', since) &&
             (hasConcurrentLikes(s)
