@@ -42,6 +42,18 @@ it('accepts a rumor that misses another node', async () => {
     expect(lesson, story).toContain('missed node 6');
 });
 
+it('reports only the latest update, although a message also carries earlier ones', async () => {
+    const { story } = await tryPuzzle(lab, hand, 'spread', [publish, publish, pushTo(2)]);
+    expect(story.match(/Node 2 learned/g)).toHaveLength(1);
+});
+
+it('gives each round one sentence, and no credit if the learner chose a peer', async () => {
+    const moves = [setFanout(4), setLimit(8), publish, pushTo(2), round, round, round];
+    const { nearMiss, story } = await tryPuzzle(lab, hand, 'fanout', moves);
+    expect(nearMiss).toContain('You helped');
+    expect(story.match(/Round \d took/g), story).toHaveLength(3);
+});
+
 testRandomMoves(lab, hand, {
     moves: (s) => [
         ...[publish, round, round, round, exchange(3), exchange(8), ...nodesOf(s).map(pushTo)],

@@ -1,15 +1,23 @@
-<!-- The nodes on a circle. Solid arrows show who informed whom, and dashed ones show messages that brought no news. -->
+<!-- The nodes on a circle. Solid arrows show who informed whom, and dashed ones show the latest move's duplicates. -->
 <script lang="ts">
     import MoveButton from '../../../hand/MoveButton.svelte';
     import { isRunning } from '../../../hand/state';
-    import { deliveryAt, nodesOf, pushTo, spreaders, type State } from './spread';
+    import { processLabel } from '../../shared/cluster';
+    import { deliveryAt, duplicates, nodesOf, pushTo, sentBy, spreaders, type State } from './spread';
 
     let { s }: { s: State } = $props();
 
     const nodes = $derived(nodesOf(s));
     const active = $derived(spreaders(s));
-    const radius = $derived(Math.min(6, 115 / nodes.length)); // Lengths are percentages of the square.
-    const duplicates = $derived(s.stage.rumors.at(-1)?.duplicateRoutes ?? []);
+    const radius = $derived(Math.min(7, 115 / nodes.length)); // Lengths are percentages of the square.
+    const fresh = $derived(duplicates(s) - duplicates(s.commands.at(-1)?.before ?? s));
+    const wasted = $derived(fresh > 0 ? (s.stage.rumors.at(-1)?.duplicateRoutes.slice(-fresh) ?? []) : []);
+
+    function stateOf(node: number): string {
+        if (!isRunning(s, node)) return processLabel(s.cluster.processes[node]);
+        if (!deliveryAt(s, node)) return '';
+        return active.includes(node) ? `sent ${sentBy(s, node)}` : 'stopped';
+    }
 
     function placeOf(node: number): [number, number] {
         const angle = (2 * Math.PI * nodes.indexOf(node)) / nodes.length;
@@ -30,7 +38,7 @@
         <marker id="rumor-arrow" viewBox="0 0 10 10" refX="8" refY="5" markerWidth="5" markerHeight="5" orient="auto">
             <path d="M0 0L10 5L0 10z" fill="var(--ink-2)" />
         </marker>
-        {#each duplicates as { from, to }, i (i)}<path class="duplicate" d={arrow(from, to)} />{/each}
+        {#each wasted as { from, to }, i (i)}<path class="duplicate" d={arrow(from, to)} />{/each}
         {#each nodes as node (node)}
             {@const { from, repaired } = deliveryAt(s, node) ?? {}}
             {#if from}<path class="informs" class:repaired d={arrow(from, node)} />{/if}
@@ -51,6 +59,7 @@
             style:top="{y}%"
         >
             <MoveButton class="ev" move={pushTo(node)} {why} label="Send to node {node}">{node}</MoveButton>
+            <small class:sr={nodes.length > 16}>{stateOf(node)}</small>
         </span>
     {/each}
 </div>
@@ -90,6 +99,14 @@
         border-radius: 50%;
         translate: -50% -50%;
     }
+    small {
+        position: absolute;
+        inset: 58% 0 auto;
+        color: var(--text);
+        font: 12px var(--cond);
+        text-align: center;
+        pointer-events: none;
+    }
     .knows {
         --fill: color-mix(in srgb, var(--k-data) 25%, var(--bg-2));
         --edge-of-node: 4px double var(--k-data);
@@ -113,11 +130,11 @@
         min-width: 0;
         height: var(--size);
         min-height: 0;
-        padding: 0;
+        padding: 0 0 calc(var(--size) / 8);
         border: var(--edge-of-node);
         border-radius: 50%;
         background: var(--fill);
         color: var(--text);
-        font-size: max(12px, var(--size) / 2.6);
+        font-size: max(12px, var(--size) / 3.2);
     }
 </style>

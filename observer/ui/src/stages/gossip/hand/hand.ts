@@ -1,35 +1,53 @@
 import type { Hand } from '../../../hand/hand';
 import { many } from '../../../model/format';
 import type { Happening } from '../../../model/happening';
-import type { Compared, Heard } from '../../../wire/gen/gossip_pb';
+import type { Compared } from '../../../wire/gen/gossip_pb';
 import { gossip, type Gossip } from '../gossip';
 import { puzzles } from './puzzles';
-import { deliveryAt, isInFlight, round, type State } from './spread';
+import {
+    deliveryAt,
+    duplicates,
+    hasDiedOut,
+    hasFinishedRound,
+    informed,
+    isQuiet,
+    pushes,
+    round,
+    roundsRun,
+    uninformed,
+    type State,
+} from './spread';
+
+function describeMessage(h: Happening, s: State, before: State): string | undefined {
+    const [now, was] = [deliveryAt(s, h.node), deliveryAt(before, h.node)];
+    if (now?.from && !was)
+        return `Node ${h.node} learned the update from node ${now.from}${now.repaired ? ' through anti-entropy' : ''}.`;
+    if (h.event.body.case === 'receive' && was && duplicates(s) > duplicates(before))
+        return `Node ${h.event.body.value.from} told node ${h.node}, which already knew.`;
+    if (h.type !== 'gossip.Compared') return undefined;
+    const peer = (h.message as Compared).with;
+    return `Nodes ${h.node} and ${peer} have finished comparing everything that they know.`;
+}
+
+function describeRound(s: State, before: State): string | undefined {
+    const start = s.commands.at(-1)?.before;
+    if (!start || !hasFinishedRound(s) || hasFinishedRound(before)) return undefined;
+    const news = informed(s) - informed(start);
+    return `Round ${roundsRun(s)} took ${many(pushes(s) - pushes(start), 'message')} and informed ${news > 0 ? many(news, 'new node') : 'no new node'}.`;
+}
 
 function describe(h: Happening, s: State, before: State): string | undefined {
     const [now, was] = [s.stage.nodes[h.node], before.stage.nodes[h.node]];
     if (h.body === 'setting' && h.node === 1 && now && was)
         return now.fanout === was.fanout
-            ? `Each node now sends an update ${many(now.limit, 'time')}.`
+            ? `A node now stops after ${many(now.limit, 'message')}. Once it has stopped, it never sends that update again.`
             : `Each node now picks ${many(now.fanout, 'random peer')} in a round.`;
-    if (h.event.body.case === 'receive') {
-        const isDuplicate = s.stage.rumors.at(-1)?.duplicates !== before.stage.rumors.at(-1)?.duplicates;
-        return isDuplicate && deliveryAt(before, h.node)
-            ? `Node ${h.event.body.value.from} told node ${h.node}, which already knew.`
-            : undefined;
-    }
-    if (deliveryAt(s, h.node)?.retired && !deliveryAt(before, h.node)?.retired)
-        return `Node ${h.node} has reached its message limit, so it stops spreading the update.`;
-    switch (h.type) {
-        case 'gossip.Told':
-            return `Node ${h.node} published an update.`;
-        case 'gossip.Heard':
-            return `Node ${h.node} learned the update from node ${(h.message as Heard).from}.`;
-        case 'gossip.Compared':
-            return `Node ${h.node} compared its state with node ${(h.message as Compared).with}.`;
-        default:
-            return undefined;
-    }
+    if (h.type === 'gossip.Told') return `Node ${h.node} published a new update.`;
+    const { line = '', before: start = s } = s.commands.at(-1) ?? {};
+    const text = line.endsWith(' round') ? describeRound(s, before) : describeMessage(h, s, before);
+    if (pushes(s) === pushes(start) || !hasDiedOut(s) || hasDiedOut(before)) return text;
+    const missed = uninformed(s).length > 0 ? `, so the update has missed ${many(uninformed(s).length, 'node')}` : '';
+    return `${text ?? ''} Every informed node has reached its message limit${missed}.`.trim();
 }
 
 export default {
@@ -37,5 +55,5 @@ export default {
     puzzles,
     describe,
     step: { move: round, impossible: 'No node is spreading an update.' },
-    settled: (s) => !isInFlight(s),
+    settled: isQuiet,
 } satisfies Hand<Gossip>;

@@ -3,11 +3,13 @@ import { isRunning } from '../../../hand/state';
 import { many } from '../../../model/format';
 import type { Gossip } from '../gossip';
 import {
-    deliveryAt,
+    duplicates,
     exchange,
-    isInFlight,
-    nodesOf,
+    hasDiedOut,
+    hasFinishedRound,
+    informed,
     publish,
+    pushes,
     pushTo,
     round,
     roundsRun,
@@ -15,23 +17,9 @@ import {
     setLimit,
     uninformed,
     wasDisturbed,
-    type State,
+    wasSteered,
 } from './spread';
 
-const informed = (s: State): number => nodesOf(s).length - uninformed(s).length;
-const pushes = (s: State): number => s.stage.rumors.at(-1)?.pushes ?? 0;
-/** A message that has just arrived takes a moment to inform its receiver. */
-const isQuiet = (s: State): boolean =>
-    !isInFlight(s) &&
-    s.stage.packets.every(
-        ({ newRumorKeys, to }) =>
-            newRumorKeys.length === 0 ||
-            s.stage.rumors.some((rumor) => newRumorKeys.includes(rumor.key) && rumor.deliveries[to]),
-    );
-const hasDiedOut = (s: State): boolean =>
-    s.stage.rumors.length > 0 &&
-    isQuiet(s) &&
-    nodesOf(s).every((node) => !deliveryAt(s, node) || deliveryAt(s, node)?.retired);
 const dieOut = [setLimit(1), publish, ...[2, 3, 4, 5, 6, 7, 1].map(pushTo)];
 
 export const puzzles: Puzzle<Gossip>[] = [
@@ -41,28 +29,33 @@ export const puzzles: Puzzle<Gossip>[] = [
         hint: 'After you publish, click a node or run a round.',
         solved: (s) =>
             informed(s) > 1 &&
-            'Both nodes now pass the update on, so the number of informed nodes can double in every round.',
-        solution: [publish, pushTo(2)],
+            'Every informed node passes the update on, so their number can double in each round. Run more rounds, and watch the curve.',
+        solution: [publish, round],
     },
     {
         name: 'fanout',
-        goal: 'Publish an update, and get it to five nodes with a single round and no other message.',
+        goal: 'Get a new update to all eight nodes in three rounds. Leave the choice of peers to chance.',
         hint: 'The fanout is the number of peers in each round. A node must also be allowed to send that many messages.',
         solved: (s) =>
-            informed(s) >= 5 &&
-            roundsRun(s) === 1 &&
-            nodesOf(s).every((node) => node === s.stage.rumors.at(-1)?.origin || !deliveryAt(s, node)?.pushes) &&
-            s.commands.at(-1)?.line.endsWith(' round') &&
-            'A larger fanout saves rounds. Run one more round, and count how many messages reach a node that already knows.',
-        missed: (s) =>
-            roundsRun(s) > 0 &&
-            isQuiet(s) &&
-            `After ${many(roundsRun(s), 'round')}, ${many(informed(s), 'node has', 'nodes have')} the update. Change a setting, and publish again.`,
-        solution: [setFanout(4), setLimit(8), publish, round],
+            uninformed(s).length === 0 &&
+            !wasSteered(s) &&
+            hasFinishedRound(s) &&
+            (roundsRun(s) === 3 || (roundsRun(s) < 3 && hasDiedOut(s))) &&
+            `Gossip is fast, but ${duplicates(s)} of the ${pushes(s)} messages were duplicates. No node can tell which of its peers already know.`,
+        missed(s) {
+            if (!hasFinishedRound(s)) return false;
+            if (wasSteered(s)) return 'You helped this update along. Publish again, and only run rounds.';
+            if (uninformed(s).length === 0 && roundsRun(s) < 3)
+                return 'Every node knows already. Finish the three rounds, and see whether they stop.';
+            if (hasDiedOut(s) && uninformed(s).length > 0)
+                return 'The nodes stopped too early. Allow more messages, and publish again.';
+            return roundsRun(s) >= 3 && 'Three rounds were not enough. Change a setting, and publish again.';
+        },
+        solution: [setFanout(4), setLimit(8), publish, round, round, round],
     },
     {
         name: 'die-out',
-        goal: 'Let an update die out with exactly one node uninformed. Do not kill any node.',
+        goal: 'Make an update die out with exactly one node uninformed. You may choose the peers yourself, but do not kill any node.',
         hint: 'A node stops at its message limit, and a message to an informed node counts too. A low limit saves clicks.',
         solved: (s) =>
             hasDiedOut(s) &&
@@ -79,7 +72,7 @@ export const puzzles: Puzzle<Gossip>[] = [
     },
     {
         name: 'anti-entropy',
-        goal: 'Repair that. Once an update has died out without reaching every node, get it to all of them without publishing again.',
+        goal: 'After an update has died out, get it to every node that it missed. Do not publish it again.',
         hint: 'In an exchange, a node compares everything that it knows with a random peer.',
         solved: (s) =>
             uninformed(s).length === 0 &&
@@ -87,7 +80,7 @@ export const puzzles: Puzzle<Gossip>[] = [
                 ({ event, before }) =>
                     event > (s.stage.rumors.at(-1)?.event ?? 0) && hasDiedOut(before) && uninformed(before).length > 0,
             ) &&
-            'Anti-entropy does not depend on anybody still spreading the update. It costs more, so real systems run it less often.',
+            'An anti-entropy exchange works even after the gossip has stopped. It compares all of two nodes’ data, so real systems run it less often.',
         missed: (s) =>
             uninformed(s).length === 0 && 'This update reached every node before it died out. Publish again.',
         solution: [...dieOut, exchange(8)],

@@ -13,14 +13,17 @@ export function deliveryAt(s: State, node: number): Delivery | undefined {
 
 export const nodesOf = (s: State): number[] => memberList(s.stage).map(({ node }) => node);
 export const uninformed = (s: State): number[] => nodesOf(s).filter((node) => !deliveryAt(s, node));
+export const informed = (s: State): number => nodesOf(s).length - uninformed(s).length;
+export const pushes = (s: State): number => s.stage.rumors.at(-1)?.pushes ?? 0;
+export const duplicates = (s: State): number => s.stage.rumors.at(-1)?.duplicates ?? 0;
+export const sentBy = (s: State, node: number): number => deliveryAt(s, node)?.pushes ?? 0;
 
 /** The nodes that still pass the rumor on. The first one has sent it least often, so its turn is next. */
 export function spreaders(s: State): number[] {
-    const pushes = (node: number): number => deliveryAt(s, node)?.pushes ?? 0;
     const active = nodesOf(s).filter(
         (node) => isRunning(s, node) && deliveryAt(s, node) && !deliveryAt(s, node)?.retired,
     );
-    return active.sort((a, b) => pushes(a) - pushes(b));
+    return active.sort((a, b) => sentBy(s, a) - sentBy(s, b));
 }
 
 export const publish = 'do n1 tell update';
@@ -45,11 +48,33 @@ const commandsSincePublishing = (s: State): string[] =>
     s.commands.filter(({ event }) => event > (s.stage.rumors.at(-1)?.event ?? Infinity)).map(({ line }) => line);
 export const roundsRun = (s: State): number =>
     commandsSincePublishing(s).filter((line) => line.endsWith(' round')).length;
+export const exchangesRun = (s: State): number =>
+    commandsSincePublishing(s).filter((line) => line.endsWith(' exchange')).length;
+export const wasSteered = (s: State): boolean =>
+    commandsSincePublishing(s).some((line) => / (round n|exchange)/.test(line));
 export const wasDisturbed = (s: State): boolean =>
     commandsSincePublishing(s).some((line) => /^(kill|power|restart) /.test(line));
 
-/** Whether a message is on its way to a node that can still receive it. */
-export const isInFlight = (s: State): boolean =>
-    s.stage.packets.some(
-        ({ arrived, to, sent }) => !arrived && isRunning(s, to) && sent > (s.stage.nodes[to]?.startedAt ?? 0),
+/** Whether every message that a node can still receive has arrived and taken effect. */
+export const isQuiet = (s: State): boolean =>
+    s.stage.packets.every(({ arrived, lost, to, sent, rumorKeys }) => {
+        if (lost || !isRunning(s, to) || sent <= (s.stage.nodes[to]?.startedAt ?? 0)) return true;
+        return arrived && (deliveryAt(s, to) ?? !rumorKeys.includes(s.stage.rumors.at(-1)?.key ?? ''));
+    });
+
+export const hasDiedOut = (s: State): boolean =>
+    s.stage.rumors.length > 0 &&
+    isQuiet(s) &&
+    nodesOf(s).every((node) => !deliveryAt(s, node) || deliveryAt(s, node)?.retired);
+
+/** Whether the latest command was a round, and all of its messages have taken effect. */
+export function hasFinishedRound(s: State): boolean {
+    const { line = '', before = s } = s.commands.at(-1) ?? {};
+    const hasSent = (node: number): boolean =>
+        sentBy(s, node) > sentBy(before, node) || deliveryAt(s, node)?.retired === true;
+    return (
+        line.endsWith(' round') &&
+        isQuiet(s) &&
+        spreaders(before).every((node) => !line.split(/[ ,]/).includes(`n${node}`) || hasSent(node))
     );
+}
