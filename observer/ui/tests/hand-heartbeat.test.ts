@@ -9,6 +9,9 @@ import {
     serverB,
     serversOf,
     setTimeoutTo,
+    silenceNs,
+    longSilenceNs,
+    type State,
 } from '../src/stages/heartbeat/hand/servers';
 import { monitor } from '../src/stages/heartbeat/heartbeat';
 import type { NodeView } from '../src/wire/gen/heartbeat_pb';
@@ -33,11 +36,36 @@ it('does not take a crash and a restart for a false positive', async () => {
     expect(lesson).toBe('');
 });
 
+const afterSilence = (line: string) => (s: State) => (silenceNs(s, serverA) >= longSilenceNs ? line : undefined);
+const briefCut = [cutLink(serverA), afterSilence(repairLink(serverA))];
+
+it.each([
+    ['really crashed', [`kill n${serverA}`, afterSilence(`restart n${serverA}`), setTimeoutTo(8)]],
+    ['goes unnoticed', briefCut],
+    ['would not tolerate', [...briefCut, setTimeoutTo(2)]],
+])('gives no credit for the timeout, and says "%s"', async (reason, moves) => {
+    const { nearMiss, story } = await tryPuzzle(lab, hand, 'tolerate', [
+        setTimeoutTo(30),
+        ...moves,
+        `kill n${serverB}`,
+    ]);
+    expect(nearMiss, story).toContain(reason);
+});
+
+it('accepts a crash first, and a cut link as the pause', async () => {
+    const { lesson, story } = await tryPuzzle(lab, hand, 'tolerate', [
+        setTimeoutTo(8),
+        `kill n${serverB}`,
+        ...briefCut,
+    ]);
+    expect(lesson, story).not.toBe('');
+});
+
 testRandomMoves(lab, hand, {
     count: 30,
     moves: (s) => [
         ...serversOf(s).flatMap((node) => [cutLink(node), repairLink(node)]),
-        ...(isRunning(s, monitor) ? [setTimeoutTo(2), setTimeoutTo(5)] : []),
+        ...(isRunning(s, monitor) ? [setTimeoutTo(2), setTimeoutTo(8)] : []),
     ],
     async check(cluster) {
         for (const { peer, suspectedBy } of (await cluster.views<NodeView>()).get(monitor)?.peers ?? [])

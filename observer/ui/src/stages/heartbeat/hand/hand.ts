@@ -5,6 +5,8 @@ import { heartbeat, monitor, type Heartbeats } from '../heartbeat';
 import { puzzles } from './puzzles';
 import {
     beliefIn,
+    detectionLimitNs,
+    hasCrashed,
     isLinkCut,
     isSuspected,
     longSilenceNs,
@@ -46,7 +48,9 @@ export default {
         serversOf(s).every((node) =>
             isRunning(s, node) && !isLinkCut(s, node)
                 ? !isSuspected(s, node) && beliefIn(s, node)?.heardAt && silenceNs(s, node) < 1e9
-                : isSuspected(s, node) || timeoutNs(s) > longSilenceNs || !beliefIn(s, node)?.heardAt,
+                : isSuspected(s, node) ||
+                  timeoutNs(s) > (hasCrashed(s, node) ? detectionLimitNs : longSilenceNs) ||
+                  !beliefIn(s, node)?.heardAt,
         ),
     timersRun: () => true,
 } satisfies Hand<Heartbeats>;

@@ -4,6 +4,7 @@ import type { Heartbeats } from '../heartbeat';
 import {
     beliefIn,
     cutLink,
+    detectionLimitNs,
     hasCrashed,
     isSuspected,
     longSilenceNs,
@@ -25,22 +26,31 @@ function survived(s: State, node: number, event: number): boolean {
     return !hasCrashed(s, node) && (restart?.event ?? 0) < event;
 }
 
-/** The latest silence of a server that ended after `since`, if it was a long one. */
-function longSilence(s: State, since: number): { node: number; ns: number; suspected: boolean } | undefined {
-    for (const node of serversOf(s)) {
-        const heard = beliefIn(s, node)?.heard ?? [];
-        const end = heard.findLastIndex(
-            ({ at, event }, i) => event >= since && at - (heard[i - 1]?.at ?? at) >= longSilenceNs,
-        );
-        const [from, to] = [heard[end - 1]?.at, heard[end]?.at];
-        if (from === undefined || to === undefined) continue;
-        const suspected = verdictsOn(s, node).some(
-            (verdict) => verdict.suspected && verdict.at > from && verdict.at <= to,
-        );
-        return { node, ns: to - from, suspected };
-    }
-    return undefined;
+interface Silence {
+    ns: number;
+    outcome: 'tolerated' | 'suspected' | 'crashed';
 }
+
+/** The long silences that a command after `since` caused, and that have ended. */
+function longSilences(s: State, since: number): Silence[] {
+    // A silence starts at the last heartbeat, which comes up to a second before that command.
+    const openedAt = s.commands.find(({ event }) => event >= since)?.ns ?? Infinity;
+    return serversOf(s).flatMap((node) =>
+        (beliefIn(s, node)?.heard ?? []).flatMap(({ at: end }, i, heard): Silence[] => {
+            const { at: start = end, event = 0 } = heard[i - 1] ?? {};
+            if (end - start < longSilenceNs || start < openedAt - 1e9) return [];
+            const afterward = s.commands.find(({ ns }) => ns > end)?.before ?? s;
+            const suspected = verdictsOn(s, node).some((v) => v.suspected && v.at > start && v.at <= end);
+            const verdict = suspected ? 'suspected' : 'tolerated';
+            return [{ ns: end - start, outcome: survived(afterward, node, event) ? verdict : 'crashed' }];
+        }),
+    );
+}
+
+const toleratedSilence = (s: State): Silence | undefined =>
+    longSilences(s, 0)
+        .filter(({ outcome }) => outcome === 'tolerated')
+        .sort((a, b) => a.ns - b.ns)[0];
 
 export const puzzles: Puzzle<Heartbeats>[] = [
     {
@@ -97,26 +107,41 @@ export const puzzles: Puzzle<Heartbeats>[] = [
     },
     {
         name: 'tolerate',
-        goal: 'Now avoid the false positive. Silence a server for at least 3 seconds and bring it back, without the monitor ever suspecting it.',
-        hint: 'The monitor’s timeout must be longer than the silence.',
+        goal: 'Find one timeout that passes two tests. The monitor must tolerate a pause of 3 seconds, and detect a crash within 10 seconds.',
+        hint: 'Choose a timeout between the two. Pause a server for 3 seconds, resume it, and then kill it.',
         solved(s, since) {
-            const silence = longSilence(s, since);
+            const pause = toleratedSilence(s);
+            const detection = serversOf(s)
+                .flatMap((node) =>
+                    verdictsOn(s, node).filter(
+                        ({ event, suspected }) =>
+                            suspected &&
+                            event >= since &&
+                            hasCrashed(s.commands.find((later) => later.event > event)?.before ?? s, node),
+                    ),
+                )
+                .find(({ silent }) => pause && silent > pause.ns && silent <= detectionLimitNs);
             return (
-                silence?.suspected === false &&
-                `The monitor tolerated ${seconds(silence.ns)} of silence. In exchange, it now needs ${seconds(timeoutNs(s))} to detect a real crash.`
+                pause &&
+                detection &&
+                `The monitor tolerated ${seconds(pause.ns)} of silence, but it needed ${seconds(detection.silent)} to detect the crash. A longer timeout trades detection time for fewer false positives.`
             );
         },
         missed(s, since) {
-            const silence = longSilence(s, since);
-            return (
-                silence?.suspected &&
-                `The silence lasted ${seconds(silence.ns)}, and the monitor did not wait that long.`
-            );
+            const [pause, silence] = [toleratedSilence(s), longSilences(s, since).at(-1)];
+            if (pause && timeoutNs(s) > detectionLimitNs)
+                return `With this timeout, a crash goes unnoticed for ${seconds(timeoutNs(s))}.`;
+            if (pause && timeoutNs(s) < pause.ns)
+                return `This timeout would not tolerate your pause of ${seconds(pause.ns)}.`;
+            if (pause) return 'The monitor tolerated the pause. It still has to detect a new crash.';
+            if (silence?.outcome === 'crashed') return 'That server really crashed. Pause a server instead.';
+            return silence && `The silence lasted ${seconds(silence.ns)}, and the monitor did not wait that long.`;
         },
         solution: [
-            setTimeoutTo(30),
+            setTimeoutTo(8),
             `pause n${serverA}`,
             (s) => (silenceNs(s, serverA) >= longSilenceNs ? `resume n${serverA}` : undefined),
+            `kill n${serverB}`,
         ],
     },
 ];

@@ -9,6 +9,7 @@ export type State = HandState<Heartbeats>;
 
 export const [serverA, serverB] = [2, 3];
 export const longSilenceNs = 3e9;
+export const detectionLimitNs = 10e9;
 
 export const cutLink = (node: number): string => `link n${monitor} n${node} --cut`;
 export const repairLink = (node: number): string => `link n${monitor} n${node} --no-cut`;
