@@ -39,6 +39,11 @@ it('accepts a consumer that reads one old price, and the rest after the tombston
     expect(lesson, story).toContain('tea tombstone');
 });
 
+it('says that a longer retention does not save a tombstone whose timer has started', async () => {
+    const moves = [readAll, remove('tea'), roll, clean, keepFor(7 * dayMs), passDay, clean];
+    expect((await tryPuzzle(lab, hand, 'outlast', moves)).nearMiss).toContain('expired before');
+});
+
 testRandomMoves(lab, hand, {
     moves: () => [
         ...keys.map(write),

@@ -3,6 +3,7 @@
     import type { BoardProps } from '../../../hand/hand';
     import MoveButton from '../../../hand/MoveButton.svelte';
     import NodeBox from '../../../hand/NodeBox.svelte';
+    import { list } from '../../../model/format';
     import Choice from '../../kafka/hand/Choice.svelte';
     import { broker, producer, whyNoBroker } from '../../kafka/hand/clients';
     import Log, { type Cell } from '../../kafka/hand/Log.svelte';
@@ -23,6 +24,7 @@
         missedDeletion,
         nextPrice,
         passDay,
+        positionOf,
         readAll,
         readOne,
         recordsOf,
@@ -48,9 +50,11 @@
     // The results of a pass stay in view until the next move.
     const justCleaned = $derived(s.stage.cleanedEvent > (s.commands.at(-1)?.event ?? Infinity));
     const removed = $derived(cleaner.removed.filter(({ removedAt }) => removedAt >= (s.commands.at(-1)?.ns ?? 0)));
-    const scanned = $derived(Object.entries(s.stage.offsetMap).map(([key, offset]) => `${key}\u00a0→\u00a0${offset}`));
-    const marker = $derived({ offset: unread(s)[0]?.offset ?? endOf(s), label: 'consumer' });
-    const whyNoRead = $derived(noBroker || (unread(s).length === 0 && 'The consumer has read everything.'));
+    const scanned = $derived(
+        Object.entries(s.stage.offsetMap).map(([key, offset]) => `${key} at offset\u00a0${offset}`),
+    );
+    const marker = $derived({ offset: positionOf(s), label: 'consumer' });
+    const whyNoRead = $derived(noBroker || (unread(s).length === 0 && 'The consumer has nothing left to read.'));
 
     function timerOf(offset: number): string {
         const left = (s.stage.tombstones[offset]?.expiresMs ?? NaN) - s.stage.clockMs;
@@ -59,15 +63,19 @@
 
     function cellOf(record: LogRecord): Cell {
         const { offset, key, value, tombstone } = record;
-        const cell = { offset, title: key, value: tombstone ? 'null' : `$${value}`, hue: hueOf(key) };
+        const cell = { offset, title: key, value: tombstone ? 'tombstone' : `$${value}`, hue: hueOf(key) };
         if (!records.includes(record)) return { ...cell, look: 'removed', note: 'removed' };
         if (records.some((r) => r.key === key && r.offset > offset))
             return { ...cell, look: 'faded', note: 'outdated' };
-        return tombstone ? { ...cell, look: 'tentative', note: timerOf(offset) } : { ...cell, note: 'latest' };
+        return { ...cell, note: tombstone ? timerOf(offset) : 'latest' };
     }
 
     const segments = $derived.by(() => {
-        const cells = [...records, ...removed].sort((a, b) => a.offset - b.offset).map(cellOf);
+        const cells = [...records, ...removed].map(cellOf);
+        // The cleaner does not move the consumer, whose position may therefore have no record.
+        if (marker.offset < endOf(s) && !cells.some(({ offset }) => offset === marker.offset))
+            cells.push({ offset: marker.offset, title: '', look: 'removed', note: 'gap' });
+        cells.sort((a, b) => a.offset - b.offset);
         return cleaner.segments.flatMap((base, i) => {
             const next = cleaner.segments[i + 1];
             const own = cells.filter(({ offset }) => offset >= base && offset < (next ?? Infinity));
@@ -78,12 +86,12 @@
 
     function verdictOn(key: string): string {
         if (missedDeletion(s, key)) return 'missed the deletion';
-        return listedPrice(s.stage, key) === truePrice(s, key) ? 'correct' : 'behind';
+        return listedPrice(s.stage, key) === truePrice(s, key) ? 'correct' : 'not caught up';
     }
 </script>
 
 {#snippet price(key: string, value: string, missing: string)}
-    <p class="price"><b style:color={hueOf(key)}>{key}</b> <span>{value ? `$${value}` : missing}</span></p>
+    <p class="price"><b style:color={hueOf(key)}>{key}:</b> <span>{value ? `$${value}` : missing}</span></p>
 {/snippet}
 
 <Stack>
@@ -104,7 +112,7 @@
             {/each}
         </div>
     </NodeBox>
-    <NodeBox node={broker} note="holds {records.length} of the {endOf(s)} records written, on day {day + 1}">
+    <NodeBox node={broker} note="holds {records.length} of the {endOf(s)} records written">
         <div class="segments">
             {#each segments as { base, kind, cells } (base)}
                 <div class="segment" class:active={kind === 'Active'}>
@@ -132,6 +140,7 @@
             <MoveButton move={passDay} why={day >= lastDay && `The clock can move ahead by at most ${lastDay} days.`}
                 >Let a day pass</MoveButton
             >
+            <small>It is day {day + 1}.</small>
             <Choice
                 label="Keep tombstones for"
                 options={retentions}
@@ -142,7 +151,7 @@
         </div>
         <p class="rule">
             {#if justCleaned && scanned.length > 0}
-                The cleaner found these latest offsets in the newly closed segments: <b>{scanned.join(', ')}</b>.
+                The latest records that this pass saw were <b>{list(scanned)}</b>.
             {:else}In closed segments, the cleaner keeps each key’s latest record and removes expired tombstones.{/if}
         </p>
     </NodeBox>
@@ -182,13 +191,15 @@
         white-space: nowrap;
     }
     .segments {
-        --slot: 76px;
+        --slot: 86px;
         --tall: 60px;
         display: flex;
         flex-wrap: wrap;
         gap: 8px;
     }
     .segment {
+        flex: 1 1 280px;
+        max-width: max-content;
         min-height: 138px;
         padding: 4px 6px 6px 3px;
         border: 1px solid var(--line-2);

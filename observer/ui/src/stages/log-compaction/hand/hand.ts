@@ -44,7 +44,8 @@ function describe(h: Happening, s: State, before: State): string | undefined {
         return record.tombstone
             ? `Deleting ${record.key} removed nothing. It appended a tombstone at offset ${record.offset}.`
             : `The broker appended ${nameOfRecord(record)} at offset ${record.offset}.`;
-    if (h.type === 'kafka.Rolled') return `The broker closed the segment. A new one starts at offset ${activeBase(s)}.`;
+    if (h.type === 'kafka.Rolled')
+        return `The broker closed the segment, as it does when one is full. A new one starts at offset ${activeBase(s)}.`;
     if (h.type === 'kafka.Replaced') return describePass(s, before);
     if (h.type === 'consumer.Read') return describeRead(s, before);
     if (h.body === 'start' && h.node === consumer)
@@ -64,7 +65,7 @@ export default {
     describe,
     step: {
         move: (s) => (unread(s).length > 0 ? readOne : undefined),
-        impossible: 'The consumer has read everything.',
+        impossible: 'The consumer has nothing left to read.',
     },
     settled: clientsAreReady,
 } satisfies Hand<Compaction>;

@@ -49,7 +49,7 @@ export const puzzles: Puzzle<Compaction>[] = [
         solved: (s, since) =>
             hasCleaned(s, since) &&
             !recordsOf(s).some(({ offset }) => offset === 1) &&
-            'A record can go once a closed segment holds a later one with the same key. The remaining records keep their offsets.',
+            'The cleaner removes a record only when its replacement is in a closed segment. The remaining records keep their offsets.',
         missed: (s, since) =>
             hasCleaned(s, since) && 'The cleaner kept milk\u00a0$1, because its replacement was in the active segment.',
         solution: [roll, clean],
@@ -81,7 +81,7 @@ export const puzzles: Puzzle<Compaction>[] = [
                 key &&
                 unread(s).length === 0 &&
                 hasCleaned(s, 0) &&
-                `The ${key} tombstone came and went while the consumer was away. A gap in the offsets is normal, so no error tells the consumer that its table is wrong.`
+                `The ${key} tombstone was removed before the consumer reached it. A gap in the offsets is normal, so no error tells the consumer that its table is wrong.`
             );
         },
         missed(s, since) {
@@ -99,14 +99,14 @@ export const puzzles: Puzzle<Compaction>[] = [
     },
     {
         name: 'outlast',
-        goal: 'Prevent that. Delete an item that the consumer lists, and run the cleaner over its tombstone twice, a day apart. The consumer must still learn of the deletion afterward.',
+        goal: 'Now protect a slow consumer. Delete an item that it lists, and make the tombstone survive two cleanings a day apart. Then let the consumer read it.',
         hint: 'A tombstone’s deadline is fixed when the cleaner first sees it, so change the retention before that.',
         solved(s, since) {
             const kept = s.stage.tombstones[latestDrop(s, since)?.offset ?? -1];
             return (
                 kept &&
                 kept.lastKeptMs - kept.firstKeptMs >= dayMs &&
-                'The tombstone outlasted the consumer’s absence. A topic must keep its tombstones for longer than any consumer can fall behind.'
+                'A topic must keep its tombstones until its slowest consumer has read them. Kafka calls this setting delete.retention.ms.'
             );
         },
         missed(s, since) {
