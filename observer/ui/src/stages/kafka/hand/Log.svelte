@@ -11,6 +11,7 @@
     export interface Marker {
         offset: number;
         label: string;
+        hue?: string | undefined; // Sets a client's position apart from an offset that the broker stores.
     }
 </script>
 
@@ -24,21 +25,23 @@
     let { label, cells, end, markers = [] }: Props = $props();
 
     const slots = $derived<Cell[]>([...cells, ...(end === undefined ? [] : [{ offset: end, title: '' }])]);
-    const labelsAt = (offset: number): string[] =>
-        markers.filter((marker) => marker.offset === offset).map((marker) => marker.label);
 </script>
 
 <ol aria-label={label}>
     {#each slots as { offset, title, value, note, hue, look }, i (offset)}
-        {@const labels = labelsAt(offset)}
-        <li class:marked={labels.length > 0} style:--hue={hue ?? 'var(--ink-2)'}>
+        {@const here = markers.filter((marker) => marker.offset === offset)}
+        <li class:marked={here.length > 0} style:border-color={here[0]?.hue} style:--hue={hue ?? 'var(--ink-2)'}>
             <small class="offset">{i === 0 ? 'offset ' : ''}{offset}</small>
             <span class="record {look ?? ''}" class:vacant={i === cells.length}>
                 <b>{title}</b>
                 {#if value}<span>{value}</span>{/if}
                 {#if note}<small>{note}</small>{/if}
             </span>
-            {#each labels as text (text)}<small class="marker">{text}</small>{/each}
+            {#each here as marker (marker.label)}<small
+                    class="marker"
+                    class:client={marker.hue}
+                    style:background={marker.hue}>{marker.label}</small
+                >{/each}
         </li>
     {/each}
 </ol>
@@ -70,6 +73,12 @@
     .marker {
         color: var(--brass);
         font: 500 12px/14px var(--cond);
+    }
+    .client {
+        justify-self: start;
+        margin: 2px 0 0 -3px;
+        padding: 0 4px;
+        color: var(--bg-2);
     }
     .record {
         display: flex;

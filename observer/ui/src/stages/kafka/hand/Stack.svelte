@@ -30,6 +30,17 @@
             grid-template-columns: repeat(auto-fit, minmax(var(--column, 230px), 1fr));
             gap: 8px;
         }
+        .token {
+            padding: 1px 7px;
+            border: 1.5px solid var(--line-2);
+            border-radius: 4px;
+            font-size: 14px;
+        }
+        .token.bad {
+            border-color: var(--fault);
+            background: var(--fault-bg);
+            color: var(--fault);
+        }
         .rule {
             min-height: 20px;
             margin: 0;
