@@ -34,6 +34,12 @@ it('accepts followers that leave the ISR by restarting while the record waits', 
     expect(lesson, story).toContain('meant one broker');
 });
 
+it('does not count a record that failed after it was appended as rejected', async () => {
+    const moves = [setAcks('all'), setMinimum('2'), send, 'kill n2', expire(2), 'kill n3', expire(3)];
+    const { nearMiss, story } = await tryPuzzle(lab, hand, 'refuse', moves);
+    expect(nearMiss, story).toContain('did not reject A');
+});
+
 testRandomMoves(lab, hand, {
     moves: (s) => [
         ...(isRunning(s, leaderOf(s))

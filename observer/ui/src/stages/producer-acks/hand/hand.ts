@@ -42,7 +42,7 @@ function describe(h: Happening, s: State, before: State): string | undefined {
     const name = nameOf(s, h.node);
     const last = logOf(s.stage, h.node).at(-1);
     if (h.type === 'kafka.Record' && last) return `${name} appended ${last.value} at offset ${last.offset}.`;
-    if (h.type === 'kafka.CaughtUp') return `${name} fetched from the leader, and has caught up.`;
+    if (h.type === 'kafka.CaughtUp') return `${name} has now fetched all of the leader’s records.`;
     if (h.type === 'kafka.Cut') {
         const cut = logOf(before.stage, h.node).filter(({ offset }) => offset >= (h.message as Cut).from);
         return cut.length > 0

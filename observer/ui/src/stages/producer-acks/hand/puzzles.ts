@@ -53,7 +53,7 @@ export const puzzles: Puzzle<Replication>[] = [
     },
     {
         name: 'lose',
-        goal: 'Lose a record that the producer was told is stored.',
+        goal: 'Lose a record that the leader has acknowledged.',
         hint: 'With acks=1, the leader answers before any follower has fetched the record. What happens if the leader dies then?',
         solved(s, since) {
             const lost = beforeElection(s, since).find((write) => isLost(s, write));
@@ -116,13 +116,15 @@ export const puzzles: Puzzle<Replication>[] = [
     },
     {
         name: 'refuse',
-        goal: 'Prevent that. Make a leader that is alone in the ISR reject a record instead of acknowledging it.',
+        goal: 'Make the leader reject a record when it is the only in-sync replica.',
         hint: 'The leader checks min.insync.replicas, but only for records that are sent with acks=all.',
         solved: (s, since) =>
             latestWrite(s, since)?.error === 'NOT_ENOUGH_REPLICAS' &&
-            'The leader gave up availability to protect durability. The producer got an error, so it knows that the record is not stored.',
+            'The leader gave up availability to protect durability. It rejected the record before appending it, so the producer could safely send it again.',
         missed(s, since) {
             const write = latestWrite(s, since);
+            if (write?.status === 'failed')
+                return `The leader checks the ISR when a record arrives, and it did not reject ${write.value} then. Send another record.`;
             if (write?.status !== 'acknowledged') return undefined;
             return write.acks === 'all'
                 ? `The ISR was large enough for min.insync.replicas, so ${write.value} was acknowledged.`
