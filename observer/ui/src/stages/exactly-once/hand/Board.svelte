@@ -41,10 +41,10 @@
     };
     const guarantee = $derived(guaranteeOf(s));
     const labels = $derived<Record<Step, string>>({
-        start: 'Look up the offset',
+        start: guarantee === 'exactly-once' ? 'Register and resume' : 'Look up the offset',
         [Next.FETCH]: 'Read an order',
         [Next.PRODUCE]: 'Write the bill',
-        [Next.COMMIT_OFFSET]: guarantee === 'exactly-once' ? 'Add the offset' : 'Commit the offset',
+        [Next.COMMIT_OFFSET]: guarantee === 'exactly-once' ? 'Add the offset to the transaction' : 'Commit the offset',
         [Next.COMMIT_TRANSACTION]: 'Commit the transaction',
     });
     const steps = $derived([...new Set<Step>(['start', ...(loops[guarantee] ?? []), s.stage.next])]);
@@ -66,23 +66,44 @@
             return { ...cell, look: order.offset < committed ? 'faded' : undefined };
         }),
     );
+    const held = $derived(heldOrder(s));
     const orderMarkers = $derived([
         { offset: committed, label: 'committed offset' },
-        { offset: s.stage.position ?? -1, label: 'worker' },
-        { offset: s.stage.pendingOffset ?? -1, label: 'pending' },
+        { offset: s.stage.pendingOffset ?? -1, label: 'offset in transaction' },
+        { offset: held ? held.offset + 1 : (s.stage.position ?? -1), label: 'next read', hue: 'var(--ink-2)' },
     ]);
     const looks: Record<string, Cell['look']> = { aborted: 'removed', uncommitted: 'tentative', duplicate: 'wrong' };
     const billCells = $derived(
         topicRecords(s.stage, 'bills').map(({ offset, value = '', kind, state = '', note }): Cell =>
             kind === 'marker'
                 ? { offset, title: value.toLowerCase(), note: 'marker', look: 'faded' }
-                : { offset, title: value, note, hue: hueOf(value), look: looks[state] },
+                : {
+                      offset,
+                      title: value,
+                      note: state === 'uncommitted' ? state : note,
+                      hue: hueOf(value),
+                      look: looks[state],
+                  },
         ),
     );
     const received = $derived(
-        orders.map((order) => ({ order, count: receivedFor(s, order).length })).filter(({ count }) => count > 0),
+        orders
+            .map((order) => ({ order, count: receivedFor(s, order).length }))
+            .filter(({ order, count }) => count > 0 || wasSkipped(s, order)),
     );
-    const held = $derived(heldOrder(s));
+
+    const [runsShown, stepsShown] = [4, 6];
+    const runs = $derived(
+        s.stage.runs
+            .map((run, i) => ({ ...run, number: i + 1 }))
+            .filter(({ steps }) => steps.length > 0)
+            .slice(-runsShown),
+    );
+    function pastStep(done: Next, offset: number, transactional: boolean): string {
+        if (done === Next.COMMIT_TRANSACTION) return 'committed both';
+        if (done === Next.COMMIT_OFFSET) return `${transactional ? 'added' : 'committed'} offset ${offset + 1}`;
+        return done === Next.FETCH ? `read ${orders[offset]?.value}` : 'wrote the bill';
+    }
 </script>
 
 <Stack>
@@ -112,13 +133,25 @@
             {/each}
         </div>
         <Choice
-            label="Restart with"
+            label="Guarantee (a change restarts the worker)"
             options={guarantees}
             value={guarantee}
             move={restartWith}
             why={hasOpenTransaction(s) &&
-                'A transaction is still open. Commit it, or abort it by starting the worker again.'}
+                'A transaction is still open. Commit it, or let a restarted worker register, which aborts it.'}
         />
+        {#each runs as run (run.number)}
+            <div class="controls past-steps">
+                <small>Run {run.number}, {run.guarantee}</small>
+                {#if run.steps.length > stepsShown}…{/if}
+                {#each run.steps.slice(-stepsShown) as { step: done, offset }, i (i)}
+                    <span class="token" style:border-color={keyColor(offset)}
+                        >{pastStep(done, offset, run.guarantee === 'exactly-once')}</span
+                    >
+                {/each}
+                {#if run.killed}<span class="token bad">killed</span>{/if}
+            </div>
+        {/each}
     </NodeBox>
     <div class="columns">
         <NodeBox node={producer}>
@@ -127,8 +160,8 @@
         <NodeBox node={consumer} note="reads bills with read_committed">
             <div class="controls">
                 {#each received as { order, count } (order.offset)}
-                    <span class="bill" class:twice={count > 1} style:--hue={hueOf(order.value)}
-                        >{order.value}: <b>{count} {count > 1 ? 'bills' : 'bill'}</b></span
+                    <span class="token" class:bad={count !== 1}
+                        >{order.value}: <b>{count} {count === 1 ? 'bill' : 'bills'}</b></span
                     >
                 {:else}<small>It has not received a bill.</small>{/each}
             </div>
@@ -138,9 +171,11 @@
 
 <style>
     .topic {
+        --slot: 74px;
+        --tall: 42px;
         display: grid;
         grid-template-columns: 52px minmax(0, 1fr);
-        min-height: 92px;
+        min-height: 104px;
     }
     .bills {
         min-height: 0;
@@ -148,15 +183,11 @@
     .topic > small {
         padding-top: 28px;
     }
-    .bill {
-        padding: 3px 8px;
-        border: 1.5px solid var(--hue);
-        border-radius: 4px;
-        font-size: 14px;
+    .past-steps {
+        padding-top: 6px;
+        border-top: 1px solid var(--line);
     }
-    .twice {
-        border-color: var(--fault);
-        background: var(--fault-bg);
-        color: var(--fault);
+    .past-steps small {
+        width: 140px;
     }
 </style>

@@ -5,6 +5,7 @@ import { Stepped_Next as Next } from '../../../wire/gen/worker_pb';
 import { clientsAreReady } from '../../kafka/hand/clients';
 import { committedOffset } from '../pipeline';
 import {
+    consumer,
     guaranteeOf,
     hasNoOrder,
     heldOrder,
@@ -21,17 +22,17 @@ function describeStep(s: State, before: State): string {
     const transactional = guaranteeOf(s) === 'exactly-once';
     switch (before.stage.next) {
         case 'start':
-            return `The worker looked up its committed offset, and starts at offset ${s.stage.position}.`;
+            return `The worker ${transactional ? 'has registered its transactional ID, and ' : ''}resumes at the committed offset, which is ${s.stage.position}.`;
         case Next.FETCH:
             return `The worker read the order for ${heldOrder(s)?.value ?? 'an item'}.`;
         case Next.PRODUCE:
-            return `The worker wrote the bill${transactional ? ' in a transaction, so the consumer cannot read it yet' : ''}.`;
+            return 'The broker acknowledged the bill.';
         case Next.COMMIT_OFFSET:
             return transactional
                 ? 'The worker added its offset to the transaction. The offset is not committed yet.'
                 : `The worker committed offset ${committedOffset(s.stage, worker)}.`;
         case Next.COMMIT_TRANSACTION:
-            return 'The bill and the offset were committed together.';
+            return 'The broker acknowledged the commit.';
     }
 }
 
@@ -40,8 +41,14 @@ function describe(h: Happening, s: State, before: State): string | undefined {
     if (h.type === 'consumer.Read') return `The consumer received a bill for ${s.stage.consumed.at(-1)?.value}.`;
     if (h.type === 'kafka.Record' && (h.message as Stored).topic === 'orders')
         return `The producer placed an order for ${recordsIn(s, 'orders').at(-1)?.value}.`;
-    if (h.type === 'kafka.Marker' && (h.message as Marker).topic === 'bills' && !(h.message as Marker).committed)
-        return 'The broker aborted the unfinished transaction.';
+    if (h.type === 'kafka.Record' && (h.message as Stored).topic === 'bills')
+        return `The worker wrote the bill${guaranteeOf(s) === 'exactly-once' ? ' in a transaction, so the consumer cannot read it yet' : ''}.`;
+    if (h.type === 'kafka.Marker' && (h.message as Marker).topic === 'bills')
+        return (h.message as Marker).committed
+            ? 'The bill and the offset were committed together.'
+            : 'The broker aborted the unfinished transaction.';
+    if (h.body === 'start' && h.node === consumer)
+        return 'The consumer restarted with no memory, so it counts the bills again from offset 0.';
     if (h.body === 'start' && h.node === worker) return `The worker started with ${guaranteeOf(s)} processing.`;
     return undefined;
 }

@@ -11,7 +11,15 @@ import { nodeSetting, pipeline, type Pipeline } from '../pipeline';
 
 export type Step = Next | 'start';
 
+/** One run of the worker's process. It begins when the worker has looked up its offset. */
+interface Run {
+    guarantee: string;
+    steps: readonly { step: Next; offset: number }[];
+    killed: boolean;
+}
+
 interface Stepping {
+    runs: readonly Run[];
     next: Step;
     position?: number | undefined; // The offset of the order that the worker holds or will read next.
     resumed?: { offset: number; event: number }; // Where the worker last started.
@@ -23,9 +31,17 @@ export type State = HandState<Billing>;
 export const [worker, consumer] = [3, 4];
 const items = ['tea', 'pie', 'cake', 'soup', 'milk', 'cola', 'rice', 'jam']; // The lab starts with the first three.
 
+function recordStep(s: Billing): Run[] {
+    const run = s.runs.at(-1);
+    if (s.next === 'start' || !run)
+        return [...s.runs, { guarantee: nodeSetting(s, worker, 'processing_guarantee'), steps: [], killed: false }];
+    return s.runs.with(-1, { ...run, steps: [...run.steps, { step: s.next, offset: s.position ?? 0 }] });
+}
+
 function apply(s: Billing, h: Happening): Billing {
     const { body } = h.event;
-    if (body.case === 'exit' && body.value.node === worker) return { ...s, next: 'start', position: undefined };
+    if (body.case === 'exit' && body.value.node === worker)
+        return { ...s, runs: s.runs.map((run) => ({ ...run, killed: true })), next: 'start', position: undefined };
     if (h.type === 'worker.Began') {
         const offset = Number((h.message as Began).offset);
         return { ...s, position: offset, resumed: { offset, event: h.ordinal } };
@@ -33,12 +49,12 @@ function apply(s: Billing, h: Happening): Billing {
     if (h.type !== 'worker.Stepped') return s;
     const { next } = h.message as Stepped;
     const finished = next === Next.FETCH && s.next !== 'start' ? s.working[worker]?.offset : undefined;
-    return { ...s, next, position: finished === undefined ? s.position : finished + 1 };
+    return { ...s, next, runs: recordStep(s), position: finished === undefined ? s.position : finished + 1 };
 }
 
 export const reducer = extend<Pipeline & Clients, Stepping>(withClients(pipeline), {
     kinds: ['worker.Stepped'],
-    initial: { next: 'start' },
+    initial: { next: 'start', runs: [] },
     apply,
 });
 

@@ -73,7 +73,7 @@ export const puzzles: Puzzle<Billing>[] = [
             return (
                 order &&
                 wasSkipped(s, order) &&
-                `The committed offset said that the ${order.value} was done. Swapping the two steps trades duplicates for losses, which is at-most-once processing.`
+                `The committed offset said that the ${order.value} was done. At-most-once processing commits first, so a crash can lose an order but cannot repeat it.`
             );
         },
         missed: (s, since) =>
@@ -84,8 +84,8 @@ export const puzzles: Puzzle<Billing>[] = [
     },
     {
         name: 'once',
-        goal: 'Prevent both failures. Kill the worker right after it writes a bill, and finish that order. The consumer must receive exactly one bill for it.',
-        hint: 'With exactly-once processing, the bill and the offset belong to one transaction.',
+        goal: 'Make a crash harmless. The worker must write a bill twice, but the consumer must receive it only once.',
+        hint: 'With exactly-once processing, the bill and the offset belong to one transaction. Kill the worker before it commits.',
         solved(s, since) {
             const order = billedSince(s, since).find(
                 (one) =>
@@ -94,7 +94,7 @@ export const puzzles: Puzzle<Billing>[] = [
             );
             return (
                 order &&
-                `The worker billed the ${order.value} more than once, but the restart aborted the unfinished transaction. A read_committed consumer skips aborted records.`
+                `The restarted worker registered the same transactional ID, so the broker aborted the earlier ${order.value} bill and the consumer skipped it. Kafka could not have taken back an email or a card payment.`
             );
         },
         missed(s, since) {
