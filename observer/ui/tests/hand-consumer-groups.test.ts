@@ -16,7 +16,7 @@ import {
     silentSessions,
 } from '../src/stages/consumer-groups/hand/model';
 import type { NodeView } from '../src/wire/gen/consumer_pb';
-import { testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
 
 const lab = 'consumer-groups';
 
@@ -30,6 +30,12 @@ it('says that a killed member keeps its place until its session expires', async 
 it('accepts a duplicate that a rebalance causes without a crash', async () => {
     const { lesson, story } = await tryPuzzle(lab, hand, 'twice', [poll(3, 1), join(4), poll(4, 1)]);
     expect(lesson, story).toContain('repeated it');
+});
+
+it('shows that a rebalance also pauses the partition that keeps its owner', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(join(4));
+    expect(cluster.s.stage.readers.map(String)).toEqual(['3,0,3', '3,0,4']);
 });
 
 testRandomMoves(lab, hand, {

@@ -17,7 +17,6 @@
         consumers,
         endOf,
         expire,
-        generationOf,
         hasJoined,
         join,
         leave,
@@ -38,11 +37,14 @@
     const hueOf = (node = 0): string | undefined =>
         consumers.includes(node) ? keyColor(consumers.indexOf(node)) : undefined;
     const shortName = (node: number): string => `C${consumers.indexOf(node) + 1}`;
+    const readersShown = 7;
+    // Both rows omit the same number of entries, so that the pauses of one rebalance line up.
+    const omitted = $derived(Math.max(0, ...s.stage.readers.map(({ length }) => length - readersShown)));
     const noBroker = $derived(whyNoBroker(s));
     const silent = $derived(silentSessions(s));
     const status = $derived.by(() => {
         if (phaseOf(s) === Phase.EMPTY) return 'The group is empty.';
-        if (phaseOf(s) === Phase.STABLE) return `Members in generation ${generationOf(s)}:`;
+        if (phaseOf(s) === Phase.STABLE) return 'Group members:';
         return silent.length > 0 ? 'The rebalance is waiting for a silent member.' : 'The group is rebalancing.';
     });
 
@@ -60,7 +62,7 @@
         { offset: committedIn(s, partition), label: 'committed offset' },
         ...consumers.flatMap((node) => {
             const offset = positionsOf(s, node)[partition];
-            return offset === undefined ? [] : [{ offset, label: `${shortName(node)} is here` }];
+            return offset === undefined ? [] : [{ offset, label: `${shortName(node)} is here`, hue: hueOf(node) }];
         }),
     ];
     const uncommittedBy = (node: number): number =>
@@ -68,13 +70,20 @@
 </script>
 
 <Stack>
-    <NodeBox node={broker} note="stores the partitions and coordinates the group">
+    <NodeBox node={broker} note="is the group’s coordinator">
         {#each partitions as partition (partition)}
             {@const owner = ownerOf(s, partition)}
+            {@const absent = silent.find((session) => session.partitions.includes(partition))}
             <div class="partition">
                 <p class="rule">
                     Partition {partition}
-                    <b style:color={hueOf(owner) ?? 'var(--fault)'}>{owner ? nameOf(s, owner) : 'no reader'}</b>
+                    <b style:color={hueOf(owner) ?? 'var(--fault)'}
+                        >{owner
+                            ? nameOf(s, owner)
+                            : absent
+                              ? `still assigned to ${nameOf(s, absent.node)}`
+                              : 'paused'}</b
+                    >
                 </p>
                 <Log
                     label="Partition {partition}"
@@ -91,9 +100,12 @@
             <p class="rule">{status}</p>
             {#each s.stage.sessions as session (session.id)}
                 {@const name = session.node ? nameOf(s, session.node) : 'an external consumer'}
+                <span class="token" style:border-color={hueOf(session.node)}>{name}</span>
                 {#if session.node && silent.includes(session)}
-                    <MoveButton move={expire(session.node)} class="danger">Let the session of {name} expire</MoveButton>
-                {:else}<span class="member" style:border-color={hueOf(session.node)}>{name}</span>{/if}
+                    <MoveButton move={expire(session.node)} class="danger"
+                        >Let the {isRunning(s, session.node) ? 'old ' : ''}session of {shortName(session.node)} expire</MoveButton
+                    >
+                {/if}
             {/each}
         </div>
     </NodeBox>
@@ -103,13 +115,18 @@
             {@const owned = ownedBy(s, node)}
             {@const member = hasJoined(s, node)}
             {@const uncommitted = uncommittedBy(node)}
-            <NodeBox {node} hue={hueOf(node)} note={!member ? 'not a member' : owned.length > 0 ? '' : 'no partition'}>
+            <NodeBox
+                {node}
+                hue={hueOf(node)}
+                note={!member ? 'has not joined' : owned.length > 0 ? '' : 'no partition'}
+            >
                 {#each owned as partition (partition)}
                     {@const drained = (positionsOf(s, node)[partition] ?? 0) >= endOf(s, partition)}
                     <MoveButton
                         move={poll(node, partition)}
                         why={noBroker || (drained && `Partition ${partition} has no unread record.`)}
-                        label="Process partition {partition} on {name}">Process partition {partition}</MoveButton
+                        label="Process a record from partition {partition} on {name}"
+                        >Process a record from partition {partition}</MoveButton
                     >
                 {/each}
                 <div class="controls actions">
@@ -128,6 +145,17 @@
             </NodeBox>
         {/each}
     </div>
+    {#each s.stage.readers as readers, partition (partition)}
+        <div class="controls">
+            <small class="history">Partition {partition} over time</small>
+            {#each readers.slice(omitted) as node, i (i)}
+                {#if i > 0}<small aria-hidden="true">→</small>{/if}
+                <span class="token" class:bad={!node} style:border-color={hueOf(node)}
+                    >{node ? `${shortName(node)} reads` : 'paused'}</span
+                >
+            {/each}
+        </div>
+    {/each}
     <div class="controls">
         <small>The producer is {isRunning(s, producer) ? 'running' : 'not running'}.</small>
         <LifeButton node={producer} />
@@ -136,11 +164,12 @@
 
 <style>
     .partition {
+        --tall: 42px;
         display: grid;
-        grid-template-columns: 90px minmax(0, 1fr) auto;
+        grid-template-columns: 100px minmax(0, 1fr) auto;
         gap: 4px 8px;
         align-items: start;
-        min-height: 92px;
+        min-height: 102px;
     }
     .partition > :global(:not(ol)) {
         margin-top: 20px;
@@ -153,11 +182,8 @@
         padding-top: 8px;
         border-top: 1px solid var(--line);
     }
-    .member {
-        padding: 1px 8px;
-        border: 1.5px solid var(--line-2);
-        border-radius: 4px;
-        font-size: 14px;
+    .history {
+        width: 136px;
     }
     .actions {
         margin-top: auto;

@@ -1,12 +1,10 @@
 import type { Hand } from '../../../hand/hand';
 import { nameOf } from '../../../hand/state';
-import { list } from '../../../model/format';
 import type { Happening } from '../../../model/happening';
 import { Member_What as What, type Bookmark, type Member, type Record as Stored } from '../../../wire/gen/kafka_pb';
 import {
     consumers,
     endOf,
-    generationOf,
     isSettled,
     isStable,
     ownerOf,
@@ -33,10 +31,12 @@ function describeAssignment(s: State): string {
     const starts = partitions.flatMap((partition) => {
         const node = ownerOf(s, partition);
         return node
-            ? [`${nameOf(s, node)} reads partition ${partition} from offset ${positionsOf(s, node)[partition]}`]
+            ? [
+                  `Partition ${partition} goes to ${nameOf(s, node)}, which starts at offset ${positionsOf(s, node)[partition]}.`,
+              ]
             : [];
     });
-    return starts.length > 0 ? `In generation ${generationOf(s)}, ${list(starts)}.` : '';
+    return starts.join(' ');
 }
 
 function describe(h: Happening, s: State, before: State): string | undefined {

@@ -35,6 +35,7 @@ interface Membership {
     sessions: readonly Session[];
     stored: readonly Session[]; // The members at the end of the latest rebalance, which a restarted coordinator loads.
     joined: Readonly<Record<number, number>>; // The event at which each running consumer was told to join, or 0.
+    readers: readonly (readonly number[])[]; // Each partition's successive readers, with 0 for a pause.
     crashes: readonly { node: number; event: number }[];
 }
 
@@ -73,10 +74,20 @@ function apply(s: Groups, h: Happening): Groups {
     return { ...s, sessions, stored: sessions };
 }
 
+function trackReaders(s: Groups): Groups {
+    const readers = partitions.map((partition) => {
+        const reads = (node: number): boolean =>
+            !!s.joined[node] && s.clients[node]?.positions[partition] !== undefined;
+        const [past, reader] = [s.readers[partition] ?? [], consumers.find(reads) ?? 0];
+        return reader === (past.at(-1) ?? 0) ? past : [...past, reader];
+    });
+    return { ...s, readers };
+}
+
 export const reducer = extend<Topics & Clients, Membership>(withClients(topics), {
     kinds: ['order'],
-    initial: { sessions: [], stored: [], joined: {}, crashes: [] },
-    apply,
+    initial: { sessions: [], stored: [], joined: {}, readers: [], crashes: [] },
+    apply: (s, h) => trackReaders(apply(s, h)),
 });
 
 export const phaseOf = (s: State): Phase => s.stage.groups.all[0]?.state ?? Phase.EMPTY;
@@ -134,4 +145,4 @@ export const commit = (node: number): string => `do n${node} commit`;
 export const poll = (node: number, partition: number): string => `do n${node} poll ${partition}`;
 export const expire = (node: number): string => `do n${broker} expire analytics n${node}`;
 export const send = (partition: number) => (s: State) =>
-    `do n${producer} send-to ${partition} - ${'AB'[partition]}${3 + countCommands(s, `do n${producer} send-to ${partition} `)}`;
+    `do n${producer} send-to ${partition} - ${'xy'[partition]}${3 + countCommands(s, `do n${producer} send-to ${partition} `)}`;

@@ -59,13 +59,13 @@ export const puzzles: Puzzle<Groups>[] = [
             !!ownerOf(s, 0) &&
             !!ownerOf(s, 1) &&
             ownerOf(s, 0) !== ownerOf(s, 1) &&
-            'A new member starts a rebalance. Every member gives up its partitions, and the group divides them again.',
+            'A new member starts a rebalance. This group rebalances eagerly, which means that every partition pauses, even one that keeps its owner.',
         missed: whyBlocked,
         solution: [join(second)],
     },
     {
         name: 'idle',
-        goal: 'Leave a member of the group with nothing to do.',
+        goal: 'Make the group so large that one member is idle.',
         hint: 'A partition has only one owner in a group.',
         solved(s) {
             const idle = consumers.find((node) => hasJoined(s, node) && ownedBy(s, node).length === 0);
@@ -87,7 +87,7 @@ export const puzzles: Puzzle<Groups>[] = [
             const other = read && read.event >= since && readsOf(s, read).find(({ node }) => node !== read.node);
             return (
                 other &&
-                `${capitalized(nameOf(s, other.node))} had processed ${other.value} but had not committed that, so ${nameOf(s, read.node)} repeated it. This is at-least-once delivery.`
+                `${capitalized(nameOf(s, other.node))} had processed ${other.value} but had not committed its offset, so ${nameOf(s, read.node)} repeated it. This is at-least-once delivery.`
             );
         },
         missed(s, since) {
@@ -102,7 +102,7 @@ export const puzzles: Puzzle<Groups>[] = [
     },
     {
         name: 'commit',
-        goal: 'Prevent that. Let a consumer process a record, and kill it. Another consumer must continue that partition without repeating a record.',
+        goal: 'Kill a consumer after it has processed a record. This time, another consumer must continue that partition without repeating anything.',
         hint: 'Only the committed offset survives a consumer’s crash.',
         solved(s, since) {
             const { last, next, crashed } = latestTakeover(s, since) ?? {};
@@ -111,7 +111,7 @@ export const puzzles: Puzzle<Groups>[] = [
                 last &&
                 next &&
                 readsOf(s, next).length === 1 &&
-                `The commit told ${nameOf(s, next.node)} to continue after ${last.value}. A crash just before the commit would still repeat a record, so processing should be idempotent.`
+                `The commit told ${nameOf(s, next.node)} to continue after ${last.value}. A crash just before the commit would still repeat a record, so processing must be safe to repeat (idempotent).`
             );
         },
         missed(s, since) {
