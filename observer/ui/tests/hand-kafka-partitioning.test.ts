@@ -20,14 +20,26 @@ const lab = 'kafka-partitioning';
 testSolutions(lab, hand);
 
 it('says that hashing has put both records into one partition', async () => {
-    const { nearMiss } = await tryPuzzle(lab, hand, 'reorder', [send('hall'), send('hall'), poll(0)]);
+    const { nearMiss } = await tryPuzzle(lab, hand, 'reorder', [send('hall'), send('hall'), poll(0), poll(0)]);
     expect(nearMiss).toContain('in one partition');
 });
 
 it('accepts a key that moves because the partitioner changes', async () => {
-    const moves = [send('stairs'), usePartitioner('round-robin'), send('stairs'), poll(0)];
+    const moves = [send('stairs'), usePartitioner('round-robin'), send('stairs'), poll(0), poll(2)];
     const { lesson, story } = await tryPuzzle(lab, hand, 'reorder', moves);
-    expect(lesson, story).toContain('stairs\u00a02 overtook stairs\u00a01');
+    expect(lesson, story).toContain('stairs lamp stays on');
+});
+
+it('does not credit an order that round-robin kept by luck', async () => {
+    const sends = ['hall', 'kitchen', 'porch', 'hall'].map(send);
+    const moves = [usePartitioner('round-robin'), ...sends, poll(1), poll(0), poll(0)];
+    expect((await tryPuzzle(lab, hand, 'keep-order', moves)).nearMiss).toContain('luck');
+});
+
+it('lets a hot key delay only a key in the same partition', async () => {
+    const busy = ['porch', 'porch', 'porch'].map(send);
+    expect((await tryPuzzle(lab, hand, 'hot-key', [...busy, send('hall')])).nearMiss).toContain('own partition');
+    expect((await tryPuzzle(lab, hand, 'hot-key', [...busy, send('stairs')])).lesson).toContain('hot key “porch”');
 });
 
 testRandomMoves(lab, hand, {

@@ -1,4 +1,4 @@
-<!-- The producer with its partitioner's arithmetic, each partition beside its consumer, and the order of processing. -->
+<!-- The producer with its partitioner's arithmetic, each partition beside its consumer, and the lamps. -->
 <script lang="ts">
     import type { BoardProps } from '../../../hand/hand';
     import MoveButton from '../../../hand/MoveButton.svelte';
@@ -11,17 +11,19 @@
     import Stack from '../../kafka/hand/Stack.svelte';
     import { keyColor } from '../../kafka/partition/layout';
     import { logEndOffset } from '../../kafka/topics';
+    import LampCard from './LampCard.svelte';
     import {
         consumers,
         keys,
-        nameOfRecord,
-        overtakenBy,
+        lampsOf,
+        nextValue,
         partitionerOf,
         poll,
         positionIn,
         send,
         storedRecords,
         usePartitioner,
+        waitingRecords,
         type Partitioning,
     } from './model';
 
@@ -33,32 +35,33 @@
     const all = $derived(storedRecords(s));
     const latest = $derived(s.stage.produced.at(-1));
     const noBroker = $derived(whyNoBroker(s));
-    const done = $derived(
-        all.filter(({ processed }) => processed < Infinity).sort((a, b) => a.processed - b.processed),
-    );
+    const waiting = $derived(waitingRecords(s));
+    const lags = $derived(consumers.map((_, index) => waiting.filter(({ partition }) => partition === index).length));
+    const turns = $derived(Math.max(...lags));
     const cellsOf = (partition: number): Cell[] =>
         all
             .filter((record) => record.partition === partition)
-            .map(({ offset, key, value }) => {
+            .map(({ offset, key, value, serial }) => {
                 const look = offset < positionIn(s, partition) ? 'faded' : undefined;
-                return { offset, title: key || 'no key', value, hue: hueOf(key), look };
+                return { offset, title: key || 'no key', value: `#${serial} ${value}`, hue: hueOf(key), look };
             });
 </script>
 
 <Stack>
-    <NodeBox node={producer} note="numbers its records in the order in which it sends them">
+    <NodeBox node={producer} note="uses the lamp as the key">
         <div class="controls">
             {#each keys as key (key)}
-                <MoveButton move={send(key)} why={noBroker} label="Send {key}"
-                    >Send <b style:color={hueOf(key)}>{key}</b></MoveButton
+                <MoveButton move={send(key)} why={noBroker}
+                    >Turn <b style:color={hueOf(key)}>{key}</b> {nextValue(s, key)}</MoveButton
                 >
             {/each}
             <Choice label="Partitioner" options={partitioners} value={partitionerOf(s)} move={usePartitioner} />
         </div>
         <p class="rule">
             {#if latest?.how === How.BY_MURMUR2 || latest?.how === How.BY_CRC32}
-                hash({latest.key}) = {grouped(latest.hash)}, and {grouped(latest.hash)} mod {latest.partitions} =
-                <b>partition {latest.partition}</b>
+                hash({latest.key}) mod {latest.partitions} = {grouped(latest.hash)} mod {latest.partitions} = {latest.partition},
+                so the record went to
+                <b>partition {latest.partition}</b>.
             {:else if latest}The producer ignored the key “{latest.key}” and chose <b>partition {latest.partition}</b>.
             {:else}The partitioner chooses a partition for each record.{/if}
         </p>
@@ -80,8 +83,7 @@
             </NodeBox>
         </div>
         {#each consumers as node, index (node)}
-            {@const p = s.stage.partitions[index]}
-            {@const lag = (p ? logEndOffset(p) : 0) - positionIn(s, index)}
+            {@const lag = lags[index] ?? 0}
             <div class="consumer" style:--row={index + 2}>
                 <NodeBox {node}>
                     <div class="controls">
@@ -90,28 +92,32 @@
                             why={noBroker || (lag <= 0 && `Partition ${index} has no unread record.`)}
                             label="Process next record in partition {index}">Process next</MoveButton
                         >
-                        <small>lag <b>{lag}</b></small>
+                        <small
+                            >{#if lag > 0}lag <b>{lag}</b>{:else}idle{/if}</small
+                        >
                     </div>
                 </NodeBox>
             </div>
         {/each}
     </div>
-    <div class="controls" aria-label="Order of processing" role="list">
-        <small role="listitem">{done.length > 0 ? 'Order of processing' : 'No record has been processed yet.'}</small>
-        {#each done as record (record.event)}
-            {@const early = overtakenBy(all, record).some(({ key }) => key === record.key)}
-            <span class="done" class:early role="listitem" style:border-color={hueOf(record.key)}
-                >{nameOfRecord(record)}{early ? ', too early' : ''}</span
-            >
-        {/each}
+    <p class="rule">
+        {#if waiting.length > 1}
+            Working in parallel, the consumers need <b>{turns} {turns === 1 ? 'turn' : 'turns'}</b> for the {waiting.length}
+            waiting records. A single consumer would need {waiting.length}.
+        {:else}A lamp changes when a consumer processes its record.{/if}
+    </p>
+    <div class="columns" style:--column="160px">
+        {#each lampsOf(s) as lamp (lamp.key)}<LampCard {lamp} hue={hueOf(lamp.key)} />{/each}
     </div>
 </Stack>
 
 <style>
     .topic {
+        --slot: 62px;
+        --tall: 42px;
         display: grid;
-        grid-template: auto repeat(var(--rows), auto) / minmax(0, 1fr) 220px;
-        gap: 6px 10px;
+        grid-template: auto repeat(var(--rows), auto) / minmax(0, 1fr) 190px;
+        gap: 6px 22px;
     }
     /* The broker's card shares the rows, so that each consumer stands beside its partition. */
     .broker,
@@ -124,26 +130,22 @@
         display: grid;
         grid-template-columns: 68px minmax(0, 1fr);
         align-items: center;
+        border-top: 1px solid var(--line-2);
     }
     .consumer {
+        position: relative;
         grid-area: var(--row) / 2;
         align-self: center;
     }
-    .done {
-        padding: 1px 6px;
-        border: 1.5px solid var(--line-2);
-        border-radius: 4px;
-        font-size: 14px;
-    }
-    .early {
-        background: var(--fault-bg);
-        color: var(--fault);
+    .consumer::before {
+        content: '→' / '';
+        position: absolute;
+        top: calc(50% - 12px);
+        left: -18px;
     }
     @container board (max-width: 600px) {
         .topic {
-            --slot: 60px;
             grid-template-columns: minmax(0, 1fr) 140px;
-            column-gap: 6px;
         }
         .partition {
             display: block;

@@ -1,110 +1,135 @@
 import type { Puzzle } from '../../../hand/hand';
+import { Chose_How as How } from '../../../wire/gen/producer_pb';
 import {
-    nameOfRecord,
-    overtakenBy,
+    consumers,
+    isWrong,
+    lampsOf,
     poll,
     send,
-    storedRecords,
     usePartitioner,
+    waitingRecords,
+    type Lamp,
     type Partitioning,
     type State,
     type Stored,
 } from './model';
 
-type Relation = (newer: Stored, older: Stored) => boolean;
-const sameKey: Relation = (a, b) => a.key === b.key;
-const processedSince = (s: State, since: number): Stored[] =>
-    storedRecords(s).filter(({ processed }) => processed >= since && processed < Infinity);
+const countPartitions = (records: readonly Stored[]): number => new Set(records.map(({ partition }) => partition)).size;
 
-/** Describes a record that was processed before an older one to which it has the given relation. */
-function overtaking(s: State, since: number, related: Relation): string | undefined {
-    const all = storedRecords(s);
-    for (const newer of processedSince(s, since)) {
-        const older = overtakenBy(all, newer).find((one) => related(newer, one));
-        if (older) return `The record ${nameOfRecord(newer)} overtook ${nameOfRecord(older)}`;
+/** The lamp whose record was processed last, if that happened since the given event. */
+function latestLamp(s: State, since: number): Lamp | undefined {
+    const read = s.stage.consumed.at(-1);
+    return read && read.event >= since ? lampsOf(s).find(({ key }) => key === read.key) : undefined;
+}
+
+/** Finds a record that waits behind three records of one other key. */
+function findDelayed(s: State): { record: Stored; hot: string } | undefined {
+    const waiting = waitingRecords(s);
+    for (const record of waiting) {
+        const ahead = waiting.filter((one) => one.partition === record.partition && one.offset < record.offset);
+        const hot = ahead.find(({ key }) => key !== record.key && ahead.filter((one) => one.key === key).length >= 3);
+        if (hot) return { record, hot: hot.key };
     }
     return undefined;
 }
 
-/** Returns the latest two records of each key, if one of them was written or processed since that event. */
-function latestPairs(s: State, since: number): Stored[][] {
-    const all = storedRecords(s);
-    const pairs = [...new Set(all.map(({ key }) => key))].map((key) => all.filter((one) => one.key === key).slice(-2));
-    const isRecent = (one: Stored): boolean => one.event >= since || (one.processed >= since && isDone(one));
-    return pairs.filter((pair) => pair.length === 2 && pair.some(isRecent));
+/** Says what keeps a lamp's last two records from demonstrating the ordering guarantee. */
+function whyUnguaranteed(s: State, lamp: Lamp): string | false {
+    const pair = s.stage.produced.filter(({ key }) => key === lamp.key).slice(-2);
+    if (pair.length < 2) return `Send a second ${lamp.key} record.`;
+    if (pair.some(({ how }) => how !== How.BY_MURMUR2 && how !== How.BY_CRC32))
+        return `The partitioner ignored the key of a recent ${lamp.key} record, so the order depends on luck.`;
+    if (lamp.waiting > 0) return `Process the remaining ${lamp.key} records.`;
+    return (
+        lamp.applied.at(-1) !== lamp.sent.at(-1) &&
+        'An older record from another partition was processed last. Send two new records.'
+    );
 }
-const isDone = ({ processed }: Stored): boolean => processed < Infinity;
-const isSplit = ([first, second]: readonly Stored[]): boolean => first?.partition !== second?.partition;
+
+const [hall, stairs] = [send('hall'), send('stairs')];
 
 export const puzzles: Puzzle<Partitioning>[] = [
     {
-        name: 'share',
-        goal: 'Put two different keys into the same partition.',
-        hint: 'There are four keys and only three partitions. Watch the remainder of each key’s hash.',
-        solved(s, since) {
-            const all = storedRecords(s);
-            const shared = all.find(
-                (a) => a.event >= since && all.some((b) => b.partition === a.partition && b.key !== a.key),
-            );
-            return (
-                shared &&
-                `Partition ${shared.partition} now holds two keys. A partition does not belong to one key, so a busy key can delay its neighbors.`
-            );
-        },
-        solution: [send('stairs'), send('porch')],
+        name: 'light',
+        goal: 'Turn on a lamp.',
+        hint: 'Send a record, and let the consumer of its partition process it.',
+        solved: (s, since) =>
+            latestLamp(s, since)?.actual === 'on' &&
+            'The record went to one partition, so only one consumer had to work. The other two can serve other lamps in parallel.',
+        solution: [hall, poll(0)],
     },
     {
-        name: 'overtake',
-        goal: 'Have a record processed while an older record is still waiting.',
-        hint: 'Send two keys that go to different partitions, and let the second one’s consumer work first.',
-        solved(s, since) {
-            const found = overtaking(s, since, () => true);
-            return found && `${found}. Kafka keeps the order within a partition, but not across partitions.`;
+        name: 'hot-key',
+        goal: 'Let a busy lamp delay another lamp. Make a record wait behind three records of the busy one.',
+        hint: 'There are four keys and only three partitions. Which two keys share a partition?',
+        solved(s) {
+            const found = findDelayed(s);
+            return (
+                found &&
+                `The ${found.record.key} lamp shares partition ${found.record.partition} with the hot key “${found.hot}”. The other consumers cannot help, even when they are idle.`
+            );
         },
-        missed: (s, since) => processedSince(s, since).length > 0 && 'That was the oldest waiting record in the topic.',
-        solution: [send('hall'), send('kitchen'), poll(1)],
+        missed: (s) =>
+            lampsOf(s).some(({ waiting }) => waiting >= 3) &&
+            'A busy lamp delays only the later records in its own partition. Which two keys share a partition?',
+        solution: [stairs, stairs, stairs, send('porch')],
+    },
+    {
+        name: 'spread',
+        goal: 'Spread the records of one lamp over all three consumers.',
+        hint: 'A key always has the same hash. Which partitioner ignores the key?',
+        solved: (s, since) =>
+            lampsOf(s).some(
+                ({ sent }) => countPartitions(sent) === consumers.length && sent.some(({ event }) => event >= since),
+            ) &&
+            'With round-robin, three consumers can share even a single hot key. But they do not wait for each other.',
+        missed(s, since) {
+            const { event = 0, how, key, partition } = s.stage.produced.at(-1) ?? {};
+            return (
+                event >= since &&
+                how === How.BY_MURMUR2 &&
+                `The key “${key}” hashes to partition ${partition} every time.`
+            );
+        },
+        solution: [usePartitioner('round-robin'), hall, hall, hall],
     },
     {
         name: 'reorder',
-        goal: 'Now do the same within one key. Have a record processed while an older record with the same key is still waiting.',
-        hint: 'A consumer never skips ahead, so the two records must be in different partitions. Which partitioner ignores the key?',
+        goal: 'Process all of a lamp’s records, but make the lamp end up in the wrong state.',
+        hint: 'Put “on” and “off” into different partitions, and process the newer record first.',
         solved(s, since) {
-            const found = overtaking(s, since, sameKey);
+            const lamp = latestLamp(s, since);
             return (
-                found &&
-                `${found}. Once a key is spread over several partitions, an older update can overwrite a newer one.`
+                lamp &&
+                isWrong(lamp) &&
+                `The ${lamp.key} lamp stays ${lamp.actual}, because an older “${lamp.actual}” was processed after the final “${lamp.wanted}”. Kafka keeps records in order only within a partition.`
             );
         },
         missed(s, since) {
-            const group = latestPairs(s, since).at(-1);
-            if (!group || processedSince(s, since).length === 0) return undefined;
-            return !isSplit(group)
-                ? `The last two ${group[0]?.key} records are in one partition, and its consumer reads them in order.`
-                : `The ${group[0]?.key} records are in different partitions, but none has overtaken another yet.`;
+            const lamp = latestLamp(s, since);
+            if (!lamp || lamp.waiting > 0) return undefined;
+            return countPartitions(lamp.sent) === 1
+                ? `All ${lamp.key} records are in one partition, and its consumer reads them in order.`
+                : `The ${lamp.key} lamp ended up ${lamp.actual}, as it should. Send two more records, and try another order.`;
         },
-        solution: [usePartitioner('round-robin'), send('hall'), send('hall'), poll(1)],
+        solution: [usePartitioner('round-robin'), hall, hall, poll(1), poll(0)],
     },
     {
         name: 'keep-order',
-        goal: 'Prevent that. Send one key twice, so that the two records cannot be swapped, and send another key to a second consumer. Then process those records.',
+        goal: 'Guarantee that each lamp’s records stay in order. Then switch a lamp twice, and process its records.',
         hint: 'Hashing sends a key to the same partition every time.',
         solved(s, since) {
-            const done = storedRecords(s).filter(isDone);
-            const isSafe = (pair: Stored[]): boolean =>
-                !isSplit(pair) &&
-                pair.every(isDone) &&
-                done.some(({ key, partition }) => key !== pair[0]?.key && partition !== pair[0]?.partition);
+            const lamp = latestLamp(s, since);
             return (
-                latestPairs(s, since).some(isSafe) &&
-                'Two consumers shared the work, and the repeated key stayed in order because it stayed in one partition. Hashing the key guarantees that.'
+                lamp &&
+                !whyUnguaranteed(s, lamp) &&
+                `Hashing put the last two ${lamp.key} records into one partition, so neither could overtake the other. The price is that a hot key gets only one consumer.`
             );
         },
         missed(s, since) {
-            const pairs = latestPairs(s, since);
-            if (pairs.length > 0 && pairs.every(isSplit))
-                return `The last two ${pairs[0]?.[0]?.key} records are in different partitions, so they could be swapped.`;
-            return pairs.some((pair) => pair.every(isDone)) && 'A second consumer still has to process another key.';
+            const lamp = latestLamp(s, since);
+            return lamp && whyUnguaranteed(s, lamp);
         },
-        solution: [send('hall'), send('hall'), send('kitchen'), poll(1), poll(0), poll(0)],
+        solution: [hall, hall, poll(0), poll(0)],
     },
 ];
