@@ -320,12 +320,24 @@ class Rules(unittest.TestCase):
         for lab, lines, expected in cases:
             self.assertRegex(play(lab, *lines).stdout, expected)
 
+    def test_a_result_reflects_the_state_that_the_learner_left(self) -> None:
+        cases = [
+            ("rate-limiting", ["steady rate=15", "burst"], "let [01] of the 10"),
+            ("rate-limiting", ["steady rate=15 algorithm=leaky-bucket capacity=20"], r"Longest wait: (3\.[89]|4) s\."),
+            ("consistent-hashing", ["kill n3", "remove", "restart n3", "remove"], "(?s)cannot hand over.*meets goal 1"),
+            ("kafka-partitioning", ["kill n4"], "have not processed 6 of the 18"),
+        ]
+        for lab, lines, expected in cases:
+            self.assertRegex(output_of(lab, *lines), expected)
+
     def test_the_traffic_and_kafka_goals_need_their_insight(self) -> None:
         cases = [
             ("circuit-breaker", ["recover breaker=in-stock cooldown=3000"], set()),
             ("rate-limiting", ["burst algorithm=leaky-bucket capacity=4", "burst algorithm=sliding-log"], set()),
             ("circuit-breaker", ["database=hung breaker=in-stock"], {2}),
+            ("circuit-breaker", ["kill n5", "database=hung breaker=in-stock"], set()),
             ("rate-limiting", ["steady rate=10"], {1}),
+            ("rate-limiting", ["straddle algorithm=sliding-log"], set()),
             ("log-compaction", ["update", "delete offline=4000"], set()),
             ("kafka-partitioning", ["partitions=1 hot=100", "partitioner=murmur2"], set()),
             ("kafka-partitioning", ["partitions=2 hot=67 partitioner=murmur2"], set()),
