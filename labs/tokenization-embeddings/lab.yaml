@@ -211,7 +211,7 @@ controls:
   - {kind: pace, title: Speed, min: 0.05, max: 4, step: 0.05, log_scale: true}
 
 by_hand:
-  intro: DistilBERT is a real language model. Follow a token as it becomes an embedding, which here is a vector of 768 numbers.
+  intro: DistilBERT is a real language model, so it can be wrong or biased. It turns each token into a vector, which is called an embedding.
   strip: hide
   groups:
     - {protocol: distilbert, count: 1, settings: [tokens_max=26], roles: [{name: the model, label: M}]}
@@ -254,11 +254,11 @@ sandbox:
       - {if: "{glove.nearest} > 0", say: "“{glove.example}” is closest to “{glove.nearest}”"}
       - There is no vector to compare
     tell:
-      - {of: encoded, at: characters, if: "{split.bytes} > 0", say: "Each byte starts as one [token], and [byte-pair encoding] merges pairs within each word."}
+      - {of: encoded, at: characters, if: "{split.bytes} > 0", say: "Each byte starts as one [token]. [Byte-pair encoding] then merges pairs, starting with those that were most frequent in training."}
       - {of: encoded, at: merged, if: "{split.digit_cuts} > 0", say: "{vocabulary} cuts numbers into groups of up to three digits."}
       - {of: encoded, at: merged, if: "{split.split_characters} > 0", say: "{split.split_characters|character is|characters are} still split, because the [vocabulary] has no merge for the remaining bytes."}
       - {of: encoded, at: merged, if: "{split.split_characters} = 0 and {split.split_chunks} > 0", say: "“{split.costliest}” needs {split.costliest_tokens} [subwords], because only frequent strings get their own token."}
-      - {of: encoded, at: ids, if: "{split.bytes} > 0", say: "The model reads only the [token IDs]. A larger [vocabulary] usually needs fewer tokens, but more [embeddings]."}
+      - {of: encoded, at: ids, if: "{split.bytes} > 0", say: "The model reads only the [token IDs]. A larger [vocabulary] usually splits a text less, but needs more [embeddings]."}
       - {of: glove, at: table, if: "{glove.missing} >= 0", say: "These pretrained GloVe [embeddings] belong to whole words, not to GPT's tokens."}
       - {of: glove, at: example, if: "{glove.example} > 0", say: "Words that occur in similar contexts have a high [cosine similarity], even if they are opposites."}
       - {of: glove, at: example, if: "{glove.terms} > 0 and {glove.nearest} > 0", say: "The search skips your own words. The sum's [cosine similarity] is {glove.similarity} to “{glove.nearest}” and {glove.term_similarity} to your “{glove.nearest_term}”."}
@@ -286,7 +286,7 @@ sandbox:
   results:
     - {title: Tokens, say: "{encoded.count}", better: lower}
     - {title: Vocabulary size, say: "{loaded.pieces as count}"}
-    - {title: Nearest word, say: "{glove.nearest}"}
+    - {title: Nearest word, say: [{if: "{glove.example} > 0", say: "{glove.example}: {glove.nearest}"}, "{glove.nearest}"]}
   experiments:
     - {goal: GPT-2 learned mostly from English. Find a vocabulary that keeps “␣gracias” in one token., reached: "{whole} > 0", show_me: vocabulary=o200k}
     - {goal: Find a character that needs more than one token. Try a rare script or a rare emoji., reached: "{split.split_characters} > 0", show_me: "text='The king has a 🦩' vocabulary=o200k"}

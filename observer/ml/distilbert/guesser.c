@@ -93,6 +93,19 @@ static const float *attention_row(const struct guesser *g, size_t number, size_t
     return g->pass.layers[number / HEADS].attention[number % HEADS][query];
 }
 
+/* Without a blank, a pronoun is the word that depends most on its context. */
+static size_t default_query(const struct guesser *g)
+{
+    static const char *const pronouns[] = {"he", "she", "it", "they", "him", "her", "them", "his"};
+    if (g->sentence.blank)
+        return g->sentence.blank;
+    for (size_t t = 2; t < g->sentence.n; t++)
+        for (size_t i = 0; i < sizeof pronouns / sizeof *pronouns; i++)
+            if (strcmp(g->weights->tokens->text[g->sentence.ids[t]], pronouns[i]) == 0)
+                return t;
+    return 1;
+}
+
 static void emit_head(struct guesser *g, struct out *out)
 {
     const struct settings *s = g->settings;
@@ -119,7 +132,7 @@ static void emit_head(struct guesser *g, struct out *out)
         event.values = head_vectors(out, layer->values, n, s->head - 1);
         event.gathered = head_vectors(out, layer->gathered, n, s->head - 1);
     }
-    event.query = s->query ? s->query : g->sentence.blank ? (uint32_t)g->sentence.blank : 1;
+    event.query = s->query ? s->query : (uint32_t)default_query(g);
     event.n_all_heads = all * n;
     event.all_heads = event_alloc(out, all * n, sizeof *event.all_heads);
     for (size_t number = 0; number < all; number++)

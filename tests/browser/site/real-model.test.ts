@@ -27,10 +27,10 @@ const solutions: Record<string, Step[][]> = {
         ['5', '3'],
     ],
     'tokenization-embeddings': [
-        [['Text A', 'antidisestablishmentarianism']],
+        [['Text C', 'antidisestablishmentarianism']],
         [['Text C', 'vast']],
         [['Text C', 'A duck swam to the muddy bank.']],
-        [['Text C', 'The muddy bank of the river approved my loan.']],
+        [['Text C', 'The steep, muddy river bank approved my loan.']],
         ['Off', ['Text C', 'I got a loan from the bank.']],
     ],
 };

@@ -3,8 +3,8 @@
     import MoveButton from '../../../hand/MoveButton.svelte';
     import { fixed, indexes, percent, sum, type Reading } from '../../shared/real-model/model';
     import Strip from '../../shared/real-model/Strip.svelte';
-    import { chooseHead, HEAD_WIDTH, HEADS, label, LAYERS, mention, swappedPair, toggleSwap } from './reading';
-    import { weight, weightInHead, wordsByWeight } from './reading';
+    import { chooseHead, HEAD_WIDTH, label, mention, swappedPair, toggleSwap } from './reading';
+    import { strongestHead, weight, wordsByWeight } from './reading';
 
     let { reading, selected }: { reading: Reading; selected: number } = $props();
 
@@ -43,17 +43,13 @@
         const pair = swappedPair(prediction, part);
         return pair.includes(i) ? sum(pair) - i : i;
     };
-    const strongestHead = $derived(
-        indexes(LAYERS * HEADS).reduce((a, b) =>
-            weightInHead(reading, b, selected) > weightInHead(reading, a, selected) ? b : a,
-        ),
-    );
+    const strongest = $derived(strongestHead(reading, selected));
 </script>
 
 {#if head.head === 0}
     <p>An average has no arithmetic of its own, because each head has its own queries, keys and values.</p>
     <p>
-        <MoveButton move={chooseHead(Math.floor(strongestHead / HEADS) + 1, (strongestHead % HEADS) + 1)}
+        <MoveButton move={chooseHead(strongest.layer, strongest.head)}
             >Open the head that attends most to {mention(prediction, selected)}</MoveButton
         >
     </p>
@@ -62,7 +58,8 @@
         <div>
             <p>
                 <b>1.</b> Three learned matrices turn each token’s vector into a <b>query</b> (what it seeks), a
-                <b>key</b> (what it offers) and a <b>value</b> (what it passes on). Each has 64 numbers.
+                <b>key</b> (what it offers) and a <b>value</b> (what it passes on). Each has 64 numbers. Blue is positive,
+                and orange is negative.
             </p>
             <div class="vectors">
                 <span>query of {mention(prediction, head.query)}</span><Strip numbers={query} full={2.5} />
@@ -157,7 +154,7 @@
     }
     th,
     td {
-        padding: 0 4px;
+        padding: 1px 4px;
         font-weight: 400;
     }
     thead {
@@ -167,14 +164,10 @@
         text-align: left;
     }
     td:last-child {
-        position: relative;
         width: 42%;
     }
     i {
-        position: absolute;
-        inset: 2px 3px 2px auto;
-        padding: 0 3px;
-        background: var(--bg-2);
+        display: block;
         font: 400 12px/14px var(--cond);
     }
     .selected {

@@ -5,31 +5,24 @@
     import MoveButton from '../../../hand/MoveButton.svelte';
     import { usePlay } from '../../../hand/play.svelte';
     import { capitalized } from '../../../hand/state';
+    import Bar from '../../shared/real-model/Bar.svelte';
     import Install from '../../shared/real-model/Install.svelte';
     import { candidateText, indexes, lacksWeights, percent, quoted, WORDS_LIMIT } from '../../shared/real-model/model';
     import type { Model } from '../../shared/real-model/model';
+    import Panels from '../../shared/real-model/Panels.svelte';
     import TextField from '../../shared/real-model/TextField.svelte';
     import Arithmetic from './Arithmetic.svelte';
     import HeadGrid from './HeadGrid.svelte';
-    import {
-        headName,
-        lookFrom,
-        makeBlank,
-        mention,
-        toggleHidden,
-        toggleIfHidden,
-        type,
-        wordsByWeight,
-    } from './reading';
+    import { chooseHead, headName, lookFrom, makeBlank, mention, strongestHead } from './reading';
+    import { toggleHidden, toggleIfHidden, type, wordsByWeight } from './reading';
     import Sentence from './Sentence.svelte';
     import Window from './Window.svelte';
 
     let { s, puzzle }: BoardProps<Model> = $props();
 
     const GUESSES = 6;
-    const panels = ['Arithmetic', 'Heads', 'Window'] as const;
-    type Panel = (typeof panels)[number];
-    const panelOfPuzzle: Record<string, Panel> = {
+    const panels = ['Overview', 'Arithmetic', 'Heads', 'Window'];
+    const panelOfPuzzle: Record<string, string> = {
         values: 'Arithmetic',
         keys: 'Arithmetic',
         pronoun: 'Heads',
@@ -39,7 +32,7 @@
     const { play } = usePlay<Model>();
     const { reading, ifHidden, rejection } = $derived(s.stage);
     const text = $derived(reading?.prediction.text ?? '');
-    let panel = $derived<Panel | undefined>(panelOfPuzzle[puzzle]);
+    let panel = $derived(panelOfPuzzle[puzzle] ?? 'Overview');
     /* A new sentence or puzzle selects a word once. After that, only the learner changes the selection. */
     let selected = $derived.by(() => {
         void text;
@@ -64,7 +57,7 @@
                 ? reading?.prediction.tokens.findIndex((t) => t.text === 'john')
                 : position;
             selected = needed ?? (reading && wordsByWeight(reading)[0]) ?? selected;
-            panel = panelOfPuzzle[puzzle];
+            panel = panelOfPuzzle[puzzle] ?? panel;
         });
     });
 </script>
@@ -85,11 +78,21 @@
             <small>
                 {top && prediction.blank === head.tokens - 2
                     ? 'Add a period, or the model may guess one.'
-                    : 'Gray arcs go to punctuation and markers, which absorb spare attention.'}
+                    : prediction.tokens.some((token) => token.text.startsWith('##'))
+                      ? 'A token that starts with ## continues a word.'
+                      : 'Gray arcs go to punctuation and to the start and end markers.'}
             </small>
         {/if}
     </p>
     <Sentence {reading} {ifHidden} {selected} onselect={(position) => (selected = position)} />
+    {#if top && head.ifHidden}
+        <p class="rowlegend">
+            <small
+                ><b>If hidden:</b> Each word’s second number is the chance of {quoted(candidateText(top))} without that word.
+                Red words mattered most, even if their arcs are thin.</small
+            >
+        </p>
+    {/if}
     <div class="actions">
         {#if isInnerWord}
             <b>{mention(prediction, selected)}</b>
@@ -103,11 +106,8 @@
         {/if}
         {#if top && (head.ifHidden || puzzle !== 'hide' || play.progress.lesson)}
             <span class="ifhidden">
-                {#if head.ifHidden}
-                    <small>If hidden: the chance of {quoted(candidateText(top))} without each word</small>
-                {/if}
                 <MoveButton move={toggleIfHidden} class="quiet"
-                    >{head.ifHidden ? 'Turn off' : 'Show “If hidden”'}</MoveButton
+                    >{head.ifHidden ? 'Turn off “If hidden”' : 'Test which words matter'}</MoveButton
                 >
             </span>
         {/if}
@@ -116,24 +116,32 @@
         <section aria-label="Guesses">
             <h2>Top guesses</h2>
             {#each prediction.guesses.slice(0, GUESSES) as guess (guess.id)}
-                <p class="candidate">
-                    <span>{candidateText(guess)}</span><span><i style:width="{100 * guess.score}%"></i></span>
-                    <span>{percent(guess.score)}</span>
-                </p>
+                <Bar name={candidateText(guess)} share={guess.score} text={percent(guess.score)} />
             {:else}<p><small>This sentence has no blank.</small></p>{/each}
             <p><small>The model can be wrong or biased.</small></p>
         </section>
         <section aria-label="Look closer">
-            <div class="panels">
-                {#each panels as name (name)}
-                    <button type="button" aria-pressed={panel === name} onclick={() => (panel = name)}>{name}</button>
-                {/each}
-            </div>
+            <Panels names={panels} open={panel} onopen={(name) => (panel = name)} />
             {#if panel === 'Arithmetic'}<Arithmetic {reading} {selected} />
             {:else if panel === 'Heads'}
                 <HeadGrid {reading} {selected} knowsPronounHead={play.progress.done.includes('pronoun')} />
             {:else if panel === 'Window'}<Window {reading} />
-            {:else}<p><small>The later puzzles use these three panels, but you can open them now.</small></p>{/if}
+            {:else}
+                {@const focused = wordsByWeight(reading).map((to) => ({ to, ...strongestHead(reading, to) }))}
+                <p>
+                    The sentence passes through 6 layers. Each layer has 12 heads, and each head computes its own
+                    attention weights. These heads focus most strongly on one word:
+                </p>
+                {#each focused.sort((a, b) => b.share - a.share).slice(0, 4) as { to, layer, head: number, share } (to)}
+                    <p class="focused">
+                        <MoveButton
+                            move={chooseHead(layer, number)}
+                            pressed={head.layer === layer && head.head === number}
+                            >Layer {layer}, head {number}</MoveButton
+                        > gives {percent(share)} to {mention(prediction, to)}.
+                    </p>
+                {/each}
+            {/if}
         </section>
     </div>
 {:else}
@@ -171,49 +179,15 @@
     }
     .lower {
         display: grid;
-        grid-template-columns: 190px minmax(0, 1fr);
+        grid-template-columns: 200px minmax(0, 1fr);
         gap: 8px 24px;
     }
     .lower h2 {
         line-height: 36px;
     }
-    .candidate {
-        display: grid;
-        grid-template-columns: 76px 1fr 36px;
-        gap: 4px;
-        align-items: center;
-        height: 29px;
-        font: 400 17px var(--cond);
-    }
-    .candidate > :first-child {
-        overflow: hidden;
-        text-overflow: ellipsis;
-    }
-    .candidate > :last-child {
-        text-align: right;
-    }
-    .candidate i {
-        display: block;
-        min-width: 1px;
-        height: 14px;
-        background: var(--k-data);
-    }
-    .panels {
-        display: flex;
-        gap: 20px;
-        margin-bottom: 6px;
-    }
-    .panels button {
-        height: 32px;
-        padding: 0;
-        border: 0;
-        background: none;
-        cursor: pointer;
-        color: var(--ink-3);
-    }
-    .panels [aria-pressed='true'] {
-        box-shadow: 0 -2px 0 var(--brass) inset;
-        color: var(--ink);
+    .rowlegend,
+    .focused {
+        margin: 4px 0;
     }
     @container board (max-width: 600px) {
         .type,
@@ -228,11 +202,6 @@
             bottom: calc(var(--bar) + 76px);
             padding-top: 6px;
             background: var(--bg-1);
-        }
-    }
-    @media (max-width: 700px) {
-        .panels button {
-            height: 40px;
         }
     }
 </style>

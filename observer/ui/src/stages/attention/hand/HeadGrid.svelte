@@ -23,9 +23,9 @@
 </script>
 
 <p>
-    Each square shows what percentage of its attention <b>{mention(prediction, head.query)}</b> gives to
-    <b>{selected === head.query ? 'itself' : mention(prediction, selected)}</b> in one head. Click another word to change
-    that target. The guesses always use all 72 heads.
+    Each square is one head. Its number is the attention weight from <b>{mention(prediction, head.query)}</b> to
+    <b>{selected === head.query ? 'itself' : mention(prediction, selected)}</b>, in percent. Click another word to
+    change that target. The guesses always use all 72 heads.
 </p>
 <div class="headgrid">
     <div class="grid">

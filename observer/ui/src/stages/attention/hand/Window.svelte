@@ -38,8 +38,8 @@
             drawn as arcs above.
         </p>
         <p>
-            A head needs <b>{head.blocked.filter((blocked) => !blocked).length}</b> of the {head.tokens} × {head.tokens}
-            = {head.tokens ** 2} scores.
+            Full attention needs {head.tokens} × {head.tokens} = {head.tokens ** 2} scores per head.
+            {#if prediction.window}This window needs <b>{head.blocked.filter((blocked) => !blocked).length}</b>.{/if}
         </p>
         <p id="window-sizes">Neighbors that a token sees on each side:</p>
         <div role="group" aria-labelledby="window-sizes">

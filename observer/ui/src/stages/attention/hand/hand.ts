@@ -47,10 +47,13 @@ function describeChange(p: Prediction, before: Prediction): string {
 
 function describeAttention(reading: Reading): string {
     const { prediction, head } = reading;
-    const [strongest] = wordsByWeight(reading);
-    if (strongest === undefined) return 'The sentence has no other word to attend to.';
-    const share = percent(weight(reading, strongest));
-    return `${capitalized(headName(reading))}, the word that ${mention(prediction, head.query)} attends to most is ${mention(prediction, strongest)} (${share}).`;
+    const weights = prediction.tokens.map((_, i) => weight(reading, i));
+    const most = weights.indexOf(Math.max(...weights));
+    const [word = most] = wordsByWeight(reading);
+    const share = (i: number): string =>
+        `${percent(weight(reading, i))} to ${i === head.query ? 'itself' : mention(prediction, i)}`;
+    const shares = word !== most && weight(reading, word) >= 0.05 ? [most, word] : [most];
+    return `${capitalized(headName(reading))}, ${mention(prediction, head.query)} gives ${shares.map(share).join(' and ').replace('%', '% of its attention')}.`;
 }
 
 function describe(h: Happening, s: State, before: State): string | undefined {

@@ -22,7 +22,9 @@ function onSentence({ start, lesson, isSolved, missed, ...rest }: SentencePuzzle
         solved: ({ stage: { reading } }) => reading && isOriginal(reading) && isSolved(reading) && lesson,
         missed: ({ stage: { reading } }) =>
             reading &&
-            (isOriginal(reading) ? missed(reading) : 'This is a different sentence. Start over restores the puzzle.'),
+            (isOriginal(reading)
+                ? missed(reading)
+                : isSolved(reading) && 'This puzzle needs its original sentence. Press “Start over” to restore it.'),
     };
 }
 
@@ -44,7 +46,7 @@ export const puzzles: readonly Puzzle<Model>[] = [
         start: languages,
         goal: 'Hide one word so that “spanish” becomes the top guess.',
         hint: 'Click the word under the thickest gold arc, and then press Hide.',
-        lesson: 'The blank gathers information from the words that it attends to. Its attention weights always add up to 100%, so hiding one word leaves more for the others.',
+        lesson: 'The blank gathers information from the words that it attends to. No layer can read the hidden word, so the attention weights are shared among the other tokens. They always add up to 100%.',
         isSolved: ({ prediction: p }) =>
             clearGuess(p) === 'spanish' && p.hidden.length === 1 && !p.window && !isSwapped(p),
         missed: ({ prediction: p }) =>
@@ -60,7 +62,7 @@ export const puzzles: readonly Puzzle<Model>[] = [
         start: languages,
         goal: 'Make “spanish” the top guess without changing any of the arcs shown.',
         hint: 'The arcs depend only on the query and the keys. What else could “spain” and “france” swap?',
-        lesson: 'The attention weights are the same, but two of them now carry each other’s values. Keys decide where attention goes, and values decide what it brings back.',
+        lesson: 'The attention weights are the same, but the two words now pass on each other’s values. Keys decide where attention goes, and values decide what it brings back.',
         isSolved: ({ prediction: p }) =>
             clearGuess(p) === 'spanish' && !isMasked(p) && p.swappedKeys.length === 0 && isSwapped(p),
         missed: ({ prediction: p }) =>
@@ -109,7 +111,7 @@ export const puzzles: readonly Puzzle<Model>[] = [
     onSentence({
         name: 'window',
         start: { text: 'The key to the cabinets _ missing.', head: 0 },
-        goal: 'Make attention so cheap that the model prefers the wrong verb, “are”. Do not hide any words.',
+        goal: 'A sliding window saves work by limiting how far each token sees. Use one to make the model guess the wrong verb, “are”.',
         hint: 'Narrow the sliding window until the blank can see “cabinets” but not “key”.',
         lesson: 'The verb now agrees with “cabinets”, because the real subject is outside the sliding window. Full attention needs n × n scores for n tokens. A window needs fewer, but it weakens distant clues.',
         isSolved: ({ prediction: p }) =>

@@ -45,6 +45,14 @@ export const weight = ({ head }: Reading, to: number, from = head.query): number
 export const weightInHead = ({ head }: Reading, number: number, to: number): number =>
     head.allHeads[number * head.tokens + to] ?? 0;
 
+/** The head that gives `to` the most attention. */
+export function strongestHead(reading: Reading, to: number): { layer: number; head: number; share: number } {
+    const shares = indexes(LAYERS * HEADS).map((number) => weightInHead(reading, number, to));
+    const share = Math.max(...shares);
+    const number = shares.indexOf(share);
+    return { layer: Math.floor(number / HEADS) + 1, head: (number % HEADS) + 1, share };
+}
+
 /** The positions of the other words, ordered by how much attention they get. */
 export const wordsByWeight = (reading: Reading): number[] =>
     indexes(reading.head.tokens)
@@ -74,13 +82,7 @@ const change =
         return setLine({ ...(rejection ? shown : {}), ...choose(reading) });
     };
 
-/** A puzzle's head was chosen for its sentence. The average of all heads says more about an unrelated sentence. */
-export const type = (text: string): Move =>
-    change(({ prediction }) => {
-        const words = text.toLowerCase().match(/\p{L}+/gu) ?? [];
-        const kept = words.filter((word) => prediction.tokens.some((token) => token.text === word));
-        return { text, ...noPositions, if_hidden: true, ...(kept.length > words.length / 2 ? {} : { head: 0 }) };
-    });
+export const type = (text: string): Move => change(() => ({ text, ...noPositions, if_hidden: true }));
 
 export const toggleHidden = (position: number): Move =>
     change(({ prediction: { hidden, tokens } }) => {

@@ -20,7 +20,7 @@
     svg {
         display: block;
         width: 100%;
-        height: 13px;
+        height: 18px;
         outline: 1px solid var(--line);
         shape-rendering: crispEdges;
     }

@@ -2,48 +2,80 @@
 <script lang="ts">
     import type { BoardProps } from '../../../hand/hand';
     import MoveButton from '../../../hand/MoveButton.svelte';
+    import { usePlay } from '../../../hand/play.svelte';
     import { capitalized } from '../../../hand/state';
+    import Bar from '../../shared/real-model/Bar.svelte';
     import Install from '../../shared/real-model/Install.svelte';
     import { lacksWeights, quoted, WORDS_LIMIT, type Model } from '../../shared/real-model/model';
-    import { followed, setAttention } from './comparison';
+    import Panels from '../../shared/real-model/Panels.svelte';
+    import { followed, HUES, setAttention, similarityText } from './comparison';
     import Journey from './Journey.svelte';
     import Similarities from './Similarities.svelte';
 
-    let { s }: BoardProps<Model> = $props();
+    let { s, puzzle }: BoardProps<Model> = $props();
 
     const { comparison, rejection } = $derived(s.stage);
+    const { play } = usePlay<Model>();
+    const needed = $derived(puzzle === 'split' ? 'Tokens' : puzzle === 'row' ? 'Similarity' : 'Context');
+    /* A new puzzle or a move of Show me reopens the panel that the puzzle needs. */
+    let panel = $derived.by<string>(() => {
+        void [puzzle, play.pointed];
+        return needed;
+    });
+    const word = (index: number): string => quoted(followed(comparison?.texts[index])?.text ?? '');
 </script>
 
 {#if lacksWeights(s)}
     <Install />
 {:else if comparison}
+    <Panels names={['Tokens', 'Similarity', 'Context']} open={panel} onopen={(name) => (panel = name)} />
     <p class="instruction" role="status">
         {#if rejection}<span class="problem">{capitalized(rejection)}.</span>
         {:else}
-            <b>1. Type any text of up to {WORDS_LIMIT} tokens, and click a token to follow it.</b>
+            <b>Type any text of up to {WORDS_LIMIT} tokens, and click a token to follow it.</b>
             <small>A strip shows 32 of a vector’s 768 numbers. Blue is positive.</small>
         {/if}
     </p>
     <div class="journeys">
-        {#each comparison.texts as text, index (index)}<Journey {text} {index} isolated={comparison.isolated} />{/each}
+        {#each comparison.texts as text, index (index)}
+            {#if panel !== 'Tokens' || index === 2}<Journey
+                    {text}
+                    {index}
+                    {panel}
+                    isolated={comparison.isolated}
+                />{/if}
+        {/each}
     </div>
-    <section aria-label="Similarities">
-        <div class="words">
-            <h2>How similar is {quoted(followed(comparison.texts[2])?.text ?? '')} in C?</h2>
-            <p>
-                <small>
-                    Identical vectors score 1.00. The baseline is its average similarity to the words in
-                    {quoted(comparison.unrelated)}. The model can be wrong or biased.
-                </small>
-            </p>
-            <p role="group" aria-label="Attention">
-                Attention
-                <MoveButton move={setAttention(true)} pressed={!comparison.isolated}>On</MoveButton>
-                <MoveButton move={setAttention(false)} pressed={comparison.isolated}>Off</MoveButton>
-            </p>
-        </div>
-        <Similarities {comparison} />
-    </section>
+    {#if panel !== 'Tokens'}
+        <section aria-label="Similarities">
+            <div class="words">
+                <h2>Is {word(2)} in C closer to A or to B?</h2>
+                <small
+                    >Identical vectors have a cosine similarity of 1. Even unrelated words score above 0, so compare
+                    with the gray {panel === 'Context' ? 'line' : 'bar'}.</small
+                >
+                {#if panel === 'Context'}
+                    <small>The layers use attention to read the other words.</small>
+                    <p role="group" aria-label="Attention">
+                        Attention
+                        <MoveButton move={setAttention(true)} pressed={!comparison.isolated}>On</MoveButton>
+                        <MoveButton move={setAttention(false)} pressed={comparison.isolated}>Off</MoveButton>
+                    </p>
+                {/if}
+            </div>
+            {#if panel === 'Context'}<Similarities {comparison} />
+            {:else}
+                <div>
+                    {#each [comparison.cToA, comparison.cToB, comparison.baseline] as [share = 0], i (i)}
+                        <div style:--hue={i < 2 ? HUES[i] : 'var(--edge)'}>
+                            <Bar name={i < 2 ? word(i) : 'unrelated'} {share} text={similarityText(share)} />
+                        </div>
+                    {/each}
+                    <small>The gray bar is the average for the words in {quoted(comparison.unrelated)}.</small>
+                </div>
+            {/if}
+        </section>
+    {/if}
 {:else}
     <p role="status">{rejection ? `${capitalized(rejection)}.` : 'The model is reading the texts…'}</p>
 {/if}
@@ -62,8 +94,8 @@
     }
     section {
         display: grid;
-        grid-template-columns: 220px minmax(0, 1fr);
-        gap: 8px 12px;
+        grid-template-columns: 260px minmax(0, 1fr);
+        gap: 8px 20px;
         margin-top: 10px;
         padding-top: 8px;
         border-top: 1px solid var(--line);

@@ -2,12 +2,15 @@
 <script lang="ts">
     import MoveButton from '../../../hand/MoveButton.svelte';
     import type { Embedding } from '../../../wire/gen/distilbert_pb';
-    import { candidateText, fixed } from '../../shared/real-model/model';
+    import Bar from '../../shared/real-model/Bar.svelte';
+    import { candidateText, fixed, quoted, UNKNOWN_TOKEN } from '../../shared/real-model/model';
     import Strip from '../../shared/real-model/Strip.svelte';
     import TextField from '../../shared/real-model/TextField.svelte';
     import { follow, followed, HUES, NAMES, type } from './comparison';
+    import Splitting from './Splitting.svelte';
 
-    let { text, index, isolated }: { text: Embedding; index: number; isolated: boolean } = $props();
+    let { text, index, isolated, panel }: { text: Embedding; index: number; isolated: boolean; panel: string } =
+        $props();
 
     const own = $derived(followed(text));
     const ROW_SCALE = 0.1; // Rows and positions have much smaller numbers than the layers' outputs.
@@ -15,17 +18,23 @@
 
 {#snippet vector(name: string, numbers: readonly number[], full: number, isResult: boolean)}
     <p class="vector" class:result={isResult}>
-        <span>{name}</span><Strip {numbers} {full} /><code>{fixed(numbers[0] ?? 0, 3)}…</code>
+        <span>{name}</span><Strip {numbers} {full} />
+        {#if panel === 'Tokens'}<code
+                >[{numbers
+                    .slice(0, 3)
+                    .map((x) => fixed(x, 3))
+                    .join(', ')}, …]</code
+            >{/if}
     </p>
 {/snippet}
 
-<section style:--hue={HUES[index]} aria-label="Text {NAMES[index]}">
+<section class:sole-text={panel === 'Tokens'} style:--hue={HUES[index]} aria-label="Text {NAMES[index]}">
     <div class="text">
-        <b>{NAMES[index]}</b>
+        <b>{panel === 'Tokens' ? 'Text' : NAMES[index]}</b>
         <TextField label="Text {NAMES[index]}" text={text.text} move={(typed) => type(index, typed)} />
     </div>
     <div>
-        <h3>2. Lowercase tokens and their IDs</h3>
+        {#if panel === 'Tokens'}<h3>The text is lowercased and split into tokens, and each token has an ID.</h3>{/if}
         <div class="tokens">
             {#each text.tokens.slice(1, -1) as token, i (i)}
                 <MoveButton move={follow(index, i + 1)} pressed={text.followed === i + 1}
@@ -35,35 +44,48 @@
         </div>
     </div>
     <div>
-        <h3>3. The ID selects a row of the table</h3>
-        {#each text.rows as { token, numbers } (token?.id)}
-            {@const isOwn = token?.id === own?.id}
+        {#if panel === 'Context'}
+            <h3>The position is added to the embedding.</h3>
             {@render vector(
-                `${token?.id} ${isOwn ? own?.text : token && candidateText(token)}`,
-                numbers,
+                `row ${own?.id}`,
+                text.rows.find(({ token }) => token?.id === own?.id)?.numbers ?? [],
                 ROW_SCALE,
-                isOwn,
+                true,
             )}
-        {/each}
-        <p class="near">
-            Nearest: {text.neighbors.map((near) => `${candidateText(near)}\u00a0${fixed(near.score)}`).join(', ')}
-        </p>
-    </div>
-    <div>
-        <h3>4. The position adds word order</h3>
-        {@render vector(`+ position ${text.followed}`, text.position, ROW_SCALE, false)}
-        {@render vector('= input', text.input, ROW_SCALE, true)}
-    </div>
-    <div>
-        <h3>5. {isolated ? 'The layers see no other word' : 'Six layers mix in the other words'}</h3>
-        {@render vector('after layer 6', text.output, 0.7, true)}
+            {@render vector(`+ position ${text.followed}`, text.position, ROW_SCALE, false)}
+            {@render vector('= input', text.input, ROW_SCALE, false)}
+            <h3>{isolated ? 'The layers see no other word.' : 'Six layers mix in the other words.'}</h3>
+            {@render vector('final vector', text.output, 0.7, true)}
+        {:else}
+            {#if panel === 'Tokens' && own?.id !== UNKNOWN_TOKEN}
+                <h3>
+                    The tokenizer repeatedly takes the longest match in its vocabulary. Inside a word, only ## tokens
+                    can match.
+                </h3>
+                <Splitting {text} />
+            {/if}
+            <h3>The ID selects a row of the embedding table.</h3>
+            {#each text.rows as { token, numbers } (token?.id)}
+                {@const isOwn = token?.id === own?.id}
+                {@const name = isOwn ? own?.text : token && candidateText(token)}
+                {@render vector(`${token?.id}: ${name}`, numbers, ROW_SCALE, isOwn)}
+            {/each}
+            <h3>Words most similar to {quoted(own?.text ?? '')}</h3>
+            <div class="near">
+                {#each text.neighbors as near (near.id)}<Bar
+                        name={candidateText(near)}
+                        share={near.score}
+                        text={fixed(near.score)}
+                    />{/each}
+            </div>
+        {/if}
     </div>
 </section>
 
 <style>
     section {
         display: grid;
-        grid-row: span 5;
+        grid-row: span 3;
         grid-template: subgrid / minmax(0, 1fr);
         --field-font: 400 16px var(--cond);
     }
@@ -75,7 +97,8 @@
     }
     h3 {
         color: var(--ink-2);
-        font: 500 13px/20px var(--sans);
+        margin: 8px 0 3px;
+        font: 500 14px/20px var(--sans);
     }
     .tokens {
         display: flex;
@@ -100,14 +123,14 @@
     }
     .vector {
         display: grid;
-        grid-template-columns: 92px minmax(0, 1fr) 48px;
+        grid-template-columns: 104px minmax(0, 1fr);
         gap: 4px;
         align-items: center;
-        padding: 0 3px;
+        padding: 2px 3px;
         border: 1px solid transparent;
         border-radius: 3px;
         color: var(--ink-3);
-        font: 400 13px/17px var(--cond);
+        font: 400 15px/18px var(--cond);
         white-space: nowrap;
     }
     .vector span {
@@ -115,15 +138,35 @@
         text-overflow: ellipsis;
     }
     .vector code {
-        text-align: right;
+        display: none;
     }
     .result {
         border-color: var(--hue);
         color: var(--ink);
     }
-    .near {
-        color: var(--ink-2);
-        font: 400 13px/1.25 var(--cond);
+    .sole-text {
+        grid-column: 1 / -1;
+    }
+    @container board (min-width: 701px) {
+        .sole-text {
+            --field-font: 400 20px var(--serif);
+        }
+        section.sole-text .tokens > :global(button.b.b) {
+            height: 50px;
+            padding: 0 10px;
+            font-size: 21px;
+        }
+        .sole-text .vector {
+            grid-template-columns: 150px minmax(0, 1fr) 240px;
+        }
+        .sole-text code {
+            display: block;
+            font-size: 14px;
+        }
+        .near {
+            columns: 300px;
+            column-gap: 30px;
+        }
     }
     @media (max-width: 700px) {
         section .tokens > :global(button.b.b) {

@@ -5,6 +5,7 @@ import { fixed, setLine, wordAt, type Settings, type State } from '../../shared/
 export const NAMES = ['A', 'B', 'C'];
 export const HUES = ['var(--k-data)', 'var(--k-control)', 'var(--brass)'];
 export const STAGES = ['table row', '+ position', 'layer 1', 'layer 2', 'layer 3', 'layer 4', 'layer 5', 'layer 6'];
+export const MARGIN = 0.05; // Similarities that differ by less count as a tie.
 
 export const followed = (text?: Embedding): Token | undefined => text?.tokens[text.followed];
 export const last = (similarities: readonly number[]): number => similarities.at(-1) ?? 0;

@@ -10,7 +10,7 @@ import {
     UNKNOWN_TOKEN,
 } from '../../shared/real-model/model';
 import type { Model, State } from '../../shared/real-model/model';
-import { followed, followsOneToken, last, longestWord, NAMES, similarityText } from './comparison';
+import { followed, followsOneToken, isIdentical, last, longestWord, MARGIN, NAMES, similarityText } from './comparison';
 import { puzzles } from './puzzles';
 
 const SHOWN_LETTERS = 28;
@@ -26,16 +26,23 @@ function describeTokens(c: Comparison, index: number): string {
     const unknown = text.tokens.findIndex(({ id }) => id === UNKNOWN_TOKEN);
     const { position, pieces } = longestWord(text);
     if (unknown >= 0)
-        return `The vocabulary has no tokens that spell ${word(unknown)}, and it cannot fall back on bytes, so that becomes [UNK].`;
+        return `This vocabulary cannot spell ${word(unknown)}, so the model gets the unknown token, [UNK].`;
     return pieces > 1 ? `${word(position)} becomes ${pieces} tokens, and ## marks a token that continues a word.` : '';
 }
 
-function describeVectors(c: Comparison): string {
-    const [a, b, own] = c.texts.map((text) => quoted(followed(text)?.text ?? ''));
-    if (followsOneToken(c))
-        return `${own} starts as row ${followed(c.texts[2])?.id} in every text. In C, it ends with a similarity of ${similarityText(last(c.cToA))} to A and ${similarityText(last(c.cToB))} to B.`;
-    const [toA = 0, toB = 0] = [c.cToA[0], c.cToB[0]];
-    return `The table row for ${own} in C has a similarity of ${similarityText(toA)} to ${a} in ${NAMES[0]} and ${similarityText(toB)} to ${b} in ${NAMES[1]}.`;
+function describeVectors(c: Comparison, index = 2): string {
+    const token = followed(c.texts[index]);
+    const word = quoted(token?.text ?? '');
+    if (!followsOneToken(c)) return `The embedding of ${word} is row ${token?.id} of the table.`;
+    const twin = [c.cToA, c.cToB].map(last).findIndex(isIdentical);
+    if (twin >= 0) return `The final vector of ${word} is identical in ${NAMES[twin]} and C.`;
+    const lead = last(c.cToA) - last(c.cToB);
+    const [a, b] = [`A (${similarityText(last(c.cToA))})`, `B (${similarityText(last(c.cToB))})`];
+    const verdict =
+        Math.abs(lead) < MARGIN
+            ? `about as close to ${a} as to ${b}`
+            : `closer to ${lead > 0 ? a : b} than to ${lead > 0 ? b : a}`;
+    return `In ${quoted(c.texts[2]?.text.replace(/\.$/, '') ?? '')}, the final vector of ${word} is ${verdict}.`;
 }
 
 function describe(h: Happening, s: State, before: State): string | undefined {
@@ -44,8 +51,12 @@ function describe(h: Happening, s: State, before: State): string | undefined {
     if (h.type !== 'distilbert.Comparison' || !now) return undefined;
     if (was && now.isolated !== was.isolated)
         return `Each token now sees ${now.isolated ? 'only itself' : 'its whole text'}. ${describeVectors(now)}`;
-    const typed = now.texts.findIndex(({ text }, i) => was && text !== was.texts[i]?.text);
-    return `${describeTokens(now, typed)} ${describeVectors(now)}`.trim();
+    const typed = now.texts.findLastIndex(({ text }, i) => text !== was?.texts[i]?.text);
+    const clicked = now.texts.findLastIndex((text, i) => text.followed !== was?.texts[i]?.followed);
+    return `${describeTokens(now, typed)} ${describeVectors(
+        now,
+        [typed, clicked].find((i) => i >= 0),
+    )}`.trim();
 }
 
 export default { reducer: modelReducer, puzzles, describe, settled: isAnswered } satisfies Hand<Model>;

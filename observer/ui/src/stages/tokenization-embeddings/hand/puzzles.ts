@@ -1,7 +1,7 @@
 import type { Puzzle } from '../../../hand/hand';
 import type { Comparison } from '../../../wire/gen/distilbert_pb';
 import { fixed, quoted, setLine, type Model } from '../../shared/real-model/model';
-import { followed, isIdentical, last, longestWord, setAttention, textSettings, type } from './comparison';
+import { followed, isIdentical, last, longestWord, MARGIN, setAttention, textSettings, type } from './comparison';
 
 interface TextPuzzle extends Pick<Puzzle<Model>, 'name' | 'goal' | 'hint' | 'solution'> {
     texts: readonly string[];
@@ -21,13 +21,12 @@ function onTexts({ texts, lesson, lack, ...rest }: TextPuzzle): Puzzle<Model> {
 
 const banks = ['We fished from the river bank.', 'She put her money in the bank.'];
 const loan = 'The bank approved my loan.';
-const MARGIN = 0.05;
 const RELATED = 0.7; // The two different senses in A and B are about this similar.
 const wordsOfC = ({ texts }: Comparison): string[] => texts[2]?.tokens.map(({ text }) => text) ?? [];
 
 function bankLack(c: Comparison): string {
     if (banks.some((text, i) => c.texts[i]?.text !== text))
-        return 'Texts A and B have changed. Start over restores them.';
+        return 'Texts A and B have changed. Press “Start over” to restore them.';
     if (!wordsOfC(c).includes('bank')) return 'Text C needs the word “bank”.';
     return c.texts.every((text) => followed(text)?.text === 'bank') ? '' : 'Click “bank” to follow it in every text.';
 }
@@ -44,7 +43,7 @@ function riverbankLack(c: Comparison): string {
 
 function identityLack(c: Comparison): string {
     const [a, b, own] = c.texts.map(({ tokens }) => tokens.map(({ id }) => id).join());
-    if (own === a || own === b) return 'Text C must differ from the other two.';
+    if (own === a || own === b) return 'After lowercasing, C has the same tokens as A or B. Use different words.';
     if (isIdentical(last(c.cToA)) || isIdentical(last(c.cToB))) return '';
     return c.isolated
         ? 'In C, “bank” has a different position than in A and in B.'
@@ -54,10 +53,10 @@ function identityLack(c: Comparison): string {
 export const puzzles: readonly Puzzle<Model>[] = [
     onTexts({
         name: 'split',
-        texts: [...banks, loan],
+        texts: ['ice', 'piano', 'The king went snowboarding in Norway.'],
         goal: 'A common word is one token. Type a word that splits into four or more tokens.',
         hint: 'Try a rare word, a product name or a misspelling.',
-        lesson: 'The vocabulary has only 30,522 tokens, so the tokenizer builds a rare word from subwords. It always takes the longest one that it knows. The model receives only the token IDs.',
+        lesson: 'The vocabulary has only 30,522 tokens, so the tokenizer builds a rare word from subwords. The model receives only the token IDs.',
         lack({ texts }) {
             const most = Math.max(...texts.map((text) => longestWord(text).pieces));
             return most >= 4 ? '' : most > 1 ? `Your best word has ${most} tokens.` : 'Every word is a single token.';
@@ -67,15 +66,14 @@ export const puzzles: readonly Puzzle<Model>[] = [
     onTexts({
         name: 'row',
         texts: ['huge', 'wants', 'hug'],
-        goal: 'Type a word in C whose table row has a similarity of at least 0.60 to “huge”. Its four nearest words do not count.',
+        goal: 'Replace “hug” with a word whose similarity to “huge” is at least 0.60. Do not use the four words listed under A.',
         hint: 'Ignore the spelling, and think of a word that could replace “huge” in a sentence.',
         lesson: 'A token ID is only a row number. The meaning is in the row, which is called an embedding. Training gives similar rows to words that are used alike, even to opposites.',
         lack({ texts: [a, , c], cToA: [similarity = 0] }) {
             const word = followed(c)?.text ?? '';
             if (followed(a)?.text !== 'huge') return 'Text A must follow “huge”.';
             if (word === 'huge') return 'Text C needs a different word.';
-            if (a?.neighbors.some(({ text }) => text === word))
-                return `${quoted(word)} is one of the four nearest words.`;
+            if (a?.neighbors.some(({ text }) => text === word)) return `${quoted(word)} is listed under A.`;
             return similarity >= 0.595 ? '' : `The row for ${quoted(word)} has a similarity of ${fixed(similarity)}.`;
         },
         solution: [type(2, 'vast')],
@@ -83,7 +81,7 @@ export const puzzles: readonly Puzzle<Model>[] = [
     onTexts({
         name: 'context',
         texts: [...banks, loan],
-        goal: 'Rewrite text C so that the model puts its “bank” clearly closer to A than to B. Do not use “river” or “fished”.',
+        goal: 'Every “bank” starts as the same vector. Rewrite C so that its “bank” ends up clearly closer to the riverbank in A. Do not use “river” or “fished”.',
         hint: 'Describe something that happens at the edge of the water.',
         lesson: 'The table has only one row for “bank”. Each layer mixes in the surrounding words, so the final vector reflects this sentence. That vector is a contextual embedding.',
         lack: (c) =>
@@ -96,21 +94,21 @@ export const puzzles: readonly Puzzle<Model>[] = [
     onTexts({
         name: 'fool',
         texts: [...banks, loan],
-        goal: 'Try to fool the model. Keep “approved my loan” in text C, but make it put that “bank” clearly closer to the riverbank in A.',
-        hint: 'Surround the word “bank” with words that describe a riverbank.',
-        lesson: 'A person knows that a riverbank cannot approve a loan. The model only mixes in the surrounding words, so a few misleading ones can outweigh the meaning.',
+        goal: 'Give the model conflicting clues. Keep “bank approved my loan” in C, and add words that pull “bank” clearly closer to A.',
+        hint: 'Put several words that describe a riverbank in front of “bank”.',
+        lesson: 'Your words outweighed “approved my loan”. The model blends clues from the whole text, so enough clues for one meaning can override the other.',
         lack: (c) =>
             bankLack(c) ||
-            (wordsOfC(c).join(' ').includes('approved my loan')
+            (wordsOfC(c).slice(c.texts[2]?.followed).join(' ').startsWith('bank approved my loan')
                 ? riverbankLack(c)
-                : 'Text C needs “approved my loan”.'),
-        solution: [type(2, 'The muddy bank of the river approved my loan.')],
+                : 'The selected “bank” must come right before “approved my loan”.'),
+        solution: [type(2, 'The steep, muddy river bank approved my loan.')],
     }),
     onTexts({
         name: 'identical',
         texts: [...banks, loan],
-        goal: 'Make “bank” end as exactly the same vector in C as in A or B, although the texts differ.',
-        hint: 'Two things make the vectors differ. Turn attention off, and then compare the positions in step 4.',
+        goal: 'Give “bank” in C exactly the same final vector as in A or B, without copying either text.',
+        hint: 'Two things make the vectors differ. Turn attention off, and then compare the positions of “bank”.',
         lesson: 'A final vector depends on the token, its position and its context. Only attention supplies the context, so without it the model cannot tell the two kinds of bank apart.',
         lack: (c) => bankLack(c) || identityLack(c),
         solution: [setAttention(false), type(2, 'I got a loan from the bank.')],
