@@ -39,10 +39,22 @@ it('says when the steps are too short', async () => {
         setRate(30),
         train(1),
         reset,
-        setRate(0.03),
+        setRate(0.3),
         train(100),
     ]);
     expect(nearMiss).toContain('longer steps');
+});
+
+it('accepts an edit of one hidden weight, but not of two weights', async () => {
+    const [fix, extra] = [edit(firstWeight, 1), edit(outputBias, 0.1)];
+    expect((await tryPuzzle(lab, hand, 'edit', [pick(3), fix])).lesson).not.toBe('');
+    expect((await tryPuzzle(lab, hand, 'edit', [pick(3), extra, fix])).nearMiss).toContain('2 weights');
+});
+
+it('says why a linear network cannot overfit', async () => {
+    const { nearMiss, story } = await tryPuzzle(lab, hand, 'overfit', ['set n1 activation=linear', train(100)]);
+    expect(nearMiss).toContain('still');
+    expect(story).toContain('straight boundary');
 });
 
 it('shows gradients that match finite differences after an edit', async () => {

@@ -1,5 +1,6 @@
 <!-- The network and one weight's chain rule, beside the decision boundary and the losses. -->
 <script lang="ts">
+    import { untrack } from 'svelte';
     import type { BoardProps } from '../../../hand/hand';
     import MoveButton from '../../../hand/MoveButton.svelte';
     import { usePlay } from '../../../hand/play.svelte';
@@ -8,8 +9,10 @@
     import { Activation, Data } from '../../../wire/gen/backpropagation_pb';
     import ChainRule from './ChainRule.svelte';
     import { drawData, drawLosses } from './figures';
-    import type { Workbench } from './history';
+    import type { State, Workbench } from './history';
     import {
+        explainedNeuron,
+        isTraining,
         netOf,
         nextMistake,
         nextPoint,
@@ -24,7 +27,24 @@
     } from './moves';
     import Neurons from './Neurons.svelte';
 
-    let { s }: BoardProps<Workbench> = $props();
+    let { s: latest }: BoardProps<Workbench> = $props();
+
+    /* Updates can arrive faster than they can be drawn, so training is sampled once per frame. */
+    let sampled = $state.raw<State>();
+    const training = $derived(isTraining(latest));
+    const s = $derived(sampled ?? latest);
+    $effect(() => {
+        if (!training) return;
+        let request = 0;
+        untrack(function sample() {
+            sampled = latest;
+            request = requestAnimationFrame(sample);
+        });
+        return () => {
+            cancelAnimationFrame(request);
+            sampled = undefined;
+        };
+    });
 
     const dataSets = [
         ['Moons', Data.MOONS, 'set n1 data=moons noise=0.3'],
@@ -41,6 +61,7 @@
     const { play } = usePlay();
     let width = $state(0);
     const net = $derived(netOf(s));
+    const explained = $derived(net && explainedNeuron(net, s.stage));
     const wait = $derived(whyWait(s));
     const settings = $derived([
         { name: 'Data', choices: dataSets, current: net?.data },
@@ -89,8 +110,8 @@
             <MoveButton move={updateOnPoint} why={whyNoPoint(s)}>Update on this point</MoveButton>
         </div>
         <section class="open-weight" aria-label="Chain rule">
-            {#if net?.push && s.stage.picked}
-                <ChainRule {s} {net} weight={net.push} />
+            {#if net && explained}
+                <ChainRule {s} {net} weight={explained} />
             {:else}
                 <small>
                     {s.stage.picked ? 'Click' : 'Pick a point, and then click'} a neuron or a line to open a weight’s chain
@@ -154,7 +175,7 @@
         flex: none;
     }
     .open-weight {
-        min-height: 112px;
+        min-height: 140px;
         padding-top: 6px;
         border-top: 1px solid var(--line);
     }

@@ -1,4 +1,4 @@
-<!-- The open weight: the factors of its gradient for the picked point, and the buttons that edit it. -->
+<!-- A neuron's error signal for the picked point, the gradient of its open weight, and the buttons that edit it. -->
 <script lang="ts">
     import MoveButton from '../../../hand/MoveButton.svelte';
     import type { Net } from '../backpropagation';
@@ -15,40 +15,52 @@
     const output = $derived(net.values[layer]?.[to]);
     const gradient = $derived(layer >= s.stage.reached ? s.stage.gradients[index] : undefined);
     const shown = (value: number | undefined): string => (value === undefined ? '?' : short(value));
-    const term = (next: number): string =>
-        `${shown(net.weights[weightIndex(net.sizes, { layer: layer + 1, to: next, from: to })])} × ${shown(net.blame[layer + 1]?.[next])}`;
-    const terms = $derived([...Array(net.sizes[layer + 1] ?? 0).keys()].map(term));
+    const terms = $derived(
+        [...Array(net.sizes[layer + 1] ?? 0).keys()].map((next) => [
+            net.weights[weightIndex(net.sizes, { layer: layer + 1, to: next, from: to })],
+            net.blame[layer + 1]?.[next],
+        ]),
+    );
+    const incoming = $derived(
+        signal === undefined ? signal : terms.reduce((sum, [w = 0, next = 0]) => sum + w * next, 0),
+    );
+    const name = (input: number): string => (input < 0 ? 'bias' : `w${input + 1}`);
     const signed = (amount: number): string => `${amount < 0 ? '−' : '+'}${Math.abs(amount)}`;
 </script>
 
 <div class="weight-row">
     <span class="seg">
         {#each inputs as input (input)}
-            <MoveButton move={open({ layer, to, from: input })} why={whyNoPoint(s)} pressed={input === from}
-                >{input < 0 ? 'bias' : `w${input + 1}`}</MoveButton
+            <MoveButton move={open({ layer, to, from: input })} why={whyNoPoint(s)} pressed={input === net.push?.from}
+                >{name(input)}</MoveButton
             >
         {/each}
     </span>
-    <b>= {shown(net.weights[index])}</b>
-    <span class="seg">
-        {#each [-1, -0.1, 0.1, 1] as amount (amount)}
-            <MoveButton move={edit(weight, amount)} why={whyNoPoint(s)}>{signed(amount)}</MoveButton>
-        {/each}
-    </span>
+    {#if net.push}
+        <b>{name(from)} = {shown(net.weights[index])}</b>
+        <span class="seg">
+            {#each [-1, -0.1, 0.1, 1] as amount (amount)}
+                <MoveButton move={edit(weight, amount)} why={whyNoPoint(s)}>{signed(amount)}</MoveButton>
+            {/each}
+        </span>
+    {:else}<small>Open a weight of the blue neuron, or click any line.</small>{/if}
 </div>
 <p>
     {#if terms.length === 0}
-        δ = prediction <b>{shown(output)}</b> − label <b>{net.label}</b>
+        <span>δ = prediction − label</span><b>{shown(output)} − {net.label} = <i>{shown(signal)}</i></b>
     {:else}
-        δ = sum of next weight × next δ <b>({terms.join(' + ')})</b> × activation slope
-        <b>{shown(output === undefined ? output : steepness(net.activation, output))}</b>
+        <span>incoming = Σ weight × next δ</span>
+        <b>{terms.map((factors) => `(${factors.map(shown).join(' × ')})`).join(' + ')} = {shown(incoming)}</b>
+        <span>δ = incoming × activation’s slope</span>
+        <b
+            >{shown(incoming)} × {shown(output === undefined ? output : steepness(net.activation, output))} =
+            <i>{shown(signal)}</i></b
+        >
     {/if}
-    = <b class="found">{shown(signal)}</b>
-</p>
-<p>
-    gradient = δ <b>{shown(signal)}</b> × input <b>{shown(from < 0 ? 1 : net.values[layer - 1]?.[from])}</b> =
-    <b class="found">{shown(gradient)}</b>
-    {#if gradient === undefined}<small>The backward pass has not reached this weight yet.</small>{/if}
+    <span>gradient of {name(from)} = δ × input</span>
+    {#if gradient === undefined}<span>Press “Back one layer” to continue.</span>
+    {:else}<b>{shown(signal)} × {shown(from < 0 ? 1 : net.values[layer - 1]?.[from])} = <i>{shown(gradient)}</i></b
+        >{/if}
 </p>
 
 <style>
@@ -62,7 +74,10 @@
         padding: 0 8px;
     }
     p {
-        margin: 4px 0 0;
+        display: grid;
+        grid-template-columns: fit-content(45%) 1fr;
+        gap: 2px 14px;
+        margin: 6px 0 0;
         color: var(--ink-2);
         font-size: 14px;
     }
@@ -70,7 +85,8 @@
         color: var(--ink);
         font-variant-numeric: tabular-nums;
     }
-    .found {
+    i {
+        font-style: normal;
         color: var(--brass);
     }
 </style>

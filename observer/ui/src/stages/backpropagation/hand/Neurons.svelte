@@ -16,7 +16,10 @@
     const { play } = usePlay();
     let width = $state(0);
     let height = $state(0);
-    const hidden = $derived(net.sizes.slice(1, -1));
+    /* Training changes only the weights, so the click targets depend on the sizes alone. */
+    const sizes = $derived(net.sizes);
+    const area = $derived({ width, height });
+    const hidden = $derived(sizes.slice(1, -1));
     const sketch = $derived.by(() => {
         const drawn = new Sketch(width, height, new Set());
         if (width > 0) drawNeurons(drawn, net, s.stage);
@@ -43,7 +46,7 @@
             label="Add a layer">+</MoveButton
         >
     </span>
-    <small>Layers</small>
+    <small>Depth</small>
     {#each hidden as size, i (i)}
         <span class="seg">
             <MoveButton
@@ -67,14 +70,14 @@
     <div aria-hidden="true"><Drawing {sketch} beads={[]} term="" onbead={() => undefined} /></div>
     <!-- The keyboard reaches the same weights through the neurons' buttons. -->
     <svg {width} {height} aria-hidden="true">
-        {#each edgesOf(net.sizes) as edge (edge.at)}
-            {@const [from, to] = edgeEnds(sketch, net, edge)}
+        {#each edgesOf(sizes) as edge (edge.at)}
+            {@const [from, to] = edgeEnds(area, { sizes }, edge)}
             <line x1={from.x} y1={from.y} x2={to.x} y2={to.y} role="presentation" onclick={() => openLine(edge)} />
         {/each}
     </svg>
-    {#each net.sizes.slice(1) as size, i (i)}
+    {#each sizes.slice(1) as size, i (i)}
         {#each Array(size).keys() as to (to)}
-            {@const { x, y } = neuronPosition(sketch, net, i + 1, to)}
+            {@const { x, y } = neuronPosition(area, { sizes }, i + 1, to)}
             <span style:left="{x}px" style:top="{y}px">
                 <MoveButton class="ev" move={open({ layer: i + 1, to, from: 0 })} why={whyNoPoint(s)}>
                     <span class="sr">Open neuron {to + 1} of layer {i + 1}</span>
@@ -99,7 +102,7 @@
     .wiring {
         position: relative;
         flex: 1;
-        min-height: 330px;
+        min-height: 326px;
     }
     .wiring > * {
         position: absolute;

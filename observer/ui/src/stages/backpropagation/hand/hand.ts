@@ -1,10 +1,10 @@
 import type { Hand } from '../../../hand/hand';
 import { many } from '../../../model/format';
 import type { Happening } from '../../../model/happening';
-import { Phase, type Layer, type Trained } from '../../../wire/gen/backpropagation_pb';
+import { Activation, Phase, type Layer, type Trained } from '../../../wire/gen/backpropagation_pb';
 import type { Net } from '../backpropagation';
 import { short } from '../network';
-import { workbench, type State, type Workbench } from './history';
+import { visibleRise, workbench, type State, type Workbench } from './history';
 import { formatLoss, isBusy, isTraining, netOf, nextPoint, stepBack } from './moves';
 import { puzzles } from './puzzles';
 
@@ -14,21 +14,32 @@ const fromTo = (from: number, to: number): string =>
 function describeLoss({ stage: { change } }: State, net: Net): string {
     if (change)
         return `The ${change.cause === 'edit' ? 'edit' : 'update'} took this point’s loss ${fromTo(change.pointLoss, net.loss)}, and the training loss ${fromTo(change.from, change.to)}.`;
-    const green = Math.round(100 * (net.values.at(-1)?.[0] ?? 0));
-    return `Point ${net.index + 1} is ${net.label ? 'green' : 'orange'}. The network gives green a probability of ${green}%, so the loss is ${formatLoss(net.loss)}.`;
+    const color = net.label ? 'green' : 'orange';
+    const chance = short(Math.exp(-net.loss));
+    return `Point ${net.index + 1} is ${color}, so its label is ${net.label}. The network gives ${color} a probability of p = ${chance}, and the loss is −ln p = ${formatLoss(net.loss)}.`;
 }
 
-function describeLayer({ phase, layer, values }: Layer, s: State, net: Net): string | undefined {
+function describeLayer({ phase, layer }: Layer, s: State, net: Net): string | undefined {
     if (phase !== Phase.GRADIENT || s.stage.change?.cause === 'edit') return undefined;
-    return layer === net.sizes.length - 1
-        ? `The output’s error signal δ is the prediction minus the label, which is ${short(values[0] ?? 0)}. Each of its weights now has a gradient.`
-        : `The weights of layer ${layer} now have gradients. Each one is the weight’s input times its neuron’s error signal.`;
+    if (layer === net.sizes.length - 1)
+        return 'The output’s error signal δ is its prediction minus the label. It flows back along the weights. A wider gold band means a larger gradient.';
+    return layer > 1
+        ? `Each neuron in layer ${layer - 1} adds up the signals that flow back to it, and multiplies the sum by its activation’s slope. This is the chain rule.`
+        : 'Every weight now has a gradient, which is its input times its neuron’s error signal.';
 }
 
-function describeTraining({ steps, firstLoss, finalLoss, overflowed }: Trained, s: State): string | undefined {
-    const heldOut = s.stage.measurements.at(-1)?.fit.heldOutLoss;
-    if (steps === 0n || overflowed || heldOut === undefined) return undefined;
-    return `The training loss went ${fromTo(firstLoss, finalLoss)}. After ${many(Number(steps), 'update')} in all, the held-out loss is ${formatLoss(heldOut)}.`;
+function diagnose({ flat, flatLayer, mistakes, firstLoss, finalLoss }: Trained, net: Net): string {
+    if (mistakes === 0) return '';
+    if (net.activation === Activation.RELU && flat === 1)
+        return `Every ReLU in layer ${flatLayer} is dead. They output only zeros, so they pass no gradient back.`;
+    if (finalLoss > firstLoss + visibleRise) return 'The learning rate is too high.';
+    return net.activation === Activation.LINEAR ? 'Linear layers can only draw a straight boundary.' : '';
+}
+
+function describeTraining(trained: Trained, net: Net): string | undefined {
+    const { steps, firstLoss, finalLoss, overflowed, mistakes } = trained;
+    if (steps === 0n || overflowed) return undefined;
+    return `The training loss went ${fromTo(firstLoss, finalLoss)}, and the network gets ${many(mistakes, 'filled point')} wrong. ${diagnose(trained, net)}`.trim();
 }
 
 function describe(h: Happening, s: State, before: State): string | undefined {
@@ -43,9 +54,9 @@ function describe(h: Happening, s: State, before: State): string | undefined {
         case 'backpropagation.Layer':
             return describeLayer(h.message as Layer, s, net);
         case 'backpropagation.Nudge':
-            return `A tiny nudge to this weight changes the loss at a slope of ${short(net.push?.slope ?? 0)}.`;
+            return `Nudging this weight changes the point’s loss by ${short(net.push?.slope ?? 0)} times the nudge. That ratio is the weight’s gradient.`;
         case 'backpropagation.Trained':
-            return describeTraining(h.message as Trained, s);
+            return describeTraining(h.message as Trained, net);
         case 'backpropagation.Broken':
             return 'A number overflowed, so training stopped. Reset the weights.';
         default:

@@ -47,7 +47,7 @@ export type Workbench = Backpropagation & History;
 export type State = HandState<Workbench>;
 
 const measurementsKept = 600;
-const visibleRise = 0.001; // The page shows three decimals.
+export const visibleRise = 0.001; // The page shows three decimals.
 const unpicked = { picked: false, isRight: false, edited: [], wasWrong: false, reached: Infinity };
 const initial: History = {
     ...unpicked,

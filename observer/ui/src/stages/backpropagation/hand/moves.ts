@@ -46,6 +46,14 @@ export function stepBack(s: State): string | undefined {
     return s.stage.picked && done > 1 ? `do n1 back ${done - 2}` : undefined;
 }
 
+/** The neuron of the open weight, or else the one with the largest of the newest error signals. */
+export function explainedNeuron(net: Net, { picked, reached }: State['stage']): Weight | undefined {
+    if (!picked) return undefined;
+    const layer = Math.max(1, reached - 1);
+    const sizes = net.blame[layer]?.map((signal) => Math.abs(signal ?? 0));
+    return net.push ?? (sizes?.length ? { layer, to: sizes.indexOf(Math.max(...sizes)), from: 0 } : undefined);
+}
+
 export const isTraining = (s: State): boolean =>
     isRunning(s, 1) &&
     !netOf(s)?.broken &&

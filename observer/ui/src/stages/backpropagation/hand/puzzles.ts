@@ -1,5 +1,4 @@
 import type { Puzzle } from '../../../hand/hand';
-import { many } from '../../../model/format';
 import type { State, Workbench } from './history';
 import {
     edit,
@@ -19,8 +18,9 @@ import {
 const outputBias = { layer: 3, to: 0, from: -1 };
 const overshoot = [setRate(30), train(1)];
 const updatesAllowed = 100;
+const targetLoss = 0.2;
 
-const lossOf = (s: State, index: number): number => s.stage.measurements.at(index)?.fit.trainingLoss ?? NaN;
+const lossOf = (s: State): number => s.stage.measurements.at(-1)?.fit.trainingLoss ?? NaN;
 const updatesOf = (s: State): number => s.stage.measurements.at(-1)?.step ?? 0;
 
 export const puzzles: Puzzle<Workbench>[] = [
@@ -36,8 +36,8 @@ export const puzzles: Puzzle<Workbench>[] = [
     },
     {
         name: 'edit',
-        goal: 'Pick a point that the network labels wrongly, and correct its label by editing a single weight.',
-        hint: 'Click a neuron or a line to open a weight. If its gradient is negative, increasing the weight lowers the loss.',
+        goal: 'Pick a point that the network gets wrong, and fix the prediction by editing a single weight.',
+        hint: 'Send the error back, and click a line with a wide gold band. If its gradient is negative, increasing the weight lowers the loss.',
         solved: (s, since) =>
             s.stage.isRight &&
             s.stage.edited.length === 1 &&
@@ -49,7 +49,7 @@ export const puzzles: Puzzle<Workbench>[] = [
                 return 'This point was already labeled correctly. Pick one that lies in the other color’s region.';
             if (edited.length > 1)
                 return `You have edited ${edited.length} weights. Pick a point again, and edit only one.`;
-            return 'The label is still wrong. Move the weight against its gradient, or start over with a weight whose gradient is larger.';
+            return 'The prediction is still wrong. Move the weight against its gradient, or start over with a weight whose gradient is larger.';
         },
         solution: [
             nextMistake,
@@ -70,15 +70,15 @@ export const puzzles: Puzzle<Workbench>[] = [
             'This is overfitting. The network has learned the noise in its training set, and only the held-out points reveal that.',
         missed(s) {
             if (s.stage.change?.cause !== 'batch' || isTraining(s)) return false;
-            return lossOf(s, -1) < 0.05
+            return lossOf(s) < 0.05
                 ? 'The network also does well on the held-out points. Train further, or try data whose colors overlap.'
-                : `The training loss is still ${formatLoss(lossOf(s, -1))}. Train further, add neurons, or change the learning rate.`;
+                : `The training loss is still ${formatLoss(lossOf(s))}. Train further, add neurons, or change the learning rate.`;
         },
         solution: [setHidden([4, 2]), setHidden([4, 3]), setRate(1), train(1000)],
     },
     {
         name: 'overshoot',
-        goal: 'Make an update on all points raise the training loss, even though it follows the exact gradient.',
+        goal: 'Training always steps downhill. Make it raise the training loss anyway.',
         hint: 'The gradient describes the loss only near the current weights. What decides how far an update moves them?',
         solved: ({ stage: { rise } }, since) =>
             rise &&
@@ -94,7 +94,7 @@ export const puzzles: Puzzle<Workbench>[] = [
     },
     {
         name: 'descend',
-        goal: `Prevent that. After an overshoot, reset the weights. Then halve the training loss within ${updatesAllowed} updates, without overshooting.`,
+        goal: `Reset the weights after your overshoot. Then get the training loss below ${targetLoss} within ${updatesAllowed} updates, without letting it rise.`,
         hint: 'Long steps overshoot, but very short ones need too many updates. Try a learning rate in between.',
         solved: (s, since) =>
             s.stage.hasOvershot &&
@@ -102,8 +102,8 @@ export const puzzles: Puzzle<Workbench>[] = [
             s.stage.change?.cause === 'batch' &&
             s.stage.change.event >= since &&
             updatesOf(s) <= updatesAllowed &&
-            lossOf(s, -1) <= lossOf(s, 0) / 2 &&
-            `That took ${many(updatesOf(s), 'update')}. The gradient gives only the direction, so you must choose the learning rate by experiment.`,
+            lossOf(s) < targetLoss &&
+            'The gradient gives the slope, but not how far that slope continues. You must therefore choose the learning rate by experiment.',
         missed(s) {
             const { rise, hasOvershot, change } = s.stage;
             if (rise)
@@ -113,9 +113,9 @@ export const puzzles: Puzzle<Workbench>[] = [
                 return 'No update has overshot yet. Cause an overshoot first, and then reset the weights.';
             return (
                 updatesOf(s) >= updatesAllowed &&
-                `${updatesAllowed} updates did not halve the loss. Reset the weights, and take longer steps.`
+                `${updatesAllowed} updates were not enough. Reset the weights, and take longer steps.`
             );
         },
-        solution: [...overshoot, reset, setRate(0.3), train(100)],
+        solution: [...overshoot, reset, setRate(1), train(100)],
     },
 ];
