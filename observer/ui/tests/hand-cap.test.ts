@@ -21,7 +21,7 @@ import {
 import { isolate3 } from '../src/stages/cap/hand/puzzles';
 import { isCut } from '../src/stages/shared/links';
 import type { NodeView } from '../src/wire/gen/cap_pb';
-import { testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
 
 const lab = 'cap';
 
@@ -36,6 +36,18 @@ it('accepts a write that vanishes through one healed link', async () => {
     const moves = [cut(1, 2), cut(1, 3), write(3), write(1), heal(1, 2), resend(2), resend(2)];
     const { lesson, story } = await tryPuzzle(lab, hand, 'vanish', moves);
     expect(lesson, story).toContain('“zoo”');
+});
+
+it('does not take a crash for a refusal', async () => {
+    const moves = [restartAs('sure'), ...isolate3, write(1), write(3), 'kill n3'];
+    expect((await tryPuzzle(lab, hand, 'refuse', moves)).nearMiss).toContain('crashed replica');
+});
+
+it('draws whether a replica stored or ignored a value', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make('kill n3', write(1), 'restart n3');
+    const titles = cluster.s.stage.messages.map(({ node, title }) => `${node} ${title}`);
+    expect(titles).toEqual(expect.arrayContaining(['3 stops', '1 ignores “park”', '3 stores “zoo”']));
 });
 
 testRandomMoves(lab, hand, {

@@ -24,6 +24,7 @@
         valueAt,
         waitingAt,
         write,
+        writesOf,
         type Operation,
         type Operations,
     } from './operations';
@@ -40,15 +41,30 @@
             (!agree(stage) && 'The replicas must agree first. Heal the links and press Resend, or start over.'),
     );
 
+    const requests = $derived(stage.operations.slice(1)); // The lab made the first write.
+    const inThisMode = $derived(
+        requests.slice(requests.findLastIndex((one) => one.consistent !== isConsistent(stage)) + 1),
+    );
+    const staleRead = $derived(inThisMode.findLast((one) => !one.write && isStale(stage, one)));
+    const refusal = $derived(inThisMode.findLast((one) => one.refused));
+
+    function responseTo(one: Operation): { text: string; tone?: 'good' | 'bad' } {
+        if (!one.ended) return { text: 'waiting' };
+        if (one.failed) return { text: one.refused ? 'error' : 'no response', tone: 'bad' };
+        if (discarded.includes(one)) return { text: 'OK, then lost', tone: 'bad' };
+        if (one.write) return { text: 'OK', tone: 'good' };
+        return isStale(stage, one)
+            ? { text: `“${one.value}”, stale`, tone: 'bad' }
+            : { text: `“${one.value}”`, tone: 'good' };
+    }
+
     function rowsOf(one: Operation): Row[] {
-        const { began, ended, node, value, write, failed, consistent } = one;
+        const { began, ended, node, value, write, failed, refused, consistent } = one;
         const title = write ? `write “${value}”` : 'read';
-        if (discarded.includes(one)) return [{ event: began, node, title, detail: 'OK, then lost', tone: 'discarded' }];
-        const stale = !write && isStale(stage, one);
-        const response = failed ? 'error' : write ? 'OK' : `“${value}”${stale ? ', stale' : ''}`;
-        const tone = failed || stale ? 'bad' : 'good';
-        if (!ended) return [{ event: began, node, title, detail: 'waiting' }];
-        if (!consistent) return [{ event: began, node, title, detail: response, tone }];
+        const { text: response, tone } = responseTo(one);
+        if (discarded.includes(one)) return [{ event: began, node, title, detail: response, tone: 'discarded' }];
+        if (!consistent || !ended || (failed && !refused))
+            return [{ event: began, node, title, detail: response, tone }];
         return [
             { event: began, node, title },
             { event: ended, node, title: response, tone },
@@ -89,9 +105,18 @@
             {#each replicas as node (node)}
                 {@const waits = waitingAt(stage, node) !== undefined}
                 {@const why = waits && 'This replica is still waiting for a quorum.'}
+                {@const request = inThisMode.findLast((one) => one.node === node)}
+                {@const response = request && responseTo(request)}
+                {@const order = writesOf(stage).findLastIndex(({ value }) => value === valueAt(stage, node))}
                 <div class="replica at{node}">
                     <NodeBox {node} hue={laneHue(node)}>
-                        <p class="value">“{valueAt(stage, node)}”</p>
+                        <p class="value">
+                            “{valueAt(stage, node)}” {#if order > 0}<small>write {order}</small>{/if}
+                        </p>
+                        <p class={['response', response?.tone]}>
+                            {#if request}{request.write ? 'Write' : 'Read'}: <b>{response?.text}</b>{:else}No request
+                                yet{/if}
+                        </p>
                         <div class="moves">
                             <MoveButton
                                 move={write(node)}
@@ -123,6 +148,18 @@
                 </span>
             {/each}
         </div>
+        <div class="verdicts">
+            <p class:bad={staleRead}>
+                <b>Consistency{staleRead ? ' is violated' : ''}</b>
+                {staleRead
+                    ? `Replica ${staleRead.node} returned a stale value.`
+                    : 'No read has been stale in this mode.'}
+            </p>
+            <p class:bad={refusal}>
+                <b>Availability{refusal ? ' is violated' : ''}</b>
+                {refusal ? `Replica ${refusal.node} returned an error.` : 'No request has been refused in this mode.'}
+            </p>
+        </div>
     </div>
     <div class="history">
         <header>
@@ -147,7 +184,7 @@
     }
     .triangle {
         position: relative;
-        height: 440px;
+        height: 470px;
         margin-top: 16px;
     }
     svg,
@@ -194,6 +231,30 @@
         font-size: 26px;
         line-height: 1.2;
         text-overflow: ellipsis;
+        white-space: nowrap;
+    }
+    .response,
+    .verdicts p {
+        padding: 2px 8px;
+        border-radius: 3px;
+        background: var(--bg-3);
+    }
+    .verdicts {
+        display: grid;
+        grid-template-columns: 1fr 1fr;
+        gap: 8px;
+        margin-top: 16px;
+    }
+    .verdicts b {
+        display: block;
+        font-size: 18px;
+    }
+    .good b {
+        color: var(--ok);
+    }
+    p.bad {
+        background: var(--fault-bg);
+        color: var(--fault);
     }
     .moves {
         display: flex;
@@ -219,7 +280,14 @@
             height: auto;
         }
         .triangle {
-            height: 500px;
+            height: 540px;
+        }
+        .value {
+            font-size: 18px;
+        }
+        .response {
+            padding: 2px 4px;
+            font: 400 13px/1.4 var(--cond);
         }
         .history {
             height: 320px;

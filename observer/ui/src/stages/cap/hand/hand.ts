@@ -1,7 +1,7 @@
 import type { Hand } from '../../../hand/hand';
 import { nameOf } from '../../../hand/state';
 import type { Happening } from '../../../model/happening';
-import type { Kept, Refused } from '../../../wire/gen/cap_pb';
+import type { Kept } from '../../../wire/gen/cap_pb';
 import { isCut } from '../../shared/links';
 import {
     isConsistent,
@@ -9,6 +9,7 @@ import {
     links,
     operations,
     valueAt,
+    waitingAt,
     type Operation,
     type Operations,
     type State,
@@ -23,15 +24,15 @@ function describeCommand(h: Happening, s: State, before: State): string | undefi
     const verb = h.event.body.case === 'operator' ? h.event.body.value.command?.verb : undefined;
     if (verb?.case === 'do' && verb.value.verb === 'sync')
         return `${nameOf(s, verb.value.nodes[0] ?? 0)} resends its value to any replica that may lack it.`;
+    for (const node of changed.filter(([a, b]) => !isCut(s.stage.cuts, a, b)).flat())
+        if (waitingAt(s.stage, node))
+            states.push(`Replica ${node} keeps waiting, because its messages were already lost.`);
     return states.join(' ') || undefined;
 }
 
 function describeResponse(h: Happening, s: State, done: Operation): string | undefined {
     const name = nameOf(s, done.node);
-    if (h.type === 'cap.Refused') {
-        const { answered, needed } = h.message as Refused;
-        return `${name} had only ${answered} of the ${needed} replicas that it needed, so it returned an error.`;
-    }
+    if (done.refused) return `${name} timed out without reaching a quorum, so it returned an error.`;
     if (h.type !== 'cap.Answered') return undefined;
     if (done.write)
         return `${name} acknowledged “${done.value}” ${done.consistent ? 'once a quorum had stored it' : 'without waiting for the others'}.`;
@@ -53,7 +54,9 @@ function describe(h: Happening, s: State, before: State): string | undefined {
     if (isChangingMode(s)) return '';
     const operation = s.stage.operations.findLast(({ began, ended }) => began === h.ordinal || ended === h.ordinal);
     if (operation?.ended === h.ordinal) return describeResponse(h, s, operation);
-    if (operation?.consistent) return `${name} first asks the other replicas for their values, and needs one reply.`;
+    if (operation?.consistent)
+        return `${name} asks the others for the latest ${operation.write ? 'version number, so that it can choose a higher one' : 'value'}. It needs one reply for a quorum.`;
+    if (h.body === 'start') return `${name} restarted, and tries to catch up with the others.`;
     const { from } = h.type === 'cap.Kept' ? (h.message as Kept) : { from: 0 };
     return from && from !== h.node
         ? `${name} replaced “${valueAt(before.stage, h.node)}” with the newer “${valueAt(s.stage, h.node)}”.`

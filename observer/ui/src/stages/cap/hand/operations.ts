@@ -15,6 +15,7 @@ export interface Operation {
     write: boolean;
     value: string; // What was written or read.
     failed: boolean;
+    refused?: boolean; // The replica returned an error. A request also fails if its replica crashes.
     consistent: boolean; // Whether the store was in CP mode.
     cuts: Cuts;
     local: string; // For a read, the replica's value at the start. For a write, the value that it replaced there.
@@ -107,10 +108,17 @@ function onKept(s: Operations, h: Happening, { from }: Kept, before: Operations)
         storedAt: [...new Set([...one.storedAt, h.node])],
         local: from === h.node ? valueAt(before, h.node) : one.local,
     });
-    return from === 0 ? {} : { changed: h.ordinal, ...update(s, (one) => one === source, stored) };
+    // A value that has arrived counts as ignored until the replica reports that it has stored it.
+    const arrival = s.messages.findLast(
+        ({ node, message }) => node === h.node && message?.from === from && !message.lost,
+    );
+    const messages = s.messages.map((row) =>
+        row === arrival ? { ...row, title: `stores “${valueAt(s, h.node)}”` } : row,
+    );
+    return from === 0 ? {} : { changed: h.ordinal, messages, ...update(s, (one) => one === source, stored) };
 }
 
-/** Returns the row of a value or a query on its way to a replica. Acknowledgments are not drawn. */
+/** Returns the row of a message. An acknowledgment is drawn only if a request is waiting for it. */
 function messageRow(s: Operations, h: Happening): Row | undefined {
     const { body } = h.event;
     const kind = h.message?.$typeName === 'cap.Message' ? (h.message as Message).kind : undefined;
@@ -126,19 +134,25 @@ function messageRow(s: Operations, h: Happening): Row | undefined {
         message: { from: body.value.from, send: h.cause },
     } as const;
     if (kind.case === 'ask') return { ...row, title: 'query' };
+    if (kind.case === 'have') return waitingAt(s, h.node) && { ...row, title: 'ack' };
     if (kind.case !== 'news' && kind.case !== 'found') return undefined;
     const value = utf8.decode(kind.value.copy?.value);
-    return kind.case === 'found' || value !== valueAt(s, h.node) ? { ...row, title: `“${value}”` } : undefined;
+    if (kind.case === 'found') return { ...row, title: `reply “${value}”` };
+    return value === valueAt(s, h.node) ? undefined : { ...row, title: `ignores “${value}”` };
 }
 
 function apply(s: Operations, h: Happening, before: Operations): Partial<Operations> | undefined {
     const { body } = h.event;
-    if (body.case === 'exit')
-        return update(
-            s,
-            (one) => one.node === body.value.node && !one.ended,
-            () => ({ ended: h.ordinal, failed: true }),
-        );
+    if (body.case === 'exit') {
+        const { node } = body.value;
+        const fail = (): Partial<Operation> => ({ ended: h.ordinal, failed: true });
+        return {
+            ...update(s, (one) => one.node === node && !one.ended, fail),
+            messages: [...s.messages, { event: h.ordinal, node, title: 'stops' }],
+        };
+    }
+    if (body.case === 'start')
+        return { messages: [...s.messages, { event: h.ordinal, node: h.node, title: 'restarts' }] };
     const row = messageRow(s, h);
     if (row) return { messages: [...s.messages, row] };
     if (body.case !== 'trace' || utf8.decode((h.message as Asked | undefined)?.key) !== key) return undefined;
@@ -146,7 +160,7 @@ function apply(s: Operations, h: Happening, before: Operations): Partial<Operati
     if (h.type === 'cap.Kept') return onKept(s, h, h.message as Kept, before);
     const isThis = (one: Operation): boolean =>
         one.node === h.node && !one.ended && one.call === (h.message as Answered | Refused).call;
-    if (h.type === 'cap.Refused') return update(s, isThis, () => ({ ended: h.ordinal, failed: true }));
+    if (h.type === 'cap.Refused') return update(s, isThis, () => ({ ended: h.ordinal, failed: true, refused: true }));
     if (h.type !== 'cap.Answered') return undefined;
     return update(s, isThis, () => ({ ended: h.ordinal, value: utf8.decode((h.message as Answered).value) }));
 }

@@ -63,13 +63,13 @@ export const puzzles: Puzzle<Operations>[] = [
     },
     {
         name: 'vanish',
-        goal: 'Get a write acknowledged on each side of a partition. Then make all replicas agree, so that the write that two of them had vanishes.',
+        goal: 'Write on each side of a partition. Then heal it, and make the minority’s value replace the majority’s.',
         hint: 'The later write wins, however few replicas have it. After you heal the links, press Resend.',
         solved(s, since) {
             const gone = justDiscarded(s, since).find(({ storedAt }) => storedAt.length > 1);
             return (
                 gone &&
-                `“${gone.value}” was acknowledged and reached a majority, but a later write that had never seen it won. Its client gets no error.`
+                `“${gone.value}” was acknowledged and reached a majority, but it is silently lost. The replicas keep the value with the later timestamp, a rule called last write wins.`
             );
         },
         missed(s, since) {
@@ -81,12 +81,12 @@ export const puzzles: Puzzle<Operations>[] = [
     },
     {
         name: 'refuse',
-        goal: 'Switch to CP, and again write on each side of a partition. Let both clients get their responses.',
+        goal: 'Switch to CP, and again write on each side of a partition. Get one OK and one error.',
         hint: 'Cut both links of one replica. A write there waits until you let it time out.',
         solved({ stage }, since) {
             const writes = writesOf(stage).filter(({ consistent, ended }) => consistent && ended > 0);
             const conflict = (refused: Operation, done: Operation): boolean =>
-                refused.failed &&
+                refused.refused === true &&
                 !done.failed &&
                 sameCuts(refused, done) &&
                 isCut(done.cuts, done.node, refused.node) &&
@@ -101,6 +101,9 @@ export const puzzles: Puzzle<Operations>[] = [
                 .filter(({ began }) => began >= since)
                 .slice(-2);
             if (first && !isConsistent(stage)) return needsCp;
+            const last = second ?? first;
+            if (last?.failed && !last.refused)
+                return 'A crashed replica returns nothing. Let the write time out instead.';
             return (
                 first?.consistent &&
                 second &&
@@ -124,7 +127,7 @@ export const puzzles: Puzzle<Operations>[] = [
                 hasSucceeded(done) &&
                 done.local !== done.value &&
                 isCut(done.cuts, done.node, source.node) &&
-                'These moves gave a stale read in AP. In CP, the read first asks a quorum, and any two quorums share a replica.'
+                'In AP, this read would have been stale. In CP, the read first asks a quorum, and any two quorums share a replica.'
             );
         },
         missed(s, since) {
