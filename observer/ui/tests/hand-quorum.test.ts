@@ -31,15 +31,26 @@ it('does not accept reads that go backward because the quorums are too small', a
         setR(1),
         ...writeTo(1),
         ...readFrom(1),
-        ...readFrom(2, 2),
+        ...readFrom(2),
     ]);
     expect(nearMiss).toContain('R + W was not more than N');
 });
 
 it('accepts reads that go backward with W = 3 and R = 1', async () => {
-    const moves = [setW(3), setR(1), ...writeTo(3), ...readFrom(3), ...readFrom(1, 1)];
+    const moves = [setW(3), setR(1), ...writeTo(3), ...readFrom(3), ...readFrom(1)];
     const { lesson, story } = await tryPuzzle(lab, hand, 'backward', moves);
     expect(lesson, story).toContain('v2 and then v1');
+});
+
+it('credits read repair only for a later read that relies on it', async () => {
+    const moves = [setRepair(true), ...writeTo(1), ...readFrom(1, 2, 2), ...readFrom(1, 2)];
+    expect((await tryPuzzle(lab, hand, 'read-repair', moves)).nearMiss).toContain('did not have v2');
+});
+
+it('does not let a finished read delay a repair', async () => {
+    const moves = [...writeTo(3), ...readFrom(1, 2), setRepair(true), ...readFrom(3, 2, 2), ...readFrom(2, 1, 1)];
+    const { lesson, story } = await tryPuzzle(lab, hand, 'read-repair', moves);
+    expect(lesson, story).toContain('could not go backward');
 });
 
 testRandomMoves(lab, hand, {

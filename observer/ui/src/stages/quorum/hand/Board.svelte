@@ -7,6 +7,7 @@
     import { nameOf } from '../../../hand/state';
     import type { Request } from '../quorum';
     import {
+        hasSucceeded,
         isWaiting,
         latestAt,
         missedWrite,
@@ -25,6 +26,7 @@
         timeout,
         write,
         writer,
+        writesOf,
         type Register,
     } from './register';
 
@@ -32,6 +34,7 @@
 
     const { stage } = $derived(s);
     const overlap = $derived(stage.r + stage.w > replicas.length);
+    const acknowledged = $derived(writesOf(stage).findLast(hasSucceeded));
     const history = $derived(requestsOf(stage).slice(1)); // The lab made the first write.
     const shownAt = (node: number): Request | undefined => history.find((one) => one === latestAt(stage, node));
 
@@ -41,13 +44,27 @@
             ? (request?.counted ?? [])
             : request.exchanges.filter((one) => one.replyReceivedAt > 0).map(({ node }) => node);
 
+    function membership(node: number): string {
+        const [inWrite, inRead] = [writer, reader].map((client) => {
+            const request = shownAt(client);
+            return request && hasSucceeded(request) && request.counted.includes(node);
+        });
+        if (inWrite && inRead) return 'both quorums';
+        return inWrite ? 'write quorum' : inRead ? 'read quorum' : '';
+    }
+
     function reply(request: Request, node: number): string {
         const values = request.exchanges.find((one) => one.node === node)?.values ?? [];
         return `${nameOf(s, node).slice(-1)}: ${request.write ? 'ack' : newestOf(stage, values)}`;
     }
 
     function outcome(request: Request): { text: string; tone: string } {
-        if (!request.finishedAt) return { text: 'waiting', tone: '' };
+        if (!request.finishedAt)
+            return {
+                text:
+                    !request.write && quorumOf(request).length >= request.needed ? 'waiting for its repair' : 'waiting',
+                tone: '',
+            };
         if (request.failed) return { text: 'failed', tone: 'bad' };
         if (request.write) return { text: 'acknowledged', tone: 'good' };
         const flaw = missedWrite(stage, request)
@@ -67,6 +84,7 @@
     {@const waiting = isWaiting(stage, node)}
     <div class="client" class:reader={node === reader}>
         <NodeBox {node} hue={node === writer ? 'var(--k-data)' : 'var(--k-request)'}>
+            <small>{node === writer ? 'Write' : 'Read'} quorum size</small>
             <div class="size" role="group" aria-label="{node === writer ? 'Write' : 'Read'} quorum">
                 <b>{letter}</b>
                 <span class="seg">
@@ -113,8 +131,11 @@
 {/snippet}
 
 <p class="rule">
-    <b>R + W = {stage.r + stage.w} {overlap ? '>' : '≤'} N = {replicas.length},</b>
-    so {overlap ? 'every read quorum overlaps every write quorum' : 'a read quorum can miss a write quorum'}.
+    There are N = {replicas.length} replicas. <b>R + W {overlap ? '>' : '≤'} N,</b>
+    {#if !overlap}so a read quorum can miss a write quorum.
+    {:else if acknowledged && acknowledged.needed + stage.r <= replicas.length}
+        but {acknowledged.values.join()} was written with W = {acknowledged.needed}, so a read can miss that quorum.
+    {:else}so every read quorum overlaps every write quorum.{/if}
 </p>
 <div class="quorums">
     {@render client(writer, 'W', stage.w, setW)}
@@ -125,6 +146,7 @@
         <div class="replica" style:--row={node}>
             <NodeBox {node}>
                 <p class="value" class:old={rank(stage, [value]) < rank(stage, Object.values(stage.stored))}>{value}</p>
+                <small class="member" class:both={membership(node) === 'both quorums'}>{membership(node)}</small>
             </NodeBox>
         </div>
         {@render link(reader, node)}
@@ -193,6 +215,15 @@
         font-size: 30px;
         line-height: 1.15;
         text-overflow: ellipsis;
+    }
+    .member {
+        min-height: 1lh;
+        font-family: var(--cond);
+        white-space: nowrap;
+    }
+    .both {
+        color: var(--brass);
+        font-weight: 500;
     }
     .old {
         color: var(--ink-3);

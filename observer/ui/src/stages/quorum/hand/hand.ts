@@ -5,7 +5,17 @@ import type { Happening } from '../../../model/happening';
 import { Purpose, type Message } from '../../../wire/gen/quorum_pb';
 import { valuesIn, type Request } from '../quorum';
 import { puzzles } from './puzzles';
-import { missedWrite, newestOf, readsOf, register, requestsOf, type Register, type State } from './register';
+import {
+    isWaiting,
+    missedWrite,
+    newestOf,
+    reader,
+    readsOf,
+    register,
+    requestsOf,
+    type Register,
+    type State,
+} from './register';
 
 function describeRequest(h: Happening, s: State, request: Request): string | undefined {
     const { write, needed, values } = request;
@@ -20,7 +30,9 @@ function describeRequest(h: Happening, s: State, request: Request): string | und
         case 'quorum.Answered':
             if (values.length > 1)
                 return `The read found ${list([...values])} as siblings, because the writer forgot its earlier writes when it restarted.`;
-            return `The read returned ${value}, the newest value in its quorum.${missedWrite(s.stage, request) ? ' This is a stale read.' : ''}`;
+            return missedWrite(s.stage, request)
+                ? `No replica in the read quorum had the last acknowledged write, so the read returned ${value}. This is a stale read.`
+                : `The read returned ${value}, the newest value in its quorum.`;
         case 'quorum.Failed':
             return write ? `The write of ${value} timed out, so the client got an error.` : 'The read timed out.';
         default:
@@ -34,6 +46,14 @@ function describe(h: Happening, s: State, before: State): string | undefined {
     if (w !== before.stage.w) return `The next write will wait for ${many(w, 'replica')}.`;
     if (r !== before.stage.r) return `The next read will wait for ${many(r, 'replica')}.`;
     if (repairs !== before.stage.repairs) return `Read repair is now ${repairs ? 'on' : 'off'}.`;
+    const { event, delivery } = s.commands.at(-1) ?? {};
+    if (
+        event === h.ordinal &&
+        delivery?.how === '--drop' &&
+        delivery.message.from === reader &&
+        !isWaiting(s.stage, reader)
+    )
+        return `The last read’s leftover message to ${nameOf(s, delivery.message.to)} was dropped.`;
     const request = requestsOf(s.stage).findLast(({ event }) => event === h.ordinal);
     if (request) return describeRequest(h, s, request);
     const kind = h.message?.$typeName === 'quorum.Message' ? (h.message as Message).kind : undefined;

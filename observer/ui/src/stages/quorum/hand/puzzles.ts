@@ -41,6 +41,15 @@ const sourceOf = (s: State, request: Request): Request | undefined =>
 const overlaps = (s: State, older: Request, newer: Request): boolean =>
     Math.min(older.needed, newer.needed) + (sourceOf(s, newer)?.needed ?? 0) > replicas.length;
 
+const repairedReads = ({ stage }: State): Request[] =>
+    readsOf(stage).filter(({ needed, event }) => needed === 2 && stage.repairedReads.includes(event));
+
+/** Whether `later` found the value of `first` without asking the replica from which `first` got it. */
+const reliesOnRepair = (s: State, first: Request, later: Request): boolean =>
+    first.event < later.event &&
+    valueOf(s, first) === valueOf(s, later) &&
+    !first.exchanges.some(({ node, values }) => later.counted.includes(node) && values?.includes(valueOf(s, first)));
+
 export const puzzles: Puzzle<Register>[] = [
     {
         name: 'acknowledge',
@@ -124,24 +133,29 @@ export const puzzles: Puzzle<Register>[] = [
                 `${valueOf(s, source)} has been acknowledged, so with R + W > N no later read can return anything older.`
             );
         },
-        // The first read's message to replica C is still ahead of the second read's.
-        solution: [...writeTo(1), ...readFrom(1, 2), ...readFrom(2, 3, 3)],
+        solution: [...writeTo(1), ...readFrom(1, 2), ...readFrom(2, 3)],
     },
     {
         name: 'read-repair',
-        goal: 'Prevent that with read repair. Keep R = 2, let a write reach only one replica, and get a read to return its value.',
-        hint: 'Turn on read repair. The reader then sends one more message before it returns.',
+        goal: 'Turn on read repair, and keep R = 2. Read a value that only one replica has. Then read from the other two replicas.',
+        hint: 'Deliver a write to one replica. If the replies to a read differ, deliver its Repair message too.',
         solved(s, since) {
             const done = lastRead(s, since);
             return (
                 done?.needed === 2 &&
-                s.stage.repairedRead === done.event &&
-                `The reader wrote ${valueOf(s, done)} back before returning it. A majority now has that value, so no later read of two replicas can go backward.`
+                repairedReads(s).some((first) => reliesOnRepair(s, first, done)) &&
+                `The first read copied ${valueOf(s, done)} to a majority before returning it, so the second read could not go backward.`
             );
         },
-        missed: (s, since) =>
-            lastRead(s, since) &&
-            (s.stage.repairs ? 'That read did not need a repair, or R was not 2.' : 'Read repair is off.'),
-        solution: [setRepair(true), ...writeTo(1), ...readFrom(1, 2, 2)],
+        missed(s, since) {
+            const done = lastRead(s, since);
+            if (!done) return undefined;
+            if (!s.stage.repairs) return 'Read repair is off.';
+            if (done.needed !== 2) return `That read used R = ${done.needed}.`;
+            return repairedReads(s).some((first) => valueOf(s, first) === valueOf(s, done))
+                ? `Now read from the two replicas that did not have ${valueOf(s, done)} at first.`
+                : 'Both replies had the same value, so there was nothing to repair.';
+        },
+        solution: [setRepair(true), ...writeTo(1), ...readFrom(1, 2, 2), ...readFrom(2, 3, 3)],
     },
 ];

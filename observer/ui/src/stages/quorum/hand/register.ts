@@ -1,5 +1,6 @@
 // Follows one key, which the writer and the reader access through three replicas.
 import { extend } from '../../../hand/extend';
+import { deliver } from '../../../hand/hand';
 import type { HandState } from '../../../hand/state';
 import type { Happening } from '../../../model/happening';
 import type { Answered, Message, NodeView } from '../../../wire/gen/quorum_pb';
@@ -7,7 +8,7 @@ import { quorum, valuesIn, type Quorum, type Request } from '../quorum';
 
 interface Added {
     stored: Readonly<Record<number, string>>; // The newest value at each replica.
-    repairedRead: number; // The event with which the latest read finished that had to wait for a repair.
+    repairedReads: readonly number[]; // The final events of the reads that had to wait for a repair.
     // The settings of the writer and the reader. Those of the replicas have no effect.
     w: number;
     r: number;
@@ -55,7 +56,11 @@ export const newerEarlierRead = (s: Quorum, read: Request): Request | undefined 
 export const nextValue = ({ commands }: State): string =>
     `v${commands.filter(({ line }) => line.includes(' SET ')).length + 2}`;
 export const write = (s: State): string => `do n${writer} ask SET ${key} ${nextValue(s)}`;
-export const read = `do n${reader} ask GET ${key}`;
+/** A link delivers in order, so the leftover requests of a finished read are dropped to make way for the new ones. */
+export function read(s: State): string[] {
+    const drops = replicas.flatMap((to) => deliver({ from: reader, to, kind: 'Fetch' }, '--drop')(s) ?? []);
+    return [...(isWaiting(s.stage, reader) ? [] : drops), `do n${reader} ask GET ${key}`];
+}
 export const timeout = (node: number): string => `do n${node} timeout`;
 export const setW = (w: number): string => `set n${writer} w=${w}`;
 export const setR = (r: number): string => `set n${reader} r=${r}`;
@@ -76,7 +81,8 @@ function apply(s: Register, h: Happening): Partial<Register> | undefined {
     });
     if (body.case === 'start') return withSettings(s, h.node, body.value.instances[0]?.settings ?? []);
     if (body.case === 'setting') return withSettings(s, h.node, body.value.settings);
-    if (h.type === 'quorum.Answered' && (h.message as Answered).repaired.length > 0) return { repairedRead: h.ordinal };
+    if (h.type === 'quorum.Answered' && (h.message as Answered).repaired.length > 0)
+        return { repairedReads: [...s.repairedReads, h.ordinal] };
     if (body.case === 'exit') {
         const dies = (request: Request): boolean => request.coordinator === body.value.node && !request.finishedAt;
         const failure = { failed: true, finishedAt: h.ns, event: h.ordinal };
@@ -92,6 +98,6 @@ function apply(s: Register, h: Happening): Partial<Register> | undefined {
 }
 
 export const register = extend<Quorum, Added>(quorum, {
-    initial: { stored: {}, repairedRead: 0, w: 2, r: 2, repairs: false },
+    initial: { stored: {}, repairedReads: [], w: 2, r: 2, repairs: false },
     apply,
 });
