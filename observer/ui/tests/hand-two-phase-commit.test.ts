@@ -27,7 +27,7 @@ it('says that a crash before the commit point cannot leave a database committed'
 });
 
 it('accepts a database that is blocked by the second crash of the coordinator', async () => {
-    const moves = [...collectVotes, 'kill n1', 'restart n1', deliver({ to: joe }), 'kill n1'];
+    const moves = [...collectVotes, 'kill n1', 'restart n1', deliver({ to: joe }), 'kill n3', 'kill n1'];
     const { lesson, story } = await tryPuzzle(lab, hand, 'blocked', moves);
     expect(lesson, story).toContain('blocking');
 });
@@ -43,6 +43,17 @@ it('accepts an abort that the restarted coordinator presumes', async () => {
     const { lesson, story } = await tryPuzzle(lab, hand, 'abort', moves);
     expect(lesson, story).not.toBe('');
     expect(story).toContain('presumed abort');
+    expect(story).toContain('no longer waiting for that vote');
+});
+
+it('does not call a database blocked while the other one knows the decision', async () => {
+    const { nearMiss } = await tryPuzzle(lab, hand, 'blocked', [...collectVotes, deliver({ to: amy }), 'kill n1']);
+    expect(nearMiss).toContain('still knows the decision');
+});
+
+it('says why a restarted database votes no', async () => {
+    const { story } = await tryPuzzle(lab, hand, 'abort', [pay, 'kill n3', 'restart n3', deliver({ to: joe })]);
+    expect(story).toContain('lost its pending change');
 });
 
 testRandomMoves(lab, hand, {

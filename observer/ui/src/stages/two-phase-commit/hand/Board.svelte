@@ -6,6 +6,7 @@
     import MoveButton from '../../../hand/MoveButton.svelte';
     import NodeBox from '../../../hand/NodeBox.svelte';
     import { nameOf } from '../../../hand/state';
+    import { Reason } from '../../../wire/gen/twopc_pb';
     import type { ParticipantTxn } from '../database';
     import {
         amount,
@@ -51,9 +52,13 @@
             <b>{dollars(balance(stage, node))}</b>
             {#if by}<small>{by > 0 ? '+' : ''}{dollars(by)} pending</small>{/if}
         </p>
-        <p class="status" class:doubt={isInDoubt(part)}>{status(part)}</p>
+        <p class="status" class:committed={part?.outcome === 'committed'} class:doubt={isInDoubt(part)}>
+            {status(part)}
+        </p>
         <div class="moves">
-            <MoveButton move={timeout(node)} {why} label="Ask for the decision at {nameOf(s, node)}">Ask</MoveButton>
+            <MoveButton move={timeout(node)} {why} class="ask" label="Ask coordinator at {nameOf(s, node)}"
+                >Ask coordinator</MoveButton
+            >
             <MoveButton move={guess(node, 'commit')} {why} label="Guess commit at {nameOf(s, node)}"
                 >Guess commit</MoveButton
             >
@@ -66,10 +71,11 @@
 
 <div class="bank">
     <p class="total" class:wrong={missing !== 0 && !unfinished}>
-        The balances add up to <b>{dollars(sum)}</b>.
-        {#if missing !== 0 && unfinished}The payment has not finished.
-        {:else if missing > 0}{dollars(missing)} has vanished.
-        {:else if missing < 0}{dollars(-missing)} has appeared from nowhere.{/if}
+        {#if missing !== 0 && unfinished}An account is still locked, so the total is not final.
+        {:else}
+            The balances add up to <b>{dollars(sum)}</b>.
+            {#if missing > 0}{dollars(missing)} has vanished.
+            {:else if missing < 0}{dollars(-missing)} has appeared from nowhere.{/if}{/if}
     </p>
     <div class="cards">
         {@render database(amy)}
@@ -79,10 +85,15 @@
                 <span>Amy <b>{voteOf(amy)}</b></span>
                 <span>Joe <b>{voteOf(joe)}</b></span>
             </p>
-            <p class="status">
+            <p class="status" class:committed={decided?.outcome === 'committed'}>
                 {#if decided?.outcome === 'committed'}COMMIT is on disk
+                {:else if decided?.why === Reason.NO_RECORD}presumes abort
                 {:else if decided?.outcome === 'aborted'}decided to abort
-                {:else}{stage.latest ? 'no decision' : 'idle'}{/if}
+                {:else}{stage.open.length > 0
+                        ? 'waiting for votes'
+                        : stage.latest
+                          ? 'no decision on disk'
+                          : 'idle'}{/if}
             </p>
             <div class="moves">
                 <MoveButton move={pay} why={whyNoPayment(stage)} class="pri">Pay Joe ${amount}</MoveButton>
@@ -132,6 +143,9 @@
         border-radius: 3px;
         background: var(--bg-3);
     }
+    .committed {
+        color: var(--ok);
+    }
     .doubt {
         background: var(--brass-bg);
         color: var(--brass);
@@ -143,6 +157,9 @@
     .moves > :global(.b) {
         flex: 1 1 auto;
         padding: 0 6px;
+    }
+    .moves > :global(.b.ask) {
+        flex-basis: 100%;
     }
     @container board (max-width: 600px) {
         .bank {
@@ -162,6 +179,7 @@
         }
         .moves > :global(.b) {
             flex-basis: 100%;
+            font-family: var(--cond);
         }
     }
 </style>

@@ -12,11 +12,12 @@ import {
     type Voted,
 } from '../../../wire/gen/twopc_pb';
 import { describeMessage } from '../messages';
-import { coordinator, decision, labelOf, payments, type Payments, type State } from './payment';
+import { coordinator, decision, isLateVote, labelOf, partAt, payments, type Payments, type State } from './payment';
 import { puzzles } from './puzzles';
 
 const decisions: Partial<Record<Reason, string>> = {
-    [Reason.ALL_YES]: 'Both votes are yes, so the coordinator logged COMMIT. This is the commit point.',
+    [Reason.ALL_YES]:
+        'Both votes are yes, so the coordinator logged COMMIT. This is the commit point, and phase 2 begins.',
     [Reason.VOTED_NO]: 'One vote is no, so the coordinator decided to abort.',
     [Reason.NO_VOTE]: 'The coordinator timed out waiting for a vote, so it decided to abort.',
     [Reason.NO_RECORD]: 'The coordinator has no record of this payment, so it answers ABORT. This is presumed abort.',
@@ -45,13 +46,16 @@ function describeDecided({ outcome, why }: Decided): string {
     return decisions[why] ?? `The coordinator decided to ${decided.toLowerCase()}.`;
 }
 
-function describe(h: Happening, s: State): string | undefined {
+function describe(h: Happening, s: State, before: State): string | undefined {
     const name = nameOf(s, h.node);
     const label = labelOf(h);
     if (h.body === 'receive' && label === 'DECISION?')
         return s.stage.open.includes(s.stage.latest) && decision(s.stage)?.outcome === 'open'
-            ? 'The coordinator received the question, but it has not decided yet.'
-            : 'The coordinator received the question.';
+            ? 'The coordinator was asked for its decision, but it has not decided yet.'
+            : 'The coordinator was asked for its decision.';
+    if (isLateVote(before.stage, h)) return 'The coordinator is no longer waiting for that vote, so it ignores it.';
+    if (h.body === 'send' && label === 'VOTE NO' && !partAt(s.stage, h.node))
+        return `${name} lost its pending change in the crash, so it votes no.`;
     if (h.event.body.case === 'receive' && label)
         return `${name} received ${label} from ${nameOf(s, h.event.body.value.from)}.`;
     if (h.body === 'send' && label === 'DECISION?') return `${name} asks the coordinator for the decision.`;

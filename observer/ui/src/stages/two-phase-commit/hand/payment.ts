@@ -3,6 +3,7 @@ import { extend } from '../../../hand/extend';
 import type { Row } from '../../../hand/lanes';
 import type { HandState } from '../../../hand/state';
 import type { Happening } from '../../../model/happening';
+import { holding, type Holding } from '../../../model/held';
 import { isDead } from '../../../model/processes';
 import {
     Outcome,
@@ -26,6 +27,7 @@ interface Added {
     guessed: boolean; // An operator has decided the latest transaction at some database.
     blockedAt: number; // The event after which the latest transaction was first half committed and blocked, or 0.
     rows: readonly Row[];
+    undelivered: Holding;
 }
 export type Payments = TwoPhaseState & Added;
 export type State = HandState<Payments>;
@@ -75,7 +77,7 @@ function rowFor(h: Happening): Omit<Row, 'event'> | undefined {
         return label ? { node, title: label, message: { from: event.body.value.from, send: h.cause } } : undefined;
     if (event.body.case === 'exit') return { node: event.body.value.node, title: 'crashes', tone: 'bad' };
     if (h.type === 'twopc.Recovered' && h.boot > 1) return { node, title: 'restarts' };
-    if (h.type === 'twopc.Collecting') return { node, title: 'asks for votes' };
+    if (h.type === 'twopc.Collecting') return { node, title: 'asks for votes', detail: 'phase 1 begins' };
     if (h.type === 'twopc.Decided' && (h.message as Decided).why === Reason.NO_VOTE)
         return { node, title: 'times out', detail: 'decides to abort' };
     if (h.type !== 'twopc.Finished') return undefined;
@@ -114,8 +116,34 @@ function openAfter({ open }: Payments, h: Happening): readonly number[] {
     return h.type === 'twopc.Recovered' ? (h.message as Recovered).decided : open;
 }
 
-function apply(s: Payments, h: Happening): Partial<Payments> {
-    const changed = { open: openAfter(s, h), rows: withRow(s.rows, h) };
+/** A held message dies with its sender. */
+function lostRows({ undelivered }: Payments, { ordinal, event: { body } }: Happening): Row[] {
+    return undelivered.messages
+        .filter(({ from }) => body.case === 'exit' && from === body.value.node)
+        .map(({ from, to, send, kind }, i) => ({
+            event: ordinal - 1 / (i + 2), // Each row needs its own number, just below that of the crash.
+            node: to,
+            title: `${kind.toUpperCase()} is lost`,
+            tone: 'bad',
+            message: { from, send, lost: true },
+        }));
+}
+
+/** Whether a vote arrives after the coordinator has decided or forgotten its transaction. */
+export function isLateVote(before: Payments, h: Happening): boolean {
+    const kind = h.body === 'receive' ? (h.message as Message | undefined)?.kind : undefined;
+    if (kind?.case !== 'vote') return false;
+    const { transaction } = kind.value;
+    return !before.open.includes(transaction) || transaction !== before.latest || decision(before)?.outcome !== 'open';
+}
+
+function apply(s: Payments, h: Happening, before: Payments): Partial<Payments> {
+    const changed = {
+        open: openAfter(s, h),
+        rows: withRow([...s.rows, ...lostRows(s, h)], h),
+        undelivered: holding.apply(s.undelivered, h),
+        transactions: isLateVote(before, h) ? before.transactions : s.transactions,
+    };
     if (h.type === 'twopc.Began' && h.node === coordinator)
         return { ...changed, latest: (h.message as Began).transaction, guessed: false, blockedAt: 0 };
     const guessed = s.guessed || (h.type === 'twopc.Finished' && (h.message as Finished).why === Reason.OPERATOR);
@@ -127,7 +155,7 @@ function apply(s: Payments, h: Happening): Partial<Payments> {
 }
 
 export const payments = extend<TwoPhaseState, Added>(twoPhaseCommit, {
-    kinds: ['twopc.Began', 'twopc.Ended'],
-    initial: { latest: 0, open: [], guessed: false, blockedAt: 0, rows: [] },
+    kinds: ['twopc.Began', 'twopc.Ended', ...holding.kinds],
+    initial: { latest: 0, open: [], guessed: false, blockedAt: 0, rows: [], undelivered: holding.initial },
     apply,
 });

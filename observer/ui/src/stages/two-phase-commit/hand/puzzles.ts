@@ -34,8 +34,8 @@ const bothVotedYes = ({ stage }: State): boolean => databases.every((node) => pa
 
 function whyNotBlocked(s: State, since: number): string | undefined {
     const { stage } = s;
-    if (stage.blockedAt > 0) return undefined;
     if (outcomes(s, since)) return 'Both databases have finished this payment, so start another one.';
+    if (stage.blockedAt > 0) return undefined;
     if (!isDown(stage, coordinator) || (stage.processes[coordinator]?.event ?? 0) < since) return undefined;
     return decision(stage)?.outcome === 'committed'
         ? 'No database has received COMMIT, and the undelivered messages died with the coordinator. Restart it.'
@@ -60,7 +60,7 @@ export const puzzles: Puzzle<Payments>[] = [
     },
     {
         name: 'abort',
-        goal: 'Get both databases to vote yes, and make the payment abort at both without deciding for them.',
+        goal: 'Make the payment abort at both databases, even though both voted yes. Do not use the Guess buttons.',
         hint: 'A vote counts only if it reaches the coordinator in time.',
         solved: (s, since) =>
             outcomes(s, since) === 'undone,undone' &&
@@ -73,22 +73,34 @@ export const puzzles: Puzzle<Payments>[] = [
                 return 'This payment has passed the commit point, so it can no longer abort. Undo, or finish it and start another.';
             if (!outcomes(s, since)) return undefined;
             return s.stage.guessed
-                ? 'You decided for a database.'
+                ? 'That was a guess. Let the coordinator decide to abort.'
                 : 'The payment aborted before both databases had voted yes.';
         },
         solution: [...prepareBoth, timeout(coordinator), deliver({ to: amy }), deliver({ to: joe })],
     },
     {
         name: 'blocked',
-        goal: 'Leave one database committed and the other in doubt, with no coordinator to ask.',
-        hint: 'Deliver both votes, but only one COMMIT message. Then kill the coordinator.',
+        goal: 'Commit the payment at one database. Leave the other in doubt, with no running node that knows the decision.',
+        hint: 'Deliver both votes, but only one COMMIT message. Then kill the two nodes that know the decision.',
         solved: ({ stage }, since) =>
-            stage.blockedAt >= since &&
             !stage.guessed &&
-            'The database in doubt sees exactly what it would see if the payment had aborted, so it can only wait. This is why two-phase commit is called blocking.',
-        missed: (s, since) =>
-            s.stage.guessed ? 'You decided for a database, so start another payment.' : whyNotBlocked(s, since),
-        solution: [...commitAtAmy, `kill n${coordinator}`],
+            isDown(stage, coordinator) &&
+            databases.some((node) => isDown(stage, node) && partAt(stage, node)?.outcome === 'committed') &&
+            databases.some((node) => !isDown(stage, node) && isInDoubt(partAt(stage, node))) &&
+            Object.values(stage.processes).some(({ event }) => event >= since) &&
+            'The remaining database cannot tell whether the payment committed or aborted, so it must keep its lock and wait. This is why two-phase commit is called blocking.',
+        missed(s, since) {
+            if (s.stage.guessed) return 'That was a guess, so start another payment.';
+            if (!s.stage.blockedAt || outcomes(s, since)) return whyNotBlocked(s, since);
+            const informed = databases.find(
+                (node) => !isDown(s.stage, node) && partAt(s.stage, node)?.outcome === 'committed',
+            );
+            return (
+                informed !== undefined &&
+                `${nameOf(s, informed)} still knows the decision. Some implementations would let the other database ask it.`
+            );
+        },
+        solution: [...commitAtAmy, `kill n${coordinator}`, `kill n${amy}`],
     },
     {
         name: 'guess',
@@ -109,7 +121,7 @@ export const puzzles: Puzzle<Payments>[] = [
     },
     {
         name: 'recover',
-        goal: 'Kill the coordinator again when only one database has committed. This time, finish the payment without guessing.',
+        goal: 'Undo your guess, or start over. With one database committed and the coordinator killed, finish the payment without guessing.',
         hint: 'The decision is in the coordinator’s log, which survives a crash.',
         solved: (s, since) =>
             outcomes(s, since) === 'committed,committed' &&
