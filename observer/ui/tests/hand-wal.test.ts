@@ -38,6 +38,11 @@ it('accepts a short recovery of one key under another sync policy', async () => 
     expect(lesson, story).not.toBe('');
 });
 
+it('does not credit one fsync for writes to a single page', async () => {
+    const { nearMiss } = await tryPuzzle(lab, hand, 'one-fsync', [x, x, x, sync, cutPower, restart]);
+    expect(nearMiss).toContain('only one of the two');
+});
+
 let expected: string[] | undefined; // What the picture says that the next recovery will find.
 
 testRandomMoves(lab, hand, {
@@ -67,6 +72,8 @@ testRandomMoves(lab, hand, {
         const own = keys.map((key) => text.decode(entries.find((entry) => text.decode(entry.key) === key)?.value));
         expect(keys.map((key) => valueIn(store, key, 'held'))).toEqual(own);
         expect(expected ?? own).toEqual(own);
+        const { recovery } = cluster.s.stage;
+        expect(recovery?.steps.flatMap(({ redone }) => redone).length).toBe(recovery?.redone);
         expected = undefined;
     },
 });

@@ -6,7 +6,8 @@ import { database, node, writesIn, type Database, type Recovery, type State } fr
 import { puzzles } from './puzzles';
 
 function describeRecovery({ redone, lost }: Recovery): string {
-    const loss = lost.length > 0 ? ` It found no record of ${list([...lost])}.` : '';
+    const loss =
+        lost.length > 0 ? ` It found no record of ${list(lost.map((write) => write.replaceAll(' ', '\u00a0')))}.` : '';
     return `Recovery loaded the data file and redid ${many(redone, 'log record')}.${loss}`;
 }
 
@@ -35,7 +36,7 @@ function describe(h: Happening, { stage }: State, { stage: old }: State): string
     if (h.body === 'append' && record) return `The database set ${record.words} in memory, and appended a log record.`;
     if (h.body !== 'reply' || !record) return undefined;
     return record.fate === 'durable'
-        ? 'Only then did the client receive OK.'
+        ? 'The client received OK after its record had reached the disk.'
         : 'The client received OK, although that record is not on the disk yet.';
 }
 

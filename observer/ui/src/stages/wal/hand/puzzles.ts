@@ -45,7 +45,7 @@ function afterRecovery(
 export const puzzles: Puzzle<Database>[] = [
     {
         name: 'redo',
-        goal: 'Change a value, stop the database, and make recovery redo your write from the log.',
+        goal: 'Change a value, kill the database, and make recovery redo your write from the log.',
         hint: 'Add 1 to x, kill the process, and restart it.',
         ...afterRecovery(
             (r) => (r.redone > 0 ? '' : 'Recovery found no log record that the data file lacked.'),
@@ -56,7 +56,7 @@ export const puzzles: Puzzle<Database>[] = [
     },
     {
         name: 'lose',
-        goal: 'Lose a write for which the client has already received OK.',
+        goal: 'Make a new write, and lose it after the client has received OK.',
         hint: 'The page cache belongs to the operating system, so it outlives the process.',
         ...afterRecovery(
             (r) => {
@@ -72,21 +72,22 @@ export const puzzles: Puzzle<Database>[] = [
     },
     {
         name: 'one-fsync',
-        goal: 'Make three new writes survive a power failure with a single fsync.',
+        goal: 'Change both x and y. Make both writes survive a power failure with a single fsync.',
         hint: 'An fsync saves everything that is in the page cache at that moment.',
         ...afterRecovery(
             (r) => {
                 const syncs = r.policy === 'manual' ? r.syncs : r.writes;
-                return whyNotSurvived(r, 3) || (syncs > 1 ? `The log was synced ${syncs} times.` : '');
+                if (r.keysWritten === 1) return 'You changed only one of the two values.';
+                return whyNotSurvived(r, 2) || (syncs > 1 ? `The log was synced ${syncs} times.` : '');
             },
             () =>
                 'The log is one sequential file, so one fsync covers writes to many pages. Group commit builds on this.',
         ),
-        solution: [x, y, x, sync, cutPower, restart],
+        solution: [x, y, sync, cutPower, restart],
     },
     {
         name: 'checkpoint',
-        goal: 'Make two new writes survive a power failure, although recovery redoes only one log record.',
+        goal: 'Make two new writes survive a power failure. Leave recovery only one log record to redo.',
         hint: 'A checkpoint puts a write into the data file. The other write must reach the disk through the log.',
         ...afterRecovery(
             (r) => whyNotSurvived(r, 2) || (r.redone === 1 ? '' : `Recovery redid ${many(r.redone, 'record')}.`),
@@ -97,7 +98,7 @@ export const puzzles: Puzzle<Database>[] = [
     },
     {
         name: 'durable',
-        goal: 'Make the database call fsync before it replies. Then try again to lose an acknowledged write in a power failure.',
+        goal: 'Make the database call fsync before it replies. Then check that a new write survives a power failure.',
         hint: 'Choose “Before each OK”, which restarts the database. Then write, cut the power, and restart.',
         ...afterRecovery(
             (r) => {
@@ -106,7 +107,7 @@ export const puzzles: Puzzle<Database>[] = [
                 return waited ? whyNotSurvived(r, 1) : 'Before that restart, the database did not wait for fsync.';
             },
             () =>
-                'There is no longer a moment at which the client has its OK but the disk lacks the record. The price is a wait for the disk on every write.',
+                'The record now reaches the disk before the client gets OK, so every acknowledged write is durable. The price is a wait for the disk on every write.',
         ),
         solution: [restartWith('each'), x, cutPower, restart],
     },
