@@ -23,6 +23,11 @@ it('accepts a total that falls because of a write that another replica passed on
     expect(story).toContain('That discards 3 likes that the later write had not counted.');
 });
 
+it('accepts a like that spreads without raising the total', async () => {
+    const { lesson, story } = await tryPuzzle(lab, hand, 'spread', [like(3), like(2), ...carry(2, 3)]);
+    expect(lesson, story).toContain('stale read');
+});
+
 it('says why equal totals have not converged', async () => {
     const { nearMiss } = await tryPuzzle(lab, hand, 'wrong-total', [like(1), ...carry(1, 2), like(3)]);
     expect(nearMiss).toContain('their timestamps differ');

@@ -47,8 +47,7 @@ export const puzzles: Puzzle<History>[] = [
         solved(s, since) {
             const arrival = s.stage.arrivals.find(
                 ({ event, before, after }) =>
-                    event >= since &&
-                    (total(after.plain) > total(before.plain) || total(after.likes) > total(before.likes)),
+                    event >= since && (!isSame(after.plain, before.plain) || total(after.likes) > total(before.likes)),
             );
             return (
                 arrival &&
@@ -57,7 +56,7 @@ export const puzzles: Puzzle<History>[] = [
         },
         missed: (s, since) =>
             s.stage.arrivals.some(({ event }) => event >= since) &&
-            'That message did not raise the total. A message carries the state from when it was sent.',
+            'That message had nothing newer. A message carries the state from when it was sent.',
         solution: [like(1), ...carry(1, 2)],
     },
     {
