@@ -20,9 +20,6 @@ import {
 /** Sends a replica's state to another one, and delivers it. */
 export const carry = (from: number, to: number): Move<History>[] => [sync(from, to), deliver({ from, to })];
 
-/** Changes nothing, but a puzzle with a setup opens on a new cluster, where no like has been lost. */
-const cleanBoard = 'hold n1';
-
 const justConverged = ({ stage }: State, key: Key, since: number): boolean =>
     stage.changed[key] >= since && hasConverged(stage, key);
 const agreedTotal = ({ stage }: State, key: Key): number => total(copyAt(stage, 1)[key]);
@@ -104,7 +101,7 @@ export const puzzles: Puzzle<History>[] = [
     {
         name: 'take-turns',
         goal: 'Under last write wins, add one like at each replica. Make the replicas converge without losing any of the three.',
-        setup: cleanBoard,
+        startsOver: true,
         hint: 'A like is safe only if the next replica hears of it before adding its own.',
         solved(s, since) {
             const three = likesOf(s.stage, 'plain').slice(-3);
@@ -131,7 +128,7 @@ export const puzzles: Puzzle<History>[] = [
     {
         name: 'g-counter',
         goal: 'Now try to fool a G-counter. Add likes at two replicas before either hears from the other. Deliver one message twice. Then make all three replicas converge.',
-        setup: cleanBoard,
+        startsOver: true,
         hint: 'Collect both likes at one replica, and send its state to the other two. Open a message to see every way to deliver it.',
         solved: (s, since) =>
             hasConverged(s.stage, 'likes') &&
