@@ -2,6 +2,7 @@
     import type { Snippet } from 'svelte';
     import type { NodeStatus } from '../wire/gen/session_pb';
     import { EventSchema } from '../wire/gen/event_pb';
+    import { CommandSchema } from '../wire/gen/machine_pb';
     import type { Session } from '../model/session.svelte';
     import { duration, eventName, instant } from '../model/format';
     import { agentNote, endsOf, fieldsOf, headline } from '../model/inspect';
@@ -32,7 +33,7 @@
     const raw = $derived.by(() => {
         if (!chosen) return '';
         const { happening: h } = chosen;
-        const inner = own && h.message ? `${h.type} {\n${protoText(own, h.message, type => session.describe(type)).replace(/^/gm, '  ')}\n}\n` : '';
+        const inner = own && h.message ? `${h.type} {\n${protoText(own, h.message, type => (type === CommandSchema.typeName ? CommandSchema : session.describe(type))).replace(/^/gm, '  ')}\n}\n` : '';
         return inner + protoText(EventSchema, h.event);
     });
     const raftEntry = $derived.by(() => {
