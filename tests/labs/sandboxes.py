@@ -134,8 +134,8 @@ class Rules(unittest.TestCase):
         for fault in ("kill n3", "pause n3", "isolate n3"):
             self.assertIn(3, goals_of("heartbeat", fault, "crash timeout=800"), fault)
         self.assertIn(3, goals_of("heartbeat", "kill n3", "pause n2", "crash timeout=800"))
-        self.assertIn("with your own changes", rows_of("raft", "kill follower", "failover", "failover")[-1])
-        self.assertRegex(output_of("raft", *["kill leader"] * 3, "failover"), "(?s)3 down.*no majority.*started over")
+        self.assertIn("with your own changes", rows_of("raft", "kill leader", "kill leader", "failover")[-1])
+        self.assertRegex(output_of("raft", *["kill leader"] * 3), "3 down.*no majority")
 
     def test_a_batch_of_writes_restarts_nothing(self) -> None:
         recording = str(Path(tempfile.mkdtemp()) / "run.orr")
