@@ -1,7 +1,7 @@
 <!-- The number of informed nodes after each round, for the latest update and the two before it. -->
 <script lang="ts">
     import { many } from '../../../model/format';
-    import { informed, nodesOf, pushes, roundsRun, wasSteered, type State } from './spread';
+    import { informed, movesMade, nodesOf, pushes, wasSteered, type State } from './spread';
 
     let { s }: { s: State } = $props();
 
@@ -24,7 +24,7 @@
         // A setting that changed after the last message had no effect on this update.
         const { fanout, limit } = (own.findLast((state) => pushes(state) < pushes(last)) ?? last).stage.nodes[1] ?? {};
         return {
-            points: own.map((state) => [roundsRun(state), informed(state)]),
+            points: own.map((state) => [movesMade(state), informed(state)]),
             label: `${wasSteered(last) ? 'By hand' : `Fanout ${fanout}`}, limit ${limit}: reached ${informed(last)} with ${many(pushes(last), 'message')}`,
         };
     }
@@ -32,7 +32,7 @@
 
 <div>
     <svg viewBox="0 0 350 196" aria-hidden="true">
-        <text y="13">Informed nodes after each round</text>
+        <text y="13">Informed nodes after each round or move by hand</text>
         {#each [0, size / 2, size] as count (count)}
             <path d="M26 {y(count)}H340" stroke="var(--line)" />
             <text x="18" y={y(count) + 4} text-anchor="end">{count}</text>

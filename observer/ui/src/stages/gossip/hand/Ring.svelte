@@ -24,10 +24,10 @@
         return [50 + 42 * Math.sin(angle), 50 - 42 * Math.cos(angle)];
     }
 
-    /** The curve bends to its right, so that the two directions between a pair of nodes stay apart. */
+    /** The curve bends inward to clear other nodes, and to its right to keep the two directions apart. */
     function arrow(from: number, to: number): string {
         const [[x1, y1], [x2, y2]] = [placeOf(from), placeOf(to)];
-        const [cx, cy] = [(x1 + x2) / 2 - (y2 - y1) / 6, (y1 + y2) / 2 + (x2 - x1) / 6];
+        const [cx, cy] = [25 + (x1 + x2) / 4 - (y2 - y1) / 10, 25 + (y1 + y2) / 4 + (x2 - x1) / 10];
         const short = (radius + 1) / Math.hypot(x2 - cx, y2 - cy);
         return `M${x1} ${y1}Q${cx} ${cy} ${x2 + (cx - x2) * short} ${y2 + (cy - y2) * short}`;
     }

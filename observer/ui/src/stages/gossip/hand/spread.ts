@@ -48,6 +48,8 @@ const commandsSincePublishing = (s: State): string[] =>
     s.commands.filter(({ event }) => event > (s.stage.rumors.at(-1)?.event ?? Infinity)).map(({ line }) => line);
 export const roundsRun = (s: State): number =>
     commandsSincePublishing(s).filter((line) => line.endsWith(' round')).length;
+export const movesMade = (s: State): number =>
+    commandsSincePublishing(s).filter((line) => / (round|exchange)/.test(line)).length;
 export const exchangesRun = (s: State): number =>
     commandsSincePublishing(s).filter((line) => line.endsWith(' exchange')).length;
 export const wasSteered = (s: State): boolean =>

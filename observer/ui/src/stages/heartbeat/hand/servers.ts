@@ -11,8 +11,9 @@ export const [serverA, serverB] = [2, 3];
 export const longSilenceNs = 3e9;
 export const detectionLimitNs = 10e9;
 
-export const cutLink = (node: number): string => `link n${monitor} n${node} --cut`;
-export const repairLink = (node: number): string => `link n${monitor} n${node} --no-cut`;
+// The server comes first, because the timeline highlights the heartbeats of that node.
+export const cutLink = (node: number): string => `link n${node} n${monitor} --cut`;
+export const repairLink = (node: number): string => `link n${node} n${monitor} --no-cut`;
 export const setTimeoutTo = (seconds: number): string => `set n${monitor} timeout_ms=${seconds * 1000}`;
 
 export const seconds = (ns: number): string => `${Number((ns / 1e9).toFixed(1))}\u00a0s`;
