@@ -55,6 +55,8 @@ struct phrase request_format(struct tracker *t, const struct tracked_request *r,
     size_t n = read_words(t, r, words);
     if (!n && m->n_ops != 1)
         return phrase_of("a batch of %s", COUNT(m->n_ops, "operation", "operations"));
+    if (t->in_lab_sandbox && m->n_ops == 1 && strcmp(m->ops[0]->f, "incr") == 0)
+        return phrase_of("an increment"); /* The picture shows a counter, but not its key. */
     if (!n) {
         const History__Op *op = m->ops[0];
         if (strcmp(op->f, "incr") == 0 && op->number != 1)

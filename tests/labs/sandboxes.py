@@ -201,7 +201,7 @@ class Rules(unittest.TestCase):
         self.assertEqual(re.findall(r"\bYou \w+", told), ["You paused"])
         self.assertRegex(told, "(?s)The lab resumed.*sent a burst of 10 requests")
         self.assertRegex(incidents("raft"), "(?s)You killed .*became the leader")
-        self.assertEqual(re.findall(r"(\w+) sent (INCR|SET) x", incidents("wal", "write", "do n1 ask SET x 9"))[-2:], [("client", "INCR"), ("You", "SET")])
+        self.assertEqual(re.findall(r"(\w+) sent (an increment|SET x)", incidents("wal", "write", "do n1 ask SET x 9"))[-2:], [("client", "an increment"), ("You", "SET x")])
         self.assertNotIn("You sent", incidents("two-phase-commit", "pay"))
 
     def test_the_first_payment_after_a_repair_commits(self) -> None:
@@ -227,6 +227,10 @@ class Rules(unittest.TestCase):
     def test_the_account_quotes_no_command_of_a_button(self) -> None:
         told = incidents("lamport-clock", "do n2 send n1 invoice", "order")
         self.assertEqual(('"invoice"' in told, "send n1" in told), (True, False))
+
+    def test_records_of_a_new_topic_are_not_called_repeats(self) -> None:
+        told = incidents("kafka-partitioning", "partitions=3", "kill n4", "partitions=3", "+1s restart n4")
+        self.assertEqual(("resumed partition" in told, "processed again" in told), (True, False))
 
     def test_an_example_command_keeps_its_node_ids(self) -> None:
         self.assertIn('63 bytes each, such as: ask n1 SET x 2"', incidents("cap", f"do n4 ask n1 SET x {'a' * 64}", "write"))

@@ -85,8 +85,7 @@ struct kafka_client_story {
     struct send_command queued[NARRATED_COMMANDS];
     uint32_t n_queued;
     uint32_t uses; /* A bit for each partition that the client reads or may write to. */
-    /* For each partition, the offset after the last processed record. */
-    int64_t processed[NARRATED_PARTITIONS];
+    int64_t processed[NARRATED_PARTITIONS]; /* The offset after the last processed record. */
     struct phrase member_id;
     int64_t producer_id;
     uint64_t joined_ns, sent_ns;
@@ -114,11 +113,10 @@ struct kafka_story {
         uint32_t incident;
         struct phrase result; /* Identifies the change that the command asks for. */
     } commands[NARRATED_COMMANDS];
-    /* The latest requests to append to the metadata log. */
     struct metadata_proposal {
         uint64_t event, client, request;
         uint32_t node, checksum;
-    } proposals[NARRATED_PROPOSALS];
+    } proposals[NARRATED_PROPOSALS]; /* The latest requests to append to the metadata log. */
     size_t n_commands, n_proposals, n_batches;
     uint64_t last_record;  /* The number of the latest committed metadata record. */
     bool missed_record;    /* The run does not show some record in full. */
@@ -140,10 +138,9 @@ struct kafka_story {
     uint32_t majority_lost_by, majority_restored_by;
     uint32_t controller, monitor;
     uint64_t controller_term;
-    uint64_t monitor_epoch; /* The number of the metadata record that appointed the monitor. */
-    /* The incidents of the current controller election and topic deletion. */
-    uint32_t election, deletion;
-    uint32_t overruns; /* The incident about consumers that exceed their poll interval. */
+    uint64_t monitor_epoch;      /* The number of the metadata record that appointed the monitor. */
+    uint32_t election, deletion; /* The incidents of a controller election and a topic deletion. */
+    uint32_t overruns;           /* The incident about consumers that exceed their poll interval. */
     bool has_external_clients, without_majority, controller_resigned;
     struct batch_story batches[NARRATED_BATCHES];
 };

@@ -132,6 +132,8 @@ static void on_topic_deleted(struct tracker *t, uint32_t broker, const char *nam
     FOR_NODES (node, t->members)
         band_end_everywhere(t, node, BAND(LEADING));
     memset(k->partitions, 0, sizeof k->partitions);
+    for (struct kafka_client_story *c = k->clients; c < k->clients + NODE_SET_SIZE; c++)
+        memset(c->group ? c->group->processed : c->processed, 0, sizeof c->processed);
     for (struct batch_story *b = k->batches; b < k->batches + NARRATED_BATCHES; b++)
         b->offset = -1;
 }
