@@ -105,9 +105,8 @@ static bool start_by_hand(struct lab_engine *e, const char *line, const struct e
                       s->applied.action == action && s->plan.steps[0]->n_do_ > 0;
     if (action == s->file->n_actions || interferes)
         return false;
-    /* Repeating an action by hand skips its `restore` and its `setup`, so the learner has left
-     * these nodes down. */
-    if (s->applied.action == action && (s->plan.n_restore || s->plan.n_setup))
+    /* Repeating an action by hand skips its `restore`, so the learner has left these nodes down. */
+    if (s->applied.action == action && s->plan.n_restore)
         FOR_NODES (node, s->exited)
             if (node <= s->faults.links.nodes)
                 s->faults.nodes[node] |= OWN_DOWN;
