@@ -40,13 +40,21 @@ static void a_power_failure_loses_acknowledged_data(void **state)
            "history/durability", "1 restart may have lost *; 1 key had lost its acknowledged *");
 }
 
-static void a_removal_loses_keys(void **state)
+static void a_removal_loses_data(void **state)
 {
     (void)state;
     const struct play removal = {
         "hashing", {{"add", 2000}, {"remove n6", 3000}, {"ask n1 GET photo:1", 1000}}};
     expect(removal, "hashing/lost", "7 keys were lost, which is excused *");
     expect(removal, "hashing/reads", "1 read missed an earlier write, which is excused *");
+    expect((struct play){"kafka", {{"remove n1-n3", 1000}}}, "kafka/confirmed",
+           "* lost every in-sync replica, which is excused *");
+    expect((struct play){"eventual",
+                         {{"cut n1/others", 100},
+                          {"ask n1 SET z 1", 500},
+                          {"remove n1", 100},
+                          {"stop n2,n3", 1000}}},
+           "eventual/heard", "* missing from every running replica, which is excused *");
 }
 
 static void removing_a_receiver_loses_no_key(void **state)
@@ -103,7 +111,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_power_failure_loses_acknowledged_data),
-        cmocka_unit_test(a_removal_loses_keys),
+        cmocka_unit_test(a_removal_loses_data),
         cmocka_unit_test(removing_a_receiver_loses_no_key),
         cmocka_unit_test(removing_a_receiver_loses_its_writes),
         cmocka_unit_test(weaker_settings_allow_anomalies),

@@ -446,7 +446,8 @@ static void on_link_change(void *checker, uint32_t from, uint32_t to)
 static const struct invariant invariants[] = {
     {.name = "converged",
      .holds = "replicas that had received all updates held the same state (convergence)"},
-    {.name = "counted", .holds = "every counter equaled the sum of its acknowledged updates"},
+    {.name = "counted",
+     .holds = "every counter that had received all its updates equaled their sum"},
     {.name = "replaced",
      .holds = "every write replaced the values that its replica had already seen"},
     {.name = "removed", .holds = "every remove deleted exactly the elements that it had observed"},

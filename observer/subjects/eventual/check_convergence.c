@@ -195,7 +195,16 @@ static void check_updates_received(struct eventual_check *c, uint32_t node, uint
             }
 }
 
-/* Counts the updates that no running replica has, so that none can pass them on. */
+/* Ending a run stops every replica. In that case, only the removed ones count as unavailable. */
+static bool is_available(const struct eventual_check *c, uint32_t node)
+{
+    for (uint32_t i = 1; i <= replica_count(c); i++)
+        if (is_running(c, i))
+            return is_running(c, node);
+    return !c->check->witnesses[node - 1].removed;
+}
+
+/* Counts the updates that no available replica has, so that none can pass them on. */
 void eventual_excuse_stranded_updates(struct eventual_check *c)
 {
     static const struct excuse stranded = {"update is missing from every running replica",
@@ -203,13 +212,11 @@ void eventual_excuse_stranded_updates(struct eventual_check *c)
                                            "only stopped or removed replicas have a copy"};
     for (uint32_t w = 0; w < c->n_writers; w++) {
         uint64_t most = 0;
-        bool any_running = false;
         for (uint32_t i = 1; i <= replica_count(c); i++) {
-            uint64_t seen = is_running(c, i) ? updates_seen(&c->replicas[i], w) : 0;
+            uint64_t seen = is_available(c, i) ? updates_seen(&c->replicas[i], w) : 0;
             most = seen > most ? seen : most;
-            any_running |= is_running(c, i);
         }
-        if (any_running && most < c->writers[w].made && !is_running(c, c->writers[w].node))
+        if (most < c->writers[w].made && !is_available(c, c->writers[w].node))
             finding_excuse(check_find(c->check, "eventual", "heard"), &stranded,
                            c->writers[w].made - most);
     }

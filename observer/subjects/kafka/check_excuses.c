@@ -1,5 +1,6 @@
 /* Kafka acknowledges records before it syncs them, so a power or disk failure can erase them from
- * every in-sync replica. Such a loss is no violation, but the verdict reports it. */
+ * every in-sync replica. So can removing those replicas. Such a loss is no violation, but the
+ * verdict reports it. */
 #include "subjects/kafka/check_internal.h"
 
 #include "base/must.h"
@@ -71,14 +72,32 @@ void kafka_read_log_ends(struct kafka_check *c, const struct entry *view)
     kafka__node_view__free_unpacked(m, NULL);
 }
 
+static bool is_isr_removed(struct kafka_check *c, const struct partition_model *s)
+{
+    for (size_t i = 0; i < s->n_in_sync; i++) {
+        const struct witness *broker = check_witness(c->check, s->in_sync[i]);
+        if (!broker || !broker->removed)
+            return false;
+    }
+    return s->n_in_sync > 0;
+}
+
 void kafka_excuse_unknown_log_ends(struct kafka_check *c)
 {
     static const struct excuse possible = {"partition may have lost acknowledged records",
                                            "partitions may have lost acknowledged records",
                                            unsynced};
-    for (uint32_t i = 0; i < c->n_partitions; i++)
-        if (c->partitions[i]->awaits_log_end)
+    static const struct excuse removed = {
+        "partition with acknowledged records lost every in-sync replica",
+        "partitions with acknowledged records lost every in-sync replica",
+        "those brokers had been removed permanently"};
+    for (uint32_t i = 0; i < c->n_partitions; i++) {
+        const struct partition_model *s = c->partitions[i];
+        if (s->n_acked_ranges > 0 && is_isr_removed(c, s))
+            finding_excuse(check_find(c->check, "kafka", "confirmed"), &removed, 1);
+        else if (s->awaits_log_end)
             finding_excuse(check_find(c->check, "kafka", "confirmed"), &possible, 1);
+    }
 }
 
 bool kafka_skips_check(struct kafka_check *c, const char *invariant, bool after_loss)
