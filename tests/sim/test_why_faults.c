@@ -59,6 +59,12 @@ static void a_disk_fault_is_the_cause_of_an_exit(void **state)
            "You filled the disk of n1*", "You filled the disk of n1*");
 }
 
+static void a_member_that_leaves_is_not_declared_dead(void **state)
+{
+    (void)state;
+    expect((struct play){"gossip", {{"do n2 leave", 5000}}}, 2, "*leave*n2 has left ()\n", NULL);
+}
+
 static void an_election_has_the_right_term_and_votes(void **state)
 {
     (void)state;
@@ -72,6 +78,7 @@ int main(void)
         cmocka_unit_test(a_lost_majority_is_the_cause_of_every_election),
         cmocka_unit_test(a_crash_is_the_cause_of_a_doubt),
         cmocka_unit_test(a_disk_fault_is_the_cause_of_an_exit),
+        cmocka_unit_test(a_member_that_leaves_is_not_declared_dead),
         cmocka_unit_test(an_election_has_the_right_term_and_votes),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

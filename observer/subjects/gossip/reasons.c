@@ -59,6 +59,12 @@ const struct reason gossip_reasons[] = {
      .say = "{node} learned from {from as node} that {about as node} is dead",
      .detail = "it spread from node to node: {path}"},
 
+    {.of = "gossip.Said cause=GONE", .mark = "left", .say = "{node} announced that it is leaving"},
+    {.of = "gossip.Belief rank=LEFT",
+     .because = "gossip.Said node=$about cause=GONE",
+     .mark = "received",
+     .say = "{node} learned that {about as node} has left"},
+
     /* The following rules trace the news that a member is alive back to that member's own
      * announcement. */
     {.of = "gossip.Said cause=REFUTED",

@@ -85,9 +85,8 @@ const struct reason twopc_reasons[] = {
     {.of = "twopc.Waits",
      .because = "twopc.Locked node=$node key=$key",
      .mark = "waits",
-     .say = "A transaction on {node} waited for the lock on {key}"},
-    {.of = "twopc.Locked",
-     .mark = "locked",
-     .say = "{node} had locked {key} for another transaction"},
+     .say = "A transaction on {node} waited for the lock on {key}",
+     .detail = "another transaction held it"},
+    {.of = "twopc.Locked", .mark = "locked", .say = "{node} locked {key} for a transaction"},
     {.of = NULL},
 };
