@@ -10,6 +10,7 @@ rounds=3 scale=1
 declare -A records=([100]=$((1000000 / scale)) [1000]=$((200000 / scale))) # The number of records of each size.
 folder=$(mktemp -d "${ORRERY_BUILD:?}/bench-apache-kafka-XXXXXX")
 export CLASSPATH="$ORRERY_BUILD/jars/apache-kafka/*" XDG_RUNTIME_DIR=$folder XDG_STATE_HOME=$folder/state
+export JDK_JAVA_OPTIONS=-Dorg.slf4j.simpleLogger.defaultLogLevel=warn
 started=()
 
 stop_cluster() { # A Kafka broker that is the last to stop waits in vain for its controller, so it is killed.
