@@ -125,6 +125,7 @@ const struct core_ops worker_ops = {
     .settings = &worker__settings__descriptor,
     .view_type = &worker__node_view__descriptor,
     .traces = traces,
+    .first_step_trace = &worker__stepped__descriptor,
     .machines = machines,
     .orders = orders,
     .schema = schema_worker,
