@@ -3,6 +3,7 @@ import { isRunning } from '../src/hand/state';
 import hand from '../src/stages/kafka-partitioning/hand/hand';
 import {
     consumers,
+    describeBacklog,
     keys,
     poll,
     positionIn,
@@ -51,6 +52,8 @@ testRandomMoves(lab, hand, {
     async check(cluster) {
         const views = await cluster.views();
         const { s } = cluster;
+        if ([broker, ...consumers].some((node) => !isRunning(s, node)))
+            expect(describeBacklog(s)).not.toContain('can work');
         for (const { partition, end } of isRunning(s, broker) ? (views.get(broker) as BrokerView).partitions : [])
             expect(storedRecords(s).filter((record) => record.partition === partition)).toHaveLength(Number(end));
         for (const node of consumers.filter((one) => isRunning(s, one)))

@@ -14,6 +14,7 @@
     import LampCard from './LampCard.svelte';
     import {
         consumers,
+        describeBacklog,
         keys,
         lampsOf,
         nextValue,
@@ -37,7 +38,6 @@
     const noBroker = $derived(whyNoBroker(s));
     const waiting = $derived(waitingRecords(s));
     const lags = $derived(consumers.map((_, index) => waiting.filter(({ partition }) => partition === index).length));
-    const turns = $derived(Math.max(...lags));
     const cellsOf = (partition: number): Cell[] =>
         all
             .filter((record) => record.partition === partition)
@@ -100,12 +100,7 @@
             </div>
         {/each}
     </div>
-    <p class="rule">
-        {#if waiting.length > 1}
-            Working in parallel, the consumers need <b>{turns} {turns === 1 ? 'turn' : 'turns'}</b> for the {waiting.length}
-            waiting records. A single consumer would need {waiting.length}.
-        {:else}A lamp changes when a consumer processes its record.{/if}
-    </p>
+    <p class="rule">{describeBacklog(s)}</p>
     <div class="columns" style:--column="160px">
         {#each lampsOf(s) as lamp (lamp.key)}<LampCard {lamp} hue={hueOf(lamp.key)} />{/each}
     </div>

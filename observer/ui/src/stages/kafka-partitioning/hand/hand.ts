@@ -23,7 +23,7 @@ function describeRead(h: Happening, s: State): string | undefined {
     const newer = all.findLast(
         ({ key, serial, processed }) => key === read.key && serial > read.serial && processed < h.ordinal,
     );
-    return newer ? `${what} after the newer ${nameOfRecord(newer)}.` : `${what}.`;
+    return newer ? `${what} after the newer ${nameOfRecord(newer)} from partition ${newer.partition}.` : `${what}.`;
 }
 
 function describe(h: Happening, s: State, before: State): string | undefined {

@@ -1,6 +1,6 @@
 // The state and the moves of partitioning by hand. Each record turns a lamp on or off, and its key names the lamp.
-import type { HandState } from '../../../hand/state';
-import { clientOf, countCommands, producer, withClients, type Clients } from '../../kafka/hand/clients';
+import { isRunning, type HandState } from '../../../hand/state';
+import { clientOf, countCommands, producer, whyNoBroker, withClients, type Clients } from '../../kafka/hand/clients';
 import { history, type History } from '../../kafka/history';
 import { logRecords, type LogRecord } from '../../kafka/topics';
 
@@ -34,6 +34,21 @@ export const storedRecords = ({ stage }: State): Stored[] =>
 
 export const waitingRecords = (s: State): Stored[] =>
     storedRecords(s).filter(({ partition, offset }) => offset >= positionIn(s, partition));
+
+/** Says who can process the waiting records. */
+export function describeBacklog(s: State): string {
+    const waiting = waitingRecords(s);
+    const busy = new Set(waiting.map(({ partition }) => partition)).size;
+    const orphan = consumers.findIndex((node) => !isRunning(s, node));
+    if (whyNoBroker(s)) return 'No record can be sent or fetched while the broker is down.';
+    if (orphan >= 0)
+        return `Partition ${orphan} waits for its consumer, because the assignment here is fixed. A consumer group would reassign it.`;
+    if (waiting.length < 2)
+        return 'A lamp changes when a consumer processes its record. Each lamp’s records are numbered from #1.';
+    return busy === 1
+        ? `The ${waiting.length} waiting records are in one partition, so only one consumer can work on them.`
+        : `The ${waiting.length} waiting records are in ${busy} partitions, so ${busy} consumers can work in parallel.`;
+}
 
 export interface Lamp {
     key: string;

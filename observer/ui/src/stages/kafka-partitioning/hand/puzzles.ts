@@ -38,7 +38,7 @@ function whyUnguaranteed(s: State, lamp: Lamp): string | false {
     const pair = s.stage.produced.filter(({ key }) => key === lamp.key).slice(-2);
     if (pair.length < 2) return `Send a second ${lamp.key} record.`;
     if (pair.some(({ how }) => how !== How.BY_MURMUR2 && how !== How.BY_CRC32))
-        return `The partitioner ignored the key of a recent ${lamp.key} record, so the order depends on luck.`;
+        return `Round-robin leaves the order to luck. Send two ${lamp.key} records that are sure to share a partition.`;
     if (lamp.waiting > 0) return `Process the remaining ${lamp.key} records.`;
     return (
         lamp.applied.at(-1) !== lamp.sent.at(-1) &&
@@ -60,7 +60,7 @@ export const puzzles: Puzzle<Partitioning>[] = [
     },
     {
         name: 'hot-key',
-        goal: 'Let a busy lamp delay another lamp. Make a record wait behind three records of the busy one.',
+        goal: 'Make one lamp’s record wait behind three records for another lamp.',
         hint: 'There are four keys and only three partitions. Which two keys share a partition?',
         solved(s) {
             const found = findDelayed(s);
@@ -71,7 +71,7 @@ export const puzzles: Puzzle<Partitioning>[] = [
         },
         missed: (s) =>
             lampsOf(s).some(({ waiting }) => waiting >= 3) &&
-            'A busy lamp delays only the later records in its own partition. Which two keys share a partition?',
+            'A record waits only for earlier records in its own partition. Which two keys share a partition?',
         solution: [stairs, stairs, stairs, send('porch')],
     },
     {
@@ -82,7 +82,7 @@ export const puzzles: Puzzle<Partitioning>[] = [
             lampsOf(s).some(
                 ({ sent }) => countPartitions(sent) === consumers.length && sent.some(({ event }) => event >= since),
             ) &&
-            'With round-robin, three consumers can share even a single hot key. But they do not wait for each other.',
+            'With round-robin, three consumers can share even a single hot key. But each consumer works at its own pace, so a newer record can overtake an older one.',
         missed(s, since) {
             const { event = 0, how, key, partition } = s.stage.produced.at(-1) ?? {};
             return (

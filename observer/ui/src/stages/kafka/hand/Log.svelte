@@ -111,6 +111,9 @@
         background: none;
         color: var(--ink-2);
     }
+    .faded b {
+        color: var(--hue);
+    }
     .tentative,
     .vacant,
     .removed {
