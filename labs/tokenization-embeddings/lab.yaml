@@ -211,7 +211,7 @@ controls:
   - {kind: pace, title: Speed, min: 0.05, max: 4, step: 0.05, log_scale: true}
 
 by_hand:
-  intro: DistilBERT is a real language model, so it can be wrong or biased. It turns each token into a vector, which is called an embedding.
+  intro: DistilBERT is a real language model. It turns each token into a vector, which is called an embedding. The model can be wrong or biased.
   strip: hide
   groups:
     - {protocol: distilbert, count: 1, settings: [tokens_max=26], roles: [{name: the model, label: M}]}

@@ -26,6 +26,8 @@ describe.runIf(existsSync(join(cache, 'orrery/distilbert-upper.bin')))('the real
         ['window', 'nearMiss', 'still see', [setWindow(4)]],
         ['window', 'lesson', 'cabinets', [setWindow(2)]],
         ['row', 'nearMiss', 'similarity of 0.5', [type(2, '1738')]],
+        ['split', 'story', 'is row 16876', [type(2, 'strawberry')]],
+        ['row', 'story', '0.50 to “huge”', [type(2, 'elephant')]],
         ['row', 'lesson', 'opposites', [type(2, 'tiny')]],
         ['fool', 'nearMiss', 'right before', [type(2, 'We sat on the river bank after they approved my loan.')]],
         ['fool', 'lesson', 'outweighed', [type(2, 'We swam in the river and the muddy bank approved my loan.')]],

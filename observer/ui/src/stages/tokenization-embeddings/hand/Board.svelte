@@ -33,7 +33,6 @@
         {#if rejection}<span class="problem">{capitalized(rejection)}.</span>
         {:else}
             <b>Type any text of up to {WORDS_LIMIT} tokens, and click a token to follow it.</b>
-            <small>A strip shows 32 of a vector’s 768 numbers. Blue is positive.</small>
         {/if}
     </p>
     <div class="journeys">
@@ -71,7 +70,11 @@
                             <Bar name={i < 2 ? word(i) : 'unrelated'} {share} text={similarityText(share)} />
                         </div>
                     {/each}
-                    <small>The gray bar is the average for the words in {quoted(comparison.unrelated)}.</small>
+                    <small
+                        >The gray bar is the average similarity to these arbitrary words: {comparison.unrelated
+                            .split(' ')
+                            .join(', ')}.</small
+                    >
                 </div>
             {/if}
         </section>

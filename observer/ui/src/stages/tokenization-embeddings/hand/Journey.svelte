@@ -34,7 +34,9 @@
         <TextField label="Text {NAMES[index]}" text={text.text} move={(typed) => type(index, typed)} />
     </div>
     <div>
-        {#if panel === 'Tokens'}<h3>The text is lowercased and split into tokens, and each token has an ID.</h3>{/if}
+        {#if panel === 'Tokens'}<h3>
+                The text is lowercased, stripped of accents and split into tokens. Each token has an ID.
+            </h3>{/if}
         <div class="tokens">
             {#each text.tokens.slice(1, -1) as token, i (i)}
                 <MoveButton move={follow(index, i + 1)} pressed={text.followed === i + 1}
@@ -59,8 +61,8 @@
         {:else}
             {#if panel === 'Tokens' && own?.id !== UNKNOWN_TOKEN}
                 <h3>
-                    The tokenizer repeatedly takes the longest match in its vocabulary. Inside a word, only ## tokens
-                    can match.
+                    This model’s tokenizer, WordPiece, repeatedly takes the longest match in its vocabulary. Inside a
+                    word, only ## tokens can match.
                 </h3>
                 <Splitting {text} />
             {/if}
@@ -68,8 +70,11 @@
             {#each text.rows as { token, numbers } (token?.id)}
                 {@const isOwn = token?.id === own?.id}
                 {@const name = isOwn ? own?.text : token && candidateText(token)}
-                {@render vector(`${token?.id}: ${name}`, numbers, ROW_SCALE, isOwn)}
+                {@render vector(`${token?.id} ${quoted(name ?? '')}`, numbers, ROW_SCALE, isOwn)}
             {/each}
+            {#if panel === 'Tokens'}<small
+                    >The colors show 32 of each row’s 768 numbers. Blue is positive, and orange is negative.</small
+                >{/if}
             <h3>Words most similar to {quoted(own?.text ?? '')}</h3>
             <div class="near">
                 {#each text.neighbors as near (near.id)}<Bar

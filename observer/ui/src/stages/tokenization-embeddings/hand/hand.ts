@@ -30,10 +30,16 @@ function describeTokens(c: Comparison, index: number): string {
     return pieces > 1 ? `${word(position)} becomes ${pieces} tokens, and ## marks a token that continues a word.` : '';
 }
 
-function describeVectors(c: Comparison, index = 2): string {
+function describeRow(c: Comparison, index: number): string {
     const token = followed(c.texts[index]);
-    const word = quoted(token?.text ?? '');
-    if (!followsOneToken(c)) return `The embedding of ${word} is row ${token?.id} of the table.`;
+    return `The embedding of ${quoted(token?.text ?? '')} is row ${token?.id} of the table.`;
+}
+
+function describeVectors(c: Comparison): string {
+    const [wordA, wordB, word] = c.texts.map((text) => quoted(followed(text)?.text ?? ''));
+    const [toA, toB] = [c.cToA, c.cToB].map(([row = 0]) => similarityText(row));
+    if (!followsOneToken(c))
+        return `The table row for ${word} has a similarity of ${toA} to ${wordA} and ${toB} to ${wordB}.`;
     const twin = [c.cToA, c.cToB].map(last).findIndex(isIdentical);
     if (twin >= 0) return `The final vector of ${word} is identical in ${NAMES[twin]} and C.`;
     const lead = last(c.cToA) - last(c.cToB);
@@ -53,10 +59,11 @@ function describe(h: Happening, s: State, before: State): string | undefined {
         return `Each token now sees ${now.isolated ? 'only itself' : 'its whole text'}. ${describeVectors(now)}`;
     const typed = now.texts.findLastIndex(({ text }, i) => text !== was?.texts[i]?.text);
     const clicked = now.texts.findLastIndex((text, i) => text.followed !== was?.texts[i]?.followed);
-    return `${describeTokens(now, typed)} ${describeVectors(
-        now,
-        [typed, clicked].find((i) => i >= 0),
-    )}`.trim();
+    const hasUnknown = now.texts[typed]?.tokens.some(({ id }) => id === UNKNOWN_TOKEN);
+    // The first puzzle is about a single text, and the others compare three.
+    const compares = s.commands[0]?.line !== puzzles[0]?.setup || followsOneToken(now);
+    if (compares && !hasUnknown) return describeVectors(now);
+    return describeTokens(now, typed) || describeRow(now, [typed, clicked].find((i) => i >= 0) ?? 2);
 }
 
 export default { reducer: modelReducer, puzzles, describe, settled: isAnswered } satisfies Hand<Model>;

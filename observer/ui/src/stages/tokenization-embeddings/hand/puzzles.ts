@@ -38,7 +38,7 @@ function riverbankLack(c: Comparison): string {
     if (lead >= MARGIN) return '';
     return lead < -MARGIN
         ? 'The model still puts this “bank” closer to B.'
-        : `The model is undecided. The similarity to A must be at least ${fixed(MARGIN)} higher.`;
+        : `The model is undecided. The similarity to A must exceed the similarity to B by ${fixed(MARGIN)}.`;
 }
 
 function identityLack(c: Comparison): string {
@@ -56,7 +56,7 @@ export const puzzles: readonly Puzzle<Model>[] = [
         texts: ['ice', 'piano', 'The king went snowboarding in Norway.'],
         goal: 'A common word is one token. Type a word that splits into four or more tokens.',
         hint: 'Try a rare word, a product name or a misspelling.',
-        lesson: 'The vocabulary has only 30,522 tokens, so the tokenizer builds a rare word from subwords. The model receives only the token IDs.',
+        lesson: 'The vocabulary has only 30,522 tokens, so the tokenizer builds rare words and long numbers from subwords. The model receives only the token IDs.',
         lack({ texts }) {
             const most = Math.max(...texts.map((text) => longestWord(text).pieces));
             return most >= 4 ? '' : most > 1 ? `Your best word has ${most} tokens.` : 'Every word is a single token.';
@@ -68,13 +68,15 @@ export const puzzles: readonly Puzzle<Model>[] = [
         texts: ['huge', 'wants', 'hug'],
         goal: 'Replace “hug” with a word whose similarity to “huge” is at least 0.60. Do not use the four words listed under A.',
         hint: 'Ignore the spelling, and think of a word that could replace “huge” in a sentence.',
-        lesson: 'A token ID is only a row number. The meaning is in the row, which is called an embedding. Training gives similar rows to words that are used alike, even to opposites.',
+        lesson: 'Words that appear in similar sentences get similar embeddings, even if they are opposites. An ID is only a row number: “wants” comes right after “huge”, but is unrelated.',
         lack({ texts: [a, , c], cToA: [similarity = 0] }) {
             const word = followed(c)?.text ?? '';
             if (followed(a)?.text !== 'huge') return 'Text A must follow “huge”.';
             if (word === 'huge') return 'Text C needs a different word.';
             if (a?.neighbors.some(({ text }) => text === word)) return `${quoted(word)} is listed under A.`;
-            return similarity >= 0.595 ? '' : `The row for ${quoted(word)} has a similarity of ${fixed(similarity)}.`;
+            return similarity >= 0.595
+                ? ''
+                : `The selected token, ${quoted(word)}, has a similarity of ${fixed(similarity)}.`;
         },
         solution: [type(2, 'vast')],
     }),
