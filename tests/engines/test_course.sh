@@ -71,6 +71,8 @@ check "a C program compiles" course cc -g -o c/node c/node.c
 check "the C program passes" program_passes c c/node
 check "pdb stops in the student's code" debugger_stops 'node\.py\([0-9]+\)' python.orr python3 python/node.py
 check "gdb stops in the student's code" debugger_stops '#0 .*node\.c' c.orr c/node
+check "a sandbox opens its diagram, which q closes" \
+    timeout 120 script -qec "docker-compose run --rm course orrery sandbox heartbeat" /dev/null <<<q
 check "an assignment passes" course orrery try id-generator -- python3 node.py
 check "the notebook outlives its container" prints id-generator course orrery notebook
 check "all files belong to the student" test "$(find . -printf '%U:%G\n' | sort -u)" = "$owner"

@@ -62,11 +62,14 @@ static void tick(uv_timer_t *timer)
 }
 
 /* A poll handle makes its file non-blocking, and stdin, stdout and the shell that started us share
- * one: so the terminal is opened anew. */
+ * one, so the terminal is opened again. After a change of user, as in the course container, the
+ * device still belongs to the previous user and can be opened only as /dev/tty. */
 static int open_tty(void)
 {
     const char *name = ttyname(STDIN_FILENO);
-    return name ? open(name, O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC) : -1;
+    const int flags = O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC;
+    int tty = name ? open(name, flags) : -1;
+    return tty < 0 && errno == EACCES ? open("/dev/tty", flags) : tty;
 }
 
 bool screen_open(struct screen *s, uv_loop_t *loop, const struct terminal_options *options,
