@@ -60,6 +60,7 @@
         live={false}
         {target}
         nameOf={(n) => session.nameOf(n)}
+        labelOf={(n) => session.nameOf(n)}
         {onjump}
         {onpick}
     />
