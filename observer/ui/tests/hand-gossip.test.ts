@@ -51,7 +51,18 @@ it('gives each round one sentence, and no credit if the learner chose a peer', a
     const moves = [setFanout(4), setLimit(8), publish, pushTo(2), round, round, round];
     const { nearMiss, story } = await tryPuzzle(lab, hand, 'fanout', moves);
     expect(nearMiss).toContain('You helped');
-    expect(story.match(/Round \d took/g), story).toHaveLength(3);
+    expect(story.match(/Round \d informed/g), story).toHaveLength(3);
+});
+
+it('credits an update that needs fewer than three rounds', async () => {
+    const { lesson, story } = await tryPuzzle(lab, hand, 'fanout', [setFanout(7), setLimit(8), publish, round]);
+    expect(lesson, story).not.toBe('');
+});
+
+it('publishes without node 1, and reports the messages that are sent to it', async () => {
+    const moves = [setFanout(7), setLimit(8), 'kill n1', publish, pushTo(1), round];
+    const { story } = await tryPuzzle(lab, hand, 'spread', moves);
+    expect(story).toMatch(/Node 2 spent a message on node 1.*6 new nodes with 7 messages, of which 1 did not arrive/s);
 });
 
 testRandomMoves(lab, hand, {

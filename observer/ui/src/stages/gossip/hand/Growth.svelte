@@ -1,11 +1,12 @@
 <!-- The number of informed nodes after each round, for the latest update and the two before it. -->
 <script lang="ts">
     import { many } from '../../../model/format';
-    import { informed, movesMade, nodesOf, pushes, wasSteered, type State } from './spread';
+    import { exchangesRun, informed, movesMade, nodesOf, pushes, wasSteered, type State } from './spread';
 
     let { s }: { s: State } = $props();
 
     const hues = ['var(--k-data)', 'var(--k-request)', 'var(--k-vote)'];
+    const hueOf = (age: number): string | undefined => hues[(s.stage.rumors.length - 1 - age) % hues.length];
     const size = $derived(Math.max(1, nodesOf(s).length));
     const states = $derived([...s.commands.map(({ before }) => before), s]);
     const curves = $derived(
@@ -23,16 +24,20 @@
         const last = own.at(-1) ?? s;
         // A setting that changed after the last message had no effect on this update.
         const { fanout, limit } = (own.findLast((state) => pushes(state) < pushes(last)) ?? last).stage.nodes[1] ?? {};
+        const isMixed = own.some(
+            (state, i) => pushes(state) > pushes(own[i - 1] ?? state) && state.stage.nodes[1]?.fanout !== fanout,
+        );
+        const exchanges = exchangesRun(last) > 0 ? `, ${many(exchangesRun(last), 'exchange')}` : '';
         return {
             points: own.map((state) => [movesMade(state), informed(state)]),
-            label: `${wasSteered(last) ? 'By hand' : `Fanout ${fanout}`}, limit ${limit}: reached ${informed(last)} with ${many(pushes(last), 'message')}`,
+            label: `${wasSteered(last) ? 'By hand' : isMixed ? 'Mixed fanout' : `Fanout ${fanout}`}, limit ${limit}: ${many(informed(last), 'node')}, ${many(pushes(last), 'message')}${exchanges}`,
         };
     }
 </script>
 
 <div>
     <svg viewBox="0 0 350 196" aria-hidden="true">
-        <text y="13">Informed nodes after each round or move by hand</text>
+        <text y="13">Informed nodes after each move</text>
         {#each [0, size / 2, size] as count (count)}
             <path d="M26 {y(count)}H340" stroke="var(--line)" />
             <text x="18" y={y(count) + 4} text-anchor="end">{count}</text>
@@ -45,18 +50,18 @@
             <polyline
                 points={points.map(([round, count]) => `${x(round)},${y(count)}`).join(' ')}
                 fill="none"
-                stroke={hues[age]}
+                stroke={hueOf(age)}
                 stroke-width={age ? 1.5 : 3}
             />
             {#each points as [round, count], i (i)}<circle
                     cx={x(round)}
                     cy={y(count)}
                     r="3.5"
-                    fill={hues[age]}
+                    fill={hueOf(age)}
                 />{/each}
         {/each}
     </svg>
-    {#each hues as hue, age (hue)}<small style:color={hue}>{curves[age]?.label}</small>{/each}
+    {#each hues as hue, age (hue)}<small style:color={hueOf(age)}>{curves[age]?.label}</small>{/each}
 </div>
 
 <style>

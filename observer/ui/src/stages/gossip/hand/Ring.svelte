@@ -33,7 +33,7 @@
     }
 </script>
 
-<div class="circle" style:--size="{2 * radius}cqw">
+<div class="circle" style:--size="{2 * radius}cqw" style:--weight={radius / 7}>
     <svg viewBox="0 0 100 100" aria-hidden="true">
         <marker id="rumor-arrow" viewBox="0 0 10 10" refX="8" refY="5" markerWidth="5" markerHeight="5" orient="auto">
             <path d="M0 0L10 5L0 10z" fill="var(--ink-2)" />
@@ -79,7 +79,7 @@
     }
     .informs {
         stroke: var(--k-data);
-        stroke-width: 0.5;
+        stroke-width: calc(0.2px + 0.3px * var(--weight));
     }
     .repaired {
         stroke: var(--k-control);
@@ -87,7 +87,7 @@
     }
     .duplicate {
         stroke: var(--edge);
-        stroke-width: 0.3;
+        stroke-width: calc(0.3px * var(--weight));
         stroke-dasharray: 1 1;
     }
     span {

@@ -1,4 +1,5 @@
 import type { Hand } from '../../../hand/hand';
+import { isRunning } from '../../../hand/state';
 import { many } from '../../../model/format';
 import type { Happening } from '../../../model/happening';
 import type { Compared } from '../../../wire/gen/gossip_pb';
@@ -24,16 +25,24 @@ function describeMessage(h: Happening, s: State, before: State): string | undefi
         return `Node ${h.node} learned the update from node ${now.from}${now.repaired ? ' through anti-entropy' : ''}.`;
     if (h.event.body.case === 'receive' && was && duplicates(s) > duplicates(before))
         return `Node ${h.event.body.value.from} told node ${h.node}, which already knew.`;
+    const { line = '', before: start = s } = s.commands.at(-1) ?? {};
+    const target = Number(line.split(' round n')[1]);
+    if (target && !isRunning(s, target) && pushes(s) > pushes(before))
+        return `Node ${h.node} spent a message on node ${target}, which is not running.`;
     if (h.type !== 'gossip.Compared') return undefined;
     const peer = (h.message as Compared).with;
-    return `Nodes ${h.node} and ${peer} have finished comparing everything that they know.`;
+    const holders = [h.node, peer].filter((node) => deliveryAt(start, node)).length;
+    if (holders === 1) return undefined; // The node that learns the update reports this exchange.
+    return `Nodes ${h.node} and ${peer} compared their data, but ${holders ? 'both already' : 'neither'} had the update.`;
 }
 
 function describeRound(s: State, before: State): string | undefined {
     const start = s.commands.at(-1)?.before;
     if (!start || !hasFinishedRound(s) || hasFinishedRound(before)) return undefined;
     const news = informed(s) - informed(start);
-    return `Round ${roundsRun(s)} took ${many(pushes(s) - pushes(start), 'message')} and informed ${news > 0 ? many(news, 'new node') : 'no new node'}.`;
+    const sent = pushes(s) - pushes(start);
+    const lost = sent - news - (duplicates(s) - duplicates(start));
+    return `Round ${roundsRun(s)} informed ${news > 0 ? many(news, 'new node') : 'no new node'} with ${many(sent, 'message')}${lost > 0 ? `, of which ${lost} did not arrive` : ''}.`;
 }
 
 function describe(h: Happening, s: State, before: State): string | undefined {
@@ -41,7 +50,7 @@ function describe(h: Happening, s: State, before: State): string | undefined {
     if (h.body === 'setting' && h.node === 1 && now && was)
         return now.fanout === was.fanout
             ? `A node now stops after ${many(now.limit, 'message')}. Once it has stopped, it never sends that update again.`
-            : `Each node now picks ${many(now.fanout, 'random peer')} in a round.`;
+            : `Each node now tells ${many(now.fanout, 'random peer')} per round, but still stops after ${many(now.limit, 'message')} in total.`;
     if (h.type === 'gossip.Told') return `Node ${h.node} published a new update.`;
     const { line = '', before: start = s } = s.commands.at(-1) ?? {};
     const text = line.endsWith(' round') ? describeRound(s, before) : describeMessage(h, s, before);

@@ -34,24 +34,25 @@ export const puzzles: Puzzle<Gossip>[] = [
     },
     {
         name: 'fanout',
-        goal: 'Get a new update to all eight nodes in three rounds. Leave the choice of peers to chance.',
+        goal: 'Get a new update to all eight nodes within three rounds. Leave the choice of peers to chance.',
         hint: 'The fanout is the number of peers in each round. A node must also be allowed to send that many messages.',
         solved: (s) =>
             uninformed(s).length === 0 &&
             !wasSteered(s) &&
             hasFinishedRound(s) &&
-            (roundsRun(s) === 3 || (roundsRun(s) < 3 && hasDiedOut(s))) &&
-            `Gossip is fast, but ${duplicates(s)} of the ${pushes(s)} messages were duplicates. No node can tell which of its peers already know.`,
+            roundsRun(s) <= 3 &&
+            (duplicates(s) < 2
+                ? 'Every node has the update, but no node can tell that the work is done. Any further message is a duplicate.'
+                : `Gossip is fast, but ${duplicates(s)} of the ${pushes(s)} messages were duplicates. No node can tell which of its peers already know.`),
         missed(s) {
             if (!hasFinishedRound(s)) return false;
             if (wasSteered(s)) return 'You helped this update along. Publish again, and only run rounds.';
-            if (uninformed(s).length === 0 && roundsRun(s) < 3)
-                return 'Every node knows already. Finish the three rounds, and see whether they stop.';
             if (hasDiedOut(s) && uninformed(s).length > 0)
                 return 'The nodes stopped too early. Allow more messages, and publish again.';
             return roundsRun(s) >= 3 && 'Three rounds were not enough. Change a setting, and publish again.';
         },
-        solution: [setFanout(4), setLimit(8), publish, round, round, round],
+        // The second node has seven messages left for the last round, so no choice of peers can miss a node.
+        solution: [setLimit(8), publish, round, round, setFanout(7), round],
     },
     {
         name: 'die-out',
@@ -80,7 +81,7 @@ export const puzzles: Puzzle<Gossip>[] = [
                 ({ event, before }) =>
                     event > (s.stage.rumors.at(-1)?.event ?? 0) && hasDiedOut(before) && uninformed(before).length > 0,
             ) &&
-            'An anti-entropy exchange works even after the gossip has stopped. It compares all of two nodes’ data, so real systems run it less often.',
+            'An anti-entropy exchange works even after the gossip has stopped. The two nodes compare all of their data, so real systems do this less often.',
         missed: (s) =>
             uninformed(s).length === 0 && 'This update reached every node before it died out. Publish again.',
         solution: [...dieOut, exchange(8)],

@@ -26,7 +26,8 @@ export function spreaders(s: State): number[] {
     return active.sort((a, b) => sentBy(s, a) - sentBy(s, b));
 }
 
-export const publish = 'do n1 tell update';
+export const publisher = (s: State): number => nodesOf(s).find((node) => isRunning(s, node)) ?? 1;
+export const publish = (s: State): string => `do n${publisher(s)} tell update`;
 export const exchange = (node: number): string => `do n${node} exchange`;
 export const setFanout = (peers: number): string => `set all fanout=${peers}`;
 export const setLimit = (messages: number): string => `set all calls=${messages}`;
