@@ -21,6 +21,13 @@ it('accepts virtual nodes that are chosen last, and another server', async () =>
     expect(lesson, story).toContain('A owned several ranges');
 });
 
+it.each([
+    ['ring', [leave(2), leave(3), join(2)], 'nowhere else'],
+    ['one-heir', [useRing(1), leave(1)], 'went to B'],
+])('gives no credit for a trivial answer to %s', async (name, moves, reason) => {
+    expect((await tryPuzzle(lab, hand, name, moves)).nearMiss).toContain(reason);
+});
+
 testRandomMoves(lab, hand, {
     count: 40,
     moves(s) {

@@ -26,10 +26,13 @@
 
     const c = $derived(s.stage.clusters[0]);
     const keys = $derived(c ? listKeys(c.keys) : []);
+    const names = $derived(keys.map(({ name }) => name).sort(new Intl.Collator('en', { numeric: true }).compare));
+    let chosen = $state('user:1');
     const change = $derived(resizeOf(s));
     const down = $derived(c?.members.find((node) => !isRunning(s, node)));
     const blocked = $derived(
-        down !== undefined && `Bring server ${letterOf(down)} back before you add or remove a server.`,
+        down !== undefined &&
+            `This cluster needs every server to move keys, so bring server ${letterOf(down)} back first.`,
     );
     // The state after each of the latest joins and departures.
     const outcomes = $derived(
@@ -59,11 +62,15 @@
             <Placement {s} {c} />
             <p>
                 <MoveButton move={read(wantedKey)}>Read {wantedKey}</MoveButton>
+                <select class="b" aria-label="Another key" bind:value={chosen}>
+                    {#each names as name (name)}<option>{name}</option>{/each}
+                </select>
+                <MoveButton move={read(chosen)} label="Read the selected key">Read</MoveButton>
                 <small class:blocked
                     >{blocked ||
                         (change
-                            ? 'Solid keys have just moved, and show their old server’s color.'
-                            : 'Each dot is a key, and a click reads it.')}</small
+                            ? `The solid keys have just moved.${pointsOf(s) ? '' : ' Their color shows where they came from.'}`
+                            : 'Click a dot to read its key. The mark on each bar shows an even share.')}</small
                 >
             </p>
         </div>
@@ -82,7 +89,8 @@
                         <span
                             ><i style:width={percent(held - gained)} style:opacity={change ? 0.4 : 1}></i><i
                                 style:width={percent(gained)}
-                            ></i></span
+                            ></i>{#if isMember}<b style:left={percent(keys.length / ringMembers(c).length)}
+                                ></b>{/if}</span
                         >
                         <MoveButton
                             move={isMember ? leave(node) : join(node)}
@@ -124,8 +132,12 @@
         display: flex;
     }
     .where p {
+        flex-wrap: wrap;
         gap: 10px;
         align-items: center;
+    }
+    .where small {
+        flex: 1 240px;
     }
     .blocked {
         color: var(--fault);
@@ -151,7 +163,13 @@
         gap: 10px;
         align-items: center;
     }
+    .share b {
+        position: absolute;
+        inset-block: -3px;
+        border-left: 2px solid var(--ink);
+    }
     .share span {
+        position: relative;
         display: flex;
         background: var(--term-a);
     }

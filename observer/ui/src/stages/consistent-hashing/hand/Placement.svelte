@@ -107,7 +107,9 @@
             role="presentation"
             r={usesModulo(c) ? 1.8 : 1.35}
             style:translate="{x}px {y}px"
-            fill={isRunning(s, owner) ? hueOf(moved.get(key.name) ?? owner) : 'var(--fault-bg)'}
+            fill={isRunning(s, owner)
+                ? hueOf(usesModulo(c) ? (moved.get(key.name) ?? owner) : owner)
+                : 'var(--fault-bg)'}
             fill-opacity={change && !moved.has(key.name) ? 0.3 : 1}
             stroke={isRunning(s, owner) ? 'none' : 'var(--fault)'}
             onclick={() => {

@@ -6,7 +6,7 @@ import { Verb, type Answered, type Asked, type Refused } from '../../../wire/gen
 import { hashSpace } from '../angles';
 import { hashing, usesModulo, type Hashing } from '../hashing';
 import { decodeText, listKeys } from '../keys';
-import { isMigrating, letterOf, migrationOf, pointsOf, type State } from './migration';
+import { isMigrating, letterOf, migrationOf, needlessMoves, pointsOf, type State } from './migration';
 import { puzzles } from './puzzles';
 
 function describeRequest(h: Happening, s: State): string | undefined {
@@ -15,7 +15,7 @@ function describeRequest(h: Happening, s: State): string | undefined {
         const owner = letterOf(owners[0] ?? 0);
         return s.stage.clusters.some(usesModulo)
             ? `The key ${decodeText(key)} hashes to ${place.toLocaleString('en-US')}. Dividing by ${of} leaves a remainder of ${rest}, which selects server ${owner}.`
-            : `The hash of ${decodeText(key)} lies ${Math.round((place / hashSpace) * 100)}% around the ring, and its successor is server ${owner}.`;
+            : `The hash of ${decodeText(key)} lies ${Math.round((place / hashSpace) * 100)}% of the way around from the top. Its successor is server ${owner}.`;
     }
     if (h.type === 'hashing.Answered') {
         const { key, by, verb } = h.message as Answered;
@@ -30,7 +30,7 @@ function describePlacement(points: number): string {
     if (points === 0)
         return 'Each key’s hash is now divided by the number of servers, and the remainder selects its server.';
     if (points === 1) return 'Keys and servers are now hashed onto the same ring.';
-    return `Each server now has ${points} positions on the ring, which are called virtual nodes.`;
+    return `Each server now has ${points} positions on the ring, which are called virtual nodes.${points < 10 ? ' With so few, the load can still be uneven.' : ''}`;
 }
 
 function describe(h: Happening, s: State, before: State): string | undefined {
@@ -38,6 +38,8 @@ function describe(h: Happening, s: State, before: State): string | undefined {
     if (!m) return describeRequest(h, s);
     const server = m.joined ?? m.left;
     if (!server) return describePlacement(pointsOf(s));
+    if (m.joined && needlessMoves(m) === 0)
+        return `Server ${letterOf(server)} joined and took over ${many(m.moves.length, 'key')}.`;
     const change = `Server ${letterOf(server)} ${m.joined ? 'joined' : 'left'}`;
     const receivers = [...new Set(m.moves.map(({ to }) => letterOf(to)))].sort();
     return `${change}, and ${m.moves.length > 0 ? `${many(m.moves.length, 'key')} moved to ${list(receivers)}` : 'no key moved'}.`;

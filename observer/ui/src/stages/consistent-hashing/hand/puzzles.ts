@@ -44,12 +44,13 @@ export const puzzles: Puzzle<Hashing>[] = [
     },
     {
         name: 'ring',
-        goal: 'Add a server so that keys move only to that server.',
+        goal: 'Add a third, fourth or fifth server so that keys move only to that server.',
         hint: 'Switch to the hash ring before the server joins.',
         solved(s, since) {
             const m = migrationOf(s, since);
             return (
                 m?.joined !== undefined &&
+                m.layout.nodes.length > 2 &&
                 m.moves.length > 0 &&
                 needlessMoves(m) === 0 &&
                 `Server ${letterOf(m.joined)} took over ${many(m.moves.length, 'key')}, and every other key still has the same successor. That is consistent hashing.`
@@ -57,6 +58,8 @@ export const puzzles: Puzzle<Hashing>[] = [
         },
         missed(s, since) {
             const m = migrationOf(s, since);
+            if (m?.joined && m.layout.nodes.length === 2)
+                return 'With only two servers, the keys had nowhere else to go.';
             return m?.joined !== undefined && (m.moves.length > 0 ? needless(m) : 'No key moved at all.');
         },
         solution: [useRing(1), join(4)],
@@ -69,7 +72,7 @@ export const puzzles: Puzzle<Hashing>[] = [
             readOfWantedKey(s, since) === 'refused' &&
             deadServers(s) === 1 &&
             s.stage.clusters.every((c) => !usesModulo(c)) &&
-            'A crashed server still owns its keys, so real systems keep replicas on the next servers clockwise. Restart the server before you continue.',
+            'No other server has this key. Real systems keep replicas on the next servers clockwise. Restart the server before you continue.',
         missed(s, since) {
             const outcome = readOfWantedKey(s, since);
             if (!outcome) return false;
@@ -82,23 +85,23 @@ export const puzzles: Puzzle<Hashing>[] = [
     },
     {
         name: 'one-heir',
-        goal: 'Remove a server so that all of its keys land on a single survivor, while at least two servers remain.',
-        hint: 'With one position each, a server has only one successor.',
+        goal: 'Remove one server so that server C inherits all of its keys. Keep at least two servers.',
+        hint: 'On the hash ring, a server leaves its keys to the next server clockwise.',
         solved(s, since) {
             const m = migrationOf(s, since);
             const heirs = m ? heirsOf(m) : [];
             return (
                 m?.left !== undefined &&
-                heirs.length === 1 &&
+                heirs.map(letterOf).join() === 'C' &&
                 m.layout.nodes.length > 1 &&
-                `Server ${list(heirs.map(letterOf))} got all of server ${letterOf(m.left)}’s load, and the other servers got none of it. That can overload the successor.`
+                `Server C was the only successor of server ${letterOf(m.left)}, so no other server shared the extra load.`
             );
         },
         missed(s, since) {
             const m = migrationOf(s, since);
             if (m?.left === undefined) return false;
             return m.layout.nodes.length > 1
-                ? `Its keys went to ${many(heirsOf(m).length, 'server')}.`
+                ? `Its keys went to ${list(heirsOf(m).map(letterOf))}.`
                 : 'Only one server remains.';
         },
         solution: [useRing(1), leave(2)],
