@@ -53,6 +53,9 @@
     h2 {
         color: var(--hue, var(--ink));
     }
+    .stopped h2 {
+        color: var(--ink);
+    }
     header small {
         flex: 1;
     }
