@@ -45,6 +45,13 @@ it('says when the steps are too short', async () => {
     expect(nearMiss).toContain('longer steps');
 });
 
+it('judges a descent only when its training has finished', async () => {
+    const moves = [setRate(30), train(1), reset, setRate(1), train(100)];
+    const { lesson, nearMiss } = await tryPuzzle(lab, hand, 'descend', moves);
+    expect(lesson).toBe('');
+    expect(nearMiss).toContain('shorter steps');
+});
+
 it('accepts an edit of one hidden weight, but not of two weights', async () => {
     const [fix, extra] = [edit(firstWeight, 1), edit(outputBias, 0.1)];
     expect((await tryPuzzle(lab, hand, 'edit', [pick(3), fix])).lesson).not.toBe('');

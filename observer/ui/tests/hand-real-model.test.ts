@@ -1,7 +1,7 @@
 // Near misses and other solutions in the Real model tabs. They need the model that the extended suite downloads.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import attention from '../src/stages/attention/hand/hand';
 import { chooseHead, setWindow, toggleSwap, type as retype } from '../src/stages/attention/hand/reading';
 import { setAttention, type } from '../src/stages/tokenization-embeddings/hand/comparison';
@@ -9,9 +9,11 @@ import embeddings from '../src/stages/tokenization-embeddings/hand/hand';
 import { tryPuzzle } from './by-hand';
 
 const cache = join(process.env.ORRERY_BUILD ?? '', 'cache');
-vi.stubEnv('XDG_CACHE_HOME', cache);
 
 describe.runIf(existsSync(join(cache, 'orrery/distilbert-upper.bin')))('the real model', () => {
+    beforeAll(() => void vi.stubEnv('XDG_CACHE_HOME', cache));
+    afterAll(() => void vi.unstubAllEnvs());
+
     it.each([
         ['values', 'nearMiss', 'exchanges two arcs', [toggleSwap('keys', [3, 8])]],
         ['keys', 'nearMiss', 'almost equal', [toggleSwap('keys', [4, 5]), toggleSwap('values', [4, 5])]],

@@ -56,7 +56,7 @@
         ['ReLU', Activation.RELU, 'set n1 activation=relu'],
         ['Linear', Activation.LINEAR, 'set n1 activation=linear'],
     ] as const;
-    const rates = [0.03, 0.3, 1, 3, 30].map((rate) => [String(rate), rate, setRate(rate)] as const);
+    const rates = [0.03, 0.3, 0.7, 1, 3, 30].map((rate) => [String(rate), rate, setRate(rate)] as const);
 
     const { play } = usePlay();
     let width = $state(0);

@@ -99,6 +99,7 @@ export const puzzles: Puzzle<Workbench>[] = [
         solved: (s, since) =>
             s.stage.hasOvershot &&
             !s.stage.rise &&
+            !isTraining(s) &&
             s.stage.change?.cause === 'batch' &&
             s.stage.change.event >= since &&
             updatesOf(s) <= updatesAllowed &&
@@ -116,6 +117,6 @@ export const puzzles: Puzzle<Workbench>[] = [
                 `${updatesAllowed} updates were not enough. Reset the weights, and take longer steps.`
             );
         },
-        solution: [...overshoot, reset, setRate(1), train(100)],
+        solution: [...overshoot, reset, setRate(0.7), train(100)],
     },
 ];
