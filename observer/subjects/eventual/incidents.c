@@ -4,12 +4,12 @@
 
 #include "base/crc32c.h"
 #include "base/wire.h"
-#include "codec/resp.h"
 #include "eventual.pb-c.h"
 #include "history.pb-c.h"
 #include "incidents/harms.h"
 
 #include <string.h>
+#include <strings.h>
 
 enum { KEYS_MAX = 64, WRITES_MAX = 64, READS_MAX = 16, ELEMENTS_MAX = 16, WORDS_MAX = 64 };
 enum { WORDS_SHOWN = 6 };
@@ -425,7 +425,8 @@ static const struct command {
 static void on_request(struct tracker *t, struct read r, const struct bytes *words, size_t n)
 {
     const struct command *c = commands;
-    while (c->name && !resp_word_is(words[0], c->name))
+    while (c->name && (words[0].len != strlen(c->name) ||
+                       strncasecmp((const char *)words[0].base, c->name, words[0].len) != 0))
         c++;
     if (!c->name || (n == 2 && strcmp(c->name, "DEL") == 0))
         return;

@@ -132,9 +132,8 @@ struct kafka_story {
     node_set suspected, fenced;
     node_set unregistered; /* The brokers that have restarted and cannot serve requests yet. */
     node_set outdated;     /* The brokers that do not know that the topic has been deleted. */
-    /* The latest Kafka request and broker heartbeat, by [sender][receiver]. */
-    uint64_t requests[NODE_SET_SIZE][NODE_SET_SIZE];
-    struct event_ref heartbeats[NODE_SET_SIZE][NODE_SET_SIZE];
+    uint64_t requests[NODE_SET_SIZE][NODE_SET_SIZE]; /* The latest, by [sender][receiver]. */
+    struct event_ref heartbeats[NODE_SET_SIZE][NODE_SET_SIZE]; /* Indexed like `requests`. */
     uint32_t majority_lost_by, majority_restored_by;
     uint32_t controller, monitor;
     uint64_t controller_term;
