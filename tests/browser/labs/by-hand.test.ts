@@ -17,8 +17,7 @@ const polling = { timeout: 120_000 };
 const realModelLabs = ['attention', 'tokenization-embeddings']; // See site/real-model.test.ts.
 const labs = labsOf(own).filter((lab) => lab.sandbox?.by_hand && !realModelLabs.includes(lab.name));
 const byName = !process.env.ORRERY_SUITE; // The extended suite plays only one lab on the site, in site.test.ts.
-const recordingOf = (run: string): string | undefined =>
-    readdirSync(join(own.folder, 'orrery/recordings')).find((file) => file.includes(run));
+const recordings = (): string[] => readdirSync(join(own.folder, 'orrery/recordings'));
 const counters = (page: Page): Promise<string[]> => page.locator('.counter b').allTextContents();
 const inCard = (page: Page, service: string, name: string): Promise<void> =>
     page.getByRole('region', { name: service, exact: true }).getByRole('button', { name, exact: true }).click();
@@ -58,8 +57,8 @@ it('loses no quick click, undoes moves from anywhere, and keeps its place after 
     await shows(7, 8, 0);
     await page.getByText('Billing went from 0 to 8').waitFor();
 
-    const firstRun = await runOf(page);
-    own.orrery('kill', 'n3', '--run', firstRun);
+    const beforeUndo = recordings();
+    own.orrery('kill', 'n3', '--run', await runOf(page));
     await page.getByText('Shipping was killed.').waitFor();
     await button(page, 'Ship').click({ force: true });
     await page.getByText('Shipping is down.').waitFor();
@@ -67,8 +66,8 @@ it('loses no quick click, undoes moves from anywhere, and keeps its place after 
     await idle(page);
     await button(page, 'Kill Shipping').waitFor();
     await shows(7, 8, 0);
-    await expect.poll(() => recordingOf(firstRun), polling).toBeUndefined();
-    expect(recordingOf(await runOf(page))).toBeDefined();
+    await expect.poll(() => recordings().length, polling).toBe(beforeUndo.length);
+    expect(recordings().filter((file) => !beforeUndo.includes(file))).toHaveLength(1);
     // The move is given while Undo is still at work, and the message is the one that the picture shows.
     await button(page, 'Undo').click();
     await button(page, 'Step').click();
@@ -106,7 +105,8 @@ it('shows the same picture from a link and from a recording, and gives no credit
     const link = own.orrery('share', run).trim();
     own.orrery('end', '--run', run);
 
-    await go(page, `#/recording/${recordingOf(run)}`);
+    const recording = recordings().find((file) => file.includes(run));
+    await go(page, `#/recording/${recording}`);
     await shows(1, 2, 0);
     await button(page, 'Previous move').click();
     await shows(1, 0, 0);
