@@ -49,7 +49,9 @@ export class File {
     /** Copies bytes from offset `at` into the buffer, and returns how many were copied. */
     read(at: number, into: Uint8Array): number {
         const n = Math.max(0, Math.min(into.length, this.size - at));
-        if (n > 0) into.set(this.slice(at, at + n));
+        // The last piece stays cached, so reading a large file at once would keep a second copy of it.
+        for (let done = 0; done < n; done += readAheadBytes)
+            into.set(this.slice(at + done, at + Math.min(n, done + readAheadBytes)), done);
         return n;
     }
 
