@@ -29,19 +29,16 @@
 
     let { s: latest }: BoardProps<Workbench> = $props();
 
-    /* Updates can arrive faster than they can be drawn, so training is sampled once per frame. */
+    /* Updates can arrive faster than they can be drawn, so training is sampled 25 times per second. */
     let sampled = $state.raw<State>();
     const training = $derived(isTraining(latest));
     const s = $derived(sampled ?? latest);
     $effect(() => {
         if (!training) return;
-        let request = 0;
-        untrack(function sample() {
-            sampled = latest;
-            request = requestAnimationFrame(sample);
-        });
+        sampled = untrack(() => latest);
+        const timer = setInterval(() => (sampled = latest), 40);
         return () => {
-            cancelAnimationFrame(request);
+            clearInterval(timer);
             sampled = undefined;
         };
     });

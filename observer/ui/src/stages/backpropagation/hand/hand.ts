@@ -73,4 +73,5 @@ export default {
         impossible: 'Wait until training has finished.',
     },
     settled: (s) => !isBusy(s),
+    longestMoveMs: 5100, // This covers 1000 updates, which are 5 ms apart.
 } satisfies Hand<Workbench>;
