@@ -28,7 +28,7 @@ PLACEHOLDERS = {
     "nodes": r"no node|all \w+ nodes|n\d+(?:, n\d+)*(?: (?:and|or) (?:n\d+|\w+ other nodes))?",
     "count": r"-?\d+|" + "|".join(NUMBERS),
     "duration": r"\d+(?:\.\d+)? m?s",
-    "request": r'[A-Z][A-Z.]{2,}(?: "[^"]*"| [^\s,"]+){0,7}?|[aA] batch of \w+ operations',
+    "request": r'[A-Z][A-Z.]{2,}(?: "[^"]*"| [^\s,"]+){0,7}?|[aA] batch of \w+ operations|[aA]n increment',
     "value": r'no value|no elements|a list|"[^"]*"|\[.*?\]|[^\s,]+',
     "word": r"\S+",
     "text": r".+?",

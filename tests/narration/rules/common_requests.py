@@ -113,6 +113,9 @@ def sent(s, actor, client, text, node):
     assert x.start.on == node and client == x.start.get("from")
     commands = [e for e in s.so_far("operator") if e.ordinal == s.root.ordinal or (x.start.client, x.start.request) == (USER, e.raw.seq)]
     assert (actor == "You") == any(not e.automatic for e in commands) or client
+    if text == "an increment":
+        assert x.words[0].upper().startswith("INCR"), x.words
+        return
     assert "batch" in text or all(map(is_shown_as, " ".join([x.words[0].upper(), *x.words[1:]]).split(), text.split())), x.words
 
 
