@@ -53,12 +53,12 @@ struct phrase request_format(struct tracker *t, const struct tracked_request *r,
 {
     struct bytes words[REQUEST_WORDS_MAX];
     size_t n = read_words(t, r, words);
-    if (!n && m->n_ops != 1)
+    const History__Op *op = m->n_ops == 1 ? m->ops[0] : NULL;
+    if (!n && !op)
         return phrase_of("a batch of %s", COUNT(m->n_ops, "operation", "operations"));
-    if (t->in_lab_sandbox && m->n_ops == 1 && strcmp(m->ops[0]->f, "incr") == 0)
+    if (t->in_lab_sandbox && op && strcmp(op->f, "incr") == 0 && op->number == 1)
         return phrase_of("an increment"); /* The picture shows a counter, but not its key. */
     if (!n) {
-        const History__Op *op = m->ops[0];
         if (strcmp(op->f, "incr") == 0 && op->number != 1)
             return phrase_of("INCRBY %s %" PRId64, DATA(op->key), op->number);
         words[0] = bytes_str(op->f);
