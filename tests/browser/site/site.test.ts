@@ -330,7 +330,7 @@ describe.runIf(site !== '')('the static site', () => {
         await page.getByRole('link', { name: 'Rate Limiting Algorithms' }).click();
         await page.getByRole('button', { name: 'What happened' }).click();
         await page.getByRole('button', { name: 'Show me', exact: true }).click();
-        await page.getByText('Experiment 2 of 3').waitFor();
+        await page.getByText('Experiment 2 of 4').waitFor();
         await go(page, '#/glossary');
         await page.locator('a[href*="/rate-limiting/chapter/"]').first().click();
         await page.locator('.say[data-scene]').waitFor();
