@@ -174,8 +174,45 @@ SIMD_FUNCTION static void add_tile_with_simd(const struct tile *tile, size_t col
 }
 #endif
 
+#ifdef __x86_64__
+enum { WIDE_GROUP = 8 };
+_Static_assert(TILE_ROWS == 16, "one AVX-512 register holds the sums of all of a tile's rows");
+
+/* Handles whole groups of inputs, and leaves the remaining inputs to the AVX2 kernel. */
+__attribute__((target("avx512bw"))) static void
+add_tile_with_avx512(const struct tile *tile, size_t column, const struct quantized *inputs,
+                     size_t n, float sums[][TILE_ROWS])
+{
+    for (; n >= WIDE_GROUP; n -= WIDE_GROUP, inputs += WIDE_GROUP, sums += WIDE_GROUP) {
+        typedef int32_t wide_ints __attribute__((vector_size(4 * TILE_ROWS)));
+        wide_ints dots[WIDE_GROUP] = {0};
+        for (size_t c = 0; c < TILE_COLUMNS; c += 2) {
+            const int8_t *weights = tile->weight[c / 2][0];
+            __builtin_prefetch(weights + 2 * sizeof *tile);
+            __m512i widened = _mm512_cvtepi8_epi16(_mm256_loadu_si256((const void *)weights));
+            for (size_t i = 0; i < WIDE_GROUP; i++) {
+                int32_t pair;
+                memcpy(&pair, &inputs[i].values[column + c], sizeof pair);
+                dots[i] += (wide_ints)_mm512_madd_epi16(widened, _mm512_set1_epi32(pair));
+            }
+        }
+        for (size_t i = 0; i < WIDE_GROUP; i++) {
+            __m512 scaled = _mm512_cvtepi32_ps((__m512i)dots[i]) * _mm512_loadu_ps(tile->scale);
+            _mm512_storeu_ps(sums[i], _mm512_loadu_ps(sums[i]) + scaled);
+        }
+    }
+    add_tile_with_simd(tile, column, inputs, n, sums);
+}
+#endif
+
 void matrix_multiply(struct matrix matrix, const struct quantized *inputs, size_t n, float *out)
 {
+#ifdef __x86_64__
+    if (__builtin_cpu_supports("avx512bw")) {
+        multiply_with(add_tile_with_avx512, matrix, inputs, n, out);
+        return;
+    }
+#endif
 #ifdef LANES
     if (HAS_SIMD) {
         multiply_with(add_tile_with_simd, matrix, inputs, n, out);
