@@ -1,8 +1,8 @@
 /* Multiplies vectors by a matrix of 8-bit weights, which is nearly all of a transformer's work.
  *
  * The inputs are rounded to 16 bits, so the sums within a tile are exact integers and their order
- * does not matter. Every kernel adds the tiles in the same order. The AVX2, WebAssembly SIMD and
- * portable kernels therefore return the same bits. */
+ * does not matter. Every kernel adds the tiles in the same order, so all kernels return the same
+ * bits. */
 #ifndef ORRERY_ML_DISTILBERT_MATRIX_H
 #define ORRERY_ML_DISTILBERT_MATRIX_H
 
