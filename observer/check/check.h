@@ -51,6 +51,9 @@ const char *excused_what(const struct excused *e);
 void finding_describe_excuses(const struct finding *f, char into[FINDING_SENTENCE_MAX]);
 /* Returns whether that text is the finding's sentence, as it is if nothing else was found. */
 bool finding_states_excuses(const struct finding *f);
+/* Returns whether there was nothing to check because every case was excused. */
+bool finding_is_only_excused(const struct finding *f);
+const char *finding_word(const struct finding *f); /* Returns "excused" or the verdict's word. */
 
 /* `name` is CHECKER/INVARIANT. */
 static inline bool finding_is_about(const struct finding *f, const char *name)

@@ -155,7 +155,7 @@ static void print_text(const struct check *c, uint64_t entries, const char *path
         char line[sizeof f->sentence + 200];
         (void)snprintf(line, sizeof line, "%s %s: %s", checker_word(f->checker), f->invariant,
                        f->sentence);
-        int at = printf("%-12s ", verdict_word(f->verdict));
+        int at = printf("%-12s ", finding_word(f));
         wrap_print(line, (size_t)at, wrap_width());
         print_explanation(c, f);
         for (uint32_t k = 0; k < f->n_events; k++)

@@ -41,6 +41,16 @@ bool finding_states_excuses(const struct finding *f)
     return f->n_excused > 0 && f->verdict < VERDICT_UNKNOWN;
 }
 
+bool finding_is_only_excused(const struct finding *f)
+{
+    return f->n_excused > 0 && f->verdict == VERDICT_NOTHING;
+}
+
+const char *finding_word(const struct finding *f)
+{
+    return finding_is_only_excused(f) ? "excused" : verdict_word(f->verdict);
+}
+
 void excuses_replace_sentences(struct check *c)
 {
     for (struct finding *f = c->findings; f < c->findings + c->n_findings; f++)

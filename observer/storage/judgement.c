@@ -58,6 +58,7 @@ static Orrery__CheckState *state_of(const struct check *c, const struct finding 
     s->text = must_copy(text);
     s->sentence = sentence_of(f, check_explanation(c, f));
     s->result = results[f->verdict];
+    s->only_excused = finding_is_only_excused(f);
     s->n_events = f->n_events;
     s->events = must_alloc(f->n_events, sizeof *s->events);
     memcpy(s->events, f->events, f->n_events * sizeof *s->events);

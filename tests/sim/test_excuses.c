@@ -15,8 +15,10 @@ static void expect(struct play p, const char *invariant, const char *sentence)
     struct check *c = check_timeline(session_timeline(s.session), 0, 0, NULL, &entries);
     const char *found = "no such finding";
     for (uint32_t i = 0, n = check_findings(c, &all); i < n; i++)
-        if (finding_is_about(&all[i], invariant))
+        if (finding_is_about(&all[i], invariant)) {
             found = all[i].sentence;
+            assert_string_not_equal(finding_word(&all[i]), "not tested");
+        }
     if (fnmatch(sentence, found, 0) != 0)
         fail_msg("%s: '%s' does not match '%s'", invariant, found, sentence);
     assert_int_equal(check_verdict(c), VERDICT_PROVEN);

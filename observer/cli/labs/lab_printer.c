@@ -199,7 +199,8 @@ void lab_printer_print_checks(struct lab_printer *t, const Orrery__LabState *s)
         const Orrery__CheckState *c = s->checks[i];
         if (c->goal && c->result == ORRERY__CHECK_RESULT__CHECK_OPEN)
             continue;
-        buf_printf(&text, "%-12s %s", words[(unsigned)c->result < 4 ? c->result : 3], c->text);
+        const char *word = words[(unsigned)c->result < 4 ? c->result : 3];
+        buf_printf(&text, "%-12s %s", c->only_excused ? "excused" : word, c->text);
         for (size_t k = 0; k < c->n_events; k++)
             buf_printf(&text, " e%llu", (unsigned long long)c->events[k]);
         put_line(t, &text);

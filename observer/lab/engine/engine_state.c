@@ -91,6 +91,7 @@ static Orrery__CheckState *invariant_state(const struct lab_engine *e, size_t i)
                0);
     s->text = (char *)text.base;
     s->result = run->result;
+    s->only_excused = run->has_exception && run->result == ORRERY__CHECK_RESULT__CHECK_OPEN;
     s->sentence = must_copy(run->has_exception ? "" : run->sentence);
     put_events(&s->events, &s->n_events, run->events, run->n_events);
     return s;

@@ -172,6 +172,8 @@ describe('verdicts', () => {
         const check = (text: string, result: CheckResult): ReturnType<typeof create<typeof CheckStateSchema>> => create(CheckStateSchema, { text, result });
         const all = [check('a', CheckResult.CHECK_PROVEN), check('b', CheckResult.CHECK_OPEN), check('c', CheckResult.CHECK_UNKNOWN), check('d', CheckResult.CHECK_REFUTED)];
         expect(gravest(all).map(c => c.text)).toEqual(['d', 'c', 'a']);
+        const excused = { ...check('e', CheckResult.CHECK_OPEN), onlyExcused: true };
+        expect(gravest([...all, excused]).map(c => c.text)).toEqual(['d', 'c', 'e', 'a']);
     });
     it('are asked for where there is none, and can be one', () => {
         const r = (more: object): boolean => isUnjudged(create(RecordingSchema, { run: {}, ...more }));

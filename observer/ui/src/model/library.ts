@@ -100,11 +100,12 @@ export async function judge(ask: Ask, recording = ''): Promise<Judgement | undef
     return answer.case === 'judgement' ? answer.value : undefined;
 }
 
-const gravity = [CheckResult.CHECK_REFUTED, CheckResult.CHECK_UNKNOWN, CheckResult.CHECK_PROVEN];
+const gravity = [CheckResult.CHECK_REFUTED, CheckResult.CHECK_UNKNOWN, CheckResult.CHECK_OPEN, CheckResult.CHECK_PROVEN];
 
 /** What was put to the test, the worst first. */
 export function gravest(checks: readonly CheckState[]): CheckState[] {
-    return gravity.flatMap(result => checks.filter(c => c.result === result));
+    const tested = checks.filter(c => c.result !== CheckResult.CHECK_OPEN || c.onlyExcused);
+    return gravity.flatMap(result => tested.filter(c => c.result === result));
 }
 
 export const judgedAtOnce = 2_000_000; // events; of longer recordings one asks for it

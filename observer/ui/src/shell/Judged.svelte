@@ -1,6 +1,5 @@
 <!-- What the checkers find of a recording as a whole, once it is found. -->
 <script lang="ts">
-    import { CheckResult } from '../wire/gen/lab_pb';
     import type { Judgement } from '../wire/gen/session_pb';
     import { many } from '../model/format';
     import { gravest } from '../model/library';
@@ -8,7 +7,7 @@
 
     let { judgement, trouble, onjump }: { judgement: Judgement | undefined; trouble: string; onjump: (ordinal: number) => void } = $props();
     const items = $derived(gravest(judgement?.checks ?? []));
-    const untested = $derived((judgement?.checks ?? []).filter(c => c.result === CheckResult.CHECK_OPEN).length);
+    const untested = $derived((judgement?.checks.length ?? 0) - items.length);
 </script>
 
 <section class="judged" aria-label="Check results" aria-busy={!judgement && !trouble}>
