@@ -5,7 +5,8 @@ import { choiceLabel } from '../src/model/choices';
 import { commandsFor, slidersFor, type SliderSpec } from '../src/model/commands';
 import { learnLine } from '../src/model/faults';
 import { sandboxControls } from '../src/model/sandbox';
-import { changeOf, firstAndLatest, mergeResults, noResults } from '../src/model/sandbox-results';
+import { changeOf, concernsOnly, firstAndLatest, mergeResults, noResults } from '../src/model/sandbox-results';
+import { IncidentSchema } from '../src/wire/gen/incident_pb';
 import { LabSchema, SandboxSchema, SandboxStateSchema, type SandboxState } from '../src/wire/gen/lab_pb';
 import { NodeStatusSchema } from '../src/wire/gen/session_pb';
 
@@ -139,4 +140,12 @@ describe('the results of a sandbox', () => {
         const { rows } = mergeResults(noResults, withFaults(stateWith([1, 2], 1), [down('A'), down('B', 5)]), file);
         expect(rows.map(({ faults }) => faults)).toEqual(['A is down', 'B is down part of the time']);
     });
+});
+
+it('does not show the harm that a fault did in one attempt beside another attempt', () => {
+    const { attempts } = create(SandboxStateSchema, { attempts: [1, 2].map((n) => ({ number: n, fromNs: n * 10 })) });
+    const shownBeside = (atNs: number): boolean[] =>
+        attempts.map((one) => concernsOnly(create(IncidentSchema, { atNs: 11, steps: [{ atNs }] }), one, attempts));
+    expect(shownBeside(12)).toEqual([true, false]);
+    expect(shownBeside(22)).toEqual([false, false]);
 });
