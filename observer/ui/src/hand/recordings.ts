@@ -5,12 +5,6 @@ import type { Session } from '../model/session.svelte';
 const attempts = 20;
 const pauseMs = 500;
 
-/** Lists the open run's recording, unless the user has chosen its file with --record. */
-export function automaticRecordings({ run, status }: Session): string[] {
-    const name = status?.recording.split('/').pop() ?? '';
-    return run && name.includes(run.name) ? [name] : [];
-}
-
 export async function discardRecording(session: Session, name: string): Promise<void> {
     for (let attempt = 0; attempt < attempts; attempt++) {
         try {
