@@ -15,7 +15,7 @@ import {
 } from '../src/stages/two-phase-commit/hand/payment';
 import { collectVotes, prepareBoth } from '../src/stages/two-phase-commit/hand/puzzles';
 import type { NodeView } from '../src/wire/gen/twopc_pb';
-import { testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
 
 const lab = 'two-phase-commit';
 
@@ -54,6 +54,14 @@ it('does not call a database blocked while the other one knows the decision', as
 it('says why a restarted database votes no', async () => {
     const { story } = await tryPuzzle(lab, hand, 'abort', [pay, 'kill n3', 'restart n3', deliver({ to: joe })]);
     expect(story).toContain('lost its pending change');
+});
+
+it('loses a message that is dropped, or whose receiver or sender has crashed', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(...collectVotes, deliver({ to: amy }, '--drop'), 'kill n3', deliver({ to: joe }));
+    expect(cluster.s.lost.map(({ to }) => to)).toEqual([amy, joe]);
+    await cluster.make(timeout(amy), 'kill n2');
+    expect(cluster.s.lost.map(({ to }) => to)).toEqual([amy, joe, coordinator]);
 });
 
 testRandomMoves(lab, hand, {

@@ -59,7 +59,7 @@
             <path d="M0 0L10 5L0 10z" fill="var(--ink-2)" />
         </marker>
         {#each nodes as node (node)}<line x1={x(node)} x2={x(node)} y2="100%" stroke={laneHue(node)} />{/each}
-        {#each rows as { event, node, message }, i (event)}
+        {#each rows as { node, message }, i (i)}
             {#if message}
                 <path
                     class="arrow"
@@ -78,7 +78,7 @@
             />
         {/each}
     </svg>
-    {#each rows as row, i (row.event)}
+    {#each rows as row, i (i)}
         {@const { node, title, detail, tone } = row}
         <p
             class={[tone, placeOf(row, rows[i + 1]?.event)]}

@@ -1,13 +1,12 @@
 <!-- Three replicas of a like counter, above the history of their likes and merges. It shows one merge rule at a time. -->
 <script lang="ts">
     import type { BoardProps } from '../../../hand/hand';
-    import { laneHue, type Row } from '../../../hand/lanes';
+    import { laneHue, lostRow, type Row } from '../../../hand/lanes';
     import Lanes from '../../../hand/Lanes.svelte';
     import MoveButton from '../../../hand/MoveButton.svelte';
     import NodeBox from '../../../hand/NodeBox.svelte';
     import { nameOf, type Command } from '../../../hand/state';
     import { many } from '../../../model/format';
-    import { isDead } from '../../../model/processes';
     import {
         copyAt,
         counts,
@@ -71,22 +70,16 @@
         return { ...row, title: `now ${countsLabel(after.likes)}`, detail: `received ${countsLabel(received.likes)}` };
     }
 
-    /** Returns the rows for a message that the command lost, or for a replica that it killed or restarted. */
-    function faultRows({ event, line, delivery, before }: Command<History>): Row[] {
+    function faultRows({ event, line }: Command<History>): Row[] {
         const [, verb, node] = /^(kill|restart) n(\d+)/.exec(line) ?? [];
-        if (verb) return [{ event, node: Number(node), title: `${verb}ed`, tone: verb === 'kill' ? 'bad' : 'faint' }];
-        if (!delivery) return [];
-        const { from, to, serial } = delivery.message;
-        const held = before.held.find((m) => m.from === from && m.to === to && m.serial === serial);
-        return held && (delivery.how === '--drop' || isDead(before.cluster.processes[to]?.life))
-            ? [{ event, node: to, title: 'message lost', tone: 'bad', message: { from, send: held.send, lost: true } }]
-            : [];
+        return verb ? [{ event, node: Number(node), title: `${verb}ed`, tone: verb === 'kill' ? 'bad' : 'faint' }] : [];
     }
 
     // What happened before this counter's first like belongs to the other counter, if that one has any.
     const start = $derived((likes.length < s.stage.likes.length ? likes : s.commands)[0]?.event ?? Infinity);
     const rows = $derived(
         [...likes.map(likeRow), ...s.stage.arrivals.map(arrivalRow), ...s.commands.flatMap(faultRows)]
+            .concat(s.lost.map((message) => lostRow(message, 'message lost')))
             .filter(({ event }) => event >= start)
             .sort((a, b) => a.event - b.event),
     );

@@ -1,7 +1,7 @@
 <!-- The coordinator between two databases, above the sequence diagram of their messages. -->
 <script lang="ts">
     import type { BoardProps } from '../../../hand/hand';
-    import { laneHue } from '../../../hand/lanes';
+    import { laneHue, lostRow } from '../../../hand/lanes';
     import Lanes from '../../../hand/Lanes.svelte';
     import MoveButton from '../../../hand/MoveButton.svelte';
     import NodeBox from '../../../hand/NodeBox.svelte';
@@ -32,6 +32,7 @@
     const sum = $derived(balance(stage, amy) + balance(stage, joe));
     const missing = $derived((stage.databases[amy]?.initialTotal ?? sum) - sum);
     const unfinished = $derived(databases.some((node) => partAt(stage, node)?.outcome === 'open'));
+    const lost = $derived(s.lost.map((message) => lostRow(message, `${message.kind.toUpperCase()} is lost`)));
     const dollars = (value: number): string => `${value < 0 ? '−' : ''}$${Math.abs(value)}`;
     const voteOf = (node: number): string =>
         decided?.yes.includes(node) ? 'yes' : decided?.no.includes(node) ? 'no' : '?';
@@ -106,7 +107,7 @@
         </NodeBox>
         {@render database(joe)}
     </div>
-    <Lanes nodes={[amy, coordinator, joe]} rows={stage.rows} />
+    <Lanes nodes={[amy, coordinator, joe]} rows={[...lost, ...stage.rows].sort((a, b) => a.event - b.event)} />
 </div>
 
 <style>

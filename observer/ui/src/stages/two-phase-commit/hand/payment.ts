@@ -3,7 +3,6 @@ import { extend } from '../../../hand/extend';
 import type { Row } from '../../../hand/lanes';
 import type { HandState } from '../../../hand/state';
 import type { Happening } from '../../../model/happening';
-import { holding, type Holding } from '../../../model/held';
 import { isDead } from '../../../model/processes';
 import {
     Outcome,
@@ -27,7 +26,6 @@ interface Added {
     guessed: boolean; // An operator has decided the latest transaction at some database.
     blockedAt: number; // The event after which the latest transaction was first half committed and blocked, or 0.
     rows: readonly Row[];
-    undelivered: Holding;
 }
 export type Payments = TwoPhaseState & Added;
 export type State = HandState<Payments>;
@@ -116,19 +114,6 @@ function openAfter({ open }: Payments, h: Happening): readonly number[] {
     return h.type === 'twopc.Recovered' ? (h.message as Recovered).decided : open;
 }
 
-/** A held message dies with its sender. */
-function lostRows({ undelivered }: Payments, { ordinal, event: { body } }: Happening): Row[] {
-    return undelivered.messages
-        .filter(({ from }) => body.case === 'exit' && from === body.value.node)
-        .map(({ from, to, send, kind }, i) => ({
-            event: ordinal - 1 / (i + 2), // Each row needs its own number, just below that of the crash.
-            node: to,
-            title: `${kind.toUpperCase()} is lost`,
-            tone: 'bad',
-            message: { from, send, lost: true },
-        }));
-}
-
 /** Whether a vote arrives after the coordinator has decided or forgotten its transaction. */
 export function isLateVote(before: Payments, h: Happening): boolean {
     const kind = h.body === 'receive' ? (h.message as Message | undefined)?.kind : undefined;
@@ -140,8 +125,7 @@ export function isLateVote(before: Payments, h: Happening): boolean {
 function apply(s: Payments, h: Happening, before: Payments): Partial<Payments> {
     const changed = {
         open: openAfter(s, h),
-        rows: withRow([...s.rows, ...lostRows(s, h)], h),
-        undelivered: holding.apply(s.undelivered, h),
+        rows: withRow(s.rows, h),
         transactions: isLateVote(before, h) ? before.transactions : s.transactions,
     };
     if (h.type === 'twopc.Began' && h.node === coordinator)
@@ -155,7 +139,7 @@ function apply(s: Payments, h: Happening, before: Payments): Partial<Payments> {
 }
 
 export const payments = extend<TwoPhaseState, Added>(twoPhaseCommit, {
-    kinds: ['twopc.Began', 'twopc.Ended', ...holding.kinds],
-    initial: { latest: 0, open: [], guessed: false, blockedAt: 0, rows: [], undelivered: holding.initial },
+    kinds: ['twopc.Began', 'twopc.Ended'],
+    initial: { latest: 0, open: [], guessed: false, blockedAt: 0, rows: [] },
     apply,
 });
