@@ -7,7 +7,7 @@ import { labsOf } from '../support/labs';
 import { ownObserver } from '../support/observer';
 import { browse, desk, expectDrawn, go, hand, open, openPrivate, runOf, unsound, visitLive } from '../support/page';
 import { serve } from '../support/plain';
-import { button, idle, solvePuzzles } from '../support/puzzles';
+import { button, fixPauseLength, idle, solvePuzzles } from '../support/puzzles';
 
 const [own, browser] = await Promise.all([ownObserver(), browse()]);
 afterAll(() => browser.close());
@@ -16,15 +16,17 @@ const laptop = { width: 1366, height: 768 };
 const polling = { timeout: 120_000 };
 const realModelLabs = ['attention', 'tokenization-embeddings']; // See site/real-model.test.ts.
 const labs = labsOf(own).filter((lab) => lab.sandbox?.by_hand && !realModelLabs.includes(lab.name));
+const timedLab = 'heartbeat'; // Its last puzzle needs a pause of 3 to 8 seconds, which only a simulation can guarantee.
 const byName = !process.env.ORRERY_SUITE; // The extended suite plays only one lab on the site, in site.test.ts.
 const recordings = (): string[] => readdirSync(join(own.folder, 'orrery/recordings'));
 const counters = (page: Page): Promise<string[]> => page.locator('.counter b').allTextContents();
 const inCard = (page: Page, service: string, name: string): Promise<void> =>
     page.getByRole('region', { name: service, exact: true }).getByRole('button', { name, exact: true }).click();
 
-it.each(labs)('solves the puzzles of $name on real processes with the keyboard', async ({ name }) => {
+it.each(labs)('solves the puzzles of $name with the keyboard', async ({ name }) => {
     const { page, complaints } = await open(browser, laptop, 'light');
-    await visitLive(page, own.address, `#/lab/${name}/chapter/by-hand`);
+    await visitLive(page, own.address, `#/lab/${name}/chapter/by-hand${name === timedLab ? '/sim' : ''}`);
+    if (name === timedLab) await fixPauseLength(page);
     await solvePuzzles(page, (target) => target.press('Enter'));
     await expectDrawn(page, `by-hand-${name}`);
     await page.setViewportSize(hand);
@@ -40,6 +42,7 @@ it.runIf(byName).each(siteViews)('solves the puzzles of $name on the site at $si
     onTestFinished(served.end);
     const { page, complaints } = await openPrivate(browser, size, 'dark');
     await visitLive(page, served.address, `#/lab/${name}/chapter/by-hand`);
+    if (name === timedLab) await fixPauseLength(page);
     await solvePuzzles(page);
     await expectDrawn(page, `by-hand-${name}-site-${size.width}`, size === hand);
     expect(complaints).toEqual([]);

@@ -1,6 +1,8 @@
 // Solves a lab's puzzles in the page. It watches which buttons Show me points at, and then presses them itself.
+import { create, toBinary } from '@bufbuild/protobuf';
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
+import { AskSchema } from '../../src/wire/gen/session_pb';
 
 interface Press {
     name: string; // The button's label.
@@ -14,6 +16,29 @@ export const idle = (page: Page): Promise<void> => page.locator('.handview[aria-
 const boardButtons = (page: Page): Locator => page.locator('.handview :is(.board, .movebar) button:visible');
 const effects = async (page: Page): Promise<number> =>
     Number(await page.locator('.handview').getAttribute('data-effects'));
+
+/** Makes each pause of a simulated node last four seconds, however late the test presses Resume. */
+export function fixPauseLength(page: Page): Promise<void> {
+    const act = (line: string, skipMs = 0): number[] => [
+        ...toBinary(AskSchema, create(AskSchema, { kind: { case: 'act', value: { line, skipMs } } })),
+    ];
+    // At pace 0, a simulation cannot skip ahead.
+    const followUps = { 'pause n': [act('pace 0.001', 4000), act('pace 0')], 'resume n': [act('pace 1')] };
+    return page.evaluate((followUps) => {
+        const handler: ProxyHandler<object> = {
+            apply(send: () => void, channel: unknown, args: unknown[]) {
+                Reflect.apply(send, channel, args);
+                const sent = args[0] instanceof Uint8Array ? new TextDecoder().decode(args[0]) : '';
+                const [, asks = []] = Object.entries(followUps).find(([command]) => sent.includes(command)) ?? [];
+                for (const bytes of asks) Reflect.apply(send, channel, [new Uint8Array(bytes)]);
+            },
+        };
+        const intercept = (owner: object, method: string): boolean =>
+            Reflect.set(owner, method, new Proxy(Reflect.get(owner, method) as object, handler));
+        intercept(WebSocket.prototype, 'send');
+        intercept(MessagePort.prototype, 'postMessage'); // The static site's observer runs in a worker.
+    }, followUps);
+}
 
 async function pointedPress(page: Page): Promise<Press> {
     const press = await boardButtons(page).evaluateAll((buttons) => {
@@ -64,6 +89,7 @@ export async function solvePuzzles(page: Page, press = (one: Locator): Promise<v
                 await press(page.locator(':popover-open').getByRole('button', { name: inMessage, exact: true }));
         }
         await button(page, `Puzzle ${puzzle}, solved`).waitFor();
+        expect((await page.getByText('Solved.').boundingBox())?.y, 'the top of “Solved.”').toBeGreaterThan(0);
         if (puzzle < count) await press(button(page, 'Next puzzle'));
     }
     await page.getByRole('region', { name: 'Puzzle' }).getByRole('link', { name: 'Compare settings' }).waitFor();
