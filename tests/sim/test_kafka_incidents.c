@@ -55,6 +55,7 @@ static const struct story {
     {{{"do n1 topic notes 3 1", 1000}, {"kill n3", 6000}},
      "Writes to the topic lamps can succeed",
      "every partition"},
+    {{{"do n1 topic __notes 3 1", 1000}, {"kill n3", 6000}}, "the topic lamps", "every partition"},
     {{{"do n1 topic notes 3 1", 1000}, {"pause n1", 100}},
      "to partition 0 of the topic lamps must wait",
      "every partition"},
@@ -191,6 +192,8 @@ static void rebalances_name_the_right_member_and_group(void **state)
     assert_true(act(&s, "set n6 client_id=ann") && act(&s, "set n7 client_id=bob") &&
                 act(&s, "restart n6,n7"));
     run(&s, 1000);
+    expect_rebalance(&s, "do n6,n7 join", "Multiple consumers joined the consumer group billing");
+    expect_rebalance(&s, "do n6,n7 leave", "Multiple consumers left the consumer group billing");
     expect_rebalance(&s, "do n6 join", "ann joined the consumer group billing");
     expect_rebalance(&s, "do n7 join", "bob joined the consumer group billing");
     expect_rebalance(&s, "do n7 leave", "bob left the consumer group billing");
@@ -216,6 +219,11 @@ static void rebalances_name_the_right_member_and_group(void **state)
     assert_true(act(&s, "kill n6"));
     run(&s, 5000);
     assert_false(mentions(focus_of(s.view.incidents), "no working consumer"));
+
+    /* A client that has a broker's name is not that broker. */
+    assert_true(act(&s, "set n6 client_id=n1") && act(&s, "restart n6"));
+    run(&s, 4000);
+    expect_rebalance(&s, "do n6 join", "n1 joined the consumer group billing");
     end_run(&s);
     view_free(&s.view);
 }

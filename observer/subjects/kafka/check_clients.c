@@ -4,6 +4,7 @@
 #include "base/hash.h"
 #include "base/must.h"
 #include "base/protobuf_bytes.h"
+#include "subjects/kafka/check_trace.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -113,7 +114,7 @@ void kafka_check_partition_choice(struct kafka_check *c, const struct entry *e,
 void kafka_check_external_record(struct kafka_check *c, const struct entry *e,
                                  const Kafka__Record *m)
 {
-    bool ours = !m->client[0] || m->no_key || strncmp(m->topic, "__", 2) == 0;
+    bool ours = !m->client[0] || m->no_key || is_internal(m->topic);
     for (uint32_t i = 0; i < c->n_clients && !ours; i++)
         ours = c->clients[i].name && strcmp(c->clients[i].name, m->client) == 0;
     if (ours)

@@ -28,7 +28,7 @@ static inline void free_trace(void *message)
  * and transactions. */
 static inline bool is_internal(const char *topic)
 {
-    return strncmp(topic, "__", 2) == 0;
+    return strcmp(topic, "__consumer_offsets") == 0 || strcmp(topic, "__transaction_state") == 0;
 }
 
 #endif

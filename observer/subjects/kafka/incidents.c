@@ -1,5 +1,6 @@
 /* Explains what happens to Kafka's partitions, such as failovers and replicas that catch up. */
 #include "subjects/kafka/incidents.h"
+#include "subjects/kafka/check_trace.h"
 #include "subjects/kafka/kafka.h"
 
 #include "consumer.pb-c.h"
@@ -14,10 +15,9 @@
 
 bool kafka_follows_topic(struct kafka_story *k, const char *topic)
 {
-    bool internal = strncmp(topic, "__", 2) == 0;
-    if (!*k->topic.text && !internal)
+    if (!*k->topic.text && !is_internal(topic))
         k->topic = phrase_of("%s", topic);
-    k->has_other_topics |= !internal && strcmp(topic, k->topic.text) != 0;
+    k->has_other_topics |= !is_internal(topic) && strcmp(topic, k->topic.text) != 0;
     return strcmp(topic, k->topic.text) == 0;
 }
 

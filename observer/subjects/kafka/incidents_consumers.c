@@ -10,12 +10,11 @@
 
 #include <string.h>
 
-/* Returns the node of a built-in client, whose client ID is its node's name. Returns 0 for other
- * clients. */
-static uint32_t parse_client_node_id(const char *client_id)
+/* Returns the group's built-in consumer with this client ID, or 0 for an external client. */
+static uint32_t find_member(const struct kafka_story *k, struct group_story *g, const char *id)
 {
     uint32_t node = 0;
-    return node_parse(client_id, &node) && node_bit(node) ? node : 0;
+    return node_parse(id, &node) && node_bit(node) && k->clients[node].group == g ? node : 0;
 }
 
 struct group_story *kafka_find_group(const struct tracker *t, const char *id)
@@ -81,22 +80,22 @@ static void describe_poll_overrun(struct tracker *t, struct incident *x, uint32_
 }
 
 static void describe_membership_change(struct tracker *t, struct incident *x,
-                                       const Kafka__Member *m, const char *verb)
+                                       const Kafka__Member *m, uint32_t member, const char *verb)
 {
     const struct kafka_story *k = t->state;
-    uint32_t member = parse_client_node_id(m->client);
     bool expired = m->what == KAFKA__MEMBER__WHAT__EXPIRED;
     struct incident_step *s = step_add_reaction(x, verb, t->now);
     s->about |= node_bit(member);
-    struct phrase who =
-        member ? phrase_names(t->timeline, s->about) : phrase_untrusted(bytes_str(m->client), 32);
-    struct phrase group =
-        phrase_of("the consumer group%s",
-                  member ? "" : PHRASE(" %s", phrase_value(bytes_str(m->group)).text));
+    s->total += !member; /* External clients have no bit in `about`. */
+    struct phrase who = !s->total ? phrase_names(t->timeline, s->about)
+                        : s->count > 1
+                            ? phrase_of("%s", expired ? "multiple consumers" : "Multiple consumers")
+                            : phrase_untrusted(bytes_str(m->client), 32);
+    struct phrase name = phrase_value(bytes_str(m->group));
+    struct phrase group = phrase_of("the consumer group%s", member ? "" : PHRASE(" %s", name.text));
     const char *id = k->clients[member].member_id.text;
     bool earlier = expired && member && *id && strcmp(id, m->member) != 0;
-    if (earlier)
-        who = phrase_of("an earlier session of %s", who.text);
+    who = earlier ? phrase_of("an earlier session of %s", who.text) : who;
     bool silent = s->count == 1 &&
                   m->silent_ns >= MILLISECONDS(tracker_setting(t, member, "session_timeout_ms"));
     if (expired)
@@ -121,11 +120,11 @@ void kafka_narrate_membership_change(struct tracker *t, const void *trace)
 {
     const Kafka__Member *m = trace;
     struct kafka_story *k = t->state;
-    uint32_t member = parse_client_node_id(m->client);
+    struct group_story *g = kafka_find_group(t, m->group);
+    uint32_t member = find_member(k, g, m->client);
     struct kafka_client_story *c = &k->clients[member];
     bool joined = m->what == KAFKA__MEMBER__WHAT__JOINED,
          left = m->what == KAFKA__MEMBER__WHAT__LEFT;
-    struct group_story *g = kafka_find_group(t, m->group);
     uint32_t id = crc32c(0, m->member, strlen(m->member));
     bool known = member ? set_has(k->joined, member) && strcmp(c->member_id.text, m->member) == 0
                         : k->member_ids[id % MEMBER_SLOTS] == id;
@@ -169,7 +168,8 @@ void kafka_narrate_membership_change(struct tracker *t, const void *trace)
         describe_poll_overrun(t, x, member);
     else
         describe_membership_change(
-            t, x, m, next_round ? "gave up partitions and started another rebalance of" : verb);
+            t, x, m, member,
+            next_round ? "gave up partitions and started another rebalance of" : verb);
 }
 
 void kafka_narrate_assignment(struct tracker *t, const void *trace)
@@ -180,7 +180,7 @@ void kafka_narrate_assignment(struct tracker *t, const void *trace)
     struct incident *x = incident_get(t, g->rebalance);
     const struct incident_step *known = x ? step_find(x, "assigned") : NULL;
     bool continues = !g->rebalancing && known && known->total == (uint64_t)m->generation;
-    uint32_t member = parse_client_node_id(m->client);
+    uint32_t member = find_member(k, g, m->client);
     if (!x || (!g->rebalancing && !continues))
         return;
     struct incident_step *s =
