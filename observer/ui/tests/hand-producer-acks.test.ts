@@ -40,6 +40,11 @@ it('does not count a record that failed after it was appended as rejected', asyn
     expect(nearMiss, story).toContain('did not reject A');
 });
 
+it('lists a fetch before the acknowledgment that it causes', async () => {
+    const { story } = await tryPuzzle(lab, hand, 'refuse', [setAcks('all'), send, fetch(2), fetch(3)]);
+    expect(story).toMatch(/Broker 3 started fetching.*got the acknowledgment/s);
+});
+
 testRandomMoves(lab, hand, {
     moves: (s) => [
         ...(isRunning(s, leaderOf(s))

@@ -42,7 +42,12 @@ function describe(h: Happening, s: State, before: State): string | undefined {
     const name = nameOf(s, h.node);
     const last = logOf(s.stage, h.node).at(-1);
     if (h.type === 'kafka.Record' && last) return `${name} appended ${last.value} at offset ${last.offset}.`;
-    if (h.type === 'kafka.CaughtUp') return `${name} has now fetched all of the leader’s records.`;
+    // The leader acts on a fetch before the follower learns that it has caught up, so the start needs a sentence too.
+    const { body } = h.event;
+    const isFollower = replicas.includes(h.node) && leaderOf(s) > 0 && h.node !== leaderOf(s);
+    if (body.case === 'order' && body.value.verb === 'fetch' && isFollower)
+        return `${name} started fetching from the leader.`;
+    if (h.type === 'kafka.CaughtUp') return `${name} has nothing more to fetch.`;
     if (h.type === 'kafka.Cut') {
         const cut = logOf(before.stage, h.node).filter(({ offset }) => offset >= (h.message as Cut).from);
         return cut.length > 0

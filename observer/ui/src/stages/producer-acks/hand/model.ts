@@ -89,7 +89,7 @@ function apply(s: Replication, h: Happening): Replication {
 }
 
 export const reducer = extend<Acks & Clients, Writes>(withClients(acks), {
-    kinds: ['kafka.Broker', 'kafka.CaughtUp'],
+    kinds: ['order', 'kafka.Broker', 'kafka.CaughtUp'],
     initial: { writes: [], fenced: [], watermarks: {} },
     apply,
 });
