@@ -138,8 +138,8 @@ class Rules(unittest.TestCase):
         self.assertRegex(output_of("raft", *["kill leader"] * 3), "3 down.*no majority")
 
     def test_losing_the_only_consumer_has_a_result(self) -> None:
-        for line in ("crash size=1", "kill n1", "do n1 leave"):
-            self.assertIn("not resumed", output_of("consumer-groups", "size=1", line), line)
+        for lines in (["crash size=1"], ["crash size=2", "kill n1"], ["crash size=2", "do n1 leave"]):
+            self.assertIn("not resumed", output_of("consumer-groups", *lines), lines)
 
     def test_a_batch_of_writes_restarts_nothing(self) -> None:
         recording = str(Path(tempfile.mkdtemp()) / "run.orr")
@@ -350,7 +350,6 @@ class Rules(unittest.TestCase):
             ("kafka-partitioning", ["partitions=1 hot=100", "partitioner=murmur2"], set()),
             ("kafka-partitioning", ["partitions=2 hot=67 partitioner=murmur2"], set()),
             ("consumer-groups", ["crash timeout=3000", "crash size=1 timeout=1000"], set()),
-            ("consumer-groups", ["size=1", "timeout=1000"], set()),
             ("consumer-groups", ["add timeout=1000", "kill n1"], {1, 3}),
             ("producer-acks", ["crash=leader acks=0", "crash=followers acks=1 minimum=2"], set()),
             ("producer-acks", ["send", "+50ms kill n1"], {1}),
