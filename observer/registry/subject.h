@@ -151,6 +151,8 @@ struct subject {
     /* Reads the cluster membership from an event or a node's view into `into`. Returns false if
      * `body` reports no membership, or one that is still changing. */
     bool (*voters)(const char *type, struct bytes body, struct voters *into);
+    /* Updates `*outside` if this event of `node` says whether the node is a member. May be NULL. */
+    void (*membership)(const char *type, struct bytes body, uint32_t node, bool *outside);
     /* The nodes' default role, such as "broker". A node's view can override it. */
     const char *role;
     /* The field of the node's view that holds its role. For an enum, the role is the field's value.

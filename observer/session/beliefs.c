@@ -78,9 +78,11 @@ void beliefs_free(struct session *s)
     free(s->believers);
 }
 
-static bool alive(const struct session *s, uint32_t node)
+static bool is_live_member(const struct session *s, uint32_t node)
 {
     struct cluster_node n;
+    if (node < s->n_roles && s->roles[node].outside)
+        return false;
     return s->cluster->ops->node(s->cluster, node, &n) &&
            (n.state == NODE_RUNNING || n.state == NODE_PAUSED);
 }
@@ -98,7 +100,8 @@ void beliefs_of(const struct session *s, uint32_t node, Orrery__NodeStatus *into
     for (uint32_t state = 1; state < BELIEF_STATES_MAX; state++) {
         size_t n = 0;
         for (uint32_t i = 1; i < s->n_believers; i++)
-            if (node < s->believers[i].n && s->believers[i].states[node] == state && alive(s, i))
+            if (node < s->believers[i].n && s->believers[i].states[node] == state &&
+                is_live_member(s, i))
                 by[n++] = i;
         if (n == 0)
             continue;

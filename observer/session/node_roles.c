@@ -73,6 +73,8 @@ void node_roles_update(struct session *s, const struct entry *e)
     const Orrery__Instance *i = timeline_instance(s->timeline, e);
     const struct subject *subject = i ? subject_find(i->protocol) : NULL;
     const struct schema_type *type = trace ? timeline_trace_type(s->timeline, e) : NULL;
+    if (trace && subject && subject->membership && e->node < s->n_roles)
+        roles_update(&s->roles[e->node], NULL, timeline_start_of(s->timeline, e->node, e->boot), e);
     if (!subject || !subject->voters || (trace && !type))
         return;
     struct voters v;

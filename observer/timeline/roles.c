@@ -85,7 +85,7 @@ static void update_from_view(struct roles *r, const struct schema_type *type,
     if (machine && schema_number(type, body, machine->name, &state) && state >= 0 &&
         state < (double)machine->n_states)
         set_elected(r, start, in, machine, (uint32_t)state);
-    if (!subject || in != start->instances[0])
+    if (!subject || in != start->instances[0] || r->outside)
         return;
     if (subject->role_field)
         format_role_field(type, body, subject->role_field, value);
@@ -105,6 +105,16 @@ static void update_from_start(struct roles *r, const Orrery__Start *start)
         set_elected(r, start, start->instances[0], machine, 0);
 }
 
+static void update_membership(struct roles *r, const Orrery__Start *start, const struct entry *e)
+{
+    const struct subject *subject = subject_find(start->instances[0]->protocol);
+    if (!subject || !subject->membership || !e->head.kind || e->head.kind > start->n_types)
+        return;
+    subject->membership(start->types[e->head.kind - 1], trace_body(e->head.payload), e->node,
+                        &r->outside);
+    (void)snprintf(r->fixed, sizeof r->fixed, "%s", r->outside ? "non-member" : subject->role);
+}
+
 bool roles_update(struct roles *r, const struct schema *schema, const Orrery__Start *start,
                   const struct entry *e)
 {
@@ -117,6 +127,8 @@ bool roles_update(struct roles *r, const struct schema *schema, const Orrery__St
         (void)snprintf(r->fixed, sizeof r->fixed, "%s", subject->role);
     if (e->head.body == ORRERY__EVENT__BODY_START) {
         update_from_start(r, start);
+    } else if (e->head.body == ORRERY__EVENT__BODY_TRACE) {
+        update_membership(r, start, e);
     } else if (in && e->head.body == ORRERY__EVENT__BODY_MOVE) {
         const Orrery__Machine *machine = election_machine_for_move(in, e);
         if (machine)

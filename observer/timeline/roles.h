@@ -12,6 +12,7 @@ struct roles {             /* The roles of one node. Initialize this to zero. */
     /* A role that ends with the process, such as "leader" or "follower". */
     char elected[ROLE_SIZE];
     bool leads;
+    bool outside;     /* True if the node has left its cluster, or has not joined it. */
     int64_t won_term; /* The latest term that a user's program has reported winning. */
 };
 

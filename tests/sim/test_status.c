@@ -35,6 +35,11 @@ static void roles_follow_the_membership(void **state)
     assert_true(shows((struct play){"quorum", {{"add", 1000}}}, 4, "coordinator|*"));
     assert_true(shows((struct play){"quorum", {{"set all n=4", 2000}}}, 4, "replica|*"));
     assert_true(shows((struct play){"twopc", {{"add", 1000}}}, 7, "spare|*"));
+    assert_true(shows((struct play){"hashing", {{"do n3 leave", 2000}}}, 3, "non-member|*"));
+    assert_true(shows((struct play){"hashing", {{"do n3 leave", 2000}, {"do n3 join", 2000}}}, 3,
+                      "server|*"));
+    assert_true(shows((struct play){"gossip", {{"do n1 leave", 2000}}}, 1, "non-member|*"));
+    assert_true(shows((struct play){"gossip", {{"do n1 leave", 2000}}}, 2, "*alive by n3-n8|*"));
 }
 
 static void a_removed_node_has_no_role_and_is_not_monitored(void **state)

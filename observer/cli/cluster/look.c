@@ -154,7 +154,7 @@ static void status_node(const Orrery__NodeStatus *n, bool has_voters, bool runs_
                n->boot, cli_clean(role));
     if (*n->group && strcmp(n->group, role) != 0)
         buf_printf(&line, "  group %s", cli_clean(n->group));
-    if (*n->client_line)
+    if (*n->client_line && strcmp(n->state, "removed") != 0)
         buf_printf(&line, "  %s", cli_clean(n->client_line));
     buf_printf(&line, "%s",
                n->learns                 ? "  learner (no vote)"

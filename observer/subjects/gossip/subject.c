@@ -1,6 +1,9 @@
 #include "subjects/gossip/gossip.h"
 
 #include "figure/inner.h"
+#include "gossip.pb-c.h"
+
+#include <string.h>
 
 static const struct figure figures[] = {
     {"gossip",
@@ -15,6 +18,16 @@ static const struct setting_alias aliases[] = {
     {0},
 };
 
+static void read_membership(const char *type, struct bytes body, uint32_t node, bool *outside)
+{
+    (void)node;
+    if (strcmp(type, "gossip.Said") != 0)
+        return;
+    Gossip__Said *m = gossip__said__unpack(NULL, body.len, body.base);
+    *outside = m && m->rank == GOSSIP__RANK__LEFT;
+    gossip__said__free_unpacked(m, NULL);
+}
+
 const struct subject subject_gossip = {
     .name = "gossip",
     .title = "Gossip",
@@ -26,6 +39,7 @@ const struct subject subject_gossip = {
     .figures = NATIVE_ONLY(figures),
     .reasons = gossip_reasons,
     .draw = gossip_generate_trial,
+    .membership = read_membership,
     .role = "member",
     .aliases = aliases,
     .first_step =

@@ -1,6 +1,9 @@
 #include "subjects/hashing/hashing.h"
 
 #include "figure/inner.h"
+#include "hashing.pb-c.h"
+
+#include <string.h>
 
 static const struct figure figures[] = {
     {"consistent-hashing",
@@ -16,6 +19,19 @@ static const struct setting_alias aliases[] = {
     {0},
 };
 
+static void read_membership(const char *type, struct bytes body, uint32_t node, bool *outside)
+{
+    if (strcmp(type, "hashing.Follows") != 0)
+        return;
+    Hashing__Follows *m = hashing__follows__unpack(NULL, body.len, body.base);
+    if (m && m->ring && m->ring->number && m->ring->now) {
+        *outside = true;
+        for (size_t i = 0; i < m->ring->now->n_nodes; i++)
+            *outside &= m->ring->now->nodes[i] != node;
+    }
+    hashing__follows__free_unpacked(m, NULL);
+}
+
 const struct subject subject_hashing = {
     .name = "hashing",
     .title = "Consistent Hashing",
@@ -28,6 +44,7 @@ const struct subject subject_hashing = {
     .figures = NATIVE_ONLY(figures),
     .reasons = hashing_reasons,
     .draw = hashing_generate_trial,
+    .membership = read_membership,
     .role = "server",
     .aliases = aliases,
     .first_step =
