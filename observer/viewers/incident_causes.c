@@ -39,6 +39,15 @@ static bool cites(const Orrery__Why *why, struct timeline *t, const Orrery__Inci
     return false;
 }
 
+static bool cites_disturbance(const Orrery__Why *why, struct timeline *t,
+                              const Orrery__Incidents *all)
+{
+    for (size_t i = 0; i < all->n_incidents; i++)
+        if (is_disturbance(all->incidents[i]) && cites(why, t, all->incidents[i]))
+            return true;
+    return false;
+}
+
 /* --- Rewriting the explanation --- */
 
 static Orrery__Turn *turn_of_step(const Orrery__Incident *x, const Orrery__IncidentStep *step,
@@ -159,11 +168,25 @@ static bool is_blocked_request(const Orrery__Incidents *all, const Orrery__Incid
     return false;
 }
 
+/* If the explanation begins with an exit that no command caused directly, adds the steps that led
+ * to that exit, such as a disk fault. */
+static void explain_first_exit(Orrery__Why *why, struct timeline *t, const Orrery__Incident *x)
+{
+    struct entry e;
+    if (!why->n_turns || !timeline_get(t, why->turns[0]->event, &e) ||
+        e.head.body != ORRERY__EVENT__BODY_EXIT || e.cause || !is_disturbance(x))
+        return;
+    for (size_t step = 1; step < x->n_steps; step++)
+        if ((uint64_t)x->steps[step]->event == why->turns[0]->event)
+            replace_with_steps(why, t, 1, x, step + 1, "");
+}
+
 void incident_causes_complete(Orrery__Why *why, struct timeline *t, const Orrery__Incidents *all)
 {
     for (size_t i = 0; i < all->n_incidents; i++)
-        if (is_disturbance(all->incidents[i]) && cites(why, t, all->incidents[i]))
-            return;
+        explain_first_exit(why, t, all->incidents[i]);
+    if (cites_disturbance(why, t, all))
+        return;
     for (size_t i = all->n_incidents; why->n_turns && i-- > 0;) {
         const Orrery__Incident *x = all->incidents[i];
         /* Other incidents also mention events that merely happened while they lasted. */
@@ -212,18 +235,42 @@ static bool cites_user_command_after(const Orrery__Why *why, struct timeline *t,
     return found;
 }
 
+/* Only the incident shows that a change or a protocol command is stuck or has lost data. */
+static bool is_unsuccessful_change(const Orrery__Incident *x)
+{
+    bool is_change = x->kind == ORRERY__INCIDENT__KIND__CHANGE ||
+                     (x->kind == ORRERY__INCIDENT__KIND__REQUEST && !x->request);
+    return is_change && x->n_steps > 1 &&
+           (x->state == ORRERY__INCIDENT__STATE__UNFOLDING ||
+            x->state == ORRERY__INCIDENT__STATE__BLOCKED ||
+            x->state == ORRERY__INCIDENT__STATE__HARMED);
+}
+
+static bool adds_nodes(struct timeline *t, const Orrery__Incident *x)
+{
+    return why_command_verb(t, (uint64_t)x->event) == ORRERY__COMMAND__VERB_ADD;
+}
+
 void incident_causes_prefer_latest(Orrery__Why *why, struct timeline *t,
                                    const Orrery__Incidents *all, uint32_t node)
 {
     for (size_t i = all->n_incidents; i-- > 0;) {
         const Orrery__Incident *x = all->incidents[i];
+        if (is_unsuccessful_change(x) && cites(why, t, x)) {
+            replace_with_steps(why, t, why->n_turns, x, x->n_steps, x->waiting);
+            return;
+        }
         if (x->kind == ORRERY__INCIDENT__KIND__REQUEST ||
             x->kind == ORRERY__INCIDENT__KIND__VIOLATION || !involves(x, node))
             continue;
         if (cites(why, t, x) || cites_user_command_after(why, t, (uint64_t)x->event))
             return;
         /* A command that has had no effect explains nothing, unless it blocks the cluster. */
-        if (x->n_steps < 2 && x->state != ORRERY__INCIDENT__STATE__BLOCKED)
+        if (x->n_steps < 2 && !adds_nodes(t, x) && x->state != ORRERY__INCIDENT__STATE__BLOCKED)
+            continue;
+        /* A tolerated fault does not displace the later effect of an earlier fault. */
+        if (x->state == ORRERY__INCIDENT__STATE__TOLERATED && cites_disturbance(why, t, all) &&
+            why->turns[why->n_turns - 1]->event > (uint64_t)x->event)
             continue;
         if (is_disturbance(x))
             replace_with_steps(why, t, why->n_turns, x, x->n_steps, x->waiting);

@@ -57,6 +57,8 @@ static void a_disk_fault_is_the_cause_of_an_exit(void **state)
     (void)state;
     expect((struct play){"kv", {{"disk n1 --full", 100}, {"ask n1 SET z 1", 2000}}}, 1,
            "You filled the disk of n1*", "You filled the disk of n1*");
+    expect((struct play){"raft", {{"disk n1 --full", 100}, {"ask n1 SET z 1", 2000}}}, 0,
+           "You filled*", "You filled*became the leader*");
 }
 
 static void a_member_that_leaves_is_not_declared_dead(void **state)
@@ -72,6 +74,39 @@ static void an_election_has_the_right_term_and_votes(void **state)
            "n1 was killed*requested votes (in term 2)*has 3 votes*", NULL);
 }
 
+static void an_exit_or_a_start_is_named_after_its_command(void **state)
+{
+    (void)state;
+    expect((struct play){"raft", {{"power n1", 3000}}}, 0, "n1 lost power*", NULL);
+    expect((struct play){"raft", {{"remove n1", 3000}}}, 0, "n1 was removed*", NULL);
+    expect((struct play){"hashing", {{"add", 3000}}}, 6, "n6 was added*", NULL);
+    expect((struct play){"raft", {{"add", 3000}}}, 6, "You added*not a member*", NULL);
+}
+
+static void an_unrelated_later_fault_is_not_blamed(void **state)
+{
+    (void)state;
+    expect((struct play){"heartbeat", {{"kill n2", 200}, {"link all all --loss 1%", 5000}}}, 2,
+           "n2 was killed*", "n2 was killed*");
+    expect((struct play){"twopc", {{"pause n2", 200}, {"kill n5", 200}, {"do n6 pay a b=5", 4000}}},
+           1, "*", "n2 was paused*");
+}
+
+static void all_faults_that_prevent_a_quorum_are_named(void **state)
+{
+    (void)state;
+    expect((struct play){"quorum", {{"kill n2", 500}, {"pause n3", 5000}}}, 0,
+           "n2 was killed*n3 was paused*gave up*", NULL);
+    expect((struct play){"quorum", {{"disk n1-n3 --slow 10s", 6000}}}, 0, "*slow disk*", NULL);
+}
+
+static void a_stuck_change_says_what_it_waits_for(void **state)
+{
+    (void)state;
+    expect((struct play){"hashing", {{"pause n2", 500}, {"do n3 leave", 4000}}}, 3,
+           "*cannot reach n2*", NULL);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -80,6 +115,10 @@ int main(void)
         cmocka_unit_test(a_disk_fault_is_the_cause_of_an_exit),
         cmocka_unit_test(a_member_that_leaves_is_not_declared_dead),
         cmocka_unit_test(an_election_has_the_right_term_and_votes),
+        cmocka_unit_test(an_exit_or_a_start_is_named_after_its_command),
+        cmocka_unit_test(an_unrelated_later_fault_is_not_blamed),
+        cmocka_unit_test(all_faults_that_prevent_a_quorum_are_named),
+        cmocka_unit_test(a_stuck_change_says_what_it_waits_for),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

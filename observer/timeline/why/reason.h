@@ -23,7 +23,8 @@ struct reason {
      *
      * "silence of $about" selects the fault that blocked messages from the node whose number or
      * name is in the field `about`. "no answer of $about" also accepts a fault that blocked
-     * requests to that node.
+     * requests to that node. "no answer of peers" selects such a fault for every node in the same
+     * group.
      *
      * "silence of anybody" selects the latest active fault, and "return of anybody" selects the
      * latest repair.

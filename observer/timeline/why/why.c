@@ -33,7 +33,7 @@ struct why_turn *why_add_turning_point(struct why_search *w, enum why_kind kind,
     for (size_t i = 0; i < w->n; i++) {
         if (w->found[i].turn.event == e->ordinal)
             return &w->discarded;
-        if (w->found[i].kind == kind)
+        if (w->found[i].kind == kind && kind != WHY_JOINT_FAULT)
             same = &w->found[i];
     }
     if ((same && kind != WHY_WROTE) || (!same && w->n == WHY_FOUND_MAX))
@@ -323,22 +323,22 @@ static void keep_root_causes(struct why_search *w)
     size_t kept = 0;
     for (size_t i = 0; i < w->n; i++)
         if (w->found[i].kind == WHY_ROOT || w->found[i].kind == WHY_BEGAN ||
-            w->found[i].kind == WHY_CLIENT)
+            w->found[i].kind == WHY_CLIENT || w->found[i].kind == WHY_JOINT_FAULT)
             w->found[kept++] = w->found[i];
     w->n = kept;
 }
 
 /* Appends the sentences from the protocol's rules to `why`. Other sentences are dropped to make
- * room, but the root cause is kept. */
-static void append_rule_explanations(struct why *why, const struct why *from_rules)
+ * room, but the root cause is kept. Of several joint faults, the latest are kept. */
+static void append_rule_explanations(struct why *why, const struct why *from_rules, bool joint)
 {
     size_t room = WHY_TURNS_MAX - (why->n > 0);
     /* `from_rules` is ordered newest first, so this drops the oldest sentences if not all fit. */
     size_t n = from_rules->n < room ? from_rules->n : room;
     size_t before = why->n < WHY_TURNS_MAX - n ? why->n : WHY_TURNS_MAX - n;
-    if (before > 1)
-        memmove(why->turns + 1, why->turns + 1 + why->n - before,
-                (before - 1) * sizeof *why->turns);
+    size_t root = !joint && before > 0;
+    memmove(why->turns + root, why->turns + root + why->n - before,
+            (before - root) * sizeof *why->turns);
     why->n = before;
     for (size_t i = n; i > 0; i--)
         why->turns[why->n++] = from_rules->turns[i - 1];
@@ -375,7 +375,7 @@ bool timeline_why(struct timeline *t, uint64_t ordinal, struct why *why)
         keep_root_causes(&w);
     if (w.n)
         select_turning_points(&w, why);
-    append_rule_explanations(why, &from_rules);
+    append_rule_explanations(why, &from_rules, w.found[0].kind == WHY_JOINT_FAULT);
     capitalize_sentences(&w, why);
     return true;
 }

@@ -41,6 +41,10 @@ struct why { /* The turning points, oldest first. The last one is the event bein
 /* Fills `why` with the explanation of an event. Returns false if the event does not exist. */
 bool timeline_why(struct timeline *t, uint64_t ordinal, struct why *why);
 
+/* Returns which command the event is, or 0 if it is none or ends the run. A breakpoint that cuts
+ * the power counts as `power`. */
+Orrery__Command__VerbCase why_command_verb(struct timeline *t, uint64_t ordinal);
+
 /* Removes the remark that the cause was not recorded from a turn's detail, if it has one. */
 void why_retract_unknown_cause(char *detail);
 

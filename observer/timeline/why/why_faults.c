@@ -1,13 +1,10 @@
-/* Finds and describes the fault that kept a node from receiving messages, or the repair that
- * restored them. */
+/* Finds the fault that kept a node from receiving messages, or the repair that restored them. */
 #include "timeline/why/why_internal.h"
 
-#include "timeline/schema/text.h"
+#include "timeline/pattern/pattern.h"
 
-#include <inttypes.h>
-#include <string.h>
-
-enum { LOST_EVENTS_MAX = 2000 };
+/* If an event does not say how long its node waited, a delay up to this length is not blamed. */
+enum { HARMLESS_DELAY_NS = 100000000 };
 
 size_t why_count_landmarks_before(const struct landmarks *m, uint64_t ordinal)
 {
@@ -90,18 +87,13 @@ static bool matches_link(uint32_t from, uint32_t to, bool one_way, const struct 
     return forward || (back && (!one_way || link->answers));
 }
 
-static bool fault_degrades_link(const Orrery__LinkFault *l, const struct silent_link *link)
-{
-    bool slow = l->has_delay_ns && l->delay_ns > link->silent_ns / 2;
-    bool bad = (l->has_cut && l->cut) || (l->has_loss && l->loss > 0) || slow;
-    return bad && matches_link(l->from, l->to, l->one_way, link);
-}
-
 static bool heals_link(const Orrery__Command *c, const struct silent_link *link)
 {
     if (c->verb_case == ORRERY__COMMAND__VERB_HEAL)
         return c->heal->n_nodes == 0 || contains_node(link->at, c->heal->nodes, c->heal->n_nodes) ||
                contains_node(link->from, c->heal->nodes, c->heal->n_nodes);
+    if (c->verb_case == ORRERY__COMMAND__VERB_HOLD)
+        return c->hold->off && matches_link(c->hold->from, c->hold->to, true, link);
     return c->verb_case == ORRERY__COMMAND__VERB_LINK &&
            ((c->link->has_cut && !c->link->cut) || (c->link->has_loss && c->link->loss <= 0)) &&
            matches_link(c->link->from, c->link->to, c->link->one_way, link);
@@ -113,7 +105,8 @@ static bool blocks_link(const Orrery__Command *c, const struct silent_link *link
     case ORRERY__COMMAND__VERB_CUT:
         return partition_blocks_link(c->cut, link);
     case ORRERY__COMMAND__VERB_LINK:
-        return fault_degrades_link(c->link, link);
+        return (c->link->cut || c->link->loss >= 1) &&
+               matches_link(c->link->from, c->link->to, c->link->one_way, link);
     case ORRERY__COMMAND__VERB_HOLD:
         return !c->hold->off && matches_link(c->hold->from, c->hold->to, true, link);
     default:
@@ -157,8 +150,27 @@ struct fault_search {
     bool own_pause_only; /* If true, search only for a command that paused the waiting node. */
     /* If true, accept a fault that cut the waiting node off from any of its peers. */
     bool any_peer;
-    bool healed, from_back, at_back;
+    bool healed, from_back, at_back, delay_replaced, disk_replaced;
+    uint64_t partial_fault; /* The latest fault that only loses or delays some messages, or 0. */
 };
+
+static bool is_partial_fault(struct fault_search *p, const Orrery__Command *c, uint64_t ns)
+{
+    const struct silent_link *link = &p->link;
+    const uint64_t harmless_ns = link->silent_ns ? link->silent_ns / 2 : HARMLESS_DELAY_NS;
+    bool found = false;
+    if (c->verb_case == ORRERY__COMMAND__VERB_LINK && !p->healed &&
+        matches_link(c->link->from, c->link->to, c->link->one_way, link)) {
+        found = (c->link->loss > 0 && c->link->loss < 1) ||
+                (!p->delay_replaced && c->link->delay_ns > harmless_ns);
+        p->delay_replaced |= ns < p->since_ns && c->link->has_delay_ns;
+    } else if (c->verb_case == ORRERY__COMMAND__VERB_DISK && link->answers &&
+               contains_node(link->from, c->disk->nodes, c->disk->n_nodes)) {
+        found = !p->disk_replaced && c->disk->slow_ns > harmless_ns;
+        p->disk_replaced |= ns < p->since_ns && (c->disk->has_slow_ns || c->disk->well);
+    }
+    return found && !p->find_repair && !p->own_pause_only;
+}
 
 static bool command_is_cause(struct fault_search *p, const Orrery__Command *c, uint64_t ns)
 {
@@ -177,7 +189,7 @@ static bool command_is_cause(struct fault_search *p, const Orrery__Command *c, u
         return true;
     p->healed |= late && heals_link(c, link);
     p->from_back |= late && resumes_node(c, link->from);
-    p->at_back |= late && resumes_node(c, link->at);
+    p->at_back |= late && (resumes_node(c, link->at) || terminates_node(c, link->at));
     return false;
 }
 
@@ -193,6 +205,8 @@ static bool event_is_cause(struct fault_search *p, const struct moment *m, const
         return p->find_repair && m->ns >= p->since_ns;
     }
     Orrery__Operator *o = orrery__operator__unpack(NULL, e->head.payload.len, e->head.payload.base);
+    if (o && o->command && !p->partial_fault && is_partial_fault(p, o->command, m->ns))
+        p->partial_fault = m->ordinal;
     bool found = o && o->command && command_is_cause(p, o->command, m->ns);
     if (o)
         orrery__operator__free_unpacked(o, NULL);
@@ -228,28 +242,38 @@ static uint64_t prefer_multi_node_command(struct why_search *w, uint64_t fault)
     return ended > 1 ? command : fault;
 }
 
-static bool find_and_add_root_cause(struct why_search *w, struct fault_search *p, uint64_t before)
+/* Returns the event that the search asks for, or 0. If the silent node is known, a fault that
+ * blocks all of its messages takes precedence over a later partial fault. */
+static uint64_t find_root_cause(struct why_search *w, struct fault_search *p, uint64_t before)
 {
     const struct landmarks *m = w->marks;
+    const uint32_t cost = w->cost;
+    uint64_t found = 0;
     struct entry e;
-    for (size_t i = why_count_landmarks_before(m, before); i > 0; i--) {
+    for (size_t i = why_count_landmarks_before(m, before); i > 0 && !found; i--) {
         const struct moment *at = &m->moments[i - 1];
-        if (p->find_repair && at->ns < p->since_ns)
-            return false;
         if (!is_relevant_landmark(p, at))
             continue;
-        if (!why_read_event(w, at->ordinal, &e))
-            return false;
-        if (!event_is_cause(p, at, &e))
-            continue;
-        if (why_read_event(w, p->any_peer ? prefer_multi_node_command(w, at->ordinal) : at->ordinal,
-                           &e)) {
-            w->fault = p->find_repair ? 0 : e.ordinal;
-            why_describe_fault(w, &e, why_add_turning_point(w, WHY_ROOT, &e));
-            return true;
-        }
+        if ((p->find_repair && at->ns < p->since_ns) || !why_read_event(w, at->ordinal, &e))
+            break;
+        if (event_is_cause(p, at, &e))
+            found = at->ordinal;
+        else if (p->leaderless || p->any_peer)
+            found = p->partial_fault;
     }
-    return false;
+    w->cost = cost; /* A long search must leave enough of the budget to describe its result. */
+    return found ? found : p->partial_fault;
+}
+
+static bool find_and_add_root_cause(struct why_search *w, struct fault_search *p, uint64_t before)
+{
+    const uint64_t found = find_root_cause(w, p, before);
+    struct entry e;
+    if (!found || !why_read_event(w, p->any_peer ? prefer_multi_node_command(w, found) : found, &e))
+        return false;
+    w->fault = p->find_repair ? 0 : e.ordinal;
+    why_describe_fault(w, &e, why_add_turning_point(w, WHY_ROOT, &e));
+    return true;
 }
 
 /* Returns the node that most recently became the leader before `ns`, other than `excluded`. */
@@ -297,6 +321,33 @@ bool why_explain_no_reply(struct why_search *w, uint32_t from, uint32_t at, uint
     p.leaderless = leaderless;
     p.link.answers = asked;
     return find_and_add_root_cause(w, &p, ordinal);
+}
+
+static bool add_faults_of_peers(struct why_search *w, bool partial, uint64_t silent_ns,
+                                const struct entry *before)
+{
+    const Orrery__Start *own = timeline_start(w->t, before->node);
+    const size_t n = w->n;
+    for (uint32_t peer = 1; own && peer < timeline_lanes(w->t); peer++) {
+        const Orrery__Start *other = timeline_start(w->t, peer);
+        if (!other || !pattern_same_kind(own, other))
+            continue;
+        struct fault_search p =
+            make_fault_search(peer, before->node, silent_ns, before->head.mono_ns);
+        p.link.answers = true;
+        const uint64_t fault = find_root_cause(w, &p, before->ordinal);
+        struct entry e;
+        if (fault && partial == (fault == p.partial_fault) &&
+            why_read_event(w, prefer_multi_node_command(w, fault), &e))
+            why_describe_fault(w, &e, why_add_turning_point(w, WHY_JOINT_FAULT, &e));
+    }
+    return w->n > n;
+}
+
+bool why_explain_silent_peers(struct why_search *w, uint64_t silent_ns, const struct entry *before)
+{
+    return add_faults_of_peers(w, false, silent_ns, before) ||
+           add_faults_of_peers(w, true, silent_ns, before);
 }
 
 bool why_explain_late_timer(struct why_search *w, uint32_t at, uint64_t late_ns,
@@ -409,232 +460,4 @@ bool why_add_latest_fault_or_repair(struct why_search *w, bool find_repair,
     w->fault = find_repair ? 0 : found;
     why_describe_fault(w, &e, why_add_turning_point(w, WHY_ROOT, &e));
     return true;
-}
-
-/* --- descriptions --- */
-
-bool why_describe_leadership(struct why_search *w, uint32_t node, uint64_t ns,
-                             struct why_turn *turn)
-{
-    const struct state_change *was = landmarks_state_at(w->marks, node, ns ? ns - 1 : 0);
-    if (!was || was->state != VIEW_IN_CHARGE)
-        return false;
-    if (was->term)
-        why_format(turn->detail, sizeof turn->detail, "it was the leader in term %" PRIu64,
-                   was->term);
-    else
-        why_format(turn->detail, sizeof turn->detail, "it was the leader");
-    return true;
-}
-
-static void describe_last_words(const Orrery__Exit *x, struct why_turn *turn)
-{
-    struct buf words = {0};
-    text_put(bytes_str(x->words[x->n_words - 1]), &words);
-    why_format(turn->detail, sizeof turn->detail, "its last message was: %.*s", (int)words.len,
-               (const char *)words.base);
-    buf_free(&words);
-}
-
-static void describe_exit(struct why_search *w, const struct entry *e, struct why_turn *turn)
-{
-    Orrery__Exit *x = orrery__exit__unpack(NULL, e->head.payload.len, e->head.payload.base);
-    if (!x)
-        return;
-    const char *name = why_node_name(w, x->node);
-    const char *did = x->unseen              ? "became unreachable"
-                      : x->agent_shutdown    ? "was stopped"
-                      : x->lost_bytes        ? "lost power"
-                      : x->signal == 9       ? "was killed"
-                      : x->signal || x->code ? "crashed"
-                                             : "ended";
-    why_format(turn->head, sizeof turn->head, "%s %s", name, did);
-    why_format(turn->mark, sizeof turn->mark, "%s",
-               x->lost_bytes       ? "power cut"
-               : strrchr(did, ' ') ? strrchr(did, ' ') + 1
-                                   : did);
-    if (x->lost_bytes)
-        why_format(turn->detail, sizeof turn->detail,
-                   "%" PRIu64 " bytes of unsynced data were lost", x->lost_bytes);
-    else if (x->agent_shutdown)
-        why_format(turn->detail, sizeof turn->detail, "its agent was shut down");
-    else if (x->unseen)
-        why_format(turn->detail, sizeof turn->detail, "the connection to its agent was lost");
-    else if (!why_describe_leadership(w, x->node, e->head.mono_ns, turn) && !x->because &&
-             x->n_words)
-        describe_last_words(x, turn);
-    orrery__exit__free_unpacked(x, NULL);
-}
-
-static void copy_nodes(const uint32_t *nodes, size_t n, struct why_nodes *into)
-{
-    for (size_t i = 0; i < n && i < WHY_NODES_MAX; i++)
-        into->all[i] = nodes[i];
-    into->n = (uint32_t)n;
-}
-
-/* Returns what the command did to its nodes, such as "paused", and stores those nodes in `targets`.
- * Returns "" if no single word describes the command. */
-static const char *command_participle(const Orrery__Command *c, struct why_nodes *targets,
-                                      const char **mark)
-{
-    switch (c->verb_case) {
-    case ORRERY__COMMAND__VERB_PAUSE:
-        copy_nodes(c->pause->nodes, c->pause->n_nodes, targets);
-        *mark = "paused";
-        return "paused";
-    case ORRERY__COMMAND__VERB_RESUME:
-        copy_nodes(c->resume->nodes, c->resume->n_nodes, targets);
-        *mark = "resumed";
-        return "resumed";
-    case ORRERY__COMMAND__VERB_KILL:
-        copy_nodes(c->kill->nodes, c->kill->n_nodes, targets);
-        *mark = "killed";
-        return "killed";
-    case ORRERY__COMMAND__VERB_CUT:
-        copy_nodes(c->cut->a, c->cut->n_a, targets);
-        *mark = "cut";
-        return "disconnected";
-    case ORRERY__COMMAND__VERB_HEAL:
-        copy_nodes(c->heal->nodes, c->heal->n_nodes, targets);
-        *mark = "healed";
-        return "reconnected";
-    case ORRERY__COMMAND__VERB_LINK:
-        targets->all[0] = c->link->from;
-        targets->n = c->link->from > 0;
-        *mark = c->link->cut ? "cut" : "bad link";
-        return c->link->cut ? "disconnected" : "";
-    default:
-        *mark = "command";
-        return "";
-    }
-}
-
-/* Writes a sentence such as "The link between n5 and n1 lost messages". Returns false if the fault
- * isolates a node or has no description. */
-static bool describe_link_fault(struct why_search *w, const Orrery__LinkFault *l,
-                                struct why_turn *turn)
-{
-    bool cut = l->has_cut && l->cut;
-    const char *did = cut                              ? "were cut"
-                      : l->has_loss && l->loss > 0     ? "lost messages"
-                      : l->has_delay_ns && l->delay_ns ? "became slow"
-                                                       : NULL;
-    if (!did || (cut && !l->to))
-        return false;
-    if (l->from && l->to)
-        why_format(turn->head, sizeof turn->head, "The link between %s and %s %s",
-                   why_node_name(w, l->from), why_node_name(w, l->to), cut ? "was cut" : did);
-    else if (l->to && l->one_way)
-        why_format(turn->head, sizeof turn->head, "All links to %s %s", why_node_name(w, l->to),
-                   did);
-    else if (l->from || l->to)
-        why_format(turn->head, sizeof turn->head, "The links of %s %s",
-                   why_node_name(w, l->from ? l->from : l->to), did);
-    else
-        why_format(turn->head, sizeof turn->head, "All links %s", did);
-    return true;
-}
-
-static bool includes_all_nodes(const struct why_search *w, const struct why_nodes *targets)
-{
-    uint32_t all = 0;
-    for (uint32_t lane = 1; lane < timeline_lanes(w->t); lane++)
-        all += timeline_start(w->t, lane) != NULL;
-    return targets->n == 0 || (targets->n > 1 && targets->n >= all);
-}
-
-/* Turns "database-ms=400" into "database to 400 ms". */
-static void describe_setting(const char *setting, struct buf *into)
-{
-    size_t key = strcspn(setting, "=");
-    const char *value = setting[key] ? setting + key + 1 : "";
-    bool ms = key > 3 && strncmp(setting + key - 2, "ms", 2) == 0 && strchr("-_", setting[key - 3]);
-    for (size_t i = 0; i < key - (ms ? 3 : 0); i++)
-        text_put(bytes_of(strchr("-_", setting[i]) ? " " : setting + i, 1), into);
-    buf_printf(into, " to ");
-    text_put(bytes_str(value), into);
-    buf_printf(into, "%s", ms ? " ms" : "");
-}
-
-/* Describes a `do` or `set` command by appending text such as ": burst 8" or " to set limit to 5".
- * Returns false for other commands. */
-static bool describe_protocol_command(const Orrery__Command *c, struct why_nodes *targets,
-                                      struct buf *into)
-{
-    if (c->verb_case == ORRERY__COMMAND__VERB_DO && c->do_->verb) {
-        copy_nodes(c->do_->nodes, c->do_->n_nodes, targets);
-        buf_printf(into, " to run \"");
-        text_put(bytes_str(c->do_->verb), into);
-        for (size_t i = 0; i < c->do_->n_words; i++) {
-            buf_printf(into, " ");
-            text_put(bytes_str(c->do_->words[i]), into);
-        }
-        buf_printf(into, "\"");
-    } else if (c->verb_case == ORRERY__COMMAND__VERB_SET) {
-        copy_nodes(c->set->nodes, c->set->n_nodes, targets);
-        for (size_t i = 0; i < c->set->n_settings; i++) {
-            buf_printf(into, i ? ", " : " to set ");
-            describe_setting(c->set->settings[i], into);
-        }
-    }
-    return into->len > 0;
-}
-
-static void describe_command(struct why_search *w, const struct entry *e, struct why_turn *turn)
-{
-    Orrery__Operator *o = orrery__operator__unpack(NULL, e->head.payload.len, e->head.payload.base);
-    struct why_nodes targets = {0};
-    struct buf line = {0}, order = {0};
-    const char *mark = "command",
-               *did = o && o->command ? command_participle(o->command, &targets, &mark) : "";
-    char names[80];
-    if (o)
-        text_put(bytes_str(o->line), &line);
-    bool told = o && o->command && describe_protocol_command(o->command, &targets, &order);
-    if (includes_all_nodes(w, &targets))
-        why_format(names, sizeof names, "All nodes");
-    else
-        why_format_nodes(w, &targets, 0, names, sizeof names);
-    const char *were = targets.n == 1 && strcmp(names, "you") != 0 ? "was" : "were";
-    if (w->target.head.body == ORRERY__EVENT__BODY_EXIT)
-        /* Quote the command line instead of its effect, because the exit being explained already
-         * states the effect. */
-        did = "";
-    bool link = o && o->command && o->command->verb_case == ORRERY__COMMAND__VERB_LINK &&
-                describe_link_fault(w, o->command->link, turn);
-    if (link)
-        did = "";
-    else if (*did)
-        why_format(turn->head, sizeof turn->head, "%s %s %s", names, were, did);
-    else if (told)
-        why_format(turn->head, sizeof turn->head, "%s %s told%.*s", names, were, (int)order.len,
-                   (const char *)order.base);
-    else
-        why_format(turn->head, sizeof turn->head, "This command was run: %.*s", (int)line.len,
-                   (const char *)line.base);
-    bool led =
-        *did && targets.n == 1 && why_describe_leadership(w, targets.all[0], e->head.mono_ns, turn);
-    if ((*did || link) && !led)
-        why_format(turn->detail, sizeof turn->detail, "%.*s", (int)line.len,
-                   (const char *)line.base);
-    why_format(turn->mark, sizeof turn->mark, "%s", mark);
-    if (targets.n == 1)
-        turn->node = targets.all[0];
-    buf_free(&line);
-    buf_free(&order);
-    if (o)
-        orrery__operator__free_unpacked(o, NULL);
-}
-
-void why_describe_fault(struct why_search *w, const struct entry *e, struct why_turn *turn)
-{
-    if (e->head.body == ORRERY__EVENT__BODY_EXIT) {
-        describe_exit(w, e, turn);
-    } else if (e->head.body == ORRERY__EVENT__BODY_SPAWN) {
-        why_format(turn->head, sizeof turn->head, "%s was restarted", why_node_name(w, turn->node));
-        why_format(turn->mark, sizeof turn->mark, "started");
-    } else {
-        describe_command(w, e, turn);
-    }
 }

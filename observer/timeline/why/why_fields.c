@@ -69,6 +69,11 @@ uint32_t why_node_field(const struct why_search *w, const struct entry *e, const
         uint64_t first = 0;
         return recipients.at && wire_take(&recipients, &first) ? (uint32_t)first : 0;
     }
+    struct why_nodes list = {0};
+    if (find_field(&fields, name, &f) && f.repeated) {
+        why_read_node_list(fields.type, fields.body, name, &list);
+        return list.all[0];
+    }
     if (!find_field(&fields, name, &f) || !is_text(&f))
         return (uint32_t)why_number_field(w->t, e, name);
     const struct bytes text = wire_bytes(fields.body, f.number);

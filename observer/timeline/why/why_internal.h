@@ -26,7 +26,7 @@ enum {
 };
 
 /* The kinds of turning point, from least to most important. An explanation has at most one of
- * each. */
+ * each, except for WHY_JOINT_FAULT. */
 enum why_kind {
     WHY_NOTHING,
     WHY_TIMER,
@@ -42,7 +42,8 @@ enum why_kind {
     WHY_QUORUM,
     WHY_ELECTED,
     WHY_CLIENT,
-    WHY_ROOT, /* The root cause: a fault, a command or a gap in the events. */
+    WHY_JOINT_FAULT, /* One of the faults that together left a node with too few peers. */
+    WHY_ROOT,        /* The root cause: a fault, a command or a gap in the events. */
     WHY_EVENT,
 };
 
@@ -199,6 +200,9 @@ bool why_explain_silence(struct why_search *w, uint32_t from, uint32_t at, uint6
  * blocked its request also counts. */
 bool why_explain_no_reply(struct why_search *w, uint32_t from, uint32_t at, uint64_t silent_ns,
                           bool asked, const struct entry *before);
+/* Adds every fault that kept a peer from replying to the node of `before`. Loss and delay count
+ * only if no peer was cut off entirely. Returns false if there is no such fault. */
+bool why_explain_silent_peers(struct why_search *w, uint64_t silent_ns, const struct entry *before);
 /* Explains a late timer by adding the command that paused node `at`. Returns false if there is no
  * such command. */
 bool why_explain_late_timer(struct why_search *w, uint32_t at, uint64_t late_ns,
@@ -241,8 +245,8 @@ bool why_shows_failure(struct why_search *w, const struct entry *e, uint32_t nod
 /* The functions below are defined in why_fields.c. */
 /* Returns the value of the event's numeric field `name`, or 0 if the field does not exist. */
 uint64_t why_number_field(struct timeline *t, const struct entry *e, const char *name);
-/* Returns the node whose number or name is in the event's field `name`. Returns 0 if the field does
- * not identify exactly one node. */
+/* Returns the node whose number or name is in the event's field `name`, or the first node of a
+ * list. Returns 0 if there is none, or if several nodes have that name. */
 uint32_t why_node_field(const struct why_search *w, const struct entry *e, const char *name);
 /* Appends the pattern to `into`, replacing each $field with that field's value in `e`. Returns
  * false if a field is missing or its value cannot be written in a pattern. */

@@ -104,6 +104,7 @@ uint64_t timeline_latest_notable_event(struct timeline *t, uint32_t node)
 {
     struct why_search w = {.t = t, .marks = timeline_landmarks(t)};
     uint64_t explained = 0, any = 0;
+    bool is_last_command = true;
     size_t traces = 0, marks = 0;
     for (size_t i = w.marks->n_moments; i > 0 && marks < MARKS_MAX; i--) {
         const struct moment *m = &w.marks->moments[i - 1];
@@ -121,6 +122,11 @@ uint64_t timeline_latest_notable_event(struct timeline *t, uint32_t node)
         }
         if (own && !explained && why_has_explaining_rule(&w, &e))
             explained = m->ordinal;
+        if (m->body == ORRERY__EVENT__BODY_OPERATOR && is_last_command) {
+            is_last_command = false;
+            /* The shutdown at the end of a run needs no explanation. */
+            any = why_command_verb(t, m->ordinal) ? any : 0;
+        }
         if (own && !any)
             any = m->ordinal;
     }

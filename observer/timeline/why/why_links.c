@@ -225,8 +225,11 @@ void why_explain_start(struct why_search *w, const struct entry *from)
     if (!why_read_event(w, began, &e))
         return;
     struct why_turn *turn = why_add_turning_point(w, WHY_BEGAN, &e);
-    why_format(turn->head, sizeof turn->head, boot > 1 ? "%s was restarted" : "%s was started",
-               why_node_name(w, node));
+    const bool added = why_command_verb(w->t, e.cause) == ORRERY__COMMAND__VERB_ADD;
+    why_format(turn->head, sizeof turn->head, "%s was %s", why_node_name(w, node),
+               boot > 1 ? "restarted"
+               : added  ? "added"
+                        : "started");
     why_format(turn->mark, sizeof turn->mark, "started");
     turn->node = node;
     if (boot > 1) {
@@ -318,7 +321,10 @@ static void explain_timer_step(struct why_search *w, const struct why_step *s)
     uint64_t due = wire_number(e.head.payload, 1), ns = e.head.mono_ns;
     uint64_t late = due && ns > due ? ns - due : 0;
     bool slept = late > WHY_LATE_NS && why_explain_late_timer(w, s->node, late, &fired);
-    if (!slept && s->role && s->from_meaning == ORRERY__MEANS__MEANS_IN_CHARGE)
+    struct why_step whole; /* The change of role may follow the event that is being explained. */
+    why_read_step(w, &fired, true, &whole);
+    if (!slept && whole.role && whole.from_meaning == ORRERY__MEANS__MEANS_IN_CHARGE &&
+        !why_explain_silent_peers(w, late, &fired))
         why_explain_lost_peers(w, s->node, late, &fired);
 }
 

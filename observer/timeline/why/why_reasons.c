@@ -167,12 +167,14 @@ static bool apply_fault_clause(struct why_search *w, struct bytes words, const s
     why_format(text, sizeof text, "%.*s", (int)words.len, (const char *)words.base);
     if (strcmp(text, "silence of anybody") == 0 || strcmp(text, "return of anybody") == 0)
         return why_add_latest_fault_or_repair(w, *text == 'r', &at);
+    for (size_t i = 0; i < sizeof spans / sizeof *spans && !ns; i++)
+        ns = why_number_field(w->t, e, spans[i]);
+    if (strcmp(text, "no answer of peers") == 0)
+        return why_explain_silent_peers(w, ns, &at);
     const char *field = strstr(text, " of $");
     bool asked = strncmp(text, "no answer of $", 14) == 0;
     if (!field || (!asked && strncmp(text, "silence of $", 12) != 0))
         return false;
-    for (size_t i = 0; i < sizeof spans / sizeof *spans && !ns; i++)
-        ns = why_number_field(w->t, e, spans[i]);
     const uint32_t from = why_node_field(w, e, field + 5);
     return from && why_explain_no_reply(w, from, at.node, ns, asked, &at);
 }
