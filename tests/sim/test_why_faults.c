@@ -90,6 +90,26 @@ static void an_unrelated_later_fault_is_not_blamed(void **state)
            "n2 was killed*", "n2 was killed*");
     expect((struct play){"twopc", {{"pause n2", 200}, {"kill n5", 200}, {"do n6 pay a b=5", 4000}}},
            1, "*", "n2 was paused*");
+    expect((struct play){"twopc", {{"pause n1", 7000}, {"kill n2", 7000}}}, 5, "n1 was paused*",
+           NULL);
+    expect((struct play){"breaker", {{"pause n9", 100}, {"kill n5", 7000}}}, 8, "*",
+           "* was paused*");
+}
+
+static void a_failed_record_is_blamed_on_the_brokers(void **state)
+{
+    (void)state;
+    struct scene s;
+    struct entry e;
+    uint64_t failure = 0;
+    play(&s, &(struct play){"kafka", {{"kill n1,n2", 100}, {"pause n7", 14000}}});
+    struct timeline *t = session_timeline(s.session);
+    for (uint64_t at = 1; timeline_get(t, at, &e); at++)
+        if (e.head.body == ORRERY__EVENT__BODY_TRACE &&
+            strcmp(schema_name(timeline_trace_type(t, &e)), "producer.Failed") == 0)
+            failure = at;
+    expect_text(reasons_explain_event(t, NULL, failure), "n1 and n2 were killed*not deliver*");
+    end_run(&s);
 }
 
 static void all_faults_that_prevent_a_quorum_are_named(void **state)
@@ -117,6 +137,7 @@ int main(void)
         cmocka_unit_test(an_election_has_the_right_term_and_votes),
         cmocka_unit_test(an_exit_or_a_start_is_named_after_its_command),
         cmocka_unit_test(an_unrelated_later_fault_is_not_blamed),
+        cmocka_unit_test(a_failed_record_is_blamed_on_the_brokers),
         cmocka_unit_test(all_faults_that_prevent_a_quorum_are_named),
         cmocka_unit_test(a_stuck_change_says_what_it_waits_for),
     };

@@ -53,7 +53,7 @@ const struct reason hashing_reasons[] = {
     {.of = "hashing.Answered from=0",
      .because = "hashing.Asked node=$node call=$call",
      .mark = "replied",
-     .say = "{by as node} stores the key and replied"},
+     .say = "{by as node} answered the request"},
     {.of = "hashing.Answered",
      .because = "hashing.Follows node=$by",
      .mark = "replied",

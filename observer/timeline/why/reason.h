@@ -24,7 +24,10 @@ struct reason {
      * "silence of $about" selects the fault that blocked messages from the node whose number or
      * name is in the field `about`. "no answer of $about" also accepts a fault that blocked
      * requests to that node. "no answer of peers" selects such a fault for every node in the same
-     * group.
+     * group, and "no answer of servers" does so for the group that a client last contacted.
+     *
+     * "no answer along send Call" follows each node's latest message of that kind, and selects the
+     * first fault on that path. "no answer of $edge along send Call" names the first recipient.
      *
      * "silence of anybody" selects the latest active fault, and "return of anybody" selects the
      * latest repair.

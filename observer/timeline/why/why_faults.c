@@ -323,31 +323,48 @@ bool why_explain_no_reply(struct why_search *w, uint32_t from, uint32_t at, uint
     return find_and_add_root_cause(w, &p, ordinal);
 }
 
-static bool add_faults_of_peers(struct why_search *w, bool partial, uint64_t silent_ns,
-                                const struct entry *before)
+/* Adds the fault that kept a reply from arriving, if it is of the wanted kind. */
+static bool add_fault_of_link(struct why_search *w, struct silent_link link, bool partial,
+                              const struct entry *before)
 {
-    const Orrery__Start *own = timeline_start(w->t, before->node);
-    const size_t n = w->n;
-    for (uint32_t peer = 1; own && peer < timeline_lanes(w->t); peer++) {
-        const Orrery__Start *other = timeline_start(w->t, peer);
-        if (!other || !pattern_same_kind(own, other))
-            continue;
-        struct fault_search p =
-            make_fault_search(peer, before->node, silent_ns, before->head.mono_ns);
-        p.link.answers = true;
-        const uint64_t fault = find_root_cause(w, &p, before->ordinal);
-        struct entry e;
-        if (fault && partial == (fault == p.partial_fault) &&
-            why_read_event(w, prefer_multi_node_command(w, fault), &e))
-            why_describe_fault(w, &e, why_add_turning_point(w, WHY_JOINT_FAULT, &e));
-    }
-    return w->n > n;
+    struct fault_search p =
+        make_fault_search(link.from, link.at, link.silent_ns, before->head.mono_ns);
+    p.link = link;
+    const uint64_t fault = find_root_cause(w, &p, before->ordinal);
+    struct entry e;
+    if (!fault || partial != (fault == p.partial_fault) ||
+        !why_read_event(w, prefer_multi_node_command(w, fault), &e))
+        return false;
+    why_describe_fault(w, &e, why_add_turning_point(w, WHY_JOINT_FAULT, &e));
+    return true;
 }
 
-bool why_explain_silent_peers(struct why_search *w, uint64_t silent_ns, const struct entry *before)
+bool why_explain_blocked_call(struct why_search *w, uint32_t caller, uint32_t callee,
+                              uint64_t waited_ns, const struct entry *before)
 {
-    return add_faults_of_peers(w, false, silent_ns, before) ||
-           add_faults_of_peers(w, true, silent_ns, before);
+    return add_fault_of_link(w, (struct silent_link){callee, caller, waited_ns, true}, false,
+                             before);
+}
+
+static bool add_faults_of_group(struct why_search *w, uint32_t member, bool partial,
+                                uint64_t silent_ns, const struct entry *before)
+{
+    const Orrery__Start *group = timeline_start(w->t, member);
+    bool found = false;
+    for (uint32_t peer = 1; group && peer < timeline_lanes(w->t); peer++) {
+        const Orrery__Start *other = timeline_start(w->t, peer);
+        const struct silent_link link = {peer, before->node, silent_ns, true};
+        if (other && pattern_same_kind(group, other))
+            found |= add_fault_of_link(w, link, partial, before);
+    }
+    return found;
+}
+
+bool why_explain_silent_group(struct why_search *w, uint32_t member, uint64_t silent_ns,
+                              const struct entry *before)
+{
+    return add_faults_of_group(w, member, false, silent_ns, before) ||
+           add_faults_of_group(w, member, true, silent_ns, before);
 }
 
 bool why_explain_late_timer(struct why_search *w, uint32_t at, uint64_t late_ns,

@@ -200,9 +200,13 @@ bool why_explain_silence(struct why_search *w, uint32_t from, uint32_t at, uint6
  * blocked its request also counts. */
 bool why_explain_no_reply(struct why_search *w, uint32_t from, uint32_t at, uint64_t silent_ns,
                           bool asked, const struct entry *before);
-/* Adds every fault that kept a peer from replying to the node of `before`. Loss and delay count
- * only if no peer was cut off entirely. Returns false if there is no such fault. */
-bool why_explain_silent_peers(struct why_search *w, uint64_t silent_ns, const struct entry *before);
+/* Adds the fault that blocked all calls or replies between two nodes, or returns false. */
+bool why_explain_blocked_call(struct why_search *w, uint32_t caller, uint32_t callee,
+                              uint64_t waited_ns, const struct entry *before);
+/* Adds every fault that kept a node in the group of `member` from replying to the node of `before`.
+ * Loss and delay count only if no node was cut off entirely. Returns false if there is no fault. */
+bool why_explain_silent_group(struct why_search *w, uint32_t member, uint64_t silent_ns,
+                              const struct entry *before);
 /* Explains a late timer by adding the command that paused node `at`. Returns false if there is no
  * such command. */
 bool why_explain_late_timer(struct why_search *w, uint32_t at, uint64_t late_ns,

@@ -324,7 +324,7 @@ static void explain_timer_step(struct why_search *w, const struct why_step *s)
     struct why_step whole; /* The change of role may follow the event that is being explained. */
     why_read_step(w, &fired, true, &whole);
     if (!slept && whole.role && whole.from_meaning == ORRERY__MEANS__MEANS_IN_CHARGE &&
-        !why_explain_silent_peers(w, late, &fired))
+        !why_explain_silent_group(w, s->node, late, &fired))
         why_explain_lost_peers(w, s->node, late, &fired);
 }
 

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { KINDS_MAX = 8, HOPS_MAX = 64, BACK_MAX = 4000 };
+enum { KINDS_MAX = 8, HOPS_MAX = 64, CALL_DEPTH_MAX = 8, BACK_MAX = 4000 };
 
 /* An event pattern and its compiled forms. It is compiled once for each kind of node that the
  * search encounters. */
@@ -156,6 +156,36 @@ static uint64_t find_latest_match(struct why_search *w, struct pattern_cache *s,
     return 0;
 }
 
+/* Returns the recipient of the node's latest message that matches the pattern, or 0. */
+static uint32_t find_callee(struct why_search *w, uint32_t node, const char *send, uint64_t before)
+{
+    char text[100];
+    why_format(text, sizeof text, "%s node=%u", send, node);
+    struct pattern_cache s = {.text = text};
+    const uint32_t cost = w->cost;
+    const uint64_t found = find_latest_match(w, &s, before);
+    w->cost = cost; /* The last node calls nobody, and that scan must not use up the budget. */
+    pattern_cache_free(&s);
+    struct entry e;
+    return why_read_event(w, found, &e) ? why_node_field(w, &e, "to") : 0;
+}
+
+/* Adds the first fault in the chain of calls from the node of `e`. `callee` is 0 if unknown. */
+static bool explain_stalled_call(struct why_search *w, uint32_t callee, const char *send,
+                                 uint64_t waited_ns, const struct entry *e)
+{
+    uint32_t caller = e->node;
+    if (!callee)
+        callee = find_callee(w, caller, send, e->ordinal);
+    for (int depth = 0; callee && depth < CALL_DEPTH_MAX; depth++) {
+        if (why_explain_blocked_call(w, caller, callee, waited_ns, e))
+            return true;
+        caller = callee;
+        callee = find_callee(w, caller, send, e->ordinal);
+    }
+    return false;
+}
+
 /* Handles a rule whose cause is a fault or repair, such as "silence of $about" (see reason.h).
  * Returns true if it added one to the explanation. */
 static bool apply_fault_clause(struct why_search *w, struct bytes words, const struct entry *e)
@@ -170,8 +200,18 @@ static bool apply_fault_clause(struct why_search *w, struct bytes words, const s
     for (size_t i = 0; i < sizeof spans / sizeof *spans && !ns; i++)
         ns = why_number_field(w->t, e, spans[i]);
     if (strcmp(text, "no answer of peers") == 0)
-        return why_explain_silent_peers(w, ns, &at);
+        return why_explain_silent_group(w, at.node, ns, &at);
+    if (strcmp(text, "no answer of servers") == 0) {
+        const uint32_t server = find_callee(w, at.node, "send", at.ordinal);
+        return server && why_explain_silent_group(w, server, ns, &at);
+    }
     const char *field = strstr(text, " of $");
+    char *along = strstr(text, " along ");
+    if (along) {
+        *along = '\0';
+        const uint32_t callee = field ? why_node_field(w, e, field + 5) : 0;
+        return explain_stalled_call(w, callee, along + strlen(" along "), ns, &at);
+    }
     bool asked = strncmp(text, "no answer of $", 14) == 0;
     if (!field || (!asked && strncmp(text, "silence of $", 12) != 0))
         return false;
@@ -190,6 +230,8 @@ static uint64_t find_rule_cause(struct why_search *w, const struct reason *r, ui
         struct buf text = {0};
         if (!why_read_event(w, ordinal, &e) || apply_fault_clause(w, words, &e))
             return 0;
+        if (strncmp((const char *)words.base, "no answer ", 10) == 0)
+            continue; /* This is not an event pattern, so a scan would only use up the budget. */
         static const char since[] = "silence since ";
         const size_t skip =
             strncmp((const char *)words.base, since, sizeof since - 1) ? 0 : sizeof since - 1;
