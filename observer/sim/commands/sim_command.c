@@ -139,8 +139,8 @@ static void print_findings(void *ctx, const struct check *c)
     for (uint32_t i = 0; i < n; i++) {
         const struct finding *f = &all[i];
         (void)printf("%s %s: %s (%" PRIu64 " checked, %" PRIu64 " failed)%s%s\n",
-                     checker_word(f->checker), f->invariant, finding_word(f), f->judged,
-                     f->failed, f->sentence[0] ? ": " : "", f->sentence);
+                     checker_word(f->checker), f->invariant, finding_word(f), f->judged, f->failed,
+                     f->sentence[0] ? ": " : "", f->sentence);
         for (uint32_t k = 0; k < f->n_events; k++)
             (void)printf("%s e%" PRIu64 "%s", k ? "," : "  events", f->events[k],
                          k + 1 == f->n_events ? "\n" : "");
