@@ -73,6 +73,20 @@ describe('fork here', () => {
         expect(complaints).toEqual([]);
     });
 
+    it('keeps its layout when the original run is unavailable', async () => {
+        const [original, file] = [join(live.folder, 'original.orr'), join(live.folder, 'orphan.orr')];
+        live.orrery('sandbox', 'heartbeat', '--sim', '--seed', seed, '--headless', '--for', '2s', '--record', original);
+        live.orrery('fork', original, '--headless', '--at', '1s', '--for', '1s', '--command', 'kill n1', '--record', file);
+        live.orrery('recordings', 'add', file);
+        const { page, complaints } = await open(browser, desk, 'dark');
+        await visit(page, live.address, '#/recording/orphan.orr');
+        const notice = page.getByRole('status').filter({ hasText: 'no longer available' });
+        expect(await notice.textContent()).not.toContain('not diverged');
+        expect((await page.getByRole('main', { name: 'Stage' }).boundingBox())?.width).toBeGreaterThan(desk.width / 2);
+        await expectDrawn(page, 'fork-alone');
+        expect(complaints).toEqual([]);
+    });
+
     it('is passed on as a link, and is there again', async () => {
         const { page, complaints } = await open(browser, desk, 'light');
         await visit(page, live.address, '#/sandbox/heartbeat/sim/3');
