@@ -110,9 +110,11 @@ static void update_membership(struct roles *r, const Orrery__Start *start, const
     const struct subject *subject = subject_find(start->instances[0]->protocol);
     if (!subject || !subject->membership || !e->head.kind || e->head.kind > start->n_types)
         return;
+    const bool was_outside = r->outside;
     subject->membership(start->types[e->head.kind - 1], trace_body(e->head.payload), e->node,
                         &r->outside);
-    (void)snprintf(r->fixed, sizeof r->fixed, "%s", r->outside ? "non-member" : subject->role);
+    if (r->outside != was_outside)
+        (void)snprintf(r->fixed, sizeof r->fixed, "%s", r->outside ? "non-member" : subject->role);
 }
 
 bool roles_update(struct roles *r, const struct schema *schema, const Orrery__Start *start,
