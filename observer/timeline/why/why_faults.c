@@ -324,12 +324,11 @@ bool why_explain_no_reply(struct why_search *w, uint32_t from, uint32_t at, uint
 }
 
 /* Adds the fault that kept a reply from arriving, if it is of the wanted kind. */
-static bool add_fault_of_link(struct why_search *w, struct silent_link link, bool partial,
-                              const struct entry *before)
+static bool add_fault_of_link(struct why_search *w, uint32_t from, uint32_t at, uint64_t silent_ns,
+                              bool partial, const struct entry *before)
 {
-    struct fault_search p =
-        make_fault_search(link.from, link.at, link.silent_ns, before->head.mono_ns);
-    p.link = link;
+    struct fault_search p = make_fault_search(from, at, silent_ns, before->head.mono_ns);
+    p.link.answers = true;
     const uint64_t fault = find_root_cause(w, &p, before->ordinal);
     struct entry e;
     if (!fault || partial != (fault == p.partial_fault) ||
@@ -342,8 +341,7 @@ static bool add_fault_of_link(struct why_search *w, struct silent_link link, boo
 bool why_explain_blocked_call(struct why_search *w, uint32_t caller, uint32_t callee,
                               uint64_t waited_ns, const struct entry *before)
 {
-    return add_fault_of_link(w, (struct silent_link){callee, caller, waited_ns, true}, false,
-                             before);
+    return add_fault_of_link(w, callee, caller, waited_ns, false, before);
 }
 
 static bool add_faults_of_group(struct why_search *w, uint32_t member, bool partial,
@@ -353,9 +351,8 @@ static bool add_faults_of_group(struct why_search *w, uint32_t member, bool part
     bool found = false;
     for (uint32_t peer = 1; group && peer < timeline_lanes(w->t); peer++) {
         const Orrery__Start *other = timeline_start(w->t, peer);
-        const struct silent_link link = {peer, before->node, silent_ns, true};
         if (other && pattern_same_kind(group, other))
-            found |= add_fault_of_link(w, link, partial, before);
+            found |= add_fault_of_link(w, peer, before->node, silent_ns, partial, before);
     }
     return found;
 }
