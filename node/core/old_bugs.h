@@ -46,6 +46,8 @@ enum old_bug {
     BUG_LACKS_STEP_EVENTS = 6,
     /* The simulator: The progress test exempted or accepted runs that it could have tested. */
     BUG_LENIENT_PROGRESS_TEST = 6,
+    /* cap: The command `sync` did not repeat the query of a waiting request. */
+    BUG_SYNC_SKIPS_QUERIES = 7,
 };
 
 static inline bool replays_bug(uint32_t edition, enum old_bug bug)

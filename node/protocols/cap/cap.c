@@ -3,6 +3,7 @@
 
 #include "base/check.h"
 #include "codec/resp.h"
+#include "core/old_bugs.h"
 #include "core/settings.h"
 #include "machine/order.h"
 #include "protocols/cap/state.h"
@@ -183,13 +184,19 @@ static const char *run_timeout_command(struct cap *replica, const struct input *
     return NULL;
 }
 
-/* Makes the retransmission timer of every value expire in this step. */
-static const char *run_sync_command(struct cap *replica, const struct input *in)
+/* Makes the retransmission timer of every value expire in this step, and repeats the queries that
+ * still lack a quorum. */
+static const char *run_sync_command(struct cap *replica, const struct input *in, struct out *out)
 {
     if (in->order.n > 0)
         return "sync takes no arguments";
     for (uint32_t i = 0; i < replica->n_registers; i++)
         replica->registers[i].resend_at = replica->now;
+    if (replays_bug(replica->edition, BUG_SYNC_SKIPS_QUERIES) || replica->mode != &mode_cp)
+        return NULL;
+    for (uint32_t i = 0; i < replica->n_requests && out_has_room(out); i++)
+        if (replica->requests[i].phase == PHASE_QUERY)
+            query_broadcast(replica, &replica->requests[i], out);
     return NULL;
 }
 
@@ -197,7 +204,7 @@ static const char *run_sync_command(struct cap *replica, const struct input *in)
 static void on_user_command(struct cap *replica, const struct input *in, struct out *out)
 {
     const char *why = resp_word_is(in->order.verb, "timeout") ? run_timeout_command(replica, in)
-                      : resp_word_is(in->order.verb, "sync")  ? run_sync_command(replica, in)
+                      : resp_word_is(in->order.verb, "sync")  ? run_sync_command(replica, in, out)
                                                               : run_ask_command(replica, in, out);
     if (!why)
         return;
