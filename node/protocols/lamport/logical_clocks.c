@@ -29,6 +29,18 @@ static int64_t hybrid_clock_lead_bound(const struct lamport *process)
     return lead > 0 ? lead + default_lead_ns : 0;
 }
 
+static void log_clocks(const struct lamport *process, struct out *out)
+{
+    Lamport__Reserved m = LAMPORT__RESERVED__INIT;
+    m.number = process->reserved;
+    m.hybrid_ns = process->clocks.hybrid.time_ns;
+    m.lead_ns = process->lead_ns;
+    m.vector = (uint64_t *)(uintptr_t)process->clocks.vector.of;
+    m.n_vector = process->settings->durable_vector ? PROCESSES_MAX : 0;
+    lsn at = out_append(out, 0, 1, out_pack(out, &m.base));
+    out_truncate_before(out, 0, at);
+}
+
 /* Logs upper bounds for the clocks, so that a restarted process continues above every timestamp
  * that it has sent. Messages wait until the bounds are durable.
  *
@@ -42,12 +54,8 @@ void clocks_persist_upper_bounds(struct lamport *process, struct out *out)
         return;
     if (needed > process->reserved)
         process->reserved = (needed + RESERVATION_SIZE - 1) / RESERVATION_SIZE * RESERVATION_SIZE;
-    Lamport__Reserved m = LAMPORT__RESERVED__INIT;
-    m.number = process->reserved;
-    m.hybrid_ns = process->clocks.hybrid.time_ns;
-    m.lead_ns = process->lead_ns = lead_ns;
-    lsn at = out_append(out, 0, 1, out_pack(out, &m.base));
-    out_truncate_before(out, 0, at);
+    process->lead_ns = lead_ns;
+    log_clocks(process, out);
 }
 
 void clocks_recover(struct lamport *process, struct bytes record, struct out *out)
@@ -60,6 +68,8 @@ void clocks_recover(struct lamport *process, struct bytes record, struct out *ou
         process->reserved = m->number;
     if (m->hybrid_ns > process->clocks.hybrid.time_ns)
         process->clocks.hybrid.time_ns = m->hybrid_ns;
+    for (size_t i = 0; i < m->n_vector && i < PROCESSES_MAX; i++)
+        process->clocks.vector.of[i] = m->vector[i];
     process->clocks.lamport = process->clocks.vector.of[process_index(process, process->self)] =
         process->reserved;
     process->lead_ns = m->lead_ns;
@@ -125,6 +135,9 @@ static void advance_clocks_and_emit_event(struct lamport *process, Lamport__Happ
     process->clocks.vector.of[process_index(process, process->self)]++;
     tick_hybrid(process, received, event->from, out);
     clocks_persist_upper_bounds(process, out);
+    /* An upper bound on another process's entry would claim events that this one never heard of. */
+    if (received && process->settings->durable_vector)
+        log_clocks(process, out);
 
     Lamport__Stamp s;
     clocks_to_message(process, &s);
