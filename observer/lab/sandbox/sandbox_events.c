@@ -121,7 +121,8 @@ static bool start_by_hand(struct lab_engine *e, const char *line, const struct e
  * headless run has no button to press, so it shows the effect of each fault in --try. */
 static bool waits_for_button(const struct lab_engine *e)
 {
-    return e->sandbox->shape == SHAPE_RACE && !e->options.headless;
+    return e->sandbox->shape == SHAPE_RACE && !e->options.headless &&
+           !e->sandbox->file->faults_start_race;
 }
 
 /* Treats a command as the sandbox's own if one of its controls does the same. */
