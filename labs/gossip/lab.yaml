@@ -253,6 +253,11 @@ controls:
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
 
 by_hand:
+  puzzles:
+    - {name: spread, title: Spread an update}
+    - {name: fanout, title: Reach every node in three rounds}
+    - {name: die-out, title: Let an update die out}
+    - {name: anti-entropy, title: Reach the nodes that gossip missed}
   intro: In each round, every node that knows an update tells a random peer. A node stops when it reaches its message limit.
   strip: hide
   seed: 1 # Undo repeats the same random choices.
@@ -354,15 +359,22 @@ sandbox:
     - {title: Gossip messages, say: "{sent}"}
     - {title: Sync requests, say: "{syncs}"}
   experiments:
-    - goal: Limit the messages so that an update dies out before it reaches every node.
+    - name: die-out
+      title: Send too few messages
+      repeats: die-out
+      goal: Limit the messages so that an update dies out before it reaches every node.
       reached: >-
         {ended.number} > 0 and {missed} > {nodes_down} and {sent} > 0 and {syncs} = 0 and {limit} < 8 or
         {ended.number} > 0 and {missed} > 0 and {syncs} = 0 and {disturbed} = 0
       show_me: limit=1
-    - goal: Using at most two gossip messages per node, make sure that every node gets the update.
+    - name: budget
+      title: Reach every node with few messages
+      goal: Using at most two gossip messages per node, make sure that every node gets the update.
       reached: "{missed} = 0 and {limit} <= 2 and {syncs} > 0 and {nodes_down} < 8"
       show_me: limit=1 sync=1
-    - goal: Without anti-entropy, send enough messages to reach every node despite losses.
+    - name: redundancy
+      title: Overcome message loss with gossip alone
+      goal: Without anti-entropy, send enough messages to reach every node despite losses.
       reached: >-
         {missed} = 0 and {syncs} = 0 and {nodes_down} < 8 and {loss} = 30 and {limit} >= 8 or
         {missed} = 0 and {syncs} = 0 and {nodes_down} < 8 and {loss} = 60 and {limit} = 16

@@ -284,6 +284,12 @@ controls:
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
 
 by_hand:
+  puzzles:
+    - {name: replicate, title: Replicate a record}
+    - {name: lose, title: Lose an acknowledged record}
+    - {name: survive, title: Survive the leader’s crash}
+    - {name: all-means-one, title: Satisfy acks=all with one broker}
+    - {name: refuse, title: Make the leader reject a record}
   intro: A partition has three replicas. A follower fetches only when you say so. A killed broker keeps its role until you let its session expire.
   strip: hide
   groups:
@@ -427,6 +433,20 @@ sandbox:
         - {if: "{accepted} > 0 and {crash} = 3", say: leader only}
         - {if: "{rejections} > 0", say: rejected}
   experiments:
-    - {goal: Lose a record that the leader has acknowledged., reached: "{acks} = 1 and {kept} < {acknowledged} and {accepted} <= 3", show_me: crash=leader}
-    - {goal: Make the acknowledged records survive the leader's crash. What does that cost?, reached: "{acks} > 1 and {acknowledged} >= 3 and {kept} >= 3", show_me: crash=leader acks=all}
-    - {goal: Make the leader reject writes that it cannot replicate., reached: "{rejections} > 0", show_me: crash=followers acks=all minimum=2}
+    - name: lose
+      title: Lose a record in a failover
+      repeats: lose
+      goal: Lose a record that the leader has acknowledged.
+      reached: "{acks} = 1 and {kept} < {acknowledged} and {accepted} <= 3"
+      show_me: crash=leader
+    - name: cost
+      title: Measure the cost of durability
+      goal: Make the acknowledged records survive the leader's crash. What does that cost?
+      reached: "{acks} > 1 and {acknowledged} >= 3 and {kept} >= 3"
+      show_me: crash=leader acks=all
+    - name: refuse
+      title: Reject unsafe writes
+      repeats: refuse
+      goal: Make the leader reject writes that it cannot replicate.
+      reached: "{rejections} > 0"
+      show_me: crash=followers acks=all minimum=2

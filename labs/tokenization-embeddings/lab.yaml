@@ -211,6 +211,13 @@ controls:
   - {kind: pace, title: Speed, min: 0.05, max: 4, step: 0.05, log_scale: true}
 
 by_hand:
+  needs_model: true
+  puzzles:
+    - {name: split, title: Split a word into tokens}
+    - {name: row, title: Find a similar embedding}
+    - {name: context, title: Change a word’s meaning with context}
+    - {name: fool, title: Give the model conflicting context}
+    - {name: identical, title: Get the same vector twice}
   intro: DistilBERT is a real language model. It turns each token into a vector, which is called an embedding. The model can be wrong or biased.
   strip: hide
   groups:
@@ -288,6 +295,18 @@ sandbox:
     - {title: Vocabulary size, say: "{loaded.pieces as count}"}
     - {title: Nearest word, say: [{if: "{glove.example} > 0", say: "{glove.example}: {glove.nearest}"}, "{glove.nearest}"]}
   experiments:
-    - {goal: GPT-2 learned mostly from English. Find a vocabulary that keeps “␣gracias” in one token., reached: "{whole} > 0", show_me: vocabulary=o200k}
-    - {goal: Find a character that needs more than one token. Try a rare script or a rare emoji., reached: "{split.split_characters} > 0", show_me: "text='The king has a 🦩' vocabulary=o200k"}
-    - {goal: "In Word vectors, “paris - france + italy” gives “rome”. Write an analogy that gives “queen”.", reached: "{queens} > 0 and {glove.terms} >= 3 and {glove.subtractions} > 0 and {glove.term_similarity} < 0.9", show_me: "text='king - man + woman' view=vectors"}
+    - name: vocabulary
+      title: Compare vocabularies
+      goal: GPT-2 learned mostly from English. Find a vocabulary that keeps “␣gracias” in one token.
+      reached: "{whole} > 0"
+      show_me: vocabulary=o200k
+    - name: bytes
+      title: Split a character into tokens
+      goal: Find a character that needs more than one token. Try a rare script or a rare emoji.
+      reached: "{split.split_characters} > 0"
+      show_me: "text='The king has a 🦩' vocabulary=o200k"
+    - name: analogy
+      title: Write an analogy with vectors
+      goal: "In Word vectors, “paris - france + italy” gives “rome”. Write an analogy that gives “queen”."
+      reached: "{queens} > 0 and {glove.terms} >= 3 and {glove.subtractions} > 0 and {glove.term_similarity} < 0.9"
+      show_me: "text='king - man + woman' view=vectors"
