@@ -73,6 +73,7 @@ struct viewers { /* The session sets the following fields. */
     struct tracker *incidents;
     bool narrates;
     uint64_t narrated_newest, narrated_steps, next_narration_ns;
+    struct tracker *on_demand; /* Answers `why` and `status` while no viewer follows incidents. */
     struct act_waiting waiting[ACTS_WAITING_MAX];
     size_t n_waiting;
     uint64_t operated_seq;     /* The sequence number of the latest command on the timeline. */
