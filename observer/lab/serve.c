@@ -1,13 +1,11 @@
 #include "lab/serve.h"
 
 #include "base/check.h"
-#include "base/must.h"
 #include "cluster/units.h"
-#include "lab/catalog/assignment_list.h"
+#include "lab/catalog/catalog.h"
 #include "lab/catalog/chapter.h"
 #include "lab/catalog/labs.h"
 #include "lab/file/groups.h"
-#include "lab/file/message.h"
 #include "lab/play.h"
 #include "storage/notebook.h"
 
@@ -24,99 +22,6 @@ struct served {
     struct task_learner learner;
     bool read_only; /* Nothing is written to the notebook. */
 };
-
-/* --- the catalogue --- */
-
-static void put_trouble(Orrery__Labs *all, const char *sentence)
-{
-    all->trouble = realloc(all->trouble, (all->n_trouble + 1) * sizeof(char *));
-    CHECK(all->trouble);
-    all->trouble[all->n_trouble] = strdup(sentence);
-    CHECK(all->trouble[all->n_trouble]);
-    all->n_trouble++;
-}
-
-/* How many of a lab's exercises were answered, each counted once, and how many of these were met.
- */
-static Orrery__LabProgress *progress_of(const Orrery__Lab *lab, const Orrery__Notebook *notebook)
-{
-    Orrery__LabProgress *p = calloc(1, sizeof *p);
-    CHECK(p);
-    orrery__lab_progress__init(p);
-    p->lab = strdup(lab->name);
-    CHECK(p->lab);
-    const char *student = student_of(notebook);
-    for (size_t i = 0; i < lab->n_exercises; i++) {
-        bool answered = false, met = false;
-        for (size_t k = 0; k < notebook->n_entries; k++) {
-            const Orrery__NotebookEntry *e = notebook->entries[k];
-            if (strcmp(e->lab, lab->name) != 0 ||
-                strcmp(e->exercise, lab->exercises[i]->name) != 0 || !student_owns(student, e))
-                continue;
-            answered = true;
-            met |= e->met != 0;
-            if (lab->exercises[i]->after_beat > p->beat)
-                p->beat = lab->exercises[i]->after_beat;
-        }
-        p->exercises += answered;
-        p->proven += met;
-    }
-    return p;
-}
-
-static void put_lab(Orrery__Labs *all, const Orrery__Lab *lab, const Orrery__Notebook *notebook)
-{
-    all->labs = realloc(all->labs, (all->n_labs + 1) * sizeof(Orrery__Lab *));
-    all->progress = realloc(all->progress, (all->n_labs + 1) * sizeof(Orrery__LabProgress *));
-    CHECK(all->labs && all->progress);
-    all->labs[all->n_labs++] = message_copy(&lab->base);
-    all->progress[all->n_progress++] = progress_of(lab, notebook);
-}
-
-static void put_chapter(void *ctx, const Orrery__Lab *chapter)
-{
-    Orrery__Labs *all = ctx;
-    all->chapters =
-        must_grow(all->chapters, all->n_chapters, all->n_chapters + 1, sizeof(Orrery__Lab *));
-    all->chapters[all->n_chapters++] = message_copy(&chapter->base);
-}
-
-static Orrery__Labs *catalogue(void *ctx)
-{
-    struct runs *runs = ctx;
-    Orrery__Labs *all = calloc(1, sizeof *all);
-    struct labs labs;
-    struct lab_file file;
-    char why[1600];
-    CHECK(all);
-    orrery__labs__init(all);
-    Orrery__Notebook *notebook = notebook_read(runs_notebook(runs));
-    if (!labs_open(&labs, why, sizeof why))
-        put_trouble(all, why);
-    for (size_t i = 0; i < labs.n; i++) {
-        if (!labs_read(&labs, labs.labs[i].name, &file, why, sizeof why)) {
-            put_trouble(all, why);
-        } else if (file.n_faults) {
-            size_t n = 0;
-            while (n < file.faults.len && file.faults.base[n] != '\n')
-                n++;
-            snprintf(why, sizeof why, "%.*s", (int)n, (const char *)file.faults.base);
-            put_trouble(all, why);
-        } else {
-            put_lab(all, file.lab, notebook);
-            chapters_each(labs.labs[i].path, file.lab, put_chapter, all);
-            tasks_list(labs.labs[i].path, file.lab->name, notebook, all);
-        }
-        lab_file_free(&file);
-    }
-    assignments_list(notebook, all);
-    all->student = must_copy(student_of(notebook));
-    student_list_others(notebook, all);
-    orrery__notebook__free_unpacked(notebook, NULL);
-    return all;
-}
-
-/* --- a play --- */
 
 static void noted(void *ctx, const Orrery__NotebookEntry *entry)
 {
@@ -277,7 +182,8 @@ static void end(void *play)
 
 void lab_serve(struct runs *runs)
 {
-    struct lab_service table = {.labs = catalogue,
+    struct lab_service table = {.labs = catalog_read,
+                                .complete = catalog_complete,
                                 .begin = begin,
                                 .up = up,
                                 .told = told,

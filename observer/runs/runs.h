@@ -11,8 +11,10 @@ struct run;
 
 /* The lab engine's callbacks. A play is one execution of a lab. */
 struct lab_service {
-    /* Returns the catalog, which the caller frees with orrery__labs__free_unpacked(). */
-    Orrery__Labs *(*labs)(void *ctx);
+    /* These two are catalog_read() and catalog_complete(). The caller frees their results. */
+    Orrery__Labs *(*labs)(const char *notebook_path, const char *only_lab, bool with_guides);
+    Orrery__Notebook *(*complete)(const char *notebook_path, Orrery__Completion *const *completed,
+                                  size_t n, char *why, size_t why_size);
     /* Starts a play and describes its cluster in `options`, whose pointers stay valid until end().
      * The pace and the recording may already be set. On failure, returns NULL and explains in
      * `why`. */

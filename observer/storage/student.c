@@ -12,6 +12,8 @@ enum { OTHERS_MAX = 20 };
 
 /* The `exercise` value that marks a notebook entry as a change of the student's name. */
 static char rename_marker[] = "name";
+/* This value marks the choice of a course, whose name is in `mine`. */
+static char course_marker[] = "course";
 
 bool student_same(const char *one, const char *other)
 {
@@ -55,6 +57,17 @@ static const char *entry_owner(const Orrery__NotebookEntry *entry)
 bool student_owns(const char *student, const Orrery__NotebookEntry *entry)
 {
     return !*entry_owner(entry) || student_same(entry_owner(entry), student);
+}
+
+const char *student_course(const Orrery__Notebook *notebook)
+{
+    const char *student = student_of(notebook);
+    for (size_t i = notebook->n_attempts; i-- > 0;) {
+        const Orrery__NotebookEntry *entry = notebook->attempts[i];
+        if (strcmp(entry->exercise, course_marker) == 0 && student_owns(student, entry))
+            return entry->mine;
+    }
+    return "";
 }
 
 void student_list_others(const Orrery__Notebook *notebook, Orrery__Labs *into)
@@ -105,6 +118,22 @@ bool student_rename(const char *path, const char *student, char *why, size_t why
     entry.exercise = rename_marker;
     entry.wall_ns = now_wall();
     return unchanged || notebook_add(path, &entry, why, why_size);
+}
+
+bool student_follow(const char *path, const char *course, char *why, size_t why_size)
+{
+    Orrery__Notebook *notebook = notebook_read(path);
+    Orrery__TaskAttempt attempt = ORRERY__TASK_ATTEMPT__INIT;
+    Orrery__NotebookEntry entry = ORRERY__NOTEBOOK_ENTRY__INIT;
+    attempt.student = (char *)(uintptr_t)student_of(notebook);
+    entry.attempt = &attempt;
+    entry.exercise = course_marker;
+    entry.mine = (char *)(uintptr_t)course;
+    entry.wall_ns = now_wall();
+    bool saved = strcmp(course, student_course(notebook)) == 0 ||
+                 student_record(path, &entry, why, why_size);
+    orrery__notebook__free_unpacked(notebook, NULL);
+    return saved;
 }
 
 bool student_record(const char *path, const Orrery__NotebookEntry *entry, char *why,

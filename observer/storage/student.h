@@ -14,6 +14,8 @@ bool student_same(const char *one, const char *other);
 
 /* Returns the current student's name, or "". */
 const char *student_of(const Orrery__Notebook *notebook);
+/* Returns the course that the current student follows, or "". */
+const char *student_course(const Orrery__Notebook *notebook);
 /* Returns whether the entry belongs to `student` or has no known owner. For a solved task, the name
  * stored in the attempt must match too, because that name determined which variant of the task was
  * solved. */
@@ -23,9 +25,10 @@ void student_list_others(const Orrery__Notebook *notebook, Orrery__Labs *into);
 /* Removes the work of other students, and their names, from a notebook in memory. */
 void student_drop_others(Orrery__Notebook *notebook);
 
-/* The two functions below write to the notebook file. On failure, they return false and set
+/* The functions below write to the notebook file. On failure, they return false and set
  * `why`. */
 bool student_rename(const char *path, const char *student, char *why, size_t why_size);
+bool student_follow(const char *path, const char *course, char *why, size_t why_size);
 /* Adds an entry. Its owner is the student named in its attempt, or else the current student. */
 bool student_record(const char *path, const Orrery__NotebookEntry *entry, char *why,
                     size_t why_size);

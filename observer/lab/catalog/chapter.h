@@ -13,6 +13,9 @@
 /* Splits a name of the form "LAB" or "LAB/CHAPTER". Copies LAB into `core`, and returns CHAPTER, or
  * NULL if there is none. */
 const char *chapter_split(const char *name, char core[LAB_NAME_MAX]);
+/* Translates "walkthrough", "puzzles" and "experiments" to the names under which they run, unless
+ * the lab has a chapter of that name. Returns any other name unchanged. */
+const char *chapter_resolve_alias(const Orrery__Lab *core, const char *name);
 /* Returns whether `path` is a chapter or task file. If so, writes the main lab's path and the
  * chapter's name. */
 bool chapter_parse_path(const char *path, char core_path[LAB_PATH_MAX], char chapter[LAB_NAME_MAX]);

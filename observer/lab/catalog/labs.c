@@ -4,6 +4,7 @@
 #include "cluster/installed.h"
 #include "cluster/units.h"
 #include "lab/catalog/chapter.h"
+#include "lab/catalog/checklist.h"
 #include "lab/catalog/lint.h"
 #include "lab/file/message.h"
 #include "storage/files.h"
@@ -164,6 +165,8 @@ static bool read_and_lint(const char *path, const char *chapter, const struct ta
         lab_lint(file);
     if (file->n_faults == 0)
         chapters_lint(path, file);
+    if (file->n_faults == 0 && !chapter)
+        checklist_lint(file);
     return true;
 }
 

@@ -1,0 +1,153 @@
+#include "lab/catalog/catalog.h"
+
+#include "base/must.h"
+#include "lab/catalog/assignment_list.h"
+#include "lab/catalog/chapter.h"
+#include "lab/file/message.h"
+#include "storage/completions.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* Counts the lab's questions that were answered, and those that were answered correctly. */
+static Orrery__LabProgress *progress_of(const Orrery__Lab *lab, const Orrery__Notebook *notebook)
+{
+    Orrery__LabProgress *p = must_alloc(1, sizeof *p);
+    orrery__lab_progress__init(p);
+    p->lab = must_copy(lab->name);
+    const char *student = student_of(notebook);
+    for (size_t i = 0; i < lab->n_exercises; i++) {
+        bool answered = false, met = false;
+        for (size_t k = 0; k < notebook->n_entries; k++) {
+            const Orrery__NotebookEntry *e = notebook->entries[k];
+            if (strcmp(e->lab, lab->name) != 0 ||
+                strcmp(e->exercise, lab->exercises[i]->name) != 0 || !student_owns(student, e))
+                continue;
+            answered = true;
+            met |= e->met != 0;
+            if (lab->exercises[i]->after_beat > p->beat)
+                p->beat = lab->exercises[i]->after_beat;
+        }
+        p->exercises += answered;
+        p->proven += met;
+    }
+    return p;
+}
+
+static void add_chapter(void *ctx, const Orrery__Lab *chapter)
+{
+    Orrery__Labs *all = ctx;
+    MESSAGE_APPEND(all, chapters, message_copy(&chapter->base));
+}
+
+static void add_lab(Orrery__Labs *all, const char *path, const Orrery__Lab *lab,
+                    const Orrery__Notebook *notebook)
+{
+    MESSAGE_APPEND(all, labs, message_copy(&lab->base));
+    MESSAGE_APPEND(all, progress, progress_of(lab, notebook));
+    chapters_each(path, lab, add_chapter, all);
+    tasks_list(path, lab->name, notebook, all);
+    MESSAGE_APPEND(all, checklists, checklist_make(lab, all, notebook));
+}
+
+/* If the lab has errors, returns false and puts the first one in `why`. */
+static bool read_valid_lab(const struct labs *labs, const char *name, bool with_guide,
+                           struct lab_file *file, char *why, size_t why_size)
+{
+    bool read = with_guide ? labs_read_to_play(labs, name, NULL, file, why, why_size)
+                           : labs_read(labs, name, file, why, why_size);
+    if (!read || file->n_faults == 0)
+        return read;
+    (void)snprintf(why, why_size, "%.*s", (int)file->faults.len, (const char *)file->faults.base);
+    why[strcspn(why, "\n")] = 0;
+    return false;
+}
+
+Orrery__Labs *catalog_read(const char *notebook_path, const char *only_lab, bool with_guides)
+{
+    Orrery__Labs *all = must_alloc(1, sizeof *all);
+    Orrery__Notebook *notebook = notebook_read(notebook_path);
+    struct labs labs;
+    struct lab_file file;
+    char why[1600];
+    orrery__labs__init(all);
+    assignments_list(notebook, all);
+    if (!labs_open(&labs, why, sizeof why))
+        MESSAGE_APPEND(all, trouble, must_copy(why));
+    for (size_t i = 0; i < labs.n; i++) {
+        if (*only_lab && strcmp(labs.labs[i].name, only_lab) != 0)
+            continue;
+        if (read_valid_lab(&labs, labs.labs[i].name, with_guides, &file, why, sizeof why))
+            add_lab(all, labs.labs[i].path, file.lab, notebook);
+        else
+            MESSAGE_APPEND(all, trouble, must_copy(why));
+        lab_file_free(&file);
+    }
+    all->student = must_copy(student_of(notebook));
+    all->course = must_copy(student_course(notebook));
+    student_list_others(notebook, all);
+    orrery__notebook__free_unpacked(notebook, NULL);
+    return all;
+}
+
+Orrery__Checklist *catalog_read_checklist(const char *notebook_path, const char *lab)
+{
+    if (!*lab)
+        return NULL;
+    Orrery__Labs *catalog = catalog_read(notebook_path, lab, false);
+    Orrery__Checklist *list =
+        catalog->n_checklists ? message_copy(&catalog->checklists[0]->base) : NULL;
+    orrery__labs__free_unpacked(catalog, NULL);
+    return list;
+}
+
+/* --- completions --- */
+
+/* Returns the checklist of the lab in an item's ID, or NULL. Each lab is read only once. */
+static const Orrery__Checklist *find_checklist(Orrery__Notebook *cache, const char *id)
+{
+    char lab[LAB_NAME_MAX];
+    const char *colon = strchr(id, ':');
+    chapter_split(colon ? colon + 1 : "", lab);
+    for (size_t i = 0; i < cache->n_checklists; i++)
+        if (strcmp(cache->checklists[i]->lab, lab) == 0)
+            return cache->checklists[i];
+    Orrery__Checklist *list = catalog_read_checklist("", lab);
+    if (list)
+        MESSAGE_APPEND(cache, checklists, list);
+    return list;
+}
+
+/* Tasks and assignments cannot be reported, because Orrery checks them itself. */
+static bool record(const char *notebook_path, const Orrery__Checklist *list,
+                   const Orrery__Completion *completion, char *why, size_t why_size)
+{
+    for (size_t i = 0; list && i < list->n_items; i++) {
+        const Orrery__ChecklistItem *item = list->items[i];
+        if (item->kind <= ITEM_KIND(CHAPTER) && strcmp(item->id, completion->id) == 0)
+            return completion_record(notebook_path, completion, item->title, why, why_size);
+    }
+    (void)snprintf(why, why_size,
+                   "there is no walkthrough, puzzle, experiment or chapter '%.100s': reload the "
+                   "page, because the lab may have changed",
+                   completion->id);
+    return false;
+}
+
+Orrery__Notebook *catalog_complete(const char *notebook_path, Orrery__Completion *const *completed,
+                                   size_t n, char *why, size_t why_size)
+{
+    Orrery__Notebook *before = notebook_read("");
+    bool saved = true;
+    for (size_t i = 0; i < n; i++)
+        saved &= record(notebook_path, find_checklist(before, completed[i]->id), completed[i], why,
+                        why_size);
+    Orrery__Notebook *after = saved ? notebook_read("") : NULL;
+    for (size_t i = 0; after && i < before->n_checklists; i++) {
+        Orrery__Checklist *list = catalog_read_checklist(notebook_path, before->checklists[i]->lab);
+        if (list)
+            MESSAGE_APPEND(after, checklists, list);
+    }
+    orrery__notebook__free_unpacked(before, NULL);
+    return after;
+}

@@ -1,0 +1,226 @@
+#include "lab/catalog/checklist.h"
+
+#include "base/must.h"
+#include "cluster/installed.h"
+#include "lab/catalog/assignment_list.h"
+#include "lab/file/message.h"
+#include "storage/completions.h"
+
+#include <stdio.h>
+#include <string.h>
+
+struct builder {
+    Orrery__Checklist *list;
+    const Orrery__Notebook *notebook;
+    const char *student;
+};
+
+const char *checklist_kind_name(Orrery__ChecklistItem__Kind kind)
+{
+    static const char *const names[] = {"walkthrough", "puzzle", "experiment",
+                                        "chapter",     "task",   "assignment"};
+    return names[kind];
+}
+
+const char *checklist_state_name(Orrery__ChecklistItem__State state)
+{
+    static const char *const names[] = {"open", "shown", "done"};
+    return names[state];
+}
+
+static Orrery__ChecklistItem *add_item(const struct builder *b, Orrery__ChecklistItem__Kind kind,
+                                       const char *name, const char *title)
+{
+    char id[3 * LAB_NAME_MAX];
+    (void)snprintf(id, sizeof id, "%s:%s", checklist_kind_name(kind), name);
+    Orrery__ChecklistItem *item = must_alloc(1, sizeof *item);
+    orrery__checklist_item__init(item);
+    item->id = must_copy(id);
+    item->kind = kind;
+    item->name = must_copy(name);
+    item->title = must_copy(title);
+    item->core = kind <= ITEM_KIND(EXPERIMENT);
+    const Orrery__NotebookEntry *entry = completion_find(b->notebook, b->student, id);
+    if (entry) {
+        item->state = entry->attempt->passed ? ITEM_STATE(DONE) : ITEM_STATE(SHOWN);
+        item->lesson = must_copy(entry->measured);
+        item->wall_ns = entry->wall_ns;
+    }
+    MESSAGE_APPEND(b->list, items, item);
+    return item;
+}
+
+static void note_work(Orrery__ChecklistItem *item, const Orrery__NotebookEntry *entry)
+{
+    if (entry && entry->wall_ns > item->wall_ns)
+        item->wall_ns = entry->wall_ns;
+}
+
+static const Orrery__NotebookEntry *find_latest(const struct builder *b, const char *lab,
+                                                const char *exercise)
+{
+    for (size_t i = b->notebook->n_entries + b->notebook->n_attempts; i-- > 0;) {
+        const Orrery__NotebookEntry *entry = notebook_at(b->notebook, i);
+        if (strcmp(entry->lab, lab) == 0 && strcmp(entry->exercise, exercise) == 0 &&
+            student_owns(b->student, entry))
+            return entry;
+    }
+    return NULL;
+}
+
+/* As in grading, a walkthrough is done once all of its questions are answered. Reaching the end is
+ * enough only if it has none. */
+static void add_walkthrough(const struct builder *b, Orrery__ChecklistItem__Kind kind,
+                            const Orrery__Lab *lab)
+{
+    Orrery__ChecklistItem *item = add_item(b, kind, lab->name, lab->title);
+    size_t answered = 0;
+    for (size_t i = 0; i < lab->n_exercises; i++) {
+        const Orrery__NotebookEntry *answer = find_latest(b, lab->name, lab->exercises[i]->name);
+        answered += answer != NULL;
+        note_work(item, answer);
+    }
+    if (answered > 0 && answered == lab->n_exercises)
+        item->state = ITEM_STATE(DONE);
+    else if (answered < lab->n_exercises && item->state == ITEM_STATE(DONE))
+        item->state = ITEM_STATE(SHOWN);
+}
+
+static void add_puzzles(const struct builder *b, const Orrery__Sandbox *board)
+{
+    char name[2 * LAB_NAME_MAX];
+    for (size_t i = 0; board && i < board->n_puzzles; i++) {
+        const Orrery__PuzzleTitle *puzzle = board->puzzles[i];
+        (void)snprintf(name, sizeof name, "%s/%s", b->list->lab, puzzle->name);
+        Orrery__ChecklistItem *item = add_item(b, ITEM_KIND(PUZZLE), name, puzzle->title);
+        item->needs_model = board->needs_model;
+        item->core = !board->needs_model;
+    }
+}
+
+/* Puzzles come with a stage, so a lab that borrows a built-in lab's stage need not list them. */
+static void add_puzzles_of_stage(const struct builder *b, const char *stage)
+{
+    char folder[LAB_PATH_MAX], path[2 * LAB_PATH_MAX], why[200];
+    struct lab_file file;
+    installed_folder("labs", folder, sizeof folder);
+    (void)snprintf(path, sizeof path, "%s/%s/lab.yaml", folder, stage);
+    if (!lab_name_ok(stage) || !lab_read_file(&file, path, why, sizeof why))
+        return;
+    add_puzzles(b, file.lab->by_hand);
+    lab_file_free(&file);
+}
+
+static const char *experiment_name(const Orrery__Sandbox *sandbox, size_t i,
+                                   char number[LAB_NAME_MAX])
+{
+    (void)snprintf(number, LAB_NAME_MAX, "%zu", i + 1);
+    return *sandbox->experiments[i]->name ? sandbox->experiments[i]->name : number;
+}
+
+static void add_experiments(const struct builder *b, const Orrery__Lab *lab)
+{
+    const Orrery__Sandbox *sandbox = lab->sandbox;
+    char name[2 * LAB_NAME_MAX], number[LAB_NAME_MAX];
+    for (size_t i = 0; sandbox && i < sandbox->n_experiments; i++) {
+        const Orrery__SandboxExperiment *experiment = sandbox->experiments[i];
+        const char *title = *experiment->title ? experiment->title : experiment->goal;
+        (void)snprintf(name, sizeof name, "%s/%s", b->list->lab,
+                       experiment_name(sandbox, i, number));
+        if (!*experiment->repeats || !lab->by_hand)
+            add_item(b, ITEM_KIND(EXPERIMENT), name, title)->index = (uint32_t)i;
+    }
+}
+
+static void add_task(const struct builder *b, const Orrery__TaskSummary *task)
+{
+    Orrery__ChecklistItem *item = add_item(b, ITEM_KIND(TASK), task->name, task->title);
+    item->state = task->solved ? ITEM_STATE(DONE) : ITEM_STATE(OPEN);
+    note_work(item, find_latest(b, task->name, ""));
+}
+
+static void add_assignment(const struct builder *b, const Orrery__AssignmentSummary *assignment)
+{
+    Orrery__ChecklistItem *item =
+        add_item(b, ITEM_KIND(ASSIGNMENT), assignment->name, assignment->title);
+    item->state = assignment->passed ? ITEM_STATE(DONE) : ITEM_STATE(OPEN);
+    note_work(item, results_best(b->notebook, assignment->name));
+}
+
+static bool is_part_of(const Orrery__Lab *lab, const char *name)
+{
+    size_t length = strlen(lab->name);
+    return strncmp(name, lab->name, length) == 0 && name[length] == '/';
+}
+
+Orrery__Checklist *checklist_make(const Orrery__Lab *lab, const Orrery__Labs *catalog,
+                                  const Orrery__Notebook *notebook)
+{
+    const struct builder b = {must_alloc(1, sizeof *b.list), notebook, student_of(notebook)};
+    orrery__checklist__init(b.list);
+    b.list->lab = must_copy(lab->name);
+    add_walkthrough(&b, ITEM_KIND(WALKTHROUGH), lab);
+    if (lab->by_hand && lab->by_hand->n_puzzles == 0)
+        add_puzzles_of_stage(&b, *lab->stage ? lab->stage : lab->name);
+    else
+        add_puzzles(&b, lab->by_hand);
+    add_experiments(&b, lab);
+    for (size_t i = 0; i < catalog->n_chapters; i++)
+        if (is_part_of(lab, catalog->chapters[i]->name))
+            add_walkthrough(&b, ITEM_KIND(CHAPTER), catalog->chapters[i]);
+    for (size_t i = 0; i < catalog->n_tasks; i++)
+        if (is_part_of(lab, catalog->tasks[i]->name))
+            add_task(&b, catalog->tasks[i]);
+    for (size_t i = 0; i < catalog->n_assignments; i++)
+        if (strcmp(catalog->assignments[i]->explainer, lab->name) == 0)
+            add_assignment(&b, catalog->assignments[i]);
+    return b.list;
+}
+
+/* --- linting --- */
+
+static const Orrery__PuzzleTitle *find_puzzle(const Orrery__Sandbox *board, const char *name)
+{
+    for (size_t i = 0; board && i < board->n_puzzles; i++)
+        if (strcmp(board->puzzles[i]->name, name) == 0)
+            return board->puzzles[i];
+    return NULL;
+}
+
+static void lint_name(struct lab_file *file, const void *item, const char *name, bool is_taken)
+{
+    if (!lab_name_ok(name))
+        lab_fault(file, item, "name is '%.60s': use 1 to %d lowercase letters, digits and hyphens",
+                  name, LAB_NAME_MAX - 1);
+    else if (is_taken)
+        lab_fault(file, item, "the name %s is used twice: choose another one", name);
+}
+
+static void lint_experiment(struct lab_file *file, const Orrery__Sandbox *sandbox, size_t i)
+{
+    char number[LAB_NAME_MAX], other[LAB_NAME_MAX];
+    const char *name = experiment_name(sandbox, i, number);
+    const char *repeats = sandbox->experiments[i]->repeats;
+    bool is_taken = false;
+    for (size_t k = 0; k < i; k++)
+        is_taken |= strcmp(experiment_name(sandbox, k, other), name) == 0;
+    lint_name(file, sandbox->experiments[i], name, is_taken);
+    if (*repeats && file->lab->by_hand && !find_puzzle(file->lab->by_hand, repeats))
+        lab_fault(file, repeats, "repeats is '%.40s': name a puzzle in by_hand, or remove this key",
+                  repeats);
+}
+
+void checklist_lint(struct lab_file *file)
+{
+    const Orrery__Sandbox *board = file->lab->by_hand, *sandbox = file->lab->sandbox;
+    for (size_t i = 0; board && i < board->n_puzzles; i++) {
+        const Orrery__PuzzleTitle *puzzle = board->puzzles[i];
+        lint_name(file, puzzle, puzzle->name, find_puzzle(board, puzzle->name) != puzzle);
+        if (!*puzzle->title)
+            lab_fault(file, puzzle, "title is missing");
+    }
+    for (size_t i = 0; sandbox && i < sandbox->n_experiments; i++)
+        lint_experiment(file, sandbox, i);
+    if (sandbox && (sandbox->n_puzzles || sandbox->needs_model))
+        lab_fault(file, sandbox, "a sandbox has no puzzles or needs_model: move them to by_hand");
+}

@@ -1,0 +1,21 @@
+/* Builds a lab's checklist. The page, the terminal and grading all take their items from here. */
+#ifndef ORRERY_LAB_CHECKLIST_H
+#define ORRERY_LAB_CHECKLIST_H
+
+#include "lab/catalog/labs.h"
+
+#define ITEM_KIND(name)  ORRERY__CHECKLIST_ITEM__KIND__##name
+#define ITEM_STATE(name) ORRERY__CHECKLIST_ITEM__STATE__##name
+
+/* `catalog` must already list the lab's chapters, tasks and assignments. The states are those of
+ * the notebook's current student. Free the result with orrery__checklist__free_unpacked(). */
+Orrery__Checklist *checklist_make(const Orrery__Lab *lab, const Orrery__Labs *catalog,
+                                  const Orrery__Notebook *notebook);
+/* Return words such as "puzzle" and "done". */
+const char *checklist_kind_name(Orrery__ChecklistItem__Kind kind);
+const char *checklist_state_name(Orrery__ChecklistItem__State state);
+
+/* Checks the names of the puzzles and experiments in a lab.yaml. */
+void checklist_lint(struct lab_file *file);
+
+#endif
