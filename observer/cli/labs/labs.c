@@ -2,6 +2,7 @@
  * they are written in. */
 #include "cli/common/cli.h"
 #include "cli/common/names.h"
+#include "cli/labs/progress.h"
 
 #include "cluster/units.h"
 #include "lab/catalog/chapter.h"
@@ -90,19 +91,17 @@ static void print_chapter(void *ctx, const Orrery__Lab *chapter)
            cli_clean(chapter->title));
 }
 
-static void print_lab(const char *path, const Orrery__Lab *lab)
+static void print_lab(const char *path, const Orrery__Lab *lab, const Orrery__Checklist *checklist)
 {
     printf("%-*s %s\n", NAME_COLUMN, lab->name, cli_clean(lab->title));
     printf("%*s %s\n", NAME_COLUMN, "", cli_clean(lab->promise));
+    printf("%*s ", NAME_COLUMN, "");
+    progress_print_summary(checklist);
     chapters_each(path, lab, print_chapter, NULL);
-    if (lab->by_hand)
-        printf("%*s   " BY_HAND_CHAPTER ": Solve puzzles, one operation at a time\n", NAME_COLUMN,
-               "");
-    if (lab->sandbox)
-        printf("%*s   " SANDBOX_CHAPTER ": Run your own experiments\n", NAME_COLUMN, "");
 }
 
-static void print_json(const char *path, const Orrery__Lab *lab, bool first)
+static void print_json(const char *path, const Orrery__Lab *lab, const Orrery__Checklist *checklist,
+                       bool first)
 {
     fputs(first ? "{" : ",{", stdout);
     put_json("name", lab->name, true);
@@ -118,7 +117,9 @@ static void print_json(const char *path, const Orrery__Lab *lab, bool first)
     fputs("],\"chapters\":[", stdout);
     bool first_chapter = true;
     chapters_each(path, lab, print_chapter_json, &first_chapter);
-    fputs("]}", stdout);
+    fputs("],\"checklist\":", stdout);
+    progress_print_json(checklist);
+    putchar('}');
 }
 
 static int cannot_be_played(const struct found_lab *lab)
@@ -135,31 +136,55 @@ static int cannot_be_played(const struct found_lab *lab)
 static int list(void)
 {
     struct labs labs;
-    struct lab_file file;
     char why[1600];
     int code = EXIT_DONE;
     if (!labs_open(&labs, why, sizeof why))
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
+    Orrery__Labs *catalog = catalog_read(cli_notebook_path(), "", false);
     if (json)
         putchar('[');
-    for (size_t i = 0, shown = 0; i < labs.n; i++) {
-        bool read = labs_read(&labs, labs.labs[i].name, &file, why, sizeof why);
-        if (!read)
-            code = cli_fail(EXIT_RUN_FAILED, "%s", why);
-        else if (file.n_faults)
+    /* The catalog has the same order, but leaves out the labs that have errors. */
+    for (size_t i = 0, k = 0; i < labs.n; i++) {
+        if (k == catalog->n_labs || strcmp(catalog->labs[k]->name, labs.labs[i].name) != 0) {
             code = cannot_be_played(&labs.labs[i]);
-        else if (json)
-            print_json(labs.labs[i].path, file.lab, shown++ == 0);
+            continue;
+        }
+        if (json)
+            print_json(labs.labs[i].path, catalog->labs[k], catalog->checklists[k], k == 0);
         else
-            print_lab(labs.labs[i].path, file.lab);
-        lab_file_free(&file);
+            print_lab(labs.labs[i].path, catalog->labs[k], catalog->checklists[k]);
+        k++;
     }
+    orrery__labs__free_unpacked(catalog, NULL);
     if (json)
         fputs("]\n", stdout);
     else if (code == EXIT_DONE)
-        printf("\nThe indented lines are chapters, which 'orrery run LAB --chapter NAME' opens.\n"
+        printf("\nThe indented lines are chapters. 'orrery labs LAB' prints a lab's checklist.\n"
                "Open a lab with 'orrery run LAB', or read its guide with 'orrery guide LAB'.\n");
     return code;
+}
+
+static int print_checklist(const char *word)
+{
+    struct lab_file file;
+    char name[LAB_NAME_MAX] = "";
+    if (names_read_lab(word, &file))
+        chapter_split(file.lab->name, name);
+    lab_file_free(&file);
+    Orrery__Checklist *checklist = catalog_read_checklist(cli_notebook_path(), name);
+    if (!checklist)
+        return EXIT_BAD_USAGE;
+    if (json) {
+        progress_print_json(checklist);
+        putchar('\n');
+    } else {
+        progress_print_items(checklist);
+        printf("\nOpen a part with 'orrery run %s --chapter PART', where PART is\n"
+               "walkthrough, puzzles, experiments or the name of a chapter.\n",
+               name);
+    }
+    orrery__checklist__free_unpacked(checklist, NULL);
+    return EXIT_DONE;
 }
 
 /* Checks a core with all its chapters, or one chapter. */
@@ -221,8 +246,9 @@ int labs_main(const struct cli_command *c, int argc, char **argv)
     if (strcmp(words.words[0], "words") == 0 || strcmp(words.words[0], "reference") == 0)
         return print_words(words.n > 1 ? words.words[1] : NULL);
     if (strcmp(words.words[0], "check") != 0)
-        return cli_bad_usage(
-            c, "labs takes no arguments, or one of: check FILE, reference [PROTOCOL]");
+        return words.n == 1 ? print_checklist(words.words[0])
+                            : cli_bad_usage(c, "labs takes no arguments, or one of: LAB, check "
+                                               "FILE, reference [PROTOCOL]");
     if (words.n < 2)
         return cli_bad_usage(
             c, "labs check needs a file, as in 'orrery labs check labs/heartbeat/lab.yaml'");

@@ -5,6 +5,7 @@
 
 #include "base/must.h"
 #include "course/results.h"
+#include "storage/completions.h"
 #include "storage/recordings.h"
 #include "storage/student.h"
 #include "web/single.h"
@@ -53,11 +54,20 @@ static size_t count_entries(const Orrery__Notebook *book)
 /* Returns a summary such as "3 predictions", which also mentions any tasks. */
 static const char *describe_contents(const Orrery__Notebook *book)
 {
-    static char text[80];
+    static char text[120];
     int n = snprintf(text, sizeof text, "%zu predictions", book->n_entries);
     if (book->n_attempts)
-        (void)snprintf(text + n, sizeof text - (size_t)n, " and your work on tasks and programs");
+        (void)snprintf(text + n, sizeof text - (size_t)n,
+                       " and your work on puzzles, experiments, tasks and programs");
     return text;
+}
+
+static void print_completion(const Orrery__Notebook *book, const Orrery__NotebookEntry *entry)
+{
+    bool has_goal = strstr(entry->lab, "puzzle:") || strstr(entry->lab, "experiment:");
+    if (entry == completion_find(book, entry->owner, entry->lab))
+        printf("%s %s: %s\n", has_goal && entry->attempt->passed ? "solved" : "watched",
+               cli_clean(entry->lab), cli_clean(entry->ask));
 }
 
 static int print_notebook(const Orrery__Notebook *book)
@@ -66,6 +76,8 @@ static int print_notebook(const Orrery__Notebook *book)
         const Orrery__NotebookEntry *e = book->attempts[i];
         if (is_programming_result(e) && e == results_best(book, e->lab))
             printf("%s (%s): %s\n", cli_clean(e->lab), cli_clean(e->ask), cli_clean(e->measured));
+        else if (is_completion(e))
+            print_completion(book, e);
         else if (!is_programming_result(e) && e->attempt->passed)
             printf("solved %s with %u hint%s: %s\n", cli_clean(e->lab), e->attempt->hints,
                    e->attempt->hints == 1 ? "" : "s", cli_clean(e->ask));

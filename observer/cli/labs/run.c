@@ -6,6 +6,7 @@
 #include "cli/common/screen.h"
 #include "cli/labs/lab_printer.h"
 #include "cli/labs/outcome.h"
+#include "cli/labs/progress.h"
 #include "cli/labs/task.h"
 
 #include "base/check.h"
@@ -14,7 +15,7 @@
 #include "cluster/units.h"
 #include "cluster/wrap.h"
 #include "io/ending.h"
-#include "lab/catalog/labs.h"
+#include "lab/catalog/chapter.h"
 #include "lab/file/groups.h"
 #include "lab/file/sandbox_plan.h"
 #include "lab/play.h"
@@ -43,8 +44,7 @@ const struct opt run_opts[] = {
     {"--terminal", OPT_FLAG, &given.terminal, NULL,
      "Run the lab in this terminal instead of the browser"},
     {"--chapter", OPT_TEXT, &given.chapter, "NAME",
-     "Run only this chapter; 'core' is the main part, and 'by-hand' and 'sandbox' are the "
-     "sandbox's tabs"},
+     "Run only this part: walkthrough, puzzles, experiments or the name of a chapter"},
     LECTURE_OPTS(given.watch),
     {"--no-open", OPT_FLAG, &given.no_open, NULL, "Print the page's URL without opening a browser"},
     {"--port", OPT_WHOLE, &given.port, "NUMBER",
@@ -80,6 +80,7 @@ struct run {
     struct ending ending;
     uint64_t began_ns;
     struct lab_printer telling;
+    struct run_progress progress;
     bool up;
     bool follows_core; /* A chapter of a headless run, to which the core's options do not apply. */
     struct part_result result;
@@ -152,6 +153,14 @@ static void show_lesson(struct run *r, const Orrery__LabState *s)
     lab_pane_free(&pane);
 }
 
+static void report_failed_save(struct run *r, const char *why)
+{
+    if (r->screen.terminal)
+        terminal_say(r->screen.terminal, why, true);
+    else
+        cli_fail(0, "%s", why);
+}
+
 static void changed(void *ctx, const Orrery__LabState *s)
 {
     struct run *r = ctx;
@@ -160,6 +169,8 @@ static void changed(void *ctx, const Orrery__LabState *s)
         show_lesson(r, s);
     else if (!r->drawn)
         lab_printer_update(&r->telling, s);
+    if (!given.headless && !progress_record(&r->progress, r->file.lab, s, why, sizeof why))
+        report_failed_save(r, why);
     if (s->yours) { /* Only the page offers to wait for the learner's own client. */
         Orrery__LabDo what = ORRERY__LAB_DO__INIT;
         what.verb_case = ORRERY__LAB_DO__VERB_INSTEAD;
@@ -393,7 +404,7 @@ static void noted(void *ctx, const Orrery__NotebookEntry *entry)
     struct run *r = ctx;
     char why[300];
     if (!given.headless && *r->notebook && !student_record(r->notebook, entry, why, sizeof why))
-        cli_fail(0, "%s", why);
+        report_failed_save(r, why);
 }
 
 static void ended(void *ctx)
@@ -515,11 +526,12 @@ static bool read_part(const char *word, struct lab_file *file)
     char name[2 * LAB_NAME_MAX];
     if (!names_read_lab(word, file))
         return false;
-    if (!given.chapter || strcmp(given.chapter, "core") == 0)
+    const char *chapter = given.chapter ? chapter_resolve_alias(file->lab, given.chapter) : "core";
+    if (strcmp(chapter, "core") == 0)
         return true;
     snprintf(name, sizeof name, "%s", file->lab->name);
     lab_file_free(file);
-    return names_read_chapter(name, given.chapter, file);
+    return names_read_chapter(name, chapter, file);
 }
 
 static bool attempts_are_valid(const Orrery__Lab *lab, char *why, size_t why_size)
