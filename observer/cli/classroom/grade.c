@@ -8,6 +8,7 @@
 #include "cli/common/page.h"
 #include "cli/labs/task.h"
 #include "course/results.h"
+#include "lab/catalog/catalog.h"
 #include "lab/file/message.h"
 #include "storage/files.h"
 
@@ -111,6 +112,22 @@ static void keep_attempted_items(Orrery__ProblemSet *a, const struct submissions
     free(started);
 }
 
+static void add_attempted_puzzles(struct grades *g)
+{
+    Orrery__Labs *catalog = catalog_read("", "", false);
+    Orrery__ProblemSetItem column = ORRERY__PROBLEM_SET_ITEM__INIT;
+    column.points = 1;
+    for (size_t i = 0; i < catalog->n_checklists; i++)
+        for (size_t k = 0; k < catalog->checklists[i]->n_items; k++) {
+            const Orrery__ChecklistItem *item = catalog->checklists[i]->items[k];
+            column.puzzle = item->id;
+            if (item->kind == ITEM_KIND(PUZZLE))
+                MESSAGE_APPEND(g->set, items, message_copy(&column.base));
+        }
+    orrery__labs__free_unpacked(catalog, NULL);
+    keep_attempted_items(g->set, &g->students);
+}
+
 /* --- the output --- */
 
 static bool may_overwrite_file(const char *path, const char *usual_start)
@@ -140,7 +157,7 @@ static bool write_file(const char *path, struct buf *text)
 static bool write_results(struct grades *g, struct gradebook *book)
 {
     struct buf table = {0}, page = {0}, json = {0}, summary = {0};
-    grades_format_html(g, given.site, &page);
+    grades_format_html(g, &page);
     grades_format_summary(g, LISTED_FILES_MAX, &summary);
     bool has_page = write_file(given.page, &page), done = has_page;
     if (book) {
@@ -217,6 +234,9 @@ static int grade_class(struct grades *g, const char *const *paths, size_t n)
         gradebook_match(book, g);
     if (!given.problem_set)
         keep_attempted_items(g->set, &g->students);
+    /* Puzzles are often only practice, so by default they must not dilute the other grades. */
+    if (g->set->n_items == 0)
+        add_attempted_puzzles(g);
     grade_check_names(g);
     grade_all(g);
     bool done = write_results(g, book);
@@ -252,6 +272,7 @@ static int grade_paths(const char *const *paths, size_t n)
     if (!labs_open(&labs, why, sizeof why))
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
     struct grades g = {.labs = &labs,
+                       .site = given.site,
                        .set = given.problem_set ? problem_set_read(&labs, given.problem_set)
                                                 : make_default_problem_set(&labs),
                        .programs_tested = given.results != NULL,

@@ -8,6 +8,7 @@
 struct grades {
     const struct labs *labs;
     Orrery__ProblemSet *set;
+    const char *site; /* The URL at which replay links open. */
     struct download download;
     struct download results; /* The files of --results. */
     struct submissions students;
@@ -62,6 +63,10 @@ void grade_program(struct grades *g, const struct submission *s, const Orrery__N
 /* Writes the programs in the notebooks to FOLDER/STUDENT/NAME.py or .js. Prints any error. */
 bool grade_extract_programs(struct grades *g, const char *folder);
 
+/* The function below is defined in grade_puzzles.c. */
+void grade_puzzles(struct grades *g, const struct submission *s, const Orrery__Notebook *notebook,
+                   size_t index);
+
 /* The functions below are defined in grade_table.c. */
 struct grade_totals {
     double points;
@@ -78,7 +83,7 @@ char *grade_join_notes(const Orrery__GradeRow *row, const Orrery__ProblemSet *se
 extern const char grade_page_start[], grade_json_start[];
 void grades_format_csv(const struct grades *g, struct buf *into);
 void grades_format_text(const struct grades *g, struct buf *into);
-void grades_format_html(const struct grades *g, const char *site, struct buf *into);
+void grades_format_html(const struct grades *g, struct buf *into);
 /* Appends Gradescope's results.json, which covers only the first submission. */
 void grades_format_gradescope(const struct grades *g, struct buf *into);
 

@@ -60,7 +60,7 @@ static void put_counts(const struct grades *g, size_t superseded, struct buf *in
 void grades_format_summary(const struct grades *g, size_t list_max, struct buf *into)
 {
     struct strings superseded = {0};
-    bool has_programs = false;
+    bool has_programs = false, has_puzzles = false;
     for (size_t i = 0; i < g->download.n; i++)
         if (g->download.files[i].superseded)
             strings_add(&superseded, g->download.files[i].path);
@@ -70,8 +70,12 @@ void grades_format_summary(const struct grades *g, size_t list_max, struct buf *
     put_grades_to_check(g, false, into);
     put_grades_to_check(g, true, into);
     put_counts(g, superseded.n, into);
-    for (size_t i = 0; i < g->set->n_items; i++)
+    for (size_t i = 0; i < g->set->n_items; i++) {
         has_programs |= *g->set->items[i]->programming != 0;
+        has_puzzles |= problem_set_is_puzzle(g->set->items[i]);
+    }
+    if (has_puzzles)
+        buf_printf(into, "The results of puzzles are self-reported.\n");
     if (has_programs && !g->programs_tested)
         buf_printf(into, "The results of programming assignments are self-reported. To verify "
                          "them, use --results.\n");

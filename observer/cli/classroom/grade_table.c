@@ -89,17 +89,38 @@ static void put_hint_counts(uint32_t hints, uint32_t wrong, struct buf *into)
 
 static bool is_self_reported(const struct grades *g, const Orrery__ProblemSetItem *item)
 {
-    return *item->walkthrough || (*item->programming && !g->programs_tested);
+    return *item->walkthrough || problem_set_is_puzzle(item) ||
+           (*item->programming && !g->programs_tested);
+}
+
+/* Appends a field with the row's replay links, separated by spaces. */
+static void put_csv_replays(const Orrery__GradeRow *row, const char *site, struct buf *into)
+{
+    struct buf links = {0};
+    for (size_t i = 0; i < row->n_cells; i++)
+        for (size_t k = 0; k < row->cells[i]->n_puzzles; k++) {
+            const char *link = row->cells[i]->puzzles[k]->link;
+            if (*link)
+                buf_printf(&links, "%s%s#/link/%s", links.len ? " " : "", site, link);
+        }
+    buf_append(&links, bytes_of("", 1));
+    buf_printf(into, ",");
+    csv_put_text((const char *)links.base, into);
+    buf_free(&links);
 }
 
 void grades_format_csv(const struct grades *g, struct buf *into)
 {
     const Orrery__ProblemSet *set = g->set;
+    bool has_puzzles = false;
+    for (size_t i = 0; i < set->n_items; i++)
+        has_puzzles |= problem_set_is_puzzle(set->items[i]);
     buf_printf(into, "student,file");
     for (size_t i = 0; i < set->n_items; i++)
         buf_printf(into, ",%s%s", problem_set_item_name(set->items[i]),
                    is_self_reported(g, set->items[i]) ? " (self-reported)" : "");
-    buf_printf(into, ",total,hints (self-reported),notes,wrong diagnoses (self-reported)\n");
+    buf_printf(into, ",total,hints (self-reported),notes,wrong diagnoses (self-reported)%s\n",
+               has_puzzles ? ",puzzle replays" : "");
     for (size_t k = 0; k < g->students.n; k++) {
         const struct submission *s = &g->students.all[k];
         const struct grade_totals sum = grade_totals(s->row);
@@ -114,7 +135,10 @@ void grades_format_csv(const struct grades *g, struct buf *into)
                 buf_printf(into, ",");
         buf_printf(into, ",%s,%u,", format_total(s->row, ""), sum.hints);
         csv_put_text(notes, into);
-        buf_printf(into, ",%u\n", sum.wrong_diagnoses);
+        buf_printf(into, ",%u", sum.wrong_diagnoses);
+        if (has_puzzles)
+            put_csv_replays(s->row, g->site, into);
+        buf_printf(into, "\n");
         free(notes);
     }
 }
@@ -143,6 +167,17 @@ static void put_gradescope_output(struct bytes text, struct buf *into)
     text_json(text, into);
 }
 
+static void put_puzzle_lines(const Orrery__GradeCell *cell, const char *site, struct buf *into)
+{
+    buf_printf(into, "%s", cell->n_puzzles ? " (self-reported)" : "");
+    for (size_t i = 0; i < cell->n_puzzles; i++) {
+        const Orrery__PuzzleGrade *puzzle = cell->puzzles[i];
+        buf_printf(into, "\n%s: %s", puzzle->title, puzzle->status);
+        if (*puzzle->link)
+            buf_printf(into, ", replay at %s#/link/%s", site, puzzle->link);
+    }
+}
+
 void grades_format_gradescope(const struct grades *g, struct buf *into)
 {
     const struct submission *s = &g->students.all[0];
@@ -162,6 +197,7 @@ void grades_format_gradescope(const struct grades *g, struct buf *into)
         buf_printf(&text, *cell->reason ? "This item %s" : "%s",
                    *cell->reason ? cell->reason : cell->status);
         put_hint_counts(cell->hints, cell->wrong_diagnoses, &text);
+        put_puzzle_lines(cell, g->site, &text);
         put_gradescope_output(buf_bytes(&text), into);
         buf_printf(into, "}");
     }
@@ -172,16 +208,35 @@ void grades_format_gradescope(const struct grades *g, struct buf *into)
 
 /* --- the page --- */
 
+static void put_share_link(const char *site, const char *link, const char *label, struct buf *into)
+{
+    if (!*link)
+        return;
+    buf_printf(into, "<a href=\"");
+    html_put_text(site, into);
+    buf_printf(into, "#/link/%s\">%s</a>", link, label);
+}
+
+static void put_puzzle(const Orrery__PuzzleGrade *puzzle, const char *site, struct buf *into)
+{
+    buf_printf(into, "<small>");
+    html_put_text(puzzle->title, into);
+    buf_printf(into, ": %s. ", puzzle->status);
+    put_share_link(site, puzzle->link, "Replay", into);
+    buf_printf(into, "</small>");
+    if (!*puzzle->moves)
+        return;
+    buf_printf(into, "<details><summary>Moves</summary><pre>");
+    html_put_text(puzzle->moves, into);
+    buf_printf(into, "</pre></details>");
+}
+
 static void put_student_work(const Orrery__GradeCell *cell, const char *site, struct buf *into)
 {
     buf_printf(into, "<details><summary>%s</summary><pre>", *cell->review ? "Steps" : "Program");
     html_put_text(cell->work, into);
     buf_printf(into, "</pre>");
-    if (*cell->link) {
-        buf_printf(into, "<a href=\"");
-        html_put_text(site, into);
-        buf_printf(into, "#/link/%s\">Continue this run</a>", cell->link);
-    }
+    put_share_link(site, cell->link, "Continue this run", into);
     buf_printf(into, "</details>");
 }
 
@@ -200,6 +255,8 @@ static void put_cell(const Orrery__GradeCell *cell, const char *task, const char
     buf_printf(into, "</small>");
     if (*cell->work)
         put_student_work(cell, site, into);
+    for (size_t i = 0; i < cell->n_puzzles; i++)
+        put_puzzle(cell->puzzles[i], site, into);
 }
 
 /* Appends one student's grades to the HTML table. Notes get a separate line, so that a long note
@@ -222,8 +279,9 @@ static void put_row(const struct grades *g, const struct submission *s, const ch
     free(notes);
 }
 
-void grades_format_html(const struct grades *g, const char *site, struct buf *into)
+void grades_format_html(const struct grades *g, struct buf *into)
 {
+    const char *site = g->site;
     const Orrery__ProblemSet *set = g->set;
     buf_printf(into, "%s%s<h1>", grade_page_start, page_head);
     html_put_text(*set->title ? set->title : "Grades", into);
@@ -231,7 +289,7 @@ void grades_format_html(const struct grades *g, const char *site, struct buf *in
                      "in Orrery at ");
     html_put_text(site, into);
     buf_printf(into,
-               ". Walkthroughs, hints and wrong diagnoses are "
+               ". Walkthroughs, puzzles, hints and wrong diagnoses are "
                "self-reported.</p><main><table><thead><tr><th>Student"
                "<th>Total<small>of %.10g</small>",
                grade_max_points(set));

@@ -172,6 +172,9 @@ static bool filter_and_print_problem_set(const struct labs *labs, Orrery__Labs *
     for (size_t i = 0; !given.json && i < a->n_items; i++)
         if (*a->items[i]->walkthrough)
             printf("%-*s walkthrough\n", NAME_COLUMN, a->items[i]->walkthrough);
+        else if (problem_set_is_puzzle(a->items[i]))
+            printf("%-*s %s\n", NAME_COLUMN, problem_set_item_name(a->items[i]),
+                   *a->items[i]->puzzles ? "all puzzles" : "puzzle");
         else if (*a->items[i]->programming)
             printf("%-*s programming assignment\n", NAME_COLUMN, a->items[i]->programming);
     buf_free(&link);
