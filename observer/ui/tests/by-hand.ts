@@ -16,6 +16,7 @@ import { isDead } from '../src/model/processes';
 import { SandboxState_Phase as Phase } from '../src/wire/gen/lab_pb';
 import { AskSchema, TellSchema, type Tell } from '../src/wire/gen/session_pb';
 import { Schemas } from '../src/wire/schemas';
+import { drawBoard } from './drawn-board';
 
 const seed = Number(process.env.ORRERY_SEED ?? 7);
 const pace = 0.001; // At pace 0, a simulation cannot skip ahead.
@@ -100,6 +101,7 @@ export class Cluster<S> {
         private readonly hand: Hand<S>,
         private readonly reducer: Reducer<HandState<S>>,
         private readonly connection: Connection,
+        private readonly stage: string,
     ) {
         this.s = reducer.initial;
     }
@@ -114,7 +116,7 @@ export class Cluster<S> {
             ({ kind }) => kind.case === 'lab' && kind.value.sandbox?.phase === Phase.READY,
         );
         expect(ready.case === 'lab' && ready.value.sandbox?.trouble).toBe('');
-        const cluster = new Cluster(hand, handReducer(hand, opened.value.lab), connection);
+        const cluster = new Cluster(hand, handReducer(hand, opened.value.lab), connection, opened.value.lab.stage);
         for (const set of opened.value.schemas) cluster.schemas.add(set);
         await cluster.wait(stepMs);
         return cluster;
@@ -144,6 +146,15 @@ export class Cluster<S> {
         const hasBrokers = fresh.some((h) => h.type === 'kafka.NodeView');
         const views = fresh.filter((h) => h.body === 'view' && !(hasBrokers && h.type === 'raft.NodeView'));
         return new Map(views.map((h) => [h.node, h.message as View]));
+    }
+
+    /** Renders the board, checks it against the move that began at a command's index, and returns its HTML. */
+    async draw(firstCommand = this.s.commands.length - 1): Promise<string> {
+        const firstEvent = this.s.commands[firstCommand]?.event ?? Infinity;
+        const { html, missing } = await drawBoard(this.stage, this.hand, this.s, firstEvent);
+        expect(missing, `the places that the board lacks\n${this.story}`).toEqual([]);
+        expect(html.match(/(undefined|NaN|\[object).{0,200}/)?.[0], this.story).toBeUndefined();
+        return html;
     }
 
     get story(): string {
@@ -234,12 +245,12 @@ export function testSolutions<S>(lab: string, hand: Hand<S>): void {
 
 interface RandomMoves<S> {
     moves: (s: HandState<S>) => Move<S>[]; // Those that the board offers. Kills and restarts are added.
-    check: (cluster: Cluster<S>) => void | Promise<void>; // Compares the picture's state with the nodes' own.
+    check: (cluster: Cluster<S>, html: string) => void | Promise<void>; // Compares the picture's state with the nodes' own.
     count?: number;
     kills?: boolean; // False for a module that runs inside the observer, which has no process to kill.
 }
 
-/** Makes seeded random moves, and checks the state and every puzzle's sentences after each one. */
+/** Makes seeded random moves, and checks the state, the board and every puzzle's sentences after each one. */
 export function testRandomMoves<S>(
     lab: string,
     hand: Hand<S>,
@@ -266,8 +277,9 @@ export function testRandomMoves<S>(
                 (puzzle) => puzzle.solved(cluster.s, 1) || puzzle.missed?.(cluster.s, 1) || '',
             );
             expect([cluster.story, ...verdicts].join('\n')).not.toMatch(/undefined|NaN|\[object/);
+            const html = await cluster.draw(s.commands.length);
             try {
-                await check(cluster);
+                await check(cluster, html);
             } catch (error) {
                 if (error instanceof Error) error.message += `\n${cluster.story}`;
                 throw error;

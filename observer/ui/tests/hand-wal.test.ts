@@ -43,6 +43,17 @@ it('does not credit one fsync for writes to a single page', async () => {
     expect(nearMiss).toContain('only one of the two');
 });
 
+it('does not credit a checkpoint as a single fsync', async () => {
+    const { nearMiss } = await tryPuzzle(lab, hand, 'one-fsync', [x, y, checkpoint, cutPower, restart]);
+    expect(nearMiss).toContain('syncs the data file');
+});
+
+it('does not credit a change of the setting as a kill, and reports the fsync that it causes', async () => {
+    const { nearMiss, story } = await tryPuzzle(lab, hand, 'redo', [x, restartWith('each')]);
+    expect(nearMiss).toContain('have not killed');
+    expect(story).toContain('calls fsync on its log when it starts');
+});
+
 let expected: string[] | undefined; // What the picture says that the next recovery will find.
 
 testRandomMoves(lab, hand, {

@@ -1,7 +1,7 @@
 // The By hand tabs in the page. observer/ui/tests/hand-*.test.ts cover the puzzles' rules.
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { labsOf } from '../support/labs';
 import { ownObserver } from '../support/observer';
@@ -20,6 +20,7 @@ const timedLab = 'heartbeat'; // Its last puzzle needs a pause of 3 to 8 seconds
 const byName = !process.env.ORRERY_SUITE; // The extended suite plays only one lab on the site, in site.test.ts.
 const recordings = (): string[] => readdirSync(join(own.folder, 'orrery/recordings'));
 const counters = (page: Page): Promise<string[]> => page.locator('.counter b').allTextContents();
+const journal = (page: Page): Locator => page.getByRole('region', { name: 'What happened' });
 const inCard = (page: Page, service: string, name: string): Promise<void> =>
     page.getByRole('region', { name: service, exact: true }).getByRole('button', { name, exact: true }).click();
 
@@ -58,11 +59,11 @@ it('loses no quick click, undoes moves from anywhere, and keeps its place after 
     await inCard(page, 'Store', 'Tell Billing');
     await button(page, 'Deliver 7 from Store to Billing').click();
     await shows(7, 8, 0);
-    await page.getByText('Billing went from 0 to 8').waitFor();
+    await journal(page).getByText('Billing went from 0 to 8').waitFor();
 
     const beforeUndo = recordings();
     own.orrery('kill', 'n3', '--run', await runOf(page));
-    await page.getByText('Shipping was killed.').waitFor();
+    await journal(page).getByText('Shipping was killed.').waitFor();
     await button(page, 'Ship').click({ force: true });
     await page.getByText('Shipping is down.').waitFor();
     await button(page, 'Undo').click();
@@ -84,7 +85,7 @@ it('loses no quick click, undoes moves from anywhere, and keeps its place after 
     await button(page, 'Open 7 from Store to Billing').click();
     await page.getByRole('row', { name: 'Timestamp 7' }).waitFor();
     await button(page, 'Drop').click();
-    await page.getByText('The message from Store to Billing was lost.').waitFor();
+    await journal(page).getByText('The message from Store to Billing was lost.').waitFor();
 
     await button(page, 'Start over').click();
     await idle(page);
@@ -114,7 +115,7 @@ it('shows the same picture from a link and from a recording, and gives no credit
     await button(page, 'Previous move').click();
     await shows(1, 0, 0);
     await go(page, `#/link/${link}`);
-    await page.getByText('Billing went from 0 to 2').waitFor();
+    await journal(page).getByText('Billing went from 0 to 2').waitFor();
     await button(page, 'Puzzle 1').waitFor();
     await button(page, 'Undo').click();
     await idle(page);

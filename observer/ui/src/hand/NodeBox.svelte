@@ -20,7 +20,7 @@
     const fault = $derived(stopped || partitionStatusLabel(shown().cluster, node, (peer) => nameOf(shown(), peer)));
 </script>
 
-<section class="nodebox" class:stopped style:--hue={hue} aria-label={name}>
+<section class="nodebox" class:stopped style:--hue={hue} aria-label={name} data-place="n{node}">
     <header>
         <h2>{name}</h2>
         <small class:fault>{[stopped ? '' : note, fault].filter(Boolean).join(', ')}</small>

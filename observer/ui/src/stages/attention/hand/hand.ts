@@ -67,4 +67,4 @@ function describe(h: Happening, s: State, before: State): string | undefined {
     return now.head.ifHidden === was.head.ifHidden ? describeAttention(now) : '';
 }
 
-export default { reducer: modelReducer, puzzles, describe, settled: isAnswered } satisfies Hand<Model>;
+export default { reducer: modelReducer, puzzles, explain: describe, settled: isAnswered } satisfies Hand<Model>;

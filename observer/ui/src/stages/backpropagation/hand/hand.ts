@@ -67,7 +67,7 @@ function describe(h: Happening, s: State, before: State): string | undefined {
 export default {
     reducer: workbench,
     puzzles,
-    describe,
+    explain: describe,
     step: {
         move: (s) => (isTraining(s) ? undefined : (stepBack(s) ?? nextPoint(s))),
         impossible: 'Wait until training has finished.',

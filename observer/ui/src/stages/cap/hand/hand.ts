@@ -63,4 +63,4 @@ function describe(h: Happening, s: State, before: State): string | undefined {
         : undefined;
 }
 
-export default { reducer: operations, puzzles, describe } satisfies Hand<Operations>;
+export default { reducer: operations, puzzles, explain: describe } satisfies Hand<Operations>;

@@ -67,7 +67,7 @@ function pollAny(s: State): string | undefined {
 export default {
     reducer,
     puzzles,
-    describe,
+    explain: describe,
     step: { move: pollAny, impossible: 'No consumer has a record to process.' },
     settled: isSettled,
 } satisfies Hand<Groups>;

@@ -50,7 +50,7 @@ function describe(h: Happening, s: State): string | undefined {
 export default {
     reducer: history,
     puzzles,
-    describe,
+    explain: describe,
     message({ sent, send }, s) {
         const { plain, likes } = copyIn(sent);
         const key = s.stage.likes.findLast(({ event }) => event < send)?.key;

@@ -56,7 +56,7 @@ function describe(h: Happening, s: State, before: State): string | undefined {
 export default {
     reducer,
     puzzles,
-    describe,
+    explain: describe,
     step: { move: (s) => (hasNoOrder(s) ? undefined : step), impossible: 'There is no new order.' },
     settled: clientsAreReady,
 } satisfies Hand<Billing>;

@@ -62,7 +62,7 @@ function describe(h: Happening, s: State, before: State): string | undefined {
 export default {
     reducer: gossip,
     puzzles,
-    describe,
+    explain: describe,
     step: { move: round, impossible: 'No node is spreading an update.' },
     settled: isQuiet,
 } satisfies Hand<Gossip>;

@@ -35,7 +35,7 @@ function describeServer(h: Happening, s: State, before: State, node: number): st
 export default {
     reducer: heartbeat,
     puzzles,
-    describe(h, s, before) {
+    explain(h, s, before) {
         if (timeoutNs(s) !== timeoutNs(before) && h.body === 'operator')
             return `The monitor now tolerates ${seconds(timeoutNs(s))} of silence.`;
         return serversOf(s)

@@ -45,7 +45,7 @@ function pollOldest(s: State): string | undefined {
 export default {
     reducer,
     puzzles,
-    describe,
+    explain: describe,
     step: { move: pollOldest, impossible: 'No running consumer has a record to process.' },
     settled: clientsAreReady,
 } satisfies Hand<Partitioning>;

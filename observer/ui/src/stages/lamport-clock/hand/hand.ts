@@ -32,7 +32,7 @@ function describe(h: Happening, s: State, before: State): string | undefined {
 export default {
     reducer: lamportClock,
     puzzles,
-    describe,
+    explain: describe,
     message({ sent, to }, s) {
         const { number = 0n, vector = [] } = (sent?.message as Message | undefined)?.stamp ?? {};
         return {

@@ -62,7 +62,7 @@ function describe(h: Happening, s: State, before: State): string | undefined {
 export default {
     reducer,
     puzzles,
-    describe,
+    explain: describe,
     step: {
         move: (s) => (unread(s).length > 0 ? readOne : undefined),
         impossible: 'The consumer has nothing left to read.',

@@ -90,4 +90,4 @@ function message({ sent, from, to, kind: name }: Held, { stage }: State): Messag
     return { label: `Read ${index + 1}`, name: 'Read', rows: [['The read is', state], current] };
 }
 
-export default { reducer: register, puzzles, describe, message } satisfies Hand<Register>;
+export default { reducer: register, puzzles, explain: describe, message } satisfies Hand<Register>;

@@ -66,4 +66,4 @@ function describe(h: Happening, s: State, before: State): string | undefined {
     return describeTokens(now, typed) || describeRow(now, [typed, clicked].find((i) => i >= 0) ?? 2);
 }
 
-export default { reducer: modelReducer, puzzles, describe, settled: isAnswered } satisfies Hand<Model>;
+export default { reducer: modelReducer, puzzles, explain: describe, settled: isAnswered } satisfies Hand<Model>;

@@ -82,7 +82,7 @@ function describe(h: Happening, s: State, before: State): string | undefined {
 export default {
     reducer: payments,
     puzzles,
-    describe,
+    explain: describe,
     message({ sent, kind }) {
         const details = sent && describeMessage(sent.message as Message);
         const label = details?.label ?? kind;

@@ -1,10 +1,12 @@
 import type { Puzzle } from '../../../hand/hand';
+import { isRunning } from '../../../hand/state';
 import { list, many } from '../../../model/format';
 import {
     checkpoint,
     cutPower,
     increment,
     kill,
+    node,
     restart,
     restartWith,
     sync,
@@ -27,17 +29,17 @@ function whyNotSurvived({ powerFailed, writes, lost }: Recovery, needed: number)
 
 /** Builds the test of a puzzle about a recovery. `flaw` says what the recovery lacks, or returns '' if it is right. */
 function afterRecovery(
-    flaw: (r: Recovery) => string,
+    flaw: (r: Recovery, s: State) => string,
     lesson: (r: Recovery) => string,
 ): Pick<Puzzle<Database>, 'solved' | 'missed'> {
     return {
         solved(s, since) {
             const r = recovery(s, since);
-            return r && !flaw(r) && lesson(r);
+            return r && !flaw(r, s) && lesson(r);
         },
         missed(s, since) {
             const r = recovery(s, since);
-            return r && flaw(r);
+            return r && flaw(r, s);
         },
     };
 }
@@ -48,7 +50,12 @@ export const puzzles: Puzzle<Database>[] = [
         goal: 'Change a value, kill the database, and make recovery redo your write from the log.',
         hint: 'Add 1 to x, kill the process, and restart it.',
         ...afterRecovery(
-            (r) => (r.redone > 0 ? '' : 'Recovery found no log record that the data file lacked.'),
+            (r, s) => {
+                const restarted = s.commands.findLast(({ verb, event }) => verb.case === 'restart' && event < r.event);
+                if (restarted && isRunning(restarted.before, node))
+                    return 'The database restarted, but you have not killed it.';
+                return r.redone > 0 ? '' : 'Recovery found no log record that the data file lacked.';
+            },
             () =>
                 'The dirty page was lost with the buffer pool. Recovery loaded the old page and applied the log to it.',
         ),
@@ -56,7 +63,7 @@ export const puzzles: Puzzle<Database>[] = [
     },
     {
         name: 'lose',
-        goal: 'Make a new write, and lose it after the client has received OK.',
+        goal: 'Lose a write after the client has received OK.',
         hint: 'The page cache belongs to the operating system, so it outlives the process.',
         ...afterRecovery(
             (r) => {
@@ -78,7 +85,10 @@ export const puzzles: Puzzle<Database>[] = [
             (r) => {
                 const syncs = r.policy === 'manual' ? r.syncs : r.writes;
                 if (r.keysWritten === 1) return 'You changed only one of the two values.';
-                return whyNotSurvived(r, 2) || (syncs > 1 ? `The log was synced ${syncs} times.` : '');
+                if (whyNotSurvived(r, 2)) return whyNotSurvived(r, 2);
+                if (r.steps.some(({ redone }) => redone.length === 0))
+                    return 'A checkpoint syncs the data file as well as the log. Save both writes with the log alone.';
+                return syncs > 1 ? `The log was synced ${syncs} times.` : '';
             },
             () =>
                 'The log is one sequential file, so one fsync covers writes to many pages. Group commit builds on this.',
@@ -87,7 +97,7 @@ export const puzzles: Puzzle<Database>[] = [
     },
     {
         name: 'checkpoint',
-        goal: 'Make two new writes survive a power failure. Leave recovery only one log record to redo.',
+        goal: 'Make two writes survive a power failure. Leave recovery only one log record to redo.',
         hint: 'A checkpoint puts a write into the data file. The other write must reach the disk through the log.',
         ...afterRecovery(
             (r) => whyNotSurvived(r, 2) || (r.redone === 1 ? '' : `Recovery redid ${many(r.redone, 'record')}.`),
@@ -98,7 +108,7 @@ export const puzzles: Puzzle<Database>[] = [
     },
     {
         name: 'durable',
-        goal: 'Make the database call fsync before it replies. Then check that a new write survives a power failure.',
+        goal: 'Make it impossible to lose an acknowledged write. Then show that a new write survives a power failure.',
         hint: 'Choose “Before each OK”, which restarts the database. Then write, cut the power, and restart.',
         ...afterRecovery(
             (r) => {

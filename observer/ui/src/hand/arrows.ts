@@ -1,0 +1,73 @@
+// Measures a board in the page, and lays out the arrows of a move on it.
+import { findPlace, type DatedTrip } from './account';
+import { costs, pointOn, Router, straight, type Box, type Curve, type Point } from './route';
+
+export interface Arrow extends DatedTrip {
+    stepIndex: number;
+    thin: boolean;
+    path: string;
+    tip: string; // The transform of the arrowhead.
+    tag: (Point & { ordinal: string; text: string }) | undefined;
+}
+
+const mostRoutedPerStep = 6; // More curves than this would tangle.
+const lostAt = 0.65; // How much of its way a lost message travels.
+const segments = 32;
+const tagSize = { perLetter: 6.4, padding: 14, height: 18 };
+const ordinals = new Intl.PluralRules('en', { type: 'ordinal' });
+const suffixes: Record<string, string> = { one: 'st', two: 'nd', few: 'rd' };
+
+function survey(board: HTMLElement, origin: DOMRect): { places: Map<string, Box>; router: Router } {
+    const boxOf = ({ x, y, width, height }: DOMRect): Box => ({ x: x - origin.x, y: y - origin.y, width, height });
+    const router = new Router(origin.width, board.scrollHeight);
+    const places = new Map<string, Box>();
+    for (const place of board.querySelectorAll<HTMLElement>('[data-place]')) {
+        if (place.getClientRects().length === 0) continue;
+        const box = { ...boxOf(place.getBoundingClientRect()), round: 'round' in place.dataset };
+        places.set(place.dataset.place ?? '', box);
+        if (!place.querySelector('[data-place]')) router.occupy(box, costs.place);
+    }
+    for (const solid of board.querySelectorAll('button, input, select, [data-reason] p'))
+        router.occupy(boxOf(solid.getBoundingClientRect()), costs.text);
+    const texts = document.createTreeWalker(board, NodeFilter.SHOW_TEXT);
+    const range = document.createRange();
+    for (let text = texts.nextNode(); text; text = texts.nextNode()) {
+        if (!text.nodeValue?.trim() || text.parentElement?.closest('.sr, .trails, button, [popover]')) continue;
+        range.selectNodeContents(text);
+        for (const line of range.getClientRects()) router.occupy(boxOf(line), costs.text);
+    }
+    return { places, router };
+}
+
+function shapeOf(curve: Curve, end: number): Pick<Arrow, 'path' | 'tip'> {
+    const points = Array.from({ length: segments + 1 }, (_, i) => pointOn(curve, (end * i) / segments));
+    const tip = pointOn(curve, end);
+    const base = points.findLast(({ x, y }) => Math.hypot(x - tip.x, y - tip.y) > 8) ?? curve[0];
+    return {
+        path: `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`,
+        tip: `translate(${tip.x} ${tip.y}) rotate(${(Math.atan2(tip.y - base.y, tip.x - base.x) * 180) / Math.PI})`,
+    };
+}
+
+/** `layer` covers the board, which is its parent. The steps get ordinals, because a number resembles a term or an offset. */
+export function layOutArrows(layer: HTMLElement, steps: readonly DatedTrip[][]): Arrow[] {
+    if (steps.length === 0 || !layer.parentElement) return [];
+    const { places, router } = survey(layer.parentElement, layer.getBoundingClientRect());
+    const routed = steps.flatMap((step, stepIndex) =>
+        step.flatMap((trip) => {
+            const [from, to] = [findPlace(places, trip.from), findPlace(places, trip.to)];
+            if (!from || !to) return [];
+            const thin = step.length > mostRoutedPerStep;
+            const repeats = step.find(({ label }) => label === trip.label) !== trip;
+            return { trip, stepIndex, thin, repeats, curve: thin ? straight(from, to) : router.route(from, to) };
+        }),
+    );
+    return routed.map(({ trip, stepIndex, thin, repeats, curve }) => {
+        const ordinal = steps.length > 1 ? `${stepIndex + 1}${suffixes[ordinals.select(stepIndex + 1)] ?? 'th'}` : '';
+        const text = repeats ? '' : trip.label;
+        const width = (ordinal + text).length * tagSize.perLetter + tagSize.padding;
+        const tag =
+            text || (ordinal && !thin) ? { ...router.label(curve, width, tagSize.height), ordinal, text } : undefined;
+        return { ...trip, ...shapeOf(curve, trip.lost ? lostAt : 1), stepIndex, thin, tag };
+    });
+}
