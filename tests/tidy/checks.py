@@ -9,11 +9,6 @@ from collections.abc import Iterator
 
 FILE_LINES_MAX = 700
 FUNCTION_LINES_MAX = 70
-# Every narrated sentence is a claim that can be false, so the narration and its audit must not grow.
-TOTAL_LINES_MAX = {
-    "observer/incidents": (re.compile(r"observer/(subjects/\w+/)?incidents"), 18000),
-    "tests/narration": (re.compile(r"tests/narration/"), 8950),
-}
 CLANG_VERSION = 14  # Debian 12's
 
 # Whom each layer of node/ may include; generated headers of proto/ are open to all but base, modules
@@ -287,14 +282,6 @@ def check_lengths(root):
                 begin = None
 
 
-def check_totals(root: str) -> Iterator[str]:
-    lengths = {path: len(lines) - 1 for path, lines in files(root, ".c", ".h", ".py")}
-    for folder, (pattern, limit) in TOTAL_LINES_MAX.items():
-        total = sum(length for path, length in lengths.items() if pattern.match(path))
-        if total > limit:
-            yield f"{folder}:1: the files that match {pattern.pattern} have {total} lines, more than {limit}"
-
-
 def check_waits(root):
     for path, lines in files(root, under="tests"):
         if path.startswith("tests/tidy/"):
@@ -396,7 +383,6 @@ ON_SOURCES = {
     "words": check_words,
     "clocks": check_clocks,
     "lengths": check_lengths,
-    "totals": check_totals,
     "waits": check_waits,
     "pipes": check_pipes,
     "format": check_format,

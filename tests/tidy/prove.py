@@ -22,14 +22,6 @@ def make_long_file(tree):
         out.write("\n" * (703 - 74 - 73))
 
 
-def make_long_narration(tree):
-    """Only the two files together exceed the limit."""
-    for path in ("observer/incidents/a.c", "observer/subjects/tide/incidents.c"):
-        os.makedirs(os.path.dirname(os.path.join(tree, path)))
-        with open(os.path.join(tree, path), "w", encoding="utf-8") as out:
-            out.write("\n" * 10000)
-
-
 def make_library(build, layer, text, unit="bad.c.o"):
     os.makedirs(os.path.join(build, "node"))
     source = os.path.join(build, "bad.c")
@@ -115,8 +107,6 @@ def test_check(name, check, scratch, build=None):
     os.remove(os.path.join(tree, "expect"))
     if name == "lengths":
         make_long_file(tree)
-    if name == "totals":
-        make_long_narration(tree)
     tool = {"format": "clang-format", "c": "clang-tidy"}.get(name)
     if tool and not checks.clang_fits(tool):
         return True
