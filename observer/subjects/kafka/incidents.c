@@ -1,6 +1,5 @@
 /* Explains what happens to Kafka's partitions, such as failovers and replicas that catch up. */
 #include "subjects/kafka/incidents.h"
-#include "subjects/kafka/check_trace.h"
 #include "subjects/kafka/kafka.h"
 
 #include "consumer.pb-c.h"
@@ -12,22 +11,6 @@
 #include "writer.pb-c.h"
 
 #include <string.h>
-
-bool kafka_follows_topic(struct kafka_story *k, const char *topic)
-{
-    if (!*k->topic.text && !is_internal(topic))
-        k->topic = phrase_of("%s", topic);
-    k->has_other_topics |= !is_internal(topic) && strcmp(topic, k->topic.text) != 0;
-    return strcmp(topic, k->topic.text) == 0;
-}
-
-struct partition_story *kafka_find_partition(struct tracker *t, const char *topic,
-                                             int32_t partition)
-{
-    struct kafka_story *k = t->state;
-    bool followed = kafka_follows_topic(k, topic) && !set_has(k->outdated, t->now.node);
-    return followed && partition_bit((uint32_t)partition) ? &k->partitions[partition] : NULL;
-}
 
 uint64_t kafka_partitions_led_by(const struct kafka_story *k, node_set brokers)
 {
@@ -168,11 +151,12 @@ static void update_isr(struct tracker *t, struct partition_story *p, node_set in
     node_set left = p->in_sync & ~in_sync, joined = p->replicas ? in_sync & ~p->in_sync : 0;
     p->in_sync = in_sync;
     p->replicas |= in_sync;
-    FOR_NODES (broker, left)
+    node_set narrated = is_narrated(t->state, p) ? left | joined : 0;
+    FOR_NODES (broker, left & narrated)
         describe_isr_removal(t, broker, partition);
     p->evicted &= ~left;
     /* The winner of an unclean election is in sync by definition, without having caught up. */
-    FOR_NODES (broker, joined & ~node_bit(p->leader))
+    FOR_NODES (broker, joined & narrated & ~node_bit(p->leader))
         describe_isr_return(t, broker, partition);
 }
 
@@ -232,10 +216,12 @@ static void update_leader(struct tracker *t, struct partition_story *p, const Ka
         struct incident *x = !p->leader || set_has(p->evicted, p->leader)
                                  ? incident_get(t, p->vacated_by)
                                  : kafka_cause_of_return(t, m->leader);
-        band_end_everywhere(t, p->leader, BAND(LEADING));
         p->failover = incident_id(x);
-        if (x)
-            describe_new_leader(t, x, p, m);
+        if (is_narrated(t->state, p)) {
+            band_end_everywhere(t, p->leader, BAND(LEADING));
+            if (x)
+                describe_new_leader(t, x, p, m);
+        }
     }
     p->leader = m->leader;
     p->epoch = m->epoch;
@@ -246,7 +232,7 @@ static void update_leader(struct tracker *t, struct partition_story *p, const Ka
 static void on_partition_leader(struct tracker *t, const void *trace)
 {
     const Kafka__Led *m = trace;
-    struct partition_story *p = kafka_find_partition(t, m->topic, m->partition);
+    struct partition_story *p = kafka_track_partition(t, m->topic, m->partition);
     /* Only a registered broker reports leaders. This matters if the run omits message events. */
     ((struct kafka_story *)t->state)->unregistered &= ~node_bit(t->now.node);
     if (!p)
@@ -263,7 +249,7 @@ static void on_partition_leader(struct tracker *t, const void *trace)
 static void on_isr_changed(struct tracker *t, const void *trace)
 {
     const Kafka__InSync *m = trace;
-    struct partition_story *p = kafka_find_partition(t, m->topic, m->partition);
+    struct partition_story *p = kafka_track_partition(t, m->topic, m->partition);
     if (p && t->now.node == p->leader)
         update_isr(t, p, set_of(m->in_sync, m->n_in_sync), m->partition);
 }
@@ -308,6 +294,7 @@ static const struct trace_handler traces[] = {
     {&kafka__cut__descriptor, kafka_narrate_truncation, NULL},
     {&kafka__cleaned__descriptor, kafka_narrate_cleaned, NULL},
     {&kafka__confirmed__descriptor, kafka_track_acknowledgment, NULL},
+    {&kafka__refused__descriptor, kafka_track_rejection, NULL},
     {&kafka__topic__descriptor, kafka_narrate_topic, NULL},
     {&kafka__appended__descriptor, kafka_narrate_appended, NULL},
     {&kafka__member__descriptor, kafka_narrate_membership_change, NULL},

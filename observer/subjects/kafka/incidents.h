@@ -7,6 +7,7 @@
 
 enum { NARRATED_PARTITIONS = 32, NARRATED_BATCHES = 64, NARRATED_COMMANDS = 16 };
 enum { NARRATED_RANGES = 16, NARRATED_ATTEMPTS = 8, NARRATED_PROPOSALS = 256 };
+enum { OTHER_PARTITIONS = 256, TOPIC_NAME_SIZE = 250 };
 enum { NARRATED_GROUPS = 64, MEMBER_SLOTS = 1 << 14 };
 /* For this long after a fault is repaired, the brokers may still react to it. */
 enum { AFTERMATH_MS = 5000 };
@@ -30,11 +31,19 @@ struct partition_story {
     uint32_t leader, reader;
     int32_t epoch;
     node_set in_sync, replicas;
+    uint32_t too_few;     /* The leader last rejected a write with this many in-sync replicas. */
     node_set claimants;   /* The brokers that consider themselves the leader. */
     node_set evicted;     /* In-sync replicas whose sessions have just ended. */
     uint32_t vacated_by;  /* The incident that explains the next change of the leader. */
     uint32_t failover;    /* The incident in which the partition last lost or changed its leader. */
     const char *handover; /* That incident's step, until the new leader learns of its election. */
+};
+
+/* Names a partition that is tracked, but not narrated. */
+struct other_partition {
+    char topic[TOPIC_NAME_SIZE];
+    int32_t number;
+    node_set outdated; /* The brokers that do not know that the topic has been deleted. */
 };
 
 struct broker_story {
@@ -87,6 +96,7 @@ struct kafka_client_story {
     uint32_t uses; /* A bit for each partition that the client reads or may write to. */
     int64_t processed[NARRATED_PARTITIONS]; /* The offset after the last processed record. */
     struct phrase member_id;
+    char topic[TOPIC_NAME_SIZE];
     int64_t producer_id;
     uint64_t joined_ns, sent_ns;
     uint32_t stalled; /* The ID of the fault that explains the producer's latest failure. */
@@ -98,7 +108,7 @@ struct kafka_client_story {
 
 enum topic_setting { MIN_IN_SYNC, UNCLEAN_ELECTION, TOPIC_SETTINGS };
 
-/* The narrator tracks the partitions of one topic. This is the first producer's topic, or else the
+/* The partitions of one topic are narrated. This is the first producer's topic, or else the
  * first one that is not internal. */
 struct kafka_story {
     struct phrase topic;
@@ -121,7 +131,10 @@ struct kafka_story {
     uint64_t last_record;  /* The number of the latest committed metadata record. */
     bool missed_record;    /* The run does not show some record in full. */
     uint32_t last_session; /* The broker whose session that record began or ended, or 0. */
-    struct partition_story partitions[NARRATED_PARTITIONS];
+    /* The narrated partitions, followed by one for each element of `others`. */
+    struct partition_story partitions[NARRATED_PARTITIONS + OTHER_PARTITIONS];
+    struct other_partition others[OTHER_PARTITIONS];
+    size_t n_others;
     struct kafka_client_story clients[NODE_SET_SIZE];
     node_set producers, transactional, fenced_producers;
     node_set group, joined; /* The consumers that use a group, and those that are members now. */
@@ -160,6 +173,18 @@ static inline uint32_t partition_bit(uint32_t partition)
     return partition < NARRATED_PARTITIONS ? UINT32_C(1) << partition : 0;
 }
 
+static inline bool is_narrated(const struct kafka_story *k, const struct partition_story *p)
+{
+    return p < k->partitions + NARRATED_PARTITIONS;
+}
+
+static inline struct partition_story *partitions_end(struct kafka_story *k)
+{
+    return k->partitions + NARRATED_PARTITIONS + k->n_others;
+}
+
+#define TOPIC_NAME(name) (phrase_value(bytes_str(name)).text)
+
 /* Formats a bit mask as "partition 0", "partitions 0 and 2" or "five partitions". */
 struct phrase kafka_format_partitions(uint64_t mask);
 #define PARTITIONS(mask) (kafka_format_partitions(mask).text)
@@ -168,16 +193,27 @@ uint64_t kafka_partitions_led_by(const struct kafka_story *k, node_set brokers);
 void kafka_set_result(const struct tracker *t, struct incident *x, const char *result);
 /* Removes a step and its messages. */
 void kafka_withdraw_step(struct incident *x, const char *key);
+
 bool kafka_follows_topic(struct kafka_story *k, const char *topic);
 /* Returns NULL for a partition that is not narrated. */
 struct partition_story *kafka_find_partition(struct tracker *t, const char *topic,
                                              int32_t partition);
+/* Like kafka_find_partition(), for any topic that is not internal. */
+struct partition_story *kafka_track_partition(struct tracker *t, const char *topic,
+                                              int32_t partition);
+const char *kafka_topic_of(const struct kafka_story *k, const struct partition_story *p);
+void kafka_forget_other_partitions(struct tracker *t, const char *topic);
+/* Notes that the broker knows of this topic's deletion, or of every deletion if `topic` is NULL. */
+void kafka_track_known_deletion(struct kafka_story *k, uint32_t broker, const char *topic);
+void kafka_track_rejection(struct tracker *t, const void *trace);
+/* Names one of the other partitions that cannot accept writes, if there is any. */
+void kafka_describe_other_topics(const struct tracker *t, struct outlook *o);
 
 /* Reports the acknowledged records from `offset` on as lost, because the current node leads the
  * partition and its log ends there. */
 void kafka_check_leader_log(struct tracker *t, struct partition_story *p, int64_t offset);
 void kafka_track_acknowledgment(struct tracker *t, const void *trace);
-void kafka_deliver_acknowledgment(struct tracker *t, uint32_t partition, uint32_t broker,
+void kafka_deliver_acknowledgment(struct tracker *t, struct partition_story *p, uint32_t broker,
                                   int64_t offset);
 void kafka_track_log_ends(struct tracker *t, const struct entry *view);
 void kafka_narrate_truncation(struct tracker *t, const void *trace);

@@ -257,7 +257,7 @@ static void end_session(struct kafka_story *k, uint32_t broker, const struct inc
     k->suspected &= ~node_bit(broker);
     k->brokers[broker].changed_by = incident_id(x);
     k->last_session = broker;
-    for (struct partition_story *p = k->partitions; p < k->partitions + NARRATED_PARTITIONS; p++) {
+    for (struct partition_story *p = k->partitions; p < partitions_end(k); p++) {
         bool vacant = !p->leader || set_has(k->fenced, p->leader);
         if (p->leader == broker || (vacant && set_has(p->replicas, broker)))
             p->vacated_by = incident_id(x);

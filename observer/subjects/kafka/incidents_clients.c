@@ -7,6 +7,7 @@
 #include "writer.pb-c.h"
 
 #include <ctype.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -211,6 +212,7 @@ void kafka_track_client_start(struct tracker *t, uint32_t node)
     k->group = c->group ? k->group | node_bit(node) : k->group & ~node_bit(node);
     k->joined &= ~node_bit(node);
     k->fenced_producers &= ~node_bit(node);
+    (void)snprintf(c->topic, sizeof c->topic, "%s", topic);
     c->uses = produces && kafka_follows_topic(k, topic) ? UINT32_MAX : 0;
     c->acks = *find_text(m->settings, m->n_settings, "acks", usual.acks);
     c->joining = c->leaving = 0;
@@ -252,7 +254,7 @@ void kafka_narrate_appended(struct tracker *t, const void *trace)
     struct kafka_story *k = t->state;
     uint64_t cause = k->brokers[t->now.node].request_sent;
     uint32_t served = incident_id(current_request_incident(t));
-    struct partition_story *p = kafka_find_partition(t, m->topic, m->partition);
+    struct partition_story *p = kafka_track_partition(t, m->topic, m->partition);
     if (!p || !is_offset(m->offset))
         return;
     p->ends[t->now.node] = m->offset + m->count;
@@ -263,6 +265,8 @@ void kafka_narrate_appended(struct tracker *t, const void *trace)
             *open = m->sequence < 0 ? *open & ~node_bit(node) : *open | node_bit(node);
     if (!m->follower && m->leader_epoch >= p->epoch)
         kafka_check_leader_log(t, p, m->offset);
+    if (!is_narrated(k, p))
+        return;
     for (struct batch_story *b = k->batches; b < k->batches + NARRATED_BATCHES; b++) {
         bool same = m->follower ? b->offset == m->offset && b->epoch == m->leader_epoch
                     : m->sequence >= 0
@@ -352,7 +356,9 @@ void kafka_narrate_acknowledged(struct tracker *t, const void *trace)
                         COUNT(m->n_numbers, "record", "records"), m->partition,
                         DURATION(incident_age(t, x)));
     }
-    kafka_deliver_acknowledgment(t, m->partition, t->nodes[t->now.node].input_from, m->offset);
+    kafka_deliver_acknowledgment(
+        t, kafka_track_partition(t, current_client(t)->topic, (int32_t)m->partition),
+        t->nodes[t->now.node].input_from, m->offset);
     if (!b)
         return;
     b->producer = 0;

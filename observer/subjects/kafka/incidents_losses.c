@@ -42,6 +42,11 @@ static void report_loss(struct tracker *t, struct partition_story *p,
                  COUNT(s->total, "record", "records"));
     incident_harm_headline(x, s, "The cluster lost %s",
                            COUNT(s->total, "acknowledged record", "acknowledged records"));
+    if (!is_narrated(k, p)) {
+        step_say(step_add_harm(t, x, "other topic", FACT(LOST), node_bit(range.broker)),
+                 "The loss affected the topic %s.", TOPIC_NAME(kafka_topic_of(k, p)));
+        return;
+    }
     if (overtaken)
         step_say(step_add_harm(t, x, "read ahead", FACT(LOST), node_bit(range.broker)),
                  "A consumer had already read past the new end of the log, so it may skip or "
@@ -82,7 +87,8 @@ void kafka_check_leader_log(struct tracker *t, struct partition_story *p, int64_
 {
     if (p->acting_leader != t->now.node) {
         p->takeovers[p->acting_leader] = offset;
-        report_silent_losses(t, p, offset);
+        if (is_narrated(t->state, p))
+            report_silent_losses(t, p, offset);
     }
     p->acting_leader = t->now.node;
     for (struct acknowledged_range *r = p->in_flight; r < p->in_flight + NARRATED_RANGES; r++)
@@ -97,12 +103,10 @@ void kafka_check_leader_log(struct tracker *t, struct partition_story *p, int64_
     }
 }
 
-void kafka_deliver_acknowledgment(struct tracker *t, uint32_t partition, uint32_t broker,
+void kafka_deliver_acknowledgment(struct tracker *t, struct partition_story *p, uint32_t broker,
                                   int64_t offset)
 {
-    struct kafka_story *k = t->state;
-    struct partition_story *p = &k->partitions[partition % NARRATED_PARTITIONS];
-    for (size_t i = 1; broker && i <= NARRATED_RANGES; i++) {
+    for (size_t i = 1; p && broker && i <= NARRATED_RANGES; i++) {
         struct acknowledged_range *r = &p->in_flight[(p->n_in_flight - i) % NARRATED_RANGES];
         if (r->broker != broker || r->from != offset)
             continue;
@@ -121,16 +125,18 @@ void kafka_track_acknowledgment(struct tracker *t, const void *trace)
 {
     const Kafka__Confirmed *m = trace;
     const struct kafka_story *k = t->state;
-    struct partition_story *p = kafka_find_partition(t, m->topic, m->partition);
+    struct partition_story *p = kafka_track_partition(t, m->topic, m->partition);
     if (!p || !is_offset(m->offset))
         return;
+    if (m->acks < 0 && set_size(p->in_sync) <= p->too_few)
+        p->too_few = 0;
     /* With acks=1, a former leader acknowledges writes until it learns of its successor. */
     bool lost = p->acting_leader && t->now.node != p->acting_leader &&
                 m->offset >= p->takeovers[t->now.node];
     p->in_flight[p->n_in_flight++ % NARRATED_RANGES] =
         (struct acknowledged_range){m->offset, m->offset + m->count, t->now.node, lost};
     if (k->has_external_clients && !m->again)
-        kafka_deliver_acknowledgment(t, (uint32_t)m->partition, t->now.node, m->offset);
+        kafka_deliver_acknowledgment(t, p, t->now.node, m->offset);
 }
 
 /* A power failure can shorten a log. Only the state that the broker reports afterward shows that.
@@ -142,7 +148,7 @@ void kafka_track_log_ends(struct tracker *t, const struct entry *view)
         tracker_unpack(t, &kafka__node_view__descriptor, wire_bytes(view->head.payload, VIEW_BODY));
     for (size_t i = 0; m && *k->topic.text && i < m->n_partitions; i++) {
         const Kafka__PartitionView *log = m->partitions[i];
-        struct partition_story *p = kafka_find_partition(t, log->topic, log->partition);
+        struct partition_story *p = kafka_track_partition(t, log->topic, log->partition);
         if (!p || !is_offset(log->end) || log->end >= p->ends[t->now.node])
             continue;
         p->ends[t->now.node] = log->end;
@@ -155,7 +161,7 @@ void kafka_narrate_truncation(struct tracker *t, const void *trace)
 {
     const Kafka__Cut *m = trace;
     uint32_t node = t->now.node;
-    struct partition_story *p = kafka_find_partition(t, m->topic, m->partition);
+    struct partition_story *p = kafka_track_partition(t, m->topic, m->partition);
     if (!p || !m->count || !is_offset(m->from))
         return;
     uint64_t acknowledged = 0;
@@ -166,7 +172,7 @@ void kafka_narrate_truncation(struct tracker *t, const void *trace)
             *r = (struct acknowledged_range){0};
         }
     struct incident *failover = incident_get(t, p->failover);
-    if (!failover)
+    if (!failover || (!acknowledged && !is_narrated(t->state, p)))
         return;
     struct incident *x = find_reconnecting_repair(t, node, node_bit(p->leader), failover->root.ns);
     x = x ? x : failover;

@@ -99,8 +99,8 @@ void kafka_narrate_topic(struct tracker *t, const void *trace)
                        CLAUSE(strcmp(x->order.text, "topic") == 0 ? "created the topic %s with %s"
                                                                   : "extended the topic %s to %s",
                               m->name, COUNT(m->partitions, "partition", "partitions")));
-    if (m->gone && strcmp(m->name, k->topic.text) == 0)
-        k->outdated &= ~node_bit(t->now.node);
+    if (m->gone)
+        kafka_track_known_deletion(k, t->now.node, m->name);
 }
 
 static void on_topic_created(struct tracker *t, const KafkaMetadata__Topic *m)
@@ -124,6 +124,7 @@ static void on_topic_deleted(struct tracker *t, uint32_t broker, const char *nam
     struct kafka_story *k = t->state;
     struct incident *x = kafka_find_command(t, broker, PHRASE("%s 0", name));
     finish_command(t, x, CLAUSE("deleted the topic %s with all of its records", name));
+    kafka_forget_other_partitions(t, name);
     if (!kafka_follows_topic(k, name) || !k->topic_exists)
         return;
     k->topic_exists = false;
@@ -131,7 +132,7 @@ static void on_topic_deleted(struct tracker *t, uint32_t broker, const char *nam
     k->outdated = t->members;
     FOR_NODES (node, t->members)
         band_end_everywhere(t, node, BAND(LEADING));
-    memset(k->partitions, 0, sizeof k->partitions);
+    memset(k->partitions, 0, NARRATED_PARTITIONS * sizeof *k->partitions);
     for (struct kafka_client_story *c = k->clients; c < k->clients + NODE_SET_SIZE; c++)
         memset(c->group ? c->group->processed : c->processed, 0, sizeof c->processed);
     for (struct batch_story *b = k->batches; b < k->batches + NARRATED_BATCHES; b++)
@@ -167,7 +168,7 @@ static void apply_record(struct tracker *t, const KafkaMetadata__Change *m)
 {
     struct kafka_story *k = t->state;
     k->last_session = 0;
-    k->outdated &= ~node_bit(m->by);
+    kafka_track_known_deletion(k, m->by, NULL);
     if (fences_broker(k, m)) {
         kafka_narrate_fencing(t, m->leaves->node);
     } else if (m->kind_case == RECORD(JOINS) && node_bit(m->joins->node)) {

@@ -1,7 +1,7 @@
 /* Says whether a Kafka cluster works, what it is waiting for, and why a fault may go unnoticed. */
 #include "subjects/kafka/incidents.h"
 
-#define TOPIC(k) (phrase_value(bytes_str((k)->topic.text)).text)
+#define TOPIC(k) TOPIC_NAME((k)->topic.text)
 
 /* Some partitions that share a problem, and the brokers that cause it. */
 struct problem {
@@ -388,6 +388,8 @@ void kafka_describe_status(const struct tracker *t, const struct incident *x, st
         describe_working_brokers(t, x, &h, o);
         describe_hindered_clients(t, lost, o);
     }
+    if (!k->without_majority)
+        kafka_describe_other_topics(t, o);
     describe_clients(t, x, lost, o);
     if (k->group && h.all)
         describe_group(t, h.all, lost, o);

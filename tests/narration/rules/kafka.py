@@ -40,6 +40,7 @@ scenario = Scenario(
     ),
     scripts=(
         "kafka 60077 5 slow; 7049; kill n1,n3; 80; restart n1-n5; 30; cut n4/others --one-way; 3000",
+        "kafka 1 0 slow; 5000; do n1 topic orders 3 1; 1000; kill n3; 6000",
         "kafka 18 0 slow; 5000; power n1-n3; 1000; restart n1-n3; 3000",
         "kafka 32 0 slow consumer.group_id=g; 5000; isolate n6; 3000",
         "kafka 1 0 slow; 4000; kill n1; 2000; do n2 forget lamps; 1000",

@@ -63,6 +63,12 @@ def no_topic(s, topic):
     assert not state(s) and topic in (None, k.topic(s.run))
 
 
+@rules.present("Partition {count} of the topic {word} has no running in-sync replica")
+def other_topic_offline(s, partition, topic):
+    reports = [e for kind in ("kafka.Led", "kafka.InSync") for e in s.run.events(kind, None, s.now, topic=topic, partition=partition)]
+    assert topic != k.topic(s.run) and any(not set(e.in_sync) & s.world.running for e in reports)
+
+
 @rules.present("a leader or an in-sync replica is unavailable")
 def replica_missing(s):
     assert holds(s, lambda p: missing(s, p))
