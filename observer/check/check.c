@@ -58,6 +58,7 @@ void check_free(struct check *c)
         forget_start(&c->witnesses[i]);
     free(c->witnesses);
     buf_free(&c->request.frame);
+    buf_free(&c->losses);
     faults_free(&c->faults);
     clients_check_free(c->clients);
     commits_check_free(c->commits);
@@ -173,7 +174,8 @@ void finding_proven(struct finding *f, const char *format, ...)
         return;
     f->verdict = f->judged ? VERDICT_PROVEN : VERDICT_NOTHING;
     if (!f->judged) {
-        (void)snprintf(f->sentence, sizeof f->sentence, "not exercised in this run");
+        if (!*f->sentence)
+            (void)snprintf(f->sentence, sizeof f->sentence, "not exercised in this run");
         return;
     }
     va_list args;
@@ -309,6 +311,7 @@ static void take_operator(struct check *c, const struct entry *e)
     Orrery__Operator *o = orrery__operator__unpack(NULL, e->head.payload.len, e->head.payload.base);
     if (o && o->command)
         take_command(c, o->command);
+    c->shutting_down |= o && !o->command && strcmp(o->line, "end") == 0;
     if (o)
         orrery__operator__free_unpacked(o, NULL);
 }

@@ -32,6 +32,18 @@ struct excused {
     uint64_t count;
 };
 
+/* An excuse for lost data, with the words for a phrase such as "the latest write to two keys". */
+struct loss {
+    struct excuse excuse;
+    const char *part, *unit;
+};
+
+struct excused_loss {
+    const struct loss *loss;
+    uint64_t count;
+    uint32_t node; /* The data was lost when this node crashed or was removed. */
+};
+
 struct finding {
     const char *checker;   /* "heartbeat" */
     const char *invariant; /* "completeness" */
@@ -92,6 +104,8 @@ uint32_t check_findings(const struct check *c, const struct finding **findings);
 /* What is found so far, before check_end(). A refutation is withdrawn where events turn out to be
  * missing since before it, and it says that something did not happen; all else is open yet. */
 uint32_t check_peek(const struct check *c, const struct finding **findings);
+/* Returns each excused loss once, as soon as it is known. Returns false if there is no new one. */
+bool check_take_loss(struct check *c, struct excused_loss *lost);
 /* Refuted if one is, else unknown if one is, else proven if one is; else nothing. */
 enum verdict check_verdict(const struct check *c);
 

@@ -96,7 +96,8 @@ struct check {
     uint64_t ordinal;
     uint64_t holes;
     bool ended;
-    bool goes_on; /* The run continues past the range that is being checked. */
+    bool shutting_down; /* The user has ended the run, so its processes are being stopped. */
+    bool goes_on;       /* The run continues past the range that is being checked. */
     /* True if this check started after a gap in the events, so earlier faults are unknown. */
     bool behind;
     bool history_only;
@@ -116,6 +117,7 @@ struct check {
     struct finding *findings;
     uint32_t n_findings;
     uint32_t findings_max;
+    struct buf losses; /* Each struct excused_loss that check_take_loss() has not returned yet. */
     /* Receives the text of history.edn. It is set by check_stream_history(). */
     void (*write_history)(void *ctx, struct bytes text);
     void *history_ctx;
@@ -141,6 +143,8 @@ void finding_proven(struct finding *f, const char *format, ...)
 /* Counts cases that the invariant's sentence would deny, but that are not violations. The verdict
  * does not change. `excuse` must be static. */
 void finding_excuse(struct finding *f, const struct excuse *excuse, uint64_t count);
+/* Like finding_excuse(), for lost data, which also becomes an incident. */
+void check_excuse_loss(struct check *c, struct finding *f, struct excused_loss lost);
 void excuses_replace_sentences(struct check *c); /* Call this once all verdicts are final. */
 void seconds_print(char *into, size_t size, uint64_t ns); /* Formats a duration, as in "1.204 s". */
 

@@ -45,8 +45,10 @@ static const char unsynced[] = "the node was not set to sync every write, or its
 static const struct excuse unchecked_restart = {"restart may have lost acknowledged writes",
                                                 "restarts may have lost acknowledged writes",
                                                 unsynced};
-static const struct excuse lost_value = {"key had lost its acknowledged value",
-                                         "keys had lost their acknowledged values", unsynced};
+static const struct loss lost_value = {
+    {"key had lost its acknowledged value", "keys had lost their acknowledged values", unsynced},
+    "the value of ",
+    "key"};
 
 /* Accepts any contents after a restart, but remembers the values so that a loss can be reported. */
 static void allow_lost_writes(struct durable_check *h, struct store *s)
@@ -67,10 +69,11 @@ static void allow_lost_writes(struct durable_check *h, struct store *s)
 }
 
 /* Call this for a read that no pending write precedes. */
-static void report_lost_value(struct durable_check *h, struct cell *c, uint32_t read)
+static void report_lost_value(struct durable_check *h, uint32_t node, struct cell *c, uint32_t read)
 {
     if (c->may_be_lost && !c->ordinal && read != c->earlier)
-        finding_excuse(check_find(h->check, "history", "durability"), &lost_value, 1);
+        check_excuse_loss(h->check, check_find(h->check, "history", "durability"),
+                          (struct excused_loss){&lost_value, 1, node});
     c->may_be_lost = false;
 }
 
@@ -247,7 +250,7 @@ static bool verify(struct durable_check *h, uint32_t node, uint32_t i, const His
             continue;
         f->judged++;
         if (i == 0 && step->n == 1 && step->ops[o].kind == OP_GET)
-            report_lost_value(h, store_cell(s, step->ops[o].key), value);
+            report_lost_value(h, node, store_cell(s, step->ops[o].key), value);
         if (!store_read(h, s, i, o, value)) {
             refute(h, node, step, o, value, e->ordinal);
             return false;

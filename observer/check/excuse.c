@@ -20,6 +20,22 @@ void finding_excuse(struct finding *f, const struct excuse *excuse, uint64_t cou
     f->excused[i].count += count;
 }
 
+void check_excuse_loss(struct check *c, struct finding *f, struct excused_loss lost)
+{
+    finding_excuse(f, &lost.loss->excuse, lost.count);
+    if (lost.count > 0)
+        buf_append(&c->losses, bytes_of(&lost, sizeof lost));
+}
+
+bool check_take_loss(struct check *c, struct excused_loss *lost)
+{
+    if (c->losses.len == 0)
+        return false;
+    c->losses.len -= sizeof *lost;
+    memcpy(lost, c->losses.base + c->losses.len, sizeof *lost);
+    return true;
+}
+
 const char *excused_what(const struct excused *e)
 {
     return e->count == 1 ? e->excuse->one : e->excuse->many;

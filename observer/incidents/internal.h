@@ -118,6 +118,10 @@ void requests_on_disconnect(struct tracker *t, const struct entry *e);
 void requests_fail_pending(struct tracker *t, uint32_t node);
 void requests_receive_request(struct tracker *t, const struct entry *e);
 
+/* The function below is defined in losses.c. */
+struct check;
+void losses_report(struct tracker *t, struct check *check);
+
 /* The functions below are defined in violations.c. */
 struct violations *violations_new(bool bounded);
 void violations_free(struct violations *v);

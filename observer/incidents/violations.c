@@ -229,6 +229,7 @@ void violations_report(struct tracker *t)
     if (v->bounded && !v->ended && t->now.ns >= v->recheck_ns &&
         t->now.ordinal == timeline_newest(t->timeline))
         check_sandbox(t);
+    losses_report(t, v->check);
     uint32_t n = check_peek(v->check, &findings), first = 0;
     /* This runs after every event, and usually no check has ever failed. */
     while (!v->has_failed && !t->finished && first < n &&

@@ -43,7 +43,7 @@ static inline void begin(struct scene *s, struct cluster_instance instance, uint
     if (!s->session)
         fail_msg("%s", why);
     struct timeline *t = session_timeline(s->session);
-    s->tracker = incidents_new(t, instance.n_flaws ? INCIDENTS_CHECKED : 0);
+    s->tracker = incidents_new(t, INCIDENTS_CHECKED);
     view_init(&s->view, &(struct terminal_options){.source = terminal_source_timeline(t)});
 }
 

@@ -1,9 +1,24 @@
-/* A verdict that passes must say what its checker has excused. */
+/* A verdict that passes must say what its checker has excused, and lost data is an incident. */
 #include "sim/played_sandbox.h"
 
 #include "check/check.h"
 
 #include <fnmatch.h>
+
+static void assert_losses_are_incidents(struct timeline *t, struct check *c)
+{
+    struct excused_loss lost;
+    if (!check_take_loss(c, &lost))
+        return;
+    Orrery__Incidents *all = incidents_of(t, INCIDENTS_CHECKED, 0);
+    bool reported = false;
+    for (size_t i = 0; i < all->n_incidents; i++)
+        for (size_t k = 0; k < all->incidents[i]->n_steps; k++)
+            reported |= all->incidents[i]->steps[k]->fact == ORRERY__INCIDENT_STEP__FACT__LOST &&
+                        strstr(all->incidents[i]->headline, " lost ");
+    assert_true(reported);
+    orrery__incidents__free_unpacked(all, NULL);
+}
 
 /* `sentence` is a shell pattern for the finding about `invariant`. */
 static void expect(struct play p, const char *invariant, const char *sentence)
@@ -22,6 +37,7 @@ static void expect(struct play p, const char *invariant, const char *sentence)
     if (fnmatch(sentence, found, 0) != 0)
         fail_msg("%s: '%s' does not match '%s'", invariant, found, sentence);
     assert_int_equal(check_verdict(c), VERDICT_PROVEN);
+    assert_losses_are_incidents(session_timeline(s.session), c);
     check_free(c);
     end_run(&s);
 }

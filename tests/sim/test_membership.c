@@ -78,7 +78,7 @@ static void a_removal_never_leaves_the_ring_empty(void **state)
 }
 
 /* The previous owner still stores the old values when the new owner is removed. */
-static void a_removal_after_writes_to_the_new_owner_violates_nothing(void **state)
+static void a_removal_reports_the_writes_that_it_loses(void **state)
 {
     (void)state;
     STORY("hashing", {"first=1", "part_keys=1", "part_ms=500"},
@@ -86,7 +86,7 @@ static void a_removal_after_writes_to_the_new_owner_violates_nothing(void **stat
            {"do n1 fill photo 24 20", 2000},
            {"remove n2", 5000},
            {"do n1 reads photo 24 2 100", 5000}},
-          "removed", .nodes = 2, .valid = true);
+          "removed", "lost the latest write to", .nodes = 2, .valid = true);
 }
 
 static void an_added_replica_serves_clients_but_does_not_vote(void **state)
@@ -142,7 +142,7 @@ int main(void)
         cmocka_unit_test(a_partition_can_interrupt_a_removal_at_any_time),
         cmocka_unit_test(a_restarted_node_learns_of_a_removal),
         cmocka_unit_test(a_removal_never_leaves_the_ring_empty),
-        cmocka_unit_test(a_removal_after_writes_to_the_new_owner_violates_nothing),
+        cmocka_unit_test(a_removal_reports_the_writes_that_it_loses),
         cmocka_unit_test(an_added_replica_serves_clients_but_does_not_vote),
         cmocka_unit_test(an_added_process_waits_for_the_lock),
         cmocka_unit_test(a_ring_of_monitors_follows_the_membership),

@@ -207,18 +207,28 @@ static bool is_available(const struct eventual_check *c, uint32_t node)
 /* Counts the updates that no available replica has, so that none can pass them on. */
 void eventual_excuse_stranded_updates(struct eventual_check *c)
 {
-    static const struct excuse stranded = {"update is missing from every running replica",
-                                           "updates are missing from every running replica",
-                                           "only stopped or removed replicas have a copy"};
+    static const struct loss stranded = {{"update is missing from every running replica",
+                                          "updates are missing from every running replica",
+                                          "only stopped or removed replicas have a copy"},
+                                         "",
+                                         "update"};
     for (uint32_t w = 0; w < c->n_writers; w++) {
         uint64_t most = 0;
+        bool may_return = false;
         for (uint32_t i = 1; i <= replica_count(c); i++) {
             uint64_t seen = is_available(c, i) ? updates_seen(&c->replicas[i], w) : 0;
             most = seen > most ? seen : most;
+            may_return |= c->replicas[i].started && !c->check->witnesses[i - 1].removed &&
+                          !is_available(c, i);
         }
-        if (most < c->writers[w].made && !is_available(c, c->writers[w].node))
-            finding_excuse(check_find(c->check, "eventual", "heard"), &stranded,
-                           c->writers[w].made - most);
+        if (most >= c->writers[w].made || is_available(c, c->writers[w].node))
+            continue;
+        struct finding *f = check_find(c->check, "eventual", "heard");
+        struct excused_loss lost = {&stranded, c->writers[w].made - most, c->writers[w].node};
+        if (may_return)
+            finding_excuse(f, &stranded.excuse, lost.count);
+        else
+            check_excuse_loss(c->check, f, lost);
     }
 }
 

@@ -280,6 +280,8 @@ static void on_event(void *checker, const struct entry *e, int trace)
     }
     if (g->seen && g->checked_at != g->quiet_at)
         gossip_check_convergence(g);
+    if (g->seen && g->check->shutting_down)
+        gossip_explain_untested_agreement(g);
     if (trace >= 0)
         on_trace(g, e, trace);
     else if (e->head.body == ORRERY__EVENT__BODY_START && e->node)
@@ -307,6 +309,7 @@ static void finish_checks(void *checker)
     if (!g->seen)
         return;
     gossip_check_convergence(g);
+    gossip_explain_untested_agreement(g);
     for (int i = 0; invariants[i].name; i++) {
         struct finding *f = check_find(g->check, "gossip", invariants[i].name);
         if (g->too_many)

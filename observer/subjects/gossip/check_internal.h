@@ -84,5 +84,7 @@ void gossip_check_belief(struct gossip_check *g, uint32_t node, const Gossip__Be
 /* Checks that the nodes agree on the membership and have received every rumor. It does nothing
  * until the cluster has had time to settle. */
 void gossip_check_convergence(struct gossip_check *g);
+/* Says how long the run would have had to continue. Call this before the nodes are shut down. */
+void gossip_explain_untested_agreement(struct gossip_check *g);
 
 #endif

@@ -2,6 +2,7 @@
 #include "subjects/gossip/check_internal.h"
 
 #include <math.h>
+#include <stdio.h>
 #include <string.h>
 
 static int compare_versions(const struct member_record *a, const struct member_record *b)
@@ -188,17 +189,31 @@ static bool is_outside_seen_window(const struct gossip_check *g, const struct tr
     return false;
 }
 
+static bool is_on_paused_node(const struct gossip_check *g, const struct tracked_rumor *p,
+                              uint32_t n)
+{
+    for (uint32_t i = 1; i <= n; i++)
+        if (g->check->witnesses[i - 1].paused && rumor_has_reached(p, i))
+            return true;
+    return false;
+}
+
 static void check_rumor_delivery(struct gossip_check *g, struct tracked_rumor *p, uint32_t n)
 {
-    static const struct excuse lost = {"update is missing from every active member",
-                                       "updates are missing from every active member",
-                                       "every node that had a copy has stopped, restarted or left"};
+    static const struct loss lost = {{"update is missing from every active member",
+                                      "updates are missing from every active member",
+                                      "every node that had a copy has stopped, restarted or left"},
+                                     "",
+                                     "update"};
     uint32_t knows = 0;
     for (uint32_t i = 1; i <= n && !knows; i++)
         knows = is_active_member(g, i) && rumor_has_reached(p, i) ? i : 0;
     struct finding *f = check_find(g->check, "gossip", "news");
     if (!knows) {
-        finding_excuse(f, &lost, !p->excused);
+        if (is_on_paused_node(g, p, n))
+            finding_excuse(f, &lost.excuse, !p->excused);
+        else
+            check_excuse_loss(g->check, f, (struct excused_loss){&lost, !p->excused, p->origin});
         p->excused = true;
         return;
     }
@@ -216,6 +231,15 @@ static void check_rumor_delivery(struct gossip_check *g, struct tracked_rumor *p
                            "has been no fault for a long time",
                            i, p->origin, knows);
     }
+}
+
+void gossip_explain_untested_agreement(struct gossip_check *g)
+{
+    struct finding *f = check_find(g->check, "gossip", "agreement");
+    double needed = convergence_timeout(g, g->check->n, 0);
+    if (!f->judged && !*f->sentence && needed > (double)(g->check->now - g->quiet_at) / 1e9)
+        (void)snprintf(f->sentence, sizeof f->sentence,
+                       "this check needs at least %.0f s without a fault or a change", needed);
 }
 
 void gossip_check_convergence(struct gossip_check *g)

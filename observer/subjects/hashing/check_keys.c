@@ -69,13 +69,30 @@ static bool guarantees_minimal_movement(const Hashing__Layout *now, const Hashin
            now->weights[0] == before->weights[0];
 }
 
+/* The loss belongs to the last of the owners to go down. */
+static void excuse_lost_key(struct hashing_check *c, const struct store_model *s,
+                            const struct loss *loss, nodes owners)
+{
+    uint32_t node = 0;
+    for (uint32_t place = 0; place < HASHING_STORE_NODES; place++) {
+        const struct witness *w =
+            owners >> place & 1 ? check_witness(c->check, s->first + place) : NULL;
+        if (w && (!node || w->down_at > check_witness(c->check, node)->down_at))
+            node = s->first + place;
+    }
+    check_excuse_loss(c->check, check_find(c->check, "hashing", "lost"),
+                      (struct excused_loss){loss, 1, node});
+}
+
 /* Notes the keys whose latest writes may have reached only the removed nodes of a layout. */
 static void note_abandoned_migration(struct hashing_check *c, struct store_model *s,
                                      const Hashing__Layout *l)
 {
-    static const struct excuse lost_write = {
-        "key lost its latest write", "keys lost their latest writes",
-        "the new owners were removed during a migration, which left the older value"};
+    static const struct loss lost_write = {
+        {"key lost its latest write", "keys lost their latest writes",
+         "the new owners were removed during a migration, which left the older value"},
+        "the latest write to ",
+        "key"};
     nodes removed = mask_of(s, l->removed, l->n_removed);
     if (!(removed & ~s->abandoned) || (l->n_removed < l->copies && l->n_removed < l->n_nodes))
         return;
@@ -85,7 +102,7 @@ static void note_abandoned_migration(struct hashing_check *c, struct store_model
         if (k->servers & removed)
             k->reverted = c->check->ordinal;
         if (k->writers && !(k->writers & ~removed) && (k->had & ~s->abandoned))
-            finding_excuse(check_find(c->check, "hashing", "lost"), &lost_write, 1);
+            excuse_lost_key(c, s, &lost_write, k->writers);
     }
 }
 
@@ -155,14 +172,15 @@ static void note_removals(struct key_model *k, nodes removed, uint32_t copies)
     k->forfeited |= gone && (!(k->holders & ~removed) || count_nodes(gone) >= replicas);
 }
 
-static void count_if_lost(struct hashing_check *c, struct key_model *k, nodes removed)
+static void count_if_lost(struct hashing_check *c, const struct store_model *s, struct key_model *k,
+                          nodes removed)
 {
-    static const struct excuse removed_owners = {"key was lost", "keys were lost",
-                                                 "every owner had been removed permanently"};
+    static const struct loss removed_owners = {
+        {"key was lost", "keys were lost", "every owner had been removed permanently"}, "", "key"};
     if (k->counted_lost || k->deleted || (k->had & ~removed) || !(k->had || k->forfeited))
         return;
     k->counted_lost = true;
-    finding_excuse(check_find(c->check, "hashing", "lost"), &removed_owners, 1);
+    excuse_lost_key(c, s, &removed_owners, k->had ? k->had : removed);
 }
 
 void hashing_count_lost_keys(struct hashing_check *c, uint32_t store)
@@ -170,7 +188,7 @@ void hashing_count_lost_keys(struct hashing_check *c, uint32_t store)
     struct store_model *s = &c->stores[store];
     nodes removed = removed_nodes(c, store);
     for (uint32_t i = 1; i < s->names.n && i < s->keys_cap; i++)
-        count_if_lost(c, &s->keys[i], removed);
+        count_if_lost(c, s, &s->keys[i], removed);
 }
 
 void hashing_on_keys_stored(struct hashing_check *c, const struct entry *e, const Hashing__Kept *m)
@@ -179,7 +197,7 @@ void hashing_on_keys_stored(struct hashing_check *c, const struct entry *e, cons
     for (size_t i = 0; i < m->n_held; i++) {
         struct key_model *k = find_or_add_key(c, e->node, m->held[i]->key);
         if (m->why == HASHING__WHY__WRITTEN) {
-            count_if_lost(c, k, removed);
+            count_if_lost(c, &c->stores[c->nodes[e->node].store], k, removed);
             note_removals(k, removed, c->nodes[e->node].copies);
             k->rewritten = k->forfeited;
             k->written_ring = c->nodes[e->node].number;

@@ -209,6 +209,8 @@ static void take_entry(void *judge, const struct entry *e, int trace)
         (void)heartbeat_watcher(h, h->check->n);
     if (h->check->now > h->next_due)
         heartbeat_judge_due(h);
+    if (h->check->shutting_down) /* Afterward, no node is left to agree. */
+        heartbeat_judge_agreement(h);
     switch (e->head.body) {
     case ORRERY__EVENT__BODY_TRACE:
         if (trace == GAP)

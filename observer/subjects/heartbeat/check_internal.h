@@ -67,6 +67,7 @@ struct heartbeat_check {
     uint32_t n;
     uint64_t next_due;
     bool seen;
+    bool agreement_checked;
     struct heartbeat_measure measures[HEARTBEAT_DETECTORS];
 };
 

@@ -247,6 +247,9 @@ void heartbeat_judge_suspicion(struct heartbeat_check *h, uint32_t node, uint32_
 
 void heartbeat_judge_agreement(struct heartbeat_check *h)
 {
+    if (!h->seen || h->agreement_checked)
+        return;
+    h->agreement_checked = true;
     struct finding *f = check_find(h->check, "heartbeat", "agreement");
     uint64_t now = h->check->now;
     for (uint32_t i = 1; i <= h->n; i++) {

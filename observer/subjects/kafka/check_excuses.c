@@ -35,16 +35,19 @@ void kafka_remember_acked_range(struct partition_model *s, int64_t from, int64_t
 
 void kafka_count_lost_records(struct kafka_check *c, struct partition_model *s, int64_t log_end)
 {
-    static const struct excuse lost = {"record acknowledged with acks=all was lost",
-                                       "records acknowledged with acks=all were lost", unsynced};
+    static const struct loss lost = {{"record acknowledged with acks=all was lost",
+                                      "records acknowledged with acks=all were lost", unsynced},
+                                     "",
+                                     "acknowledged record"};
     if (!s->awaits_log_end || log_end < 0)
         return;
     s->awaits_log_end = false;
     while (s->n_acked_ranges && s->acked_ranges[s->n_acked_ranges - 1].end > log_end) {
         struct offset_range *last = &s->acked_ranges[s->n_acked_ranges - 1];
         int64_t kept_end = last->from > log_end ? last->from : log_end;
-        finding_excuse(check_find(c->check, "kafka", "confirmed"), &lost,
-                       (uint64_t)(last->end - kept_end));
+        check_excuse_loss(
+            c->check, check_find(c->check, "kafka", "confirmed"),
+            (struct excused_loss){&lost, (uint64_t)(last->end - kept_end), s->leader});
         last->end = kept_end;
         s->n_acked_ranges -= last->from == last->end;
     }
@@ -72,14 +75,36 @@ void kafka_read_log_ends(struct kafka_check *c, const struct entry *view)
     kafka__node_view__free_unpacked(m, NULL);
 }
 
-static bool is_isr_removed(struct kafka_check *c, const struct partition_model *s)
+/* Returns the in-sync replica that went down last if all of them have been removed, or else 0. */
+static uint32_t find_last_removed_replica(struct kafka_check *c, const struct partition_model *s)
 {
+    uint32_t last = 0;
     for (size_t i = 0; i < s->n_in_sync; i++) {
         const struct witness *broker = check_witness(c->check, s->in_sync[i]);
         if (!broker || !broker->removed)
-            return false;
+            return 0;
+        if (!last || broker->alive || broker->down_at > check_witness(c->check, last)->down_at)
+            last = s->in_sync[i];
     }
-    return s->n_in_sync > 0;
+    return last;
+}
+
+void kafka_excuse_removed_replicas(struct kafka_check *c)
+{
+    static const struct loss removed = {
+        {"partition with acknowledged records lost every in-sync replica",
+         "partitions with acknowledged records lost every in-sync replica",
+         "those brokers had been removed permanently"},
+        "every in-sync replica of ",
+        "partition"};
+    for (uint32_t i = 0; i < c->n_partitions; i++) {
+        struct partition_model *s = c->partitions[i];
+        uint32_t last = s->n_acked_ranges && !s->isr_removed ? find_last_removed_replica(c, s) : 0;
+        s->isr_removed |= last != 0;
+        if (last)
+            check_excuse_loss(c->check, check_find(c->check, "kafka", "confirmed"),
+                              (struct excused_loss){&removed, 1, last});
+    }
 }
 
 void kafka_excuse_unknown_log_ends(struct kafka_check *c)
@@ -87,17 +112,10 @@ void kafka_excuse_unknown_log_ends(struct kafka_check *c)
     static const struct excuse possible = {"partition may have lost acknowledged records",
                                            "partitions may have lost acknowledged records",
                                            unsynced};
-    static const struct excuse removed = {
-        "partition with acknowledged records lost every in-sync replica",
-        "partitions with acknowledged records lost every in-sync replica",
-        "those brokers had been removed permanently"};
-    for (uint32_t i = 0; i < c->n_partitions; i++) {
-        const struct partition_model *s = c->partitions[i];
-        if (s->n_acked_ranges > 0 && is_isr_removed(c, s))
-            finding_excuse(check_find(c->check, "kafka", "confirmed"), &removed, 1);
-        else if (s->awaits_log_end)
+    kafka_excuse_removed_replicas(c);
+    for (uint32_t i = 0; i < c->n_partitions; i++)
+        if (c->partitions[i]->awaits_log_end && !c->partitions[i]->isr_removed)
             finding_excuse(check_find(c->check, "kafka", "confirmed"), &possible, 1);
-    }
 }
 
 bool kafka_skips_check(struct kafka_check *c, const char *invariant, bool after_loss)

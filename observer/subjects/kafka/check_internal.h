@@ -103,6 +103,7 @@ struct partition_model {
     uint32_t n_acked_ranges, acked_ranges_cap;
     /* True if the leader may have lost some of them, and has not yet shown where its log ends. */
     bool awaits_log_end;
+    bool isr_removed; /* The removal of every in-sync replica has been reported. */
     /* Recent acknowledgments to producers, whatever their `acks` setting. The index is the end
      * offset modulo ACKS_MAX. */
     struct acked_prefix acks[ACKS_MAX];
@@ -221,6 +222,7 @@ void kafka_remember_acked_range(struct partition_model *s, int64_t from, int64_t
 void kafka_count_lost_records(struct kafka_check *c, struct partition_model *s, int64_t log_end);
 void kafka_read_log_ends(struct kafka_check *c, const struct entry *view);
 void kafka_excuse_unknown_log_ends(struct kafka_check *c); /* Call this at the end of the run. */
+void kafka_excuse_removed_replicas(struct kafka_check *c);
 /* Returns `after_loss`. If it is true, the invariant's verdict mentions one more unchecked case. */
 bool kafka_skips_check(struct kafka_check *c, const char *invariant, bool after_loss);
 
