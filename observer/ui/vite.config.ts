@@ -3,7 +3,7 @@ import type { ViteUserConfig } from 'vitest/config';
 
 // ORRERY_SUITE selects the default or the extended tests. Both run if it is not set.
 const all = 'tests/**/*.test.ts';
-const needSite = ['tests/labs-alone.test.ts'];
+const extended = ['tests/labs-alone.test.ts', 'tests/hand-real-model.test.ts']; // They need the site or the model.
 const suite = process.env.ORRERY_SUITE;
 
 export default {
@@ -12,8 +12,8 @@ export default {
     // Everything comes as files of our own: the policy that the observer sends allows nothing inline.
     build: { target: 'es2022', assetsInlineLimit: 0, cssCodeSplit: false, modulePreload: false, sourcemap: false, reportCompressedSize: false },
     test: {
-        include: suite === 'extended' ? needSite : [all],
-        exclude: suite === 'default' ? needSite : [],
+        include: suite === 'extended' ? extended : [all],
+        exclude: suite === 'default' ? extended : [],
         environment: 'node',
         setupFiles: ['scripts/node18.ts'],
         testTimeout: 600_000, // Only ends a test that hangs. These tests run at a low priority, so others can delay them.

@@ -35,6 +35,7 @@ packages_of_texts='bible-kjv command:bible
 packages_to_test='
 libcmocka-dev       module:cmocka
 libhiredis-dev      module:hiredis
+libmemcached-dev    module:libmemcached
 lld                 command:ld.lld
 redis-server        command:redis-server
 redis-tools         command:redis-benchmark

@@ -71,6 +71,7 @@ class Suite(enum.Enum):
     EXTENDED = "extended"
     EXHAUSTIVE = "exhaustive"  # The seeds, task variants and chapters that CI leaves out.
     ENGINES = "engines"  # Too slow for CI.
+    RELEASE = "release"  # Other platforms and language runtimes, which are large downloads.
     BY_NAME = "by name"  # A part of another test, listed so that it can be rerun alone.
 
 
@@ -195,7 +196,7 @@ class Catalog:
 
     def platforms(self) -> Iterator[Test]:
         for script in self.find("tests/launcher/platforms.sh"):
-            yield Test("launcher/platforms", ["bash", script], Suite.BY_NAME, Load.HEAVY, ("tarballs",), Report.LINES)
+            yield Test("launcher/platforms", ["bash", script], Suite.RELEASE, Load.HEAVY, ("tarballs",), Report.LINES)
 
     def transcripts(self) -> Iterator[Test]:
         for file in self.find("tests/script/*/*.txt"):
@@ -250,7 +251,7 @@ class Catalog:
         for script in self.find("tests/programs/runtimes.sh"):
             needs = ("go", "wasi")
             yield Test("sim/programs/launchers", ["bash", script, "system"], Suite.EXTENDED, Load.COMPILES, needs, Report.LINES)
-            yield Test("launcher/runtimes", ["bash", script, "range"], Suite.BY_NAME, Load.COMPILES, (*needs, "gdb"), Report.LINES)
+            yield Test("launcher/runtimes", ["bash", script, "range"], Suite.RELEASE, Load.COMPILES, (*needs, "gdb"), Report.LINES)
         for script in self.find("tests/programs/simulator.py"):
             for part, suite in (("quick", Suite.DEFAULT), ("limits", Suite.EXTENDED)):
                 command = [sys.executable, "-B", script, self.orrery, part]
@@ -348,13 +349,13 @@ class Catalog:
             config = ["--config", "vitest.browser.config.ts"] if in_browser else []
             # Vitest fails if a worker is silent for a minute, which a WebAssembly lab can be at a low priority.
             load = Load.COMPILES if suite == Suite.EXTENDED else Load.COMPUTES
-            needs = ("page", "site") if in_browser and suite != Suite.DEFAULT else ("page",)
+            needs = ("page", "site") if suite == Suite.EXTENDED or (in_browser and suite != Suite.DEFAULT) else ("page",)
             return Test(
                 f"browser/{name}",
                 [tools / "vitest", "run", *config, *files],
                 suite,
                 Load.HEAVY if in_browser else load,
-                (*needs, "model") if name == "real-model.test.ts" else needs,
+                (*needs, "model") if name.endswith(("real-model.test.ts", "-extended", "all-puzzles")) else needs,
                 Report.VITEST,
                 folder=page,
                 environment={
@@ -370,6 +371,8 @@ class Catalog:
             yield vitest(f"units-{suite.value}", suite, False)
             yield vitest(f"chromium-{suite.value}", suite, True)
         yield vitest("all-chapters", Suite.EXHAUSTIVE, True, "browser/labs/labs-chapters.test.ts")
+        yield vitest("all-sandboxes", Suite.EXHAUSTIVE, True, "browser/labs/sandboxes.test.ts")
+        yield vitest("all-puzzles", Suite.EXHAUSTIVE, True, "browser/labs/by-hand.test.ts", "browser/site/real-model.test.ts")
         for file in self.find("observer/ui/tests/*.test.ts"):
             yield vitest(f"units/{file.name}", Suite.BY_NAME, False, f"tests/{file.name}")
         for file in self.find("tests/browser/*/*.test.ts"):

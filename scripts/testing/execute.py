@@ -51,6 +51,15 @@ def cases_from_lines(test: Test, output: str) -> list[Case]:
     ]
 
 
+def cases_from_success(test: Test, output: str) -> list[Case]:
+    """A cmocka program exits with 0 even if it has skipped some or all of its cases."""
+    skipped = sorted(set(re.findall(r"^\[  SKIPPED \] (\w+)$", output, re.M)))
+    cases = [Case(f"{test.name}: {name}", "skipped", [test.name]) for name in skipped]
+    if not skipped or "[       OK ]" in output:
+        cases.append(Case(test.name, "passed", [test.name]))
+    return cases
+
+
 def cases_from_vitest(report: Path) -> list[Case]:
     cases = []
     for file in json.loads(report.read_text())["testResults"] if report.exists() else []:
@@ -144,7 +153,7 @@ class Executor:
             cases = cases_from_vitest(scratch / "vitest.json")
             cases = [case for case in cases if not self.only_case or case.status != "skipped"]
         else:
-            cases = [] if problem else [Case(test.name, "passed", [test.name])]
+            cases = [] if problem else cases_from_success(test, output)
         failed = any(case.status == "failed" for case in cases)
         if not failed and (problem or not cases):
             details = f"{output}\n{shlex.join(map(str, command))}\n{problem or 'reported no test case'}"

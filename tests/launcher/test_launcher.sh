@@ -251,6 +251,10 @@ test_runner() {
     expect "that command: exit 1" 1 '' "${run[@]}" unit/test_fails --seed 7
     closes_with '0 passed, 1 failed' "it runs that test alone"
 
+    echo 'int puts(const char *); int main(void) { return puts("[  SKIPPED ] only_case") < 0; }' >"$dir/tests/unit/test_fails.c"
+    expect "a program that skips its only case: exit 0" 0 '' "${run[@]}" unit
+    closes_with '1 passed, 0 failed, 1 skipped' "it does not count as a pass"
+
     echo "echo try >>'$scratch/tries'; echo 'not ok flaky'" >"$dir/tests/client/test_flaky.sh"
     expect "a failed case fails although its script exits with 0" 1 '' "${run[@]}" client/test_flaky.sh
     [ "$(cat "$scratch/tries")" = try ]

@@ -151,8 +151,8 @@ it('keeps the text field and the picture in agreement', async () => {
     own.orrery('end', '--run', await runOf(page));
 });
 
-// The suites open a few sandboxes. Running this file by name opens all of them.
-const labs = process.env.ORRERY_SUITE ? defaultLabs : labsOf(own).map(({ name }) => name);
+// The extended suite opens only a few sandboxes.
+const labs = process.env.ORRERY_SUITE === 'extended' ? defaultLabs : labsOf(own).map(({ name }) => name);
 
 it.each(labs)('shows the picture, the controls and the first result together in %s', async (lab) => {
     const { page, complaints } = await open(browser, laptop, 'dark');

@@ -394,15 +394,6 @@ static uint32_t agrees_with(const char *folder)
     return n;
 }
 
-static void others_verdicts_are_ours(void **state)
-{
-    const char *folder = getenv("ORRERY_HISTORIES");
-    (void)state;
-    if (!folder)
-        skip();
-    assert_true(agrees_with(folder) > 0);
-}
-
 static const struct tale {
     const char *file;
     struct toy_history toy;
@@ -448,13 +439,16 @@ static void rewrite(const char *folder)
     (void)fclose(list);
 }
 
-static void our_histories_are_judged_as_they_were_made(void **state)
+static void stored_histories_get_their_known_verdicts(void **state)
 {
     const char *folder = ORRERY_SOURCE "/tests/histories";
     (void)state;
     if (getenv("REWRITE"))
         rewrite(folder);
     assert_int_equal(agrees_with(folder), TALES);
+    const char *more = getenv("ORRERY_HISTORIES");
+    if (more)
+        assert_true(agrees_with(more) > 0);
 }
 
 static void comments_do_not_say_what_it_is(void **state)
@@ -489,8 +483,7 @@ int main(void)
         cmocka_unit_test(comments_do_not_say_what_it_is),
         cmocka_unit_test(what_is_written_is_read),
         cmocka_unit_test(any_bytes_come_back),
-        cmocka_unit_test(others_verdicts_are_ours),
-        cmocka_unit_test(our_histories_are_judged_as_they_were_made),
+        cmocka_unit_test(stored_histories_get_their_known_verdicts),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
