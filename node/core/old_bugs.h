@@ -48,6 +48,8 @@ enum old_bug {
     BUG_LENIENT_PROGRESS_TEST = 6,
     /* cap: The command `sync` did not repeat the query of a waiting request. */
     BUG_SYNC_SKIPS_QUERIES = 7,
+    /* distilbert: "___" was three blanks, and "user_name" contained one. */
+    BUG_EVERY_UNDERSCORE_IS_BLANK = 7,
 };
 
 static inline bool replays_bug(uint32_t edition, enum old_bug bug)

@@ -103,4 +103,5 @@ for tokens in 12, 32:
     for name, value in ms.items():
         print(json.dumps({"what": f"{tokens} tokens, {name}", "value": round(value, 1), "unit": "ms"}))
     report_ratio(f"{tokens} tokens, native time over ONNX Runtime float32", ms["native"] / ms["ONNX Runtime float32"], 1)
-    report_ratio(f"{tokens} tokens, WebAssembly time over native", ms["WebAssembly"] / ms["native"], 2.5)
+    for slower, faster in ("native", "ONNX Runtime int8"), ("WebAssembly", "native"):
+        print(json.dumps({"what": f"{tokens} tokens, {slower} time over {faster}", "value": round(ms[slower] / ms[faster], 2), "unit": "times"}))

@@ -30,8 +30,7 @@ static double time_pass(const struct weights *weights, size_t n)
         ids[t] = 2000 + 37 * t;
     double start = processor_ms();
     transformer_start(&pass, weights, ids, n);
-    while (!transformer_step(&pass, TOKENS_MAX))
-        continue;
+    transformer_run(&pass);
     transformer_predict(&pass, 3, probabilities);
     return processor_ms() - start;
 }
@@ -40,7 +39,7 @@ int main(int argc, char **argv)
 {
     (void)argv;
     const struct weights *weights = generate_weights();
-    uint32_t checksum = run_pinned_pass(&pass, weights, TOKENS_MAX, probabilities);
+    uint32_t checksum = run_pinned_pass(&pass, weights, WHOLE_PASS, probabilities);
     if (checksum != PINNED_CHECKSUM) {
         (void)fprintf(stderr, "the checksum is %#x instead of %#x\n", checksum, PINNED_CHECKSUM);
         return 1;

@@ -55,8 +55,7 @@ static void print_guesses(const struct weights *weights, const struct sentence *
     double *probabilities = must_alloc(VOCABULARY_SIZE, sizeof *probabilities);
     uint32_t guesses[GUESSES];
     transformer_start(pass, weights, sentence->ids, sentence->n);
-    while (!transformer_step(pass, TOKENS_MAX))
-        continue;
+    transformer_run(pass);
     transformer_predict(pass, sentence->blank, probabilities);
     vector_top(probabilities, VOCABULARY_SIZE, guesses, GUESSES);
     if (json)
@@ -76,7 +75,7 @@ static int fill(const char *text)
     const char *problem = model_open(&weights);
     if (problem)
         return cli_fail(EXIT_BAD_USAGE, "%s", problem);
-    wordpiece_encode(weights.tokens, bytes_str(text), true, &sentence);
+    wordpiece_encode(weights.tokens, bytes_str(text), UNDERSCORES_AS_TYPED, &sentence);
     if (sentence.blanks == 0)
         return cli_fail(EXIT_BAD_USAGE,
                         "the text has no blank; write _ or [MASK] for the missing word, as in: %s",

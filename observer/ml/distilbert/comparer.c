@@ -57,7 +57,7 @@ static void set_text(struct comparer *c, struct embedded_text *t, const char *te
     (void)snprintf(t->text, sizeof t->text, "%s", text);
     t->isolated = c->settings->isolate;
     t->has_vectors = t->has_neighbors = false;
-    wordpiece_encode(c->weights->tokens, bytes_str(text), false, &t->sentence);
+    wordpiece_encode(c->weights->tokens, bytes_str(text), UNDERSCORES_LITERAL, &t->sentence);
     if (c->reading == t)
         c->reading = NULL;
 }
@@ -96,7 +96,7 @@ static void read_text(struct comparer *c, struct embedded_text *t, size_t tokens
         float(*stages)[WIDTH] = t->vectors[i];
         matrix_get_row(MATRIX(c->weights->tokens->embeddings), t->sentence.ids[i],
                        stages[STAGE_ROW]);
-        vector_add(stages[STAGE_ROW], c->weights->lower->positions[i], stages[STAGE_INPUT], WIDTH);
+        vector_add(stages[STAGE_ROW], c->weights->positions[i], stages[STAGE_INPUT], WIDTH);
         for (size_t layer = 0; layer < LAYERS; layer++)
             memcpy(stages[STAGE_FIRST_LAYER + layer], c->pass.layers[layer].output[i],
                    sizeof *stages);
@@ -172,7 +172,7 @@ static Distilbert__Embedding *describe_text(struct comparer *c, size_t text, str
         e->neighbors[e->n_neighbors] = event_candidate(out, table, t->neighbors[e->n_neighbors],
                                                        t->neighbor_similarities[e->n_neighbors]);
     e->n_position = e->n_input = e->n_output = NUMBERS_SHOWN;
-    e->position = first_numbers(out, c->weights->lower->positions[t->followed]);
+    e->position = first_numbers(out, c->weights->positions[t->followed]);
     e->input = t->vectors[t->followed][STAGE_INPUT];
     e->output = t->vectors[t->followed][STAGES - 1];
     return e;

@@ -1,4 +1,5 @@
 #include "base/check.h"
+#include "core/old_bugs.h"
 #include "ml/distilbert/comparer.h"
 #include "ml/distilbert/events.h"
 #include "ml/distilbert/guesser.h"
@@ -24,6 +25,9 @@ static void module_init(void *core, const struct core_config *config)
     m->problem = weights_open(&m->weights, config->files);
     m->guesser.weights = m->comparer.weights = &m->weights;
     m->guesser.settings = m->comparer.settings = &m->settings;
+    m->guesser.underscores = UNDERSCORES_AS_TYPED;
+    if (replays_bug(config->edition, BUG_EVERY_UNDERSCORE_IS_BLANK))
+        m->guesser.underscores = UNDERSCORES_EACH;
 }
 
 static bool is_busy(const struct module *m)

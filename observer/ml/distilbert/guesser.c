@@ -186,7 +186,8 @@ void guesser_apply_settings(struct guesser *g, struct out *out)
 {
     bool same = experiments_equal(&g->experiment, &g->settings->experiment);
     g->experiment = g->settings->experiment;
-    wordpiece_encode(g->weights->tokens, bytes_str(g->experiment.text), true, &g->sentence);
+    wordpiece_encode(g->weights->tokens, bytes_str(g->experiment.text), g->underscores,
+                     &g->sentence);
     if (!g->experiment.text[0] || reject_bad_experiment(g, out)) {
         g->state = GUESSER_IDLE;
     } else if (!same || g->state == GUESSER_IDLE) {

@@ -10,6 +10,7 @@
 struct guesser {
     const struct weights *weights;
     const struct settings *settings;
+    enum underscores underscores;
     enum { GUESSER_IDLE, GUESSER_READING, GUESSER_ANSWERED } state;
     struct experiment experiment; /* The one that `pass` runs. */
     struct sentence sentence;

@@ -2,6 +2,7 @@
 #include "unit/support/unit.h"
 
 #include "cli/model/model.h"
+#include "ml/distilbert/engine/simd.h"
 #include "ml/distilbert/engine/wordpiece.h"
 #include "unit/support/generated_weights.h"
 
@@ -79,13 +80,12 @@ static void every_layer_matches_the_formulas(void **state)
 {
     static vectors x, q, k, v, a, b;
     (void)state;
-    (void)run_pinned_pass(&pass, weights, TOKENS_MAX, probabilities);
+    (void)run_pinned_pass(&pass, weights, WHOLE_PASS, probabilities);
     for (size_t t = 0; t < N; t++)
         for (size_t i = 0; i < WIDTH; i++)
             x[t][i] = pass.embedded[t][i];
     for (size_t layer = 0; layer < LAYERS; layer++) {
-        const struct layer_weights *w =
-            layer < 3 ? &weights->lower->layers[layer] : &weights->upper->layers[layer - 3];
+        const struct layer_weights *w = weights->layers[layer];
         plain_linear(MATRIX(w->query), x, q);
         plain_linear(MATRIX(w->key), x, k);
         plain_linear(MATRIX(w->value), x, v);
@@ -107,7 +107,7 @@ static void every_layer_matches_the_formulas(void **state)
 static void the_result_is_pinned_whatever_the_size_of_a_step(void **state)
 {
     (void)state;
-    assert_int_equal(run_pinned_pass(&pass, weights, TOKENS_MAX, probabilities), PINNED_CHECKSUM);
+    assert_int_equal(run_pinned_pass(&pass, weights, WHOLE_PASS, probabilities), PINNED_CHECKSUM);
     assert_int_equal(run_pinned_pass(&pass, weights, 2, probabilities), PINNED_CHECKSUM);
 }
 
@@ -115,16 +115,20 @@ static void the_simd_and_portable_kernels_give_the_same_bits(void **state)
 {
     static float in[TOKENS_MAX * FEED_FORWARD_WIDTH], simd[TOKENS_MAX * WIDTH];
     static float portable[TOKENS_MAX * WIDTH];
-    struct matrix m = MATRIX(weights->lower->layers[0].contract);
+    struct matrix m = MATRIX(weights->layers[0]->contract);
     (void)state;
-    m.rows = 2 * (size_t)TILE_ROWS;
+    m.rows = 4 * (size_t)TILE_ROWS;
+    const float *bias = m.bias;
     fill_randomly(in, sizeof in / sizeof *in, 0, 50);
     memset(in, 0, FEED_FORWARD_WIDTH * sizeof *in);
     matrix_quantize(in, TOKENS_MAX, m.columns, pass.inputs);
-    for (size_t n = 1; n <= TOKENS_MAX; n += n < 14 ? 1 : 25) {
-        matrix_multiply(m, pass.inputs, n, simd);
+    for (size_t n = 1; n <= TOKENS_MAX; n += n < 24 ? 1 : 40) {
+        m.bias = n % 2 ? bias : NULL;
         matrix_multiply_portably(m, pass.inputs, n, portable);
-        assert_memory_equal(simd, portable, n * m.rows * sizeof *simd);
+        for (size_t i = 0; simd_multiplier(i); i++) {
+            simd_multiplier(i)(m, pass.inputs, n, simd);
+            assert_memory_equal(simd, portable, n * m.rows * sizeof *simd);
+        }
     }
 }
 
@@ -162,18 +166,44 @@ static void words_are_spelled_with_the_longest_tokens(void **state)
         table.sorted[VOCABULARY_SIZE - n_known + i] = (uint16_t)(FIRST + i);
     }
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        wordpiece_encode(&table, bytes_str(cases[i].text), true, &s);
+        wordpiece_encode(&table, bytes_str(cases[i].text), UNDERSCORES_EACH, &s);
         assert_memory_equal(s.ids + 1, cases[i].ids, sizeof cases[i].ids);
     }
     assert_int_equal(s.blanks, 2);
-    wordpiece_encode(&table, bytes_str("_ cafés"), false, &s);
+    wordpiece_encode(&table, bytes_str("_ cafés"), UNDERSCORES_LITERAL, &s);
     assert_int_equal(s.ids[1], FIRST + 4);
     assert_int_equal(s.words[3].start, 2);
     assert_int_equal(s.words[3].end, 8);
 
     char commas[1000];
-    wordpiece_encode(&table, bytes_of(memset(commas, ',', sizeof commas), sizeof commas), true, &s);
+    wordpiece_encode(&table, bytes_of(memset(commas, ',', sizeof commas), sizeof commas),
+                     UNDERSCORES_EACH, &s);
     assert_int_equal(s.n, sizeof commas + 2);
+}
+
+static void underscores_are_blanks_only_where_people_mean_them(void **state)
+{
+    static const struct {
+        const char *text;
+        size_t blanks, start, end; /* The bytes of the last blank. */
+    } cases[] = {
+        {"a ___.", 1, 2, 5},     {"_ a_b", 1, 0, 1},  {"[MASK] _a", 1, 0, 6},
+        {"_ __init__", 1, 0, 1}, {"walk__", 1, 4, 6}, {"(_)'s é_1", 1, 1, 2},
+        {"東_京", 1, 3, 4},      {"a__b", 0, 0, 0},   {"__init__", 0, 0, 0},
+        {"a_\u200bb", 0, 0, 0},  {"__ __", 2, 3, 5},
+    };
+    static struct token_table table;
+    struct sentence s;
+    (void)state;
+    memcpy(table.characters, model_characters, sizeof model_characters);
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        wordpiece_encode(&table, bytes_str(cases[i].text), UNDERSCORES_AS_TYPED, &s);
+        assert_int_equal(s.blanks, cases[i].blanks);
+        assert_int_equal(s.words[s.blank].start, cases[i].start);
+        assert_int_equal(s.words[s.blank].end, cases[i].end);
+    }
+    wordpiece_encode(&table, bytes_str("___ a_b"), UNDERSCORES_EACH, &s);
+    assert_int_equal(s.blanks, 4);
 }
 
 int main(void)
@@ -184,6 +214,7 @@ int main(void)
         cmocka_unit_test(the_simd_and_portable_kernels_give_the_same_bits),
         cmocka_unit_test(a_stored_row_is_within_half_a_step_of_the_original),
         cmocka_unit_test(words_are_spelled_with_the_longest_tokens),
+        cmocka_unit_test(underscores_are_blanks_only_where_people_mean_them),
     };
     weights = generate_weights();
     return cmocka_run_group_tests(tests, NULL, NULL);

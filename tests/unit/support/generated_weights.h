@@ -9,6 +9,7 @@
 #include <math.h>
 
 #define PINNED_CHECKSUM 0x0303c107U
+enum { WHOLE_PASS = 0 };
 
 /* Returns a number from -1 to 1. */
 static inline float next_random(void)
@@ -52,7 +53,8 @@ static inline const struct weights *generate_weights(void)
     static struct token_table tokens;
     static struct lower_weights lower;
     static struct upper_weights upper;
-    static const struct weights weights = {&tokens, &lower, &upper};
+    static struct weights weights;
+    weights = weights_join(&tokens, &lower, &upper);
     generate_matrix(MATRIX(tokens.embeddings));
     for (size_t t = 0; t < TOKENS_MAX; t++)
         fill_randomly(lower.positions[t], WIDTH, 0, 0.05f);
@@ -80,8 +82,10 @@ static inline uint32_t run_pinned_pass(struct pass *pass, const struct weights *
     transformer_start(pass, weights, (const uint32_t[]){101, 7, VOCABULARY_SIZE - 1, 103, 102}, 5);
     pass->blocked[3][1] = pass->blocked[0][2] = true;
     pass->swap = (struct swap){.layer = 4, .head = 7, .keys = {1, 2}, .values = {0, 2}};
-    while (!transformer_step(pass, tokens_per_step))
-        continue;
+    if (tokens_per_step == WHOLE_PASS)
+        transformer_run(pass);
+    while (pass->layer < LAYERS)
+        (void)transformer_step(pass, tokens_per_step);
     transformer_predict(pass, 3, probabilities);
     return crc32c(0, probabilities, VOCABULARY_SIZE * sizeof *probabilities);
 }

@@ -21,13 +21,14 @@ struct tile {
 struct matrix {
     const struct tile *tiles; /* From left to right, and then from top to bottom. */
     const float *bias;        /* One number for each row, or NULL. */
-    size_t rows, columns;
+    size_t rows, columns;     /* The rows fill an even number of tiles. */
 };
 
 /* A vector whose real values are its integers times its scale. */
 struct quantized {
     float scale;
     int16_t values[MATRIX_COLUMNS_MAX];
+    char padding[188]; /* It spreads the vectors of an array over the sets of the L1 cache. */
 };
 
 /* Rounds one row of real weights to 8 bits, and stores it in a matrix's tiles. */
@@ -42,5 +43,11 @@ void matrix_multiply(struct matrix matrix, const struct quantized *inputs, size_
 /* Does the same without SIMD instructions. */
 void matrix_multiply_portably(struct matrix matrix, const struct quantized *inputs, size_t n,
                               float *out);
+
+/* A kernel multiplies a tile, which starts at `column`, by n inputs and adds to their sums. */
+typedef void kernel(const struct tile *tile, size_t column, const struct quantized *inputs,
+                    size_t n, float sums[][TILE_ROWS]);
+void matrix_multiply_with(kernel *add_tile, struct matrix matrix, const struct quantized *inputs,
+                          size_t n, float *out);
 
 #endif

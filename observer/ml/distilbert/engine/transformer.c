@@ -20,15 +20,9 @@ void transformer_start(struct pass *pass, const struct weights *weights, const u
     for (size_t t = 0; t < n; t++) {
         CHECK(ids[t] < VOCABULARY_SIZE);
         matrix_get_row(MATRIX(weights->tokens->embeddings), ids[t], pass->embedded[t]);
-        vector_add(pass->embedded[t], weights->lower->positions[t], pass->embedded[t], WIDTH);
-        vector_normalize(pass->embedded[t], &weights->lower->after_embedding);
+        vector_add(pass->embedded[t], weights->positions[t], pass->embedded[t], WIDTH);
+        vector_normalize(pass->embedded[t], weights->after_embedding);
     }
-}
-
-static const struct layer_weights *current_weights(const struct pass *pass)
-{
-    return pass->layer < LAYERS / 2 ? &pass->weights->lower->layers[pass->layer]
-                                    : &pass->weights->upper->layers[pass->layer - LAYERS / 2];
 }
 
 /* Returns the vector with which a token enters the current layer. */
@@ -44,11 +38,11 @@ static void linear(struct pass *pass, struct matrix matrix, const float *in, siz
     matrix_multiply(matrix, pass->inputs, n, out);
 }
 
-/* The first half of a layer gives each token a query (what it looks for), a key (what it offers)
+/* Gives n tokens, starting at `first`, a query (what it looks for), a key (what it offers)
  * and a value (what it passes on). */
 static void project(struct pass *pass, size_t first, size_t n)
 {
-    const struct layer_weights *weights = current_weights(pass);
+    const struct layer_weights *weights = pass->weights->layers[pass->layer];
     struct activations *layer = &pass->layers[pass->layer];
     matrix_quantize(layer_input(pass, first), n, WIDTH, pass->inputs);
     matrix_multiply(MATRIX(weights->query), pass->inputs, n, layer->queries[first]);
@@ -80,12 +74,11 @@ VECTORIZED static void attend(struct pass *pass, size_t head, size_t token)
     memcpy(&layer->gathered[token][part], sum, sizeof sum);
 }
 
-/* The second half of a layer changes each token's vector twice: first by what its heads gather from
- * the other tokens, and then by a feed-forward network that sees only this token. Each change is
- * added to the vector instead of replacing it, which is called a residual connection. */
-static void update(struct pass *pass, size_t first, size_t n)
+/* Changes each token's vector by what its heads gather from the other tokens. The change is added
+ * to the vector instead of replacing it, which is called a residual connection. */
+static void self_attention(struct pass *pass, size_t first, size_t n)
 {
-    const struct layer_weights *weights = current_weights(pass);
+    const struct layer_weights *weights = pass->weights->layers[pass->layer];
     struct activations *layer = &pass->layers[pass->layer];
 
     for (size_t head = 0; head < HEADS; head++)
@@ -96,6 +89,13 @@ static void update(struct pass *pass, size_t first, size_t n)
         vector_add(layer_input(pass, t), pass->change[t], layer->output[t], WIDTH);
         vector_normalize(layer->output[t], &weights->after_attention);
     }
+}
+
+/* Changes each token's vector again, with a two-layer network that sees only this token. */
+static void feed_forward(struct pass *pass, size_t first, size_t n)
+{
+    const struct layer_weights *weights = pass->weights->layers[pass->layer];
+    struct activations *layer = &pass->layers[pass->layer];
 
     linear(pass, MATRIX(weights->expand), layer->output[first], n, pass->expanded[0]);
     for (size_t i = 0; i < n; i++)
@@ -116,7 +116,43 @@ static void exchange(float vectors[][WIDTH], size_t head, const size_t tokens[2]
     }
 }
 
-/* A token attends to all the keys, so every token is projected before any token is updated. */
+/* The learner's experiment, which is not part of the original model. */
+static void apply_swap(struct pass *pass)
+{
+    if (pass->layer == pass->swap.layer) {
+        exchange(pass->layers[pass->layer].keys, pass->swap.head, pass->swap.keys);
+        exchange(pass->layers[pass->layer].values, pass->swap.head, pass->swap.values);
+    }
+}
+
+/* The forward pass. Each layer refines the vectors that the previous layer produced. */
+void transformer_run(struct pass *pass)
+{
+    for (pass->layer = 0; pass->layer < LAYERS; pass->layer++) {
+        project(pass, 0, pass->n);
+        apply_swap(pass);
+        self_attention(pass, 0, pass->n);
+        feed_forward(pass, 0, pass->n);
+    }
+}
+
+/* A token is likely if its row of the embedding table resembles the transformed final vector. */
+void transformer_predict(struct pass *pass, size_t position, double probabilities[VOCABULARY_SIZE])
+{
+    CHECK(pass->layer == LAYERS);
+    const struct weights *weights = pass->weights;
+    float vector[WIDTH], logits[VOCABULARY_ROWS];
+    linear(pass, weights->transform, pass->layers[LAYERS - 1].output[position], 1, vector);
+    vector_gelu(vector, WIDTH);
+    vector_normalize(vector, weights->after_transform);
+    linear(pass, MATRIX(weights->tokens->embeddings), vector, 1, logits);
+    for (size_t id = 0; id < VOCABULARY_SIZE; id++)
+        probabilities[id] = logits[id];
+    vector_softmax(probabilities, VOCABULARY_SIZE);
+}
+
+/* The loop of transformer_run(), cut into short steps. A token attends to all the keys, so every
+ * token is projected before any token is updated. */
 bool transformer_step(struct pass *pass, size_t tokens)
 {
     CHECK(pass->layer < LAYERS);
@@ -128,31 +164,14 @@ bool transformer_step(struct pass *pass, size_t tokens)
         pass->projected += n;
         return false;
     }
-    if (first == 0 && pass->layer == pass->swap.layer) {
-        exchange(pass->layers[pass->layer].keys, pass->swap.head, pass->swap.keys);
-        exchange(pass->layers[pass->layer].values, pass->swap.head, pass->swap.values);
-    }
-    update(pass, first, n);
+    if (first == 0)
+        apply_swap(pass);
+    self_attention(pass, first, n);
+    feed_forward(pass, first, n);
     pass->updated += n;
     if (pass->updated == pass->n) {
         pass->layer++;
         pass->projected = pass->updated = 0;
     }
     return pass->layer == LAYERS;
-}
-
-/* A token is likely if its row of the embedding table resembles the transformed final vector. */
-void transformer_predict(struct pass *pass, size_t position, double probabilities[VOCABULARY_SIZE])
-{
-    CHECK(pass->layer == LAYERS);
-    const struct weights *weights = pass->weights;
-    float vector[WIDTH], logits[VOCABULARY_ROWS];
-    linear(pass, MATRIX(weights->upper->transform), pass->layers[LAYERS - 1].output[position], 1,
-           vector);
-    vector_gelu(vector, WIDTH);
-    vector_normalize(vector, &weights->upper->after_transform);
-    linear(pass, MATRIX(weights->tokens->embeddings), vector, 1, logits);
-    for (size_t id = 0; id < VOCABULARY_SIZE; id++)
-        probabilities[id] = logits[id];
-    vector_softmax(probabilities, VOCABULARY_SIZE);
 }

@@ -2,7 +2,7 @@
  * It allocates nothing, and it returns the same bits on every machine.
  *
  * Call transformer_start(), optionally change the pass's `blocked` and `swap`, and then call
- * transformer_step() until it returns true. */
+ * transformer_run() and transformer_predict(). */
 #ifndef ORRERY_ML_DISTILBERT_TRANSFORMER_H
 #define ORRERY_ML_DISTILBERT_TRANSFORMER_H
 
@@ -41,8 +41,10 @@ struct pass {
 /* Starts a pass over 1 to TOKENS_MAX token IDs, with full attention and no swap. */
 void transformer_start(struct pass *pass, const struct weights *weights, const uint32_t *ids,
                        size_t n);
-/* Does half of a layer's work for at most `tokens` tokens, and returns true once the pass is
- * complete. The size of the steps does not affect the result. */
+void transformer_run(struct pass *pass); /* Runs all the layers. */
+/* Replaces transformer_run() for a caller that must stay responsive. It does half of a layer's work
+ * for at most `tokens` tokens, and returns true once the pass is complete. The size of the steps
+ * does not affect the result. */
 bool transformer_step(struct pass *pass, size_t tokens);
 /* After a complete pass, computes how likely each token of the vocabulary is at `position`. */
 void transformer_predict(struct pass *pass, size_t position, double probabilities[VOCABULARY_SIZE]);

@@ -14,6 +14,21 @@ static const struct {
     {sizeof(struct upper_weights), 0x05b79ae8},
 };
 
+struct weights weights_join(const struct token_table *tokens, const struct lower_weights *lower,
+                            const struct upper_weights *upper)
+{
+    struct weights weights = {.tokens = tokens,
+                              .positions = lower->positions,
+                              .after_embedding = &lower->after_embedding,
+                              .transform = MATRIX(upper->transform),
+                              .after_transform = &upper->after_transform};
+    for (size_t i = 0; i < LAYERS / 2; i++) {
+        weights.layers[i] = &lower->layers[i];
+        weights.layers[LAYERS / 2 + i] = &upper->layers[i];
+    }
+    return weights;
+}
+
 const char *weights_open(struct weights *weights, const struct core_file *const *files)
 {
     for (int i = 0; i < WEIGHT_FILES; i++) {
@@ -23,8 +38,7 @@ const char *weights_open(struct weights *weights, const struct core_file *const 
         if (files[i]->bytes.len != expected[i].size || files[i]->checksum != expected[i].crc32c)
             return "the installed model is damaged; run 'orrery model install' to replace it";
     }
-    weights->tokens = (const void *)files[0]->bytes.base;
-    weights->lower = (const void *)files[1]->bytes.base;
-    weights->upper = (const void *)files[2]->bytes.base;
+    *weights = weights_join((const void *)files[0]->bytes.base, (const void *)files[1]->bytes.base,
+                            (const void *)files[2]->bytes.base);
     return NULL;
 }

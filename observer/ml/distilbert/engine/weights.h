@@ -1,8 +1,8 @@
 /* The weights of DistilBERT, which are the numbers that it learned in training.
  *
- * `orrery model install` writes three files, each of which holds one of the last three structs
- * here, in little-endian byte order. The engine reads them in place. There are three because some
- * static web hosts refuse a file over 25 MiB. */
+ * `orrery model install` writes three files, which hold a token_table, the lower_weights and the
+ * upper_weights in little-endian byte order. The engine reads them in place. There are three
+ * because some static web hosts refuse a file over 25 MiB. */
 #ifndef ORRERY_ML_DISTILBERT_WEIGHTS_H
 #define ORRERY_ML_DISTILBERT_WEIGHTS_H
 
@@ -78,13 +78,20 @@ struct upper_weights {
     struct layer_norm after_transform;
 };
 
+/* The whole model, in the order in which a pass uses it. */
 struct weights {
     const struct token_table *tokens;
-    const struct lower_weights *lower;
-    const struct upper_weights *upper;
+    const float (*positions)[WIDTH];
+    const struct layer_norm *after_embedding;
+    const struct layer_weights *layers[LAYERS];
+    struct matrix transform;
+    const struct layer_norm *after_transform;
 };
 
-/* The names of the three files, in the order of struct weights, followed by NULL. */
+struct weights weights_join(const struct token_table *tokens, const struct lower_weights *lower,
+                            const struct upper_weights *upper);
+
+/* The names of the three files, in the order of their structs, followed by NULL. */
 extern const char *const weight_files[WEIGHT_FILES + 1];
 
 /* Points `weights` at the files' contents. Returns NULL, or an error message if a file is missing

@@ -23,6 +23,12 @@ static int compare_with_range(const void *key, const void *item)
     return character < range->first ? -1 : character >= range[1].first;
 }
 
+static const struct character_range *range_of(const struct tokenizer *t, uint32_t character)
+{
+    return bsearch(&character, t->table->characters, CHARACTER_RANGES - 1,
+                   sizeof *t->table->characters, compare_with_range);
+}
+
 /* Looks up n bytes. The vocabulary puts "##" before a token that continues a word. */
 static bool find_token(const struct token_table *table, const char *text, size_t n, bool continues,
                        uint32_t *id)
@@ -110,8 +116,7 @@ static size_t read_character(struct tokenizer *t, struct bytes rest, size_t at)
     uint32_t character;
     size_t length = utf8_next(rest, &character);
     CHECK(length > 0);
-    const struct character_range *range = bsearch(
-        &character, t->table->characters, CHARACTER_RANGES - 1, sizeof *range, compare_with_range);
+    const struct character_range *range = range_of(t, character);
     if (range->kind == SPACE || range->kind == ALONE)
         end_word(t);
     t->span = (struct span){t->length ? t->span.start : at, at + length};
@@ -127,14 +132,17 @@ static size_t read_character(struct tokenizer *t, struct bytes rest, size_t at)
 }
 
 /* Reads a special token at the start of `rest`. Returns its length, or 0 if there is none. */
-static size_t read_special(struct tokenizer *t, struct bytes rest, size_t at, bool underscore)
+static size_t read_special(struct tokenizer *t, struct bytes rest, size_t at)
 {
     static const struct {
         const char *text;
         uint32_t id;
-    } specials[] = {{"_", TOKEN_BLANK},   {"[MASK]", TOKEN_BLANK},  {"[CLS]", TOKEN_START},
-                    {"[SEP]", TOKEN_END}, {"[UNK]", TOKEN_UNKNOWN}, {"[PAD]", TOKEN_PADDING}};
-    for (size_t i = underscore ? 0 : 1; i < sizeof specials / sizeof *specials; i++) {
+    } specials[] = {{"[MASK]", TOKEN_BLANK},
+                    {"[CLS]", TOKEN_START},
+                    {"[SEP]", TOKEN_END},
+                    {"[UNK]", TOKEN_UNKNOWN},
+                    {"[PAD]", TOKEN_PADDING}};
+    for (size_t i = 0; i < sizeof specials / sizeof *specials; i++) {
         size_t length = strlen(specials[i].text);
         if (rest.len >= length && memcmp(rest.base, specials[i].text, length) == 0) {
             end_word(t);
@@ -145,17 +153,60 @@ static size_t read_special(struct tokenizer *t, struct bytes rest, size_t at, bo
     return 0;
 }
 
-void wordpiece_encode(const struct token_table *table, struct bytes text, bool underscore_is_blank,
-                      struct sentence *sentence)
+/* Invisible characters do not count. */
+static bool starts_with_letter(const struct tokenizer *t, struct bytes text)
+{
+    for (size_t at = 0; at < text.len;) {
+        uint32_t character;
+        size_t length = utf8_next(bytes_of(text.base + at, text.len - at), &character);
+        CHECK(length > 0);
+        if (range_of(t, character)->kind != DROPPED)
+            return range_of(t, character)->kind == LETTER;
+        at += length;
+    }
+    return false;
+}
+
+/* Reads the run of underscores at the start of `rest`. Returns its length. */
+static size_t read_underscores(struct tokenizer *t, struct bytes rest, size_t at,
+                               enum underscores rule)
+{
+    size_t n = 1;
+    while (rule != UNDERSCORES_EACH && n < rest.len && rest.base[n] == '_')
+        n++;
+    int words_touched =
+        (t->length > 0) + starts_with_letter(t, bytes_of(rest.base + n, rest.len - n));
+    if (rule == UNDERSCORES_EACH || (rule == UNDERSCORES_DETACHED && words_touched == 0) ||
+        (rule == UNDERSCORES_AS_TYPED && words_touched < 2)) {
+        end_word(t);
+        add_token(t->sentence, TOKEN_BLANK, (struct span){at, at + n});
+    } else {
+        for (size_t i = 0; i < n; i++)
+            (void)read_character(t, bytes_str("_"), at + i);
+    }
+    return n;
+}
+
+static void encode(const struct token_table *table, struct bytes text, enum underscores rule,
+                   struct sentence *sentence)
 {
     struct tokenizer t = {.table = table, .sentence = sentence};
     *sentence = (struct sentence){0};
     add_token(sentence, TOKEN_START, (struct span){0, 0});
     for (size_t at = 0; at < text.len;) {
         struct bytes rest = bytes_of(text.base + at, text.len - at);
-        size_t special = read_special(&t, rest, at, underscore_is_blank);
+        size_t special =
+            *rest.base == '_' ? read_underscores(&t, rest, at, rule) : read_special(&t, rest, at);
         at += special ? special : read_character(&t, rest, at);
     }
     end_word(&t);
     add_token(sentence, TOKEN_END, (struct span){text.len, text.len});
+}
+
+void wordpiece_encode(const struct token_table *table, struct bytes text, enum underscores rule,
+                      struct sentence *sentence)
+{
+    encode(table, text, rule, sentence);
+    if (rule == UNDERSCORES_AS_TYPED && sentence->blanks > 1)
+        encode(table, text, UNDERSCORES_DETACHED, sentence);
 }

@@ -18,9 +18,18 @@ struct sentence {
     size_t blank;        /* The position of the last blank, or 0 if there is none. */
 };
 
-/* Tokenizes valid UTF-8. "[MASK]" is a blank, and so is "_" if `underscore_is_blank` is set. If
- * `n` exceeds TOKENS_MAX afterward, only the first tokens were stored. */
-void wordpiece_encode(const struct token_table *table, struct bytes text, bool underscore_is_blank,
+/* Which underscores are blanks. */
+enum underscores {
+    UNDERSCORES_LITERAL,  /* None are. */
+    UNDERSCORES_EACH,     /* Every underscore is a blank. */
+    UNDERSCORES_DETACHED, /* A run of underscores is one blank, unless it touches a word. */
+    /* The same, but a run at the edge of a word, as in "walk_", can be a text's only blank. */
+    UNDERSCORES_AS_TYPED,
+};
+
+/* Tokenizes valid UTF-8, in which "[MASK]" is always a blank. If `n` exceeds TOKENS_MAX afterward,
+ * only the first tokens were stored. */
+void wordpiece_encode(const struct token_table *table, struct bytes text, enum underscores rule,
                       struct sentence *sentence);
 
 #endif
