@@ -41,7 +41,7 @@ USER root
 COPY --from=languages /opt/languages /opt/languages
 COPY scripts/course-entrypoint.sh /usr/local/bin/as-student
 RUN apt-get update -q \
-    && apt-get install -q -y --no-install-recommends ca-certificates gcc gdb git kcat libc6-dev make \
+    && apt-get install -q -y --no-install-recommends ca-certificates curl gcc gdb git kcat libc6-dev make \
     && rm -rf /var/lib/apt/lists/* \
     && find / -xdev -type f -perm /6000 -exec chmod a-s {} + \
     && for program in python python3 node; do ln -s "/opt/languages/bin/$program" /usr/local/bin/; done \

@@ -1,6 +1,6 @@
 """Generates DistilBERT's table of characters and its list of withheld tokens.
 
-    pip install tokenizers
+    pip install tokenizers==0.22.1
     npm install naughty-words@1.2.0 cuss@2.2.0
     python3 scripts/derive_distilbert.py MODEL/tokenizer.json node_modules
 

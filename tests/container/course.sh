@@ -30,10 +30,33 @@ leader_accepts_write() {
         [ "$(second_terminal redis-cli -p "$port" set x 1)" = OK ]
 }
 
+# The image in this test gets curl from the machine, so the Dockerfile needs a check of its own.
+dockerfile_installs_curl() {
+    sed -n '/ AS course$/,$p' "$ORRERY_ROOT/Dockerfile" | grep -E 'apt-get install .* curl( |$)'
+}
+
+# The mock hub listens on the container's own loopback interface.
+downloads_from_mock_hub() { # CONTAINER
+    ORRERY_COURSE_CONTAINER=$1 nsenter --net --target "$(docker inspect -f '{{.State.Pid}}' "$1")" \
+        python3 -B "$ORRERY_ROOT/tests/model/install.py" Install.test_a_download_retries_and_resumes
+}
+
+# Docker gives /dev/shm only 64 MiB.
+refuses_small_disk() {
+    local output
+    output=$(docker exec -e XDG_CACHE_HOME=/dev/shm -e HF_ENDPOINT=file:///missing orrery-course \
+        as-student orrery model install 2>&1)
+    echo "$output"
+    [[ $output == *"needs 34"?" MB of free space"* ]]
+}
+
 check_course() {
     require "a course image is made from the built programs" import_course_image
     require "the first terminal starts a Raft cluster in the course container" start_first_terminal
     check "redis-cli in the second terminal reaches the leader" wait_for "a write" leader_accepts_write
     check "the second terminal's shell runs as the folder's owner" \
         test "$(docker exec -i orrery-course as-student <<<'id -u')" = "${course_owner%:*}"
+    check "the Dockerfile installs curl in the course image" dockerfile_installs_curl
+    check "the student can download the model's files" downloads_from_mock_hub orrery-course
+    check "the installer checks the free space before it downloads" refuses_small_disk
 }

@@ -80,7 +80,7 @@ import_built_programs() {
     mkdir -p "$stage"/{tmp,etc,var/lib,usr/bin,usr/share/orrery}
     chmod 1777 "$stage/tmp"
     install -d -o 1000 -g 1000 -m 700 "$stage"/{var/lib,etc}/orrery
-    mapfile -t files < <(type -P sh bash cat head base64 test id mkdir setpriv stat redis-cli)
+    mapfile -t files < <(type -P sh bash cat head base64 test id mkdir setpriv stat redis-cli curl)
     cp "$ORRERY_BIN/orrery" "$ORRERY_BIN/orrery-node" "${files[@]}" "$stage/usr/bin/" || return
     cp -r "$ORRERY_ROOT"/{labs,assignments} "$ORRERY_BUILD/page/data" "$stage/usr/share/orrery/" || return
     mapfile -t files < <(find /usr/lib -maxdepth 2 -name libwebsockets-evlib_uv.so)

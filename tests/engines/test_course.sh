@@ -5,6 +5,8 @@ build_image
 isolate
 # shellcheck source=tests/container/scenario.sh
 . "$ORRERY_ROOT/tests/container/scenario.sh"
+# shellcheck source=tests/container/course.sh
+. "$ORRERY_ROOT/tests/container/course.sh"
 
 owner=1234:5678 # The image knows neither this user nor this group.
 
@@ -84,6 +86,7 @@ check "that URL opens a lab from the host" python3 "$ORRERY_ROOT/tests/container
 check "the page refuses other host names" page_answers 403 "$address" -H "Host: other.example"
 check "the page is published only on loopback" test "$(docker port page)" = "8400/tcp -> 127.0.0.1:8400"
 check "a second terminal sees the run" prints workload course orrery runs
+check "the student can download the model's files" downloads_from_mock_hub page
 docker stop -t 60 page >/dev/null
 check "the test ends without being killed" test "$(docker wait page)" != 137
 

@@ -2,7 +2,6 @@
 
 import json
 import os
-import shutil
 import subprocess
 import tempfile
 import time
@@ -17,8 +16,8 @@ SPAIN = "I left Spain and grew up in France, so I speak _."
 DEADLINE_S = 120
 
 
-def orrery(*words, code=0, cache=CACHE):
-    done = subprocess.run([ORRERY, *words], env={**os.environ, "XDG_CACHE_HOME": str(cache)}, capture_output=True, text=True, check=False)
+def orrery(*words, code=0, cache=CACHE, **variables):
+    done = subprocess.run([ORRERY, *words], env={**os.environ, "XDG_CACHE_HOME": str(cache), **variables}, capture_output=True, text=True, check=False)
     assert done.returncode == code, f"{words} ended with {done.returncode}: {done.stdout}{done.stderr}"
     return done.stdout + done.stderr
 
@@ -51,16 +50,31 @@ class Fill(Case):
             self.assertIn(message, orrery("model", "fill", text, code=2))
         self.assertEqual(len(orrery("model", "fill", "a " * 61 + "_").splitlines()), 10)
 
+    def test_text_as_people_type_it(self):
+        self.assertEqual(orrery("model", "fill", "\ufeffThe user_name is\u200b ___."), orrery("model", "fill", "The user_name is [MASK]."))
+
     def test_insults_are_withheld(self):
         self.assertIn("(withheld)", orrery("model", "fill", "He called her a _."))
 
     def test_one_changed_byte_is_noticed(self):
         with tempfile.TemporaryDirectory() as folder:
-            shutil.copytree(CACHE / "orrery", f"{folder}/orrery")
+            orrery("model", "install", "--from", CACHE / "orrery", cache=folder)
             with open(f"{folder}/orrery/distilbert-upper.bin", "r+b") as file:
                 file.seek(1000000)
                 file.write(b"damage")
             self.assertIn("damaged", orrery("model", "fill", "A _.", code=2, cache=folder))
+            self.assertIn("SHA-256", orrery("model", "install", "--from", f"{folder}/orrery", code=1, cache=f"{folder}/other"))
+
+    def test_only_an_intact_file_in_the_hugging_face_cache_needs_no_download(self):
+        table = (CACHE / "orrery/distilbert-tokens.bin").read_bytes()
+        first = table.index(b"[PAD]\0")  # The installed table has 20 bytes for each token.
+        vocabulary = b"".join(table[at:at + 20].rstrip(b"\0") + b"\n" for at in range(first, first + 20 * 30522, 20))
+        with tempfile.TemporaryDirectory() as folder:
+            (snapshot := Path(folder, "hub/models--distilbert-base-uncased/snapshots/any")).mkdir(parents=True)
+            for contents, first_download in (vocabulary, "model.safetensors"), (vocabulary.upper(), "vocab.txt"):
+                (snapshot / "vocab.txt").write_bytes(contents)
+                said = orrery("model", "install", code=1, cache=folder, HF_HOME=folder, HF_HUB_CACHE="", HF_ENDPOINT=f"file://{folder}")
+                self.assertIn(f"{first_download} failed", said)
 
 
 class Module(Case):
@@ -121,6 +135,11 @@ class Module(Case):
         for text, hide, message in ((" ", [], "no tokens"), ("_ _", [], "2 blanks"), ("a " * 63, [], "63 tokens"), ("a _", [4], "no position 4")):
             self.set(text=text, hide=hide)
             self.assertIn(message, self.events("Rejected")[0]["why"])
+
+    def test_underscores(self):
+        self.start()
+        self.set(text="a_b ___")
+        self.assertEqual([token["text"] for token in self.events("Prediction")[0]["tokens"][1:-1]], ["a", "_", "b", "[MASK]"])
 
     def test_the_checker_catches_an_ignored_mask(self):
         self.start("--bug", "ignored-mask")

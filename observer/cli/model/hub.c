@@ -1,188 +1,160 @@
+/* Finds the model's files on Hugging Face or on this machine, and verifies them. */
 #include "cli/model/model.h"
 
 #include "cli/common/cli.h"
-#include "cluster/progress.h"
 
 #include <errno.h>
 #include <fcntl.h>
-#include <limits.h>
-#include <signal.h>
-#include <spawn.h>
+#include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <sodium.h>
 
-enum { MEGABYTE = 1000000 };
+enum { WHY_SIZE = 300 };
 
 static const char repository[] = "distilbert/distilbert-base-uncased";
 static const char revision[] = "12040accade4e8a0f71eabdb258fecc2e7e948be";
 
-/* `origin` names the file in messages. */
-static int map_and_verify(const struct hub_file *file, int fd, const char *origin,
-                          struct bytes *into)
+/* Recognizes the mistakes that another download would only repeat. Returns NULL otherwise. */
+static const char *recognize_mistake(int fd)
+{
+    char start[100] = "";
+    if (pread(fd, start, sizeof start - 1, 0) <= 0)
+        return NULL;
+    if (strstr(start, "git-lfs"))
+        return "is only a Git LFS pointer; run 'git lfs pull' in its repository";
+    if (strstr(start, "[PAD]\r\n"))
+        return "has Windows line endings; convert it with dos2unix";
+    if (strcasestr(start, "<html") || strcasestr(start, "<!doctype"))
+        return "is a web page; sign in to your network or proxy, and download it again";
+    return NULL;
+}
+
+static bool map_if_intact(const struct hub_file *file, int fd, struct bytes *into,
+                          char why[WHY_SIZE])
 {
     uint8_t hash[crypto_hash_sha256_BYTES];
     char hex[2 * sizeof hash + 1];
     struct stat info;
-    if (fstat(fd, &info) != 0 || !S_ISREG(info.st_mode))
-        return cli_fail(EXIT_RUN_FAILED, "%s is not a regular file", origin);
-    if ((size_t)info.st_size != file->size)
-        return cli_fail(EXIT_RUN_FAILED,
-                        "%s is incomplete or damaged, because it has %zu bytes instead of %zu; "
-                        "download it again",
-                        origin, (size_t)info.st_size, file->size);
-    const void *contents = mmap(NULL, file->size, PROT_READ, MAP_PRIVATE, fd, 0);
-    if (contents == MAP_FAILED)
-        return cli_fail(EXIT_RUN_FAILED, "cannot read %s: %s", origin, strerror(errno));
+    if (fstat(fd, &info) != 0 || !S_ISREG(info.st_mode)) {
+        (void)snprintf(why, WHY_SIZE, "is not a regular file");
+        return false;
+    }
+    if ((size_t)info.st_size != file->size) {
+        (void)snprintf(why, WHY_SIZE,
+                       "is incomplete or damaged, because it has %zu bytes instead of %zu; "
+                       "download it again",
+                       (size_t)info.st_size, file->size);
+        return false;
+    }
+    void *contents = mmap(NULL, file->size, PROT_READ, MAP_PRIVATE, fd, 0);
+    if (contents == MAP_FAILED) {
+        (void)snprintf(why, WHY_SIZE, "cannot be read: %s", strerror(errno));
+        return false;
+    }
     (void)crypto_hash_sha256(hash, contents, file->size);
-    if (strcmp(sodium_bin2hex(hex, sizeof hex, hash, sizeof hash), file->sha256) != 0)
-        return cli_fail(EXIT_RUN_FAILED,
-                        "%s is damaged, because its SHA-256 checksum is %s instead of %s; download "
-                        "it again",
-                        origin, hex, file->sha256);
+    if (strcmp(sodium_bin2hex(hex, sizeof hex, hash, sizeof hash), file->sha256) != 0) {
+        (void)snprintf(
+            why, WHY_SIZE,
+            "is damaged, because its SHA-256 checksum is %s instead of %s; download it again", hex,
+            file->sha256);
+        (void)munmap(contents, file->size);
+        return false;
+    }
     *into = bytes_of(contents, file->size);
-    return EXIT_DONE;
+    return true;
+}
+
+/* On failure, `why` continues a sentence that starts with the file's name. */
+static bool read_verified(const struct hub_file *file, const char *path, struct bytes *into,
+                          char why[WHY_SIZE])
+{
+    int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+    if (fd < 0) {
+        (void)snprintf(why, WHY_SIZE, "cannot be read: %s", strerror(errno));
+        return false;
+    }
+    bool intact = map_if_intact(file, fd, into, why);
+    const char *mistake = intact ? NULL : recognize_mistake(fd);
+    if (mistake)
+        (void)snprintf(why, WHY_SIZE, "%s", mistake);
+    (void)close(fd);
+    return intact;
 }
 
 int hub_read_copy(const struct hub_file *file, const char *folder, struct bytes *into)
 {
-    char path[PATH_MAX];
+    char path[PATH_MAX], why[WHY_SIZE];
     (void)snprintf(path, sizeof path, "%s/%s", folder, file->name);
-    int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-    if (fd < 0)
+    if (access(path, R_OK) != 0)
         return cli_fail(EXIT_BAD_USAGE,
                         "cannot read %s: %s; --from needs a folder with model.safetensors and "
-                        "vocab.txt from %s",
+                        "vocab.txt from %s, or a copy of an installed model",
                         cli_clean(path), strerror(errno), repository);
-    int code = map_and_verify(file, fd, cli_clean(path), into);
-    (void)close(fd);
-    return code;
+    return read_verified(file, path, into, why)
+               ? EXIT_DONE
+               : cli_fail(EXIT_RUN_FAILED, "%s %s", cli_clean(path), why);
 }
 
-struct download {
-    const struct hub_file *file;
-    bool json;
-    char url[PATH_MAX];
-    pid_t curl;
-    int body, errors; /* The pipes from curl's stdout and stderr. */
-    size_t received;
-};
-
-/* Returns 0 or an errno value. */
-static int start_curl(struct download *d)
+/* As in the huggingface_hub library, the first of these variables that is set decides. */
+static bool find_hub_cache(char folder[PATH_MAX])
 {
-    /* The speed limit ends a download that has stalled for 30 seconds. */
-    const char *words[] = {"curl",
-                           "--fail",
-                           "--silent",
-                           "--show-error",
-                           "--location",
-                           "--globoff",
-                           "--connect-timeout",
-                           "20",
-                           "--speed-limit",
-                           "1",
-                           "--speed-time",
-                           "30",
-                           "--url",
-                           d->url,
-                           NULL};
-    int body[2], errors[2];
-    if (pipe2(body, O_CLOEXEC) != 0 || pipe2(errors, O_CLOEXEC) != 0)
-        return errno;
-    posix_spawn_file_actions_t actions;
-    (void)posix_spawn_file_actions_init(&actions);
-    (void)posix_spawn_file_actions_adddup2(&actions, body[1], STDOUT_FILENO);
-    (void)posix_spawn_file_actions_adddup2(&actions, errors[1], STDERR_FILENO);
-    int error = posix_spawnp(&d->curl, "curl", &actions, NULL, (char **)(uintptr_t)words, environ);
-    (void)posix_spawn_file_actions_destroy(&actions);
-    (void)close(body[1]);
-    (void)close(errors[1]);
-    d->body = body[0];
-    d->errors = errors[0];
-    return error;
-}
-
-static void report_progress(const struct download *d)
-{
-    progress("downloading %s: %zu of %zu MB", d->file->name, d->received / MEGABYTE,
-             (d->file->size + MEGABYTE / 2) / MEGABYTE);
-    if (d->json) {
-        printf("{\"received\": %zu, \"total\": %zu}\n", d->received, d->file->size);
-        (void)cli_flush();
+    static const struct {
+        const char *variable, *subfolder;
+    } places[] = {{"HF_HUB_CACHE", ""},
+                  {"HF_HOME", "/hub"},
+                  {"XDG_CACHE_HOME", "/huggingface/hub"},
+                  {"HOME", "/.cache/huggingface/hub"}};
+    for (size_t i = 0; i < sizeof places / sizeof *places; i++) {
+        const char *value = getenv(places[i].variable);
+        if (value && *value)
+            return snprintf(folder, PATH_MAX, "%s%s", value, places[i].subfolder) < PATH_MAX;
     }
+    return false;
 }
 
-/* Copies the response, but stops if it grows too large. Returns 0, or the errno of a failed write.
- */
-static int receive(struct download *d, FILE *into)
+bool hub_read_cached(const struct hub_file *file, struct bytes *into)
 {
-    char chunk[1 << 16];
-    for (ssize_t n; d->received <= d->file->size && (n = read(d->body, chunk, sizeof chunk)) > 0;) {
-        if (fwrite(chunk, 1, (size_t)n, into) != (size_t)n)
-            return errno;
-        size_t before = d->received;
-        d->received += (size_t)n;
-        if (before / MEGABYTE != d->received / MEGABYTE)
-            report_progress(d);
-    }
-    return fflush(into) == 0 ? 0 : errno;
+    char folder[PATH_MAX], pattern[2 * PATH_MAX], why[WHY_SIZE];
+    glob_t copies = {0};
+    bool found = false;
+    if (!find_hub_cache(folder))
+        return false;
+    /* The repository is also known without its owner, and other revisions have the same files. */
+    (void)snprintf(pattern, sizeof pattern, "%s/models--*%s/snapshots/*/%s", folder,
+                   strchr(repository, '/') + 1, file->name);
+    (void)glob(pattern, 0, NULL, &copies);
+    for (size_t i = 0; i < copies.gl_pathc && !found; i++)
+        found = read_verified(file, copies.gl_pathv[i], into, why);
+    globfree(&copies);
+    return found;
 }
 
-static int download_into(struct download *d, FILE *into, const char *scratch)
-{
-    char message[300] = "";
-    int status = 0, error = start_curl(d);
-    if (error)
-        return cli_fail(EXIT_BAD_USAGE,
-                        "cannot run curl to download the model: %s; install curl, or use --from",
-                        strerror(error));
-    error = receive(d, into);
-    bool too_large = d->received > d->file->size;
-    progress_end();
-    if (error || too_large)
-        (void)kill(d->curl, SIGTERM);
-    (void)waitpid(d->curl, &status, 0);
-    if (read(d->errors, message, sizeof message - 1) <= 0)
-        (void)snprintf(message, sizeof message, "curl was stopped");
-    message[strcspn(message, "\n")] = 0;
-    (void)close(d->body);
-    (void)close(d->errors);
-    if (error)
-        return cli_fail(EXIT_RUN_FAILED,
-                        "cannot save the download in %s: %s; installing needs 340 MB of free space",
-                        cli_clean(scratch), strerror(error));
-    if (status == 0 || too_large)
-        return EXIT_DONE; /* The caller verifies the size. */
-    return cli_fail(
-        EXIT_RUN_FAILED, "the download of %s %s (%s); check your connection and try again",
-        cli_clean(d->url), d->received ? "was interrupted" : "failed", cli_clean(message));
-}
-
-int hub_download(const struct hub_file *file, const char *scratch, bool json, struct bytes *into)
+struct download hub_plan_download(const struct hub_file *file, const char *folder, bool json)
 {
     struct download d = {.file = file, .json = json};
-    char path[PATH_MAX + 32], origin[100];
     const char *hub = getenv("HF_ENDPOINT");
     hub = hub && *hub ? hub : "https://huggingface.co";
     (void)snprintf(d.url, sizeof d.url, "%s%s%s/resolve/%s/%s", hub,
                    hub[strlen(hub) - 1] == '/' ? "" : "/", repository, revision, file->name);
-    (void)snprintf(path, sizeof path, "%s/download-XXXXXX", scratch);
-    int fd = mkostemp(path, O_CLOEXEC);
-    FILE *copy = fd >= 0 && unlink(path) == 0 ? fdopen(fd, "w+") : NULL;
-    if (!copy)
-        return cli_fail(EXIT_RUN_FAILED, "cannot write to %s: %s", cli_clean(scratch),
-                        strerror(errno));
-    (void)snprintf(origin, sizeof origin, "the downloaded %s", file->name);
-    int code = download_into(&d, copy, scratch);
-    if (code == EXIT_DONE)
-        code = map_and_verify(file, fd, origin, into);
-    (void)fclose(copy);
-    return code;
+    (void)snprintf(d.path, sizeof d.path, "%s/%s.partial", folder, file->name);
+    return d;
+}
+
+int hub_download(struct download *d, struct bytes *into)
+{
+    char why[WHY_SIZE];
+    int code = download_run(d);
+    if (code != EXIT_DONE || read_verified(d->file, d->path, into, why))
+        return code;
+    (void)unlink(d->path);
+    return cli_fail(
+        EXIT_RUN_FAILED,
+        "the downloaded %s %s. If this keeps happening, check HF_ENDPOINT and ~/.curlrc",
+        d->file->name, why);
 }
