@@ -1,7 +1,12 @@
 // Turns text that the user typed into a command argument.
 
+/** Pasted text often contains invisible characters, which the observer refuses in a command because they could
+ * disguise it in a terminal. Joiners are allowed, because emoji and some scripts need them. */
+export const withoutInvisibles = (text: string): string =>
+    text.replace(/[\p{Zl}\p{Zp}]/gu, ' ').replace(/(?![\t-\r]|\p{Join_Control})[\p{Cc}\p{Cf}]/gu, '');
+
 /** Quotes a text as a single argument, preserving any apostrophes in it. */
-export const shellQuote = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
+export const shellQuote = (text: string): string => `'${withoutInvisibles(text).replaceAll("'", "'\\''")}'`;
 
 export const maxTextBytes = 1000; // Command arguments have a limited size.
 

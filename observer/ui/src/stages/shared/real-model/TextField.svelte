@@ -3,6 +3,7 @@
     import { untrack } from 'svelte';
     import { linesOf, type Move } from '../../../hand/hand';
     import { usePlay } from '../../../hand/play.svelte';
+    import { withoutInvisibles } from '../user-text';
     import type { Model } from './model';
 
     interface Props {
@@ -34,7 +35,7 @@
     function send(): void {
         clearTimeout(timer);
         timer = undefined;
-        if (draft === sent || !draft.trim()) return;
+        if (draft === sent || !withoutInvisibles(draft).trim()) return;
         sent = draft;
         play.make(move(draft));
     }

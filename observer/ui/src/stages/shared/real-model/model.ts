@@ -2,6 +2,7 @@
 import type { HandState } from '../../../hand/state';
 import type { Reducer } from '../../../model/fold';
 import type { Happening } from '../../../model/happening';
+import { asksForModel } from '../../../model/pretrained.svelte';
 import type {
     Candidate,
     Comparison,
@@ -59,7 +60,7 @@ export const modelReducer: Reducer<Model> = {
     apply,
 };
 
-export const lacksWeights = (s: State): boolean => s.stage.rejection.includes('orrery model install');
+export const lacksWeights = (s: State): boolean => asksForModel(s.stage.rejection);
 export const isAnswered = (s: State): boolean => !s.stage.waiting || lacksWeights(s);
 
 export type Settings = Record<string, string | number | boolean | readonly number[]>;
