@@ -35,13 +35,7 @@ it('accepts an overshoot in the middle of training, after a point was picked', a
 });
 
 it('says when the steps are too short', async () => {
-    const { nearMiss } = await tryPuzzle(lab, hand, 'descend', [
-        setRate(30),
-        train(1),
-        reset,
-        setRate(0.3),
-        train(100),
-    ]);
+    const { nearMiss } = await tryPuzzle(lab, hand, 'descend', [setRate(0.3), train(100)]);
     expect(nearMiss).toContain('longer steps');
 });
 
@@ -56,6 +50,22 @@ it('accepts an edit of one hidden weight, but not of two weights', async () => {
     const [fix, extra] = [edit(firstWeight, 1), edit(outputBias, 0.1)];
     expect((await tryPuzzle(lab, hand, 'edit', [pick(3), fix])).lesson).not.toBe('');
     expect((await tryPuzzle(lab, hand, 'edit', [pick(3), extra, fix])).nearMiss).toContain('2 weights');
+});
+
+it.each([
+    ['incoming sum', [edit(firstWeight, 0.1)]],
+    ['Another neuron', [edit({ layer: 3, to: 0, from: 1 }, -3)]],
+    ['2 weights', [edit(outputBias, 0.1), edit({ layer: 2, to: 1, from: 1 }, -1)]],
+])('gives no credit for an edit that ignores the chain rule: %s', async (reason, edits) => {
+    const { nearMiss, story } = await tryPuzzle(lab, hand, 'chain-rule', [pick(3), stepBack, stepBack, ...edits]);
+    expect(nearMiss, story).toContain(reason);
+});
+
+it('says that inactive ReLUs block gradients', async () => {
+    const moves = ['set n1 activation=relu', pick(2), stepBack, stepBack, stepBack];
+    const { story } = await tryPuzzle(lab, hand, 'backward', moves);
+    expect(story).toMatch(/inactive ReLU .* 13 of the 20 weights/);
+    expect(story).not.toContain('Every weight');
 });
 
 it('says why a linear network cannot overfit', async () => {

@@ -101,7 +101,7 @@
             <MoveButton move={nextMistake} why={wait || (!nextMistake(s) && 'Every filled point is labeled correctly.')}
                 >Next mistake</MoveButton
             >
-            <MoveButton move={stepBack} why={whyNoPoint(s) || (!stepBack(s) && 'Every weight has its gradient.')}
+            <MoveButton move={stepBack} why={whyNoPoint(s) || (!stepBack(s) && 'The backward pass is complete.')}
                 >Back one layer</MoveButton
             >
             <MoveButton move={updateOnPoint} why={whyNoPoint(s)}>Update on this point</MoveButton>

@@ -1,6 +1,7 @@
 <!-- A neuron's error signal for the picked point, the gradient of its open weight, and the buttons that edit it. -->
 <script lang="ts">
     import MoveButton from '../../../hand/MoveButton.svelte';
+    import { formatFixed } from '../../shared/sketch/sketch';
     import type { Net } from '../backpropagation';
     import { short, steepness, weightIndex } from '../network';
     import type { State } from './history';
@@ -14,7 +15,11 @@
     const signal = $derived(net.blame[layer]?.[to]);
     const output = $derived(net.values[layer]?.[to]);
     const gradient = $derived(layer >= s.stage.reached ? s.stage.gradients[index] : undefined);
-    const shown = (value: number | undefined): string => (value === undefined ? '?' : short(value));
+    /* With two digits, a slope of 0.996 would look as if multiplying by 1 changed a number. */
+    function shown(value: number | undefined): string {
+        if (value === undefined) return '?';
+        return Math.abs(value) >= 0.1 && Math.abs(value) < 10 ? formatFixed(value, 3) : short(value);
+    }
     const terms = $derived(
         [...Array(net.sizes[layer + 1] ?? 0).keys()].map((next) => [
             net.weights[weightIndex(net.sizes, { layer: layer + 1, to: next, from: to })],
@@ -47,19 +52,19 @@
 </div>
 <p>
     {#if terms.length === 0}
-        <span>δ = prediction − label</span><b>{shown(output)} − {net.label} = <i>{shown(signal)}</i></b>
+        <span>δ = prediction − label</span><b>{shown(output)} − {net.label} ≈ <i>{shown(signal)}</i></b>
     {:else}
         <span>incoming = Σ weight × next δ</span>
-        <b>{terms.map((factors) => `(${factors.map(shown).join(' × ')})`).join(' + ')} = {shown(incoming)}</b>
+        <b>{terms.map((factors) => `(${factors.map(shown).join(' × ')})`).join(' + ')} ≈ {shown(incoming)}</b>
         <span>δ = incoming × activation’s slope</span>
         <b
-            >{shown(incoming)} × {shown(output === undefined ? output : steepness(net.activation, output))} =
+            >{shown(incoming)} × {shown(output === undefined ? output : steepness(net.activation, output))} ≈
             <i>{shown(signal)}</i></b
         >
     {/if}
     <span>gradient of {name(from)} = δ × input</span>
     {#if gradient === undefined}<span>Press “Back one layer” to continue.</span>
-    {:else}<b>{shown(signal)} × {shown(from < 0 ? 1 : net.values[layer - 1]?.[from])} = <i>{shown(gradient)}</i></b
+    {:else}<b>{shown(signal)} × {shown(from < 0 ? 1 : net.values[layer - 1]?.[from])} ≈ <i>{shown(gradient)}</i></b
         >{/if}
 </p>
 

@@ -19,13 +19,23 @@ function describeLoss({ stage: { change } }: State, net: Net): string {
     return `Point ${net.index + 1} is ${color}, so its label is ${net.label}. The network gives ${color} a probability of p = ${chance}, and the loss is −ln p = ${formatLoss(net.loss)}.`;
 }
 
+function describeGradients(gradients: readonly number[], net: Net): string {
+    const zeros = gradients.filter((gradient) => gradient === 0).length;
+    if (zeros === 0) return 'Every weight now has a gradient, which is its input times its neuron’s error signal.';
+    const isInactive = net.activation === Activation.RELU && net.values.slice(1, -1).flat().includes(0);
+    const reason = isInactive
+        ? 'An inactive ReLU has an output and a slope of 0'
+        : 'One factor of 0 blocks a whole path';
+    return `${reason}, so the gradient is 0 for ${zeros} of the ${gradients.length} weights.`;
+}
+
 function describeLayer({ phase, layer }: Layer, s: State, net: Net): string | undefined {
     if (phase !== Phase.GRADIENT || s.stage.change?.cause === 'edit') return undefined;
     if (layer === net.sizes.length - 1)
         return 'The output’s error signal δ is its prediction minus the label. It flows back along the weights. A wider gold band means a larger gradient.';
     return layer > 1
         ? `Each neuron in layer ${layer - 1} adds up the signals that flow back to it, and multiplies the sum by its activation’s slope. This is the chain rule.`
-        : 'Every weight now has a gradient, which is its input times its neuron’s error signal.';
+        : describeGradients(s.stage.gradients, net);
 }
 
 function diagnose({ flat, flatLayer, mistakes, firstLoss, finalLoss }: Trained, net: Net): string {

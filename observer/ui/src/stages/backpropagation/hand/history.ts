@@ -32,11 +32,12 @@ interface History {
     measurements: readonly Measurement[]; // Since the weights were reset.
     change: Change | undefined; // The latest one, until a point is picked.
     rise: Change | undefined; // The latest update on all points that raised the training loss, since the reset.
-    hasOvershot: boolean; // Whether there was such an update before the reset.
     picked: boolean;
     isRight: boolean; // Whether the picked point is labeled correctly.
     edited: readonly string[]; // The weights that were edited since the picked point was first labeled wrongly.
     wasWrong: boolean;
+    /** The picked point's error signals when they first reached layer 1, and the weights that were edited since. */
+    firstPass: { signals: readonly number[]; edited: readonly string[] } | undefined;
     gradients: readonly number[]; // The picked point's, which are valid from the layer `reached` on.
     reached: number;
     reachedAt: number;
@@ -48,11 +49,18 @@ export type State = HandState<Workbench>;
 
 const measurementsKept = 600;
 export const visibleRise = 0.001; // The page shows three decimals.
-const unpicked = { picked: false, isRight: false, edited: [], wasWrong: false, reached: Infinity };
+const unpicked = {
+    picked: false,
+    isRight: false,
+    edited: [],
+    wasWrong: false,
+    firstPass: undefined,
+    reached: Infinity,
+};
 const initial: History = {
     ...unpicked,
     ...{ heldOut: { points: [], labels: [] }, measurements: [], change: undefined, rise: undefined },
-    ...{ hasOvershot: false, gradients: [], reachedAt: 0, idleAt: 0 },
+    ...{ gradients: [], reachedAt: 0, idleAt: 0 },
 };
 
 /** A long run keeps one measurement for each short range of steps. */
@@ -72,12 +80,11 @@ function withChange(
     return { change, measurements: measured(before.measurements, next), reached: Infinity };
 }
 
-function onNetwork(s: Workbench, { heldOutPoints, heldOutLabels, fit }: Network, event: number): History {
+function onNetwork({ heldOutPoints, heldOutLabels, fit }: Network, event: number): History {
     return {
         ...initial,
         heldOut: { points: heldOutPoints, labels: heldOutLabels },
         measurements: fit ? [{ step: 0, event, fit }] : [],
-        hasOvershot: s.hasOvershot || s.rise !== undefined,
         idleAt: event,
     };
 }
@@ -86,7 +93,15 @@ function onExample(before: Workbench, { adjustment, index, step }: Example, even
     if (adjustment?.fit) {
         const name = [adjustment.layer, adjustment.to, adjustment.from].join();
         const edited = before.wasWrong ? [...new Set([...before.edited, name])] : [];
-        return { ...withChange(before, 'edit', { step: Number(step) - 1, event, fit: adjustment.fit }), edited };
+        const firstPass = before.firstPass && {
+            ...before.firstPass,
+            edited: [...new Set([...before.firstPass.edited, name])],
+        };
+        return {
+            ...withChange(before, 'edit', { step: Number(step) - 1, event, fit: adjustment.fit }),
+            edited,
+            firstPass,
+        };
     }
     // A forward pass that follows a change reports the same point again.
     const repeats = before.picked && before.nets[1]?.index === index;
@@ -110,7 +125,7 @@ const startsTraining = ({ event: { body } }: Happening): boolean =>
 function apply(s: Workbench, h: Happening, before: Workbench): Partial<History> | undefined {
     switch (h.type) {
         case 'backpropagation.Network':
-            return onNetwork(s, h.message as Network, h.ordinal);
+            return onNetwork(h.message as Network, h.ordinal);
         case 'backpropagation.Example':
             return onExample(before, h.message as Example, h.ordinal);
         case 'backpropagation.Loss':
@@ -118,7 +133,11 @@ function apply(s: Workbench, h: Happening, before: Workbench): Partial<History> 
         case 'backpropagation.Layer': {
             const { phase, layer } = h.message as Layer;
             const gradients = s.nets[1]?.gradient ?? [];
-            return phase === Phase.GRADIENT ? { gradients, reached: layer, reachedAt: h.ordinal } : undefined;
+            const signals = s.nets[1]?.blame[1];
+            const firstPass = s.firstPass ?? (signals?.length ? { signals, edited: [] } : undefined);
+            return phase === Phase.GRADIENT
+                ? { firstPass, gradients, reached: layer, reachedAt: h.ordinal }
+                : { firstPass };
         }
         case 'backpropagation.Step':
             return onStep(s, before, h.message as Step, h.ordinal);

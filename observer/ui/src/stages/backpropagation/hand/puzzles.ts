@@ -1,4 +1,5 @@
 import type { Puzzle } from '../../../hand/hand';
+import { short } from '../network';
 import type { State, Workbench } from './history';
 import {
     edit,
@@ -8,7 +9,6 @@ import {
     nextMistake,
     nextPoint,
     open,
-    reset,
     setHidden,
     setRate,
     stepBack,
@@ -16,12 +16,25 @@ import {
 } from './moves';
 
 const outputBias = { layer: 3, to: 0, from: -1 };
-const overshoot = [setRate(30), train(1)];
+const strongestPath = { layer: 2, to: 1, from: 1 };
 const updatesAllowed = 100;
 const targetLoss = 0.2;
 
 const lossOf = (s: State): number => s.stage.measurements.at(-1)?.fit.trainingLoss ?? NaN;
 const updatesOf = (s: State): number => s.stage.measurements.at(-1)?.step ?? 0;
+
+/** What the edits did to the largest error signal of layer 1, and to the signs of the others. */
+function reversal(
+    s: State,
+): { edits: number; neuron: number; from: number; to: number; othersKept: boolean } | undefined {
+    const { firstPass, reached } = s.stage;
+    if (!firstPass?.edited.length || reached > 1) return undefined;
+    const [before, after] = [firstPass.signals, netOf(s)?.blame[1] ?? []];
+    const sizes = before.map(Math.abs);
+    const neuron = sizes.indexOf(Math.max(...sizes));
+    const othersKept = before.every((signal, i) => i === neuron || signal * (after[i] ?? 0) >= 0);
+    return { edits: firstPass.edited.length, neuron, from: before[neuron] ?? 0, to: after[neuron] ?? 0, othersKept };
+}
 
 export const puzzles: Puzzle<Workbench>[] = [
     {
@@ -60,6 +73,38 @@ export const puzzles: Puzzle<Workbench>[] = [
         ],
     },
     {
+        name: 'chain-rule',
+        goal: 'Send a point’s error back to layer 1. Then edit one weight so that only the largest error signal δ in that layer changes its sign.',
+        hint: 'Open that neuron, and read how its δ is computed. Which product dominates the sum, and which of its factors belongs to no other neuron in layer 1?',
+        solved(s, since) {
+            const r = reversal(s);
+            return (
+                r?.edits === 1 &&
+                r.from * r.to < 0 &&
+                r.othersKept &&
+                s.stage.reachedAt >= since &&
+                `The error signal went from ${short(r.from)} to ${short(r.to)}. The chain rule multiplies the weights and slopes along each path to the output and adds up the paths, so one factor can reverse what a neuron learns.`
+            );
+        },
+        missed(s) {
+            const r = reversal(s);
+            if (!r) return false;
+            if (r.edits > 1) return `You have edited ${r.edits} weights. Pick a point again, and edit only one.`;
+            if (r.from === 0) return 'No error reached layer 1 from this point, so pick another one.';
+            return r.othersKept
+                ? `The δ of neuron ${r.neuron + 1} went from ${short(r.from)} to ${short(r.to)}. A slope is never negative, so the incoming sum has to change its sign.`
+                : 'Another neuron’s δ changed its sign, because this edit also affects its paths to the output.';
+        },
+        solution: [
+            nextMistake,
+            stepBack,
+            stepBack,
+            open({ ...strongestPath, from: 0 }),
+            open(strongestPath),
+            edit(strongestPath, -1),
+        ],
+    },
+    {
         name: 'overfit',
         goal: 'Make the network memorize its points. Get the training loss below 0.05 while the held-out loss is above 0.6.',
         hint: 'More neurons can bend the boundary around single points. Add some, and train for a long time.',
@@ -90,14 +135,13 @@ export const puzzles: Puzzle<Workbench>[] = [
                 ? 'That update followed the gradient of only one point’s loss. Train on all points instead.'
                 : 'The loss did not rise, because the step was short enough for the gradient to be a good guide.';
         },
-        solution: overshoot,
+        solution: [setRate(30), train(1)],
     },
     {
         name: 'descend',
-        goal: `Reset the weights after your overshoot. Then get the training loss below ${targetLoss} within ${updatesAllowed} updates, without letting it rise.`,
+        goal: `Get the training loss below ${targetLoss} within ${updatesAllowed} updates, without letting it rise.`,
         hint: 'Long steps overshoot, but very short ones need too many updates. Try a learning rate in between.',
         solved: (s, since) =>
-            s.stage.hasOvershot &&
             !s.stage.rise &&
             !isTraining(s) &&
             s.stage.change?.cause === 'batch' &&
@@ -106,17 +150,15 @@ export const puzzles: Puzzle<Workbench>[] = [
             lossOf(s) < targetLoss &&
             'The gradient gives the slope, but not how far that slope continues. You must therefore choose the learning rate by experiment.',
         missed(s) {
-            const { rise, hasOvershot, change } = s.stage;
+            const { rise, change } = s.stage;
             if (rise)
                 return `An update raised the loss from ${formatLoss(rise.from)} to ${formatLoss(rise.to)}. Reset the weights, and take shorter steps.`;
             if (change?.cause !== 'batch' || isTraining(s)) return false;
-            if (!hasOvershot)
-                return 'No update has overshot yet. Cause an overshoot first, and then reset the weights.';
             return (
                 updatesOf(s) >= updatesAllowed &&
                 `${updatesAllowed} updates were not enough. Reset the weights, and take longer steps.`
             );
         },
-        solution: [...overshoot, reset, setRate(0.7), train(100)],
+        solution: [setRate(0.7), train(100)],
     },
 ];
