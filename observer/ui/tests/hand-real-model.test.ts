@@ -26,10 +26,12 @@ describe.runIf(existsSync(join(cache, 'orrery/distilbert-upper.bin')))('the real
             [chooseHead(5, 2), retype('Anna said she was tired.')],
         ],
         ['window', 'nearMiss', 'still see', [setWindow(4)]],
-        ['window', 'lesson', 'cabinets', [setWindow(2)]],
+        ['window', 'lesson', 'nearer noun', [setWindow(2)]],
+        ['window', 'story', 'guesses “french”', [setWindow(1), retype('I grew up in France, so I speak _.')]],
         ['row', 'nearMiss', 'similarity of 0.5', [type(2, '1738')]],
         ['split', 'story', 'is row 16876', [type(2, 'strawberry')]],
         ['row', 'story', '0.50 to “huge”', [type(2, 'elephant')]],
+        ['row', 'story', 'Only one of the 5 tokens', [type(2, 'king - man + woman')]],
         ['row', 'lesson', 'opposites', [type(2, 'tiny')]],
         ['fool', 'nearMiss', 'right before', [type(2, 'We sat on the river bank after they approved my loan.')]],
         ['fool', 'lesson', 'outweighed', [type(2, 'We swam in the river and the muddy bank approved my loan.')]],
@@ -37,7 +39,7 @@ describe.runIf(existsSync(join(cache, 'orrery/distilbert-upper.bin')))('the real
         ['identical', 'lesson', 'position', [type(2, 'I got cash from the bank.'), setAttention(false)]],
     ] as const)('%s: the %s says %s', async (name, part, expected, moves) => {
         const puzzle = [...attention.puzzles, ...embeddings.puzzles].find((other) => other.name === name)!;
-        const [lab, hand] = attention.puzzles.includes(puzzle)
+        const [lab, hand] = attention.puzzles.some((own) => own === puzzle)
             ? ['attention', attention]
             : ['tokenization-embeddings', embeddings];
         const attempt = await tryPuzzle(lab, hand, name, [puzzle.setup!, ...moves]);

@@ -1,6 +1,7 @@
 // The Real model tabs with the real weights, in the local page and on the static site.
-import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, mkdtempSync, rmSync, truncateSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
@@ -96,13 +97,20 @@ it('reads the learner’s own sentences, survives bad ones, and undoes moves', a
     const { page, complaints } = await open(browser, desk, 'dark');
     await visitLive(page, own.address, '#/lab/attention/chapter/by-hand');
     await said(page, 'The model guesses “french”');
-    await take(page, ['Sentence', 'He called her a _.']);
+    await take(page, 'Token 8: france');
+    await take(page, 'Arithmetic');
+    await take(page, 'Swap their values');
+    await page.getByRole('img', { name: 'The value of “france” is at “spain”' }).waitFor();
+    await page.getByRole('img', { name: 'The key of “france” is at “france”' }).waitFor();
+    await take(page, ['Sentence', 'He called\u200b her a ___.']);
     await page.getByRole('region', { name: 'Guesses' }).getByText('(withheld)').first().waitFor();
     await take(page, ['Sentence', 'word '.repeat(25)]);
     await said(page, 'The text has 25 tokens, so shorten it to 24 or fewer.');
     await take(page, 'Token 2: called');
     await take(page, 'Make it the blank');
-    await expect.poll(() => field(page, 'Sentence').inputValue(), { timeout: 60_000 }).toMatch(/^He _ her a \w+\.$/);
+    await expect
+        .poll(() => field(page, 'Sentence').inputValue(), { timeout: 60_000 })
+        .toMatch(/^He _ her a (\w+|…)\.$/);
     await page.locator('.without').getByText('%').first().waitFor();
     await take(page, ['Sentence', 'Kubernetes doesn\'t restart "<b>unhealthy</b>" _ 👍.']);
     await button(page, /^Token \d+: \[UNK\]/).waitFor();
@@ -114,17 +122,78 @@ it('reads the learner’s own sentences, survives bad ones, and undoes moves', a
     expect(complaints).toEqual([]);
 });
 
-it('says why an installation failed, and starts the puzzle after the next attempt', async () => {
+/** Opens the attention lab in an observer that has no model, and whose hub has no files. */
+async function openWithoutModel() {
     const cache = mkdtempSync(join(tmpdir(), 'orrery-cache-'));
     const emptyHub = await serve(cache);
-    const bare = await observerWith({ XDG_CACHE_HOME: cache, HF_ENDPOINT: emptyHub.address, no_proxy: '*' });
+    const bare = await observerWith({
+        XDG_CACHE_HOME: cache,
+        HF_ENDPOINT: emptyHub.address,
+        HF_HUB_CACHE: cache,
+        no_proxy: '*',
+    });
     onTestFinished(async () => {
         await bare.end();
         emptyHub.end();
         rmSync(cache, { recursive: true });
     });
     const { page, complaints } = await open(browser, laptop, 'light');
+    const finished = new Promise<void>((done) =>
+        page.on('websocket', (socket) =>
+            socket.on('framereceived', ({ payload }) => payload.includes('"installed"') && done()),
+        ),
+    );
     await visitLive(page, bare.address, '#/lab/attention/chapter/by-hand');
+    await button(page, 'Download the model (268 MB)').waitFor();
+    return { page, complaints, cache, finished };
+}
+
+it('calls the model damaged only while it is, and offers the download for a shared link', async () => {
+    const { page, complaints, cache } = await openWithoutModel();
+    const install = (): void => {
+        rmSync(cache, { recursive: true });
+        cpSync(installed, cache, { recursive: true });
+    };
+    install();
+    truncateSync(join(cache, 'orrery/distilbert-lower.bin'), 1000);
+    await page.reload();
+    await page.getByText('The installed model is damaged').waitFor();
+    install();
+    await page.reload();
+    await said(page, 'The model guesses “french”');
+
+    await page.getByText('This run', { exact: true }).click();
+    await page.getByText('Share', { exact: true }).click();
+    const [link = ''] = /#\/link\/\S+/.exec(await page.getByText(/#\/link\//).innerText()) ?? [];
+    rmSync(join(cache, 'orrery'), { recursive: true });
+    await go(page, '#/');
+    await page.reload();
+    await go(page, link);
+    await button(page, 'Download the model (268 MB)').waitFor();
+    install();
+    await button(page, 'Download the model (268 MB)').click();
+    await said(page, 'The model guesses “french”');
+    expect(complaints).toEqual([]);
+});
+
+it('leaves another lab alone when a download finishes', async () => {
+    const { page, cache, finished } = await openWithoutModel();
+    cpSync(installed, cache, { recursive: true });
+    const lock = spawn('flock', [join(cache, 'orrery'), 'sh', '-c', 'echo; cat']); // It stands in for a slow download.
+    onTestFinished(() => void lock.stdin.end());
+    await once(lock.stdout, 'data');
+    await take(page, 'Download the model (268 MB)');
+    await go(page, '#/lab/backpropagation/chapter/by-hand');
+    await take(page, 'Next point');
+    await said(page, 'Point 1 is');
+    lock.stdin.end();
+    await finished;
+    await take(page, 'Next point');
+    await said(page, 'Point 2 is');
+});
+
+it('says why an installation failed, and starts the puzzle after the next attempt', async () => {
+    const { page, complaints, cache } = await openWithoutModel();
     await take(page, 'Download the model (268 MB)');
     await page
         .getByRole('alert')

@@ -3,20 +3,14 @@
     import MoveButton from '../../../hand/MoveButton.svelte';
     import { fixed, indexes, percent, sum, type Reading } from '../../shared/real-model/model';
     import Strip from '../../shared/real-model/Strip.svelte';
-    import { chooseHead, HEAD_WIDTH, label, mention, swappedPair, toggleSwap } from './reading';
+    import { chooseHead, HEAD_WIDTH, label, mention, swappedWith } from './reading';
     import { strongestHead, weight, wordsByWeight } from './reading';
 
-    let { reading, selected }: { reading: Reading; selected: number } = $props();
+    let { reading, selected, partner }: { reading: Reading; selected: number; partner: number | undefined } = $props();
 
     const ROWS = 3;
     const { prediction, head } = $derived(reading);
-    let chosenPartner = $state<number>();
     const words = $derived(wordsByWeight(reading).filter((i) => i !== selected));
-    const partner = $derived.by(() => {
-        const swapped = [...prediction.swappedKeys, ...prediction.swappedValues];
-        const kept = swapped.includes(selected) ? swapped.find((i) => i !== selected) : undefined;
-        return words.find((i) => i === chosenPartner) ?? kept ?? words[0];
-    });
 
     const vector = (matrix: readonly number[], i: number): number[] =>
         matrix.slice(i * HEAD_WIDTH, (i + 1) * HEAD_WIDTH);
@@ -38,11 +32,6 @@
         const total = sum(tokens.map((i) => Math.exp(score(i))));
         return total >= 1e4 || total < 0.01 ? total.toExponential(1) : fixed(total);
     };
-    /** The token whose key or value stands at position i. */
-    const owner = (part: 'keys' | 'values', i: number): number => {
-        const pair = swappedPair(prediction, part);
-        return pair.includes(i) ? sum(pair) - i : i;
-    };
     const strongest = $derived(strongestHead(reading, selected));
 </script>
 
@@ -63,7 +52,7 @@
             </p>
             <div class="vectors">
                 <span>query of {mention(prediction, head.query)}</span><Strip numbers={query} full={2.5} />
-                <span>× key of {mention(prediction, owner('keys', selected))}</span>
+                <span>× key of {mention(prediction, swappedWith(prediction, 'keys', selected))}</span>
                 <Strip numbers={vector(head.keys, selected)} full={2.5} />
                 <span>= products</span><Strip numbers={products(selected)} full={2.5} />
             </div>
@@ -86,7 +75,8 @@
                             <td>{fixed(score(i))}</td><td>{exponentials([i])}</td><td>{percent(weight(reading, i))}</td>
                             <td>
                                 <Strip numbers={contribution([i])} {full} />
-                                {#if owner('values', i) !== i}<i>value of {mention(prediction, owner('values', i))}</i
+                                {#if swappedWith(prediction, 'values', i) !== i}<i
+                                        >value of {mention(prediction, swappedWith(prediction, 'values', i))}</i
                                     >{/if}
                             </td>
                         </tr>
@@ -107,23 +97,6 @@
             <p><b>4.</b> This sum updates the vector of {mention(prediction, head.query)}.</p>
         </div>
     </div>
-    {#if partner !== undefined}
-        <p class="swap">
-            <label
-                >Pair {mention(prediction, selected)} with
-                <select value={partner} onchange={(event) => (chosenPartner = Number(event.currentTarget.value))}>
-                    {#each [...new Set([partner, ...words])].sort((a, b) => a - b) as i (i)}
-                        <option value={i}>{label(prediction, i)}</option>
-                    {/each}
-                </select></label
-            >
-            {#each ['keys', 'values'] as const as part (part)}
-                {@const pair = [selected, partner]}
-                {@const isOn = pair.every((i) => swappedPair(prediction, part).includes(i))}
-                <MoveButton move={toggleSwap(part, pair)}>{isOn ? 'Restore' : 'Swap'} their {part}</MoveButton>
-            {/each}
-        </p>
-    {/if}
 {/if}
 
 <style>
@@ -176,30 +149,9 @@
     .total {
         border-top: 1px solid var(--edge);
     }
-    .swap {
-        display: flex;
-        flex-wrap: wrap;
-        gap: 6px;
-        align-items: center;
-        margin: 0;
-    }
-    select {
-        height: 30px;
-        max-width: 140px;
-        border: 1px solid var(--edge);
-        border-radius: 3px;
-        background: var(--bg-2);
-        color: var(--ink);
-        font: inherit;
-    }
     @container board (max-width: 600px) {
         .arithmetic {
             grid-template-columns: minmax(0, 1fr);
-        }
-    }
-    @media (max-width: 700px) {
-        select {
-            height: 40px;
         }
     }
 </style>

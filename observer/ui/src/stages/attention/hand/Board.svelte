@@ -13,33 +13,38 @@
     import TextField from '../../shared/real-model/TextField.svelte';
     import Arithmetic from './Arithmetic.svelte';
     import HeadGrid from './HeadGrid.svelte';
+    import { puzzles } from './puzzles';
     import { chooseHead, headName, lookFrom, makeBlank, mention, strongestHead } from './reading';
-    import { toggleHidden, toggleIfHidden, type, wordsByWeight } from './reading';
+    import { swappedWith, toggleHidden, toggleIfHidden, type, wordsByWeight } from './reading';
     import Sentence from './Sentence.svelte';
+    import SwapControls from './SwapControls.svelte';
     import Window from './Window.svelte';
 
     let { s, puzzle }: BoardProps<Model> = $props();
 
     const GUESSES = 6;
     const panels = ['Overview', 'Arithmetic', 'Heads', 'Window'];
-    const panelOfPuzzle: Record<string, string> = {
-        values: 'Arithmetic',
-        keys: 'Arithmetic',
-        pronoun: 'Heads',
-        window: 'Window',
-    };
 
     const { play } = usePlay<Model>();
     const { reading, ifHidden, rejection } = $derived(s.stage);
     const text = $derived(reading?.prediction.text ?? '');
-    let panel = $derived(panelOfPuzzle[puzzle] ?? 'Overview');
+    const opened = $derived(puzzles.find(({ name }) => name === puzzle));
+    let panel = $derived(opened?.panel ?? 'Overview');
+
+    function firstSelection(): number {
+        const named = reading?.prediction.tokens.findIndex((token) => token.text === opened?.selectedToken) ?? -1;
+        return named > 0 ? named : ((reading && wordsByWeight(reading)[0]) ?? 1);
+    }
     /* A new sentence or puzzle selects a word once. After that, only the learner changes the selection. */
     let selected = $derived.by(() => {
-        void text;
-        const start = untrack(() => reading);
-        const john = puzzle === 'pronoun' ? start?.prediction.tokens.findIndex((t) => t.text === 'john') : undefined;
-        if (john && john > 0) return john;
-        return (puzzle === 'hide' ? start?.head.query : start && wordsByWeight(start)[0]) ?? 1;
+        void [text, opened];
+        return untrack(firstSelection);
+    });
+    let chosenPartner = $derived.by<number | undefined>(() => void [text, opened, play.pointed]);
+    const partner = $derived.by(() => {
+        if (!reading?.head.head || panel !== 'Arithmetic') return undefined;
+        const swapped = (['keys', 'values'] as const).map((part) => swappedWith(reading.prediction, part, selected));
+        return [chosenPartner ?? selected, ...swapped, ...wordsByWeight(reading)].find((i) => i !== selected);
     });
     const isInnerWord = $derived(
         selected > 0 && selected < (reading?.head.tokens ?? 0) - 1 && selected !== reading?.prediction.blank,
@@ -53,11 +58,8 @@
             const position = indexes(reading?.head.tokens ?? 0).find((i) =>
                 [toggleHidden(i), lookFrom(i)].some((move) => move(s) === pointed),
             );
-            const needed = pointed.includes('head=')
-                ? reading?.prediction.tokens.findIndex((t) => t.text === 'john')
-                : position;
-            selected = needed ?? (reading && wordsByWeight(reading)[0]) ?? selected;
-            panel = panelOfPuzzle[puzzle] ?? panel;
+            selected = position ?? firstSelection();
+            panel = opened?.panel ?? panel;
         });
     });
 </script>
@@ -77,14 +79,20 @@
             <b>Where {mention(prediction, head.query)} attends {headName(reading)}.</b>
             <small>
                 {top && prediction.blank === head.tokens - 2
-                    ? 'Add a period, or the model may guess one.'
+                    ? 'Add a period, or the model may guess punctuation.'
                     : prediction.tokens.some((token) => token.text.startsWith('##'))
                       ? 'A token that starts with ## continues a word.'
                       : 'Gray arcs go to punctuation and to the start and end markers.'}
             </small>
         {/if}
     </p>
-    <Sentence {reading} {ifHidden} {selected} onselect={(position) => (selected = position)} />
+    <Sentence
+        {reading}
+        {ifHidden}
+        {selected}
+        pair={partner === undefined ? [] : [selected, partner]}
+        onselect={(position) => (selected = position)}
+    />
     {#if top && head.ifHidden}
         <p class="rowlegend">
             <small
@@ -92,6 +100,11 @@
                 Red words mattered most, even if their arcs are thin.</small
             >
         </p>
+    {/if}
+    {#if partner !== undefined}
+        <div class="actions swapping">
+            <SwapControls {reading} {selected} {partner} onpartner={(position) => (chosenPartner = position)} />
+        </div>
     {/if}
     <div class="actions">
         {#if isInnerWord}
@@ -122,7 +135,7 @@
         </section>
         <section aria-label="Look closer">
             <Panels names={panels} open={panel} onopen={(name) => (panel = name)} />
-            {#if panel === 'Arithmetic'}<Arithmetic {reading} {selected} />
+            {#if panel === 'Arithmetic'}<Arithmetic {reading} {selected} {partner} />
             {:else if panel === 'Heads'}
                 <HeadGrid {reading} {selected} knowsPronounHead={play.progress.done.includes('pronoun')} />
             {:else if panel === 'Window'}<Window {reading} />
@@ -174,6 +187,10 @@
         padding-bottom: 6px;
         border-bottom: 1px solid var(--line);
     }
+    .swapping {
+        padding: 4px 0 0;
+        border: 0;
+    }
     .ifhidden {
         margin-left: auto;
     }
@@ -197,7 +214,7 @@
         .type {
             --field-font: 400 16px var(--cond);
         }
-        .actions {
+        .actions:not(.swapping + *) {
             position: sticky;
             bottom: calc(var(--bar) + 76px);
             padding-top: 6px;

@@ -2,16 +2,18 @@
 <script lang="ts">
     import { indexes, isWord, percent, type Model, type Reading } from '../../shared/real-model/model';
     import { clearGuess, label, weight } from './reading';
+    import SwapLane from './SwapLane.svelte';
 
     interface Props {
         reading: Reading;
         ifHidden: Model['ifHidden'];
         selected: number;
+        pair: readonly number[]; // The tokens whose keys and values can be swapped next.
         onselect: (position: number) => void;
     }
-    let { reading, ifHidden, selected, onselect }: Props = $props();
+    let { reading, ifHidden, selected, pair, onselect }: Props = $props();
 
-    const ARCS = 108; // The room for the arcs, in pixels.
+    const HUES = ['--k-control', '--k-request', '--k-vote', '--k-data'];
     const ROW = 43; // The height of a token if the tokens form a column.
     let width = $state(900);
     const { prediction, head } = $derived(reading);
@@ -28,18 +30,33 @@
     const length = $derived(sizes.reduce((sum, size) => sum + size, 0));
     const middle = (i: number): number => sizes.slice(0, i).reduce((sum, size) => sum + size, (sizes[i] ?? 0) / 2);
     const visible = $derived(all.filter((i) => !head.blocked[head.query * head.tokens + i]));
+    const paired = $derived(
+        all.filter((i) => [...pair, ...prediction.swappedKeys, ...prediction.swappedValues].includes(i)),
+    );
+    const hues = $derived(new Map(paired.map((position, i) => [position, `var(${HUES[i % HUES.length]})`])));
+    const arcRoom = $derived(hues.size === 0 ? 108 : layout === 'column' ? 64 : 84); // In pixels.
     const top = $derived(prediction.guesses[0]?.score ?? 0);
 
     function arc(to: number): string {
         const [a, b] = [middle(head.query), middle(to)];
-        if (a === b) return `M${a - 5} ${ARCS}C${a - 24} ${ARCS - 36} ${a + 24} ${ARCS - 36} ${a + 5} ${ARCS}`;
-        const y = ARCS - 24 - (ARCS - 4) * (Math.abs(a - b) / Math.max(a, length - a));
-        return `M${a} ${ARCS}C${a} ${y} ${b} ${y} ${b} ${ARCS}`;
+        if (a === b)
+            return `M${a - 5} ${arcRoom}C${a - 24} ${arcRoom - 36} ${a + 24} ${arcRoom - 36} ${a + 5} ${arcRoom}`;
+        const y = arcRoom - 24 - (arcRoom - 4) * (Math.abs(a - b) / Math.max(a, length - a));
+        return `M${a} ${arcRoom}C${a} ${y} ${b} ${y} ${b} ${arcRoom}`;
     }
 </script>
 
-<div class="sentence {layout}" bind:clientWidth={width} style:--scale={Math.min(1, scale)}>
-    <svg width={layout === 'column' ? ARCS : length} height={layout === 'column' ? length : ARCS} aria-hidden="true">
+<div
+    class="sentence {layout}"
+    class:compact={hues.size > 0 && !head.ifHidden}
+    bind:clientWidth={width}
+    style:--scale={Math.min(1, scale)}
+>
+    <svg
+        width={layout === 'column' ? arcRoom : length}
+        height={layout === 'column' ? length : arcRoom}
+        aria-hidden="true"
+    >
         <g transform={layout === 'column' ? 'matrix(0 1 1 0 0 0)' : ''}>
             {#each visible as i (i)}
                 <!-- The token's button does the same for the keyboard. -->
@@ -64,6 +81,8 @@
                     class:blank={isBlank(i)}
                     class:query={i === head.query}
                     class:hidden={prediction.hidden.includes(i)}
+                    class:paired={hues.has(i)}
+                    style:--hue={hues.get(i)}
                     aria-pressed={i === selected}
                     aria-label="Token {i}: {isBlank(i) ? `blank, ${text(i)}` : text(i)}"
                     onclick={() => onselect(i)}><span>{text(i)}</span></button
@@ -74,6 +93,20 @@
             </li>
         {/each}
     </ol>
+    {#if hues.size > 0}
+        <div class="swaplanes" style:width={layout === 'column' ? undefined : `${length}px`}>
+            {#each ['keys', 'values'] as const as part (part)}
+                <SwapLane
+                    {prediction}
+                    {part}
+                    {hues}
+                    {middle}
+                    size={(i) => sizes[i] ?? 0}
+                    vertical={layout === 'column'}
+                />
+            {/each}
+        </div>
+    {/if}
 </div>
 
 <style>
@@ -82,6 +115,17 @@
         flex-direction: column;
         align-items: center;
         overflow: clip;
+    }
+    .compact {
+        --if-hidden: 3px;
+    }
+    .swaplanes {
+        display: grid;
+        gap: 2px;
+    }
+    .column .swaplanes {
+        grid-auto-flow: column;
+        align-self: stretch;
     }
     svg {
         flex: none;
@@ -107,7 +151,7 @@
     li {
         display: grid;
         flex: 0 0 auto;
-        grid-template: 20px 34px 22px / minmax(0, 1fr);
+        grid-template: 20px 34px var(--if-hidden, 22px) / minmax(0, 1fr);
         align-items: center;
         min-width: 0;
         padding: 0 1.5px;
@@ -147,6 +191,9 @@
         color: var(--ink-3);
         font-size: 14px;
     }
+    button.paired {
+        background: color-mix(in srgb, var(--hue) 30%, var(--bg-1));
+    }
     button.query {
         background: var(--brass-bg);
     }
@@ -165,11 +212,11 @@
     }
     @media (max-width: 700px) {
         li {
-            grid-template-rows: 20px 40px 22px;
+            grid-template-rows: 20px 40px var(--if-hidden, 22px);
         }
     }
     .upright li {
-        grid-template-rows: 20px 72px 22px;
+        grid-template-rows: 20px 72px var(--if-hidden, 22px);
     }
     .upright button span {
         max-height: 66px;
@@ -187,7 +234,7 @@
         flex-direction: column;
     }
     .column li {
-        grid-template: 100% / 44px minmax(0, 1fr) 48px;
+        grid-template: 100% / 44px minmax(0, 1fr) var(--if-hidden, 40px);
         gap: 4px;
         padding: 1.5px 0;
         font-size: 14px;

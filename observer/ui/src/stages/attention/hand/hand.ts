@@ -19,7 +19,7 @@ function describeGuess(p: Prediction, before?: Prediction): string {
         ({ score }, i) => Math.abs(score - (before?.guesses[i]?.score ?? 9)) < ROUNDING,
     );
     if (isUnchanged) return 'The guesses stayed the same.';
-    if (!first.text) return `The model’s top guess (${share}) is withheld, because it is an offensive word.`;
+    if (!first.text) return `The model’s top guess (${share}) is withheld, because the word is on a filter list.`;
     if (!clearGuess(p))
         return `The model is torn between ${top} (${share}) and ${quoted(candidateText(second))} (${percent(second.score)}).`;
     if (!old || old !== before?.guesses[0]) return `The model ${before ? 'now ' : ''}guesses ${top} (${share}).`;

@@ -4,9 +4,15 @@ import { percent, setLine, type Model, type Reading, type Settings } from '../..
 import { chooseHead, clearGuess, isMasked, isSwapped, label, lookFrom, setWindow } from './reading';
 import { toggleHidden, toggleSwap, weight } from './reading';
 
-interface SentencePuzzle extends Pick<Puzzle<Model>, 'name' | 'goal' | 'hint' | 'solution'> {
+/** What the board shows when a puzzle opens. */
+interface Opening {
+    panel?: string;
+    selectedToken?: string; // By default, the word that gets the most attention is selected.
+}
+
+interface SentencePuzzle extends Opening, Pick<Puzzle<Model>, 'name' | 'goal' | 'hint' | 'solution'> {
     start: Settings & { text: string };
-    lesson: string;
+    lesson: string; // It stays on the card, so it must still be true after the learner types another sentence.
     isSolved: (reading: Reading) => boolean;
     missed: (reading: Reading) => string | false;
 }
@@ -14,7 +20,7 @@ interface SentencePuzzle extends Pick<Puzzle<Model>, 'name' | 'goal' | 'hint' | 
 const letters = (text: string): string => text.toLowerCase().replace(/\s/g, '');
 
 /** Each puzzle is about its own sentence, because another sentence could make the goal trivial. */
-function onSentence({ start, lesson, isSolved, missed, ...rest }: SentencePuzzle): Puzzle<Model> {
+function onSentence({ start, lesson, isSolved, missed, ...rest }: SentencePuzzle): Puzzle<Model> & Opening {
     const isOriginal = ({ prediction }: Reading): boolean => letters(prediction.text) === letters(start.text);
     return {
         ...rest,
@@ -40,13 +46,14 @@ function swapMovesArcs(reading: Reading): boolean {
     return Math.abs(weight(reading, a) - weight(reading, b)) >= 0.05;
 }
 
-export const puzzles: readonly Puzzle<Model>[] = [
+export const puzzles: readonly (Puzzle<Model> & Opening)[] = [
     onSentence({
         name: 'hide',
+        selectedToken: '[MASK]',
         start: languages,
         goal: 'Hide one word so that “spanish” becomes the top guess.',
         hint: 'Click the word under the thickest gold arc, and then press Hide.',
-        lesson: 'The blank gathers information from the words that it attends to. No layer can read the hidden word, so the attention weights are shared among the other tokens. They always add up to 100%.',
+        lesson: 'The blank gathers information from the words that it attends to. No layer can read a hidden word, so the attention weights are shared among the other tokens. They always add up to 100%.',
         isSolved: ({ prediction: p }) =>
             clearGuess(p) === 'spanish' && p.hidden.length === 1 && !p.window && !isSwapped(p),
         missed: ({ prediction: p }) =>
@@ -59,10 +66,12 @@ export const puzzles: readonly Puzzle<Model>[] = [
     }),
     onSentence({
         name: 'values',
+        panel: 'Arithmetic',
+        selectedToken: 'france',
         start: languages,
         goal: 'Make “spanish” the top guess without changing any of the arcs shown.',
         hint: 'The arcs depend only on the query and the keys. What else could “spain” and “france” swap?',
-        lesson: 'The attention weights are the same, but the two words now pass on each other’s values. Keys decide where attention goes, and values decide what it brings back.',
+        lesson: 'When two words swap their values, the head’s attention weights stay the same. Keys decide where attention goes, and values decide what it brings back.',
         isSolved: ({ prediction: p }) =>
             clearGuess(p) === 'spanish' && !isMasked(p) && p.swappedKeys.length === 0 && isSwapped(p),
         missed: ({ prediction: p }) =>
@@ -75,10 +84,12 @@ export const puzzles: readonly Puzzle<Model>[] = [
     }),
     onSentence({
         name: 'keys',
+        panel: 'Arithmetic',
+        selectedToken: 'france',
         start: languages,
-        goal: 'Now do the opposite. Change an arc by at least 5 points without changing any guess.',
+        goal: 'Change an arc by at least 5 points without changing any guess.',
         hint: 'Swap the keys of “spain” and “france”. Then make each weight meet its old value again.',
-        lesson: 'Each key moved together with its value, so the weighted sum is the same. A head sees only a set of key-value pairs, and it does not care which word holds each pair.',
+        lesson: 'When each key moves together with its value, the weighted sum stays the same. A head sees only a set of key-value pairs, and it does not care which word holds each pair.',
         isSolved: (reading) => swapsBoth(reading.prediction) && !isMasked(reading.prediction) && swapMovesArcs(reading),
         missed: ({ prediction: p }) =>
             isMasked(p)
@@ -90,6 +101,8 @@ export const puzzles: readonly Puzzle<Model>[] = [
     }),
     onSentence({
         name: 'pronoun',
+        panel: 'Heads',
+        selectedToken: 'john',
         start: { text: 'Mary gave John a book and he smiled.', layer: 2, head: 10, query: 2 },
         goal: 'Find a head in which “he” gives more than half of its attention to “john”.',
         hint: 'Click “he” and press Attend from here. Then click “john”, and pick the strongest square in the grid.',
@@ -110,10 +123,11 @@ export const puzzles: readonly Puzzle<Model>[] = [
     }),
     onSentence({
         name: 'window',
+        panel: 'Window',
         start: { text: 'The key to the cabinets _ missing.', head: 0 },
         goal: 'A sliding window saves work by limiting how far each token sees. Use one to make the model guess the wrong verb, “are”.',
         hint: 'Narrow the sliding window until the blank can see “cabinets” but not “key”.',
-        lesson: 'The verb now agrees with “cabinets”, because the real subject is outside the sliding window. Full attention needs n × n scores for n tokens. A window needs fewer, but it weakens distant clues.',
+        lesson: 'When the subject is outside the sliding window, the verb may agree with a nearer noun instead. Full attention needs n × n scores for n tokens. A window needs fewer, but it weakens distant clues.',
         isSolved: ({ prediction: p }) =>
             clearGuess(p) === 'are' && p.window > 0 && p.window < 4 && p.hidden.length === 0 && !isSwapped(p),
         missed: ({ prediction: p }) =>

@@ -82,7 +82,7 @@ const change =
         return setLine({ ...(rejection ? shown : {}), ...choose(reading) });
     };
 
-export const type = (text: string): Move => change(() => ({ text, ...noPositions, if_hidden: true }));
+export const type = (text: string): Move => change(() => ({ text, ...noPositions, window: 0, if_hidden: true }));
 
 export const toggleHidden = (position: number): Move =>
     change(({ prediction: { hidden, tokens } }) => {
@@ -91,14 +91,31 @@ export const toggleHidden = (position: number): Move =>
         return { hide: hidden.includes(position) ? others : [...hidden, position] };
     });
 
-/** The top guess fills the old blank, so that the sentence keeps only one. */
+/** The top guess fills the old blank, so that the sentence keeps only one. If that guess is withheld or is not a word,
+ * an ellipsis takes its place, because the runner-up of a withheld word can be worse than the word itself. */
 export const makeBlank = (position: number): Move =>
-    change(({ prediction: { text, tokens, guesses } }) => {
-        const { wordStart = 0, wordEnd = 0 } = tokens[position] ?? {};
-        const filler = guesses.find(isWord)?.text.replace('##', '') ?? 'something';
-        const parts = [sliceBytes(text, 0, wordStart), sliceBytes(text, wordEnd)];
-        return { text: parts.map((part) => part.replace(/_|\[MASK\]/, filler)).join('_'), ...noPositions };
-    });
+    change(
+        ({
+            prediction: {
+                text,
+                tokens,
+                blank,
+                guesses: [top],
+            },
+        }) => {
+            const { wordStart = 0, wordEnd = 0 } = tokens[position] ?? {};
+            const old = blank ? tokens[blank] : undefined;
+            const filler = top && isWord(top) ? top.text.replace('##', '') : '…';
+            const filled = (from: number, to: number): string =>
+                old && from <= old.wordStart && old.wordEnd <= to
+                    ? sliceBytes(text, from, old.wordStart) + filler + sliceBytes(text, old.wordEnd, to)
+                    : sliceBytes(text, from, to);
+            const [before, after] = [filled(0, wordStart), filled(wordEnd, Infinity)];
+            // An underscore that touches a word or another underscore may not count as a blank.
+            const isDetached = /^(?!.*_)[\s\p{P}]*$/u.test(before.slice(-1) + after.slice(0, 1));
+            return { text: before + (isDetached ? '_' : '[MASK]') + after, ...noPositions };
+        },
+    );
 
 export const lookFrom = (position: number): Move => change(() => ({ query: position }));
 export const setWindow = (window: number): Move => change(() => ({ window }));
@@ -110,6 +127,12 @@ export const chooseHead = (layer: number, head: number): Move =>
 
 export const swappedPair = (p: Prediction, part: 'keys' | 'values'): number[] =>
     part === 'keys' ? p.swappedKeys : p.swappedValues;
+
+/** The position with which `position` has exchanged its key or value, or else `position` itself. */
+export function swappedWith(p: Prediction, part: 'keys' | 'values', position: number): number {
+    const [a, b] = swappedPair(p, part);
+    return (position === a ? b : position === b ? a : undefined) ?? position;
+}
 
 export const toggleSwap = (part: 'keys' | 'values', pair: readonly number[]): Move =>
     change(({ prediction }) => {

@@ -44,6 +44,9 @@
                 >
             {/each}
         </div>
+        {#if panel === 'Similarity' && text.tokens.slice(1, -1).length > 1}
+            <small>Only {quoted(own?.text ?? '')} is compared. This panel does not add or subtract embeddings.</small>
+        {/if}
     </div>
     <div>
         {#if panel === 'Context'}

@@ -35,6 +35,12 @@ function describeRow(c: Comparison, index: number): string {
     return `The embedding of ${quoted(token?.text ?? '')} is row ${token?.id} of the table.`;
 }
 
+/** A learner who types a phrase or a sum of words may expect all of it to be compared. */
+function describeChoice(c: Comparison, index: number): string {
+    const count = c.texts[index]?.tokens.slice(1, -1).length ?? 0;
+    return count > 1 && !followsOneToken(c) ? `Only one of the ${count} tokens in ${NAMES[index]} is compared.` : '';
+}
+
 function describeVectors(c: Comparison): string {
     const [wordA, wordB, word] = c.texts.map((text) => quoted(followed(text)?.text ?? ''));
     const [toA, toB] = [c.cToA, c.cToB].map(([row = 0]) => similarityText(row));
@@ -62,7 +68,7 @@ function describe(h: Happening, s: State, before: State): string | undefined {
     const hasUnknown = now.texts[typed]?.tokens.some(({ id }) => id === UNKNOWN_TOKEN);
     // The first puzzle is about a single text, and the others compare three.
     const compares = s.commands[0]?.line !== puzzles[0]?.setup || followsOneToken(now);
-    if (compares && !hasUnknown) return describeVectors(now);
+    if (compares && !hasUnknown) return `${describeChoice(now, typed)} ${describeVectors(now)}`.trim();
     return describeTokens(now, typed) || describeRow(now, [typed, clicked].find((i) => i >= 0) ?? 2);
 }
 
