@@ -47,7 +47,7 @@ refuses_small_disk() {
     output=$(docker exec -e XDG_CACHE_HOME=/dev/shm -e HF_ENDPOINT=file:///missing orrery-course \
         as-student orrery model install 2>&1)
     echo "$output"
-    [[ $output == *"needs 34"?" MB of free space"* ]]
+    [[ $output == *"needs 341 MB of free space"* ]]
 }
 
 check_course() {

@@ -62,7 +62,7 @@ it.each([
 });
 
 it('says that inactive ReLUs block gradients', async () => {
-    const moves = ['set n1 activation=relu', pick(2), stepBack, stepBack, stepBack];
+    const moves = ['set n1 activation=relu', pick(6), stepBack, stepBack, stepBack];
     const { story } = await tryPuzzle(lab, hand, 'backward', moves);
     expect(story).toMatch(/inactive ReLU .* 13 of the 20 weights/);
     expect(story).not.toContain('Every weight');

@@ -188,7 +188,7 @@
         border-bottom: 1px solid var(--line);
     }
     .swapping {
-        padding: 4px 0 0;
+        padding: 4px 0;
         border: 0;
     }
     .ifhidden {

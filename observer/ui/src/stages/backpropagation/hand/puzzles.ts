@@ -75,7 +75,7 @@ export const puzzles: Puzzle<Workbench>[] = [
     {
         name: 'chain-rule',
         goal: 'Send a point’s error back to layer 1. Then edit one weight so that only the largest error signal δ in that layer changes its sign.',
-        hint: 'Open that neuron, and read how its δ is computed. Which product dominates the sum, and which of its factors belongs to no other neuron in layer 1?',
+        hint: 'Open that neuron, and find the product that dominates its incoming sum. One of its factors is the weight of an outgoing line, which you can click.',
         solved(s, since) {
             const r = reversal(s);
             return (
