@@ -1,5 +1,6 @@
 import { render } from 'svelte/server';
 import { describe, expect, it } from 'vitest';
+import { commandHref, needsShell, withoutComment } from '../src/guide/commands';
 import Markdown from '../src/guide/Markdown.svelte';
 
 function html(text: string): string {
@@ -49,5 +50,19 @@ describe('a guide', () => {
 
     it('links to an image instead of loading it', () => {
         expect(tagsOf('![plot](https://example.org/plot.png)')).toEqual(['article', 'p', 'a']);
+    });
+});
+
+describe('a command in a guide on the static site', () => {
+    it.each([
+        ['orrery run raft/majority    why Raft needs a majority', '#/lab/raft/chapter/majority', false],
+        ['orrery sandbox cap --nodes 5 --set mode=always', '#/sandbox/cap/sim/5?set=mode%3Dalways&fast', false],
+        ['orrery run cap --headless', undefined, true],
+        ['echo tea: | kcat -b ADDRESS -P', undefined, true],
+        ['orrery kill n2', undefined, false],
+        ['redis-cli -p PORT GET x', undefined, false],
+    ])('is a link, needs a shell, or can be pasted: %s', (line, href, isMarked) => {
+        const command = withoutComment(line);
+        expect([commandHref(command), needsShell(command, [{ name: 'kill' }])]).toEqual([href, isMarked]);
     });
 });

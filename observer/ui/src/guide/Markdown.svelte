@@ -1,10 +1,13 @@
 <!-- Renders untrusted Markdown. The library only parses it, and no string is ever inserted as HTML. -->
 <script lang="ts">
     import { Lexer, type MarkedToken, type Token } from 'marked';
+    import type { Snippet } from 'svelte';
 
-    let { text }: { text: string } = $props();
+    let { text, code = plain }: { text: string; code?: Snippet<[string]> } = $props();
     const isWebUrl = (href: string): boolean => /^https?:\/\//i.test(href);
 </script>
+
+{#snippet plain(source: string)}{source}{/snippet}
 
 {#snippet link(href: string, label: Token[])}
     {#if isWebUrl(href)}
@@ -44,9 +47,9 @@
             </table>
         {:else if token.type === 'code'}
             <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long line must be scrollable by keyboard) -->
-            <pre tabindex="0">{token.text}</pre>
+            <pre tabindex="0">{@render code(token.text)}</pre>
         {:else if token.type === 'codespan'}
-            <code>{token.text}</code>
+            <code>{@render code(token.text)}</code>
         {:else if token.type === 'link'}
             {@render link(token.href, token.tokens)}
         {:else if token.type === 'image'}
