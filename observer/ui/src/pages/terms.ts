@@ -1,11 +1,10 @@
 // Builds the glossary from the terms of all labs and chapters, and finds the step that introduces each term.
+import { vocabulary } from '../live/vocabulary';
 import type { Lab, Term } from '../wire/gen/lab_pb';
 
-export interface Entry {
-    term: Term;
-    lab: Lab;
-    step: number; // The walkthrough step that introduces the term, counting from 1.
-}
+/** `step` is the walkthrough step that introduces the term, counting from 1. A term that appears only in the live view
+ * has a `protocol` instead. */
+export type Entry = { term: Term; lab: Lab; step: number } | { term: Term; protocol: string };
 
 /** Returns the text of a walkthrough step and of the prediction questions that follow it. */
 function stepTexts(lab: Lab, step: number): string[] {
@@ -37,6 +36,10 @@ export function buildGlossary(labs: readonly Lab[]): { name: string; entries: En
             found.entries.push({ term, lab, step: findIntroducingStep(lab, term) });
             byName.set(key, found);
         }
+    }
+    for (const entry of vocabulary) {
+        const { name } = entry.term;
+        if (!byName.has(name.toLowerCase())) byName.set(name.toLowerCase(), { name, entries: [entry] });
     }
     return [...byName.values()].sort((a, b) => a.name.localeCompare(b.name, 'en', { sensitivity: 'base' }));
 }
