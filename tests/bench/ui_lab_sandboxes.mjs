@@ -23,15 +23,16 @@ async function play(name) {
     const awaitsRestart = () => ['wal', 'exactly-once'].includes(name) && find('.starters [type=button]');
     location.hash = `#/lab/${name}/chapter/sandbox?seed=7`;
     seen.usable = await until(() => find('.picture-frame > svg') && !waiting());
-    const goal = () => find('.experiments b').textContent;
     const screen = () => find('.liveview').className + find('.story').textContent;
     // A later experiment may wait for the learner, so only the first one is timed to its end.
-    for (const timed of [true, false, false]) {
-        const [goalBefore, screenBefore] = [goal(), screen()];
+    for (const [i, experiment] of document.querySelectorAll('.experiments [aria-current]').entries()) {
+        experiment.click();
+        await until(() => experiment.ariaCurrent === 'true');
+        const screenBefore = screen();
         began = performance.now();
         find('.experiments button')?.click();
         seen.responses.push(await until(() => screen() !== screenBefore));
-        if (timed) seen.showing = await until(() => goal() !== goalBefore || awaitsRestart());
+        if (i === 0) seen.showing = await until(() => find('.experiments .met') || awaitsRestart());
         else await until(() => !find('.liveview.pending'));
     }
     return seen;

@@ -5,7 +5,14 @@ import { choiceLabel } from '../src/model/choices';
 import { commandsFor, slidersFor, type SliderSpec } from '../src/model/commands';
 import { learnLine } from '../src/model/faults';
 import { sandboxControls } from '../src/model/sandbox';
-import { changeOf, concernsOnly, firstAndLatest, mergeResults, noResults } from '../src/model/sandbox-results';
+import {
+    changeOf,
+    concernsOnly,
+    firstAndLatest,
+    mergeResults,
+    newlyMet,
+    noResults,
+} from '../src/model/sandbox-results';
 import { IncidentSchema } from '../src/wire/gen/incident_pb';
 import { LabSchema, SandboxSchema, SandboxStateSchema, type SandboxState } from '../src/wire/gen/lab_pb';
 import { NodeStatusSchema } from '../src/wire/gen/session_pb';
@@ -93,19 +100,16 @@ describe('the results of a sandbox', () => {
         );
         const shown = (count: number) => firstAndLatest(results.rows, count).map(({ cells }) => cells[0]?.value);
         expect([9, 5, 3, 2, 0].map(shown)).toEqual([[1, 2, 3, 4, 5, 6], [1, 3, 4, 5, 6], [1, 5, 6], [5, 6], []]);
-        expect(results.met).toEqual([true, true]);
         expect(mergeResults(results, second, file)).toEqual(results);
     });
     it('credit a goal only if it is met while it is shown', () => {
-        let results = noResults;
-        const after = (...masks: number[]) => {
-            const attempts = masks.map((met, number) => ({ number, met }));
-            results = mergeResults(results, create(SandboxStateSchema, { attempts, met: [true, true, true] }), file);
-            return results.met.filter(Boolean).length;
-        };
-        expect([after(0b10), after(0b10, 0b11), after(0b10, 0b11)]).toEqual([0, 1, 1]);
+        const outcomes = (masks: number[]) => masks.map((met, number) => ({ number, met, fromNs: 0, assisted: false }));
+        const credited = (now: number[], whenOpened: number[]) =>
+            newlyMet(1, outcomes(now), outcomes(whenOpened)).map(({ number }) => number);
+        expect(credited([0b11, 0b01], [0b11])).toEqual([]);
+        expect(credited([0b11, 0b10], [0b11])).toEqual([1]);
         // A live attempt can go on to meet the next goal.
-        expect([after(0b10, 0b11, 0b10), after(0b10, 0b11, 0b110)]).toEqual([2, 3]);
+        expect(credited([0b11], [0b01])).toEqual([0]);
     });
     it('are compared with the row above, unless a fault or noise may explain the difference', () => {
         const state = stateWith([7, -1, 300, 310, 900], 1);

@@ -1,5 +1,5 @@
 // The By hand tabs in the page. observer/ui/tests/hand-*.test.ts cover the puzzles' rules.
-import { readdirSync } from 'node:fs';
+import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
@@ -53,7 +53,7 @@ it('loses no quick click, undoes moves from anywhere, and keeps its place after 
     const { page, complaints } = await open(browser, laptop, 'dark');
     const shows = (...values: number[]): Promise<void> =>
         expect.poll(() => counters(page), polling).toEqual(values.map(String));
-    await visitLive(page, own.address, '#/lab/lamport-clock/chapter/by-hand');
+    await visitLive(page, own.address, '#/lab/lamport-clock/chapter/by-hand?puzzle=skip');
     await button(page, 'Take an order').click({ clickCount: 5 });
     await inCard(page, 'Store', 'Tell Billing');
     await inCard(page, 'Store', 'Tell Billing');
@@ -77,10 +77,10 @@ it('loses no quick click, undoes moves from anywhere, and keeps its place after 
     await button(page, 'Step').click();
     await shows(7, 7, 0);
 
-    await button(page, 'Next puzzle').click();
+    await idle(page);
     await page.reload();
     await button(page, 'What happened').click();
-    await page.getByText('Puzzle 2 of 4').waitFor();
+    await page.getByText('Puzzle 1 of 4').waitFor();
     await button(page, 'Puzzle 1, solved').waitFor();
     await button(page, 'Open 7 from Store to Billing').click();
     await page.getByRole('row', { name: 'Timestamp 7' }).waitFor();
@@ -90,9 +90,9 @@ it('loses no quick click, undoes moves from anywhere, and keeps its place after 
     await button(page, 'Start over').click();
     await idle(page);
     await shows(0, 0, 0);
-    await page.getByRole('link', { name: 'Compare settings' }).click();
+    await page.getByRole('link', { name: /^Experiments/ }).click();
     await button(page, 'What happened').click();
-    await page.getByText('Experiment 1 of 3').waitFor();
+    await page.getByText('Experiment 1 of').waitFor();
     expect(complaints).toEqual([]);
 });
 
@@ -100,8 +100,8 @@ it('shows the same picture from a link and from a recording, and gives no credit
     const { page, complaints } = await open(browser, laptop, 'light');
     const shows = (...values: number[]): Promise<void> =>
         expect.poll(() => counters(page), polling).toEqual(values.map(String));
-    await visitLive(page, own.address, '#/lab/lamport-clock/chapter/by-hand/sim?seed=4242');
-    await button(page, 'Puzzle 2').click();
+    rmSync(join(own.folder, 'orrery/notebook'), { force: true }); // Earlier tests have solved these puzzles.
+    await visitLive(page, own.address, '#/lab/lamport-clock/chapter/by-hand/sim?seed=4242&puzzle=wall-clock');
     await inCard(page, 'Store', 'Tell Billing');
     await button(page, 'Step').click();
     await shows(1, 2, 0);
@@ -114,11 +114,12 @@ it('shows the same picture from a link and from a recording, and gives no credit
     await shows(1, 2, 0);
     await button(page, 'Previous move').click();
     await shows(1, 0, 0);
-    await go(page, `#/link/${link}`);
+    await go(page, `#/link/${link}?puzzle=skip`);
     await journal(page).getByText('Billing went from 0 to 2').waitFor();
     await button(page, 'Puzzle 1').waitFor();
     await button(page, 'Undo').click();
     await idle(page);
     await shows(1, 0, 0);
+    expect(await button(page, /solved$/).count()).toBe(0);
     expect(complaints).toEqual([]);
 });

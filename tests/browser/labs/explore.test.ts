@@ -42,7 +42,8 @@ describe('the guide', () => {
         await visit(page, own.address, '#/lab/heartbeat/sim');
         const guide = page.getByRole('dialog', { name: /^Guide/ });
         for (const view of ['.walking', '.rail']) {
-            await page.locator(view).getByRole('button', { name: 'Guide', exact: true }).click();
+            await page.locator(view).waitFor();
+            await page.getByRole('button', { name: 'Guide', exact: true }).click();
             await guide.getByRole('heading', { level: 1, name: /heartbeat/i }).waitFor();
             await guide.locator('pre', { hasText: 'orrery run heartbeat' }).waitFor();
             await expectDrawn(page, 'guide');

@@ -20,7 +20,7 @@ async function chooseFromRunMenu(page: Page, name: string): Promise<void> {
     await press(page, name);
 }
 
-it('keeps its cluster, faults and results until Reset, which keeps only the results', async () => {
+it('keeps its cluster, faults and results until Start over, which keeps only the results', async () => {
     const { page, complaints } = await open(browser, laptop, 'light');
     const timeout = page.getByRole('slider', { name: 'Timeout' });
     const finished = (label: string): Promise<void> => page.getByText(`${label} timeout · Replay`).waitFor();
@@ -28,7 +28,7 @@ it('keeps its cluster, faults and results until Reset, which keeps only the resu
     await timeout.fill('1200');
     await press(page, 'Crash C and pause B');
     await finished('1.2 s');
-    await page.getByText('Experiment 2 of 3').waitFor();
+    expect(await page.getByText('Solved.').count()).toBe(0);
     await timeout.fill('200');
     await press(page, 'Crash C and pause B');
     await page.getByRole('row', { name: /200\sms timeout .* better 1 worse/ }).waitFor();
@@ -48,14 +48,14 @@ it('keeps its cluster, faults and results until Reset, which keeps only the resu
 
     await chooseFromRunMenu(page, 'Details');
     await page.goBack();
-    await page.getByText('Experiment 3 of 3').waitFor();
+    await page.getByText('Experiment 1 of').waitFor();
     await go(page, '#/sandbox/raft/sim');
     await expect.poll(() => own.orrery('status'), polling).toContain('raft');
     await page.goBack();
     await expect.poll(() => runOf(page), polling).toBe(run);
     await page.reload();
     await press(page, 'What happened');
-    await page.getByText('Experiment 3 of 3').waitFor();
+    await page.getByText('Experiment 1 of').waitFor();
     expect([await runOf(page), await rows(page)]).toEqual([run, results]);
 
     expect(own.orrery('kill', 'n1')).toContain('kill n1');
@@ -64,13 +64,16 @@ it('keeps its cluster, faults and results until Reset, which keeps only the resu
     await page.getByRole('row', { name: 'When the monitor is down' }).waitFor();
     await page.locator('.attempt-results tbody button').nth(2).waitFor(); // Rows can be opened once the attempt ends.
     const link = own.orrery('share', run).trim();
-    await chooseFromRunMenu(page, 'Reset');
+    await chooseFromRunMenu(page, 'Start over');
     await expect.poll(() => runOf(page), polling).not.toBe(run);
     await timeout.fill('600');
     await press(page, 'Crash C and pause B');
     await finished('600 ms');
     await press(page, 'Show all 4');
-    expect(await page.getByRole('navigation', { name: 'Next steps' }).getByRole('link').count()).toBe(3);
+    await page
+        .getByRole('region', { name: 'Experiments' })
+        .getByRole('link', { name: /^Continue/ })
+        .waitFor();
 
     // A link replays the attempts. The browser version relies on this after a reload.
     await go(page, `#/link/${link}`);
@@ -78,7 +81,7 @@ it('keeps its cluster, faults and results until Reset, which keeps only the resu
     await page.getByRole('row', { name: 'When the monitor is down' }).waitFor();
     expect(await rows(page)).toHaveLength(3);
     await page.getByRole('link', { name: 'Heartbeats and Failure Detection' }).click();
-    await page.getByRole('navigation', { name: 'Chapters' }).waitFor();
+    await page.getByRole('list', { name: 'Chapters' }).waitFor();
     expect(complaints).toEqual([]);
 });
 
@@ -87,20 +90,20 @@ it('credits a goal only once the learner has seen its attempt end', async () => 
     const quorum = (name: RegExp, size: string): Promise<void> =>
         page.getByRole('group', { name }).getByRole('button', { name: size }).click();
     await visitLive(page, own.address, routeOf('quorum'));
-    await page.getByText('Experiment 1 of 3').waitFor();
+    await page.getByText('Experiment 1 of').waitFor();
     // Without frames, a playthrough advances only when it is skipped.
     await page.evaluate(() => void (window.requestAnimationFrame = () => 0));
     await press(page, 'Show me');
-    await page.getByText(/W = 1, R = 1\s+· Skip/).waitFor();
+    await page.getByText(/W = 3, R = 1\s+· Skip/).waitFor();
     await quorum(/Read quorum/, '3');
-    await page.getByText(/W = 1, R = 3\s+· Skip/).waitFor();
+    await page.getByText(/W = 3, R = 3\s+· Skip/).waitFor();
     expect(await rows(page)).toEqual([]);
     await press(page, 'Skip');
     await expect.poll(() => rows(page), polling).toHaveLength(1);
-    expect(await page.locator('.experiments').innerText()).toContain('Experiment 1 of 3');
+    expect(await page.locator('.experiments').innerText()).not.toContain('That is one way.');
     await press(page, 'Show me');
     await press(page, 'Skip');
-    await page.getByText('Experiment 2 of 3').waitFor();
+    await page.getByText('That is one way.').waitFor();
     expect(complaints).toEqual([]);
     own.orrery('end', '--run', await runOf(page));
 });
@@ -108,7 +111,7 @@ it('credits a goal only once the learner has seen its attempt end', async () => 
 it('lists the learner’s faults as they are now', async () => {
     const { page, complaints } = await open(browser, laptop, 'light');
     const faults = page.getByRole('region', { name: 'Your faults' });
-    await visitLive(page, own.address, routeOf('quorum'));
+    await visitLive(page, own.address, `${routeOf('quorum')}?experiment=one-reply`);
     await faults.getByText('Click a node').waitFor();
     const run = await runOf(page); // Another test's page may still be watching its own run.
     own.orrery('cut', 'n1,n4/n2,n3,n5', '--run', run);

@@ -35,12 +35,12 @@ describe('tasks', () => {
         const [, from = '', to = ''] = /Make (n\d) and (n\d)/.exec(await panel.innerText()) ?? [];
         await actOn(page, from, 'Kill');
         await received(first, `kill ${from}`);
-        await first.runUntil(() => panel.getByText('Choose Reset to try again').waitFor());
+        await first.runUntil(() => panel.getByText('Choose Start over to try again').waitFor());
         await panel.getByRole('button', { name: 'Show a hint' }).click();
         await panel.getByText('Hint 1.').waitFor();
-        await panel.getByRole('button', { name: 'Reset' }).click();
+        await panel.getByRole('button', { name: 'Start over' }).click();
         await panel.getByText('3 of 5 met').waitFor();
-        await panel.getByText('Choose Reset to try again').waitFor({ state: 'detached' });
+        await panel.getByText('Choose Start over to try again').waitFor({ state: 'detached' });
         await panel.getByText('Hint 1.').waitFor();
         await prepared.waitFor();
         const second = await paused(own, page);
@@ -51,14 +51,14 @@ describe('tasks', () => {
         await expectDrawn(page, 'task-solved');
         expect(await axe(page)).toEqual([]);
 
-        await panel.getByRole('link', { name: 'Next item' }).click();
+        await panel.getByRole('link', { name: 'Continue your problem set' }).click();
         await panel.getByText('the results with the starting settings').waitFor();
         await panel.getByLabel('Heartbeat interval (ms)').fill('40');
         await panel.getByLabel('Timeout (ms)').fill('480');
         await panel.getByRole('button', { name: 'Test these settings' }).click();
         await solved.waitFor();
 
-        await panel.getByRole('link', { name: 'Next item' }).click();
+        await panel.getByRole('link', { name: 'Continue your problem set' }).click();
         await panel.getByText('Try one of the controls').waitFor();
         await page.getByRole('tab', { name: /^Node/ }).click();
         expect(await page.getByText(/Injected bug/).count()).toBe(0);
@@ -89,7 +89,8 @@ describe('tasks', () => {
         await panel.getByRole('list', { name: 'Commands' }).getByText('--skew 5s').waitFor();
         await solved.waitFor();
         await go(page, '#/');
-        await page.getByRole('link', { name: /Heartbeats.*3 of 3 tasks/ }).waitFor();
+        await page.getByRole('link', { name: /Heartbeats.*done/ }).click();
+        await page.getByRole('list', { name: 'Tasks' }).getByRole('img', { name: 'Done' }).nth(2).waitFor();
         expect(complaints).toEqual([]);
     });
 

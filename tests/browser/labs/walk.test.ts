@@ -178,7 +178,9 @@ describe('a chapter', () => {
         expect(await page.locator('.takeaways tbody tr').count()).toBeGreaterThan(1);
         await page.locator('.takeaways .term', { hasText: 'failover' }).click();
         await page.locator('.takeaways .gloss').waitFor();
-        const chapters = page.getByRole('navigation', { name: 'Chapters' }).getByRole('link');
+        await page.getByRole('link', { name: 'Open the lab' }).click();
+        const chapters = page.getByRole('list', { name: 'Chapters' }).getByRole('link');
+        await chapters.first().waitFor();
         expect(await chapters.count()).toBe(lab.chapters.length);
         await chapters.first().click();
         await page.locator('.say[data-scene^="1"]:not([data-phase="end"])').waitFor();
@@ -186,7 +188,8 @@ describe('a chapter', () => {
         own.orrery('end', '--run', await runOf(page));
 
         await go(page, '#/glossary');
-        await page.getByRole('searchbox').fill('failover');
+        await page.getByText('refutation', { exact: true }).waitFor();
+        await page.keyboard.type('/failover');
         await expectDrawn(page, 'glossary');
         expect(await axe(page)).toEqual([]);
         await page.locator('dd a[href^="#/lab/heartbeat/sim"]').first().click();

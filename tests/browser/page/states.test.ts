@@ -59,7 +59,7 @@ describe('not as usual', () => {
         fake.state.phase = 5; // ended
         const { page, complaints } = await openFake(browser, fake, 'lab=heartbeat?instrument', desk);
         await page.getByRole('button', { name: 'Start over' }).click();
-        await page.getByText('calm-otter-1').waitFor();
+        await page.getByText('calm-otter-1').waitFor({ state: 'attached' });
         await page.locator('.steps li.now', { hasText: 'A process says' }).waitFor();
         await page.getByRole('article', { name: /n3: phi/ }).waitFor();
         expect(fake.labVerbs).toEqual(['again']);

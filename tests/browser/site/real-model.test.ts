@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { bin, startObserver, type Observer } from '../support/observer';
 import { browse, desk, expectDrawn, go, hand, open, openPrivate, unsound, visitLive } from '../support/page';
 import { serve } from '../support/plain';
-import { button, idle } from '../support/puzzles';
+import { button, continueLink, idle } from '../support/puzzles';
 
 const site = process.env.ORRERY_SITE ?? '';
 const installed = join(process.env.ORRERY_BUILD ?? '', 'cache');
@@ -71,7 +71,7 @@ async function solveWithKeyboard(page: Page, lab: string, name: string): Promise
         for (const step of steps) await take(page, step);
         await button(page, `Puzzle ${i + 1}, solved`).waitFor();
         await expectDrawn(page, `${name}-${lab}-${i + 1}`, (page.viewportSize()?.width ?? 0) < 700);
-        if (i < 4) await take(page, 'Next puzzle');
+        if (i < 4) await continueLink(page).press('Enter');
     }
     expect(await unsound(page)).toEqual([]);
 }

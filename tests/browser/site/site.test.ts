@@ -18,6 +18,7 @@ import {
     open,
     openPrivate,
     pauseLab,
+    runOf,
     seed,
     seeded,
     silent,
@@ -155,7 +156,7 @@ describe.runIf(site !== '')('the static site', () => {
         await page.keyboard.press('Escape');
         await page.getByRole('button', { name: 'Details', exact: true }).click();
 
-        const run = await page.locator('.topbar .run .mono').first().innerText();
+        const run = await runOf(page);
         await page.goto(served.address);
         await page.reload();
         const names = await recordings(page);
@@ -326,11 +327,11 @@ describe.runIf(site !== '')('the static site', () => {
 
     it('downloads a sandbox and a chapter on demand', async () => {
         const { page, complaints } = await visitor();
-        await page.goto(`${served.address}#/sandbox`);
-        await page.getByRole('link', { name: 'Rate Limiting Algorithms' }).click();
+        await page.goto(`${served.address}#/lab/rate-limiting?overview`);
+        await page.getByRole('link', { name: /^Experiments/ }).click();
         await page.getByRole('button', { name: 'What happened' }).click();
         await page.getByRole('button', { name: 'Show me', exact: true }).click();
-        await page.getByText('Experiment 2 of 4').waitFor();
+        await page.getByText('That is one way.').waitFor();
         await go(page, '#/glossary');
         await page.locator('a[href*="/rate-limiting/chapter/"]').first().click();
         await page.locator('.say[data-scene]').waitFor();
@@ -339,8 +340,8 @@ describe.runIf(site !== '')('the static site', () => {
 
     it('lets a learner solve puzzles by hand, and keeps the moves after a reload', async () => {
         const { page, complaints } = await visitor();
-        await page.goto(`${served.address}#/sandbox`);
-        await page.getByRole('link', { name: 'Lamport Clocks' }).click();
+        await page.goto(`${served.address}#/lab/lamport-clock?overview`);
+        await page.getByRole('link', { name: /^Puzzles/ }).click();
         await page.getByRole('button', { name: 'What happened' }).click();
         await solvePuzzles(page);
         expect(await page.locator('.handview').evaluate((view) => getComputedStyle(view).display)).toBe('grid');
@@ -374,7 +375,7 @@ describe.runIf(site !== '')('the static site', () => {
         await go(page, '#/task/heartbeat/fast-and-accurate?set=interval_ms=40&set=timeout_ms=480');
         await page.getByText(/Detection took/).waitFor();
         await solved.waitFor();
-        await page.getByRole('link', { name: 'Back to the tasks' }).click();
+        await page.getByRole('link', { name: 'Student 2' }).click();
         await page.getByText('You have completed 2 of').waitFor();
         const saving = page.waitForEvent('download');
         await page.getByRole('button', { name: 'Save a file to hand in' }).click();

@@ -52,7 +52,7 @@ describe.runIf(site !== '')('a student', () => {
         await nameField(page).pressSequentially('Student 1');
         await page.reload();
         await page.getByRole('link', { name: /Heartbeats and/ }).click();
-        await page.getByRole('link', { name: 'Lesson' }).click();
+        await page.getByRole('link', { name: 'Problem set' }).click();
         await page.getByRole('link', { name: /2\.5 points/ }).click();
         await page.getByText('You are working as Student 1').waitFor();
         await page.getByText('Preparing the cluster').waitFor({ state: 'detached' });
@@ -61,7 +61,7 @@ describe.runIf(site !== '')('a student', () => {
         await page.reload();
         await written(page);
 
-        await press(page, 'Reset');
+        await press(page, 'Start over');
         await page.getByText('1 of 3 met').waitFor();
         await page.reload();
         await press(page, 'Restore my last attempt');

@@ -12,6 +12,7 @@ interface Press {
 }
 
 export const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true });
+export const continueLink = (page: Page): Locator => page.getByRole('link', { name: /^Continue/ });
 export const idle = (page: Page): Promise<void> => page.locator('.handview[aria-busy=false]').waitFor();
 const boardButtons = (page: Page): Locator => page.locator('.handview :is(.board, .movebar) button:visible');
 const effects = async (page: Page): Promise<number> =>
@@ -90,7 +91,7 @@ export async function solvePuzzles(page: Page, press = (one: Locator): Promise<v
         }
         await button(page, `Puzzle ${puzzle}, solved`).waitFor();
         expect((await page.getByText('Solved.').boundingBox())?.y, 'the top of “Solved.”').toBeGreaterThan(0);
-        if (puzzle < count) await press(button(page, 'Next puzzle'));
+        if (puzzle < count) await press(continueLink(page));
     }
-    await page.getByRole('region', { name: 'Puzzle' }).getByRole('link', { name: 'Compare settings' }).waitFor();
+    await page.getByRole('region', { name: 'Puzzle' }).locator('.path-continue').waitFor();
 }

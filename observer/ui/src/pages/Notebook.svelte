@@ -4,6 +4,9 @@
     import { many } from '../model/format';
     import { routeText, toRun } from '../model/route';
     import { asTask } from '../model/tasks';
+    import { itemsOf, overviewHref } from '../path/items';
+    import Meter from '../path/Meter.svelte';
+    import { isOpen } from '../path/path';
     import { inTab } from '../tab/here';
     import TaskList from '../task/TaskList.svelte';
     import NotebookFile from './NotebookFile.svelte';
@@ -16,15 +19,17 @@
     const entries = $derived([...session.notebook].sort((a, b) => Number(b.wallNs - a.wallNs)));
     const worked = $derived(session.tasks.filter(task => task.solved || task.hints > 0));
     const passed = $derived(session.assignments.filter(assignment => assignment.passed).map(asTask));
+    const started = $derived(session.labs.filter(lab => !itemsOf(session, lab.name).every(isOpen)));
     const met = $derived(entries.filter(e => e.met).length);
     const when = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short' });
 </script>
 
 <main id="main" class="wrap notebook">
     <h1>{session.author ? `${session.author}’s notebook` : 'Notebook'}</h1>
-    <p class="say">The notebook compares {session.carried ? 'each prediction' : 'your predictions'} with what actually happened. {#if entries.length > 0}{met} of {many(entries.length, 'prediction')} {met === 1 ? 'was' : 'were'} correct.{/if}</p>
+    <p class="say">The notebook {session.carried ? 'compares each prediction' : 'keeps your progress, and compares your predictions'} with what actually happened. {#if entries.length > 0}{met} of {many(entries.length, 'prediction')} {met === 1 ? 'was' : 'were'} correct.{/if}</p>
     {#if session.carried}<p class="say"><a class="b pri" href={routeText({ page: 'run', name: session.runs[0]?.name ?? '' })}>Open the run {session.runs[0]?.name}</a></p>{/if}
     {#if inTab && session.notebookFile}<NotebookFile {session} file={session.notebookFile} />{/if}
+    {#each started as { name, title } (name)}<a class="path-row" href={overviewHref(name)}>{title} <Meter items={itemsOf(session, name)} /></a>{/each}
     {#if passed.length > 0}<TaskList title="Programming assignments" tasks={passed} />{/if}
     {#if worked.length > 0}<TaskList title="Tasks" tasks={worked} />{/if}
     {#each entries as e (e.run + e.exercise + e.wallNs)}

@@ -21,11 +21,11 @@
         chooser.value = '';
         if (offered === 0)
             return session.say(
-                `${chosen.name} contains no predictions. Choose a notebook that was saved from this page or with: orrery notebook --save FILE`,
+                `${chosen.name} contains no notebook entries. Choose a notebook that was saved from this page or with: orrery notebook --save FILE`,
                 true,
             );
         await Promise.all([session.loadNotebook(), session.loadLabs()]);
-        session.say(`Added ${added} of ${many(offered, 'prediction')} to your notebook.`);
+        session.say(`Added ${added} of ${many(offered, 'entry', 'entries')} to your notebook.`);
     }
 </script>
 
@@ -38,6 +38,7 @@
         class="b adder"
         type="button"
         disabled={session.notebook.length === 0 &&
+            !session.checklists.some(({ items }) => items.some(({ wallNs }) => wallNs > 0n)) &&
             session.otherStudents.length === 0 &&
             !session.tasks.some((task) => task.solved || task.solvedBy.length > 0) &&
             !session.assignments.some((one) => one.passed)}

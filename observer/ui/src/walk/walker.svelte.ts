@@ -562,17 +562,22 @@ export class Walker {
         this.session.labDo({ case: 'pause', value: false });
     }
 
+    /* A hands-on step stays on the screen for a moment after the run has closed it or has been told to move on. */
+    private get isLeavingStep(): boolean {
+        return !this.scene?.handsOn?.open || (this.sceneFinished && this.scene.shown !== undefined);
+    }
+
     /** Runs the hands-on step with the reader's value. */
     attempt(value: string): void {
         this.attemptAgeMs = 0;
-        this.session.labDo({ case: 'attempt', value });
+        if (!this.isLeavingStep) this.session.labDo({ case: 'attempt', value });
     }
 
     /** Runs the hands-on step with a value that reaches its goal. A recording replays the attempt that it has. */
     showMe(): void {
         this.attemptAgeMs = undefined;
         if (this.session.recorded) this.replay();
-        else this.session.labDo({ case: 'showMe', value: true });
+        else if (!this.isLeavingStep) this.session.labDo({ case: 'showMe', value: true });
     }
 
     answer(choice: number, number = 0): void {

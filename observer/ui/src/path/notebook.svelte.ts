@@ -1,0 +1,78 @@
+// Reads and records the learner's progress in the notebook.
+import { create } from '@bufbuild/protobuf';
+import type { Session } from '../model/session.svelte';
+import { requestShareLink } from '../model/share';
+import { localStore, readStoredList } from '../model/web-storage';
+import type { Checklist, Completion } from '../wire/gen/checklist_pb';
+import { LabsAskSchema, NotebookAskSchema } from '../wire/gen/session_pb';
+import { isListed, stateOf } from './items';
+import { State } from './path';
+
+type Report = Pick<Completion, 'id'> & Partial<Pick<Completion, 'shown' | 'link' | 'moves' | 'lesson'>>;
+
+/** What the notebook did not accept. It is sent again with the next report. */
+export const unsaved = $state({ reports: [] as Report[], why: '' });
+
+const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+function updateChecklists(session: Session, changed: readonly Checklist[]): void {
+    session.checklists = session.checklists.map((old) => changed.find(({ lab }) => lab === old.lab) ?? old);
+}
+
+/** Refreshes one lab's progress, which is much cheaper than loading all labs. */
+export async function loadChecklist(session: Session, lab: string): Promise<void> {
+    const answer = await session.ask({ case: 'labs', value: create(LabsAskSchema, { lab }) }).catch(() => undefined);
+    if (answer?.case === 'labs') updateChecklists(session, answer.value.checklists);
+}
+
+/** Returns whether the reports were saved. */
+export async function save(session: Session, reports: readonly Report[] = []): Promise<boolean> {
+    const completed = [...unsaved.reports.splice(0), ...reports];
+    if (completed.length === 0) return true;
+    try {
+        const answer = await session.ask({ case: 'notebook', value: create(NotebookAskSchema, { completed }) });
+        await session.notebookFile?.(''); // On the static site, a check mark appears only once it has been stored.
+        if (answer.case === 'notebook') updateChecklists(session, answer.value.checklists);
+        return true;
+    } catch (error) {
+        unsaved.reports.push(...completed);
+        unsaved.why = reasonOf(error);
+        return false;
+    }
+}
+
+/** Reports an item of the open run. If the report has moves and the run is simulated, it gets a replay link. */
+export async function complete(session: Session, report: Report): Promise<void> {
+    if (!session.canAct || !isListed(session, report.id) || stateOf(session, report.id) === State.DONE) return;
+    const hasReplay = report.moves && !report.shown && session.run?.simulated;
+    // A run can be too long for a link, but the work still counts.
+    const link = hasReplay ? await requestShareLink((question) => session.ask(question)).catch(() => '') : '';
+    await save(session, [{ ...report, link }]);
+}
+
+/** Version 1.3 kept solved puzzles in the browser. They are imported only once, so that a later student who uses the
+ * same browser does not inherit them. */
+export async function importSolvedPuzzles(session: Session): Promise<void> {
+    if (session.looksOnly) return;
+    const importedKey = 'orrery-imported-puzzles';
+    const imported = readStoredList<string>(localStore, importedKey);
+    const solvedIn = (lab: string): string[] =>
+        readStoredList<string>(localStore, `orrery-puzzles ${lab}/by-hand`).map((name) => `puzzle:${lab}/${name}`);
+    const ids = session.labs
+        .flatMap(({ name }) => solvedIn(name))
+        .filter((id) => isListed(session, id) && !imported.includes(id));
+    const reports = ids.map((id) => ({ id }));
+    if (ids.length > 0 && (await save(session, reports)))
+        localStore.setItem(importedKey, JSON.stringify([...imported, ...ids]));
+}
+
+/** An empty `course` leaves the current one. */
+export async function followCourse(session: Session, course: string): Promise<void> {
+    if (session.looksOnly || course === session.course) return;
+    try {
+        await session.ask({ case: 'notebook', value: create(NotebookAskSchema, { follow: true, course }) });
+        session.course = course;
+    } catch (error) {
+        session.say(`Your choice of course was not saved: ${reasonOf(error)}`, true);
+    }
+}
