@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { deliver } from '../src/hand/hand';
+import { isOf } from '../src/model/happening';
 import hand from '../src/stages/two-phase-commit/hand/hand';
 import {
     amy,
@@ -14,6 +15,7 @@ import {
     timeout,
 } from '../src/stages/two-phase-commit/hand/payment';
 import { collectVotes, prepareBoth } from '../src/stages/two-phase-commit/hand/puzzles';
+import { twoPhaseCommit } from '../src/stages/two-phase-commit/two-phase-commit';
 import type { NodeView } from '../src/wire/gen/twopc_pb';
 import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
 
@@ -42,7 +44,7 @@ it('accepts an abort that the restarted coordinator presumes', async () => {
     const moves = [...prepareBoth, 'kill n1', 'restart n1', ...ask(amy), ...ask(joe)];
     const { lesson, story } = await tryPuzzle(lab, hand, 'abort', moves);
     expect(lesson, story).not.toBe('');
-    expect(story).toContain('presumed abort');
+    expect(story).toContain('no COMMIT record, so it answers ABORT');
     expect(story).toContain('no longer waiting for that vote');
 });
 
@@ -62,6 +64,39 @@ it('loses a message that is dropped, or whose receiver or sender has crashed', a
     expect(cluster.s.lost.map(({ to }) => to)).toEqual([amy, joe]);
     await cluster.make(timeout(amy), 'kill n2');
     expect(cluster.s.lost.map(({ to }) => to)).toEqual([amy, joe, coordinator]);
+});
+
+it('shows the acknowledgments and the forgetting before it answers an old question', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(...collectVotes, timeout(joe), deliver(), deliver(), deliver(), deliver());
+    expect(cluster.story).toMatch(/received ACK.*received ACK.*forgets T1.*T1 is forgotten.*ABORT changes nothing/s);
+    expect(cluster.story).not.toContain('no COMMIT record');
+});
+
+it.each([timeout(coordinator), 'restart n1'])('counts no vote in any view after “%s”', async (move) => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(...prepareBoth, move, deliver({ from: amy }));
+    const events = cluster.events.filter((h) => isOf(twoPhaseCommit.kinds, h));
+    const shared = events.reduce((s, h) => twoPhaseCommit.apply(s, h), twoPhaseCommit.initial);
+    expect(cluster.story).toContain('received VOTE YES');
+    expect(shared.transactions.map(({ yes }) => yes)).toEqual([[]]);
+});
+
+it('reports a crash once, and before the aborts that it causes', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(pay, 'kill n1');
+    expect(cluster.story.match(/was killed|abort on its own/g)).toEqual([
+        'was killed',
+        'abort on its own',
+        'abort on its own',
+    ]);
+});
+
+it('names the transaction of a vote that is left from an earlier payment', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(...prepareBoth, timeout(coordinator), deliver({ to: amy }), deliver({ to: joe }), pay);
+    const labels = cluster.s.held.map((message) => hand.message(message, cluster.s).label);
+    expect(labels).toEqual(['VOTE YES (T1)', 'VOTE YES (T1)', 'PREPARE', 'PREPARE']);
 });
 
 testRandomMoves(lab, hand, {

@@ -15,20 +15,26 @@
     let { nodes, rows, duplicates = false }: Props = $props();
 
     const id = $props.id();
-    const { shown } = usePlay();
+    const { shown, motion } = usePlay();
     let scroller = $state<HTMLElement>();
     let width = $state(600);
-    const held = $derived(shown().held.filter(({ from, to }) => nodes.includes(from) && nodes.includes(to)));
+    // A delivered message keeps its place until it has a row, and its reply appears only after that.
+    const held = $derived(
+        ((motion.moving && shown().commands.at(-1)?.before) || shown()).held.filter(
+            ({ send, to }) => !rows.some(({ node, message }) => node === to && message?.send === send),
+        ),
+    );
+    const latestMove = $derived(motion.scene.clicks.at(-1) ?? 0);
     const messages = $derived([
         ...rows.flatMap(({ message, node }) => (message ? [{ ...message, to: node }] : [])),
         ...held,
     ]);
     const laneWidth = $derived((width + 8) / nodes.length);
     const narrow = $derived(laneWidth < 240);
-    const rowHeight = $derived(narrow ? 48 : 42);
+    const rowHeight = $derived(narrow ? 44 : 38);
     const x = (node: number): number => nodes.indexOf(node) * laneWidth + (narrow ? 10 : laneWidth / 2 - 4);
-    const y = (row: number): number => 36 + row * rowHeight;
-    const height = $derived(y(rows.length + held.length));
+    const y = (row: number): number => 28 + row * rowHeight;
+    const height = $derived(y(rows.length + held.length) - 10);
 
     /** An arrow leaves from the sender's latest row, or from just below any other node's. */
     function arrow({ from, send, lost }: NonNullable<Row['message']>, to: number, row: number): string {
@@ -53,13 +59,22 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<section class="lanes" class:narrow aria-label="History" tabindex="0" bind:this={scroller} bind:clientWidth={width}>
+<section
+    class="lanes"
+    class:narrow
+    aria-label="History"
+    data-place="history"
+    tabindex="0"
+    bind:this={scroller}
+    bind:clientWidth={width}
+>
     <svg {width} {height} aria-hidden="true">
         <marker {id} viewBox="0 0 10 10" refX="8" refY="5" markerWidth="6" markerHeight="6" orient="auto">
             <path d="M0 0L10 5L0 10z" fill="var(--ink-2)" />
         </marker>
         {#each nodes as node (node)}<line x1={x(node)} x2={x(node)} y2="100%" stroke={laneHue(node)} />{/each}
-        {#each rows as { node, message }, i (i)}
+        {#each rows as { node, message, event }, i (i)}
+            {#if event >= latestMove}<rect y={y(i - 0.6)} width="100%" height={rowHeight} />{/if}
             {#if message}
                 <path
                     class="arrow"
@@ -68,7 +83,7 @@
                     d={arrow(message, node, i)}
                 />
             {/if}
-            {#if !message?.lost}<circle cx={x(node)} cy={y(i)} r={message ? 4 : 7} fill={laneHue(node)} />{/if}
+            {#if node && !message?.lost}<circle cx={x(node)} cy={y(i)} r={message ? 4 : 7} fill={laneHue(node)} />{/if}
         {/each}
         {#each held as message, i (message.event)}
             <path
@@ -80,16 +95,17 @@
     </svg>
     {#each rows as row, i (i)}
         {@const { node, title, detail, tone } = row}
-        <p
-            class={[tone, placeOf(row, rows[i + 1]?.event)]}
-            style:left="{x(node) + 10}px"
-            style:top="{y(i)}px"
-            style:max-width="{narrow ? laneWidth - 28 : laneWidth / 2 - 14}px"
-        >
-            <span class="sr">{nameOf(shown(), node)}:</span>
-            <b>{title}</b>
-            {#if detail}<span class="detail">{detail}</span>{/if}
-        </p>
+        {#if !node}<p class={['divider', tone]} style:top="{y(i)}px"><b>{title}</b></p>{:else}
+            <p
+                class={[tone, placeOf(row, rows[i + 1]?.event)]}
+                style:left="{x(node) + 10}px"
+                style:top="{y(i)}px"
+                style:max-width="{narrow ? laneWidth - 28 : laneWidth / 2 - 14}px"
+            >
+                <span class="sr">{nameOf(shown(), node)}:</span>
+                <b>{title}</b>
+                {#if detail}<span class="detail">{detail}</span>{/if}
+            </p>{/if}
     {/each}
     {#each held as message, i (message.event)}
         <div
@@ -109,7 +125,7 @@
     .lanes {
         position: relative;
         flex: 1 1 0;
-        min-height: 220px;
+        min-height: 150px;
         overflow: hidden auto;
         scrollbar-width: thin;
     }
@@ -120,6 +136,10 @@
     line {
         stroke-width: 2;
         opacity: 0.5;
+    }
+    rect {
+        fill: var(--brass);
+        opacity: 0.07;
     }
     .arrow {
         fill: none;
@@ -137,6 +157,18 @@
         font-size: 14px;
         line-height: 1.15;
         translate: 0 -65%;
+    }
+    .divider {
+        display: flex;
+        gap: 8px;
+        align-items: center;
+        width: 100%;
+    }
+    .divider::before,
+    .divider::after {
+        content: '';
+        flex: 1;
+        border-top: 1px dashed var(--edge);
     }
     .left {
         text-align: right;

@@ -272,7 +272,13 @@ export function onExit(d: Database): Database {
 
 export function onRecovered(d: Database, h: Happening, m: Recovered): Database {
     const next = updateAccounts({ ...d, accounts: {} }, m.accounts);
-    const kept = { ...next, locks: [], transactions: d.transactions.filter((p) => p.endedAt > 0) };
+    // A transaction that recovery has to resume has lost its final record, which was not forced to disk.
+    const log = d.log.filter(
+        ({ record, transaction }) =>
+            !(record === Record_Kind.END && m.decided.includes(transaction)) &&
+            !(record === Record_Kind.ABORTED && m.inDoubt.includes(transaction)),
+    );
+    const kept = { ...next, log, locks: [], transactions: d.transactions.filter((p) => p.endedAt > 0) };
     return m.inDoubt.reduce<Database>(
         (all, t) =>
             updateParticipantTxn(all, t, h, {

@@ -93,6 +93,9 @@ export const listDatabases = (s: TwoPhaseState): Database[] =>
 /** The first member of a cluster is its coordinator. Standalone databases have no coordinator. */
 export const isCoordinator = (d: Database): boolean => !d.standalone && d.members.length > 1 && d.members[0] === d.node;
 
+/** The coordinator ignores a vote that arrives after it has decided, or after a crash has erased the transaction. */
+export const awaitsVotes = (t: Transaction | undefined): boolean => t?.outcome === 'open' && t.votingStartedAt > 0;
+
 function setDatabase(s: TwoPhaseState, d: Database): TwoPhaseState {
     return { ...s, databases: { ...s.databases, [d.node]: d } };
 }
@@ -195,9 +198,10 @@ function onMessage(s: TwoPhaseState, h: Happening): TwoPhaseState {
         }));
     if (body.case !== 'receive' || m.kind.case !== 'vote') return next;
     const [{ from }, { vote }] = [body.value, m.kind.value];
-    return updateTransaction(next, details.transaction, h, (t) =>
-        vote === Choice.NO ? { no: [...t.no, from] } : { yes: [...t.yes.filter((n) => n !== from), from] },
-    );
+    return updateTransaction(next, details.transaction, h, (t) => {
+        if (!awaitsVotes(t)) return {};
+        return vote === Choice.NO ? { no: [...t.no, from] } : { yes: [...t.yes.filter((n) => n !== from), from] };
+    });
 }
 
 /* --- Trace events --- */

@@ -1,12 +1,13 @@
-<!-- The coordinator between two databases, above the sequence diagram of their messages. -->
+<!-- The coordinator between two databases, each with its log, above the sequence diagram of their messages. -->
 <script lang="ts">
     import type { BoardProps } from '../../../hand/hand';
-    import { laneHue, lostRow } from '../../../hand/lanes';
+    import { faultRows, inOrder, laneHue, lostRow } from '../../../hand/lanes';
     import Lanes from '../../../hand/Lanes.svelte';
     import MoveButton from '../../../hand/MoveButton.svelte';
     import NodeBox from '../../../hand/NodeBox.svelte';
+    import Reason from '../../../hand/Reason.svelte';
     import { nameOf } from '../../../hand/state';
-    import { Reason } from '../../../wire/gen/twopc_pb';
+    import { Record_Kind } from '../../../wire/gen/twopc_pb';
     import type { ParticipantTxn } from '../database';
     import {
         amount,
@@ -24,18 +25,20 @@
         whyNoPayment,
         type Payments,
     } from './payment';
+    import Replies from './Replies.svelte';
 
-    let { s }: BoardProps<Payments> = $props();
+    let { s, seen }: BoardProps<Payments> = $props();
 
-    const { stage } = $derived(s);
-    const decided = $derived(decision(stage));
+    const nodes = [amy, coordinator, joe];
+    const { stage } = $derived(seen);
+    const resends = $derived(
+        s.stage.open.length > 0 && s.stage.open.every((number) => decision(s.stage, number)?.outcome === 'committed'),
+    );
     const sum = $derived(balance(stage, amy) + balance(stage, joe));
     const missing = $derived((stage.databases[amy]?.initialTotal ?? sum) - sum);
     const unfinished = $derived(databases.some((node) => partAt(stage, node)?.outcome === 'open'));
     const lost = $derived(s.lost.map((message) => lostRow(message, `${message.kind.toUpperCase()} is lost`)));
     const dollars = (value: number): string => `${value < 0 ? '−' : ''}$${Math.abs(value)}`;
-    const voteOf = (node: number): string =>
-        decided?.yes.includes(node) ? 'yes' : decided?.no.includes(node) ? 'no' : '?';
 
     function status(part: ParticipantTxn | undefined): string {
         if (!part) return 'idle';
@@ -47,14 +50,14 @@
 {#snippet database(node: number)}
     {@const part = partAt(stage, node)}
     {@const by = part?.outcome === 'open' ? (part.changes[0]?.by ?? 0) : 0}
-    {@const why = !isInDoubt(part) && 'This database is not in doubt.'}
+    {@const why = !isInDoubt(partAt(s.stage, node)) && 'This database is not in doubt.'}
     <NodeBox {node} hue={laneHue(node)}>
         <p class="balance">
             <b>{dollars(balance(stage, node))}</b>
-            {#if by}<small>{by > 0 ? '+' : ''}{dollars(by)} pending</small>{/if}
-        </p>
-        <p class="status" class:committed={part?.outcome === 'committed'} class:doubt={isInDoubt(part)}>
-            {status(part)}
+            {#if by}<small>{by > 0 ? '+' : ''}{dollars(by)}</small>{/if}
+            <span class="status" class:committed={part?.outcome === 'committed'} class:doubt={isInDoubt(part)}
+                >{status(part)}</span
+            >
         </p>
         <div class="moves">
             <MoveButton move={timeout(node)} {why} class="ask" label="Ask coordinator at {nameOf(s, node)}"
@@ -67,7 +70,18 @@
                 >Guess abort</MoveButton
             >
         </div>
+        <Reason at="n{node}" lines={3} />
     </NodeBox>
+{/snippet}
+
+{#snippet log(node: number)}
+    {@const records = stage.databases[node]?.log.filter(({ transaction }) => transaction === stage.latest) ?? []}
+    <p class="disk" data-place="log {node}" style:--hue={laneHue(node)}>
+        <small>Log{stage.latest ? ` for T${stage.latest}` : ''}<span class="sr"> at {nameOf(s, node)}</span></small>
+        {#each records as { event, record, forced, durable } (event)}
+            <b class:awaited={forced && !durable}>{Record_Kind[record]}</b>
+        {/each}
+    </p>
 {/snippet}
 
 <div class="bank">
@@ -79,35 +93,23 @@
             {:else if missing < 0}{dollars(-missing)} has appeared from nowhere.{/if}{/if}
     </p>
     <div class="cards">
+        {#each nodes as node (node)}{@render log(node)}{/each}
         {@render database(amy)}
         <NodeBox node={coordinator} hue={laneHue(coordinator)}>
-            <p class="votes">
-                <small>Votes</small>
-                <span>Amy <b>{voteOf(amy)}</b></span>
-                <span>Joe <b>{voteOf(joe)}</b></span>
-            </p>
-            <p class="status" class:committed={decided?.outcome === 'committed'}>
-                {#if decided?.outcome === 'committed'}COMMIT is on disk
-                {:else if decided?.why === Reason.NO_RECORD}presumes abort
-                {:else if decided?.outcome === 'aborted'}decided to abort
-                {:else}{stage.open.length > 0
-                        ? 'waiting for votes'
-                        : stage.latest
-                          ? 'no decision on disk'
-                          : 'idle'}{/if}
-            </p>
+            <Replies {stage} />
             <div class="moves">
-                <MoveButton move={pay} why={whyNoPayment(stage)} class="pri">Pay Joe ${amount}</MoveButton>
+                <MoveButton move={pay} why={whyNoPayment(s.stage)} class="pri">Pay Joe ${amount}</MoveButton>
                 <MoveButton
                     move={timeout(coordinator)}
-                    why={stage.open.length === 0 && 'The coordinator is not waiting for anything.'}
-                    >{stage.open.length > 0 && decided?.outcome === 'committed' ? 'Resend' : 'Time out'}</MoveButton
+                    why={s.stage.open.length === 0 && 'The coordinator is not waiting for anything.'}
+                    >{resends ? 'Resend' : 'Time out'}</MoveButton
                 >
             </div>
+            <Reason at="n{coordinator}" lines={3} />
         </NodeBox>
         {@render database(joe)}
     </div>
-    <Lanes nodes={[amy, coordinator, joe]} rows={[...lost, ...stage.rows].sort((a, b) => a.event - b.event)} />
+    <Lanes {nodes} rows={inOrder([...seen.commands.flatMap(faultRows), ...lost, ...stage.rows])} />
 </div>
 
 <style>
@@ -125,21 +127,40 @@
     .cards {
         display: grid;
         grid-template-columns: repeat(3, minmax(0, 1fr));
-        gap: 8px;
+        gap: 40px 90px;
+    }
+    .disk {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 2px 5px;
+        align-items: center;
+        min-height: 32px;
+        padding: 2px 8px;
+        border: 1px solid var(--edge);
+        border-radius: 6px;
+        background: var(--bg-3);
+    }
+    .disk b {
+        padding: 0 4px;
+        border: 1.5px solid var(--hue);
+        border-radius: 3px;
+        background: var(--bg-2);
+        font: 500 13px/18px var(--cond);
     }
     .balance,
-    .votes,
     .moves {
         display: flex;
         flex-wrap: wrap;
-        gap: 0 10px;
+        gap: 0 6px;
         align-items: center;
         min-height: 32px;
     }
     .balance b {
-        font: 400 30px/1 var(--sans);
+        font: 400 28px/1 var(--sans);
     }
     .status {
+        margin-left: auto;
+        font-size: 14px;
         padding: 2px 8px;
         border-radius: 3px;
         background: var(--bg-3);
@@ -153,7 +174,6 @@
     }
     .moves {
         gap: 4px;
-        margin-top: auto;
     }
     .moves > :global(.b) {
         flex: 1 1 auto;
@@ -164,17 +184,34 @@
     }
     @container board (max-width: 600px) {
         .bank {
-            height: 720px;
+            height: 620px;
+        }
+        .cards {
+            gap: 24px 10px;
+        }
+        .cards :global(header) {
+            flex-wrap: nowrap;
+        }
+        .cards :global(h2) {
+            font: 500 14px/1.1 var(--cond);
+        }
+        .cards :global(header small) {
+            width: 0;
+            overflow: hidden;
+        }
+        .disk {
+            align-content: start;
+            height: 70px;
         }
         .total {
-            min-height: 2lh; /* The buttons must not move when the sentence grows. */
+            font: 400 14px var(--cond);
         }
-        .balance,
-        .votes {
+        .balance {
             align-content: start;
             min-height: 48px;
         }
         .status {
+            width: 100%;
             padding: 2px 4px;
             font: 400 13px/1.4 var(--cond);
         }

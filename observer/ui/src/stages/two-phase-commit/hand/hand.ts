@@ -1,26 +1,59 @@
+import type { Account, Explanation } from '../../../hand/account';
 import type { Hand } from '../../../hand/hand';
+import { laneHue } from '../../../hand/lanes';
 import { nameOf } from '../../../hand/state';
 import type { Happening } from '../../../model/happening';
 import {
     Choice,
     Outcome,
     Reason,
+    Record_Kind,
     type Decided,
+    type Ended,
     type Finished,
-    type Message,
+    type Logged,
     type Recovered,
     type Voted,
 } from '../../../wire/gen/twopc_pb';
-import { describeMessage } from '../messages';
-import { coordinator, decision, isLateVote, labelOf, partAt, payments, type Payments, type State } from './payment';
+import type { MessageDetails } from '../messages';
+import { awaitsVotes } from '../two-phase-commit';
+import {
+    databases,
+    decision,
+    detailsOf,
+    isLate,
+    labelOf,
+    partAt,
+    payments,
+    type Payments,
+    type State,
+} from './payment';
 import { puzzles } from './puzzles';
 
-const decisions: Partial<Record<Reason, string>> = {
-    [Reason.ALL_YES]:
-        'Both votes are yes, so the coordinator logged COMMIT. This is the commit point, and phase 2 begins.',
-    [Reason.VOTED_NO]: 'One vote is no, so the coordinator decided to abort.',
-    [Reason.NO_VOTE]: 'The coordinator timed out waiting for a vote, so it decided to abort.',
-    [Reason.NO_RECORD]: 'The coordinator has no record of this payment, so it answers ABORT. This is presumed abort.',
+const decisions: Partial<Record<Reason, Account>> = {
+    [Reason.ALL_YES]: {
+        headline: 'Commit point',
+        tone: 'good',
+        text: 'Both votes are yes, so the coordinator logged COMMIT before telling anyone.',
+    },
+    [Reason.VOTED_NO]: {
+        headline: 'Abort',
+        tone: 'bad',
+        text: 'One vote is no, so the coordinator aborts and forgets the transaction.',
+    },
+    [Reason.NO_VOTE]: {
+        headline: 'Timed out',
+        tone: 'bad',
+        text: 'A vote is missing, so the coordinator aborts and forgets the transaction.',
+    },
+    [Reason.NO_RECORD]: {
+        headline: 'Presumed abort',
+        text: 'The coordinator has no COMMIT record, so it answers ABORT.',
+    },
+    [Reason.IN_LOG]: {
+        headline: 'Recovered',
+        text: 'The log has a decision but no END, so the coordinator sends the decision again.',
+    },
 };
 
 const meanings: Record<string, string> = {
@@ -32,66 +65,165 @@ const meanings: Record<string, string> = {
     'DECISION?': 'What was decided?',
 };
 
-function describeFinished(name: string, { outcome, why }: Finished): string | undefined {
+function explainFinished(name: string, { outcome, why }: Finished): Account | undefined {
     const verb = outcome === Outcome.COMMITTED ? 'committed' : 'aborted';
     if (why === Reason.VOTED_NO) return undefined;
-    if (why === Reason.OPERATOR) return `${name} ${verb} on your command, without knowing the decision.`;
-    if (why === Reason.SILENCE) return `${name} had not voted yet, so it could safely abort on its own.`;
-    return `${name} ${verb} and released its lock.`;
+    if (why === Reason.OPERATOR)
+        return { headline: 'Guessed', tone: 'bad', text: `${name} ${verb} without knowing the decision.` };
+    if (why === Reason.SILENCE)
+        return { headline: 'Aborted', text: `${name} had not voted yet, so it could safely abort on its own.` };
+    return outcome === Outcome.COMMITTED
+        ? { headline: 'Committed', tone: 'good', text: `${name} applied its change and released its lock.` }
+        : { headline: 'Aborted', text: `${name} discarded its change and released its lock.` };
 }
 
-function describeDecided({ outcome, why }: Decided): string {
-    const decided = outcome === Outcome.COMMITTED ? 'COMMIT' : 'ABORT';
-    if (why === Reason.IN_LOG) return `The coordinator found ${decided} in its log, and sends it again.`;
-    return decisions[why] ?? `The coordinator decided to ${decided.toLowerCase()}.`;
+function explainDecided({ stage }: State, { transaction, why }: Decided): Account {
+    if (why === Reason.NO_RECORD && decision(stage, transaction)?.outcome === 'committed')
+        return {
+            headline: 'Old question',
+            text: `T${transaction} is forgotten, so the answer defaults to ABORT. Both databases have already finished.`,
+        };
+    return decisions[why] ?? { headline: 'Abort', tone: 'bad', text: 'The coordinator decided to abort.' };
 }
 
-function describe(h: Happening, s: State, before: State): string | undefined {
+function explainEnded(s: State, { transaction, outcome, differ: [guesser] }: Ended): Account | undefined {
+    if (outcome !== Outcome.COMMITTED) return undefined;
+    return guesser
+        ? {
+              headline: 'Atomicity broken',
+              tone: 'bad',
+              text: `${nameOf(s, guesser)} reports that it aborted T${transaction}, although the decision was COMMIT.`,
+          }
+        : {
+              headline: 'Done',
+              tone: 'good',
+              text: `Both databases have acknowledged, so the coordinator logs END and forgets T${transaction}.`,
+          };
+}
+
+/** Explains a message that causes no further event at its receiver. */
+function explainWaiting(s: State, node: number, details: MessageDetails): Account | undefined {
+    const { kind, transaction, label } = details;
+    const known = decision(s.stage, transaction);
+    if (isLate(s.stage, node, details))
+        return kind === 'vote'
+            ? { headline: 'Too late', text: 'The coordinator is no longer waiting for that vote.' }
+            : {
+                  headline: 'No change',
+                  text: `${nameOf(s, node)} has already finished T${transaction}, so ${label} changes nothing.`,
+              };
+    if (!s.stage.open.includes(transaction)) return undefined;
+    if (kind === 'inquiry')
+        return awaitsVotes(known)
+            ? { headline: 'No answer', text: 'The coordinator has not decided yet.' }
+            : { headline: 'Answered', text: 'The coordinator repeats its decision.' };
+    const replied = kind === 'ack' ? s.stage.acknowledged : known?.yes;
+    const missing = transaction === s.stage.latest && databases.find((one) => !replied?.includes(one));
+    if (missing && kind === 'ack')
+        return {
+            headline: 'One ACK',
+            text: `The coordinator must remember T${transaction} until ${nameOf(s, missing)} acknowledges too.`,
+        };
+    if (missing && kind === 'vote' && !details.aborts)
+        return { headline: 'One yes', text: `The coordinator cannot commit without a yes from ${nameOf(s, missing)}.` };
+    return undefined;
+}
+
+function explainSend(s: State, node: number, { kind, aborts, transaction }: MessageDetails): Account | undefined {
+    const name = nameOf(s, node);
+    if (kind === 'inquiry') return { headline: 'In doubt', text: `${name} asks the coordinator for the decision.` };
+    if (kind === 'vote' && aborts && partAt(s.stage, node, transaction)?.vote !== 'no')
+        return { headline: 'Votes no', tone: 'bad', text: `${name} has lost its pending change, so it cannot commit.` };
+    return undefined;
+}
+
+function reasonFor(h: Happening, s: State): Account | undefined {
     const name = nameOf(s, h.node);
-    const label = labelOf(h);
-    if (h.body === 'receive' && label === 'DECISION?')
-        return s.stage.open.includes(s.stage.latest) && decision(s.stage)?.outcome === 'open'
-            ? 'The coordinator was asked for its decision, but it has not decided yet.'
-            : 'The coordinator was asked for its decision.';
-    if (isLateVote(before.stage, h)) return 'The coordinator is no longer waiting for that vote, so it ignores it.';
-    if (h.body === 'send' && label === 'VOTE NO' && !partAt(s.stage, h.node))
-        return `${name} lost its pending change in the crash, so it votes no.`;
-    if (h.event.body.case === 'receive' && label)
-        return `${name} received ${label} from ${nameOf(s, h.event.body.value.from)}.`;
-    if (h.body === 'send' && label === 'DECISION?') return `${name} asks the coordinator for the decision.`;
+    const details = detailsOf(h);
+    if (details && h.body === 'receive') return explainWaiting(s, h.node, details);
+    if (details && h.body === 'send') return explainSend(s, h.node, details);
     switch (h.type) {
         case 'twopc.Collecting':
-            return 'Each database has locked its account, and the coordinator asks both to prepare.';
+            return {
+                headline: 'Phase 1',
+                text: 'Both accounts are locked, and the coordinator asks each database to prepare.',
+            };
         case 'twopc.Voted':
             return (h.message as Voted).vote === Choice.NO
-                ? `${name} voted no and aborted, because ${(h.message as Voted).why}.`
-                : `${name} logged its change and voted yes. It is now in doubt.`;
+                ? { headline: 'Votes no', tone: 'bad', text: `${name} aborted, because ${(h.message as Voted).why}.` }
+                : {
+                      headline: 'In doubt',
+                      text: `${name} logged its change and voted yes, so it may no longer abort on its own.`,
+                  };
         case 'twopc.Decided':
-            return describeDecided(h.message as Decided);
+            return explainDecided(s, h.message as Decided);
         case 'twopc.Finished':
-            return describeFinished(name, h.message as Finished);
+            return explainFinished(name, h.message as Finished);
+        case 'twopc.Ended':
+            return explainEnded(s, h.message as Ended);
         case 'twopc.Recovered':
-            return h.node !== coordinator && (h.message as Recovered).inDoubt.length > 0
-                ? `${name} found its yes vote in its log, so it is still in doubt.`
+            return (h.message as Recovered).inDoubt.length > 0
+                ? {
+                      headline: 'Still in doubt',
+                      text: `${name} found PREPARED in its log, so it locked the account again.`,
+                  }
                 : undefined;
         default:
             return undefined;
     }
 }
 
+/** Returns what arrived with this event: a message, or a record on its way to or from the log. */
+function travelIn(h: Happening, s: State): Account | undefined {
+    const [node, log, hue] = [`n${h.node}`, `log ${h.node}`, laneHue(h.node)];
+    const details = detailsOf(h);
+    if (details && h.event.body.case === 'receive') {
+        const { from } = h.event.body.value;
+        return {
+            text: `${nameOf(s, h.node)} received ${labelOf(s.stage, details)} from ${nameOf(s, from)}.`,
+            trips: [{ from: `n${from}`, to: node, label: details.label, hue: laneHue(from) }],
+        };
+    }
+    if (h.type === 'twopc.Logged' && (h.message as Logged).record !== Record_Kind.NUMBERS)
+        return { trips: [{ from: node, to: log, label: 'fsync', hue }] };
+    if (h.type !== 'twopc.Recovered') return undefined;
+    const { inDoubt, decided } = h.message as Recovered;
+    return inDoubt.length + decided.length > 0
+        ? { trips: [{ from: log, to: node, label: 'recover', hue }] }
+        : undefined;
+}
+
+/** A crash is reported at its command, because a database can react to it before the process's exit is reported. */
+function explainKill(s: State, node: number): Account {
+    const loss = s.held.some(({ from }) => from === node)
+        ? ', and its undelivered messages were lost'
+        : ', but its log survives';
+    return { at: `n${node}`, headline: 'Crashed', tone: 'bad', text: `${nameOf(s, node)} was killed${loss}.` };
+}
+
+function explain(h: Happening, s: State, before: State): Explanation {
+    const command = s.commands.at(-1);
+    if (command?.verb.case === 'kill' && command.event === h.ordinal)
+        return command.nodes.map((node) => explainKill(before, node));
+    if (command?.verb.case === 'kill' && h.body === 'exit') return '';
+    const reason = reasonFor(h, s);
+    const accounts = [travelIn(h, s), reason && { ...reason, at: `n${h.node}` }].filter((one) => one !== undefined);
+    return accounts.length > 0 ? accounts : undefined;
+}
+
 export default {
     reducer: payments,
     puzzles,
-    explain: describe,
-    message({ sent, kind }) {
-        const details = sent && describeMessage(sent.message as Message);
-        const label = details?.label ?? kind;
+    explain,
+    message({ sent, kind }, s) {
+        const details = detailsOf(sent);
+        if (!details) return { label: kind, name: kind, rows: [] };
         return {
-            label,
-            name: label,
+            label: labelOf(s.stage, details),
+            name: details.label,
             rows: [
-                ['Transaction', String(details?.transaction ?? '')],
-                ['Meaning', meanings[label] ?? ''],
+                ['Transaction', `T${details.transaction}`],
+                ['Meaning', meanings[details.label] ?? ''],
             ],
         };
     },

@@ -17,12 +17,13 @@ import {
     type Recovered,
 } from '../../../wire/gen/twopc_pb';
 import { findParticipantTxn, totalBalance, type ParticipantTxn } from '../database';
-import { describeMessage } from '../messages';
-import { twoPhaseCommit, type Transaction, type TwoPhaseState } from '../two-phase-commit';
+import { describeMessage, type MessageDetails } from '../messages';
+import { awaitsVotes, twoPhaseCommit, type Transaction, type TwoPhaseState } from '../two-phase-commit';
 
 interface Added {
     latest: number; // The number of the latest transaction, or 0.
     open: readonly number[]; // The transactions that the coordinator has in memory.
+    acknowledged: readonly number[]; // The databases whose ACK for the latest transaction the coordinator remembers.
     guessed: boolean; // An operator has decided the latest transaction at some database.
     blockedAt: number; // The event after which the latest transaction was first half committed and blocked, or 0.
     rows: readonly Row[];
@@ -35,10 +36,11 @@ export const databases = [amy, joe];
 export const amount = 20;
 
 export const balance = (s: Payments, node: number): number => totalBalance(s.databases[node]?.accounts ?? {});
-export const decision = (s: Payments): Transaction | undefined => s.transactions.find((t) => t.number === s.latest);
-export function partAt(s: Payments, node: number): ParticipantTxn | undefined {
+export const decision = (s: Payments, number = s.latest): Transaction | undefined =>
+    s.transactions.find((t) => t.number === number);
+export function partAt(s: Payments, node: number, number = s.latest): ParticipantTxn | undefined {
     const database = s.databases[node];
-    return database && findParticipantTxn(database, s.latest);
+    return database && findParticipantTxn(database, number);
 }
 export const isInDoubt = (part: ParticipantTxn | undefined): boolean => part?.vote === 'yes' && part.outcome === 'open';
 export const isDown = (s: Payments, node: number): boolean => isDead(s.processes[node]?.life);
@@ -62,19 +64,29 @@ export function whyNoPayment(s: Payments): string {
     return unfinished || undecided ? 'The previous payment has not finished.' : '';
 }
 
-/** Returns the label of a message that the learner delivers. Work and acknowledgments travel by themselves. */
-export function labelOf(h: Happening | undefined): string | undefined {
+/** Describes a message of the commit protocol. The board omits the writes that precede it. */
+export function detailsOf(h: Happening | undefined): MessageDetails | undefined {
     const details = h?.message?.$typeName === 'twopc.Message' ? describeMessage(h.message as Message) : undefined;
-    return details && details.kind !== 'work' && details.kind !== 'ack' ? details.label : undefined;
+    return details?.kind === 'work' ? undefined : details;
 }
 
-function rowFor(h: Happening): Omit<Row, 'event'> | undefined {
+export const labelOf = (s: Payments, { label, transaction }: MessageDetails): string =>
+    transaction === s.latest ? label : `${label} (T${transaction})`;
+
+/** Whether a vote or a decision reaches a node that is no longer waiting for it. */
+export function isLate(s: Payments, node: number, { kind, transaction }: MessageDetails): boolean {
+    if (kind === 'vote') return !awaitsVotes(decision(s, transaction));
+    return kind === 'decision' && partAt(s, node, transaction)?.outcome !== 'open';
+}
+
+function rowFor(s: Payments, h: Happening): Omit<Row, 'event'> | undefined {
     const { node, event } = h;
-    const label = labelOf(h);
-    if (event.body.case === 'receive')
-        return label ? { node, title: label, message: { from: event.body.value.from, send: h.cause } } : undefined;
-    if (event.body.case === 'exit') return { node: event.body.value.node, title: 'crashes', tone: 'bad' };
-    if (h.type === 'twopc.Recovered' && h.boot > 1) return { node, title: 'restarts' };
+    const details = detailsOf(h);
+    if (event.body.case === 'receive' && details) {
+        const row = { node, title: labelOf(s, details), message: { from: event.body.value.from, send: h.cause } };
+        return isLate(s, node, details) ? { ...row, detail: 'changes nothing', tone: 'faint' } : row;
+    }
+    if (h.type === 'twopc.Began') return { node: 0, title: `Transaction T${(h.message as Began).transaction}` };
     if (h.type === 'twopc.Collecting') return { node, title: 'asks for votes', detail: 'phase 1 begins' };
     if (h.type === 'twopc.Decided' && (h.message as Decided).why === Reason.NO_VOTE)
         return { node, title: 'times out', detail: 'decides to abort' };
@@ -93,12 +105,14 @@ function effectOf(h: Happening): string | undefined {
             : undefined;
     }
     if (h.type === 'twopc.Decided' && (h.message as Decided).why === Reason.VOTED_NO) return 'decides to abort';
+    if (h.type === 'twopc.Ended') return `forgets T${(h.message as Ended).transaction}`;
     if (h.type !== 'twopc.Finished') return undefined;
     return (h.message as Finished).outcome === Outcome.COMMITTED ? 'commits and unlocks' : 'aborts and unlocks';
 }
 
-function withRow(rows: readonly Row[], h: Happening): readonly Row[] {
-    const [row, detail] = [rowFor(h), effectOf(h)];
+function withRow(s: Payments, h: Happening): readonly Row[] {
+    const { rows } = s;
+    const [row, detail] = [rowFor(s, h), effectOf(h)];
     if (row) return [...rows, { ...row, event: h.ordinal }];
     const cause = detail && rows.findLast(({ node }) => node === h.node);
     return cause && cause.message && !cause.detail
@@ -114,20 +128,16 @@ function openAfter({ open }: Payments, h: Happening): readonly number[] {
     return h.type === 'twopc.Recovered' ? (h.message as Recovered).decided : open;
 }
 
-/** Whether a vote arrives after the coordinator has decided or forgotten its transaction. */
-export function isLateVote(before: Payments, h: Happening): boolean {
-    const kind = h.body === 'receive' ? (h.message as Message | undefined)?.kind : undefined;
-    if (kind?.case !== 'vote') return false;
-    const { transaction } = kind.value;
-    return !before.open.includes(transaction) || transaction !== before.latest || decision(before)?.outcome !== 'open';
+function acknowledgedAfter(s: Payments, h: Happening): readonly number[] {
+    if (h.type === 'twopc.Began' || isDown(s, coordinator)) return [];
+    const { kind, transaction } = detailsOf(h) ?? {};
+    return h.event.body.case === 'receive' && kind === 'ack' && transaction === s.latest
+        ? [...s.acknowledged, h.event.body.value.from]
+        : s.acknowledged;
 }
 
-function apply(s: Payments, h: Happening, before: Payments): Partial<Payments> {
-    const changed = {
-        open: openAfter(s, h),
-        rows: withRow(s.rows, h),
-        transactions: isLateVote(before, h) ? before.transactions : s.transactions,
-    };
+function apply(s: Payments, h: Happening): Partial<Payments> {
+    const changed = { open: openAfter(s, h), rows: withRow(s, h), acknowledged: acknowledgedAfter(s, h) };
     if (h.type === 'twopc.Began' && h.node === coordinator)
         return { ...changed, latest: (h.message as Began).transaction, guessed: false, blockedAt: 0 };
     const guessed = s.guessed || (h.type === 'twopc.Finished' && (h.message as Finished).why === Reason.OPERATOR);
@@ -140,6 +150,6 @@ function apply(s: Payments, h: Happening, before: Payments): Partial<Payments> {
 
 export const payments = extend<TwoPhaseState, Added>(twoPhaseCommit, {
     kinds: ['twopc.Began', 'twopc.Ended'],
-    initial: { latest: 0, open: [], guessed: false, blockedAt: 0, rows: [] },
+    initial: { latest: 0, open: [], acknowledged: [], guessed: false, blockedAt: 0, rows: [] },
     apply,
 });

@@ -60,7 +60,7 @@ export const puzzles: Puzzle<Payments>[] = [
     },
     {
         name: 'abort',
-        goal: 'Make the payment abort at both databases, even though both voted yes. Do not use the Guess buttons.',
+        goal: 'Make the payment abort at both databases, even though both voted yes. Neither may guess.',
         hint: 'A vote counts only if it reaches the coordinator in time.',
         solved: (s, since) =>
             outcomes(s, since) === 'undone,undone' &&
@@ -104,8 +104,8 @@ export const puzzles: Puzzle<Payments>[] = [
     },
     {
         name: 'guess',
-        goal: `An impatient operator can decide for a database that is in doubt. Make such a guess, so that $${amount} vanishes.`,
-        hint: 'Amy’s database must commit, and Joe’s must abort.',
+        goal: `Break atomicity, so that $${amount} vanishes from the bank.`,
+        hint: 'An operator can guess the decision for a database in doubt. Amy’s database must commit, and Joe’s must abort.',
         solved: (s, since) =>
             outcomes(s, since) === 'committed,undone' &&
             'Amy paid, but Joe received nothing. This is called a heuristic decision. It frees the lock, but a wrong guess breaks atomicity.',
@@ -121,7 +121,7 @@ export const puzzles: Puzzle<Payments>[] = [
     },
     {
         name: 'recover',
-        goal: 'Undo your guess, or start over. With one database committed and the coordinator killed, finish the payment without guessing.',
+        goal: 'Crash the coordinator when only one database has committed. Then get the other to commit without guessing.',
         hint: 'The decision is in the coordinator’s log, which survives a crash.',
         solved: (s, since) =>
             outcomes(s, since) === 'committed,committed' &&

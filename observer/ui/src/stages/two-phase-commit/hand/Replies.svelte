@@ -1,0 +1,54 @@
+<!-- The replies that the coordinator has in memory: votes in phase 1, and acknowledgments in phase 2. -->
+<script lang="ts">
+    import { amy, decision, isDown, coordinator, joe, type Payments } from './payment';
+
+    let { stage }: { stage: Payments } = $props();
+
+    const owners = [
+        { node: amy, name: 'Amy' },
+        { node: joe, name: 'Joe' },
+    ];
+    const latest = $derived(decision(stage));
+    const committed = $derived(latest?.outcome === 'committed');
+    const replied = $derived(committed ? stage.acknowledged : (latest?.yes ?? []));
+</script>
+
+<div>
+    {#if stage.open.includes(stage.latest)}
+        <small>{committed ? 'Phase 2 needs both ACKs.' : 'Phase 1 needs both votes.'}</small>
+        {#each owners as { node, name } (node)}
+            <span class:awaited={!replied.includes(node)}
+                >{name}: {replied.includes(node) ? (committed ? 'ACK' : 'yes') : '?'}</span
+            >
+        {/each}
+    {:else if isDown(stage, coordinator)}<small>The crash erased its memory.</small>
+    {:else if stage.latest}<small>T{stage.latest} is no longer in memory.</small>
+    {:else}<small>No transaction has begun.</small>{/if}
+</div>
+
+<style>
+    div {
+        display: grid;
+        grid-template-columns: 1fr 1fr;
+        gap: 4px;
+        align-content: start;
+        height: 66px;
+    }
+    small {
+        grid-column: 1 / -1;
+    }
+    span {
+        padding: 3px 0;
+        border: 1.5px solid var(--ok);
+        border-radius: 4px;
+        color: var(--ok);
+        text-align: center;
+    }
+    @container board (max-width: 600px) {
+        div {
+            grid-template-columns: 1fr;
+            height: 92px;
+            line-height: 1.15;
+        }
+    }
+</style>
