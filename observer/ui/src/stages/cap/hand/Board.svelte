@@ -1,25 +1,27 @@
 <!-- Three replicas in a triangle whose links can be cut, beside the history of their requests and messages. -->
 <script lang="ts">
     import type { BoardProps } from '../../../hand/hand';
-    import { laneHue, type Row } from '../../../hand/lanes';
+    import { faultRows, inOrder, laneHue, type Row } from '../../../hand/lanes';
     import Lanes from '../../../hand/Lanes.svelte';
     import MoveButton from '../../../hand/MoveButton.svelte';
     import NodeBox from '../../../hand/NodeBox.svelte';
-    import { nameOf, whyUnavailable } from '../../../hand/state';
+    import Reason from '../../../hand/Reason.svelte';
+    import { nameOf } from '../../../hand/state';
     import { isCut } from '../../shared/links';
+    import Comparison from './Comparison.svelte';
     import {
-        agree,
         cut,
         discardedWrites,
         heal,
         isConsistent,
-        isStale,
         links,
         nextValue,
         read,
         replicas,
         resend,
+        responseTo,
         restartAs,
+        setsMode,
         timeout,
         valueAt,
         waitingAt,
@@ -29,39 +31,17 @@
         type Operations,
     } from './operations';
 
-    let { s }: BoardProps<Operations> = $props();
+    let { s, seen }: BoardProps<Operations> = $props();
 
     // The centers of the replicas, in percent of the triangle's box.
     const corners: Record<number, [number, number]> = { 1: [17, 80], 2: [50, 18], 3: [83, 80] };
-    const { stage } = $derived(s);
+    const { stage } = $derived(seen);
     const discarded = $derived(discardedWrites(stage));
-    // A CP read could miss a write that AP has left on only one replica.
-    const whyFixedMode = $derived(
-        replicas.map((node) => whyUnavailable(s, node)).find(Boolean) ??
-            (!agree(stage) && 'The replicas must agree first. Heal the links and press Resend, or start over.'),
-    );
-
-    const requests = $derived(stage.operations.slice(1)); // The lab made the first write.
-    const inThisMode = $derived(
-        requests.slice(requests.findLastIndex((one) => one.consistent !== isConsistent(stage)) + 1),
-    );
-    const staleRead = $derived(inThisMode.findLast((one) => !one.write && isStale(stage, one)));
-    const refusal = $derived(inThisMode.findLast((one) => one.refused));
-
-    function responseTo(one: Operation): { text: string; tone?: 'good' | 'bad' } {
-        if (!one.ended) return { text: 'waiting' };
-        if (one.failed) return { text: one.refused ? 'error' : 'no response', tone: 'bad' };
-        if (discarded.includes(one)) return { text: 'OK, then lost', tone: 'bad' };
-        if (one.write) return { text: 'OK', tone: 'good' };
-        return isStale(stage, one)
-            ? { text: `“${one.value}”, stale`, tone: 'bad' }
-            : { text: `“${one.value}”`, tone: 'good' };
-    }
 
     function rowsOf(one: Operation): Row[] {
         const { began, ended, node, value, write, failed, refused, consistent } = one;
         const title = write ? `write “${value}”` : 'read';
-        const { text: response, tone } = responseTo(one);
+        const { text: response, tone } = responseTo(stage, one);
         if (discarded.includes(one)) return [{ event: began, node, title, detail: response, tone: 'discarded' }];
         if (!consistent || !ended || (failed && !refused))
             return [{ event: began, node, title, detail: response, tone }];
@@ -71,28 +51,27 @@
         ];
     }
 
+    /** A change of mode gets one row instead of three restarts. */
+    const commandRows = $derived(
+        seen.commands.flatMap((command, i, all): Row[] => {
+            if (setsMode(command)) return [{ event: command.event, node: 0, title: 'The mode changes' }];
+            return all.slice(i - 1, i).some(setsMode) ? [] : faultRows(command);
+        }),
+    );
     const rows = $derived(
-        [...stage.operations.flatMap(rowsOf), ...stage.messages]
-            .filter(({ event }) => event > (s.commands[0]?.event ?? Infinity))
-            .sort((a, b) => a.event - b.event),
+        inOrder([...stage.operations.flatMap(rowsOf), ...stage.messages, ...commandRows]).filter(
+            ({ event }) => event >= (s.commands[0]?.event ?? Infinity),
+        ),
     );
 </script>
 
 <div class="cap">
     <div class="network">
         <div class="mode" role="group" aria-label="Mode">
-            <small>Restart as</small>
+            <small>Heal and restart as</small>
             <span class="seg">
-                <MoveButton
-                    move={restartAs('always')}
-                    pressed={!isConsistent(stage)}
-                    why={isConsistent(stage) && whyFixedMode}>AP: always answer</MoveButton
-                >
-                <MoveButton
-                    move={restartAs('sure')}
-                    pressed={isConsistent(stage)}
-                    why={!isConsistent(stage) && whyFixedMode}>CP: need a quorum</MoveButton
-                >
+                <MoveButton move={restartAs('always')} pressed={!isConsistent(stage)}>AP: always answer</MoveButton>
+                <MoveButton move={restartAs('sure')} pressed={isConsistent(stage)}>CP: need a quorum</MoveButton>
             </span>
         </div>
         <div class="triangle">
@@ -103,19 +82,19 @@
                 {/each}
             </svg>
             {#each replicas as node (node)}
-                {@const waits = waitingAt(stage, node) !== undefined}
+                {@const waits = waitingAt(s.stage, node) !== undefined}
                 {@const why = waits && 'This replica is still waiting for a quorum.'}
-                {@const request = inThisMode.findLast((one) => one.node === node)}
-                {@const response = request && responseTo(request)}
+                {@const lost = discarded.findLast(({ storedAt }) => storedAt.includes(node))}
+                {@const previous = writesOf(stage)
+                    .filter(({ storedAt }) => storedAt.includes(node))
+                    .at(-2)}
                 {@const order = writesOf(stage).findLastIndex(({ value }) => value === valueAt(stage, node))}
                 <div class="replica at{node}">
                     <NodeBox {node} hue={laneHue(node)}>
                         <p class="value">
-                            “{valueAt(stage, node)}” {#if order > 0}<small>write {order}</small>{/if}
-                        </p>
-                        <p class={['response', response?.tone]}>
-                            {#if request}{request.write ? 'Write' : 'Read'}: <b>{response?.text}</b>{:else}No request
-                                yet{/if}
+                            “{valueAt(stage, node)}” {#if lost && lost === previous}<small class="erased"
+                                    >{lost.value}</small
+                                >{:else if order > 0}<small>write {order}</small>{/if}
                         </p>
                         <div class="moves">
                             <MoveButton
@@ -125,13 +104,15 @@
                                 label="Write {nextValue(s)} at {nameOf(s, node)}">Write</MoveButton
                             >
                             <MoveButton move={read(node)} {why} label="Read at {nameOf(s, node)}">Read</MoveButton>
+                            <MoveButton move={resend(node)} label="Resend at {nameOf(s, node)}">Resend</MoveButton>
                             <MoveButton
-                                move={waits ? timeout(node) : resend(node)}
-                                class={waits ? 'danger' : ''}
-                                label="{waits ? 'Time out' : 'Resend'} at {nameOf(s, node)}"
-                                >{waits ? 'Time out' : 'Resend'}</MoveButton
+                                move={timeout(node)}
+                                why={!waits && 'No request is waiting at this replica.'}
+                                class="danger"
+                                label="Time out at {nameOf(s, node)}">Time out</MoveButton
                             >
                         </div>
+                        <Reason at="n{node}" lines={3} />
                     </NodeBox>
                 </div>
             {/each}
@@ -148,20 +129,9 @@
                 </span>
             {/each}
         </div>
-        <div class="verdicts">
-            <p class:bad={staleRead}>
-                <b>Consistency{staleRead ? ' is violated' : ''}</b>
-                {staleRead
-                    ? `Replica ${staleRead.node} returned a stale value.`
-                    : 'No read has been stale in this mode.'}
-            </p>
-            <p class:bad={refusal}>
-                <b>Availability{refusal ? ' is violated' : ''}</b>
-                {refusal ? `Replica ${refusal.node} returned an error.` : 'No request has been refused in this mode.'}
-            </p>
-        </div>
     </div>
     <div class="history">
+        <Comparison {s} {seen} />
         <header>
             {#each replicas as node (node)}<h2 style:color={laneHue(node)}>Replica {node}</h2>{/each}
         </header>
@@ -172,8 +142,8 @@
 <style>
     .cap {
         display: grid;
-        grid-template: 100% / minmax(0, 4fr) minmax(0, 3fr);
-        gap: 28px;
+        grid-template: 100% / minmax(0, 8fr) minmax(0, 5fr);
+        gap: 20px;
         height: 100%;
     }
     .mode {
@@ -184,7 +154,7 @@
     }
     .triangle {
         position: relative;
-        height: 470px;
+        height: 570px;
         margin-top: 16px;
     }
     svg,
@@ -205,8 +175,8 @@
         stroke-dasharray: 3 9;
     }
     .replica {
-        bottom: 0;
-        width: 40%;
+        top: 61%;
+        width: 39%;
     }
     /* The links already show the partition, and its label would make the box cover their buttons. */
     .replica :global(section:not(.stopped) header small) {
@@ -216,7 +186,7 @@
         justify-content: space-between;
     }
     .at2 {
-        inset: 0 auto auto 30%;
+        inset: 0 auto auto 30.5%;
     }
     .at3 {
         right: 0;
@@ -233,28 +203,9 @@
         text-overflow: ellipsis;
         white-space: nowrap;
     }
-    .response,
-    .verdicts p {
-        padding: 2px 8px;
+    .erased {
+        padding: 0 4px;
         border-radius: 3px;
-        background: var(--bg-3);
-    }
-    .verdicts {
-        display: grid;
-        grid-template-columns: 1fr 1fr;
-        gap: 8px;
-        margin-top: 16px;
-    }
-    .verdicts b {
-        display: block;
-        font-size: 18px;
-    }
-    .good b {
-        color: var(--ok);
-    }
-    p.bad {
-        background: var(--fault-bg);
-        color: var(--fault);
     }
     .moves {
         display: flex;
@@ -280,17 +231,13 @@
             height: auto;
         }
         .triangle {
-            height: 540px;
+            height: 520px;
         }
         .value {
             font-size: 18px;
         }
-        .response {
-            padding: 2px 4px;
-            font: 400 13px/1.4 var(--cond);
-        }
         .history {
-            height: 320px;
+            height: 480px;
             margin-top: 16px;
         }
     }

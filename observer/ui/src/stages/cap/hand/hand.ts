@@ -1,13 +1,19 @@
+import type { Account, Explanation, Trip } from '../../../hand/account';
 import type { Hand } from '../../../hand/hand';
+import { laneHue } from '../../../hand/lanes';
 import { nameOf } from '../../../hand/state';
 import type { Happening } from '../../../model/happening';
 import type { Kept } from '../../../wire/gen/cap_pb';
 import { isCut } from '../../shared/links';
 import {
+    changedLinks,
+    discardedWrites,
     isConsistent,
     isStale,
-    links,
+    kindOf,
+    labelOf,
     operations,
+    setsMode,
     valueAt,
     waitingAt,
     type Operation,
@@ -16,51 +22,98 @@ import {
 } from './operations';
 import { puzzles } from './puzzles';
 
-function describeCommand(h: Happening, s: State, before: State): string | undefined {
-    const changed = links.filter(([a, b]) => isCut(s.stage.cuts, a, b) !== isCut(before.stage.cuts, a, b));
-    const states = changed.map(
-        ([a, b]) => `The link between replicas ${a} and ${b} ${isCut(s.stage.cuts, a, b) ? 'is cut' : 'works again'}.`,
-    );
-    const verb = h.event.body.case === 'operator' ? h.event.body.value.command?.verb : undefined;
-    if (verb?.case === 'do' && verb.value.verb === 'sync')
-        return `${nameOf(s, verb.value.nodes[0] ?? 0)} resends its value to any replica that may lack it.`;
-    for (const node of changed.filter(([a, b]) => !isCut(s.stage.cuts, a, b)).flat())
-        if (waitingAt(s.stage, node))
-            states.push(`Replica ${node} keeps waiting, because its messages were already lost.`);
-    return states.join(' ') || undefined;
+function explainCommand(h: Happening, s: State, before: State): Explanation {
+    const { event, verb, nodes: [node = 0] = [] } = s.commands.at(-1) ?? {};
+    if (event === h.ordinal && verb?.case === 'do' && verb.value.verb === 'sync') {
+        const what = waitingAt(s.stage, node)
+            ? 'the messages of its waiting request'
+            : 'its value to any replica that may lack it';
+        return { at: `n${node}`, headline: 'Resend', text: `${nameOf(s, node)} resends ${what}.` };
+    }
+    const accounts = changedLinks(s.stage, before.stage).flatMap(([a, b]): Account[] => {
+        const link = `The link between replicas ${a} and ${b}`;
+        if (isCut(s.stage.cuts, a, b)) return [{ text: `${link} is cut.` }];
+        const waiting = [a, b].filter((end) => waitingAt(s.stage, end));
+        return [
+            { text: `${link} works again.` },
+            ...waiting.map((end) => ({
+                at: `n${end}`,
+                headline: 'Still waiting',
+                text: `Replica ${end} has to resend its lost messages.`,
+            })),
+        ];
+    });
+    return accounts.length > 0 ? accounts : undefined;
 }
 
-function describeResponse(h: Happening, s: State, done: Operation): string | undefined {
+function explainResponse(s: State, done: Operation): Account {
     const name = nameOf(s, done.node);
-    if (done.refused) return `${name} timed out without reaching a quorum, so it returned an error.`;
-    if (h.type !== 'cap.Answered') return undefined;
+    if (done.refused)
+        return { headline: 'Unavailable', tone: 'bad', text: `${name} had no quorum, so it returned an error.` };
     if (done.write)
-        return `${name} acknowledged “${done.value}” ${done.consistent ? 'once a quorum had stored it' : 'without waiting for the others'}.`;
-    const stale = isStale(s.stage, done) ? ' This is a stale read.' : '';
-    return `${name} returned “${done.value}” ${done.consistent ? 'after hearing from a quorum' : 'without asking the others'}.${stale}`;
+        return {
+            headline: 'OK',
+            tone: 'good',
+            text: `${name} acknowledged “${done.value}” ${done.consistent ? 'once a quorum had stored it' : 'without waiting for the others'}.`,
+        };
+    const text = `${name} returned “${done.value}” ${done.consistent ? 'after hearing from a quorum' : 'without asking the others'}.`;
+    return isStale(s.stage, done)
+        ? { headline: 'Stale read', tone: 'bad', text }
+        : { headline: 'Read', tone: 'good', text };
+}
+
+function explainStored(node: number, s: State, before: State): Account {
+    const [old, value] = [valueAt(before.stage, node), valueAt(s.stage, node)];
+    const text = `${nameOf(s, node)} replaced “${old}” with the newer “${value}”.`;
+    return discardedWrites(s.stage).some((one) => one.value === old)
+        ? { headline: 'Write lost', tone: 'bad', text }
+        : { headline: 'Stored', text };
+}
+
+/** A link has room for one round trip, so only the history shows the query that precedes a write. */
+function tripOf(h: Happening, { stage }: State): Trip | undefined {
+    const { body } = h.event;
+    const lost = body.case === 'drop' && stage.sent[h.cause];
+    if (lost) return { from: `n${h.node}`, to: `n${body.value.to}`, label: 'dropped', step: lost, lost: true };
+    if (body.case !== 'receive') return undefined;
+    const [{ from }, label = 'ack'] = [body.value, labelOf(h)];
+    const trip = { from: `n${from}`, to: `n${h.node}`, label, step: label, hue: laneHue(from) };
+    const isReading = (node: number): boolean => stage.operations.findLast((one) => one.node === node)?.write === false;
+    switch (kindOf(h)?.case) {
+        case 'ask':
+            return isReading(from) ? trip : undefined;
+        case 'found':
+            return isReading(h.node) ? { ...trip, step: 'reply' } : undefined;
+        case 'have':
+            return waitingAt(stage, h.node) && trip;
+        default:
+            return trip;
+    }
 }
 
 /** Changing the mode restarts all replicas, which one sentence sums up. */
 const isChangingMode = ({ commands }: State): boolean =>
-    /^set .*(mode|way)=/.test(commands.at(-2)?.line ?? '') && (commands.at(-1)?.line ?? '').startsWith('restart');
+    commands.slice(-2, -1).some(setsMode) && commands.at(-1)?.verb.case === 'restart';
 
-function describe(h: Happening, s: State, before: State): string | undefined {
-    const name = nameOf(s, h.node);
+function explain(h: Happening, s: State, before: State): Explanation {
+    const [at, name] = [`n${h.node}`, nameOf(s, h.node)];
     if (isConsistent(s.stage) !== isConsistent(before.stage))
         return isConsistent(s.stage)
             ? 'The replicas restart in CP mode, in which every request needs a quorum.'
             : 'The replicas restart in AP mode, in which each one answers on its own.';
-    if (h.body === 'operator') return describeCommand(h, s, before);
-    if (isChangingMode(s)) return '';
-    const operation = s.stage.operations.findLast(({ began, ended }) => began === h.ordinal || ended === h.ordinal);
-    if (operation?.ended === h.ordinal) return describeResponse(h, s, operation);
-    if (operation?.consistent)
-        return `${name} asks the others for the latest ${operation.write ? 'version number, so that it can choose a higher one' : 'value'}. It needs one reply for a quorum.`;
-    if (h.body === 'start') return `${name} restarted, and tries to catch up with the others.`;
     const { from } = h.type === 'cap.Kept' ? (h.message as Kept) : { from: 0 };
-    return from && from !== h.node
-        ? `${name} replaced “${valueAt(before.stage, h.node)}” with the newer “${valueAt(s.stage, h.node)}”.`
+    if (from && from !== h.node) return { at, ...explainStored(h.node, s, before) };
+    if (isChangingMode(s)) return '';
+    if (h.body === 'operator') return explainCommand(h, s, before);
+    if (h.body === 'start') return { at, headline: 'Restarted', text: `${name} compares its value with the others.` };
+    const trip = tripOf(h, s);
+    if (trip) return { trips: [trip] };
+    const operation = s.stage.operations.findLast(({ began, ended }) => began === h.ordinal || ended === h.ordinal);
+    if (!operation || h.body === 'exit') return undefined;
+    if (operation.ended) return { at, ...explainResponse(s, operation) };
+    return operation.consistent
+        ? { at, headline: 'Waiting', text: `${name} queries the others, and needs one reply for a quorum.` }
         : undefined;
 }
 
-export default { reducer: operations, puzzles, explain: describe } satisfies Hand<Operations>;
+export default { reducer: operations, puzzles, explain } satisfies Hand<Operations>;

@@ -1,10 +1,10 @@
 // Remembers the requests that the learner sent to the replicas, and the messages that carried their values.
 import { extend } from '../../../hand/extend';
 import type { Row } from '../../../hand/lanes';
-import type { HandState } from '../../../hand/state';
+import type { Command, HandState } from '../../../hand/state';
 import type { Happening } from '../../../model/happening';
 import { Way, type Answered, type Asked, type Kept, type Message, type Refused } from '../../../wire/gen/cap_pb';
-import type { Cuts } from '../../shared/links';
+import { isCut, type Cuts } from '../../shared/links';
 import { cap, type Cap } from '../cap';
 
 export interface Operation {
@@ -25,6 +25,7 @@ export interface Operation {
 interface Added {
     operations: readonly Operation[];
     messages: readonly Row[];
+    sent: Readonly<Record<number, string>>; // The label of each query and value that was sent, by its send event.
     changed: number; // The latest event that changed a replica's value.
 }
 export type Operations = Cap & Added;
@@ -50,9 +51,16 @@ export const hasSucceeded = (one: Operation): boolean => one.ended > 0 && !one.f
 export const waitingAt = (s: Operations, node: number): Operation | undefined =>
     s.operations.find((one) => one.node === node && one.ended === 0);
 
+export const isWrite = ({ verb }: Command<Operations>): boolean =>
+    verb.case === 'do' && verb.value.words[0]?.toUpperCase() === 'SET';
+export const setsMode = ({ verb }: Command<Operations>): boolean =>
+    verb.case === 'set' && verb.value.settings.some((pair) => ['mode', 'way'].includes(pair.split('=')[0] ?? ''));
+export const changedLinks = (s: Cap, before: Cap): (typeof links)[number][] =>
+    links.filter(([a, b]) => isCut(s.cuts, a, b) !== isCut(before.cuts, a, b));
+
 /** Every write gets its own value. Commands are counted, because a quick click may precede the last write's event. */
 export function nextValue({ commands }: State): string {
-    const n = commands.filter(({ line }) => line.includes(' SET ')).length + 1;
+    const n = commands.filter(isWrite).length + 1;
     return `${places[n % places.length] ?? ''}${n < places.length ? '' : Math.floor(n / places.length) + 1}`;
 }
 
@@ -76,6 +84,14 @@ export const discardedWrites = (s: Operations): Operation[] =>
             !writesOf(s).some((later) => later.storedAt.length > 0 && later.local === one.value),
     );
 
+export function responseTo(s: Operations, one: Operation): { text: string; tone?: 'good' | 'bad' } {
+    if (!one.ended) return { text: 'waiting' };
+    if (one.failed) return { text: one.refused ? 'error' : 'no response', tone: 'bad' };
+    if (one.write)
+        return discardedWrites(s).includes(one) ? { text: 'OK, then lost', tone: 'bad' } : { text: 'OK', tone: 'good' };
+    return isStale(s, one) ? { text: `“${one.value}”, stale`, tone: 'bad' } : { text: `“${one.value}”`, tone: 'good' };
+}
+
 export const write =
     (node: number) =>
     (s: State): string =>
@@ -85,8 +101,9 @@ export const timeout = (node: number): string => `do n${node} timeout`;
 export const resend = (node: number): string => `do n${node} sync`;
 export const cut = (a: number, b: number): string => `link n${a} n${b} --cut`;
 export const heal = (a: number, b: number): string => `link n${a} n${b} --no-cut`;
-/** A replica reads its mode only when it starts. */
-export const restartAs = (mode: 'always' | 'sure'): string[] => [`set n1-n3 mode=${mode}`, 'restart n1-n3'];
+/** A replica reads its mode only when it starts. The links heal first, so that the replicas catch up, because a
+ * quorum could miss a write that AP has left on one replica. */
+export const restartAs = (mode: 'always' | 'sure'): string[] => ['heal', `set n1-n3 mode=${mode}`, 'restart n1-n3'];
 
 function update(
     s: Operations,
@@ -118,14 +135,29 @@ function onKept(s: Operations, h: Happening, { from }: Kept, before: Operations)
     return from === 0 ? {} : { changed: h.ordinal, messages, ...update(s, (one) => one === source, stored) };
 }
 
+export const kindOf = (h: Happening): Message['kind'] | undefined =>
+    h.message?.$typeName === 'cap.Message' ? (h.message as Message).kind : undefined;
+
+export function labelOf(h: Happening): string | undefined {
+    const kind = kindOf(h);
+    if (kind?.case === 'ask') return 'query';
+    return kind?.case === 'news' || kind?.case === 'found' ? `“${utf8.decode(kind.value.copy?.value)}”` : undefined;
+}
+
+function linkRow(s: Cap, event: number, [a, b]: readonly [number, number]): Row {
+    return isCut(s.cuts, a, b)
+        ? { event, node: 0, title: `Link ${a}–${b} is cut`, tone: 'bad' }
+        : { event, node: 0, title: `Link ${a}–${b} is healed`, tone: 'good' };
+}
+
 /** Returns the row of a message. An acknowledgment is drawn only if a request is waiting for it. */
 function messageRow(s: Operations, h: Happening): Row | undefined {
     const { body } = h.event;
-    const kind = h.message?.$typeName === 'cap.Message' ? (h.message as Message).kind : undefined;
-    if (body.case === 'drop')
-        return s.flights.some((f) => f.send === h.cause && f.to === body.value.to && !f.reply)
-            ? { event: h.ordinal, node: body.value.to, title: '', message: { from: h.node, send: h.cause, lost: true } }
-            : undefined;
+    const kind = kindOf(h);
+    if (body.case === 'drop') {
+        const message = { from: h.node, send: h.cause, lost: true };
+        return s.sent[h.cause] ? { event: h.ordinal, node: body.value.to, title: '', message } : undefined;
+    }
     if (body.case !== 'receive' || !kind) return undefined;
     const row = {
         event: h.ordinal,
@@ -146,13 +178,12 @@ function apply(s: Operations, h: Happening, before: Operations): Partial<Operati
     if (body.case === 'exit') {
         const { node } = body.value;
         const fail = (): Partial<Operation> => ({ ended: h.ordinal, failed: true });
-        return {
-            ...update(s, (one) => one.node === node && !one.ended, fail),
-            messages: [...s.messages, { event: h.ordinal, node, title: 'stops' }],
-        };
+        return update(s, (one) => one.node === node && !one.ended, fail);
     }
-    if (body.case === 'start')
-        return { messages: [...s.messages, { event: h.ordinal, node: h.node, title: 'restarts' }] };
+    if (body.case === 'operator')
+        return { messages: [...s.messages, ...changedLinks(s, before).map((link) => linkRow(s, h.ordinal, link))] };
+    const label = body.case === 'send' && labelOf(h);
+    if (label) return { sent: { ...s.sent, [h.ordinal]: label } };
     const row = messageRow(s, h);
     if (row) return { messages: [...s.messages, row] };
     if (body.case !== 'trace' || utf8.decode((h.message as Asked | undefined)?.key) !== key) return undefined;
@@ -167,6 +198,6 @@ function apply(s: Operations, h: Happening, before: Operations): Partial<Operati
 
 export const operations = extend<Cap, Added>(cap, {
     kinds: ['cap.Asked', 'cap.Answered'],
-    initial: { operations: [], messages: [], changed: 0 },
+    initial: { operations: [], messages: [], sent: {}, changed: 0 },
     apply,
 });

@@ -63,8 +63,8 @@ export const puzzles: Puzzle<Operations>[] = [
     },
     {
         name: 'vanish',
-        goal: 'Write on each side of a partition. Then heal it, and make the minority’s value replace the majority’s.',
-        hint: 'The later write wins, however few replicas have it. After you heal the links, press Resend.',
+        goal: 'Lose an acknowledged write that two replicas have stored. A conflicting write from the third must replace it everywhere.',
+        hint: 'Write on each side of a partition. The later write wins, once you heal the links and resend it.',
         solved(s, since) {
             const gone = justDiscarded(s, since).find(({ storedAt }) => storedAt.length > 1);
             return (
@@ -81,8 +81,8 @@ export const puzzles: Puzzle<Operations>[] = [
     },
     {
         name: 'refuse',
-        goal: 'Switch to CP, and again write on each side of a partition. Get one OK and one error.',
-        hint: 'Cut both links of one replica. A write there waits until you let it time out.',
+        goal: 'Prevent conflicting writes. A write on one side of a partition must get an OK, and a write on the other side an error.',
+        hint: 'In CP, cut both links of one replica. A write there waits until you let it time out.',
         solved({ stage }, since) {
             const writes = writesOf(stage).filter(({ consistent, ended }) => consistent && ended > 0);
             const conflict = (refused: Operation, done: Operation): boolean =>
@@ -116,8 +116,8 @@ export const puzzles: Puzzle<Operations>[] = [
     },
     {
         name: 'overlap',
-        goal: 'In CP, let one replica miss a write. Then read the new value at that replica, while its link to the writer is still cut.',
-        hint: 'A read needs any two replicas. The third replica can reach both of the others.',
+        goal: 'Read the latest value at a replica that missed the write, while its link to the writer is still cut.',
+        hint: 'In CP, a read needs any two replicas. The third replica can reach both of the others.',
         solved(s, since) {
             const done = lastRead(s, since);
             const source = done && writeOf(s.stage, done.value);
