@@ -5,7 +5,7 @@ import { copyAt, includedLikes, like, replicas, sync, total } from '../src/stage
 import { carry } from '../src/stages/eventual-consistency/hand/puzzles';
 import { decodeText } from '../src/stages/eventual-consistency/key-state';
 import type { NodeView } from '../src/wire/gen/eventual_pb';
-import { testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
 
 const lab = 'eventual-consistency';
 
@@ -20,7 +20,7 @@ it('accepts a total that falls because of a write that another replica passed on
     const moves = [like(3), like(3), like(3), like(1), ...carry(1, 2), ...carry(2, 3)];
     const { lesson, story } = await tryPuzzle(lab, hand, 'backward', moves);
     expect(lesson, story).toContain('from 3 to 1');
-    expect(story).toContain('That discards 3 likes that the later write had not counted.');
+    expect(story).toContain('That discards 3 likes.');
 });
 
 it('accepts a like that spreads without raising the total', async () => {
@@ -40,6 +40,22 @@ it('lets the replicas take turns in any order, even after a false start', async 
     const moves = [...early, ...carry(3, 2), like(2), ...carry(2, 1), like(1), ...carry(1, 2), ...carry(2, 3)];
     const { lesson, story } = await tryPuzzle(lab, hand, 'take-turns', moves);
     expect(lesson, story).toContain('coordination');
+});
+
+it('gives the receiver a reason for every delivery, even if nothing changes', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    const reasonAfter = async (...moves: Parameters<typeof cluster.make>): Promise<string | undefined> => {
+        await cluster.make(...moves);
+        const since = cluster.s.commands.at(-1)?.event ?? 0;
+        return cluster.s.accounts.findLast(({ at, event }) => at === 'n2' && event > since)?.headline;
+    };
+    expect(await reasonAfter(...carry(1, 2))).toBe('No change');
+    expect(await reasonAfter(like(1), like(2), ...carry(1, 2))).toBe('Lost update');
+    expect(await reasonAfter(...carry(3, 2))).toBe('No change');
+    expect(await reasonAfter(...carry(2, 3), like(3), ...carry(3, 2))).toBe('Last write wins');
+    expect(await reasonAfter(...carry(2, 1), like(2, 'likes'), ...carry(1, 2))).toBe('No change');
+    expect(await reasonAfter(like(1, 'likes'), ...carry(1, 2))).toBe('Merged');
+    expect(await reasonAfter(sync(1, 2), deliver({}, '--duplicate'))).toBe('Duplicate');
 });
 
 testRandomMoves(lab, hand, {

@@ -1,11 +1,12 @@
 <!-- Three replicas of a like counter, above the history of their likes and merges. It shows one merge rule at a time. -->
 <script lang="ts">
     import type { BoardProps } from '../../../hand/hand';
-    import { laneHue, lostRow, type Row } from '../../../hand/lanes';
+    import { faultRows, inOrder, laneHue, lostRow, type Row } from '../../../hand/lanes';
     import Lanes from '../../../hand/Lanes.svelte';
     import MoveButton from '../../../hand/MoveButton.svelte';
     import NodeBox from '../../../hand/NodeBox.svelte';
-    import { nameOf, type Command } from '../../../hand/state';
+    import Reason from '../../../hand/Reason.svelte';
+    import { nameOf } from '../../../hand/state';
     import { many } from '../../../model/format';
     import {
         copyAt,
@@ -27,8 +28,9 @@
         type Key,
         type Like,
     } from './history';
+    import Merge from './Merge.svelte';
 
-    let { s, puzzle }: BoardProps<History> = $props();
+    let { s, seen, puzzle }: BoardProps<History> = $props();
 
     const rules: [Key, string][] = [
         ['plain', 'Last write wins'],
@@ -36,10 +38,10 @@
     ];
     const heartsShown = 8;
     let key = $derived<Key>(puzzle === 'g-counter' ? 'likes' : 'plain');
-    const likes = $derived(likesOf(s.stage, key));
-    const lost = $derived(lostLikes(s.stage));
-    const converged = $derived(hasConverged(s.stage, key));
-    const agreed = $derived(total(copyAt(s.stage, 1)[key]));
+    const likes = $derived(likesOf(seen.stage, key));
+    const lost = $derived(lostLikes(seen.stage));
+    const converged = $derived(hasConverged(seen.stage, key));
+    const agreed = $derived(total(copyAt(seen.stage, 1)[key]));
     const letter = (node: number): string => nameOf(s, node).slice(-1);
 
     function likeRow(one: Like): Row {
@@ -70,18 +72,18 @@
         return { ...row, title: `now ${countsLabel(after.likes)}`, detail: `received ${countsLabel(received.likes)}` };
     }
 
-    function faultRows({ event, line }: Command<History>): Row[] {
-        const [, verb, node] = /^(kill|restart) n(\d+)/.exec(line) ?? [];
-        return verb ? [{ event, node: Number(node), title: `${verb}ed`, tone: verb === 'kill' ? 'bad' : 'faint' }] : [];
+    /** Returns the merge that produced a replica's value, unless the replica has accepted a like since then. */
+    function latestMerge(node: number): Arrival | undefined {
+        const since = likes.findLast((one) => one.node === node)?.event ?? start;
+        return seen.stage.arrivals.findLast((one) => one.node === node && one.event > since);
     }
 
     // What happened before this counter's first like belongs to the other counter, if that one has any.
-    const start = $derived((likes.length < s.stage.likes.length ? likes : s.commands)[0]?.event ?? Infinity);
+    const start = $derived((likes.length < seen.stage.likes.length ? likes : s.commands)[0]?.event ?? Infinity);
     const rows = $derived(
-        [...likes.map(likeRow), ...s.stage.arrivals.map(arrivalRow), ...s.commands.flatMap(faultRows)]
+        [...likes.map(likeRow), ...seen.stage.arrivals.map(arrivalRow), ...s.commands.flatMap(faultRows)]
             .concat(s.lost.map((message) => lostRow(message, 'message lost')))
-            .filter(({ event }) => event >= start)
-            .sort((a, b) => a.event - b.event),
+            .filter(({ event }) => event >= start),
     );
 </script>
 
@@ -97,18 +99,18 @@
         <p class:wrong={converged && agreed < likes.length}>
             You have added <b>{many(likes.length, 'like')}</b> to this counter.
             {#if converged}The replicas agree on {agreed}.
-            {:else if showSameTotal(s.stage, key)}The totals match, but the states differ.
+            {:else if showSameTotal(seen.stage, key)}The totals match, but the states differ.
             {:else}The replicas differ.{/if}
         </p>
     </header>
     <div class="cards">
         {#each replicas as node (node)}
-            {@const entries = copyAt(s.stage, node)[key]}
+            {@const entries = copyAt(seen.stage, node)[key]}
             <NodeBox {node} hue={laneHue(node)}>
                 <div class="value">
                     <b>{total(entries)}</b>
                     {#if key === 'plain'}
-                        {@const included = includedLikes(s.stage, entries)}
+                        {@const included = includedLikes(seen.stage, entries)}
                         <span>
                             <span class="hearts" aria-hidden="true">
                                 {included.length > heartsShown
@@ -127,16 +129,18 @@
                         </span>
                     {/if}
                 </div>
+                <Merge arrival={latestMerge(node)} {key} />
                 <div class="moves">
                     <MoveButton move={like(node, key)} class="pri" label="Like at {nameOf(s, node)}">Like</MoveButton>
                     {#each replicas.filter((to) => to !== node) as to (to)}
                         <MoveButton move={sync(node, to)}>Send to {letter(to)}</MoveButton>
                     {/each}
                 </div>
+                <Reason at="n{node}" lines={3} />
             </NodeBox>
         {/each}
     </div>
-    <Lanes nodes={replicas} {rows} duplicates />
+    <Lanes nodes={replicas} rows={inOrder(rows)} duplicates />
 </div>
 
 <style>
@@ -150,7 +154,7 @@
         flex-wrap: wrap;
         gap: 6px 16px;
         align-items: center;
-        margin-bottom: 12px;
+        margin-bottom: 36px; /* An arrow between the outer replicas passes here. */
     }
     .wrong {
         color: var(--fault);
@@ -158,7 +162,7 @@
     .cards {
         display: grid;
         grid-template-columns: repeat(3, minmax(0, 1fr));
-        gap: 8px;
+        gap: 56px;
     }
     .value,
     .moves,
@@ -187,10 +191,17 @@
     }
     .moves > :global(.b) {
         flex: 1 1 auto;
+        padding: 0 6px;
     }
     @container board (max-width: 600px) {
         .likes {
-            height: 720px;
+            height: 620px;
+        }
+        .cards {
+            gap: 8px;
+        }
+        header {
+            margin-bottom: 14px;
         }
         header p {
             min-height: 2lh; /* The buttons must not move when the sentence grows. */

@@ -1,9 +1,12 @@
+import type { Account, Explanation } from '../../../hand/account';
 import type { Hand } from '../../../hand/hand';
+import { laneHue } from '../../../hand/lanes';
 import { nameOf } from '../../../hand/state';
 import { list, many } from '../../../model/format';
 import type { Happening } from '../../../model/happening';
 import {
     copyIn,
+    counts,
     countsLabel,
     discardedBy,
     history,
@@ -12,50 +15,80 @@ import {
     total,
     writtenAt,
     type Arrival,
+    type Copy,
     type History,
     type State,
 } from './history';
 import { puzzles } from './puzzles';
 
-function describeRegisterMerge(s: State, arrival: Arrival): string {
-    const { before, received, node } = arrival;
-    const discarded = discardedBy(s.stage, arrival).length;
-    const outcome = isSame(before.plain, arrival.after.plain)
-        ? `kept its total of ${total(before.plain)}, which was written later than the message’s ${total(received.plain)}`
-        : `replaced its total of ${total(before.plain)} with the message’s ${total(received.plain)}, which was written later`;
-    const loss = discarded > 0 ? ` That discards ${many(discarded, 'like')} that the later write had not counted.` : '';
-    return `${nameOf(s, node)} ${outcome}.${loss}`;
+/** A message carries both counters, and is labeled with the one that was in use when it was sent. */
+function labelOf(s: State, { plain, likes }: Copy, send: number): string {
+    const key = s.stage.likes.findLast(({ event }) => event < send)?.key;
+    return key === 'likes' ? countsLabel(likes) : many(total(plain), 'like');
 }
 
-function describe(h: Happening, s: State): string | undefined {
-    const name = nameOf(s, h.node);
+function explainRegisterMerge(s: State, arrival: Arrival): Account {
+    const { before, received, after, node } = arrival;
+    const discarded = discardedBy(s.stage, arrival).length;
+    const text = isSame(before.plain, after.plain)
+        ? `${nameOf(s, node)} kept its ${total(before.plain)}, which was written later.`
+        : `${nameOf(s, node)} adopted the ${total(received.plain)}, which was written later.`;
+    return discarded > 0
+        ? { headline: 'Lost update', tone: 'bad', text: `${text} That discards ${many(discarded, 'like')}.` }
+        : { headline: 'Last write wins', text };
+}
+
+function explainArrival(s: State, { node, from, send, duplicate, before, received }: Arrival): Account {
+    const [at, name] = [`n${node}`, nameOf(s, node)];
+    const trips = [{ from: `n${from}`, to: at, label: labelOf(s, received, send), hue: laneHue(from) }];
+    if (duplicate)
+        return {
+            at,
+            trips,
+            headline: 'Duplicate',
+            text: `${name} merged the same state again, which changes nothing.`,
+        };
+    const hasNews =
+        (received.plain[0]?.time ?? 0) > (before.plain[0]?.time ?? 0) ||
+        counts(received.likes).some((count, i) => count > (counts(before.likes)[i] ?? 0));
+    return hasNews
+        ? { trips, text: `${name} received ${nameOf(s, from)}’s state.` }
+        : { at, trips, headline: 'No change', text: `The message had nothing newer than ${name}’s own state.` };
+}
+
+function explain(h: Happening, s: State): Explanation {
+    const [at, name] = [`n${h.node}`, nameOf(s, h.node)];
     const [like, arrival] = [s.stage.likes.at(-1), s.stage.arrivals.findLast(({ node }) => node === h.node)];
     if (h.event.body.case === 'send')
-        return `${name} sent its state to ${list(h.event.body.value.to.map((to) => nameOf(s, to)))}.`;
-    if (like?.event === h.ordinal)
-        return like.key === 'plain'
-            ? `${name} accepted a like without asking the others, and wrote the total ${total(like.after)}.`
-            : `${name} accepted a like and raised its own count, so it has ${countsLabel(like.after)}.`;
-    if (arrival?.event === h.ordinal)
-        return arrival.duplicate
-            ? `${name} received the same message again.`
-            : `${name} received ${nameOf(s, arrival.from)}’s state.`;
+        return {
+            at,
+            headline: 'Sent',
+            text: `${name} sent its state to ${list(h.event.body.value.to.map((to) => nameOf(s, to)))}.`,
+        };
+    if (like?.event === h.ordinal) {
+        const change = like.key === 'plain' ? `wrote the total ${total(like.after)}` : 'raised its own count';
+        return { at, headline: 'Accepted', text: `${name} ${change} without asking the others.` };
+    }
+    if (arrival?.event === h.ordinal) return explainArrival(s, arrival);
     const key = h.type === 'eventual.Merged' && keyOf(h);
-    if (!arrival || !key) return undefined;
-    if (key === 'plain') return describeRegisterMerge(s, arrival);
-    const { before, received, after } = arrival;
-    return `${name} took the maximum of each count in ${countsLabel(before.likes)} and ${countsLabel(received.likes)}, which gives ${countsLabel(after.likes)}.`;
+    if (!arrival || arrival.duplicate || !key) return undefined;
+    if (key === 'plain') return { at, ...explainRegisterMerge(s, arrival) };
+    return {
+        at,
+        headline: 'Merged',
+        tone: 'good',
+        text: `${name} took the maximum of each count, which gives ${countsLabel(arrival.after.likes)}.`,
+    };
 }
 
 export default {
     reducer: history,
     puzzles,
-    explain: describe,
+    explain,
     message({ sent, send }, s) {
         const { plain, likes } = copyIn(sent);
-        const key = s.stage.likes.findLast(({ event }) => event < send)?.key;
         return {
-            label: key === 'likes' ? countsLabel(likes) : many(total(plain), 'like'),
+            label: labelOf(s, { plain, likes }, send),
             name: 'Anti-entropy message',
             rows: [
                 ['Last write wins', `${total(plain)}, written at ${writtenAt(plain)}`],

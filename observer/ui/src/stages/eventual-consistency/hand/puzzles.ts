@@ -127,9 +127,9 @@ export const puzzles: Puzzle<History>[] = [
     },
     {
         name: 'g-counter',
-        goal: 'Now try to fool a G-counter. Add likes at two replicas before either hears from the other. Deliver one message twice. Then make all three replicas converge.',
+        goal: 'Try to fool a G-counter. Make all three replicas converge after two concurrent likes and a duplicated message.',
         startsOver: true,
-        hint: 'Collect both likes at one replica, and send its state to the other two. Open a message to see every way to deliver it.',
+        hint: 'Add likes at two replicas before either hears from the other, and then spread both. Open a message to see every way to deliver it.',
         solved: (s, since) =>
             hasConverged(s.stage, 'likes') &&
             Math.max(s.stage.changed.likes, s.stage.arrivals.at(-1)?.event ?? 0) >= since &&
