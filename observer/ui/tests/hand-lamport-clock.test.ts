@@ -1,11 +1,20 @@
 import { expect, it } from 'vitest';
 import { deliver } from '../src/hand/hand';
 import { sortEvents } from '../src/stages/lamport-clock/causality';
-import { billing, misplaced, send, shipping, skew, store, work } from '../src/stages/lamport-clock/hand/events';
+import {
+    billing,
+    happensBefore,
+    misplaced,
+    send,
+    shipping,
+    skew,
+    store,
+    work,
+} from '../src/stages/lamport-clock/hand/events';
 import hand from '../src/stages/lamport-clock/hand/hand';
 import { currentCounter } from '../src/stages/lamport-clock/lamport-clock';
 import type { NodeView } from '../src/wire/gen/lamport_pb';
-import { testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
 
 const lab = 'lamport-clock';
 const nodes = [store, billing, shipping];
@@ -34,6 +43,12 @@ it('needs a concurrent shipment before the one that knows of the payment', async
     expect(lesson, story).toContain('has only 1');
 });
 
+it('keeps the other services’ vector entries across a restart', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(work(billing), send(billing, shipping), deliver(), 'kill n3', 'restart n3', work(shipping));
+    expect(cluster.s.stage.events.at(-1)?.vector).toEqual([0, 2, 101]);
+});
+
 testRandomMoves(lab, hand, {
     moves: (s) => [
         ...nodes.map(work),
@@ -46,6 +61,11 @@ testRandomMoves(lab, hand, {
         const { stage } = cluster.s;
         for (const [node, own] of await cluster.views<NodeView>())
             expect(currentCounter(stage, node, Infinity)).toBe(Number(own.stamp?.number ?? 0));
+        const latest = stage.events.at(-1)!;
+        for (const earlier of stage.events.slice(0, -1))
+            expect(earlier.vector.every((entry, i) => entry <= latest.vector[i]!)).toBe(
+                happensBefore(cluster.s, earlier, latest),
+            );
         const byTimestamp = sortEvents(stage.events, (e) => e.timestamp);
         expect([...misplaced(stage.events, byTimestamp)]).toEqual([]);
     },

@@ -3,6 +3,7 @@
     import type { BoardProps } from '../../../hand/hand';
     import MoveButton from '../../../hand/MoveButton.svelte';
     import NodeBox from '../../../hand/NodeBox.svelte';
+    import Reason from '../../../hand/Reason.svelte';
     import { nameOf } from '../../../hand/state';
     import type { ClockEvent } from '../causality';
     import { currentCounter, type LamportClock } from '../lamport-clock';
@@ -11,7 +12,7 @@
     import SortedLog from './SortedLog.svelte';
     import Vectors from './Vectors.svelte';
 
-    let { s, puzzle }: BoardProps<LamportClock> = $props();
+    let { s, seen, puzzle }: BoardProps<LamportClock> = $props();
 
     const actions = ['Take an order', 'Take a payment', 'Ship'];
     const skews = [
@@ -21,9 +22,11 @@
     ];
     let vectors = $derived(puzzle === 'vector-clock');
     let chosen = $state.raw<ClockEvent[]>([]);
-    const { events, nodes, skews: skewsNs } = $derived(s.stage);
+    const { events, nodes, skews: skewsNs } = $derived(seen.stage);
     const picked = $derived(events.filter((e) => chosen.includes(e)));
     const [first, second] = $derived(picked);
+    // A delivered message stays in the diagram until it has arrived.
+    const drawn = $derived(seen === s ? s : (s.commands.at(-1)?.before ?? s));
 
     function pick(e: ClockEvent): void {
         chosen = picked.includes(e) ? [] : picked.length === 1 ? [...picked, e] : [e];
@@ -34,20 +37,30 @@
     <div class="services">
         <div class="boxes">
             {#each nodes as node (node)}
-                {@const last = events.findLast((e) => e.node === node)}
-                {@const counter = currentCounter(s.stage, node, Infinity)}
-                <NodeBox {node} hue={hueOf(node)}>
-                    <p class="counter">
-                        <b>{counter}</b>
-                        <small
-                            >{vectors && last && last.timestamp === counter ? vectorOf(last.vector) : 'counter'}</small
-                        >
+                {@const counter = currentCounter(seen.stage, node, Infinity)}
+                {@const last = events.findLast((e) => e.node === node && e.timestamp === counter)}
+                <div class="service">
+                    <p class="sum" class:awaited={!last} data-place="sum {node}" style:--hue={hueOf(node)}>
+                        {#if last?.kind === 'receive'}
+                            {@const sender = events.find(({ id }) => id === last.from)?.node ?? 0}
+                            max(<b>{last.counterBefore}</b>,
+                            <b style:--hue={hueOf(sender)}>{last.receivedTimestamp}</b>) + 1
+                        {:else if last}<b>{last.counterBefore}</b> + 1{:else}starts at {counter}{/if}
                     </p>
-                    <MoveButton move={work(node)}>{actions[node - 1] ?? 'Work'}</MoveButton>
-                    {#each nodes.filter((to) => to !== node) as to (to)}
-                        <MoveButton move={send(node, to)}>Tell {nameOf(s, to)}</MoveButton>
-                    {/each}
-                </NodeBox>
+                    <NodeBox {node} hue={hueOf(node)}>
+                        <p class="counter">
+                            <b>{counter}</b>
+                            <small>{vectors && last ? vectorOf(last.vector) : 'counter'}</small>
+                        </p>
+                        <MoveButton move={work(node)}>{actions[node - 1] ?? 'Work'}</MoveButton>
+                        <div class="sends">
+                            {#each nodes.filter((to) => to !== node) as to (to)}
+                                <MoveButton move={send(node, to)}>Tell {nameOf(s, to)}</MoveButton>
+                            {/each}
+                        </div>
+                        <Reason at="n{node}" lines={3} />
+                    </NodeBox>
+                </div>
             {/each}
         </div>
         <p class="rule" role="status">
@@ -61,7 +74,7 @@
             {:else if events.length > 1}Time runs downward. Click two events to compare them.
             {:else}Every event adds 1. A receiver first takes the larger of its counter and the message’s timestamp.{/if}
         </p>
-        <Diagram {s} {vectors} {picked} onpick={pick} />
+        <Diagram s={drawn} {vectors} {picked} onpick={pick} />
     </div>
     <div class="sorted">
         <div class="skew" role="group" aria-label="Billing’s wall clock">
@@ -75,10 +88,10 @@
             </span>
         </div>
         {#if vectors}
-            <Vectors {s} events={second ? picked : latestSale(s)} />
+            <Vectors s={seen} events={second ? picked : latestSale(seen)} />
         {:else}
-            <SortedLog {s} by="wall clock" />
-            <SortedLog {s} by="timestamp" />
+            <SortedLog s={seen} by="wall clock" />
+            <SortedLog s={seen} by="timestamp" />
         {/if}
         <button class="b" type="button" aria-pressed={vectors} onclick={() => (vectors = !vectors)}
             >Show vector clocks</button
@@ -89,8 +102,8 @@
 <style>
     .clocks {
         display: grid;
-        grid-template: 100% / minmax(0, 1fr) 316px;
-        gap: 16px;
+        grid-template: 100% / minmax(0, 1fr) 304px;
+        gap: 12px;
         height: 100%;
     }
     .services {
@@ -102,6 +115,34 @@
         grid-auto-columns: minmax(0, 1fr);
         grid-auto-flow: column;
         gap: 8px;
+        margin-top: 22px; /* A timestamp travels here. */
+    }
+    .service {
+        display: grid;
+        grid-template: auto 1fr / minmax(0, 1fr);
+    }
+    .sum {
+        justify-self: center;
+        padding: 0 8px;
+        border: 1.5px solid var(--hue);
+        border-bottom: 0;
+        border-radius: 6px 6px 0 0;
+        background: var(--bg-2);
+        height: 28px;
+        font: 400 17px/26px var(--cond);
+        white-space: nowrap;
+    }
+    .sum b {
+        color: var(--hue);
+    }
+    .sends {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 4px;
+    }
+    .sends > :global(.b) {
+        flex: 1 1 auto;
+        padding: 0 4px;
     }
     .counter b {
         margin-right: 4px;

@@ -105,7 +105,7 @@
     .diagram {
         position: relative;
         flex: 1 1 0;
-        min-height: 220px;
+        min-height: 170px;
         overflow: hidden auto;
         scrollbar-width: thin;
     }

@@ -1,10 +1,12 @@
+import type { Account, Explanation } from '../../../hand/account';
 import type { Hand } from '../../../hand/hand';
 import { nameOf } from '../../../hand/state';
 import type { Happening } from '../../../model/happening';
 import { list } from '../../../model/format';
 import type { Message } from '../../../wire/gen/lamport_pb';
+import type { ClockEvent } from '../causality';
 import { currentCounter, lamportClock, type LamportClock } from '../lamport-clock';
-import { equationOf, vectorOf, type State } from './events';
+import { equationOf, hueOf, vectorOf, type State } from './events';
 import { puzzles } from './puzzles';
 
 function describeSkew(s: State, before: State): string | undefined {
@@ -15,24 +17,44 @@ function describeSkew(s: State, before: State): string | undefined {
     return `${nameOf(s, Number(node))}’s wall clock is now ${ns ? error : 'correct'}. Its counter is unaffected.`;
 }
 
-function describe(h: Happening, s: State, before: State): string | undefined {
-    const name = nameOf(s, h.node);
+function explainReceive(s: State, e: ClockEvent): Account {
+    const sender = s.stage.events.find(({ id }) => id === e.from)?.node;
+    const jumps = e.receivedTimestamp > e.counterBefore;
+    return {
+        headline: jumps ? 'Jump' : 'No jump',
+        text: `${nameOf(s, e.node)} must exceed both numbers: ${equationOf(e)}.`,
+        trips: sender
+            ? [
+                  {
+                      from: `sum ${sender}`,
+                      to: `sum ${e.node}`,
+                      label: `timestamp ${e.receivedTimestamp}`,
+                      hue: hueOf(sender),
+                  },
+              ]
+            : [],
+    };
+}
+
+function explain(h: Happening, s: State, before: State): Explanation {
+    const [at, name] = [`n${h.node}`, nameOf(s, h.node)];
     const [was, counter] = [before, s].map(({ stage }) => currentCounter(stage, h.node, Infinity));
     if (h.body === 'operator') return describeSkew(s, before);
     if (h.body === 'view' && counter !== was)
-        return `${name} skipped ahead to ${counter} to avoid reusing a timestamp. The crash erased its vector’s entries for the other services.`;
+        return { at, headline: 'Recovered', text: `${name} skips to ${counter}, so that no timestamp repeats.` };
     const e = s.stage.events.at(-1);
     if (e?.id !== h.ordinal) return undefined;
-    if (e.kind === 'receive')
-        return `${name} was at ${e.counterBefore} and received timestamp ${e.receivedTimestamp}, so it moved to ${equationOf(e)}.`;
-    if (e.kind !== 'send') return `${name} counted a local event, ${equationOf(e)}.`;
-    return `${name} counted the send, ${equationOf(e)}. The message carries that timestamp to ${list((e.to ?? []).map((to) => nameOf(s, to)))}.`;
+    if (e.kind === 'receive') return { at, ...explainReceive(s, e) };
+    if (e.kind !== 'send')
+        return { at, headline: 'Local event', text: `${name} added 1 to its counter, which is now ${counter}.` };
+    const receivers = list((e.to ?? []).map((to) => nameOf(s, to)));
+    return { at, headline: 'Send', text: `${name} added 1, and sent timestamp ${e.timestamp} to ${receivers}.` };
 }
 
 export default {
     reducer: lamportClock,
     puzzles,
-    explain: describe,
+    explain,
     message({ sent, to }, s) {
         const { number = 0n, vector = [] } = (sent?.message as Message | undefined)?.stamp ?? {};
         return {

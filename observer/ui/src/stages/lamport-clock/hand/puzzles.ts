@@ -43,7 +43,7 @@ const heardFromBilling = (s: State, { paid, shipped }: Sale): boolean =>
 export const puzzles: Puzzle<LamportClock>[] = [
     {
         name: 'skip',
-        goal: 'Make a service’s counter skip a number.',
+        goal: 'Make a service’s counter skip a number, without a restart.',
         hint: 'A local event adds only 1. Send a message to a service whose counter is behind, and deliver it.',
         solved(s, since) {
             const e = s.stage.events.find((e) => e.id >= since && e.timestamp > e.counterBefore + 1);
@@ -60,7 +60,7 @@ export const puzzles: Puzzle<LamportClock>[] = [
     },
     {
         name: 'wall-clock',
-        goal: 'Take a payment, tell Shipping about it, and ship. Make the wall clocks claim that the item shipped before it was paid for.',
+        goal: 'Make the wall clocks claim that an item shipped before it was paid for, although Shipping had heard of the payment.',
         hint: 'Change Billing’s wall clock before it takes the payment.',
         solved(s, since) {
             const sale = sales(s, since).find(({ paid, shipped, caused }) => caused && wallNs(shipped) < wallNs(paid));
@@ -98,7 +98,7 @@ export const puzzles: Puzzle<LamportClock>[] = [
     },
     {
         name: 'vector-clock',
-        goal: 'A vector clock exposes a fake cause. Follow one payment with two shipments that have larger timestamps. News of the payment must reach Shipping between the two.',
+        goal: 'A vector clock shows which events are concurrent. Follow one payment with two shipments that have larger timestamps. News of the payment must reach Shipping between the two.',
         hint: 'Ship until Shipping’s counter passes the payment’s timestamp. Then send the news, and watch the Billing column.',
         solved(s, since) {
             const [paid, ...shipments] = latestSale(s);
