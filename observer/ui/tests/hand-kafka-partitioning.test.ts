@@ -2,11 +2,12 @@ import { expect, it } from 'vitest';
 import { isRunning } from '../src/hand/state';
 import hand from '../src/stages/kafka-partitioning/hand/hand';
 import {
+    addPartition,
     consumers,
-    describeBacklog,
     keys,
     poll,
     positionIn,
+    processedRecords,
     send,
     storedRecords,
     usePartitioner,
@@ -14,7 +15,7 @@ import {
 import { broker } from '../src/stages/kafka/hand/clients';
 import type { NodeView } from '../src/wire/gen/consumer_pb';
 import type { NodeView as BrokerView } from '../src/wire/gen/kafka_pb';
-import { testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
 
 const lab = 'kafka-partitioning';
 
@@ -43,17 +44,32 @@ it('lets a hot key delay only a key in the same partition', async () => {
     expect((await tryPuzzle(lab, hand, 'hot-key', [...busy, send('stairs')])).lesson).toContain('hot key “porch”');
 });
 
+it('shows a restarted consumer’s records as a replay, not as reordering', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(send('hall'), send('hall'), poll(0), poll(0), 'kill n3', 'restart n3', poll(0));
+    expect(processedRecords(cluster.s)).toMatchObject([
+        { serial: 1, replay: false },
+        { serial: 2, replay: false },
+        { serial: 1, replay: true, overtaker: undefined },
+    ]);
+});
+
+it('does not credit a new partition for what round-robin did', async () => {
+    const moves = [addPartition, usePartitioner('round-robin'), send('hall'), send('hall'), poll(1), poll(0)];
+    expect((await tryPuzzle(lab, hand, 'grow', moves)).nearMiss).toContain('did not hash');
+});
+
 testRandomMoves(lab, hand, {
-    moves: () => [
+    moves: ({ stage }) => [
+        ...(stage.partitions.length < consumers.length ? [addPartition] : []),
         ...keys.map(send),
-        ...consumers.map((_, i) => poll(i)),
+        ...stage.partitions.map((_, i) => poll(i)),
         ...['murmur2', 'round-robin'].map(usePartitioner),
     ],
     async check(cluster) {
         const views = await cluster.views();
         const { s } = cluster;
-        if ([broker, ...consumers].some((node) => !isRunning(s, node)))
-            expect(describeBacklog(s)).not.toContain('can work');
+        for (const { overtaker, partition } of processedRecords(s)) expect(overtaker?.partition).not.toBe(partition);
         for (const { partition, end } of isRunning(s, broker) ? (views.get(broker) as BrokerView).partitions : [])
             expect(storedRecords(s).filter((record) => record.partition === partition)).toHaveLength(Number(end));
         for (const node of consumers.filter((one) => isRunning(s, one)))

@@ -1,7 +1,8 @@
 import type { Puzzle } from '../../../hand/hand';
 import { Chose_How as How } from '../../../wire/gen/producer_pb';
 import {
-    consumers,
+    addPartition,
+    isHashed,
     isWrong,
     lampsOf,
     poll,
@@ -37,15 +38,19 @@ function findDelayed(s: State): { record: Stored; hot: string } | undefined {
 function whyUnguaranteed(s: State, lamp: Lamp): string | false {
     const pair = s.stage.produced.filter(({ key }) => key === lamp.key).slice(-2);
     if (pair.length < 2) return `Send a second ${lamp.key} record.`;
-    if (pair.some(({ how }) => how !== How.BY_MURMUR2 && how !== How.BY_CRC32))
+    if (pair.some((record) => !isHashed(record)))
         return `Round-robin leaves the order to luck. Send two ${lamp.key} records that are sure to share a partition.`;
+    if (pair[0]?.partition !== pair[1]?.partition) return 'The new partition moved the key. Send two new records.';
     if (lamp.waiting > 0) return `Process the remaining ${lamp.key} records.`;
     return (
-        lamp.applied.at(-1) !== lamp.sent.at(-1) &&
+        lamp.applied.at(-1)?.serial !== lamp.sent.length &&
         'An older record from another partition was processed last. Send two new records.'
     );
 }
 
+const isAlwaysHashed = (s: State, lamp: Lamp): boolean =>
+    s.stage.produced.filter(({ key }) => key === lamp.key).every(isHashed);
+const pollNewest = (s: State): string => poll(waitingRecords(s).at(-1)?.partition ?? 0);
 const [hall, stairs] = [send('hall'), send('stairs')];
 
 export const puzzles: Puzzle<Partitioning>[] = [
@@ -55,7 +60,7 @@ export const puzzles: Puzzle<Partitioning>[] = [
         hint: 'Send a record, and let the consumer of its partition process it.',
         solved: (s, since) =>
             latestLamp(s, since)?.actual === 'on' &&
-            'The record went to one partition, so only one consumer had to work. The other two can serve other lamps in parallel.',
+            'The record went to one partition, so only one consumer had to work. The others can serve other lamps in parallel.',
         solution: [hall, poll(0)],
     },
     {
@@ -76,12 +81,10 @@ export const puzzles: Puzzle<Partitioning>[] = [
     },
     {
         name: 'spread',
-        goal: 'Spread the records of one lamp over all three consumers.',
+        goal: 'Spread the records of one lamp over three consumers.',
         hint: 'A key always has the same hash. Which partitioner ignores the key?',
         solved: (s, since) =>
-            lampsOf(s).some(
-                ({ sent }) => countPartitions(sent) === consumers.length && sent.some(({ event }) => event >= since),
-            ) &&
+            lampsOf(s).some(({ sent }) => countPartitions(sent) >= 3 && sent.some(({ event }) => event >= since)) &&
             'With round-robin, three consumers can share even a single hot key. But each consumer works at its own pace, so a newer record can overtake an older one.',
         missed(s, since) {
             const { event = 0, how, key, partition } = s.stage.produced.at(-1) ?? {};
@@ -116,7 +119,8 @@ export const puzzles: Puzzle<Partitioning>[] = [
     },
     {
         name: 'keep-order',
-        goal: 'Guarantee that each lamp’s records stay in order. Then switch a lamp twice, and process its records.',
+        goal: 'This producer uses round-robin. Turn a lamp on and off, so that no consumer could process the two records out of order.',
+        setup: usePartitioner('round-robin'),
         hint: 'Hashing sends a key to the same partition every time.',
         solved(s, since) {
             const lamp = latestLamp(s, since);
@@ -130,6 +134,30 @@ export const puzzles: Puzzle<Partitioning>[] = [
             const lamp = latestLamp(s, since);
             return lamp && whyUnguaranteed(s, lamp);
         },
-        solution: [hall, hall, poll(0), poll(0)],
+        solution: [usePartitioner('murmur2'), hall, hall, poll(0), poll(0)],
+    },
+    {
+        name: 'grow',
+        goal: 'Make a lamp end up in the wrong state, although the producer hashes every key.',
+        hint: 'The partition is the hash modulo the number of partitions. What if that number changes between two records?',
+        solved(s, since) {
+            const lamp = latestLamp(s, since);
+            return (
+                lamp &&
+                isWrong(lamp) &&
+                isAlwaysHashed(s, lamp) &&
+                lamp.applied.at(-1)?.overtaker &&
+                `Adding a partition moved the key “${lamp.key}”, so a new record overtook one in the old partition. Hashing keeps the order only while the number of partitions stays the same.`
+            );
+        },
+        missed(s, since) {
+            const lamp = latestLamp(s, since);
+            if (!lamp || lamp.waiting > 0) return undefined;
+            if (!isAlwaysHashed(s, lamp)) return `The producer did not hash every ${lamp.key} record.`;
+            return countPartitions(lamp.sent) === 1
+                ? `All ${lamp.key} records went to one partition, so they stayed in order.`
+                : 'The key moved, but its last record must also overtake an older one with the opposite value.';
+        },
+        solution: [hall, addPartition, hall, pollNewest, poll(0)],
     },
 ];

@@ -18,21 +18,26 @@
 <script lang="ts">
     interface Props {
         label: string;
+        place?: string; // Trips refer to a record as PLACE/OFFSET.
         cells: readonly Cell[];
         end?: number | undefined; // The log end offset. If it is given, an empty slot follows the records.
         markers?: readonly Marker[];
     }
-    let { label, cells, end, markers = [] }: Props = $props();
+    let { label, place, cells, end, markers = [] }: Props = $props();
 
     const slots = $derived<Cell[]>([...cells, ...(end === undefined ? [] : [{ offset: end, title: '' }])]);
 </script>
 
-<ol aria-label={label}>
+<ol aria-label={label} data-place={place}>
     {#each slots as { offset, title, value, note, hue, look }, i (offset)}
         {@const here = markers.filter((marker) => marker.offset === offset)}
         <li class:marked={here.length > 0} style:border-color={here[0]?.hue} style:--hue={hue ?? 'var(--ink-2)'}>
             <small class="offset">{i === 0 ? 'offset ' : ''}{offset}</small>
-            <span class="record {look ?? ''}" class:vacant={i === cells.length}>
+            <span
+                class="record {look ?? ''}"
+                class:vacant={i === cells.length}
+                data-place={place && `${place}/${offset}`}
+            >
                 <b>{title}</b>
                 {#if value}<span>{value}</span>{/if}
                 {#if note}<small>{note}</small>{/if}
