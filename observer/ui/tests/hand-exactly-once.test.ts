@@ -9,11 +9,12 @@ import {
     step,
     worker,
 } from '../src/stages/exactly-once/hand/model';
+import { billsDuring } from '../src/stages/exactly-once/picture/work-periods';
 import { topicRecords } from '../src/stages/exactly-once/pipeline';
 import { broker, readBy } from '../src/stages/kafka/hand/clients';
 import type { NodeView } from '../src/wire/gen/consumer_pb';
 import type { NodeView as WorkerView } from '../src/wire/gen/worker_pb';
-import { testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
 
 const lab = 'exactly-once';
 const steps = (count: number): string[] => Array.from({ length: count }, () => step);
@@ -35,6 +36,24 @@ it('accepts a crash after the offset has been added to the transaction', async (
     const moves = [restartWith('exactly-once'), ...steps(4), restart, ...steps(5)];
     const { lesson, story } = await tryPuzzle(lab, hand, 'once', moves);
     expect(lesson, story).toContain('aborted');
+});
+
+it('draws the commit to both the bills and the offset, before the consumer gets the bill', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(restartWith('exactly-once'), ...steps(5));
+    const trips = cluster.s.accounts.flatMap(({ trips = [] }) => trips.map(({ label, to }) => `${label} to ${to}`));
+    expect(trips.slice(0, 4)).toEqual(['offset 0 to n3', 'tea to n3', 'tea to bills/0', 'offset 1 to offsets']);
+    expect(trips.slice(4, 6).sort()).toEqual(['COMMIT to bills/1', 'COMMIT to offsets']);
+    expect(trips.slice(6)).toEqual(['tea to n4']);
+});
+
+it('keeps the abort of an empty transaction out of the previous attempt', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(restartWith('exactly-once'), ...steps(6), `break n${worker} --at worker.Sent`);
+    const period = { fromNs: 0, toNs: cluster.s.commands.at(-1)!.ns };
+    await cluster.make(step, restart, step);
+    expect(topicRecords(cluster.s.stage, 'bills').map(({ value }) => value)).toEqual(['tea', 'COMMIT', 'ABORT']);
+    expect(billsDuring(cluster.s.stage, 'bills', period).map(({ value }) => value)).toEqual(['tea', 'COMMIT']);
 });
 
 testRandomMoves(lab, hand, {

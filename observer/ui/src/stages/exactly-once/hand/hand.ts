@@ -1,62 +1,185 @@
+import type { Account, Explanation, Trip } from '../../../hand/account';
 import type { Hand } from '../../../hand/hand';
 import type { Happening } from '../../../model/happening';
 import type { Marker, Record as Stored } from '../../../wire/gen/kafka_pb';
 import { Stepped_Next as Next } from '../../../wire/gen/worker_pb';
-import { clientsAreReady } from '../../kafka/hand/clients';
+import { broker, clientsAreReady, producer, readBy } from '../../kafka/hand/clients';
 import { committedOffset } from '../pipeline';
 import {
+    billsFor,
     consumer,
     guaranteeOf,
     hasNoOrder,
     heldOrder,
+    hueOf,
+    outcomeOf,
     recordsIn,
     reducer,
     step,
+    wasSkipped,
     worker,
     type Billing,
     type State,
 } from './model';
 import { puzzles } from './puzzles';
 
-function describeStep(s: State, before: State): string {
-    const transactional = guaranteeOf(s) === 'exactly-once';
-    switch (before.stage.next) {
-        case 'start':
-            return `The worker ${transactional ? 'has registered its transactional ID, and ' : ''}resumes at the committed offset, which is ${s.stage.position}.`;
-        case Next.FETCH:
-            return `The worker read the order for ${heldOrder(s)?.value ?? 'an item'}.`;
-        case Next.PRODUCE:
-            return 'The broker acknowledged the bill.';
-        case Next.COMMIT_OFFSET:
-            return transactional
-                ? 'The worker added its offset to the transaction. The offset is not committed yet.'
-                : `The worker committed offset ${committedOffset(s.stage, worker)}.`;
-        case Next.COMMIT_TRANSACTION:
-            return 'The broker acknowledged the commit.';
-    }
+const [atBroker, atWorker, atConsumer] = [`n${broker}`, `n${worker}`, `n${consumer}`];
+const carrying = (s: State, item: string, from: string, to: string): Trip[] => [
+    { from, to, label: item, hue: hueOf(s, item) },
+];
+
+function explainResume(s: State): Account {
+    const offset = s.stage.position ?? 0;
+    const { [offset - 1]: previous, [offset]: next } = recordsIn(s, 'orders');
+    const account = { at: atWorker, trips: [{ from: 'offsets', to: atWorker, label: `offset ${offset}` }] };
+    const resumes = `The worker resumes at the committed offset, ${offset}`;
+    if (previous && wasSkipped(s, previous))
+        return {
+            ...account,
+            headline: 'Order skipped',
+            tone: 'bad',
+            text: `${resumes}, so the ${previous.value} is never billed.`,
+        };
+    if (next && billsFor(s, next).some((bill) => outcomeOf(s, bill) !== 'aborted'))
+        return {
+            ...account,
+            headline: 'Rewound',
+            tone: 'bad',
+            text: `${resumes}, although the ${next.value} already has a bill.`,
+        };
+    return { ...account, headline: 'Resumed', text: `${resumes}.` };
 }
 
-function describe(h: Happening, s: State, before: State): string | undefined {
-    if (h.type === 'worker.Stepped') return describeStep(s, before);
-    if (h.type === 'consumer.Read') return `The consumer received a bill for ${s.stage.consumed.at(-1)?.value}.`;
-    if (h.type === 'kafka.Record' && (h.message as Stored).topic === 'orders')
-        return `The producer placed an order for ${recordsIn(s, 'orders').at(-1)?.value}.`;
-    if (h.type === 'kafka.Record' && (h.message as Stored).topic === 'bills')
-        return `The worker wrote the bill${guaranteeOf(s) === 'exactly-once' ? ' in a transaction, so the consumer cannot read it yet' : ''}.`;
-    if (h.type === 'kafka.Marker' && (h.message as Marker).topic === 'bills')
-        return (h.message as Marker).committed
-            ? 'The bill and the offset were committed together.'
-            : 'The broker aborted the unfinished transaction.';
+function explainRead(s: State): Explanation {
+    const order = heldOrder(s);
+    return (
+        order && {
+            at: atWorker,
+            headline: 'Read',
+            text: `The worker has the ${order.value} order in memory. Reading does not move the committed offset.`,
+            trips: carrying(s, order.value, `orders/${order.offset}`, atWorker),
+        }
+    );
+}
+
+function explainRecord(s: State, { topic }: Stored): Explanation {
+    const record = recordsIn(s, topic).at(-1);
+    if (!record) return undefined;
+    const { value, offset } = record;
+    if (topic === 'orders')
+        return {
+            text: `The producer placed an order for ${value}.`,
+            trips: carrying(s, value, `n${producer}`, `orders/${offset}`),
+        };
+    const account = { at: atBroker, trips: carrying(s, value, atWorker, `bills/${offset}`) };
+    return guaranteeOf(s) === 'exactly-once'
+        ? {
+              ...account,
+              headline: 'Uncommitted',
+              text: `The ${value} bill is part of an open transaction, so the consumer cannot read it yet.`,
+          }
+        : {
+              ...account,
+              headline: 'Stored',
+              text: `The ${value} bill is not part of a transaction, so nothing can take it back.`,
+          };
+}
+
+function explainOffset(s: State, offset: number): Account {
+    const account = { at: atBroker, trips: [{ from: atWorker, to: 'offsets', label: `offset ${offset}` }] };
+    return guaranteeOf(s) === 'exactly-once'
+        ? {
+              ...account,
+              headline: 'Uncommitted',
+              text: `Offset ${offset} has joined the transaction, and counts only if the transaction commits.`,
+          }
+        : { ...account, headline: 'Committed', text: `A restarted worker would now resume at offset ${offset}.` };
+}
+
+/** A transaction ends with one marker among the bills, and with another among the offsets if it has added one. */
+function explainMarker({ topic, offset, committed }: Marker): Account {
+    const to = topic === 'bills' ? `bills/${offset}` : 'offsets';
+    const trips = [
+        {
+            from: 'transaction',
+            to,
+            label: committed ? 'COMMIT' : 'ABORT',
+            step: 'markers',
+            hue: committed ? 'var(--ok)' : 'var(--fault)',
+        },
+    ];
+    if (topic !== 'bills') return { trips };
+    return committed
+        ? {
+              at: atBroker,
+              trips,
+              headline: 'Committed',
+              tone: 'good',
+              text: 'The bill and the offset took effect together.',
+          }
+        : {
+              at: atBroker,
+              trips,
+              headline: 'Aborted',
+              text: 'The worker left its transaction unfinished, so the broker aborted it. The consumer skips that bill.',
+          };
+}
+
+function explainBill(s: State): Explanation {
+    const bill = s.stage.consumed.at(-1);
+    if (!bill) return undefined;
+    const trips = carrying(s, bill.value, `bills/${bill.offset}`, atConsumer).map((trip) => ({
+        ...trip,
+        step: 'bills',
+    }));
+    return readBy(s, consumer).filter(({ key }) => key === bill.key).length > 1
+        ? {
+              at: atConsumer,
+              trips,
+              headline: 'Duplicate',
+              tone: 'bad',
+              text: `The consumer received another ${bill.value} bill.`,
+          }
+        : {
+              at: atConsumer,
+              trips,
+              headline: 'Billed',
+              tone: 'good',
+              text: `The consumer received the ${bill.value} bill.`,
+          };
+}
+
+/** Undo waits for a command's sentences, so the end of every step has one. */
+function explainStep(s: State, finished: Billing['next']): Explanation {
+    if (finished === 'start') return explainResume(s);
+    return finished === Next.FETCH ? explainRead(s) : 'The broker acknowledged the request.';
+}
+
+function explain(h: Happening, s: State, before: State): Explanation {
+    const { pendingOffset } = s.stage;
+    if (h.type === 'worker.Stepped') return explainStep(s, before.stage.next);
+    if (h.type === 'consumer.Read') return explainBill(s);
+    if (h.type === 'kafka.Record') return explainRecord(s, h.message as Stored);
+    if (h.type === 'kafka.Marker') return explainMarker(h.message as Marker);
+    if (guaranteeOf(s) === 'exactly-once') {
+        if (h.type === 'worker.Marked' && pendingOffset !== undefined) return explainOffset(s, pendingOffset);
+    } else if (committedOffset(s.stage, worker) > committedOffset(before.stage, worker))
+        return explainOffset(s, committedOffset(s.stage, worker));
     if (h.body === 'start' && h.node === consumer)
         return 'The consumer restarted with no memory, so it counts the bills again from offset 0.';
-    if (h.body === 'start' && h.node === worker) return `The worker started with ${guaranteeOf(s)} processing.`;
+    if (h.body === 'start' && h.node === worker)
+        return {
+            at: atWorker,
+            headline: 'Restarted',
+            text: `The worker uses ${guaranteeOf(s)} processing. It remembers nothing, so it needs the committed offset.`,
+        };
     return undefined;
 }
 
 export default {
     reducer,
     puzzles,
-    explain: describe,
+    explain,
     step: { move: (s) => (hasNoOrder(s) ? undefined : step), impossible: 'There is no new order.' },
     settled: clientsAreReady,
 } satisfies Hand<Billing>;

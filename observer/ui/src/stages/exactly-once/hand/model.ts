@@ -1,11 +1,12 @@
 // The state and the moves of a worker that is stepped by hand.
 import { extend } from '../../../hand/extend';
-import type { HandState } from '../../../hand/state';
+import { countGiven, type HandState } from '../../../hand/state';
 import type { Happening } from '../../../model/happening';
 import { Transaction_State } from '../../../wire/gen/kafka_pb';
 import { Stepped_Next as Next, type Began, type Stepped } from '../../../wire/gen/worker_pb';
 import { transactionOutcome } from '../../kafka/client-traffic';
-import { countCommands, producer, readBy, withClients, type Clients } from '../../kafka/hand/clients';
+import { producer, readBy, withClients, type Clients } from '../../kafka/hand/clients';
+import { keyColor } from '../../kafka/partition/layout';
 import { logRecords, topicPartitions, type ConsumedRecord, type LogRecord } from '../../kafka/topics';
 import { nodeSetting, pipeline, type Pipeline } from '../pipeline';
 
@@ -63,6 +64,11 @@ export function recordsIn(s: State, topic: string): readonly LogRecord[] {
     return p ? logRecords(p) : [];
 }
 
+export function hueOf(s: State, item: string): string {
+    const order = recordsIn(s, 'orders').find(({ value }) => value === item);
+    return keyColor(order?.offset ?? 0);
+}
+
 /** A bill's key names its order's partition and offset. */
 const isFor = (order: LogRecord) => (bill: { key: string }) => bill.key === `0/${order.offset}`;
 export const outcomeOf = (s: State, bill: LogRecord): string =>
@@ -91,7 +97,7 @@ export const restartWith = (guarantee: string): string[] => [
 ];
 
 export function placeOrder(s: State): string {
-    const count = 3 + countCommands(s, `do n${producer} send `);
+    const count = 3 + countGiven(s, 'send');
     const round = Math.floor(count / items.length);
     return `do n${producer} send - ${items[count % items.length]}${round > 0 ? round + 1 : ''}`;
 }

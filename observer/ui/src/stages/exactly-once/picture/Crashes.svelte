@@ -6,9 +6,9 @@
     import { layoutRow, type RowRecord } from '../../kafka/partition/layout';
     import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
     import { logRecords, topicPartitions } from '../../kafka/topics';
-    import { committedOffset, topicRecords, type Pipeline } from '../pipeline';
+    import { committedOffset, type Pipeline } from '../pipeline';
     import { withTransactionNote } from './labels';
-    import { plannedSteps, stepsDuring, type WorkPeriod } from './work-periods';
+    import { billsDuring, plannedSteps, stepsDuring, type WorkPeriod } from './work-periods';
 
     interface Props {
         state: Pipeline;
@@ -29,17 +29,12 @@
     function newBills({ node, fromNs, toNs, attempt }: WorkPeriod): (RowRecord & { order: number })[] {
         const topic = s.members[node]?.results ?? '';
         const entries = topicPartitions(s, topic).flatMap(logRecords);
-        const [first = Infinity, end = Infinity] = [fromNs, toNs].map(
-            (ns) => entries.find((entry) => entry.at >= ns)?.offset,
-        );
-        return topicRecords(s, topic)
-            .filter((record) => record.offset >= first && record.offset < end)
-            .map((record) => {
-                // A bill's key is the partition and offset of its order.
-                const order = Number(entries.find((entry) => entry.offset === record.offset)?.key.split('/')[1]);
-                const value = attempt ? `bill ${small ? '' : 'for order '}${order}` : `${record.value ?? ''} bill`;
-                return { ...withTransactionNote(record.kind ? record : { ...record, value }), order };
-            });
+        return billsDuring(s, topic, { fromNs, toNs }).map((record) => {
+            // A bill's key is the partition and offset of its order.
+            const order = Number(entries.find((entry) => entry.offset === record.offset)?.key.split('/')[1]);
+            const value = attempt ? `bill ${small ? '' : 'for order '}${order}` : `${record.value ?? ''} bill`;
+            return { ...withTransactionNote(record.kind ? record : { ...record, value }), order };
+        });
     }
 
     const workers = $derived(

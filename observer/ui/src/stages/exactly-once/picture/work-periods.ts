@@ -1,7 +1,8 @@
 // Chooses the workers and periods that the picture of crashes compares.
 import type { PictureProps } from '../../../walk/picture';
+import type { RowRecord } from '../../kafka/partition/layout';
 import { logRecords, topicPartitions } from '../../kafka/topics';
-import { findNodes, findWorkers, type Pipeline, type WorkerStep } from '../pipeline';
+import { findNodes, findWorkers, topicRecords, type Pipeline, type WorkerStep } from '../pipeline';
 
 export interface WorkPeriod {
     title: string;
@@ -26,6 +27,20 @@ export function stepsDuring(s: Pipeline, { node, guarantee, fromNs, toNs, attemp
     const own = all.filter((one) => one.step === 'crash' || one.step === 'resume' || one.order === attempt.order);
     const doneNs = own.find((one) => one.step === plannedSteps(guarantee).at(-1))?.ns ?? Infinity;
     return own.filter((one) => one.ns <= Math.max(doneNs, attempt.endedNs)).map((one) => one.step);
+}
+
+/** Returns a period's bills and their markers. The next period can begin with a marker, if it aborts before billing. */
+export function billsDuring(
+    s: Pipeline,
+    topic: string,
+    { fromNs, toNs }: Pick<WorkPeriod, 'fromNs' | 'toNs'>,
+): RowRecord[] {
+    const entries = topicPartitions(s, topic).flatMap(logRecords);
+    const [first = Infinity, nextBill = Infinity] = [fromNs, toNs].map(
+        (ns) => entries.find(({ at }) => at >= ns)?.offset,
+    );
+    const nextMarker = s.traffic.markers.find((one) => one.topic === topic && one.ns >= toNs)?.offset ?? Infinity;
+    return topicRecords(s, topic).filter(({ offset }) => offset >= first && offset < Math.min(nextBill, nextMarker));
 }
 
 export const bothWorkers = (s: Pipeline, fromNs: number): WorkPeriod[] =>
