@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { isRunning } from '../src/hand/state';
+import { isOf } from '../src/model/happening';
 import { broker } from '../src/stages/kafka/hand/clients';
+import { topics } from '../src/stages/kafka/topics';
 import hand from '../src/stages/log-compaction/hand/hand';
 import {
     activeBase,
@@ -21,7 +23,7 @@ import {
 } from '../src/stages/log-compaction/hand/model';
 import type { NodeView } from '../src/wire/gen/consumer_pb';
 import type { NodeView as BrokerView, Replaced } from '../src/wire/gen/kafka_pb';
-import { testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
 
 const lab = 'log-compaction';
 const utf8 = new TextDecoder();
@@ -42,6 +44,26 @@ it('accepts a consumer that reads one old price, and the rest after the tombston
 it('says that a longer retention does not save a tombstone whose timer has started', async () => {
     const moves = [readAll, remove('tea'), roll, clean, keepFor(7 * dayMs), passDay, clean];
     expect((await tryPuzzle(lab, hand, 'outlast', moves)).nearMiss).toContain('expired before');
+});
+
+it('reopens the previous segment in every view when a crash erases an empty one', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(roll, `restart n${broker}`);
+    const shared = cluster.events
+        .filter((h) => isOf(topics.kinds, h))
+        .reduce((s, h) => topics.apply(s, h), topics.initial);
+    expect(shared.partitions[0]?.cleaner.segments).toEqual([0, 4]);
+    await cluster.make(clean);
+    expect(cluster.story).toContain('It kept milk\u00a0$1, because it never reads the active segment.');
+});
+
+it('draws an arrow to each removed record from the record that replaces it', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(roll, clean);
+    expect(cluster.s.accounts.flatMap(({ trips = [] }) => trips)).toMatchObject([
+        { from: 'log/2', to: 'log/0' },
+        { from: 'log/4', to: 'log/1' },
+    ]);
 });
 
 testRandomMoves(lab, hand, {

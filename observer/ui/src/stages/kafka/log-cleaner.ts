@@ -7,7 +7,7 @@ import {
     type Replaced,
     type Rolled,
 } from '../../wire/gen/kafka_pb';
-import type { LogRecord } from './topics';
+import type { LogRecord, Partition } from './topics';
 
 /** A record that is no longer in the log. */
 export interface RemovedRecord extends LogRecord {
@@ -72,7 +72,7 @@ export const onSegmentsReplaced = (c: CleanerState, ns: number, m: Replaced): Cl
 
 /** Undoes a compaction pass that a broker crash interrupted. The old segments are still on disk, so the records that
  * the pass had discarded return to the log. */
-export function rollBackPass(
+function rollBackPass(
     c: CleanerState,
     entries: readonly LogRecord[],
 ): { cleaner: CleanerState; entries: readonly LogRecord[] } {
@@ -80,6 +80,19 @@ export function rollBackPass(
         r.removedAt > c.finishedAt && r.why !== Why.TOO_OLD && r.why !== Why.TOO_MUCH;
     const cleaner = { ...c, offsetMap: {}, kept: [], removed: c.removed.filter((r) => !isRestored(r)) };
     return { cleaner, entries: [...entries, ...c.removed.filter(isRestored)].sort((a, b) => a.offset - b.offset) };
+}
+
+/** Applies a broker's crash to a partition that it leads. An empty active segment is not on disk, so the previous
+ * segment becomes active again, unless it has been compacted. */
+export function afterCrash(p: Partition, node: number): Partition {
+    const replica = p.replicas[node];
+    if (!replica || p.leader !== node) return p;
+    const isCleaning = Object.keys(p.cleaner.offsetMap).length > 0;
+    const { cleaner, entries } = isCleaning
+        ? rollBackPass(p.cleaner, replica.entries)
+        : { cleaner: p.cleaner, entries: replica.entries };
+    const segments = cleaner.segments.filter((base) => base < replica.end || base <= cleaner.firstDirtyOffset);
+    return { ...p, cleaner: { ...cleaner, segments }, replicas: { ...p.replicas, [node]: { ...replica, entries } } };
 }
 
 /** Moves the records in the event's offset range from the log to the list of removed records. */

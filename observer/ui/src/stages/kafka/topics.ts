@@ -31,7 +31,7 @@ import {
 import { trafficKinds, noTraffic, updateTraffic, type ClientTraffic } from './client-traffic';
 import {
     recordVisit,
-    rollBackPass,
+    afterCrash,
     removeRecords,
     onRecordCopied,
     onKeyScanned,
@@ -407,16 +407,6 @@ function onRecordsRemoved(s: Topics, h: Happening, m: Cleaned): Topics {
     });
 }
 
-function rollBackInterruptedCompaction(s: Topics, node: number): Topics {
-    const partitions = s.partitions.map((p) => {
-        const replica = p.replicas[node];
-        if (!replica || p.leader !== node || Object.keys(p.cleaner.offsetMap).length === 0) return p;
-        const { cleaner, entries } = rollBackPass(p.cleaner, replica.entries);
-        return { ...p, cleaner, replicas: { ...p.replicas, [node]: { ...replica, entries } } };
-    });
-    return { ...s, partitions };
-}
-
 /* Whether a message is about an internal topic, such as __consumer_offsets. The UI hides these topics. */
 const isInternalTopic = (message: unknown): boolean => {
     const { topic, name } = message as { topic?: string; name?: string };
@@ -676,7 +666,7 @@ export function apply(state: Topics, h: Happening): Topics {
             : body.case === 'operator'
               ? updatePausedConsumers(state, body.value)
               : body.case === 'exit'
-                ? rollBackInterruptedCompaction(state, body.value.node || h.node)
+                ? { ...state, partitions: state.partitions.map((p) => afterCrash(p, body.value.node || h.node)) }
                 : state;
     const members = updateProcesses<KafkaNode>(updated.members, h, () => ({
         ...newProcess,

@@ -1,11 +1,15 @@
+import type { Account, Explanation, Trip } from '../../../hand/account';
 import type { Hand } from '../../../hand/hand';
-import { list } from '../../../model/format';
+import { list, many } from '../../../model/format';
 import type { Happening } from '../../../model/happening';
-import { broker, clientsAreReady } from '../../kafka/hand/clients';
+import { Cleaned_Why as Why } from '../../../wire/gen/kafka_pb';
+import { broker, clientsAreReady, producer } from '../../kafka/hand/clients';
+import type { LogRecord } from '../../kafka/topics';
 import {
     activeBase,
     consumer,
     formatSpan,
+    hueOf,
     listedPrice,
     nameOfRecord,
     positionOf,
@@ -19,50 +23,118 @@ import {
 } from './model';
 import { puzzles } from './puzzles';
 
-function describePass(s: State, before: State): string {
-    const { removed = [], finishedAt = 0 } = before.stage.partitions[0]?.cleaner ?? {};
-    const gone = removed.filter(({ removedAt }) => removedAt > finishedAt).map(nameOfRecord);
-    const started = recordsOf(s).filter(({ offset }) => {
-        const kept = s.stage.tombstones[offset];
-        return kept && kept.firstKeptMs === kept.lastKeptMs;
-    });
-    const timers = started.length > 0 ? ` It started the timer of ${list(started.map(nameOfRecord))}.` : '';
-    return `The cleaner removed ${gone.length > 4 ? `${gone.length} records` : list(gone) || 'nothing'}.${timers}`;
+const [atBroker, atConsumer] = [`n${broker}`, `n${consumer}`];
+const carrying = ({ key, value }: Pick<LogRecord, 'key' | 'value'>, from: string, to: string): Trip => ({
+    from,
+    to,
+    label: value ? `${key} $${value}` : 'tombstone',
+    hue: hueOf(key),
+});
+
+function explainAppend(record: LogRecord): Account {
+    const { key, offset, tombstone } = record;
+    const account = { at: atBroker, trips: [carrying(record, `n${producer}`, `log/${offset}`)] };
+    return tombstone
+        ? {
+              ...account,
+              headline: 'Tombstone',
+              text: `Deleting ${key} removed nothing. It appended a tombstone at offset ${offset}.`,
+          }
+        : {
+              ...account,
+              headline: 'Appended',
+              text: `The broker stored ${nameOfRecord(record)} at offset ${offset}, and overwrote nothing.`,
+          };
 }
 
-function describeRead(s: State, before: State): string | undefined {
+/** Only the last record that a key loses gets an arrow, because more arrows would cover the log. */
+function explainRemoval(s: State): Explanation {
+    const { removed = [], offsetMap = {} } = s.stage.partitions[0]?.cleaner ?? {};
+    const record = removed.at(-1);
+    if (!record) return undefined;
+    const newer = record.why === Why.SUPERSEDED ? offsetMap[record.key] : undefined;
+    if (recordsOf(s).some(({ key, offset }) => key === record.key && offset < (newer ?? 0))) return undefined;
+    const cause =
+        newer === undefined ? { from: 'cleaner', label: 'expired' } : { from: `log/${newer}`, label: 'replaces' };
+    return { trips: [{ ...cause, to: `log/${record.offset}`, hue: hueOf(record.key), step: 'clean' }] };
+}
+
+/** Says why a pass has kept a record that is not a current price. */
+function whyKept(s: State): string {
+    const records = recordsOf(s);
+    const outdated = records.find(({ key, offset }) => records.some((r) => r.key === key && r.offset > offset));
+    const tombstone = records.findLast((r) => r.tombstone);
+    const timer = tombstone && s.stage.tombstones[tombstone.offset];
+    if (timer)
+        return timer.firstKeptMs === timer.lastKeptMs
+            ? `It started the timer of ${nameOfRecord(tombstone)}.`
+            : `The ${tombstone.key} tombstone has not expired.`;
+    return outdated ? `It kept ${nameOfRecord(outdated)}, because it never reads the active segment.` : '';
+}
+
+function explainPass(s: State, before: State): Account {
+    const { removed = [], finishedAt = 0 } = before.stage.partitions[0]?.cleaner ?? {};
+    const gone = removed.filter(({ removedAt }) => removedAt > finishedAt).map(nameOfRecord);
+    const what = gone.length > 2 ? many(gone.length, 'record') : list(gone) || 'nothing';
+    return {
+        at: 'cleaner',
+        headline: gone.length > 0 ? 'Compacted' : 'No change',
+        text: `The cleaner removed ${what}. ${whyKept(s)}`.trim(),
+    };
+}
+
+function explainRead(s: State, before: State): Explanation {
     const read = s.stage.consumed.at(-1);
     if (!read) return undefined;
     const gap = read.offset > positionOf(before) ? 'skipped a gap and ' : '';
     const drop = !read.value && listedPrice(before.stage, read.key) ? `, so it dropped ${read.key}` : '';
-    return `The consumer ${gap}read ${nameOfRecord(read)} at offset ${read.offset}${drop}.`;
+    return {
+        at: atConsumer,
+        headline: `Offset ${read.offset}`,
+        text: `The consumer ${gap}read ${nameOfRecord(read)}${drop}.`,
+        trips: [{ ...carrying(read, `log/${read.offset}`, atConsumer), step: 'read' }],
+    };
 }
 
-function describe(h: Happening, s: State, before: State): string | undefined {
+function explain(h: Happening, s: State, before: State): Explanation {
     const record = recordsOf(s).at(-1);
-    if (h.type === 'kafka.Record' && record)
-        return record.tombstone
-            ? `Deleting ${record.key} removed nothing. It appended a tombstone at offset ${record.offset}.`
-            : `The broker appended ${nameOfRecord(record)} at offset ${record.offset}.`;
+    if (h.type === 'kafka.Record' && record) return explainAppend(record);
     if (h.type === 'kafka.Rolled')
-        return `The broker closed the segment, as it does when one is full. A new one starts at offset ${activeBase(s)}.`;
-    if (h.type === 'kafka.Replaced') return describePass(s, before);
-    if (h.type === 'consumer.Read') return describeRead(s, before);
+        return {
+            at: atBroker,
+            headline: 'Segment closed',
+            text: 'The broker closed the segment, as it does when one is full. The cleaner can now read it.',
+        };
+    if (h.type === 'kafka.Cleaned') return explainRemoval(s);
+    if (h.type === 'kafka.Replaced') return explainPass(s, before);
+    if (h.type === 'consumer.Read') return explainRead(s, before);
     if (h.body === 'start' && h.node === consumer)
-        return 'The consumer started again at offset 0, with an empty table.';
-    if (h.body === 'start' && h.node === broker && activeBase(s) < activeBase(before))
-        return 'The broker started. It had not stored the empty segment, so the previous one is active again.';
+        return { at: atConsumer, headline: 'Restarted', text: 'The consumer starts at offset 0, with an empty table.' };
+    if (activeBase(s) < activeBase(before))
+        return {
+            at: atBroker,
+            headline: 'Segment reopened',
+            text: 'The broker stopped before it had stored the empty segment, so the previous one is active again.',
+        };
     if (s.stage.skewMs > before.stage.skewMs)
-        return `The broker’s clock moved ahead by ${formatSpan(s.stage.skewMs - before.stage.skewMs)}.`;
+        return {
+            at: 'cleaner',
+            headline: 'Time passes',
+            text: `The clock moved ahead by ${formatSpan(s.stage.skewMs - before.stage.skewMs)}. Nothing is removed until the cleaner runs.`,
+        };
     if (retentionMs(s) !== retentionMs(before))
-        return `A tombstone now stays for ${formatSpan(retentionMs(s))} after the cleaner first sees it. A timer that has already started is unchanged.`;
+        return {
+            at: 'cleaner',
+            headline: 'New retention',
+            text: `A tombstone now stays for ${formatSpan(retentionMs(s))}, unless its timer has already started.`,
+        };
     return undefined;
 }
 
 export default {
     reducer,
     puzzles,
-    explain: describe,
+    explain,
     step: {
         move: (s) => (unread(s).length > 0 ? readOne : undefined),
         impossible: 'The consumer has nothing left to read.',

@@ -1,11 +1,12 @@
 // The state and the moves of log compaction by hand.
 import { extend } from '../../../hand/extend';
-import type { HandState } from '../../../hand/state';
+import { countGiven, type HandState } from '../../../hand/state';
 import type { Happening } from '../../../model/happening';
 import type { Read } from '../../../wire/gen/consumer_pb';
 import type { Kept } from '../../../wire/gen/kafka_pb';
-import { broker, clientOf, countCommands, producer, withClients, type Clients } from '../../kafka/hand/clients';
+import { broker, clientOf, producer, withClients, type Clients } from '../../kafka/hand/clients';
 import { history, type History } from '../../kafka/history';
+import { keyColor } from '../../kafka/partition/layout';
 import { logEndOffset, logRecords, type LogRecord } from '../../kafka/topics';
 
 /** A tombstone that the cleaner has kept. Times are milliseconds on the broker's clock. */
@@ -31,6 +32,7 @@ export const consumer = 3;
 export const dayMs = 86_400_000;
 const firstPrices: Record<string, number> = { tea: 3, milk: 2, cake: 4 }; // As the lab's `prepare` leaves them.
 export const keys = Object.keys(firstPrices);
+export const hueOf = (key: string): string => (keys.includes(key) ? keyColor(keys.indexOf(key)) : 'var(--ink-2)');
 
 function onCommand(s: Compaction, { event: { body } }: Happening): Compaction {
     const verb = body.case === 'operator' ? body.value.command?.verb : undefined;
@@ -46,19 +48,9 @@ function onKept(s: Compaction, { offset, expiresInMs }: Kept): Compaction {
     return { ...s, tombstones: { ...s.tombstones, [Number(offset)]: tombstone } };
 }
 
-/** An empty active segment is not stored, so a restart reopens the previous one unless that has been compacted. */
-function dropEmptySegment(s: Compaction): Compaction {
-    const partitions = s.partitions.map((p) => {
-        const isStored = (base: number): boolean => base < logEndOffset(p) || base <= p.cleaner.firstDirtyOffset;
-        return { ...p, cleaner: { ...p.cleaner, segments: p.cleaner.segments.filter(isStored) } };
-    });
-    return { ...s, partitions };
-}
-
 function apply(state: Compaction, h: Happening, before: Compaction): Compaction {
     const commanded = onCommand(state, h);
     const s = { ...commanded, clockMs: h.ns / 1e6 + commanded.skewMs };
-    if (h.body === 'start' && h.node === broker) return dropEmptySegment(s);
     if (h.type === 'kafka.Kept') return onKept(s, h.message as Kept);
     if (h.type === 'kafka.Replaced')
         return { ...s, cleanedEvent: h.ordinal, offsetMap: before.partitions[0]?.cleaner.offsetMap ?? {} };
@@ -99,8 +91,7 @@ export function formatSpan(ms: number): string {
     return hours > 0 ? `${hours} h` : `${Math.ceil(ms / 1000)} s`;
 }
 
-export const nextPrice = (s: State, key: string): number =>
-    (firstPrices[key] ?? 0) + 1 + countCommands(s, `do n${producer} send ${key} `);
+export const nextPrice = (s: State, key: string): number => (firstPrices[key] ?? 0) + 1 + countGiven(s, 'send', key);
 export const write = (key: string) => (s: State) => `do n${producer} send ${key} ${nextPrice(s, key)}`;
 export const remove = (key: string): string => `do n${producer} delete ${key}`;
 export const roll = `do n${broker} roll prices`;

@@ -90,8 +90,8 @@ export const puzzles: Puzzle<Compaction>[] = [
             if (waiting) return hasCleaned(s, since) && whyKept(s, waiting);
             if (latestDrop(s, since))
                 return 'The consumer read the tombstone, so its table is correct. Try another item.';
-            const unknown = s.commands.some(
-                ({ line, event }) => event >= since && keys.some((key) => line === remove(key) && !truePrice(s, key)),
+            const unknown = s.stage.produced.some(
+                ({ key, event, value }) => event >= since && !value && !truePrice(s, key),
             );
             return unknown && 'The consumer lists no price for the deleted item. It has to read one first.';
         },
@@ -99,7 +99,7 @@ export const puzzles: Puzzle<Compaction>[] = [
     },
     {
         name: 'outlast',
-        goal: 'Now protect a slow consumer. Delete an item that it lists, and make the tombstone survive two cleanings a day apart. Then let the consumer read it.',
+        goal: 'Protect a slow consumer. It must learn that an item in its table was deleted, although it sleeps through two cleanings a day apart.',
         hint: 'A tombstone’s deadline is fixed when the cleaner first sees it, so change the retention before that.',
         solved(s, since) {
             const kept = s.stage.tombstones[latestDrop(s, since)?.offset ?? -1];
