@@ -101,7 +101,6 @@ export const puzzles: Puzzle<History>[] = [
     {
         name: 'take-turns',
         goal: 'Under last write wins, add one like at each replica. Make the replicas converge without losing any of the three.',
-        startsOver: true,
         hint: 'A like is safe only if the next replica hears of it before adding its own.',
         solved(s, since) {
             const three = likesOf(s.stage, 'plain').slice(-3);
@@ -128,7 +127,6 @@ export const puzzles: Puzzle<History>[] = [
     {
         name: 'g-counter',
         goal: 'Try to fool a G-counter. Make all three replicas converge after two concurrent likes and a duplicated message.',
-        startsOver: true,
         hint: 'Add likes at two replicas before either hears from the other, and then spread both. Open a message to see every way to deliver it.',
         solved: (s, since) =>
             hasConverged(s.stage, 'likes') &&

@@ -76,7 +76,6 @@ export const puzzles: Puzzle<LamportClock>[] = [
     {
         name: 'false-cause',
         goal: 'Fake a cause. Between a payment and a shipment, give Shipping a message from Billing that carries no news of the payment. The shipment must still get the larger timestamp.',
-        startsOver: true,
         hint: 'A message carries news only of what happened before it was sent.',
         solved(s, since) {
             const sale = sales(s, since).find(
