@@ -8,7 +8,7 @@ import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { isSettled, linesOf, type Hand, type Move, type Puzzle } from '../src/hand/hand';
+import { isSettled, linesOf, seriesOf, type Hand, type Move, type Puzzle } from '../src/hand/hand';
 import { handReducer, type HandState } from '../src/hand/state';
 import type { Reducer } from '../src/model/fold';
 import { isOf, Lives, type Happening } from '../src/model/happening';
@@ -132,7 +132,13 @@ export class Cluster<S> {
         for (const move of moves) {
             await this.until(() => linesOf(move, this.s), 'the next move to become possible');
             const lines = linesOf(move, this.s) ?? [];
-            for (const [i, line] of lines.entries()) await this.give(line, i + 1 < lines.length ? 1 : stepMs);
+            const start = this.s;
+            const next = seriesOf(move) ?? (() => null);
+            for (let due: ReturnType<typeof next> = lines; due; due = next(this.s, start)) {
+                const all = [due].flat();
+                for (const [i, line] of all.entries()) await this.give(line, i + 1 < all.length ? 1 : stepMs);
+                await this.until(() => next(this.s, start) !== undefined, 'the series to continue');
+            }
             await this.until(() => isSettled(this.hand, this.s), `the cluster to settle after "${lines.join()}"`);
         }
     }

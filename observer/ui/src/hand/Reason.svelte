@@ -4,10 +4,18 @@
     import { usePlay } from './play.svelte';
     import { capitalized } from './state';
 
-    let { at, lines = 2 }: { at: string; lines?: number } = $props();
+    interface Props {
+        at: string;
+        lines?: number;
+        since?: number; // Makes the reasons after this event outlast later moves.
+    }
+    let { at, lines = 2, since }: Props = $props();
 
     const { motion, terms } = usePlay();
-    const accounts = $derived(motion.accounts.filter((account) => account.at === at));
+    const recent = $derived(
+        since === undefined ? motion.accounts : motion.scene.s.accounts.filter(({ event }) => event > since),
+    );
+    const accounts = $derived(recent.filter((account) => account.at === at));
     const reached = $derived(accounts.findLast(({ event }) => event < motion.awaitedEvent));
     // A reason that is still to come is laid out invisibly, so that the arrows already avoid it.
     const account = $derived(reached ?? accounts.at(-1));

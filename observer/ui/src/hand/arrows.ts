@@ -12,6 +12,7 @@ export interface Arrow extends DatedTrip {
 
 const mostRoutedPerStep = 6; // More curves than this would tangle.
 const lostAt = 0.65; // How much of its way a lost message travels.
+const bow = 0.33;
 const segments = 32;
 const tagSize = { perLetter: 6.4, padding: 14, height: 18 };
 const ordinals = new Intl.PluralRules('en', { type: 'ordinal' });
@@ -39,6 +40,17 @@ function survey(board: HTMLElement, origin: DOMRect): { places: Map<string, Box>
     return { places, router };
 }
 
+function bowed(from: Box, to: Box, toward: Box): Curve {
+    const middle = pointOn(straight(from, to), 0.5);
+    const bend = {
+        x: middle.x + (toward.x - middle.x) * bow,
+        y: middle.y + (toward.y - middle.y) * bow,
+        width: 1,
+        height: 1,
+    };
+    return [straight(from, bend)[0], bend, bend, straight(bend, to)[3]];
+}
+
 function shapeOf(curve: Curve, end: number): Pick<Arrow, 'path' | 'tip'> {
     const points = Array.from({ length: segments + 1 }, (_, i) => pointOn(curve, (end * i) / segments));
     const tip = pointOn(curve, end);
@@ -57,8 +69,10 @@ export function layOutArrows(layer: HTMLElement, steps: readonly DatedTrip[][]):
         step.flatMap((trip) => {
             const [from, to] = [findPlace(places, trip.from), findPlace(places, trip.to)];
             if (!from || !to) return [];
-            const thin = step.length > mostRoutedPerStep;
+            const thin = step.length > mostRoutedPerStep && !trip.stressed;
             const repeats = step.find(({ label }) => label === trip.label) !== trip;
+            const toward = places.get(trip.toward ?? '');
+            if (toward) return { trip, stepIndex, thin, repeats, curve: bowed(from, to, toward) };
             return { trip, stepIndex, thin, repeats, curve: thin ? straight(from, to) : router.route(from, to) };
         }),
     );
