@@ -7,15 +7,13 @@ import {
     repairLink,
     serverA,
     serverB,
-    serversOf,
+    servers,
     setTimeoutTo,
-    silenceNs,
-    longSilenceNs,
-    type State,
 } from '../src/stages/heartbeat/hand/servers';
+import { scoreOf, testTimeout } from '../src/stages/heartbeat/hand/timeout-test';
 import { monitor } from '../src/stages/heartbeat/heartbeat';
 import type { NodeView } from '../src/wire/gen/heartbeat_pb';
-import { testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
 
 const lab = 'heartbeat';
 
@@ -36,35 +34,40 @@ it('does not take a crash and a restart for a false positive', async () => {
     expect(lesson).toBe('');
 });
 
-const afterSilence = (line: string) => (s: State) => (silenceNs(s, serverA) >= longSilenceNs ? line : undefined);
-const briefCut = [cutLink(serverA), afterSilence(repairLink(serverA))];
+it('does not take a false suspicion for the detection of a later crash', async () => {
+    const { lesson } = await tryPuzzle(lab, hand, 'detect', [`pause n${serverA}`, `kill n${serverA}`]);
+    expect(lesson).toBe('');
+});
+
+it('suspects a server that was already dead when the monitor restarted', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    const restart = [`kill n${monitor}`, `restart n${monitor}`];
+    await cluster.make(`kill n${serverA}`, ...restart, setTimeoutTo(4), ...restart);
+    expect(cluster.story).toMatch(
+        /restarted.*suspected server A after 2\ss.*restarted.*suspected server A after 4\ss/s,
+    );
+    expect(isSuspected(cluster.s, serverB)).toBe(false);
+});
 
 it.each([
-    ['really crashed', [`kill n${serverA}`, afterSilence(`restart n${serverA}`), setTimeoutTo(8)]],
-    ['goes unnoticed', briefCut],
-    ['would not tolerate', [...briefCut, setTimeoutTo(2)]],
-])('gives no credit for the timeout, and says "%s"', async (reason, moves) => {
-    const { nearMiss, story } = await tryPuzzle(lab, hand, 'tolerate', [
-        setTimeoutTo(30),
-        ...moves,
-        `kill n${serverB}`,
-    ]);
+    [2, '3 false positives'],
+    [8, 'went unnoticed for 8'],
+])('gives no credit for a timeout of %i s, and says "%s"', async (timeout, reason) => {
+    const { nearMiss, story } = await tryPuzzle(lab, hand, 'tolerate', [setTimeoutTo(timeout), testTimeout]);
     expect(nearMiss, story).toContain(reason);
 });
 
-it('accepts a crash first, and a cut link as the pause', async () => {
-    const { lesson, story } = await tryPuzzle(lab, hand, 'tolerate', [
-        setTimeoutTo(8),
-        `kill n${serverB}`,
-        ...briefCut,
-    ]);
-    expect(lesson, story).not.toBe('');
+it('repairs the cluster before each test, and scores only the timeouts that were tested', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(cutLink(serverA), setTimeoutTo(1), testTimeout, setTimeoutTo(4), testTimeout, setTimeoutTo(5));
+    const mistakes = [1e9, 2e9, 4e9, 5e9].map((timeout) => scoreOf(cluster.s, timeout)?.falsePositives);
+    expect(mistakes, cluster.story).toEqual([4, undefined, 1, undefined]);
 });
 
 testRandomMoves(lab, hand, {
     count: 30,
     moves: (s) => [
-        ...serversOf(s).flatMap((node) => [cutLink(node), repairLink(node)]),
+        ...servers.flatMap((node) => [cutLink(node), repairLink(node)]),
         ...(isRunning(s, monitor) ? [setTimeoutTo(2), setTimeoutTo(8)] : []),
     ],
     async check(cluster) {

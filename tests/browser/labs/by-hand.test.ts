@@ -16,7 +16,7 @@ const laptop = { width: 1366, height: 768 };
 const polling = { timeout: 120_000 };
 const realModelLabs = ['attention', 'tokenization-embeddings']; // See site/real-model.test.ts.
 const labs = labsOf(own).filter((lab) => lab.sandbox?.by_hand && !realModelLabs.includes(lab.name));
-const timedLab = 'heartbeat'; // Its last puzzle needs a pause of 3 to 8 seconds, which only a simulation can guarantee.
+const timedLab = 'heartbeat'; // Its last puzzle needs pauses of exact lengths, which only a simulation can guarantee.
 const byName = !process.env.ORRERY_SUITE; // The extended suite plays only one lab on the site, in site.test.ts.
 const recordings = (): string[] => readdirSync(join(own.folder, 'orrery/recordings'));
 const counters = (page: Page): Promise<string[]> => page.locator('.counter b').allTextContents();

@@ -18,20 +18,27 @@ const boardButtons = (page: Page): Locator => page.locator('.handview :is(.board
 const effects = async (page: Page): Promise<number> =>
     Number(await page.locator('.handview').getAttribute('data-effects'));
 
-/** Makes each pause of a simulated node last four seconds, however late the test presses Resume. */
+/** Fixes the length of a simulated node's pauses, however late the page resumes it. They last four seconds, except that
+ * the fourth one after a change of the timeout lasts seven. */
 export function fixPauseLength(page: Page): Promise<void> {
     const act = (line: string, skipMs = 0): number[] => [
         ...toBinary(AskSchema, create(AskSchema, { kind: { case: 'act', value: { line, skipMs } } })),
     ];
     // At pace 0, a simulation cannot skip ahead.
-    const followUps = { 'pause n': [act('pace 0.001', 4000), act('pace 0')], 'resume n': [act('pace 1')] };
+    const pause = (ms: number): number[][] => [act('pace 0.001', ms), act('pace 0')];
+    const followUps = { short: pause(4000), long: pause(7000), resume: [act('pace 1')] };
     return page.evaluate((followUps) => {
+        let pauses = 0;
+        function asksAfter(sent: string): number[][] {
+            if (sent.includes('timeout_ms=')) pauses = 0;
+            if (sent.includes('pause n')) return ++pauses === 4 ? followUps.long : followUps.short;
+            return sent.includes('resume n') ? followUps.resume : [];
+        }
         const handler: ProxyHandler<object> = {
             apply(send: () => void, channel: unknown, args: unknown[]) {
                 Reflect.apply(send, channel, args);
                 const sent = args[0] instanceof Uint8Array ? new TextDecoder().decode(args[0]) : '';
-                const [, asks = []] = Object.entries(followUps).find(([command]) => sent.includes(command)) ?? [];
-                for (const bytes of asks) Reflect.apply(send, channel, [new Uint8Array(bytes)]);
+                for (const bytes of asksAfter(sent)) Reflect.apply(send, channel, [new Uint8Array(bytes)]);
             },
         };
         const intercept = (owner: object, method: string): boolean =>

@@ -1,56 +1,57 @@
+import type { Account, Explanation } from '../../../hand/account';
 import type { Hand } from '../../../hand/hand';
 import { isRunning, nameOf } from '../../../hand/state';
 import type { Happening } from '../../../model/happening';
-import { heartbeat, monitor, type Heartbeats } from '../heartbeat';
+import { monitor } from '../heartbeat';
 import { puzzles } from './puzzles';
-import {
-    beliefIn,
-    detectionLimitNs,
-    hasCrashed,
-    isLinkCut,
-    isSuspected,
-    longSilenceNs,
-    seconds,
-    serversOf,
-    silenceNs,
-    timeoutNs,
-    verdictsOn,
-    type State,
-} from './servers';
+import { isHealthy, isHeard, isLinkCut, isSuspected, seconds, servers, timeoutNs, type State } from './servers';
+import { isFalsePositive, reducer, type Monitoring, type Silence } from './silences';
 
-function describeServer(h: Happening, s: State, before: State, node: number): string | undefined {
+function explainReturn(silence: Silence, name: string, ns: number): Account {
+    const length = seconds(ns - silence.from);
+    if (silence.causes.includes('crashed'))
+        return silence.suspicions.length > 0
+            ? { headline: 'Recovered', tone: 'good', text: `A heartbeat arrived from the restarted ${name}.` }
+            : { headline: 'Never suspected', text: `${name} restarted before the timeout expired.` };
+    return isFalsePositive(silence)
+        ? { headline: 'False positive', tone: 'bad', text: `${name} was silent for ${length}, but it was alive.` }
+        : { headline: 'Tolerated', tone: 'good', text: `${name} was silent for ${length}, less than the timeout.` };
+}
+
+function explainVerdict(h: Happening, s: State, before: State, node: number): Account | undefined {
     const name = nameOf(s, node);
-    const verdict = verdictsOn(s, node).at(-1);
-    if (verdict?.event === h.ordinal && verdict.suspected)
-        return `The monitor heard nothing from ${name} for ${seconds(verdict.silent)}, so it suspects that server.`;
-    if (verdict?.event === h.ordinal) return `The monitor no longer suspects ${name}.`;
-    if (isLinkCut(s, node) !== isLinkCut(before, node))
-        return `The link to ${name} ${isLinkCut(s, node) ? 'now drops every heartbeat' : 'works again'}.`;
-    const isLong = (state: State): boolean => silenceNs(state, node) >= longSilenceNs;
-    if (isLong(s) && !isLong(before) && isRunning(s, monitor) && timeoutNs(s) > silenceNs(s, node))
-        return `${name} has been silent for ${seconds(longSilenceNs)}, and the monitor is still waiting.`;
-    return undefined;
+    const [silence, earlier] = [s.stage.current[node], before.stage.current[node]];
+    if (!silence || !earlier) return undefined;
+    if (silence.from !== earlier.from)
+        return s.stage.past === before.stage.past ? undefined : explainReturn(earlier, name, h.ns);
+    if (isSuspected(s, node) === isSuspected(before, node)) return undefined;
+    if (!isSuspected(s, node)) return { headline: 'Waiting again', text: `The new timeout gives ${name} more time.` };
+    const text = `The monitor suspected ${name} after ${seconds(h.ns - silence.from)} of silence.`;
+    return { headline: 'Timeout', tone: 'bad', text };
+}
+
+function explain(h: Happening, s: State, before: State): Explanation {
+    if (timeoutNs(s) !== timeoutNs(before) && h.body === 'operator')
+        return `The monitor now tolerates ${seconds(timeoutNs(s))} of silence.`;
+    if (h.body === 'start' && h.node === monitor) return 'The monitor restarted, so its timers start from zero.';
+    const accounts = servers.flatMap((node): Account | [] => {
+        if (isLinkCut(s, node) !== isLinkCut(before, node))
+            return {
+                text: `The link to ${nameOf(s, node)} ${isLinkCut(s, node) ? 'now drops every heartbeat' : 'works again'}.`,
+            };
+        const verdict = explainVerdict(h, s, before, node);
+        return verdict ? { ...verdict, at: `lane ${node}` } : [];
+    });
+    return accounts.length > 0 ? accounts : undefined;
 }
 
 export default {
-    reducer: heartbeat,
+    reducer,
     puzzles,
-    explain(h, s, before) {
-        if (timeoutNs(s) !== timeoutNs(before) && h.body === 'operator')
-            return `The monitor now tolerates ${seconds(timeoutNs(s))} of silence.`;
-        return serversOf(s)
-            .map((node) => describeServer(h, s, before, node))
-            .find(Boolean);
-    },
-    // Under a short timeout, the verdicts soon agree with what gets through.
+    explain,
+    // The verdicts eventually agree with what gets through.
     settled: (s) =>
         !isRunning(s, monitor) ||
-        serversOf(s).every((node) =>
-            isRunning(s, node) && !isLinkCut(s, node)
-                ? !isSuspected(s, node) && beliefIn(s, node)?.heardAt && silenceNs(s, node) < 1e9
-                : isSuspected(s, node) ||
-                  timeoutNs(s) > (hasCrashed(s, node) ? detectionLimitNs : longSilenceNs) ||
-                  !beliefIn(s, node)?.heardAt,
-        ),
+        servers.every((node) => (isHealthy(s, node) ? isHeard(s, node) : isSuspected(s, node))),
     timersRun: () => true,
-} satisfies Hand<Heartbeats>;
+} satisfies Hand<Monitoring>;
