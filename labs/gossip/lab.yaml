@@ -253,9 +253,10 @@ controls:
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
 
 by_hand:
+  revision: 5
   puzzles:
     - {name: spread, title: Spread an update}
-    - {name: fanout, title: Reach every node in three rounds}
+    - {name: fanout, title: Spread an update quickly and cheaply}
     - {name: die-out, title: Let an update die out}
     - {name: anti-entropy, title: Reach the nodes that gossip missed}
   intro: In each round, every node that knows an update tells a random peer. A node stops when it reaches its message limit.
@@ -264,8 +265,8 @@ by_hand:
   groups:
     - name: nodes
       protocol: gossip
-      count: 8
-      settings: [manual=true, mode=push, retransmits=2, exchange_ms=0, membership=false]
+      count: 32
+      settings: [manual=true, mode=push, retransmits=8, exchange_ms=0, membership=false]
 
 sandbox:
   shape: recovery

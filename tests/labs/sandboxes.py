@@ -113,6 +113,11 @@ class Rules(unittest.TestCase):
         path.write_text(OLDER_LAB.read_text() + "by_hand:\n  intro: Try it.\n  shape: race\n")
         self.assertIn("by_hand has no shape", orrery("labs", "check", str(path)).stderr)
 
+    def test_only_a_cluster_without_actions_or_roles_can_shrink(self) -> None:
+        for chapter, nodes, allowed in (("by-hand", "8", True), ("by-hand", "1", False), ("sandbox", "8", False)):
+            run = orrery("run", "gossip", "--chapter", chapter, "--nodes", nodes, "--sim", "--headless", "--no-record")
+            self.assertEqual((run.returncode == 0, "needs at least" in run.stderr), (allowed, not allowed), run.stderr)
+
     def test_a_command_counts_like_the_control_that_does_the_same(self) -> None:
         cases = [
             ("raft", "kill leader", {1}),
@@ -125,6 +130,7 @@ class Rules(unittest.TestCase):
             *(("heartbeat", f"isolate n{node}", {2}) for node in (2, 3, 4)),
             ("consistent-hashing", "do n2 leave", {1}),
             ("consumer-groups", "do n2 leave", {1}),
+            ("consumer-groups", "size=2", {1}),
             ("rate-limiting", "do n1 burst 20", {1}),
         ]
         for lab, line, goals in cases:

@@ -4,6 +4,7 @@
 #include "cluster/aliases.h"
 #include "cluster/mix.h"
 #include "lab/catalog/lint.h"
+#include "lab/file/sandbox_plan.h"
 #include "lab/file/vocabulary.h"
 
 #include <stdio.h>
@@ -56,10 +57,19 @@ const char *lab_role_label(const Orrery__Lab *lab, uint32_t node)
     return *role->label ? role->label : space ? space + 1 : role->name;
 }
 
+/* Steps, actions and roles refer to particular nodes. A lab that has none of them may shrink. */
+static uint32_t fewest_nodes(const Orrery__Lab *lab)
+{
+    const Orrery__Sandbox *sandbox = sandbox_of_lab(lab);
+    bool may_shrink = sandbox && sandbox->n_actions == 0 && sandbox->n_prepare == 0 &&
+                      lab->n_groups == 1 && lab->groups[0]->n_roles == 0;
+    return may_shrink && lab_nodes(lab) > 2 ? 2 : lab_nodes(lab);
+}
+
 bool lab_nodes_allowed(const Orrery__Lab *lab, uint32_t nodes, char *why, size_t why_size)
 {
-    uint32_t least = lab_nodes(lab);
-    if (!nodes || nodes == least)
+    uint32_t least = fewest_nodes(lab);
+    if (!nodes || nodes == lab_nodes(lab))
         return true;
     if (growing(lab) == lab->n_groups)
         snprintf(

@@ -2,77 +2,85 @@ import { expect, it } from 'vitest';
 import { isRunning } from '../src/hand/state';
 import { rumorKey } from '../src/stages/gossip/packets';
 import hand from '../src/stages/gossip/hand/hand';
+import { countPushes, deliveryAt, informed, nodesOf, reachOf } from '../src/stages/gossip/hand/epidemic';
 import {
-    deliveryAt,
     exchange,
-    nodesOf,
     publish,
     pushTo,
     round,
+    runAntiEntropy,
+    runToEnd,
     setFanout,
     setLimit,
-} from '../src/stages/gossip/hand/spread';
+    setLoss,
+} from '../src/stages/gossip/hand/moves';
 import type { NodeView } from '../src/wire/gen/gossip_pb';
-import { testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
 
 const lab = 'gossip';
 
 testSolutions(lab, hand);
 
-it('counts the nodes that a rumor missed', async () => {
-    const { nearMiss } = await tryPuzzle(lab, hand, 'die-out', [setLimit(1), publish, pushTo(2), pushTo(1)]);
-    expect(nearMiss).toContain('6 nodes uninformed');
+it('counts the nodes that an update missed', async () => {
+    const { lesson } = await tryPuzzle(lab, hand, 'die-out', [setLimit(1), publish, pushTo(2), pushTo(1)]);
+    expect(lesson).toContain('missed 30 nodes');
 });
 
-it('does not take the last message of a complete chain for the end of the rumor', async () => {
-    const { lesson } = await tryPuzzle(lab, hand, 'die-out', [
-        setLimit(1),
-        publish,
-        ...[2, 3, 4, 5, 6, 7, 8].map(pushTo),
-    ]);
+it('does not take the last message of a chain for the end of the update', async () => {
+    const { lesson } = await tryPuzzle(lab, hand, 'die-out', [setLimit(1), publish, ...[2, 3, 4].map(pushTo)]);
     expect(lesson).toBe('');
 });
 
-it('accepts a rumor that misses another node', async () => {
-    const { lesson, story } = await tryPuzzle(lab, hand, 'die-out', [
-        setLimit(1),
-        publish,
-        ...[8, 7, 5, 4, 3, 2, 5].map(pushTo),
-    ]);
-    expect(lesson, story).toContain('missed node 6');
+it('gives no credit for an update that a crash has erased', async () => {
+    const { nearMiss } = await tryPuzzle(lab, hand, 'die-out', [publish, 'kill n1', 'restart n1']);
+    expect(nearMiss).toContain('was killed');
 });
 
 it('reports only the latest update, although a message also carries earlier ones', async () => {
-    const { story } = await tryPuzzle(lab, hand, 'spread', [publish, publish, pushTo(2)]);
-    expect(story.match(/Node 2 learned/g)).toHaveLength(1);
+    const { story } = await tryPuzzle(lab, hand, 'spread', [publish, pushTo(2), publish, pushTo(2)]);
+    expect(story.match(/which informed a new node/g)).toHaveLength(2);
 });
 
 it('gives each round one sentence, and no credit if the learner chose a peer', async () => {
-    const moves = [setFanout(4), setLimit(8), publish, pushTo(2), round, round, round];
+    const moves = [setFanout(4), setLimit(4), publish, pushTo(2), runToEnd];
     const { nearMiss, story } = await tryPuzzle(lab, hand, 'fanout', moves);
     expect(nearMiss).toContain('You helped');
-    expect(story.match(/Round \d informed/g), story).toHaveLength(3);
+    expect(story.match(/ sent \d+ message/g)?.length, story).toBe(story.match(/^> .* round/gm)?.length);
 });
 
-it('credits an update that needs fewer than three rounds', async () => {
-    const { lesson, story } = await tryPuzzle(lab, hand, 'fanout', [setFanout(7), setLimit(8), publish, round]);
-    expect(lesson, story).not.toBe('');
+it('judges a fast update by what it has cost in the end', async () => {
+    const { nearMiss, story } = await tryPuzzle(lab, hand, 'fanout', [setFanout(8), publish, runToEnd]);
+    expect(nearMiss, story).toMatch(/sent 2\d\d gossip messages/);
 });
 
-it('publishes without node 1, and reports the messages that are sent to it', async () => {
-    const moves = [setFanout(7), setLimit(8), 'kill n1', publish, pushTo(1), round];
+it('compares only finished updates, and accounts for every message', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(setLoss(0.3), setLimit(2), publish, round, publish, runToEnd);
+    const { finished, run } = cluster.s.stage;
+    const count = (outcome: 'new' | 'duplicate' | 'lost'): number => countPushes(run.rounds, outcome);
+    expect(finished.map(({ update }) => update)).toEqual([2]);
+    expect(count('new')).toBe(informed(cluster.s.stage) - 1);
+    expect(count('new') + count('duplicate') + count('lost')).toBe(2 * informed(cluster.s.stage));
+    await cluster.make(runAntiEntropy, 'kill n5');
+    expect(cluster.s.stage.finished.map(reachOf)).toEqual([reachOf(run), 32]);
+});
+
+it('loses a message to a dead node, and informs that node again after its restart', async () => {
+    const moves = [publish, pushTo(2), 'kill n1', pushTo(1), 'restart n1', pushTo(1)];
     const { story } = await tryPuzzle(lab, hand, 'spread', moves);
-    expect(story).toMatch(/Node 2 spent a message on node 1.*6 new nodes with 7 messages, of which 1 did not arrive/s);
+    expect(story).toMatch(/lost the update.*which did not arrive.*which informed a new node/s);
 });
 
 testRandomMoves(lab, hand, {
     moves: (s) => [
-        ...[publish, round, round, round, exchange(3), exchange(8), ...nodesOf(s).map(pushTo)],
-        ...(nodesOf(s).every((node) => isRunning(s, node)) ? [setFanout(2), setLimit(8)] : []),
+        ...[publish, round, round, round, exchange(3), exchange(8), pushTo(2), pushTo(3), setLoss(0.3)],
+        ...(nodesOf(s.stage).every((node) => isRunning(s, node)) ? [setFanout(2), setLimit(2)] : []),
     ],
     async check(cluster) {
         const key = cluster.s.stage.rumors.at(-1)?.key;
         for (const [node, own] of await cluster.views<NodeView>())
-            expect(deliveryAt(cluster.s, node) !== undefined).toBe(own.latest.some((news) => rumorKey(news) === key));
+            expect(deliveryAt(cluster.s.stage, node) !== undefined).toBe(
+                own.latest.some((news) => rumorKey(news) === key),
+            );
     },
 });

@@ -1,140 +1,152 @@
-<!-- The nodes on a circle. Solid arrows show who informed whom, and dashed ones show the latest move's duplicates. -->
+<!-- The nodes on a circle. Faint arcs show who informed whom before the latest move. -->
+<script module lang="ts">
+    export const tools = ['Kill or restart', 'Inform', 'Sync'] as const;
+    export type Tool = (typeof tools)[number];
+</script>
+
 <script lang="ts">
+    import type { Move } from '../../../hand/hand';
     import MoveButton from '../../../hand/MoveButton.svelte';
     import { isRunning } from '../../../hand/state';
-    import { processLabel } from '../../shared/cluster';
-    import { deliveryAt, duplicates, nodesOf, pushTo, sentBy, spreaders, type State } from './spread';
+    import { isDead } from '../../../model/processes';
+    import type { Point } from '../../shared/geometry';
+    import { partialArc } from '../layout';
+    import { countExchanges, deliveryAt, hasStopped, nodesOf, type Epidemic } from './epidemic';
+    import { hues } from './hues';
+    import { exchange, pushTo, type State } from './moves';
 
-    let { s }: { s: State } = $props();
+    let { s, seen, tool }: { s: State; seen: State; tool: Tool } = $props();
 
-    const nodes = $derived(nodesOf(s));
-    const active = $derived(spreaders(s));
-    const radius = $derived(Math.min(7, 115 / nodes.length)); // Lengths are percentages of the square.
-    const fresh = $derived(duplicates(s) - duplicates(s.commands.at(-1)?.before ?? s));
-    const wasted = $derived(fresh > 0 ? (s.stage.rumors.at(-1)?.duplicateRoutes.slice(-fresh) ?? []) : []);
+    const size = 500;
+    const conditions = ['spreading', 'stopped', 'stale', 'down'] as const;
+    const nodes = $derived(nodesOf(s.stage));
+    const stopped = $derived(hasStopped(seen.stage) || countExchanges(seen.stage.run) > 0);
+    const r = $derived(Math.min(28, 600 / Math.max(1, nodes.length)));
+    const ring = $derived({ center: { x: size / 2, y: size / 2 }, r, small: true });
+    const percent = (length: number): string => `${(100 * length) / size}%`;
 
-    function stateOf(node: number): string {
-        if (!isRunning(s, node)) return processLabel(s.cluster.processes[node]);
-        if (!deliveryAt(s, node)) return '';
-        return active.includes(node) ? `sent ${sentBy(s, node)}` : 'stopped';
+    function placeOf(node: number): Point {
+        const [angle, distance] = [(2 * Math.PI * nodes.indexOf(node)) / nodes.length, size / 2 - r];
+        return { x: size / 2 + distance * Math.sin(angle), y: size / 2 - distance * Math.cos(angle) };
     }
 
-    function placeOf(node: number): [number, number] {
-        const angle = (2 * Math.PI * nodes.indexOf(node)) / nodes.length;
-        return [50 + 42 * Math.sin(angle), 50 - 42 * Math.cos(angle)];
+    function conditionOf(node: number): (typeof conditions)[number] | 'uninformed' {
+        const delivery = deliveryAt(seen.stage, node);
+        if (!isRunning(seen, node)) return 'down';
+        if (!delivery) return stopped ? 'stale' : 'uninformed';
+        return delivery.retired ? 'stopped' : 'spreading';
     }
 
-    /** The curve bends inward to clear other nodes, and to its right to keep the two directions apart. */
-    function arrow(from: number, to: number): string {
-        const [[x1, y1], [x2, y2]] = [placeOf(from), placeOf(to)];
-        const [cx, cy] = [25 + (x1 + x2) / 4 - (y2 - y1) / 10, 25 + (y1 + y2) / 4 + (x2 - x1) / 10];
-        const short = (radius + 1) / Math.hypot(x2 - cx, y2 - cy);
-        return `M${x1} ${y1}Q${cx} ${cy} ${x2 + (cx - x2) * short} ${y2 + (cy - y2) * short}`;
+    function actionOn(node: number): [string, Move<Epidemic>] {
+        if (isDead(s.cluster.processes[node]?.life)) return ['Restart', `restart n${node}`];
+        if (tool === 'Kill or restart') return ['Kill', `kill n${node}`];
+        return [tool, tool === 'Sync' ? exchange(node) : pushTo(node)];
     }
 </script>
 
-<div class="circle" style:--size="{2 * radius}cqw" style:--weight={radius / 7}>
-    <svg viewBox="0 0 100 100" aria-hidden="true">
-        <marker id="rumor-arrow" viewBox="0 0 10 10" refX="8" refY="5" markerWidth="5" markerHeight="5" orient="auto">
-            <path d="M0 0L10 5L0 10z" fill="var(--ink-2)" />
-        </marker>
-        {#each wasted as { from, to }, i (i)}<path class="duplicate" d={arrow(from, to)} />{/each}
+<div class="circle" style:--size={percent(2 * r)}>
+    <svg viewBox="0 0 {size} {size}" aria-hidden="true">
         {#each nodes as node (node)}
-            {@const { from, repaired } = deliveryAt(s, node) ?? {}}
-            {#if from}<path class="informs" class:repaired d={arrow(from, node)} />{/if}
+            {@const { from, repaired, event = 0 } = deliveryAt(seen.stage, node) ?? {}}
+            {#if from && event < (s.commands.at(-1)?.event ?? 0)}
+                <path
+                    stroke={repaired ? hues.repaired : hues.new}
+                    d={partialArc(ring, placeOf(from), placeOf(node), 1).path}
+                />
+            {/if}
         {/each}
+        <circle data-place="center" cx={size / 2} cy={size / 2} r="0.5" fill="none" />
     </svg>
     {#each nodes as node (node)}
-        {@const [x, y] = placeOf(node)}
-        {@const why =
-            active.length === 0
-                ? 'No node is spreading an update.'
-                : active[0] === node && 'It is this node’s turn to send.'}
+        {@const { x, y } = placeOf(node)}
+        {@const [verb, move] = actionOn(node)}
         <span
-            class:knows={deliveryAt(s, node)}
-            class:spreads={active.includes(node)}
-            class:sends={active[0] === node}
-            class:gone={!isRunning(s, node)}
-            style:left="{x}%"
-            style:top="{y}%"
+            data-place="n{node}"
+            data-round
+            data-condition={conditionOf(node)}
+            style:--hue={deliveryAt(seen.stage, node)?.repaired ? hues.repaired : hues.new}
+            style:left={percent(x)}
+            style:top={percent(y)}
         >
-            <MoveButton class="ev" move={pushTo(node)} {why} label="Send to node {node}">{node}</MoveButton>
-            <small class:sr={nodes.length > 16}>{stateOf(node)}</small>
+            <MoveButton class="ev" {move} label="{verb} node {node}, which is {conditionOf(node)}">{node}</MoveButton>
         </span>
     {/each}
 </div>
+<p style:--hue={hues.new}>
+    {#each conditions as condition (condition)}<small><i data-condition={condition}></i>{condition}</small>{/each}
+    <small style:--hue={hues.repaired}><i data-condition="spreading"></i>repaired</small>
+</p>
 
 <style>
     .circle {
         position: relative;
-        container-type: inline-size;
+        width: clamp(min(100%, 330px), 100dvh - 270px, 100%);
+        margin: 0 auto;
     }
     svg {
         display: block;
     }
-    .informs,
-    .duplicate {
+    path {
         fill: none;
-        marker-end: url(#rumor-arrow);
+        stroke-width: 1.5;
+        opacity: 0.2;
     }
-    .informs {
-        stroke: var(--k-data);
-        stroke-width: calc(0.2px + 0.3px * var(--weight));
+    [data-condition] {
+        border: 1.6px solid var(--ink-2);
+        border-radius: 50%;
+        background: var(--bg-2);
+        color: var(--ink);
     }
-    .repaired {
-        stroke: var(--k-control);
-        stroke-width: 0.8;
+    [data-condition='spreading'] {
+        border-color: var(--hue);
+        background: var(--hue);
+        color: var(--bg-2);
     }
-    .duplicate {
-        stroke: var(--edge);
-        stroke-width: calc(0.3px * var(--weight));
-        stroke-dasharray: 1 1;
+    [data-condition='stopped'] {
+        border-color: var(--hue);
+        background: color-mix(in srgb, var(--hue) 35%, var(--bg-2));
+    }
+    [data-condition='stale'] {
+        border-color: var(--fault);
+        background: var(--fault-bg);
+    }
+    [data-condition='down'] {
+        border: 1.6px dashed var(--fault);
+        background: none;
+        color: var(--fault);
     }
     span {
-        --fill: var(--bg-2);
-        --text: var(--ink);
-        --edge-of-node: 2px solid var(--edge);
         position: absolute;
-        display: flex;
-        border-radius: 50%;
+        width: var(--size);
+        height: var(--size);
         translate: -50% -50%;
     }
-    small {
-        position: absolute;
-        inset: 58% 0 auto;
-        color: var(--text);
-        font: 12px var(--cond);
-        text-align: center;
-        pointer-events: none;
-    }
-    .knows {
-        --fill: color-mix(in srgb, var(--k-data) 25%, var(--bg-2));
-        --edge-of-node: 4px double var(--k-data);
-    }
-    .spreads {
-        --fill: var(--k-data);
-        --text: var(--bg-2);
-        --edge-of-node: 0;
-    }
-    .sends {
-        box-shadow:
-            0 0 0 3px var(--bg-1),
-            0 0 0 6px var(--ink);
-    }
-    .gone {
-        --fill: var(--fault-bg);
-        --edge-of-node: 2px dashed var(--fault);
-    }
     .circle > span > :global(.b.b.b.b.ev) {
-        width: var(--size);
+        position: absolute;
+        inset: -1px;
         min-width: 0;
-        height: var(--size);
+        height: auto;
         min-height: 0;
-        padding: 0 0 calc(var(--size) / 8);
-        border: var(--edge-of-node);
+        padding: 0;
+        border: 0;
         border-radius: 50%;
-        background: var(--fill);
-        color: var(--text);
-        font-size: max(12px, var(--size) / 3.2);
+        background: none;
+        color: inherit;
+    }
+    p,
+    small {
+        display: flex;
+        gap: 4px;
+        align-items: center;
+        justify-content: space-evenly;
+    }
+    i {
+        width: 13px;
+        height: 13px;
+    }
+    @container board (max-width: 600px) {
+        .circle {
+            width: min(100%, 330px);
+        }
     }
 </style>

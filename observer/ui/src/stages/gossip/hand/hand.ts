@@ -1,68 +1,107 @@
+import type { Account, Explanation, Trip } from '../../../hand/account';
 import type { Hand } from '../../../hand/hand';
-import { isRunning } from '../../../hand/state';
 import { many } from '../../../model/format';
 import type { Happening } from '../../../model/happening';
-import type { Compared } from '../../../wire/gen/gossip_pb';
-import { gossip, type Gossip } from '../gossip';
-import { puzzles } from './puzzles';
 import {
+    countPushes,
     deliveryAt,
-    duplicates,
-    hasDiedOut,
-    hasFinishedRound,
+    hasStopped,
     informed,
     isQuiet,
-    pushes,
-    round,
-    roundsRun,
-    uninformed,
-    type State,
-} from './spread';
+    reducer,
+    settingsOf,
+    staleNodes,
+    type Epidemic,
+    type Round,
+} from './epidemic';
+import { hues } from './hues';
+import { round, type State } from './moves';
+import { puzzles } from './puzzles';
 
-function describeMessage(h: Happening, s: State, before: State): string | undefined {
-    const [now, was] = [deliveryAt(s, h.node), deliveryAt(before, h.node)];
-    if (now?.from && !was)
-        return `Node ${h.node} learned the update from node ${now.from}${now.repaired ? ' through anti-entropy' : ''}.`;
-    if (h.event.body.case === 'receive' && was && duplicates(s) > duplicates(before))
-        return `Node ${h.event.body.value.from} told node ${h.node}, which already knew.`;
-    const { line = '', before: start = s } = s.commands.at(-1) ?? {};
-    const target = Number(line.split(' round n')[1]);
-    if (target && !isRunning(s, target) && pushes(s) > pushes(before))
-        return `Node ${h.node} spent a message on node ${target}, which is not running.`;
-    if (h.type !== 'gossip.Compared') return undefined;
-    const peer = (h.message as Compared).with;
-    const holders = [h.node, peer].filter((node) => deliveryAt(start, node)).length;
-    if (holders === 1) return undefined; // The node that learns the update reports this exchange.
-    return `Nodes ${h.node} and ${peer} compared their data, but ${holders ? 'both already' : 'neither'} had the update.`;
+const between = (from: number, to: number): Trip => ({ from: `n${from}`, to: `n${to}`, toward: 'center', label: '' });
+
+function tripsOf(h: Happening, s: Epidemic, { kind, pushes }: Round): Trip[] {
+    const delivery = deliveryAt(s, h.node);
+    if (delivery?.event === h.ordinal && kind === 'anti-entropy')
+        return [{ ...between(delivery.from, h.node), label: 'update', hue: hues.repaired, step: 'repair' }];
+    const packet = h.body === 'receive' ? s.packets.findLast(({ send }) => send === h.cause) : undefined;
+    if (packet?.name === 'Exchange')
+        return [{ ...between(packet.from, packet.to), label: 'compare', hue: hues.duplicate, step: 'compare' }];
+    return pushes.flatMap(({ from, to, end }) =>
+        end?.event === h.ordinal
+            ? {
+                  ...between(from, to),
+                  hue: hues[end.outcome],
+                  stressed: end.outcome === 'new',
+                  lost: end.outcome === 'lost',
+                  step: 'gossip',
+              }
+            : [],
+    );
 }
 
-function describeRound(s: State, before: State): string | undefined {
-    const start = s.commands.at(-1)?.before;
-    if (!start || !hasFinishedRound(s) || hasFinishedRound(before)) return undefined;
-    const news = informed(s) - informed(start);
-    const sent = pushes(s) - pushes(start);
-    const lost = sent - news - (duplicates(s) - duplicates(start));
-    return `Round ${roundsRun(s)} informed ${news > 0 ? many(news, 'new node') : 'no new node'} with ${many(sent, 'message')}${lost > 0 ? `, of which ${lost} did not arrive` : ''}.`;
+function explainRound(s: Epidemic, latest: Round): Account {
+    const effects = [
+        ['new', 'informed a new node'],
+        ['duplicate', 'reached a node that already knew'],
+        ['lost', 'did not arrive'],
+    ] as const;
+    const isSingle = latest.pushes.length === 1;
+    const outcomes = effects.flatMap(([outcome, effect]) => {
+        const count = countPushes([latest], outcome);
+        return count === 0 ? [] : isSingle ? effect : `${count} ${effect}`;
+    });
+    const sent = `${latest.senders.length > 1 ? 'The spreading nodes' : `Node ${latest.senders.join()}`} sent ${many(latest.pushes.length, 'message')}`;
+    const details = `, ${isSingle ? 'which' : 'of which'} ${new Intl.ListFormat('en').format(outcomes)}`;
+    const text = `${sent}${outcomes.length > 0 ? details : ''}.`;
+    return { at: 'ring', headline: `Round ${s.run.rounds.length}`, text };
 }
 
-function describe(h: Happening, s: State, before: State): string | undefined {
-    const [now, was] = [s.stage.nodes[h.node], before.stage.nodes[h.node]];
-    if (h.body === 'setting' && h.node === 1 && now && was)
-        return now.fanout === was.fanout
-            ? `A node now stops after ${many(now.limit, 'message')}. Once it has stopped, it never sends that update again.`
-            : `Each node now tells ${many(now.fanout, 'random peer')} per round, but still stops after ${many(now.limit, 'message')} in total.`;
-    if (h.type === 'gossip.Told') return `Node ${h.node} published a new update.`;
-    const { line = '', before: start = s } = s.commands.at(-1) ?? {};
-    const text = line.endsWith(' round') ? describeRound(s, before) : describeMessage(h, s, before);
-    if (pushes(s) === pushes(start) || !hasDiedOut(s) || hasDiedOut(before)) return text;
-    const missed = uninformed(s).length > 0 ? `, so the update has missed ${many(uninformed(s).length, 'node')}` : '';
-    return `${text ?? ''} Every informed node has reached its message limit${missed}.`.trim();
+function explainEnd(s: Epidemic): Account {
+    const missed = staleNodes(s).length;
+    const stopped = 'Every informed node has reached its message limit';
+    return missed > 0
+        ? {
+              at: 'ring',
+              headline: 'Died out',
+              tone: 'bad',
+              text: `${stopped}, so ${many(missed, 'node')} will stay stale.`,
+          }
+        : { at: 'ring', headline: 'Finished', tone: 'good', text: `${stopped}, and no running node is stale.` };
+}
+
+function explainSettings(s: Epidemic, before: Epidemic): string | undefined {
+    const [{ fanout, limit, loss }, was] = [settingsOf(s), settingsOf(before)];
+    if (fanout !== was.fanout) return `Each informed node now tells ${many(fanout, 'random peer')} per round.`;
+    if (limit !== was.limit) return `A node now stops spreading an update after ${many(limit, 'message')}.`;
+    return loss === was.loss ? undefined : `The network now loses ${Math.round(loss * 100)}% of the messages.`;
+}
+
+function explain(h: Happening, { stage: s }: State, { stage: before }: State): Explanation {
+    const { body } = h.event;
+    const latest = s.run.rounds.at(-1);
+    if (h.type === 'gossip.Told')
+        return { at: 'ring', headline: 'Published', text: `Only node ${h.node} has update ${s.run.update}.` };
+    if (body.case === 'exit' && informed(s) < informed(before)) {
+        const text = `Node ${body.value.node} crashed and lost the update, which it kept only in memory.`;
+        return { at: 'ring', headline: 'Crash', tone: 'bad', text };
+    }
+    if (latest?.kind === 'anti-entropy' && s.run.rounds.length > before.run.rounds.length) {
+        const who = latest.senders.length > 1 ? 'Each node' : `Node ${latest.senders.join()}`;
+        const text = `${who} compares its data with a random peer, and the two send each other what is missing.`;
+        return { at: 'ring', headline: 'Anti-entropy', text };
+    }
+    if (body.case === 'setting' || body.case === 'operator') return explainSettings(s, before);
+    if (!latest || body.case === 'exit' || body.case === 'start') return undefined;
+    const accounts: Account[] = [{ trips: tripsOf(h, s, latest) }];
+    if (latest.kind === 'anti-entropy' || !isQuiet(s) || isQuiet(before)) return accounts;
+    return [...accounts, explainRound(s, latest), ...(hasStopped(s) ? [explainEnd(s)] : [])];
 }
 
 export default {
-    reducer: gossip,
+    reducer,
     puzzles,
-    explain: describe,
+    explain,
     step: { move: round, impossible: 'No node is spreading an update.' },
-    settled: isQuiet,
-} satisfies Hand<Gossip>;
+    settled: (s) => isQuiet(s.stage),
+} satisfies Hand<Epidemic>;

@@ -1,89 +1,94 @@
 import type { Puzzle } from '../../../hand/hand';
-import { isRunning } from '../../../hand/state';
 import { many } from '../../../model/format';
-import type { Gossip } from '../gossip';
 import {
-    duplicates,
-    exchange,
-    hasDiedOut,
-    hasFinishedRound,
+    countExchanges,
+    countPushes,
+    hasStopped,
     informed,
-    publish,
-    pushes,
-    pushTo,
-    round,
-    roundsRun,
-    setFanout,
-    setLimit,
-    uninformed,
-    wasDisturbed,
-    wasSteered,
-} from './spread';
+    nodesOf,
+    roundsNeeded,
+    staleNodes,
+    type Epidemic,
+    type Run,
+} from './epidemic';
+import { publish, runAntiEntropy, runToEnd, setFanout, setLimit } from './moves';
 
-const dieOut = [setLimit(1), publish, ...[2, 3, 4, 5, 6, 7, 1].map(pushTo)];
+const fast = { nodes: 24, rounds: 4, messages: 128 };
+const cheapMessages = 64;
 
-export const puzzles: Puzzle<Gossip>[] = [
+const earlyReach = ({ rounds }: Run): number => rounds.slice(0, fast.rounds).at(-1)?.informed ?? 1;
+const isPureGossip = ({ rounds }: Run): boolean => rounds.every(({ kind }) => kind === 'gossip');
+
+/** Judges an update only after it has stopped spreading, because its cost is not known before then. */
+function whenStopped(
+    shortfall: (s: Epidemic) => string | false,
+    lesson: (s: Epidemic) => string,
+): Pick<Puzzle<Epidemic>, 'solved' | 'missed'> {
+    return {
+        solved: ({ stage }) => hasStopped(stage) && !shortfall(stage) && lesson(stage),
+        missed: ({ stage }) => hasStopped(stage) && shortfall(stage),
+    };
+}
+
+const overBudget = ({ rounds }: Run, budget: number): string | false =>
+    countPushes(rounds) > budget && `The nodes sent ${countPushes(rounds)} gossip messages before they stopped.`;
+
+export const puzzles: Puzzle<Epidemic>[] = [
     {
         name: 'spread',
-        goal: 'Publish an update, and get it to a second node.',
-        hint: 'After you publish, click a node or run a round.',
-        solved: (s) =>
-            informed(s) > 1 &&
-            'Every informed node passes the update on, so their number can double in each round. Run more rounds, and watch the curve.',
-        solution: [publish, round],
+        goal: 'Publish an update, and run rounds until the gossip stops. It must reach most of the nodes.',
+        hint: 'The nodes keep sending even when all of them have the update, because no node can know that.',
+        ...whenStopped(
+            (s) => informed(s) <= nodesOf(s).length / 2 && 'The update died out too early. Publish another one.',
+            (s) =>
+                `The update reached ${informed(s)} nodes in ${many(roundsNeeded(s.run), 'round')}, because every informed node helped to spread it. The price was ${many(countPushes(s.run.rounds, 'duplicate'), 'duplicate message')}.`,
+        ),
+        solution: [publish, runToEnd],
     },
     {
         name: 'fanout',
-        goal: 'Get a new update to all eight nodes within three rounds. Leave the choice of peers to chance.',
-        hint: 'The fanout is the number of peers in each round. A node must also be allowed to send that many messages.',
-        solved: (s) =>
-            uninformed(s).length === 0 &&
-            !wasSteered(s) &&
-            hasFinishedRound(s) &&
-            roundsRun(s) <= 3 &&
-            (duplicates(s) < 2
-                ? 'Every node has the update, but no node can tell that the work is done. Any further message is a duplicate.'
-                : `Gossip is fast, but ${duplicates(s)} of the ${pushes(s)} messages were duplicates. No node can tell which of its peers already know.`),
-        missed(s) {
-            if (!hasFinishedRound(s)) return false;
-            if (wasSteered(s)) return 'You helped this update along. Publish again, and only run rounds.';
-            if (hasDiedOut(s) && uninformed(s).length > 0)
-                return 'The nodes stopped too early. Allow more messages, and publish again.';
-            return roundsRun(s) >= 3 && 'Three rounds were not enough. Change a setting, and publish again.';
-        },
-        // The second node has seven messages left for the last round, so no choice of peers can miss a node.
-        solution: [setLimit(8), publish, round, round, setFanout(7), round],
+        goal: `Inform ${fast.nodes} nodes within ${fast.rounds} rounds. When the gossip stops, it must have cost at most ${fast.messages} messages.`,
+        hint: 'One setting decides how fast an update spreads, and another one decides what it costs.',
+        ...whenStopped(
+            ({ run }) => {
+                if (!isPureGossip(run)) return 'You helped this update along. Publish again, and only run rounds.';
+                if (earlyReach(run) >= fast.nodes) return overBudget(run, fast.messages);
+                return `Only ${many(earlyReach(run), 'node')} had the update by round ${fast.rounds}.`;
+            },
+            ({ run }) =>
+                `${earlyReach(run)} nodes knew by round ${fast.rounds}, and the update cost ${countPushes(run.rounds)} messages. A higher fanout sends the same messages sooner, while the message limit sets the total cost.`,
+        ),
+        solution: [setFanout(4), setLimit(4), publish, runToEnd],
     },
     {
         name: 'die-out',
-        goal: 'Make an update die out with exactly one node uninformed. You may choose the peers yourself, but do not kill any node.',
-        hint: 'A node stops at its message limit, and a message to an informed node counts too. A low limit saves clicks.',
-        solved: (s) =>
-            hasDiedOut(s) &&
-            uninformed(s).length === 1 &&
-            uninformed(s).every((node) => isRunning(s, node)) &&
-            !wasDisturbed(s) &&
-            `All ${pushes(s)} messages missed node ${uninformed(s).join()}, and no node can know that. With random peers, this happens by chance.`,
-        missed(s) {
-            if (!hasDiedOut(s)) return false;
-            if (wasDisturbed(s)) return 'A node was killed while this update spread. Publish again.';
-            return `The update died out with ${many(uninformed(s).length, 'node')} uninformed. Publish again.`;
-        },
-        solution: dieOut,
+        goal: 'Make an update die out before it has reached every node. Do not kill any node.',
+        hint: 'Duplicates and lost messages also count toward a node’s message limit.',
+        ...whenStopped(
+            (s) => {
+                if (s.run.hadCrash) return 'A node was killed. Publish again while all nodes are running.';
+                return staleNodes(s).length === 0 && 'This update reached every node.';
+            },
+            (s) =>
+                `The gossip missed ${many(staleNodes(s).length, 'node')}, and no node can know that. More messages make a miss less likely, but they never rule it out.`,
+        ),
+        solution: [setLimit(1), publish, runToEnd],
     },
     {
         name: 'anti-entropy',
-        goal: 'After an update has died out, get it to every node that it missed. Do not publish it again.',
-        hint: 'In an exchange, a node compares everything that it knows with a random peer.',
-        solved: (s) =>
-            uninformed(s).length === 0 &&
-            s.commands.some(
-                ({ event, before }) =>
-                    event > (s.stage.rumors.at(-1)?.event ?? 0) && hasDiedOut(before) && uninformed(before).length > 0,
-            ) &&
-            'An anti-entropy exchange works even after the gossip has stopped. The two nodes compare all of their data, so real systems do this less often.',
-        missed: (s) =>
-            uninformed(s).length === 0 && 'This update reached every node before it died out. Publish again.',
-        solution: [...dieOut, exchange(8)],
+        goal: `Guarantee that every node gets an update, but spend at most ${cheapMessages} gossip messages on it.`,
+        hint: 'Cheap gossip leaves some nodes stale. A stale node can catch up by comparing its data with a peer.',
+        ...whenStopped(
+            (s) => {
+                const missed = nodesOf(s).length - informed(s);
+                if (missed > 0) return `The update has not reached ${many(missed, 'node')}.`;
+                const wasLucky =
+                    countExchanges(s.run) === 0 && 'It worked this time, but gossip alone is no guarantee.';
+                return overBudget(s.run, cheapMessages) || wasLucky;
+            },
+            ({ run }) =>
+                `Anti-entropy repaired the stale nodes with ${many(countExchanges(run), 'exchange')}. An exchange compares all of two nodes’ data, so real systems gossip first and run anti-entropy less often.`,
+        ),
+        solution: [setLimit(1), publish, runToEnd, runAntiEntropy],
     },
 ];
