@@ -102,6 +102,20 @@ static void test_a_fault_starts_no_race(void **state)
     expect_same_results_from_link(&p);
 }
 
+static void test_a_dial_alone_earns_no_goal_that_asks_for_an_action(void **state)
+{
+    (void)state;
+    struct page p;
+    open_page(&p, "consumer-groups/sandbox", "");
+    wait_for_phase(&p, ORRERY__SANDBOX_STATE__PHASE__READY);
+    move_dial(&p, "timeout=1000");
+    wait_for_phase(&p, ORRERY__SANDBOX_STATE__PHASE__READY);
+    assert_int_equal(sandbox_of(&p)->n_attempts, 1);
+    assert_non_null(strstr(sandbox_of(&p)->attempts[0]->headline, "paused 3 of the 3"));
+    assert_int_equal(sandbox_of(&p)->attempts[0]->met, 0);
+    expect_same_results_from_link(&p);
+}
+
 static void test_long_typing(void **state)
 {
     (void)state;
@@ -123,6 +137,7 @@ int main(void)
         cmocka_unit_test(test_switches_and_commands_in_a_live_sandbox),
         cmocka_unit_test(test_rapid_clicks_leave_no_queue),
         cmocka_unit_test(test_a_fault_starts_no_race),
+        cmocka_unit_test(test_a_dial_alone_earns_no_goal_that_asks_for_an_action),
         cmocka_unit_test(test_long_typing),
     };
     return cmocka_run_group_tests(tests, begin_runs, end_runs);
