@@ -3,18 +3,23 @@ import { isRunning } from '../src/hand/state';
 import hand from '../src/stages/consumer-groups/hand/hand';
 import {
     commit,
+    autoCommit,
     consumers,
     expire,
     hasJoined,
     join,
     leave,
     ownedBy,
-    partitions,
+    lagOf,
+    membersOf,
     poll,
     positionsOf,
-    send,
+    setCooperative,
+    step,
     silentSessions,
 } from '../src/stages/consumer-groups/hand/model';
+import { isActiveMember } from '../src/stages/kafka/groups';
+import { topics } from '../src/stages/kafka/topics';
 import type { NodeView } from '../src/wire/gen/consumer_pb';
 import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
 
@@ -32,15 +37,56 @@ it('accepts a duplicate that a rebalance causes without a crash', async () => {
     expect(lesson, story).toContain('repeated it');
 });
 
-it('shows that a rebalance also pauses the partition that keeps its owner', async () => {
+it.each([
+    { cooperative: false, readers: ['3,3', '0,0', '3,4'] },
+    { cooperative: true, readers: ['3,3', '3,0', '3,4'] },
+])('shows which partitions a rebalance pauses (cooperative: $cooperative)', async ({ cooperative, readers }) => {
     const cluster = await Cluster.start(lab, hand);
-    await cluster.make(join(4));
-    expect(cluster.s.stage.readers.map(String)).toEqual(['3,0,3', '3,0,4']);
+    await cluster.make(setCooperative(cooperative), join(4));
+    expect(cluster.s.stage.history.slice(-3).map((period) => period.readers.join())).toEqual(readers);
+});
+
+it('builds up lag only in the partition of a dead member, and shows no reader without the broker', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(join(4), 'kill n3', step, step, step);
+    expect([lagOf(cluster.s, 0), lagOf(cluster.s, 1)]).toEqual([5, 2]);
+    await cluster.make('kill n1');
+    expect(cluster.s.stage.history.at(-1)?.readers).toEqual([0, 0]);
+});
+
+it('repeats no record in the puzzles about lag', async () => {
+    const { lesson, story } = await tryPuzzle(lab, hand, 'share', [autoCommit, step, step, join(4), step]);
+    expect(lesson, story).not.toBe('');
+    expect(story).not.toContain('repeated');
+});
+
+it('gives no credit for joining alone', async () => {
+    expect((await tryPuzzle(lab, hand, 'share', [step, join(4)])).lesson).toBe('');
+    expect((await tryPuzzle(lab, hand, 'idle', [join(4), join(5), step])).nearMiss).toContain('keep up');
+});
+
+it('keeps the old and the new session of a restarted consumer apart', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make('kill n3', 'restart n3', join(3));
+    expect(membersOf(cluster.s)).toMatchObject([
+        { node: 3, silent: true, partitions: [0, 1] },
+        { node: 3, silent: false, partitions: [] },
+    ]);
+});
+
+it('shows in every view that a restarted coordinator has forgotten an unfinished rebalance', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(join(4), 'kill n3', 'kill n4', join(5), 'kill n5', expire(3), 'kill n1', 'restart n1');
+    const [group] = cluster.events.reduce((s, h) => topics.apply(s, h), topics.initial).groups.all;
+    expect(group?.members.filter(isActiveMember).map(({ client }) => client)).toEqual(['n3', 'n4']);
+    await cluster.make(expire(3), expire(4), 'restart n5', join(5));
+    expect(cluster.story).not.toContain('refused');
+    expect(ownedBy(cluster.s, 5)).toEqual([0, 1]);
 });
 
 testRandomMoves(lab, hand, {
     moves: (s) => [
-        ...partitions.map(send),
+        step,
         ...consumers.flatMap((node) => [
             hasJoined(s, node) ? leave(node) : join(node),
             ...ownedBy(s, node).flatMap((p) => [poll(node, p), commit(node)]),

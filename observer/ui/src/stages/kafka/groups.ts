@@ -45,6 +45,17 @@ export interface PartitionProgress {
     event: number;
 }
 
+/** A member ID that the coordinator knows. A consumer that restarts and joins again has two until the older expires. */
+export interface Session {
+    id: string;
+    client: string;
+    event: number; // The event at which it first joined.
+    generation: number;
+    partitions: readonly number[];
+}
+
+type Membership = Pick<Group, 'state' | 'generation' | 'members' | 'sessions'>;
+
 export interface Group {
     name: string;
     coordinator: number; // The broker that coordinates the group.
@@ -53,6 +64,8 @@ export interface Group {
     why: string;
     since: number; // When the group entered its current state.
     members: readonly GroupMember[]; // In order of joining, including members that have left.
+    sessions: readonly Session[];
+    stored: Membership; // The coordinator writes this to its log at the end of each rebalance.
     partitions: readonly PartitionProgress[]; // Sorted by topic and partition.
 }
 
@@ -65,6 +78,7 @@ const minPauseNs = 120e6;
 const groupsMax = 32;
 const membersMax = 64;
 const periodsMax = 64;
+const noMembers: Membership = { state: State.EMPTY, generation: 0, members: [], sessions: [] };
 export const noGroups: Groups = { all: [] };
 
 const updateGroup = (s: Groups, h: Happening, name: string, change: (g: Group) => Partial<Group>): Groups => {
@@ -72,14 +86,16 @@ const updateGroup = (s: Groups, h: Happening, name: string, change: (g: Group) =
     const old: Group = s.all[at] ?? {
         name,
         coordinator: h.node,
-        state: State.EMPTY,
-        generation: 0,
+        ...noMembers,
+        stored: noMembers,
         why: '',
         since: h.ns,
-        members: [],
         partitions: [],
     };
     const next = { ...old, coordinator: h.node, ...change(old) };
+    const { state, generation, members, sessions } = next;
+    if (h.type === 'kafka.Plan' || (h.type === 'kafka.Group' && state === State.EMPTY))
+        next.stored = { state, generation, members, sessions };
     const all = at < 0 ? [...s.all, next].slice(-groupsMax) : s.all.with(at, next);
     return { all };
 };
@@ -112,6 +128,17 @@ function updateProgress(
 export const onGroupState = (s: Groups, h: Happening, m: GroupEvent): Groups =>
     updateGroup(s, h, m.group, () => ({ state: m.state, generation: m.generation, why: m.why, since: h.ns }));
 
+/** A restarted coordinator forgets an unfinished rebalance, and gives each stored member a new session timeout. */
+export function onCoordinatorStart(s: Groups, h: Happening): Groups {
+    const recover = (g: Group): Group => ({
+        ...g,
+        ...g.stored,
+        since: h.ns,
+        members: g.stored.members.map((member) => ({ ...member, heartbeatAt: h.ns })),
+    });
+    return { all: s.all.map((g) => (g.coordinator === h.node ? recover(g) : g)) };
+}
+
 /** Records that a consumer has joined or left a group. A restarted consumer gets a new member ID, so its old entry is
  * found by client ID. Consumers outside the cluster may share a client ID, so they reuse an entry only if its member
  * has left. */
@@ -135,11 +162,17 @@ export function onMembershipChange(s: Groups, h: Happening, m: MemberEvent, isCl
                 generation: old?.generation ?? -1,
                 event: h.ordinal,
             };
-            return { members: old ? g.members.with(at, member) : [...g.members, member].slice(-membersMax) };
+            const session = { id: m.member, client: m.client, event: h.ordinal, generation: -1, partitions: [] };
+            const isKnown = g.sessions.some(({ id }) => id === m.member);
+            return {
+                members: old ? g.members.with(at, member) : [...g.members, member].slice(-membersMax),
+                sessions: isKnown ? g.sessions : [...g.sessions, session].slice(-membersMax),
+            };
         });
     const departure = { leaveReason: m.what, leftAt: h.ns, assignment: [], event: h.ordinal };
     return updateGroup(s, h, m.group, (g) => ({
         members: g.members.map((r) => (r.memberId === m.member ? { ...r, ...departure } : r)),
+        sessions: g.sessions.filter(({ id }) => id !== m.member),
     }));
 }
 
@@ -151,6 +184,9 @@ export const onHeartbeat = (s: Groups, h: Happening, m: Heard): Groups =>
 export function onAssignment(s: Groups, h: Happening, m: Plan): Groups {
     const assigned = m.partitions.map((partition) => ({ topic: m.topic, partition }));
     return updateGroup(s, h, m.group, (g) => ({
+        sessions: g.sessions.map((one) =>
+            one.id === m.member ? { ...one, generation: m.generation, partitions: m.partitions } : one,
+        ),
         members: g.members.map((r) =>
             r.memberId === m.member
                 ? {

@@ -20,6 +20,7 @@ import type {
 } from '../../wire/gen/kafka_pb';
 import {
     noGroups,
+    onCoordinatorStart,
     onOffsetCommit,
     onDelivery,
     onGroupState,
@@ -578,7 +579,7 @@ function onStart(s: Topics, h: Happening, start: BodyOf<'start'>): Topics {
         group: getSetting('group_id'),
         sessionMs: Number(getSetting('session_timeout_ms') || defaultSessionMs),
     };
-    return { ...s, members: { ...s.members, [h.node]: member } };
+    return { ...s, members: { ...s.members, [h.node]: member }, groups: onCoordinatorStart(s.groups, h) };
 }
 
 /* Tracks which consumers the user has paused. */

@@ -1,135 +1,117 @@
-<!-- The partitions with their committed offsets and owners, the coordinator's member list, and the consumers. -->
+<!-- The partitions on the left are wired to the consumers that own them, and the coordinator is on the right. -->
 <script lang="ts">
     import type { BoardProps } from '../../../hand/hand';
-    import LifeButton from '../../../hand/LifeButton.svelte';
     import MoveButton from '../../../hand/MoveButton.svelte';
     import NodeBox from '../../../hand/NodeBox.svelte';
+    import Reason from '../../../hand/Reason.svelte';
     import { isRunning, nameOf } from '../../../hand/state';
-    import { Group_State as Phase } from '../../../wire/gen/kafka_pb';
     import { broker, producer, whyNoBroker } from '../../kafka/hand/clients';
-    import Log, { type Cell, type Marker } from '../../kafka/hand/Log.svelte';
-    import Stack from '../../kafka/hand/Stack.svelte';
-    import { keyColor } from '../../kafka/partition/layout';
-    import { logRecords } from '../../kafka/topics';
+    import Coordinator from './Coordinator.svelte';
+    import History from './History.svelte';
     import {
         commit,
         committedIn,
         consumers,
-        endOf,
-        expire,
         hasJoined,
+        hueOf,
+        isBlocked,
+        isFull,
         join,
         leave,
+        membersOf,
         ownedBy,
         ownerOf,
         partitions,
-        phaseOf,
-        poll,
         positionsOf,
-        readsOf,
-        send,
+        recordsMax,
+        setCooperative,
         silentSessions,
+        step,
         type Groups,
     } from './model';
+    import Partition from './Partition.svelte';
 
-    let { s }: BoardProps<Groups> = $props();
+    let { s, seen }: BoardProps<Groups> = $props();
 
-    const hueOf = (node = 0): string | undefined =>
-        consumers.includes(node) ? keyColor(consumers.indexOf(node)) : undefined;
-    const shortName = (node: number): string => `C${consumers.indexOf(node) + 1}`;
-    const readersShown = 7;
-    // Both rows omit the same number of entries, so that the pauses of one rebalance line up.
-    const omitted = $derived(Math.max(0, ...s.stage.readers.map(({ length }) => length - readersShown)));
     const noBroker = $derived(whyNoBroker(s));
-    const silent = $derived(silentSessions(s));
-    const status = $derived.by(() => {
-        if (phaseOf(s) === Phase.EMPTY) return 'The group is empty.';
-        if (phaseOf(s) === Phase.STABLE) return 'Group members:';
-        return silent.length > 0 ? 'The rebalance is waiting for a silent member.' : 'The group is rebalancing.';
-    });
-
-    function cellsOf(partition: number): Cell[] {
-        const p = s.stage.partitions[partition];
-        return (p ? logRecords(p) : []).map(({ offset, value }) => {
-            const readers = readsOf(s, { partition, offset }).map(({ node }) => node);
-            const look = readers.length > 1 ? 'wrong' : offset < committedIn(s, partition) ? 'faded' : undefined;
-            const note = readers.length > 0 ? `by ${readers.map(shortName).join(', ')}` : undefined;
-            return { offset, title: value, note, hue: hueOf(readers[0]), look };
-        });
-    }
-
-    const markersOf = (partition: number): Marker[] => [
-        { offset: committedIn(s, partition), label: 'committed offset' },
-        ...consumers.flatMap((node) => {
-            const offset = positionsOf(s, node)[partition];
-            return offset === undefined ? [] : [{ offset, label: `${shortName(node)} is here`, hue: hueOf(node) }];
-        }),
-    ];
+    const cannotSwitch = $derived(
+        noBroker ||
+            ((membersOf(s).length > 1 || silentSessions(s).length > 0) &&
+                'All members must agree on this setting, so change it while the group has only one healthy member.') ||
+            (consumers.some((node) => !isRunning(s, node)) && 'Restart all consumers first.'),
+    );
     const uncommittedBy = (node: number): number =>
         ownedBy(s, node).reduce((sum, p) => sum + Math.max(0, (positionsOf(s, node)[p] ?? 0) - committedIn(s, p)), 0);
+
+    function wire(partition: number, node: number): string {
+        const from = partition === 0 ? 0.2 : 0.8;
+        const to = (consumers.indexOf(node) + 1.5) / (consumers.length + 1);
+        return `M0 ${from}C0.5 ${from} 0.5 ${to} 1 ${to}`;
+    }
 </script>
 
-<Stack>
-    <NodeBox node={broker} note="is the group’s coordinator">
-        {#each partitions as partition (partition)}
-            {@const owner = ownerOf(s, partition)}
-            {@const absent = silent.find((session) => session.partitions.includes(partition))}
-            <div class="partition">
-                <p class="rule">
-                    Partition {partition}
-                    <b style:color={hueOf(owner) ?? 'var(--fault)'}
-                        >{owner
-                            ? nameOf(s, owner)
-                            : absent
-                              ? `still assigned to ${nameOf(s, absent.node)}`
-                              : 'paused'}</b
-                    >
-                </p>
-                <Log
-                    label="Partition {partition}"
-                    cells={cellsOf(partition)}
-                    end={endOf(s, partition)}
-                    markers={markersOf(partition)}
-                />
-                <MoveButton move={send(partition)} why={noBroker} label="Send a record to partition {partition}"
-                    >Send a record</MoveButton
+<div class="grouping">
+    <div class="ownership">
+        <div class="topic-column">
+            <Partition {s} {seen} partition={0} />
+            <NodeBox node={producer}>
+                <MoveButton
+                    move={step}
+                    waits
+                    class="pri"
+                    why={noBroker ||
+                        (isFull(s) && `A partition here holds ${recordsMax} records. Start over to continue.`)}
+                    >Run a step</MoveButton
                 >
-            </div>
-        {/each}
-        <div class="controls members">
-            <p class="rule">{status}</p>
-            {#each s.stage.sessions as session (session.id)}
-                {@const name = session.node ? nameOf(s, session.node) : 'an external consumer'}
-                <span class="token" style:border-color={hueOf(session.node)}>{name}</span>
-                {#if session.node && silent.includes(session)}
-                    <MoveButton move={expire(session.node)} class="danger"
-                        >Let the {isRunning(s, session.node) ? 'old ' : ''}session of {shortName(session.node)} expire</MoveButton
-                    >
+            </NodeBox>
+            <Partition {s} {seen} partition={1} />
+        </div>
+        <div class="coordinating">
+            <NodeBox
+                node={broker}
+                note={isBlocked(seen)
+                    ? 'cannot rebalance until the silent member’s session expires'
+                    : 'is the group coordinator'}
+            >
+                <div class="decisions">
+                    <Reason at="n{broker}" />
+                    <div>
+                        <small class="strategy">Rebalancing</small><span
+                            class="seg"
+                            role="group"
+                            aria-label="Rebalancing"
+                        >
+                            {#each [false, true] as cooperative (cooperative)}
+                                {@const pressed = s.stage.cooperative === cooperative}
+                                <MoveButton move={setCooperative(cooperative)} {pressed} why={!pressed && cannotSwitch}
+                                    >{cooperative ? 'Cooperative' : 'Eager'}</MoveButton
+                                >
+                            {/each}
+                        </span>
+                    </div>
+                </div>
+            </NodeBox>
+        </div>
+        <svg viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
+            {#each partitions as partition (partition)}
+                {@const owner = ownerOf(seen, partition)}
+                {@const absent = silentSessions(seen).find((member) => member.partitions.includes(partition))?.node}
+                {#if owner}<path d={wire(partition, owner)} stroke={hueOf(owner)} />
+                {:else if absent && !isRunning(seen, absent)}
+                    <path d={wire(partition, absent)} stroke="var(--fault)" stroke-dasharray="5 5" />
                 {/if}
             {/each}
-        </div>
-    </NodeBox>
-    <div class="columns">
+        </svg>
         {#each consumers as node (node)}
             {@const name = nameOf(s, node)}
-            {@const owned = ownedBy(s, node)}
             {@const member = hasJoined(s, node)}
             {@const uncommitted = uncommittedBy(node)}
             <NodeBox
                 {node}
-                hue={hueOf(node)}
-                note={!member ? 'has not joined' : owned.length > 0 ? '' : 'no partition'}
+                hue={member ? hueOf(node) : undefined}
+                note={!member ? 'not a member' : ownedBy(seen, node).length > 0 ? `${uncommitted} uncommitted` : 'idle'}
             >
-                {#each owned as partition (partition)}
-                    {@const drained = (positionsOf(s, node)[partition] ?? 0) >= endOf(s, partition)}
-                    <MoveButton
-                        move={poll(node, partition)}
-                        why={noBroker || (drained && `Partition ${partition} has no unread record.`)}
-                        label="Process a record from partition {partition} on {name}"
-                        >Process a record from partition {partition}</MoveButton
-                    >
-                {/each}
-                <div class="controls actions">
+                <div class="membership">
                     <MoveButton
                         move={member ? leave(node) : join(node)}
                         why={noBroker}
@@ -140,67 +122,92 @@
                         why={noBroker || (uncommitted === 0 && 'There is no new offset to commit.')}
                         label="Commit on {name}">Commit</MoveButton
                     >
-                    {#if uncommitted > 0}<small>{uncommitted} uncommitted</small>{/if}
                 </div>
+                <Reason at="n{node}" />
             </NodeBox>
         {/each}
+        <Coordinator {s} {seen} />
     </div>
-    {#each s.stage.readers as readers, partition (partition)}
-        <div class="controls">
-            <small class="history">Partition {partition} over time</small>
-            {#each readers.slice(omitted) as node, i (i)}
-                {#if i > 0}<small aria-hidden="true">→</small>{/if}
-                <span class="token" class:bad={!node} style:border-color={hueOf(node)}
-                    >{node ? `${shortName(node)} reads` : 'paused'}</span
-                >
-            {/each}
-        </div>
-    {/each}
-    <div class="controls">
-        <small>The producer is {isRunning(s, producer) ? 'running' : 'not running'}.</small>
-        <LifeButton node={producer} />
-    </div>
-</Stack>
+    <History history={seen.stage.history} />
+</div>
 
 <style>
-    .partition {
-        --tall: 42px;
+    .grouping {
+        --gap: 14px;
+    }
+    .grouping :global(.nodebox.nodebox) {
+        gap: 3px;
+        padding-block: 3px 5px;
+    }
+    .coordinating {
         display: grid;
-        grid-template-columns: 100px minmax(0, 1fr) auto;
-        gap: 4px 8px;
-        align-items: start;
-        min-height: 102px;
+        grid-area: 1 / 3 / 2 / -1;
     }
-    .partition > :global(:not(ol)) {
-        margin-top: 20px;
+    .decisions {
+        display: grid;
+        grid-template-columns: minmax(0, 1fr) auto;
+        gap: 0 8px;
+        align-items: center;
     }
-    .partition b {
+    .ownership {
+        display: grid;
+        grid-template: repeat(4, 1fr) / minmax(0, 1fr) 10% 31% 12% 13%;
+        row-gap: var(--gap);
+    }
+    .ownership > :global(.nodebox) {
+        grid-column: 3;
+    }
+    .topic-column {
+        display: grid;
+        grid-area: 1 / 1 / -1;
+        grid-template-columns: minmax(0, 1fr);
+        gap: 24px;
+        align-content: space-between;
+    }
+    svg {
+        grid-area: 1 / 2 / -1;
+        width: 100%;
+        height: 100%;
+    }
+    path {
+        fill: none;
+        stroke-width: 8;
+        opacity: 0.45;
+        vector-effect: non-scaling-stroke;
+    }
+    .strategy {
         display: block;
     }
-    .members {
-        min-height: 39px;
-        padding-top: 8px;
-        border-top: 1px solid var(--line);
-    }
-    .history {
-        width: 136px;
-    }
-    .actions {
-        margin-top: auto;
+    .membership {
+        display: grid;
+        grid-template-columns: 1fr 1fr;
+        gap: 4px;
     }
     @container board (max-width: 600px) {
-        .partition {
-            grid-template-columns: 1fr auto;
-            align-items: center;
+        .grouping {
+            --gap: 6px;
         }
-        .partition > :global(:not(ol)) {
-            margin-top: 0;
+        .strategy,
+        .grouping :global(.nodebox header small) {
+            display: none;
         }
-        .partition > :global(ol) {
-            grid-area: 2 / 1 / auto / -1;
+        .grouping :global(.nodebox.nodebox) {
+            gap: 0;
+            padding: 0 4px 3px;
         }
-        .partition b {
-            display: inline;
+        .grouping :global(h2) {
+            flex: 1;
+            font-size: 14px;
+        }
+        .grouping :global(.b) {
+            padding-inline: 4px;
+        }
+        .decisions {
+            grid-template-columns: 1fr;
+            justify-items: start;
+        }
+        .ownership {
+            grid-template-columns: minmax(0, 1fr) 20px 140px 18px 54px;
         }
     }
 </style>

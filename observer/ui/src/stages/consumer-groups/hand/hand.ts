@@ -1,73 +1,159 @@
+import type { Account, Explanation, Trip } from '../../../hand/account';
 import type { Hand } from '../../../hand/hand';
 import { nameOf } from '../../../hand/state';
+import { doneBy } from '../../../model/commands';
 import type { Happening } from '../../../model/happening';
-import { Member_What as What, type Bookmark, type Member, type Record as Stored } from '../../../wire/gen/kafka_pb';
+import type { Began, GaveBack, Read } from '../../../wire/gen/consumer_pb';
+import {
+    Member_What as What,
+    type Bookmark,
+    type Member,
+    type Plan,
+    type Record as Stored,
+} from '../../../wire/gen/kafka_pb';
+import { broker, producer } from '../../kafka/hand/clients';
 import {
     consumers,
-    endOf,
+    generationOf,
+    hasJoined,
+    hueOf,
     isSettled,
-    isStable,
+    membersOf,
     ownerOf,
-    partitions,
-    poll,
-    positionsOf,
+    partitionList,
     readsOf,
     reducer,
+    silentSessions,
+    step,
     type Groups,
     type State,
 } from './model';
 import { puzzles } from './puzzles';
 
-function describeMember({ member, what }: Member, s: State, before: State): string | undefined {
-    const [was, is] = [before, s].map(({ stage }) => stage.sessions.find(({ id }) => id === member));
-    if (is && !was) return `${nameOf(s, is.node)} asked to join, so the group has to rebalance.`;
-    if (is || !was) return undefined;
+const coordinator = `n${broker}`;
+const request = (node: number, label: string, step: string): Trip[] =>
+    node ? [{ from: `n${node}`, to: `member ${node}`, label, step, hue: hueOf(node) }] : [];
+
+function explainMember({ member, what }: Member, s: State, before: State): Account | undefined {
+    const [was, is] = [before, s].map((state) => membersOf(state).find(({ id }) => id === member));
+    const node = (is ?? was)?.node ?? 0;
+    const name = node ? nameOf(s, node) : 'an external consumer';
+    if (is && was) return { trips: request(node, 'rejoin', `rejoin ${generationOf(s)}`) };
+    if (is) {
+        const joined = { at: coordinator, trips: request(node, 'join', 'join') };
+        return silentSessions(s).length > 0
+            ? {
+                  ...joined,
+                  headline: 'Blocked',
+                  tone: 'bad',
+                  text: 'The rebalance must wait until the silent member’s session expires.',
+              }
+            : {
+                  ...joined,
+                  headline: 'Rebalance',
+                  text: `${name} asked to join, so the partitions must be assigned again.`,
+              };
+    }
+    if (!was) return undefined;
     return what === What.LEFT
-        ? `${nameOf(s, was.node)} left the group.`
-        : `The session of ${nameOf(s, was.node)} expired, so the coordinator removed that member.`;
+        ? {
+              at: coordinator,
+              headline: 'Member left',
+              text: `${name} said that it was leaving, so no timeout was needed.`,
+              trips: request(node, 'leave', 'leave'),
+          }
+        : {
+              at: coordinator,
+              headline: 'Session expired',
+              text: `${name} sent no heartbeats, so the coordinator removed it.`,
+          };
 }
 
-function describeAssignment(s: State): string {
-    const starts = partitions.flatMap((partition) => {
-        const node = ownerOf(s, partition);
-        return node
-            ? [
-                  `Partition ${partition} goes to ${nameOf(s, node)}, which starts at offset ${positionsOf(s, node)[partition]}.`,
-              ]
-            : [];
-    });
-    return starts.join(' ');
+function explainAssignment({ member, partitions, generation }: Plan, s: State): Account | undefined {
+    const node = membersOf(s).find(({ id }) => id === member)?.node;
+    if (!node) return undefined;
+    const at = `n${node}`;
+    const trips = [
+        {
+            from: `member ${node}`,
+            to: at,
+            label: partitionList(partitions),
+            hue: hueOf(node),
+            step: `assign ${generation}`,
+        },
+    ];
+    if (partitions.length > 0) return { trips };
+    return { at, trips, headline: 'Idle', text: `No partition is free for ${nameOf(s, node)}.` };
 }
 
-function describe(h: Happening, s: State, before: State): string | undefined {
-    if (h.type === 'kafka.Member') return describeMember(h.message as Member, s, before);
-    if (isStable(s) && !isStable(before) && h.body === 'trace') return describeAssignment(s);
-    const read = s.stage.consumed.at(-1);
-    if (h.type === 'consumer.Read' && read)
-        return `${nameOf(s, h.node)} processed ${read.value}${readsOf(s, read).length > 1 ? ', which had been processed before' : ''}.`;
-    if (h.type === 'kafka.Bookmark') {
-        const { partition, offset } = h.message as Bookmark;
-        return `The coordinator stored offset ${offset} as the committed offset of partition ${partition}.`;
+function explainConsumer(h: Happening, s: State, before: State): Account {
+    const { partition, offset } = h.message as Began | GaveBack | Read;
+    const [at, name] = [`n${h.node}`, nameOf(s, h.node)];
+    if (h.type === 'consumer.GaveBack') {
+        const why = hasJoined(s, h.node) && !s.stage.cooperative ? ' for the eager rebalance' : '';
+        return { at, headline: 'Revoked', text: `${name} gave up partition ${partition}${why}.` };
     }
-    if (h.type === 'kafka.Record' && (h.message as Stored).topic === 'clicks')
-        return `The producer appended a record to partition ${(h.message as Stored).partition}.`;
-    if (h.body === 'start' && consumers.includes(h.node))
-        return `${nameOf(s, h.node)} started, and has not joined yet.`;
-    return undefined;
+    if (h.type === 'consumer.Began') {
+        const text = `${name} starts partition ${partition} at the committed offset, ${offset}.`;
+        const rewinds = offset < (before.stage.reached[partition] ?? 0);
+        return rewinds ? { at, text, headline: 'Rewound', tone: 'bad' } : { at, text, headline: 'Assigned' };
+    }
+    const record = `record ${offset} of partition ${partition}`;
+    const trips = [
+        { from: `partition ${partition}`, to: at, label: `read ${offset}`, hue: hueOf(h.node), step: 'records' },
+    ];
+    return readsOf(s, { partition, offset: Number(offset) }).length > 1
+        ? { at, trips, headline: 'Duplicate', tone: 'bad', text: `${name} repeated the uncommitted ${record}.` }
+        : { at, trips, text: `${name} processed ${record}.` };
 }
 
-function pollAny(s: State): string | undefined {
-    for (const partition of partitions) {
-        const node = ownerOf(s, partition);
-        if (node && (positionsOf(s, node)[partition] ?? 0) < endOf(s, partition)) return poll(node, partition);
+function explainCommit({ partition, offset }: Bookmark, s: State): Account {
+    const text = `The coordinator stored offset ${offset} for partition ${partition}.`;
+    const trips = request(ownerOf(s, partition) ?? 0, 'commit', 'commit');
+    return { at: coordinator, headline: 'Committed', tone: 'good', text, trips };
+}
+
+function explainAppend({ topic, partition, offset }: Stored, s: State): Account | undefined {
+    if (topic !== 'clicks') return undefined;
+    const unread = ownerOf(s, partition) ? '' : ', which nobody is reading';
+    return {
+        text: `The producer wrote to partition ${partition}${unread}.`,
+        trips: [
+            {
+                from: `n${producer}`,
+                to: `partition ${partition}`,
+                label: `write ${offset}`,
+                hue: 'var(--ink-2)',
+                step: 'records',
+            },
+        ],
+    };
+}
+
+function explain(h: Happening, s: State, before: State): Explanation {
+    const { body } = h.event;
+    if (h.type === 'kafka.Member') return explainMember(h.message as Member, s, before);
+    if (h.type === 'kafka.Plan') return explainAssignment(h.message as Plan, s);
+    if (h.type === 'kafka.Bookmark') return explainCommit(h.message as Bookmark, s);
+    if (h.type === 'kafka.Record') return explainAppend(h.message as Stored, s);
+    if (['consumer.Began', 'consumer.GaveBack', 'consumer.Read'].includes(h.type)) return explainConsumer(h, s, before);
+    if (body.case === 'exit' && hasJoined(before, body.value.node)) {
+        const text = `${nameOf(s, body.value.node)} crashed, but it stays a member until its session expires.`;
+        return { at: `n${body.value.node}`, headline: 'Silent', tone: 'bad', text };
     }
-    return undefined;
+    if (body.case === 'start' && consumers.includes(h.node))
+        return `${nameOf(s, h.node)} started as a new process, which has not joined yet.`;
+    const settings = body.case === 'operator' ? doneBy(body.value).settings : [];
+    if (settings.some(({ key, value }) => key === 'enable_auto_commit' && value === 'true'))
+        return 'Auto-commit is on, so the consumers commit their offsets by themselves.';
+    if (s.stage.cooperative === before.stage.cooperative) return undefined;
+    return `A rebalance now pauses ${s.stage.cooperative ? 'only the partitions that move' : 'every partition'}.`;
 }
 
 export default {
     reducer,
     puzzles,
-    explain: describe,
-    step: { move: pollAny, impossible: 'No consumer has a record to process.' },
+    explain,
+    step: { move: step, impossible: 'The broker is not ready, or the partitions are full.' },
     settled: isSettled,
 } satisfies Hand<Groups>;

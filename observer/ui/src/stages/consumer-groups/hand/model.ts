@@ -1,42 +1,30 @@
 // The state and the moves of a consumer group by hand.
 import { extend } from '../../../hand/extend';
 import { isRunning, type HandState } from '../../../hand/state';
+import { doneBy } from '../../../model/commands';
 import type { Happening } from '../../../model/happening';
 import { isDead } from '../../../model/processes';
-import {
-    Group_State as Phase,
-    Member_What as What,
-    type Group,
-    type Member,
-    type Plan,
-} from '../../../wire/gen/kafka_pb';
-import { findProgress } from '../../kafka/groups';
-import {
-    broker,
-    clientOf,
-    clientsAreReady,
-    countCommands,
-    producer,
-    withClients,
-    type Clients,
-} from '../../kafka/hand/clients';
+import { Group_State as Phase, Member_What as What, type Member as MemberEvent } from '../../../wire/gen/kafka_pb';
+import { findProgress, type Session } from '../../kafka/groups';
+import { broker, clientOf, clientsAreReady, producer, withClients, type Clients } from '../../kafka/hand/clients';
+import { keyColor } from '../../kafka/partition/layout';
 import { logEndOffset, topics, type ConsumedRecord, type Topics } from '../../kafka/topics';
 
-/** A member as the coordinator sees it. A consumer that restarts and joins again has two until the older one expires. */
-export interface Session {
-    id: string;
-    node: number;
+/** Each partition's reader and lag during one step, or during one phase of a rebalance. */
+export interface Period {
+    cause: 'step' | 'stopped' | 'assigned';
     event: number;
-    generation: number;
-    partitions: readonly number[];
+    readers: readonly number[]; // 0 if nobody can read the partition.
+    lags: readonly number[];
 }
 
 interface Membership {
-    sessions: readonly Session[];
-    stored: readonly Session[]; // The members at the end of the latest rebalance, which a restarted coordinator loads.
-    joined: Readonly<Record<number, number>>; // The event at which each running consumer was told to join, or 0.
-    readers: readonly (readonly number[])[]; // Each partition's successive readers, with 0 for a pause.
+    joined: Readonly<Record<number, boolean>>; // Whether each running consumer has been told to join.
+    departed: readonly string[]; // The member IDs that have left. A restarted coordinator may list them again.
     crashes: readonly { node: number; event: number }[];
+    cooperative: boolean;
+    reached: readonly number[]; // The position of each partition's latest reader.
+    history: readonly Period[];
 }
 
 export type Groups = Topics & Clients & Membership;
@@ -44,63 +32,74 @@ export type State = HandState<Groups>;
 
 export const consumers = [3, 4, 5];
 export const partitions = [0, 1];
+const [strategySetting, cooperativeStrategy] = ['partition_assignment_strategy', 'cooperative-sticky'];
 
-function onMember(s: Groups, h: Happening, { member: id, client, what }: Member): Groups {
-    if (what !== What.JOINED) return { ...s, sessions: s.sessions.filter((session) => session.id !== id) };
-    if (s.sessions.some((session) => session.id === id)) return s;
-    const node = consumers.find((one) => s.members[one]?.name === client) ?? 0;
-    return { ...s, sessions: [...s.sessions, { id, node, event: h.ordinal, generation: -1, partitions: [] }] };
-}
-
-function onCommand(s: Groups, h: Happening): Groups {
-    const { body } = h.event;
-    const verb = body.case === 'order' ? body.value.verb : '';
-    if (verb !== 'join' && verb !== 'leave') return s;
-    return { ...s, joined: { ...s.joined, [h.node]: verb === 'join' ? s.joined[h.node] || h.ordinal : 0 } };
-}
-
-function apply(s: Groups, h: Happening): Groups {
+function trackConsumers(s: Groups, h: Happening): Groups {
     const { body } = h.event;
     if (body.case === 'exit') {
         const { node } = body.value;
-        return { ...s, joined: { ...s.joined, [node]: 0 }, crashes: [...s.crashes, { node, event: h.ordinal }] };
+        return { ...s, joined: { ...s.joined, [node]: false }, crashes: [...s.crashes, { node, event: h.ordinal }] };
     }
-    if (body.case === 'start' && h.node === broker) return { ...s, sessions: s.stored };
-    if (h.type === 'kafka.Member') return onMember(s, h, h.message as Member);
-    if (h.type === 'kafka.Group' && (h.message as Group).state === Phase.EMPTY) return { ...s, stored: [] };
-    if (h.type !== 'kafka.Plan') return onCommand(s, h);
-    const { member, generation, partitions } = h.message as Plan;
-    const sessions = s.sessions.map((one) => (one.id === member ? { ...one, generation, partitions } : one));
-    return { ...s, sessions, stored: sessions };
+    const change = h.type === 'kafka.Member' ? (h.message as MemberEvent) : undefined;
+    if (change?.what === What.LEFT) return { ...s, departed: [...s.departed, change.member] };
+    const strategy = body.case === 'operator' && doneBy(body.value).settings.find(({ key }) => key === strategySetting);
+    if (strategy) return { ...s, cooperative: strategy.value === cooperativeStrategy };
+    const verb = body.case === 'order' ? body.value.verb : '';
+    if (verb !== 'join' && verb !== 'leave') return s;
+    return { ...s, joined: { ...s.joined, [h.node]: verb === 'join' } };
 }
 
-function trackReaders(s: Groups): Groups {
-    const readers = partitions.map((partition) => {
-        const reads = (node: number): boolean =>
-            !!s.joined[node] && s.clients[node]?.positions[partition] !== undefined;
-        const [past, reader] = [s.readers[partition] ?? [], consumers.find(reads) ?? 0];
-        return reader === (past.at(-1) ?? 0) ? past : [...past, reader];
-    });
-    return { ...s, readers };
+function startsStep({ event: { body } }: Happening): boolean {
+    const verb = body.case === 'operator' && !body.value.automatic ? body.value.command?.verb : undefined;
+    return verb?.case === 'do' && verb.value.verb === 'send-to' && verb.value.words[0] === '0';
+}
+
+function trackLag(s: Groups, h: Happening): Groups {
+    const isUp = (node: number): boolean => s.members[node]?.life === 'running';
+    const positionOf = (node: number, p: number): number | undefined => s.clients[node]?.positions[p];
+    const readers = partitions.map(
+        (p) => consumers.find((node) => isUp(broker) && isUp(node) && positionOf(node, p) !== undefined) ?? 0,
+    );
+    const reached = readers.map((node, p) => positionOf(node, p) ?? s.reached[p] ?? 0);
+    const lags = reached.map((position, p) => endOf({ stage: s }, p) - position);
+    const last = s.history.at(-1);
+    const newReader = readers.find((node, p) => node !== (last?.readers[p] ?? 0));
+    const change = newReader ? 'assigned' : 'stopped';
+    const cause = startsStep(h) ? 'step' : newReader !== undefined && change !== last?.cause && change;
+    if (cause) return { ...s, reached, history: [...s.history, { cause, event: h.ordinal, readers, lags }] };
+    return { ...s, reached, history: last ? s.history.with(-1, { ...last, readers, lags }) : [] };
 }
 
 export const reducer = extend<Topics & Clients, Membership>(withClients(topics), {
     kinds: ['order'],
-    initial: { sessions: [], stored: [], joined: {}, readers: [], crashes: [] },
-    apply: (s, h) => trackReaders(apply(s, h)),
+    initial: { joined: {}, departed: [], crashes: [], cooperative: false, reached: [], history: [] },
+    apply: (s, h) => trackLag(trackConsumers(s, h), h),
 });
 
+export const shortName = (node: number): string => (node ? `C${consumers.indexOf(node) + 1}` : 'external');
+export const hueOf = (node = 0): string => (node ? keyColor(consumers.indexOf(node)) : 'var(--fault)');
+export const partitionList = (list: readonly number[]): string => list.map((p) => `P${p}`).join(', ') || 'none';
+export const lagOf = (s: State, partition: number): number => s.stage.history.at(-1)?.lags[partition] ?? 0;
 export const phaseOf = (s: State): Phase => s.stage.groups.all[0]?.state ?? Phase.EMPTY;
 export const generationOf = (s: State): number => s.stage.groups.all[0]?.generation ?? 0;
 export const hasJoined = (s: State, node: number): boolean => !!s.stage.joined[node];
 
-/** The members whose consumers have stopped sending heartbeats. */
-export const silentSessions = (s: State): Session[] =>
-    s.stage.sessions.filter(({ node, event }) => !isRunning(s, node) || event < (s.stage.joined[node] || Infinity));
+export type Member = Session & { node: number; crashed: boolean; silent: boolean };
+
+export const membersOf = (s: State): Member[] =>
+    (s.stage.groups.all[0]?.sessions ?? []).map((session) => {
+        const node = consumers.find((one) => s.stage.members[one]?.name === session.client) ?? 0;
+        const crashed = s.stage.crashes.some((crash) => crash.node === node && crash.event > session.event);
+        const hasLeft = !hasJoined(s, node) || s.stage.departed.includes(session.id);
+        return { ...session, node, crashed, silent: crashed || hasLeft || !isRunning(s, node) };
+    });
+export const silentSessions = (s: State): Member[] => membersOf(s).filter(({ silent }) => silent);
 
 /** The next offset in each partition that the consumer believes it owns. */
 export const positionsOf = (s: State, node: number): Readonly<Record<number, number>> =>
-    isDead(s.cluster.processes[node]?.life) ? {} : clientOf(s, node).positions;
+    isDead(s.cluster.processes[node]?.life) || s.cluster.processes[node]?.life === 'starting'
+        ? {}
+        : clientOf(s, node).positions;
 export const ownedBy = (s: State, node: number): number[] => Object.keys(positionsOf(s, node)).map(Number);
 export const ownerOf = (s: State, partition: number): number | undefined =>
     consumers.find((node) => isRunning(s, node) && ownedBy(s, node).includes(partition));
@@ -110,7 +109,7 @@ export function committedIn(s: State, partition: number): number {
     return Math.max(0, (group && findProgress(group, 'clicks', partition)?.committedOffset) ?? 0);
 }
 
-export function endOf(s: State, partition: number): number {
+export function endOf(s: Pick<State, 'stage'>, partition: number): number {
     const p = s.stage.partitions[partition];
     return p ? logEndOffset(p) : 0;
 }
@@ -120,23 +119,26 @@ export const readsOf = (s: State, { partition, offset }: { partition: number; of
 
 /** Whether every running member has its assignment in the current generation. */
 export function isStable(s: State): boolean {
-    const silent = silentSessions(s);
+    const members = membersOf(s);
     const hasAssignment = (node: number): boolean => {
-        const session = s.stage.sessions.findLast((one) => one.node === node && !silent.includes(one));
+        const session = members.findLast((one) => one.node === node && !one.silent);
         return session?.generation === generationOf(s) && session.partitions.join() === ownedBy(s, node).join();
     };
     return (
         phaseOf(s) === Phase.STABLE &&
+        // The first half of a cooperative rebalance leaves a partition without an owner.
+        members.flatMap((member) => member.partitions).length >= partitions.length &&
         consumers.filter((node) => isRunning(s, node) && hasJoined(s, node)).every(hasAssignment)
     );
 }
 
+export const isBlocked = (s: State): boolean => phaseOf(s) !== Phase.STABLE && silentSessions(s).length > 0;
+
 export function isSettled(s: State): boolean {
     if (!isRunning(s, broker)) return true;
-    const unowned = partitions.every((partition) => !ownerOf(s, partition));
-    const isBlocked = phaseOf(s) !== Phase.STABLE && silentSessions(s).length > 0;
+    const hasRevoked = s.stage.cooperative || partitions.every((partition) => !ownerOf(s, partition));
     const isEmpty = phaseOf(s) === Phase.EMPTY && !consumers.some((node) => isRunning(s, node) && hasJoined(s, node));
-    return clientsAreReady(s) && (isStable(s) || (unowned && (isBlocked || isEmpty)));
+    return clientsAreReady(s) && (isStable(s) || (hasRevoked && (isBlocked(s) || isEmpty)));
 }
 
 export const join = (node: number): string => `do n${node} join`;
@@ -144,5 +146,23 @@ export const leave = (node: number): string => `do n${node} leave`;
 export const commit = (node: number): string => `do n${node} commit`;
 export const poll = (node: number, partition: number): string => `do n${node} poll ${partition}`;
 export const expire = (node: number): string => `do n${broker} expire analytics n${node}`;
-export const send = (partition: number) => (s: State) =>
-    `do n${producer} send-to ${partition} - ${'xy'[partition]}${3 + countCommands(s, `do n${producer} send-to ${partition} `)}`;
+const setOnConsumers = `set ${consumers.map((node) => `n${node}`).join()}`;
+export const autoCommit = `${setOnConsumers} enable_auto_commit=true auto_commit_interval_ms=0`;
+export const setCooperative = (cooperative: boolean): string =>
+    `${setOnConsumers} ${strategySetting}=${cooperative ? cooperativeStrategy : 'range'}`;
+
+export const recordsMax = 30; // A longer log would not fit on the board.
+export const isFull = (s: State): boolean => partitions.some((p) => endOf(s, p) >= recordsMax);
+
+/** The producer appends a record to each partition, and each consumer processes one from its longest backlog. */
+export function step(s: State): string[] | undefined {
+    if (isFull(s) || !isRunning(s, broker) || !isSettled(s)) return undefined;
+    const polls = consumers.flatMap((node) =>
+        partitions
+            .filter((p) => ownerOf(s, p) === node && lagOf(s, p) > 0)
+            .sort((a, b) => lagOf(s, b) - lagOf(s, a))
+            .slice(0, 1)
+            .map((p) => poll(node, p)),
+    );
+    return [...partitions.map((p) => `do n${producer} send-to ${p} - click`), ...polls];
+}

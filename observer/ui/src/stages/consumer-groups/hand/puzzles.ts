@@ -1,19 +1,21 @@
 import type { Puzzle } from '../../../hand/hand';
-import { capitalized, nameOf } from '../../../hand/state';
-import type { ConsumedRecord } from '../../kafka/topics';
+import { capitalized, isRunning, nameOf } from '../../../hand/state';
+import { logRecords, type ConsumedRecord } from '../../kafka/topics';
 import {
     commit,
+    autoCommit,
     consumers,
     expire,
     hasJoined,
-    isStable,
     join,
     ownedBy,
-    ownerOf,
+    partitions,
+    step,
     poll,
     readsOf,
     silentSessions,
     type Groups,
+    type Period,
     type State,
 } from './model';
 
@@ -40,43 +42,61 @@ function latestTakeover(s: State, since: number): Takeover | undefined {
 }
 
 const whyBlocked = (s: State): string | undefined => {
-    const silent = silentSessions(s).find(({ node, event }) =>
-        s.stage.crashes.some((c) => c.node === node && c.event > event),
-    );
+    const silent = silentSessions(s).find(({ crashed }) => crashed);
     return (
         silent &&
-        `The coordinator still counts ${nameOf(s, silent.node)} as a member, because its session has not expired.`
+        `The coordinator still counts the crashed process of ${nameOf(s, silent.node)} as a member, because its session has not expired.`
     );
 };
+
+const idleMember = (s: State): number | undefined =>
+    consumers.find((node) => isRunning(s, node) && hasJoined(s, node) && ownedBy(s, node).length === 0);
+
+/** Returns the latest period if it is a step whose records have all been appended. */
+function latestStep({ stage }: State): Period | undefined {
+    const period = stage.history.at(-1);
+    if (period?.cause !== 'step') return undefined;
+    return stage.partitions.every((p) => (logRecords(p).at(-1)?.event ?? 0) > period.event) ? period : undefined;
+}
 
 export const puzzles: Puzzle<Groups>[] = [
     {
         name: 'share',
-        goal: 'Consumer 1 owns both partitions. Get two consumers to share them.',
-        hint: 'The group divides its partitions among its members.',
-        solved: (s) =>
-            isStable(s) &&
-            !!ownerOf(s, 0) &&
-            !!ownerOf(s, 1) &&
-            ownerOf(s, 0) !== ownerOf(s, 1) &&
-            'A new member starts a rebalance. This group rebalances eagerly, which means that every partition pauses, even one that keeps its owner.',
-        missed: whyBlocked,
-        solution: [join(second)],
-    },
-    {
-        name: 'idle',
-        goal: 'Make the group so large that one member is idle.',
-        hint: 'A partition has only one owner in a group.',
+        goal: 'Run a few steps, and watch consumer 1 fall behind. Then get the group to keep up with the producer for a whole step.',
+        hint: 'The group divides its partitions among its members, and they work in parallel.',
         solved(s) {
-            const idle = consumers.find((node) => hasJoined(s, node) && ownedBy(s, node).length === 0);
+            const { event = Infinity } = latestStep(s) ?? {};
+            const readers = new Set(s.stage.consumed.filter((read) => read.event > event).map(({ node }) => node));
             return (
-                isStable(s) &&
-                !!idle &&
-                `${capitalized(nameOf(s, idle))} got no partition. A group can keep at most one consumer busy for each partition.`
+                readers.size >= partitions.length &&
+                'The rebalance gave each consumer one partition. They now work in parallel, so the lag has stopped growing.'
             );
         },
         missed: whyBlocked,
-        solution: [join(second), join(third)],
+        setup: autoCommit,
+        solution: [step, step, join(second), step],
+    },
+    {
+        name: 'idle',
+        goal: 'Make the lag grow while a healthy member of the group has no partition to read.',
+        hint: 'A partition has only one owner, and the coordinator does not notice a crash at once.',
+        solved(s) {
+            const period = latestStep(s);
+            const start = s.commands.find(({ event }) => event === period?.event)?.before;
+            const idle = start && idleMember(start);
+            return (
+                !!idle &&
+                period?.readers.includes(0) &&
+                silentSessions(s).length > 0 &&
+                `${capitalized(nameOf(s, idle))} could not help, because a partition has only one owner. A dead member keeps its partitions until its session expires, which takes 45 seconds by default in Kafka.`
+            );
+        },
+        missed: (s) =>
+            !!idleMember(s) &&
+            latestStep(s)?.readers.every(Boolean) &&
+            'One member is idle, but the other two keep up with the producer.',
+        setup: autoCommit,
+        solution: [join(second), join(third), `kill n${first}`, step],
     },
     {
         name: 'twice',
@@ -87,7 +107,7 @@ export const puzzles: Puzzle<Groups>[] = [
             const other = read && read.event >= since && readsOf(s, read).find(({ node }) => node !== read.node);
             return (
                 other &&
-                `${capitalized(nameOf(s, other.node))} had processed ${other.value} but had not committed its offset, so ${nameOf(s, read.node)} repeated it. This is at-least-once delivery.`
+                `${capitalized(nameOf(s, other.node))} had processed record ${other.offset} but had not committed its offset, so ${nameOf(s, read.node)} repeated it. This is at-least-once delivery.`
             );
         },
         missed(s, since) {
@@ -102,7 +122,7 @@ export const puzzles: Puzzle<Groups>[] = [
     },
     {
         name: 'commit',
-        goal: 'Kill a consumer after it has processed a record. This time, another consumer must continue that partition without repeating anything.',
+        goal: 'Have a consumer crash after it has processed a record. Another consumer must continue that partition without repeating anything.',
         hint: 'Only the committed offset survives a consumer’s crash.',
         solved(s, since) {
             const { last, next, crashed } = latestTakeover(s, since) ?? {};
@@ -111,14 +131,14 @@ export const puzzles: Puzzle<Groups>[] = [
                 last &&
                 next &&
                 readsOf(s, next).length === 1 &&
-                `The commit told ${nameOf(s, next.node)} to continue after ${last.value}. A crash just before the commit would still repeat a record, so processing must be safe to repeat (idempotent).`
+                `The commit told ${nameOf(s, next.node)} to continue after record ${last.offset}. A crash just before the commit would still repeat a record, so processing must be safe to repeat (idempotent).`
             );
         },
         missed(s, since) {
             const takeover = latestTakeover(s, since);
             if (!takeover) return whyBlocked(s);
             return readsOf(s, takeover.next).length > 1
-                ? `The new owner repeated ${takeover.next.value}, because the committed offset had not moved past it.`
+                ? `The new owner repeated record ${takeover.next.offset}, because the committed offset had not moved past it.`
                 : 'Nothing was repeated, but the previous owner was not killed.';
         },
         solution: [join(second), poll(first, 0), commit(first), `kill n${first}`, expire(first), poll(second, 0)],
