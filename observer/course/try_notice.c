@@ -249,6 +249,9 @@ static void describe_fault_command(const char *command, struct buf *into)
         buf_printf(into, "cut the power to %s", command + 6);
     else if (text_equals(command, "link all all --no-cut"))
         buf_printf(into, "heal the partition");
+    else if (strstr(command, " all --one-way --cut"))
+        buf_printf(into, "drop the messages from %.*s to the other nodes",
+                   (int)strcspn(command + 5, " "), command + 5);
     else if (strstr(command, " --one-way --cut"))
         buf_printf(into, "drop the other nodes' messages to %.*s", (int)strcspn(command + 9, " "),
                    command + 9);

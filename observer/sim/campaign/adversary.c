@@ -1,5 +1,6 @@
 #include "sim/campaign/adversary.h"
 
+#include "base/disk_records.h"
 #include "base/hash.h"
 #include "base/must.h"
 #include "base/wire.h"
@@ -38,6 +39,9 @@ struct queued_command {
     char line[TRIAL_LINE_MAX];
 };
 
+/* What an episode that is aimed at a snapshot transfer waits for. */
+enum transfer_step { AWAIT_NOTHING, AWAIT_LEADER, AWAIT_COMPACTION, AWAIT_INSTALLATION };
+
 struct adversary {
     const struct trial *plan;
     struct adversary_options options;
@@ -56,6 +60,11 @@ struct adversary {
     struct episode power;
     uint64_t power_armed_at;
     uint32_t sends_by_type[TYPE_BUCKETS];
+
+    struct episode transfer;
+    enum transfer_step transfer_step;
+    uint32_t follower;
+    bool drops_replies;
 };
 
 __attribute__((format(printf, 3, 4))) static void queue_command(struct adversary *a, uint64_t at,
@@ -277,6 +286,72 @@ static void maybe_cut_power_after_send(struct adversary *a, uint32_t node,
     a->power_armed_at = at + trial_between(r, 100, 900);
 }
 
+/* --- faults that are aimed at snapshot transfers --- */
+
+/* These times are far below an election timeout. The leader must stay in office, because a new
+ * leader would start the transfer over. */
+enum { TRANSFER_SYNC_MS = 60, TRANSFER_POWER_MS = 20, TRANSFER_DOWN_MS = 10, RECOVERY_MS = 80 };
+
+static void restart_follower(struct adversary *a, uint64_t at, uint64_t down_ms)
+{
+    struct target *t = &a->targets[a->follower];
+    if (at <= t->down_until || at + down_ms + RECOVERY_MS > a->transfer.end)
+        return;
+    t->down_until = at + down_ms;
+    queue_command(a, at, "power n%u", a->follower);
+    queue_command(a, t->down_until, "restart n%u", a->follower);
+    if (a->drops_replies)
+        return;
+    /* Snapshots that piled up during the recovery would hide which one the follower installed. */
+    queue_command(a, at, "link all n%u --one-way --cut", a->follower);
+    queue_command(a, t->down_until + RECOVERY_MS, "link all all --no-cut");
+}
+
+/* Gives the leader a reason to send a snapshot. Either a follower is down for a long time, or its
+ * replies are lost, so that it gets a snapshot of entries that it already has. In the second case,
+ * the other disks are slow, which keeps the snapshot behind the end of the follower's log. */
+static void provoke_transfer(struct adversary *a)
+{
+    struct random *r = &a->transfer.random;
+    const uint32_t nodes = a->plan->nodes;
+    a->follower = 1 + (a->leader + (uint32_t)random_below(r, nodes - 1)) % nodes;
+    a->drops_replies = random_chance(r, 0.4);
+    for (uint32_t node = 1; node <= nodes; node++)
+        if (node != a->leader && (node == a->follower) != a->drops_replies)
+            queue_command(a, a->now, "disk n%u --slow %dms", node, TRANSFER_SYNC_MS);
+    if (a->drops_replies)
+        queue_command(a, a->now, "link n%u all --one-way --cut", a->follower);
+    else
+        restart_follower(a, a->now, (a->transfer.end - a->now) * 3 / 4);
+    a->transfer_step = a->drops_replies ? AWAIT_COMPACTION : AWAIT_INSTALLATION;
+}
+
+/* Reacts when a node starts to replace the contents of its disk. A restart makes the follower
+ * report what is on its disk. If that disk is slow, the power fails after an early acknowledgment
+ * but before the sync, so the snapshot is lost. */
+static void disrupt_transfer(struct adversary *a, uint32_t node)
+{
+    if (a->transfer_step == AWAIT_COMPACTION && node == a->leader) {
+        restart_follower(a, a->now, TRANSFER_DOWN_MS);
+        a->transfer_step = AWAIT_INSTALLATION;
+    } else if (a->transfer_step == AWAIT_INSTALLATION && node == a->follower &&
+               a->now > a->targets[node].down_until) {
+        restart_follower(a, a->now + TRANSFER_POWER_MS, TRANSFER_DOWN_MS);
+        a->transfer_step = AWAIT_NOTHING;
+    }
+}
+
+static void end_transfer_faults(struct adversary *a)
+{
+    if (a->follower)
+        queue_command(a, a->now, "disk n1-n%u --slow 0", a->plan->nodes);
+    if (a->follower && a->drops_replies)
+        queue_command(a, a->now, "link all all --no-cut");
+    a->transfer.active = false;
+    a->transfer_step = AWAIT_NOTHING;
+    a->follower = 0;
+}
+
 /* --- following the run --- */
 
 static void read_event_types(struct target *t, struct bytes payload)
@@ -303,7 +378,7 @@ static bool is_program_event(const struct target *t, const struct event_head *ev
 
 void adversary_observe(struct adversary *a, uint32_t node, const struct event_head *event)
 {
-    enum { LOG = 1, LSN = 2 };
+    enum { LOG = 1, LSN = 2, RECORD_TYPE = 3 };
     if (!a || node == 0 || node > a->plan->nodes)
         return;
     struct target *t = &a->targets[node];
@@ -317,6 +392,8 @@ void adversary_observe(struct adversary *a, uint32_t node, const struct event_he
         t->log = wire_number(event->payload, LOG);
         t->appended = wire_number(event->payload, LSN);
         t->durable = 0;
+        if (wire_number(event->payload, RECORD_TYPE) == DISK_RECORD_REPLACE)
+            disrupt_transfer(a, node);
         break;
     case ORRERY__EVENT__BODY_DURABLE:
         if (wire_number(event->payload, LOG) == t->log)
@@ -373,6 +450,13 @@ static void advance_fault_periods(struct adversary *a)
     a->power.active = a->power.active && a->now < a->power.end;
     if (start_due_fault_period(a, &a->power, AIM_UNSYNCED_WRITES))
         slow_down_disks(a);
+
+    if (a->transfer.active && a->now >= a->transfer.end)
+        end_transfer_faults(a);
+    if (start_due_fault_period(a, &a->transfer, AIM_SNAPSHOTS))
+        a->transfer_step = AWAIT_LEADER;
+    if (a->transfer_step == AWAIT_LEADER && a->leader)
+        provoke_transfer(a);
 }
 
 const char *adversary_next_command(struct adversary *a, nsec now)
@@ -404,7 +488,8 @@ void adversary_finish(struct adversary *a)
         return;
     if (a->partitions.active)
         end_partitions(a);
-    a->partitions = a->power = (struct episode){.next = a->plan->n_faults};
+    end_transfer_faults(a);
+    a->partitions = a->power = a->transfer = (struct episode){.next = a->plan->n_faults};
     for (size_t i = a->n_queued; i-- > 0;) {
         a->queue[i].at = 0;
         if (belongs_to_pending_failure(a, i))

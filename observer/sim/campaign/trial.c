@@ -35,7 +35,8 @@ static void last_about(struct trial *t, nsec wanted)
  */
 static void draw_aimed_faults(struct trial *t, struct random *r)
 {
-    const struct nemesis_options options = {.faults = NEMESIS_AIMED | NEMESIS_LATE |
+    const struct nemesis_options options = {.faults = NEMESIS_AIMED_PARTITION |
+                                                      NEMESIS_AIMED_POWER | NEMESIS_LATE |
                                                       NEMESIS_OVERLAPPING_KILL};
     if (random_chance(r, 0.5))
         faults_draw(t, random_u64(r));

@@ -108,6 +108,22 @@ static void test_adversary_acts_only_in_its_episodes_and_repairs_its_faults(void
     }
 }
 
+static void test_a_delay_shifts_every_fault_within_the_run(void **state)
+{
+    (void)state;
+    const struct nemesis_options o = {.faults = NEMESIS_KILL | NEMESIS_ROTATION | NEMESIS_BLACKOUT,
+                                      .interval = NSEC_PER_S,
+                                      .delay = 5 * NSEC_PER_S};
+    for (nsec duration = NSEC_PER_S; duration < 12 * NSEC_PER_S; duration += NSEC_PER_S) {
+        size_t n;
+        struct nemesis_episode *faults = nemesis_draw(&o, duration, 1, &n);
+        assert_int_equal(n > 0, duration > o.delay);
+        for (size_t i = 0; i < n; i++)
+            assert_true(faults[i].at >= o.delay && faults[i].until <= duration);
+        free(faults);
+    }
+}
+
 static uint32_t reachable(const struct damage *d, uint32_t from, uint32_t nodes)
 {
     uint32_t n = 0;
@@ -191,6 +207,7 @@ static void mild_faults_are_bounded(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(test_a_delay_shifts_every_fault_within_the_run),
         cmocka_unit_test(test_adversary_acts_only_in_its_episodes_and_repairs_its_faults),
         cmocka_unit_test(every_fault_is_valid_and_repaired_in_time),
         cmocka_unit_test(partitions_have_four_shapes),
