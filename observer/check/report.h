@@ -39,6 +39,7 @@ struct report_property {
 struct report_counts {
     const char *f; /* The operation's name, such as "read", or NULL for the total. */
     uint64_t count, ok, fail, info;
+    const char *request_type; /* The name that the program sees, which may differ from `f`. */
 };
 
 struct report_traffic {

@@ -280,7 +280,9 @@ char **program_resolve(const char *const *argv, char *why, size_t why_size)
     /* Only a path outside a bin folder names the user's own program, rather than a tool. */
     bool follows_program = strchr(argv[0], '/') && !strstr(argv[0], "bin/");
     for (size_t i = 1; i < n; i++) {
-        bool is_path = argv[i] == script || is_path_argument(argv[i], follows_program);
+        bool is_module = !follows_program && comma_list_matches("-m,-um", argv[i - 1]);
+        bool is_path =
+            !is_module && (argv[i] == script || is_path_argument(argv[i], follows_program));
         resolved[i] = is_path ? absolute_path(argv[i]) : must_copy(argv[i]);
         follows_program |= is_path;
     }

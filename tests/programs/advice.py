@@ -55,6 +55,9 @@ def check_libraries():
         python(f"{sleep}() blocks", f"while True: {sleep}(0.05)", 1, r"node\.py:7: .*blocks the whole node")
     python("a timer gets a call", reply, 1, "line 4.*expected a function", setup="node.every(1, len(kept))")
     python("a timer's function lacks an argument", reply, 1, r"see node\.py:4", setup="node.after(0.1, lambda peer: 0)")
+    python("a long traceback keeps the program's line", "node.spawn(crash())", 1, r'node\.py", line 7, in handle node\.spawn')
+    python("so does a chain of them", "__import__('json').loads('[' * 3)", 1, r'node\.py", line 7')
+    python("run() is not called", reply, 1, r"end your program with node\.run", setup="sys.exit()")
     python("a refusal names its line", "__import__('subprocess').run('true')", 2, r"came from node\.py:7")
     javascript("console.log() logs", "console.log(request); node.reply(request, { id: node.random() });", 0)
     javascript("a returned reply", "return { id: 1 };", 1, r"node\.js:2: .*node\.reply")
@@ -84,6 +87,8 @@ def check_explanations():
     Path("config").touch()
     python("only the name of a data file becomes a path", "assert sys.argv[1] == 'ids'; node.reply(request, {'id': node.random()})", 0,
            "'config' is the name of a file", arguments="ids config")
+    Path("node").touch()
+    expect("a module's name stays a name", f"{IDS} -- {sys.executable} -B -m node ids", 0)
     Path("uv").write_text(f'#!/bin/sh\n[ "$UV_PROJECT" = "{os.getcwd()}" ] && exec {sys.executable} -B "$3" ids\n')
     Path("uv").chmod(0o755)
     expect("uv is told where the project is", f"{IDS} -- ./uv run python node.py", 0)

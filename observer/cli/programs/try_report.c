@@ -55,8 +55,8 @@ static void print_statistics(const struct report *r)
     buf_printf(&row, "%" PRIu64 " ok, %" PRIu64 " failed, %" PRIu64 " indefinite", r->total.ok,
                r->total.fail, r->total.info);
     for (uint32_t i = 0; i < r->n_functions && r->n_functions > 1; i++)
-        buf_printf(&row, "%s%" PRIu64 " %s%s", i ? ", " : " (", r->by_f[i].count, r->by_f[i].f,
-                   i + 1 == r->n_functions ? ")" : "");
+        buf_printf(&row, "%s%" PRIu64 " %s%s", i ? ", " : " (", r->by_f[i].count,
+                   r->by_f[i].request_type, i + 1 == r->n_functions ? ")" : "");
     print_row("Operations", &row);
     if (*r->errors) {
         buf_printf(&row, "%s", r->errors);

@@ -232,7 +232,8 @@ static void show_progress(const struct try_options *o, const struct try_tally *t
     if (done > 1 && elapsed > 2 * NSEC_PER_S)
         (void)snprintf(remaining, sizeof remaining, ", about %.0f s left",
                        (double)elapsed / 1e9 * (double)(o->seeds - done) / (double)(done - 1));
-    progress("%s%" PRIu64 " of %" PRIu64 " seeds%s", scenario, done, o->seeds, remaining);
+    progress("%s%" PRIu64 " of %" PRIu64 " seed%s%s", scenario, done, o->seeds,
+             o->seeds == 1 ? "" : "s", remaining);
 }
 
 void try_workers_run(struct try_workers *w, const struct try_options *o, struct try_tally *tally)

@@ -180,7 +180,7 @@ static void explain_timeout(const struct run *r, struct property *p, const struc
 static void explain_failure(struct run *r, struct property *p, const struct call *c)
 {
     struct phrase node = phrase_node(r, c->replier), at = phrase_time(c->invoke_ns);
-    const char *f = c->f == F_ASSIGN ? "list_committed_offsets" : workload_functions[c->f];
+    const char *f = c->f == F_ASSIGN ? "list_committed_offsets" : run_request_type(r, c->f);
     char error[400];
     text_clean(error, sizeof error, run_text(r, c->error));
     property_cite_event(p, c->invoke_event);

@@ -1,17 +1,54 @@
 /* Turns the events that report a violation of the protocol into failed properties. */
 #include "subjects/workload/check_internal.h"
 
+#include "base/lines.h"
 #include "cluster/units.h"
 #include "external.pb-c.h"
+#include "timeline/merged_log.h"
 
 /* A long stack trace is shortened to its first and last FRAMES_AT_EACH_END frames. Both ends are
- * kept, because languages differ in which end shows the error. */
+ * kept, because languages differ in which end shows the error. So is the program's own
+ * innermost frame. */
 enum { LINES_MAX = 32, FRAMES_AT_EACH_END = 6, STORM_MESSAGES = 1000 };
 
 static const char *next_line(const char *text)
 {
     text += strcspn(text, "\n");
     return text + (*text != 0);
+}
+
+static bool is_own_frame(struct bytes line)
+{
+    static const char *const libraries[] = {
+        "/orrery.py",    "/orrery.js", "/orrery.go", "/launchers/",    "/lib/python",
+        "/lib64/python", "File \"<",   "node:",      "/node_modules/", "/src/runtime/"};
+    for (size_t i = 0; i < sizeof libraries / sizeof *libraries; i++)
+        if (line_contains(line, libraries[i]))
+            return false;
+    return log_line_is_stack_frame(line);
+}
+
+/* Returns the program's own innermost frame in the first `lines` lines, or "". Python prints that
+ * frame last, followed by its source code, and the other languages print it first. */
+static struct bytes find_own_frame(const char *text, size_t lines)
+{
+    struct bytes found = bytes_of(text, 0);
+    for (; lines > 0; lines--, text = next_line(text)) {
+        const char *end = next_line(text);
+        const struct bytes line = bytes_of(text, strcspn(text, "\n"));
+        if (!is_own_frame(line))
+            continue;
+        if (!line_contains(line, "File \""))
+            return line;
+        end = strspn(end, " ") > strspn(text, " ") ? next_line(end) : end;
+        found = bytes_of(text, (size_t)(end - text));
+    }
+    return found;
+}
+
+static bool is_within(const char *line, struct bytes part)
+{
+    return line >= (const char *)part.base && line < (const char *)part.base + part.len;
 }
 
 /* Appends the text without the middle of each long stack trace. Returns the number of lines. */
@@ -22,13 +59,17 @@ static size_t shorten_traces(const char *text, struct buf *into)
         size_t frames = 0;
         for (const char *line = text; *line == ' ' || *line == '\t'; line = next_line(line))
             frames++;
+        const struct bytes own = find_own_frame(text, frames);
+        bool kept_previous = true;
         for (size_t i = 0; i == 0 || i < frames; i++, text = next_line(text)) {
-            bool kept = i < FRAMES_AT_EACH_END || i + FRAMES_AT_EACH_END >= frames;
+            bool kept =
+                i < FRAMES_AT_EACH_END || i + FRAMES_AT_EACH_END >= frames || is_within(text, own);
             if (kept)
                 buf_append(into, bytes_of(text, (size_t)(next_line(text) - text)));
-            else if (i == FRAMES_AT_EACH_END)
+            else if (kept_previous)
                 buf_printf(into, "    ...\n");
-            lines += kept || i == FRAMES_AT_EACH_END;
+            lines += kept || kept_previous;
+            kept_previous = kept;
         }
     }
     return lines;
@@ -39,10 +80,11 @@ void property_quote_lines(struct property *p, const char *whole, const char *ind
     struct buf shortened = {0};
     size_t left = shorten_traces(whole, &shortened);
     buf_append(&shortened, bytes_of("", 1));
+    const struct bytes own = find_own_frame((const char *)shortened.base, left);
     for (const char *text = (const char *)shortened.base; *text; text = next_line(text), left--) {
         char clean[600];
         text_clean(clean, sizeof clean, bytes_of(text, strcspn(text, "\n")));
-        if (left <= LINES_MAX)
+        if (left <= LINES_MAX || is_within(text, own))
             property_explain(p, "%s%s", indent, clean);
         /* Keep the first line of a Go panic even if it is among the omitted lines. shorten_traces()
          * cannot shorten Go's stack traces, because not all of their lines are indented. */
@@ -123,6 +165,9 @@ void protocol_handle_mistake(struct run *r, const struct entry *e, struct bytes 
         property_explain(
             p, "Each node runs in its own folder. If your program needs files from the current "
                "folder, use absolute paths, or build the program first and test the result.");
+    else if (at_start && strstr(m->text, "exited with code 0"))
+        property_explain(p, "If you use Orrery's library, end your program with node.run(), which "
+                            "is node_run() in C and node.Run() in Go.");
     if (m->kind == EXTERNAL__MISTAKE_KIND__STOPPED && r->report.servers.sent > STORM_MESSAGES)
         property_set_tracer(p, diagnose_excess_traffic, NULL);
     property_cite_event(p, e->ordinal);

@@ -542,6 +542,7 @@ void raft_check_reports(struct run *r)
         check_acknowledgments(r, &commits);
         raft_check_stored_logs(r);
         raft_check_quorums(r);
+        raft_check_snapshots(r);
         property_pass(r, PROPERTY_COMMIT_RULE, commits.n,
                       "each leader committed entries of its own term before it replied");
         check_completeness(r, &leaders);

@@ -62,6 +62,8 @@ struct reports {
     /* The message deliveries, appends and syncs that check_raft_quorum.c examines. */
     struct causal_step *steps;
     size_t n_steps, steps_cap;
+    struct installation *installations; /* See check_raft_snapshot.c. */
+    size_t n_installations;
     /* The abort event that violated atomicity, saved for the explanation. */
     struct reported wrong_abort;
     struct election lost_election; /* The example in the explanation of a liveness failure. */
@@ -89,10 +91,11 @@ static inline int compare_numbers(int64_t a, int64_t b)
     return (a > b) - (a < b);
 }
 
-/* The functions below are defined in check_raft_quorum.c, check_raft_stored.c and
- * check_raft_liveness.c. */
+/* The functions below are defined in check_raft_quorum.c, check_raft_stored.c,
+ * check_raft_snapshot.c and check_raft_liveness.c. */
 void raft_check_quorums(struct run *r);
 void raft_check_stored_logs(struct run *r);
+void raft_check_snapshots(struct run *r);
 void raft_check_liveness(struct run *r);
 
 /* The functions below are defined in check_raft_cause.c. */

@@ -40,6 +40,15 @@ void retry_check_progress(struct run *r);
  * since the event `after`. Returns whether there was any such move. */
 bool retry_explain_moves(struct run *r, struct property *p, const struct call *c, uint32_t first,
                          uint64_t after);
+/* Lists the other shards that moved to the replier's group since the event `after`. Returns whether
+ * there were any. */
+bool retry_explain_arrivals(struct run *r, struct property *p, const struct call *c,
+                            uint64_t after);
+/* Returns the last move of the call's shard that succeeded before the call began, or NULL. */
+const struct call *retry_find_last_move(const struct run *r, const struct call *c);
+/* Names the last snapshot and the last move that reached a node of the failure before it failed,
+ * unless the explanation already cites them. */
+void retry_explain_last_transfers(struct run *r, struct property *p, struct timeline *t);
 /* Says so if the replier restarted or installed a snapshot between the event `after` and its
  * reply. Returns whether it did. */
 bool retry_explain_reload(struct run *r, struct property *p, const struct call *c, uint64_t after);

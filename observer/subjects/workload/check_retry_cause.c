@@ -48,17 +48,34 @@ bool retry_explain_moves(struct run *r, struct property *p, const struct call *c
     return explain_moves(r, p, c, groups, after, c->complete_event);
 }
 
+bool retry_explain_arrivals(struct run *r, struct property *p, const struct call *c, uint64_t after)
+{
+    const uint32_t group = run_group_of(r, c->replier);
+    uint32_t shown = 0;
+    for (const struct call *m = r->calls; m < r->calls + r->n_calls && shown < MOVES_SHOWN; m++)
+        if (m->f == F_MOVE && !call_moves_shard_of(m, c) && m->to == group &&
+            m->invoke_event < c->complete_event)
+            shown += explain_move(r, p, m, 1U << group, after, c->complete_event);
+    return shown > 0;
+}
+
+static void explain_snapshot(const struct run *r, struct property *p, const struct reported *x)
+{
+    property_explain(p, "%s had installed a snapshot at %s, which ended at entry %" PRId64 ".",
+                     phrase_node(r, x->node).text, phrase_time(x->ns).text, x->index);
+    property_cite_event(p, x->event);
+}
+
 bool retry_explain_reload(struct run *r, struct property *p, const struct call *c, uint64_t after)
 {
     const struct reported *snapshot =
         reports_find_last(r, 1 << RAFT_INSTALLED, c->replier, after, c->complete_event);
-    if (snapshot) {
-        property_explain(p, "%s had installed a snapshot at %s.", phrase_node(r, c->replier).text,
-                         phrase_time(snapshot->ns).text);
-        property_cite_event(p, snapshot->event);
-    }
+    if (snapshot)
+        explain_snapshot(r, p, snapshot);
     bool restarted = run_find_crash(r, c->replier, after, c->complete_event) &&
                      explain_last_crash(r, p, c->replier, c->complete_event);
+    if (restarted && r->replaces_disk && r->roster.nodes > r->groups)
+        property_explain(p, "Check what a snapshot on its disk contains, and how it is loaded.");
     return snapshot || restarted;
 }
 
@@ -87,6 +104,59 @@ bool retry_explain_replaced_leader(struct run *r, struct property *p, const stru
         return true;
     }
     return false;
+}
+
+/* --- the last snapshot and the last move --- */
+
+const struct call *retry_find_last_move(const struct run *r, const struct call *c)
+{
+    const struct call *last = NULL;
+    for (const struct call *m = r->calls; m < c; m++)
+        if (call_moves_shard_of(m, c) && call_ok(m) && m->complete_event < c->invoke_event)
+            last = m;
+    return last;
+}
+
+struct last_transfers {
+    const struct reported *snapshot;
+    const struct call *move;
+};
+
+static void find_later_transfers(const struct run *r, uint32_t node, uint64_t before,
+                                 struct last_transfers *last)
+{
+    const uint32_t group = run_group_of(r, node);
+    const struct reported *snapshot = reports_find_last(
+        r, 1 << RAFT_INSTALLED, node, last->snapshot ? last->snapshot->event : 0, before);
+    last->snapshot = snapshot ? snapshot : last->snapshot;
+    for (const struct call *m = last->move ? last->move : r->calls;
+         m && m < r->calls + r->n_calls && m->invoke_event < before; m++)
+        if (m->f == F_MOVE && (m->to == group || m->from == group))
+            last->move = m;
+}
+
+void retry_explain_last_transfers(struct run *r, struct property *p, struct timeline *t)
+{
+    struct last_transfers last = {0};
+    struct entry e;
+    if (p->trace == retry_diagnose_stall)
+        last.move = retry_find_last_move(r, p->subject);
+    else if (p->subject)
+        find_later_transfers(r, p->subject->replier, p->subject->complete_event, &last);
+    for (uint32_t i = 0; i < p->n_events; i++)
+        if (timeline_get(t, p->events[i], &e) && e.node >= 1 && e.node <= r->roster.nodes)
+            find_later_transfers(r, e.node, e.ordinal, &last);
+    for (uint32_t i = 0; i < p->n_events; i++) {
+        const struct call *cited = run_call_at(r, p->events[i]);
+        if (last.snapshot && last.snapshot->event == p->events[i])
+            last.snapshot = NULL;
+        if (cited && cited->f == F_MOVE)
+            last.move = NULL;
+    }
+    if (last.snapshot)
+        explain_snapshot(r, p, last.snapshot);
+    if (last.move)
+        (void)explain_move(r, p, last.move, UINT32_MAX, 0, UINT64_MAX);
 }
 
 /* --- messages from earlier moves --- */

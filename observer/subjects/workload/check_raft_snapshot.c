@@ -1,0 +1,223 @@
+/* Checks how followers install snapshots (figure 13 of the Raft paper), without relying on the
+ * optional `stored` event. Students design their own messages, so a reply counts as an
+ * acknowledgment only if it can mean nothing else. */
+#include "subjects/workload/check_reports.h"
+
+#include "base/disk_records.h"
+#include "base/must.h"
+#include "base/wire.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+/* A message that may carry a snapshot, and what its receiver did about it. */
+struct installation {
+    uint32_t node, boot, leader;
+    uint64_t event, ns, acknowledgment;
+    int64_t msg_id, index; /* Each is -1 if the message does not have it. */
+    bool in_burst;         /* Another such message arrived at the same instant. */
+    bool written, durable;
+    bool followed_up; /* A separate message to the leader may be the real acknowledgment. */
+    bool finished;
+};
+
+static bool mentions(struct bytes name, const char *word)
+{
+    return strcasestr(phrase_text(name).text, word) != NULL;
+}
+
+static bool names_snapshot(struct bytes type)
+{
+    return mentions(type, "snap") || mentions(type, "install");
+}
+
+static int64_t number_or_none(const struct json *value)
+{
+    int64_t number;
+    return json_int(value, &number) ? number : -1;
+}
+
+static const struct json *parse_body(struct run *r, const struct message *m)
+{
+    arena_clear(&r->arena);
+    return json_parse(&r->arena, m->body, 1, NULL);
+}
+
+/* If several fields may be the snapshot's index, the lowest one gives the benefit of the doubt. */
+static int64_t find_snapshot_index(const struct json *body)
+{
+    int64_t lowest = -1;
+    for (const struct json *field = body->first; field; field = field->next) {
+        const int64_t number = number_or_none(field);
+        if (mentions(field->key, "index") && !mentions(field->key, "commit") &&
+            (lowest < 0 || number < lowest))
+            lowest = number;
+    }
+    return lowest;
+}
+
+/* Returns whether a reply has a term, and otherwise at most a success flag and the snapshot's
+ * index. Any other field, such as a chunk's offset, may say that the snapshot is not stored yet. */
+static bool is_acknowledgment(const struct json *reply, int64_t index)
+{
+    for (const struct json *field = reply->first; field; field = field->next) {
+        const char *const neutral[] = {"type", "msg_id", "in_reply_to", "term"};
+        bool understood = (json_is(field, JSON_TRUE) &&
+                           (mentions(field->key, "success") || mentions(field->key, "ok"))) ||
+                          (index > 0 && number_or_none(field) == index);
+        for (size_t i = 0; i < sizeof neutral / sizeof *neutral; i++)
+            understood |= bytes_equal(field->key, bytes_str(neutral[i]));
+        if (!understood)
+            return false;
+    }
+    return json_get(reply, "term") != NULL;
+}
+
+/* --- recording --- */
+
+static struct installation *find_unfinished(const struct run *r, const struct entry *e)
+{
+    const size_t number = r->members[e->node].installation;
+    struct installation *last = number ? &r->reports->installations[number - 1] : NULL;
+    return last && last->boot == e->boot && !last->finished &&
+                   (last->written || last->ns == e->head.mono_ns)
+               ? last
+               : NULL;
+}
+
+static void record_receive(struct run *r, const struct entry *e, const struct message *m,
+                           struct installation *current)
+{
+    struct reports *s = r->reports;
+    if (current && current->written && !current->durable)
+        return;
+    if (current)
+        current->finished = current->durable;
+    const struct json *body = names_snapshot(m->type) ? parse_body(r, m) : NULL;
+    if (!body || json_get(body, "in_reply_to"))
+        return;
+    const struct installation next = {.node = e->node,
+                                      .boot = e->boot,
+                                      .leader = m->from,
+                                      .event = e->ordinal,
+                                      .ns = e->head.mono_ns,
+                                      .msg_id = number_or_none(json_get(body, "msg_id")),
+                                      .index = find_snapshot_index(body),
+                                      .in_burst = current && !current->written};
+    s->installations =
+        must_grow(s->installations, s->n_installations, s->n_installations + 1, sizeof next);
+    s->installations[s->n_installations++] = next;
+    r->members[e->node].installation = s->n_installations;
+}
+
+static void record_send(struct run *r, const struct entry *e, const struct message *m,
+                        struct installation *current)
+{
+    const struct json *body = parse_body(r, m);
+    const int64_t answered = number_or_none(json_get(body, "in_reply_to"));
+    const bool answers =
+        answered >= 0 ? answered == current->msg_id : names_snapshot(m->type) && !current->in_burst;
+    if (current->durable)
+        current->followed_up |= answered < 0 || answers;
+    else if (body && answers && is_acknowledgment(body, current->index))
+        current->acknowledgment = e->ordinal;
+}
+
+void raft_record_installation(struct run *r, const struct entry *e)
+{
+    enum { RECORD_TYPE = 3 };
+    struct message m;
+    if (e->node == 0 || e->node > r->roster.nodes)
+        return;
+    struct installation *current = find_unfinished(r, e);
+    if (e->head.body == ORRERY__EVENT__BODY_RECEIVE && entry_read_message(e, &m))
+        record_receive(r, e, &m, current);
+    else if (current && entry_read_message(e, &m) && m.to == current->leader)
+        record_send(r, e, &m, current);
+    else if (current && e->head.body == ORRERY__EVENT__BODY_APPEND)
+        current->written |= wire_number(e->head.payload, RECORD_TYPE) == DISK_RECORD_REPLACE;
+    else if (current && e->head.body == ORRERY__EVENT__BODY_DURABLE)
+        current->durable = current->written;
+}
+
+/* --- checks --- */
+
+/* Returns whether the program's only answer to a snapshot always precedes the sync. */
+static bool always_acknowledges_early(const struct reports *s)
+{
+    bool seen = false;
+    for (size_t i = 0; i < s->n_installations; i++) {
+        const struct installation *x = &s->installations[i];
+        if (x->durable && (!x->acknowledgment || x->followed_up))
+            return false;
+        seen |= x->finished;
+    }
+    return seen;
+}
+
+static void check_snapshot_survived(struct run *r, const struct installation *x,
+                                    const struct reported *recovery)
+{
+    if (x->node != recovery->node || x->boot + 1 != recovery->boot || !x->written || x->durable ||
+        !x->acknowledgment)
+        return;
+    const struct reported *installed =
+        reports_find_last(r, 1 << RAFT_INSTALLED, x->node, x->event, x->acknowledgment);
+    const int64_t index = installed ? installed->index : x->index;
+    if (recovery->index >= index)
+        return;
+    const struct phrase node = phrase_node(r, x->node);
+    struct property *p = property_fail(
+        r, PROPERTY_RECOVERY, "%s acknowledged a snapshot before it was durable", node.text);
+    property_explain(p,
+                     "At %s, %s installed a snapshot that ends at entry %" PRId64
+                     ", and it answered %s without waiting for its disk.",
+                     phrase_time(x->ns).text, node.text, index, phrase_node(r, x->leader).text);
+    property_explain(p,
+                     "It restarted at %s with a log that ended at entry %" PRId64
+                     ". A follower must wait for the replace to complete before it replies.",
+                     phrase_time(recovery->ns).text, recovery->index);
+    property_cite_event(p, installed ? installed->event : x->event);
+    property_cite_event(p, x->acknowledgment);
+    property_cite_event(p, recovery->event);
+}
+
+/* Call this only while there has been a single leader, because no entries can conflict then. */
+static void check_log_kept(struct run *r, const struct reported *recovery)
+{
+    const struct reported *before =
+        reports_find_last(r, 1 << RAFT_RECOVERED, recovery->node, 0, recovery->event);
+    if (!before || recovery->index >= before->index)
+        return;
+    struct property *p =
+        property_fail(r, PROPERTY_RECOVERY, "%s lost stored entries that had no conflict",
+                      phrase_node(r, recovery->node).text);
+    property_explain(p,
+                     "The log that it recovered ended at entry %" PRId64
+                     " at %s, but at entry %" PRId64 " at %s. There had been only one leader.",
+                     before->index, phrase_time(before->ns).text, recovery->index,
+                     phrase_time(recovery->ns).text);
+    property_explain(p, "If a node's log contains the last entry of a snapshot, the node must keep "
+                        "the entries after it, both in memory and on its disk.");
+    property_cite_event(p, before->event);
+    property_cite_event(p, recovery->event);
+}
+
+void raft_check_snapshots(struct run *r)
+{
+    const struct reports *s = r->reports;
+    if (!r->retrying || !r->replaces_disk || !r->check->simulated || r->check->holes)
+        return;
+    const bool early = always_acknowledges_early(s);
+    size_t leaders = 0;
+    for (size_t i = 0; i < s->events.n; i++) {
+        const struct reported *x = &s->events.all[i];
+        leaders += x->kind == RAFT_ELECTED;
+        if (x->kind != RAFT_RECOVERED)
+            continue;
+        for (size_t k = 0; early && k < s->n_installations; k++)
+            check_snapshot_survived(r, &s->installations[k], x);
+        if (leaders == 1)
+            check_log_kept(r, x);
+    }
+}
