@@ -6,6 +6,7 @@ workload: pn-counter
 seeds: 30
 scenarios:
   - name: increments
+    milestone_percent: 60
     summary: Clients only increase the counter, while the network misbehaves.
     workload: g-counter
     nodes: 3

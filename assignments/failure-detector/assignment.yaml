@@ -6,6 +6,7 @@ workload: detector
 seeds: 20
 scenarios:
   - name: crashes
+    milestone_percent: 50
     summary: Nodes crash and restart on a reliable network.
     nodes: 3
     duration: 10s
@@ -15,6 +16,7 @@ scenarios:
     availability: total
     settings: [max_detection_ms=1500, max_rejoin_ms=1000, max_msgs_per_second=50]
   - name: unreliable
+    milestone_percent: 80
     summary: In addition, the network loses messages, nodes pause, and wall clocks jump.
     nodes: 3
     duration: 15s

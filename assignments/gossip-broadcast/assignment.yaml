@@ -16,6 +16,7 @@ scenarios:
     availability: total
     settings: [timeout_ms=1000, distinct_values=true]
   - name: partitions
+    milestone_percent: 70
     summary: In addition, the network is partitioned for up to 30 seconds at a time.
     nodes: 5
     duration: 40s

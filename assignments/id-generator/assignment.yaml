@@ -15,6 +15,7 @@ scenarios:
     availability: total
     settings: timeout_ms=500
   - name: restarts
+    milestone_percent: 70
     summary: Nodes crash and restart, and their wall clocks jump by up to 10 seconds.
     nodes: 3
     duration: 10s

@@ -6,6 +6,7 @@ workload: lock
 seeds: 50
 scenarios:
   - name: contention
+    milestone_percent: 40
     summary: All clients compete for the lock, and the nodes must share the work evenly.
     seeds: 20
     nodes: 5

@@ -15,6 +15,7 @@ scenarios:
     max_msgs_per_op: 21
     settings: max_median_reply_ms=290
   - name: partitions
+    milestone_percent: 40
     summary: The network is partitioned, and it delays and duplicates messages.
     nodes: 5
     duration: 5s
@@ -24,6 +25,7 @@ scenarios:
     faults: [partition, duplication]
     fault_interval: 600ms
   - name: power
+    milestone_percent: 65
     summary: Nodes lose power and restart.
     seeds: 30
     nodes: 3
@@ -44,6 +46,7 @@ scenarios:
     faults: [partition, late]
     fault_interval: 1s
   - name: aimed
+    milestone_percent: 90
     summary: Nodes lose power right after they have sent a message.
     seeds: 40
     nodes: 3

@@ -15,6 +15,7 @@ scenarios:
     rate: 5
     latency: 5ms
   - name: failover
+    milestone_percent: 50
     summary: Partitions and pauses separate the leader from the other nodes.
     nodes: 5
     duration: 12s
@@ -24,6 +25,7 @@ scenarios:
     faults: [partition, pause]
     fault_interval: 3s
   - name: unreliable
+    milestone_percent: 80
     summary: The network is partitioned often, and it loses, duplicates and reorders messages.
     nodes: 4
     duration: 10s

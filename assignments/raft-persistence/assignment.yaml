@@ -7,6 +7,7 @@ workload: raft-kv
 seeds: 20
 scenarios:
   - name: restarts
+    milestone_percent: 50
     summary: Nodes crash or lose power, sometimes all at once, and then restart.
     nodes: 3
     duration: 10s
@@ -16,6 +17,7 @@ scenarios:
     faults: [kill, power]
     fault_interval: 1s
   - name: everything
+    milestone_percent: 80
     summary: Five nodes suffer the faults of all three stages at once.
     nodes: 5
     duration: 10s

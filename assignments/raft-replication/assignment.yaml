@@ -24,6 +24,7 @@ scenarios:
     faults: [partition, pause]
     fault_interval: 1500ms
   - name: majority
+    milestone_percent: 50
     summary: Two of three nodes must keep serving requests during a long partition.
     seeds: 5
     nodes: 3
@@ -34,6 +35,7 @@ scenarios:
     faults: partition
     fault_interval: 7s
   - name: unreliable
+    milestone_percent: 70
     summary: The network is partitioned often, and it loses, duplicates and reorders messages.
     nodes: 5
     duration: 8s
@@ -43,6 +45,7 @@ scenarios:
     faults: [partition, loss, duplication, reorder]
     fault_interval: 1s
   - name: aimed
+    milestone_percent: 90
     summary: Each new leader is cut off, former leaders return, and old messages arrive again.
     seeds: 30
     nodes: 5

@@ -7,6 +7,7 @@ services: lin-kv
 seeds: 50
 scenarios:
   - name: steady
+    milestone_percent: 50
     summary: Without faults, every request must succeed, and the nodes must send few messages.
     seeds: 20
     nodes: 3

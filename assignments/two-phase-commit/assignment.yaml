@@ -24,6 +24,7 @@ scenarios:
     faults: partition
     fault_interval: 5s
   - name: unreliable
+    milestone_percent: 40
     summary: The network loses, duplicates and reorders messages.
     nodes: 4
     duration: 5s
@@ -33,6 +34,7 @@ scenarios:
     faults: [loss, duplication, reorder]
     fault_interval: 1s
   - name: crashes
+    milestone_percent: 65
     summary: Nodes lose power and restart.
     nodes: 4
     duration: 10s
@@ -51,6 +53,7 @@ scenarios:
     latency: 5ms
     faults: late
   - name: aimed
+    milestone_percent: 85
     summary: Nodes lose power right after they have sent a message, and some messages are late.
     seeds: 25
     nodes: 4

@@ -18,6 +18,7 @@ scenarios:
     availability: total
     settings: max_appends_per_write=1.25
   - name: power
+    milestone_percent: 70
     summary: The disk becomes slow, and then the power fails.
     nodes: 1
     duration: 15s

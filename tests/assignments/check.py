@@ -5,9 +5,10 @@ tests/assignments/NAME/cases.txt has these kinds of lines, and comments that sta
     source ../OTHER/solution.c              the source for the cases below, in C, Python or JavaScript (default: solution.c)
     passes ARGUMENT                         another correct design, which must pass every scenario
     fails ARGUMENT | SCENARIO | PHRASE      a mistake, whose explanation must contain the phrase
+    skips ARGUMENT | SCENARIO | PHRASE      a mistake that skips the assignment's idea, and must also reach no milestone
 
 Slow solutions save time by naming one seed, as in `passes ARGUMENT | SCENARIO SEED` and `fails ARGUMENT | SCENARIO SEED | PHRASE`.
-The solution receives ARGUMENT on its command line. Without an argument, it must pass. A mistake must fail
+The solution receives ARGUMENT on its command line. Without an argument, it must pass every scenario. A mistake must fail
 within the scenario's default seeds. This prints "ok WHAT" or "not ok WHAT" for each case."""
 
 import argparse
@@ -29,6 +30,7 @@ class Checker:
         self.options = options
         self.scratch = scratch
         self.solution: list[str | Path] = [scratch / "solution"]
+        self.environment = {**os.environ, "XDG_STATE_HOME": str(scratch), "XDG_RUNTIME_DIR": str(scratch)}
         self.failed = False
 
     def compile(self, source: Path) -> None:
@@ -42,8 +44,7 @@ class Checker:
     def run(self, argument: str, *flags: str) -> dict[str, Any]:
         """Returns the result of the last scenario that ran."""
         command = [self.options.orrery.resolve(), "try", self.options.name, "--json", "--jobs=1", "--no-record", *flags]
-        state = {"XDG_STATE_HOME": str(self.scratch), "XDG_RUNTIME_DIR": str(self.scratch)}
-        done = subprocess.run([*command, "--", *self.solution, *argument.split()], cwd=self.scratch, env={**os.environ, **state},
+        done = subprocess.run([*command, "--", *self.solution, *argument.split()], cwd=self.scratch, env=self.environment,
                               stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True, check=False)
         result: dict[str, Any] = json.loads(done.stdout)["scenarios"][-1] if done.stdout else {"verdict": "error"}
         return result
@@ -69,6 +70,15 @@ class Checker:
         else:
             result = self.run(argument, *flags, *select(scenario))
             self.report(explains(result, phrase), f"{argument} fails with '{phrase}'", result)
+
+    def skips(self, argument: str, scenario: str, phrase: str) -> None:
+        listed = subprocess.check_output([self.options.orrery, "assignments", self.options.name, "--json"], env=self.environment)
+        scenarios = json.loads(listed)[0]["scenarios"]
+        first_milestone = next(i for i, each in enumerate(scenarios) if each["milestone_percent"])
+        name, _, seed = scenario.partition(" ")
+        required = any(each["name"] == name and int(seed or 1) <= each["seeds"] for each in scenarios[:first_milestone + 1])
+        self.report(required, f"the first milestone requires {scenario}", {})
+        self.fails(argument, scenario, phrase)
 
 
 def select(scenario: str) -> list[str]:
@@ -105,6 +115,11 @@ def main() -> int:
         lines.insert(0, "source solution.c")
     if not any(line.startswith("passes |") for line in lines):
         lines.insert(1, "passes")
+    elif not options.only:  # A slow solution's named seeds are its quick test. The full test runs each scenario once.
+        lines = [lines[0], "passes", *(line for line in lines[1:] if not line.startswith("passes |"))]
+        options.seeds = 1
+    if not any(line.startswith("skips") for line in lines):
+        parser.error(f"{folder}/cases.txt needs a 'skips' line that tests the first milestone")
     with tempfile.TemporaryDirectory() as scratch:
         checker = Checker(options, Path(scratch))
         for kind, _, rest in (line.partition(" ") for line in lines):
@@ -112,7 +127,7 @@ def main() -> int:
             if kind == "source":
                 checker.compile(folder / fields[0])
             elif options.only in (None, fields[0] or "solution"):
-                {"passes": checker.passes, "fails": checker.fails}[kind](*fields)  # type: ignore[operator]
+                {"passes": checker.passes, "fails": checker.fails, "skips": checker.skips}[kind](*fields)  # type: ignore[operator]
         return int(checker.failed)
 
 

@@ -189,6 +189,9 @@ class Commands(WithSolution):
                 ("nodes: 2", "groups: 2", "7:13: 3 nodes cannot form 2 equally large groups"),
                 ("[kill]", "[group-partition]", "11:14: the fault group-partition needs a scenario with several groups"),
                 ("timeout_ms=50", "moves=0.5", "13:15: moves needs clients that retry"),
+                ("nodes: 2", "fault_delay: 1s", "7:18: fault_delay is 1s, but it must be shorter"),
+                ("nodes: 2", "milestone_percent: 100", "7:24: milestone_percent is 100"),
+                ("nodes: 1", "milestone_percent: 50", "9:24: the last scenario earns the full points"),
                 ("seeds: 2", "seeds: 0", "3:8: seeds must be between"),
                 ("seeds: 2", "services: [redis]", "3:12: there is no service 'redis'")):
             self.write("bad.yaml", IDS.replace(old, new, 1))
@@ -266,12 +269,31 @@ class Rules(WithSolution):
             self.assertEqual([row["total"] for row in rows.values()], totals, words)
         self.assertEqual(list(rows["Dan"].values())[2], "0", "a single scenario says nothing about the earlier ones")
         reason = "it earned partial credit for the scenarios through brief"
-        self.assertIn(reason, rows["Ben"]["notes"])
+        self.assertIn(f"{reason} (ids.json says: the scenario crashes failed", rows["Ben"]["notes"])
         self.orrery(0, f"grade {files} --problem-set list.yaml --page grades.html", "teacher")
         self.assertRegex((self.folder / "grades.html").read_text(), f"<td>2.5<small>[^<]*{reason}")
         self.orrery(0, "grade Ben.notebook --problem-set list.yaml --gradescope ben.json", "teacher")
         [test] = json.loads((self.folder / "ben.json").read_text())["tests"]
         self.assertEqual((test["score"], test["max_score"], reason in test["output"]), (2.5, 5, True))
+
+    def test_students_see_the_recommended_milestones_and_the_points_that_grading_awards(self):
+        self.write("list.yaml", "items: [{programming: ./ids, points: 7, partial: recommended}]")
+        self.assertIn("ids recommends no milestones", self.orrery(2, "tasks --problem-set list.yaml"))
+        self.attempt(1, "./ids --no-shrink --student Ben", "name-and-counter")
+        # Neither a new milestone nor a worse test takes away the earlier result.
+        self.write("ids/assignment.yaml", IDS.replace("nodes: 2", "nodes: 2\n    milestone_percent: 35"))
+        goal = "for passing every scenario through calm"
+        self.assertIn(f"35% {goal}\n", self.attempt(1, "./ids --no-shrink", "counter"))
+        self.assertIn(f"35% {goal} (reached)", self.orrery(0, "assignments ./ids"))
+        self.assertIn(f"earned 2.45 of 7 points.\n  2.45 points {goal} (reached)", self.orrery(0, "tasks --problem-set list.yaml"))
+        self.assertIn("earned 0 of 7 points", self.orrery(0, "tasks --problem-set list.yaml", "other"))
+        self.orrery(0, "notebook --save ben.notebook")
+        self.assertEqual(self.grade("ben.notebook --problem-set list.yaml")["Ben"]["total"], "2.45")
+        for item, code, text in (("programming: shard-moves, partial: recommended", 0, "&milestone=shard-moves/independent:0.5&"),
+                                 ("programming: ./ids, partial: usual", 2, "1:39: partial is 'usual': expected recommended"),
+                                 ("walkthrough: raft, partial: recommended", 2, "1:9: only a programming item")):
+            self.write("list.yaml", f"items: [{{{item}}}]")
+            self.assertIn(text, self.orrery(code, "tasks --problem-set list.yaml"))
 
     def test_impossible_milestones_name_their_lines(self):
         self.write("ids/assignment.yaml", IDS.replace("  - name: crashes", "  - {name: brief}\n  - name: crashes"))
@@ -313,8 +335,8 @@ class Rules(WithSolution):
         for name, text in results.items():
             self.write(f"results/{name}/ids.json", text)
         rows = self.grade(f"{files} --results results", 1)
-        for name, points, note in (("Anna", "5", "^$"), ("Ben", "0", "calm failed with seed [12], because .*ID.*when it was tested again"),
-                                   ("cleo", "5", "^$"), ("hal", "0", "No module named 'absent'.*did not start"),
+        for name, points, note in (("Anna", "5", "^$"), ("Ben", "0", "tested again .*calm failed with seed [12], because .*ID"),
+                                   ("cleo", "5", "^$"), ("hal", "0", "did not start.*No module named 'absent'"),
                                    ("dan", "0", "is empty"), ("eve", "0", "is not the output"), ("fay", "0", "flags that change"),
                                    ("gus", "0", "a different assignment file")):
             row = rows.pop(name)

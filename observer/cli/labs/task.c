@@ -7,6 +7,7 @@
 #include "cli/common/page.h"
 #include "cli/labs/problem_set.h"
 #include "cli/labs/task_text.h"
+#include "cli/programs/milestones.h"
 #include "lab/catalog/chapter.h"
 #include "lab/tasks/task_trial.h"
 #include "storage/notebook.h"
@@ -150,8 +151,9 @@ static void print_list(const Orrery__Labs *found)
                cli_clean(task->title), task->solved ? " (solved)" : "");
         solved += task->solved != 0;
     }
-    printf("%sYou have solved %zu of %zu tasks. Start one with 'orrery task LAB/NAME'.\n",
-           found->n_tasks ? "\n" : "", solved, found->n_tasks);
+    if (found->n_tasks > 0 || !given.problem_set)
+        printf("%sYou have solved %zu of %zu tasks. Start one with 'orrery task LAB/NAME'.\n",
+               found->n_tasks ? "\n" : "", solved, found->n_tasks);
 }
 
 /* Keeps only the problem set's tasks in `found`, and prints the problem set's other items. */
@@ -176,7 +178,7 @@ static bool filter_and_print_problem_set(const struct labs *labs, Orrery__Labs *
             printf("%-*s %s\n", NAME_COLUMN, problem_set_item_name(a->items[i]),
                    *a->items[i]->puzzles ? "all puzzles" : "puzzle");
         else if (*a->items[i]->programming)
-            printf("%-*s programming assignment\n", NAME_COLUMN, a->items[i]->programming);
+            milestones_print_item(a->items[i], NAME_COLUMN);
     buf_free(&link);
     orrery__problem_set__free_unpacked(a, NULL);
     return true;

@@ -3,6 +3,7 @@
 #include "cli/programs/assignments.h"
 
 #include "cli/common/cli.h"
+#include "cli/programs/milestones.h"
 
 #include "base/must.h"
 #include "cluster/units.h"
@@ -88,10 +89,13 @@ static void print_list(const struct assignments *list, const Orrery__Notebook *n
     for (size_t i = 0; i < list->n; i++) {
         const struct assignment *a = list->all[i];
         const Orrery__NotebookEntry *best = results_best(notebook, a->id);
-        printf("%-*s %s%s\n", NAME_COLUMN, a->name, a->file->title,
-               !best                   ? ""
-               : best->attempt->passed ? " (passed)"
-                                       : " (not passed yet)");
+        const uint32_t percent =
+            milestones_percent(a, results_scenarios_passed(notebook, a->id, a->file));
+        printf("%-*s %s", NAME_COLUMN, a->name, a->file->title);
+        if (percent > 0 && percent < 100)
+            printf(" (not passed yet, %u%% milestone reached)\n", percent);
+        else
+            puts(!best ? "" : best->attempt->passed ? " (passed)" : " (not passed yet)");
         printf("%-*s %s\n", NAME_COLUMN, "", a->file->summary);
     }
     printf("\nTo read a statement, run '%s assignments NAME'. To get a starter program, run\n"
@@ -123,6 +127,7 @@ static void put_json(const struct assignment *a, const Orrery__Notebook *noteboo
         put_json_string_field("name", a->file->scenarios[i]->name, into);
         put_json_string_field("summary", a->file->scenarios[i]->summary, into);
         put_json_string_field("workload", a->tests[i].workload, into);
+        buf_printf(into, "\"milestone_percent\":%u,", a->file->scenarios[i]->milestone_percent);
         buf_printf(into, "\"nodes\":%u,\"seeds\":%u}", a->tests[i].nodes,
                    a->file->scenarios[i]->seeds);
     }
@@ -132,6 +137,13 @@ static void put_json(const struct assignment *a, const Orrery__Notebook *noteboo
         text_json(buf_bytes(statement), into);
     }
     buf_printf(into, "}");
+}
+
+static void put_statement(const struct assignment *a, const Orrery__Notebook *notebook,
+                          const struct buf *statement, struct buf *into)
+{
+    buf_append(into, buf_bytes(statement));
+    milestones_put_recommended(a, results_scenarios_passed(notebook, a->id, a->file), into);
 }
 
 static int print_assignments(const struct assignments *list, const Orrery__Notebook *notebook,
@@ -148,7 +160,7 @@ static int print_assignments(const struct assignments *list, const Orrery__Noteb
         else if (as_json)
             put_json(list->all[i], notebook, with_statements ? &statement : NULL, &text);
         else
-            buf_append(&text, buf_bytes(&statement));
+            put_statement(list->all[i], notebook, &statement, &text);
     }
     buf_append(&text, bytes_of("", 1));
     if (code == EXIT_DONE)

@@ -1,6 +1,7 @@
 #include "cli/programs/try_assignment.h"
 
 #include "cli/common/cli.h"
+#include "cli/programs/milestones.h"
 #include "cli/programs/try_seeds.h"
 
 #include "check/report.h"
@@ -57,6 +58,15 @@ static void print_stage_result(const struct try_plan *plan, const char *name, in
                recorded ? " The result is in your notebook." : "");
 }
 
+static void print_milestones(const struct try_options *failed)
+{
+    struct buf table = {0};
+    milestones_put_recommended(failed->assignment, failed->scenario, &table);
+    if (table.len > 0)
+        (void)fwrite(table.base, 1, table.len, stdout);
+    buf_free(&table);
+}
+
 /* Records a stage's result in the notebook and appends it to `json`. `last` is the stage's last
  * test that ran, and `code` is that test's exit code. */
 static void finish_stage(const struct try_plan *plan, const struct try_options *last, int code,
@@ -76,6 +86,8 @@ static void finish_stage(const struct try_plan *plan, const struct try_options *
     if (*python)
         buf_printf(json, ",\"python\":\"%s\"", python);
     buf_printf(json, "}");
+    if (!last->json && counts && code == EXIT_RUN_FAILED)
+        print_milestones(last);
     if (!last->json)
         print_stage_result(plan, a->name, code, recorded);
 }

@@ -1,8 +1,9 @@
 #include "lab/catalog/assignment_list.h"
 
+#include "base/comma_list.h"
+#include "base/lines.h"
 #include "base/must.h"
 #include "cluster/installed.h"
-#include "course.pb-c.h"
 #include "lab/catalog/labs.h"
 #include "lab/file/message.h"
 #include "lab/file/saved_text.h"
@@ -14,6 +15,7 @@
 #include <string.h>
 
 const char results_marker[] = "programming";
+const char results_failure_prefix[] = "failed in the scenario ";
 
 bool is_programming_result(const Orrery__NotebookEntry *entry)
 {
@@ -45,6 +47,38 @@ bool results_passed(const Orrery__Notebook *notebook, const char *id)
     return best && best->attempt->passed;
 }
 
+const char *results_failed_scenario(const Orrery__NotebookEntry *entry)
+{
+    return is_programming_result(entry) &&
+                   line_starts_with(bytes_str(entry->measured), results_failure_prefix)
+               ? entry->measured + strlen(results_failure_prefix)
+               : "";
+}
+
+bool results_failed_in(const Orrery__Notebook *notebook, const char *id, const char *scenarios)
+{
+    const char *student = student_of(notebook);
+    for (size_t i = 0; i < notebook->n_attempts; i++) {
+        const Orrery__NotebookEntry *e = notebook->attempts[i];
+        const char *failed = results_failed_scenario(e);
+        if (lab_name_ok(failed) && comma_list_matches(scenarios, failed) &&
+            results_same_tests(e->lab, id) && student_owns(student, e))
+            return true;
+    }
+    return false;
+}
+
+size_t results_scenarios_passed(const Orrery__Notebook *notebook, const char *id,
+                                const Orrery__ProgrammingAssignment *a)
+{
+    if (results_passed(notebook, id))
+        return a->n_scenarios;
+    for (size_t i = a->n_scenarios; i-- > 0;)
+        if (results_failed_in(notebook, id, a->scenarios[i]->name))
+            return i;
+    return 0;
+}
+
 struct listing {
     char folder[LAB_PATH_MAX];
     const Orrery__Notebook *notebook;
@@ -59,6 +93,20 @@ static void read_assignment_file(const struct listing *l, const char *name, cons
     char path[2 * LAB_PATH_MAX], why[200];
     (void)snprintf(path, sizeof path, "%s/%.200s/%s", l->folder, name, part);
     (void)file_read(path, LAB_FILE_MAX, into, why, sizeof why);
+}
+
+static void add_scenarios(const Orrery__Notebook *notebook, const Orrery__ProgrammingAssignment *a,
+                          Orrery__AssignmentSummary *into)
+{
+    const size_t passed = results_scenarios_passed(notebook, into->name, a);
+    into->scenarios = must_alloc(a->n_scenarios, sizeof(void *));
+    for (size_t i = 0; i < a->n_scenarios; i++) {
+        Orrery__ScenarioSummary scenario = ORRERY__SCENARIO_SUMMARY__INIT;
+        scenario.name = a->scenarios[i]->name;
+        scenario.milestone_percent = a->scenarios[i]->milestone_percent;
+        scenario.passed = i < passed;
+        into->scenarios[into->n_scenarios++] = message_copy(&scenario.base);
+    }
 }
 
 static void add_summary(const struct listing *l, const char *name,
@@ -80,6 +128,7 @@ static void add_summary(const struct listing *l, const char *name,
     size_t n = l->into->n_assignments++;
     l->into->assignments = must_grow(l->into->assignments, n, n + 1, sizeof(void *));
     l->into->assignments[n] = message_copy(&summary.base);
+    add_scenarios(l->notebook, a, l->into->assignments[n]);
     buf_free(&file);
     buf_free(&statement);
 }

@@ -3,6 +3,7 @@
 #include "base/check.h"
 #include "base/must.h"
 #include "cluster/units.h"
+#include "grading.pb-c.h"
 #include "lab/file/saved_text.h"
 #include "storage/files.h"
 
@@ -344,6 +345,22 @@ static Orrery__Phrase *read_plain_phrase(struct reading *r, const char *name)
     return phrase;
 }
 
+/* Reads `partial: recommended` as one milestone that has no place in the file, which tells it apart
+ * from a milestone that the teacher wrote. */
+static void read_recommended_milestones(struct reading *r, size_t *n, void ***list)
+{
+    size_t length;
+    const char *word = scalar(r, &length);
+    if (strcmp(word, "recommended") == 0) {
+        Orrery__Milestone *placeholder = must_alloc(1, sizeof *placeholder);
+        orrery__milestone__init(placeholder);
+        list_add(n, list, placeholder);
+    } else {
+        fault(r, "partial is '%.40s': expected recommended, or a list of milestones", word);
+    }
+    next(r);
+}
+
 static bool is_single_element(const struct reading *r, const ProtobufCFieldDescriptor *field)
 {
     if (field->descriptor == &orrery__sandbox_routine__descriptor)
@@ -378,6 +395,10 @@ static void read_list(struct reading *r, const ProtobufCFieldDescriptor *field,
 {
     size_t *n = (size_t *)(void *)((char *)into + field->quantifier_offset);
     void ***list = (void ***)(void *)((char *)into + field->offset);
+    if (field->descriptor == &orrery__milestone__descriptor && is(r, YAML_SCALAR_EVENT)) {
+        read_recommended_milestones(r, n, list);
+        return;
+    }
     if (!is(r, YAML_SEQUENCE_START_EVENT)) {
         if (is_single_element(r, field)) {
             read_element(r, field, n, list);
