@@ -183,6 +183,13 @@ describe.runIf(site !== '')('the workbench', () => {
         const partial = '[{through: fixed, points: 2}, {through: moves, points: 4}]';
         writeFileSync(join(cwd, 'shards.yaml'), `items: [{programming: shard-moves, points: 5, partial: ${partial}}]`);
         expect((await orrery('grade ben.notebook --problem-set shards.yaml')).stdout).toContain('2 of 5');
+
+        const listing = (await orrery('tasks --problem-set shards.yaml')).stdout;
+        await go(page, /#\/exercises\S+/.exec(listing)![0]);
+        await page.getByRole('link', { name: /Moving shards.*2 of 5 points/ }).click();
+        const points = page.getByRole('region', { name: 'Your points' });
+        await points.getByText('You have earned 2 of 5 points').waitFor();
+        expect(await points.getByRole('img', { name: 'Reached' }).count()).toBe(1);
         expect(complaints).toEqual([]);
     });
 

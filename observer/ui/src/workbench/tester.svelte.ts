@@ -1,5 +1,6 @@
 // Tests the learner's program and holds the latest result. Each test starts fresh workers and ends the previous ones.
 import { create } from '@bufbuild/protobuf';
+import { many } from '../model/format';
 import type { Route } from '../model/route';
 import { Session } from '../model/session.svelte';
 import { SourceFrameSchema, type SourceFrame } from '../wire/gen/source_pb';
@@ -67,7 +68,7 @@ export class Tester {
             let before = 0;
             for (const [index, scenario] of this.scenarios.entries()) {
                 const progress = (done: number): void => {
-                    const text = `Scenario ${scenario.name}: ${done} of ${scenario.seeds} seeds`;
+                    const text = `Scenario ${scenario.name}: ${done} of ${many(scenario.seeds, 'seed')}`;
                     this.outcome = { kind: 'busy', text, done: before + done, total };
                 };
                 progress(0);
@@ -151,8 +152,9 @@ export class Tester {
         // The scenarios before this one have passed, which may earn partial credit.
         if (index > 0 && report.verdict === 'refuted') await this.page.notebookFile?.(await first.call('fail', index));
         if (generation !== this.generation) return false;
-        const intro = failed ? '' : `${inconclusive.length} of ${seeds} seeds were inconclusive, which is too many.`;
+        const intro = failed ? '' : `Too many seeds were inconclusive (${inconclusive.length} of ${seeds}).`;
         this.showReport(first, { kind: 'report', scenario: name, seed, report, intro });
+        await this.page.loadLabs();
         return false;
     }
 
