@@ -441,7 +441,7 @@ sandbox:
       show_me: crash=leader
     - name: cost
       title: Measure the cost of durability
-      goal: Make the acknowledged records survive the leader's crash. What does that cost?
+      goal: Make acknowledged records survive the leader's crash. What does that cost?
       reached: "{acks} > 1 and {acknowledged} >= 3 and {kept} >= 3"
       show_me: crash=leader acks=all
     - name: refuse

@@ -29,7 +29,8 @@ async function play(name) {
         buttons[(move * 7919) % buttons.length].click();
         seen.responses.push(await until(() => view().dataset.commands !== given || view().querySelector('.movebar p').textContent));
     }
-    await until(isIdle);
+    // Each click interrupted the previous move's animation. The last one plays to its end.
+    await until(() => isIdle() && view().querySelector('[data-moving=false]'));
     const undo = [...view().querySelectorAll('.movebar button')].find(button => button.textContent.includes('Undo'));
     if (undo.ariaDisabled === 'true') return seen;
     undo.click();
@@ -44,7 +45,7 @@ const observer = await startObserver();
 let browser;
 try {
     browser = await startBrowser();
-    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+    const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, reducedMotion: 'no-preference' });
     const busyMs = await processorClock(page);
     await page.goto(observer.url);
     for (const { name } of labs) {

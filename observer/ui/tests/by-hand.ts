@@ -163,6 +163,11 @@ export class Cluster<S> {
         return html;
     }
 
+    /** Returns what another view's reducer makes of the same events. */
+    fold<T>(reducer: Reducer<T>): T {
+        return this.events.filter((h) => isOf(reducer.kinds, h)).reduce((s, h) => reducer.apply(s, h), reducer.initial);
+    }
+
     get story(): string {
         const commands = this.s.commands.map(({ event, line }) => ({ event, text: `> ${line}` }));
         const all = [...commands, ...this.s.journal].sort((a, b) => a.event - b.event);

@@ -39,3 +39,9 @@ export async function drawBoard<S>(
     ];
     return { html, missing };
 }
+
+/** Returns the bold texts between `marker` and the next closing `tag`. Boards set their values in bold. */
+export function boldIn(html: string, marker: string, tag: string): string[] {
+    const part = html.split(marker)[1]?.split(`</${tag}>`)[0] ?? '';
+    return [...part.matchAll(/<b\b[^>]*>(.*?)<\/b>/g)].map(([, text = '']) => text);
+}

@@ -14,8 +14,10 @@ import {
     write,
     writer,
 } from '../src/stages/quorum/hand/register';
+import { quorum } from '../src/stages/quorum/quorum';
 import type { NodeView } from '../src/wire/gen/quorum_pb';
-import { testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { boldIn } from './drawn-board';
 
 const lab = 'quorum';
 
@@ -53,6 +55,24 @@ it('does not let a finished read delay a repair', async () => {
     expect(lesson, story).toContain('could not go backward');
 });
 
+it('does not credit a read that survived two crashes by luck', async () => {
+    const moves = [...writeTo(1, 3), 'kill n1', 'kill n2', setR(1), ...readFrom(3)];
+    expect((await tryPuzzle(lab, hand, 'two-crashes', moves)).nearMiss).toContain('That was luck');
+});
+
+it('does not say that a replica with a full disk stored a value', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make('disk n1 --full', ...writeTo(1, 2));
+    expect(cluster.s.stage.stored).toEqual({ 1: 'v1', 2: 'v2', 3: 'v1' });
+    expect(cluster.story).not.toContain('Replica A stored');
+});
+
+it('fails the requests of a killed coordinator in every view, and no others', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(write, read, `kill n${writer}`);
+    expect(cluster.fold(quorum).requests.map(({ failed }) => failed)).toEqual([false, true, false]);
+});
+
 testRandomMoves(lab, hand, {
     count: 120,
     moves: (s) => [
@@ -64,14 +84,14 @@ testRandomMoves(lab, hand, {
             Array.from({ length: 4 }, (_, i) => deliver({ from, to }, i ? '' : '--drop')),
         ),
     ],
-    async check(cluster) {
+    async check(cluster, html) {
         const { stage } = cluster.s;
         for (const [node, { keys, w, r }] of await cluster.views<NodeView>()) {
             const numbers =
                 keys[0]?.versions.map(({ value }) => Number(new TextDecoder().decode(value).slice(1))) ?? [];
             if (node === writer) expect(stage.w).toBe(w);
             else if (node === reader) expect(stage.r).toBe(r);
-            else expect(stage.stored[node]).toBe(`v${Math.max(...numbers)}`);
+            else expect(boldIn(html, `data-place="n${node}"`, 'p')).toEqual([`v${Math.max(...numbers)}`]);
         }
     },
 });

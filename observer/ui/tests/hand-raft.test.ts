@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
 import { deliver, deliverAll } from '../src/hand/hand';
 import hand from '../src/stages/raft/hand/hand';
-import { heartbeat, timeOut, write, writesOf } from '../src/stages/raft/hand/writes';
+import { heartbeat, letterOf, outcomeOf, timeOut, whyNoWrite, write, writesOf } from '../src/stages/raft/hand/writes';
 import { leader, memberList } from '../src/stages/raft/model';
 import type { NodeView } from '../src/wire/gen/raft_pb';
-import { testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { boldIn } from './drawn-board';
 
 const lab = 'raft';
 const round = [deliverAll(), deliverAll()];
@@ -51,6 +52,22 @@ it('rescues a write only if the next leader has it', async () => {
     expect(doomed.nearMiss, doomed.story).toContain('lacks x=1');
 });
 
+it('tells an acknowledged write from one that a later leader committed', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(...establish, write(1), ...round, write(1), deliverAll(), 'kill n1');
+    await cluster.make(timeOut(2), ...round, ...round);
+    expect(writesOf(cluster.s).map(outcomeOf)).toEqual(['Acknowledged', 'Committed, but not acknowledged']);
+});
+
+it('offers only as many pending writes as the leader will acknowledge', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(timeOut(1), ...round, ...Array.from({ length: 8 }, () => write(1)));
+    expect(whyNoWrite(cluster.s, 1)).toContain('already waiting');
+    await cluster.make(...round, ...round);
+    expect(whyNoWrite(cluster.s, 1)).toBe(false);
+    expect(writesOf(cluster.s).map(outcomeOf)).toEqual(Array(8).fill('Acknowledged'));
+});
+
 testRandomMoves(lab, hand, {
     count: 120,
     moves: (s) => [
@@ -58,12 +75,15 @@ testRandomMoves(lab, hand, {
         timeOut(1 + (s.commands.length % 5)),
         ...[deliver(), deliver({}, '--drop'), deliverAll(), deliverAll(), deliverAll(), deliverAll()],
     ],
-    async check(cluster) {
+    async check(cluster, html) {
         const { s } = cluster;
         for (const [node, own] of await cluster.views<NodeView>()) {
             const { term, role, votedFor, log } = s.stage.nodes[node]!;
             const expected = [Number(own.term), own.role, own.votedFor, Number(own.lastIndex), Number(own.commit)];
             expect([term, role, votedFor, log.last, log.commit]).toEqual(expected);
+            expect(boldIn(html, `Log of ${letterOf(node)}`, 'ol').slice(0, log.last)).toEqual(
+                log.cells.map(({ short }) => short),
+            );
         }
         for (const { committed, holders } of writesOf(s)) if (committed) expect(holders.length).toBeGreaterThan(2);
     },

@@ -10,12 +10,12 @@ import {
     restart,
     restartWith,
     sync,
-    valueIn,
     writesIn,
 } from '../src/stages/wal/hand/database';
 import hand from '../src/stages/wal/hand/hand';
 import type { NodeView } from '../src/wire/gen/kv_pb';
-import { testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { boldIn, drawBoard } from './drawn-board';
 
 const lab = 'wal';
 const [x, y] = [increment('x'), increment('y')];
@@ -54,6 +54,14 @@ it('does not credit a change of the setting as a kill, and reports the fsync tha
     expect(story).toContain('calls fsync on its log when it starts');
 });
 
+it('notices an arrow or a reason whose place is not on the board', async () => {
+    const explain = () => ({ at: 'attic', trips: [{ from: 'log/99', to: 'cellar', label: 'x' }] });
+    const cluster = await Cluster.start(lab, { ...hand, explain });
+    await cluster.make(x);
+    const { missing } = await drawBoard(lab, hand, cluster.s, 0);
+    expect(new Set(missing)).toEqual(new Set(['cellar', 'the reason at attic']));
+});
+
 let expected: string[] | undefined; // What the picture says that the next recovery will find.
 
 testRandomMoves(lab, hand, {
@@ -71,7 +79,7 @@ testRandomMoves(lab, hand, {
             ...(isManual ? [sync, restartWith('each')] : [restartWith('manual'), restartWith('manual')]),
         ];
     },
-    async check(cluster) {
+    async check(cluster, html) {
         const store = cluster.s.stage.stores[node];
         if (!isRunning(cluster.s, node)) {
             const drawn = writesIn(store).filter(({ fate }) => fate === 'durable' || fate === 'written');
@@ -81,7 +89,8 @@ testRandomMoves(lab, hand, {
         const entries = (await cluster.views<NodeView>()).get(node)?.pages.flatMap((page) => page.entries) ?? [];
         const text = new TextDecoder();
         const own = keys.map((key) => text.decode(entries.find((entry) => text.decode(entry.key) === key)?.value));
-        expect(keys.map((key) => valueIn(store, key, 'held'))).toEqual(own);
+        for (const [i, key] of keys.entries())
+            expect(boldIn(html, `data-place="page ${key}"`, 'div')).toEqual([`${key} = ${own[i]}`]);
         expect(expected ?? own).toEqual(own);
         const { recovery } = cluster.s.stage;
         expect(recovery?.steps.flatMap(({ redone }) => redone).length).toBe(recovery?.redone);

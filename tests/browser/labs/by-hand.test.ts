@@ -7,7 +7,7 @@ import { labsOf } from '../support/labs';
 import { ownObserver } from '../support/observer';
 import { browse, desk, expectDrawn, go, hand, open, openPrivate, runOf, unsound, visitLive } from '../support/page';
 import { serve } from '../support/plain';
-import { button, fixPauseLength, idle, solvePuzzles } from '../support/puzzles';
+import { button, expectArrows, fixPauseLength, idle, solvePuzzles } from '../support/puzzles';
 
 const [own, browser] = await Promise.all([ownObserver(), browse()]);
 afterAll(() => browser.close());
@@ -31,6 +31,7 @@ it.each(labs)('solves the puzzles of $name with the keyboard', async ({ name }) 
     await solvePuzzles(page, (target) => target.press('Enter'));
     await expectDrawn(page, `by-hand-${name}`);
     await page.setViewportSize(hand);
+    await expectArrows(page);
     await expectDrawn(page, `by-hand-${name}-phone`, true);
     expect(await unsound(page)).toEqual([]);
     own.orrery('end', '--run', await runOf(page));
@@ -46,6 +47,36 @@ it.runIf(byName).each(siteViews)('solves the puzzles of $name on the site at $si
     if (name === timedLab) await fixPauseLength(page);
     await solvePuzzles(page);
     await expectDrawn(page, `by-hand-${name}-site-${size.width}`, size === hand);
+    expect(complaints).toEqual([]);
+});
+
+it('ends each move with the same arrows and reason, whether it was animated, undone or recorded', async () => {
+    const { page, complaints } = await open(browser, laptop, 'light', 'no-preference');
+    async function showsWrite(value: number): Promise<void> {
+        await page.locator('[data-place="client x"]').getByText(`x = ${value}`).waitFor();
+        await page.locator('[data-reason=client]').getByText('At risk.').waitFor();
+        await expect
+            .poll(() => page.locator('.trail em').allTextContents(), polling)
+            .toEqual(['write', 'append', 'OK']);
+        await expectArrows(page);
+    }
+    await visitLive(page, own.address, '#/lab/wal/chapter/by-hand/sim');
+    await button(page, 'Add 1 to x').click({ clickCount: 3 });
+    await page.locator('[data-place="client x"]').getByText('x = 3').waitFor();
+    await button(page, 'Add 1 to x').click();
+    await showsWrite(4);
+    await button(page, 'Add 1 to y').click();
+    await page.locator('.handview[data-commands="5"]').waitFor();
+    await button(page, 'Undo').click();
+    await idle(page);
+    expect(await page.locator('.trail.flying').count()).toBe(0);
+    await showsWrite(4);
+
+    const run = await runOf(page);
+    own.orrery('end', '--run', run);
+    await go(page, `#/recording/${recordings().find((file) => file.includes(run))}`);
+    await button(page, 'Previous move').waitFor();
+    await showsWrite(4);
     expect(complaints).toEqual([]);
 });
 

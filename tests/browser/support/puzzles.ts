@@ -18,6 +18,21 @@ const boardButtons = (page: Page): Locator => page.locator('.handview :is(.board
 const effects = async (page: Page): Promise<number> =>
     Number(await page.locator('.handview').getAttribute('data-effects'));
 
+/** Waits until every trip of the latest move has landed, and has left an arrow whose ends are both on the board. */
+export async function expectArrows(page: Page): Promise<void> {
+    const missing = (): Promise<number> =>
+        page.locator('[data-moving=false] > .trails').evaluate((layer: HTMLElement) => {
+            const margin = 8;
+            const isOnBoard = ({ x, y }: DOMPoint): boolean =>
+                Math.min(x, y, layer.clientWidth - x, layer.parentElement!.scrollHeight - y) > -margin;
+            const whole = [...layer.querySelectorAll<SVGPathElement>('.trail-line')].filter((line) =>
+                [0, line.getTotalLength()].every((length) => isOnBoard(line.getPointAtLength(length))),
+            );
+            return Number(layer.dataset.trips) - whole.length;
+        });
+    await expect.poll(missing, { timeout: 60_000, interval: 20, message: 'trips without an arrow' }).toBe(0);
+}
+
 /** Fixes the length of a simulated node's pauses, however late the page resumes it. They last four seconds, except that
  * the fourth one after a change of the timeout lasts seven. */
 export function fixPauseLength(page: Page): Promise<void> {
@@ -97,6 +112,7 @@ export async function solvePuzzles(page: Page, press = (one: Locator): Promise<v
                 await press(page.locator(':popover-open').getByRole('button', { name: inMessage, exact: true }));
         }
         await button(page, `Puzzle ${puzzle}, solved`).waitFor();
+        await expectArrows(page);
         expect((await page.getByText('Solved.').boundingBox())?.y, 'the top of “Solved.”').toBeGreaterThan(0);
         if (puzzle < count) await press(continueLink(page));
     }

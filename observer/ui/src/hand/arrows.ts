@@ -1,6 +1,6 @@
 // Measures a board in the page, and lays out the arrows of a move on it.
 import { findPlace, type DatedTrip } from './account';
-import { costs, pointOn, Router, straight, type Box, type Curve, type Point } from './route';
+import { costs, pointOn, Router, shortened, straight, type Box, type Curve, type Point } from './route';
 
 export interface Arrow extends DatedTrip {
     stepIndex: number;
@@ -51,9 +51,9 @@ function bowed(from: Box, to: Box, toward: Box): Curve {
     return [straight(from, bend)[0], bend, bend, straight(bend, to)[3]];
 }
 
-function shapeOf(curve: Curve, end: number): Pick<Arrow, 'path' | 'tip'> {
-    const points = Array.from({ length: segments + 1 }, (_, i) => pointOn(curve, (end * i) / segments));
-    const tip = pointOn(curve, end);
+function shapeOf(curve: Curve): Pick<Arrow, 'path' | 'tip'> {
+    const points = Array.from({ length: segments + 1 }, (_, i) => pointOn(curve, i / segments));
+    const tip = curve[3];
     const base = points.findLast(({ x, y }) => Math.hypot(x - tip.x, y - tip.y) > 8) ?? curve[0];
     return {
         path: `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`,
@@ -65,23 +65,30 @@ function shapeOf(curve: Curve, end: number): Pick<Arrow, 'path' | 'tip'> {
 export function layOutArrows(layer: HTMLElement, steps: readonly DatedTrip[][]): Arrow[] {
     if (steps.length === 0 || !layer.parentElement) return [];
     const { places, router } = survey(layer.parentElement, layer.getBoundingClientRect());
-    const routed = steps.flatMap((step, stepIndex) =>
-        step.flatMap((trip) => {
+    const routed = steps.flatMap((step, stepIndex) => {
+        const isCrowded = step.length > mostRoutedPerStep;
+        const arrows = step.flatMap((trip) => {
             const [from, to] = [findPlace(places, trip.from), findPlace(places, trip.to)];
             if (!from || !to) return [];
-            const thin = step.length > mostRoutedPerStep && !trip.stressed;
-            const repeats = step.find(({ label }) => label === trip.label) !== trip;
             const toward = places.get(trip.toward ?? '');
-            if (toward) return { trip, stepIndex, thin, repeats, curve: bowed(from, to, toward) };
-            return { trip, stepIndex, thin, repeats, curve: thin ? straight(from, to) : router.route(from, to) };
-        }),
-    );
+            const recedes = isCrowded && !trip.stressed;
+            const direct = (): Curve => (recedes && !trip.held ? straight(from, to) : router.route(from, to));
+            const whole = toward ? bowed(from, to, toward) : direct();
+            const curve = trip.lost ? shortened(whole, lostAt) : whole;
+            // Arrows that fan out or converge look best as a bundle, but two opposite arrows must not coincide.
+            if (step.some((other) => other.from === trip.to && other.to === trip.from)) router.occupyArrow(curve);
+            const repeats = step.find(({ label }) => label === trip.label) !== trip;
+            return { trip, stepIndex, thin: recedes || !!trip.held, repeats, curve };
+        });
+        for (const { curve } of arrows) router.occupyArrow(curve);
+        return arrows;
+    });
     return routed.map(({ trip, stepIndex, thin, repeats, curve }) => {
         const ordinal = steps.length > 1 ? `${stepIndex + 1}${suffixes[ordinals.select(stepIndex + 1)] ?? 'th'}` : '';
         const text = repeats ? '' : trip.label;
         const width = (ordinal + text).length * tagSize.perLetter + tagSize.padding;
         const tag =
             text || (ordinal && !thin) ? { ...router.label(curve, width, tagSize.height), ordinal, text } : undefined;
-        return { ...trip, ...shapeOf(curve, trip.lost ? lostAt : 1), stepIndex, thin, tag };
+        return { ...trip, ...shapeOf(curve), stepIndex, thin, tag };
     });
 }

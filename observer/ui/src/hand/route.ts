@@ -18,10 +18,10 @@ type Port = Point & { outward: Point };
 const cell = 4; // This and all other lengths are in pixels.
 const gap = 5; // Between an arrow and its place.
 const shortestArrow = 26;
-const reaches = [20, 50, 100]; // How far a curve may head away from a place before it turns.
+const reaches = [20, 50, 100, 150]; // How far a curve may head away from a place before it turns.
 
 /** What it costs to cover one pixel of something, where one pixel of detour costs 1. */
-export const costs = { place: 4, arrow: 5, text: 30, outside: 200 };
+export const costs = { place: 10, arrow: 5, text: 30, outside: 200 };
 
 const centerOf = (box: Box): Point => ({ x: box.x + box.width / 2, y: box.y + box.height / 2 });
 const distance = (a: Point, b: Point): number => Math.sqrt((a.x - b.x) ** 2 + (a.y - b.y) ** 2);
@@ -31,14 +31,21 @@ const contains = (box: Box, { x, y }: Point): boolean =>
     !box.round && x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height;
 
 export function pointOn(curve: Curve, t: number): Point {
-    const a = (1 - t) ** 3;
+    const a = (1 - t) * (1 - t) * (1 - t);
     const b = 3 * (1 - t) ** 2 * t;
     const c = 3 * (1 - t) * t ** 2;
-    const d = t ** 3;
+    const d = t * t * t;
     return {
         x: a * curve[0].x + b * curve[1].x + c * curve[2].x + d * curve[3].x,
         y: a * curve[0].y + b * curve[1].y + c * curve[2].y + d * curve[3].y,
     };
+}
+
+/** Returns the part of a curve up to `t`, by de Casteljau's algorithm. */
+export function shortened(curve: Curve, t: number): Curve {
+    const between = (a: Point, b: Point): Point => shifted(a, shifted(b, a, -1), t);
+    const second = between(curve[0], curve[1]);
+    return [curve[0], second, between(second, between(curve[1], curve[2])), pointOn(curve, t)];
 }
 
 /** Returns the point at which a ray from the center leaves the box. */
@@ -87,7 +94,7 @@ function curvesBetween(from: Box, to: Box): Curve[] {
     return curves.filter((curve) => distance(curve[0], curve[3]) >= shortestArrow);
 }
 
-/** Knows what is drawn where on a board. Each arrow and label that it places is in the way of the later ones. */
+/** Knows what is drawn where on a board. */
 export class Router {
     private readonly columns: number;
     private readonly grid: Uint8Array;
@@ -109,10 +116,13 @@ export class Router {
             const cost = this.costOf(curve, from, to, best.cost);
             if (cost < best.cost) best = { curve, cost };
         }
-        const samples = Math.ceil(distance(best.curve[0], best.curve[3]) / cell) + 8;
-        for (let i = 0; i <= samples; i++) this.occupy(around(pointOn(best.curve, i / samples), 8, 8), costs.arrow);
-        this.occupy(around(best.curve[3], 16, 16), costs.text); // The arrowhead.
         return best.curve;
+    }
+
+    occupyArrow(curve: Curve): void {
+        const samples = Math.ceil(distance(curve[0], curve[3]) / cell) + 8;
+        for (let i = 0; i <= samples; i++) this.occupy(around(pointOn(curve, i / samples), 8, 8), costs.arrow);
+        for (const end of [curve[0], curve[3]]) this.occupy(around(end, 16, 16), costs.text);
     }
 
     /** Returns the center of a label on the curve or beside it. */
@@ -121,9 +131,11 @@ export class Router {
             { x: side * (width / 2 + gap), y: 0 },
             { x: 0, y: side * (height / 2 + gap) },
         ]);
+        const length = { x: Math.abs(curve[3].x - curve[0].x), y: Math.abs(curve[3].y - curve[0].y) };
+        const hidesArrow = length.x < width + shortestArrow * 1.5 && length.y < height + shortestArrow * 1.5;
         let best = { center: pointOn(curve, 0.5), cost: Infinity };
         for (const t of [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9])
-            for (const side of [{ x: 0, y: 0 }, ...sides]) {
+            for (const side of hidesArrow ? sides : [{ x: 0, y: 0 }, ...sides]) {
                 const center = shifted(pointOn(curve, t), side, 1);
                 // A label on its own arrow is the easiest to attribute, although it covers a part of the arrow.
                 let cost = Math.abs(t - 0.5) * 600 + (sides.includes(side) ? width * costs.arrow : 0);

@@ -35,6 +35,15 @@ function recordCommand(s: Acks, command: Command | undefined, ns: number): Acks 
     return s;
 }
 
+/** While the leader is down, a restarted follower is the only one to report that it has left the ISR. */
+function onLed(s: Acks, node: number, { topic, partition, leader, epoch, inSync }: Led): Acks {
+    const partitions = s.partitions.map((p) => {
+        const isReported = p.topic === topic && p.index === partition && p.epoch === epoch;
+        return isReported && s.members[p.leader]?.life !== 'running' ? { ...p, inSync } : p;
+    });
+    return { ...s, partitions, knownLeaders: { ...s.knownLeaders, [node]: leader } };
+}
+
 function apply(before: Acks, h: Happening): Acks {
     const after = topics.apply(before, h);
     const s = after === before ? before : { ...before, ...after };
@@ -44,8 +53,8 @@ function apply(before: Acks, h: Happening): Acks {
         return { ...s, epochs: { ...s.epochs, [`${h.node}/${offset}`]: leaderEpoch } };
     }
     if (h.type === 'kafka.Led' && h.message) {
-        const { topic, leader } = h.message as Led;
-        return topic.startsWith('__') ? s : { ...s, knownLeaders: { ...s.knownLeaders, [h.node]: leader } };
+        const led = h.message as Led;
+        return led.topic.startsWith('__') ? s : onLed(s, h.node, led);
     }
     const body = h.event.body;
     if (body.case === 'start')

@@ -51,6 +51,7 @@ export interface Request {
     startedAt: number;
     finishedAt: number; // Zero until the client gets a response.
     failed: boolean;
+    interrupted?: boolean; // It failed because its coordinator stopped.
     counted: readonly number[];
     substitutes: readonly number[];
     repaired: readonly number[]; // The replicas that this read updated through read repair.
@@ -414,6 +415,22 @@ function onTrialFinished(s: Quorum, h: Happening, m: Raced): Quorum {
     };
 }
 
+/** A coordinator keeps its requests only in memory, so they fail when it stops. */
+function onExit(s: Quorum, h: Happening, node: number): Quorum {
+    const interrupt = (r: Request): Request => {
+        const replied = r.exchanges.filter((one) => one.replyReceivedAt > 0 && (one.owner === 0 || s.settings.sloppy));
+        return {
+            ...r,
+            failed: true,
+            interrupted: true,
+            finishedAt: h.ns,
+            counted: replied.map((one) => one.node),
+            event: h.ordinal,
+        };
+    };
+    return { ...s, requests: s.requests.map((r) => (r.coordinator === node && !r.finishedAt ? interrupt(r) : r)) };
+}
+
 /* --- Messages --- */
 
 /* A write may first fetch the current version. That round is ignored, because a late reply to it would otherwise
@@ -611,6 +628,9 @@ export function apply(before: Quorum, h: Happening): Quorum {
     switch (body.case) {
         case 'start':
             return onStart(s, body.value);
+        case 'exit':
+            // The exit of an earlier incarnation changes nothing.
+            return s.processes === before.processes ? s : onExit(s, h, body.value.node);
         case 'setting':
             return onSetting(s, h.node, body.value.settings);
         case 'operator':

@@ -1,10 +1,10 @@
 // The state and the moves of acknowledgments by hand. Followers fetch, and sessions expire, only on command.
 import { extend } from '../../../hand/extend';
-import { isRunning, type HandState } from '../../../hand/state';
+import { countGiven, isRunning, type HandState } from '../../../hand/state';
 import type { Happening } from '../../../model/happening';
-import type { Broker, Led, Watermark } from '../../../wire/gen/kafka_pb';
-import type { Confirmed, GaveUp } from '../../../wire/gen/producer_pb';
-import { clientOf, countCommands, withClients, type Clients } from '../../kafka/hand/clients';
+import type { Broker, Watermark } from '../../../wire/gen/kafka_pb';
+import type { Confirmed, GaveUp, Sent } from '../../../wire/gen/producer_pb';
+import { clientOf, withClients, type Clients } from '../../kafka/hand/clients';
 import type { LogRecord } from '../../kafka/topics';
 import { acks, type Acks } from '../acks';
 
@@ -12,15 +12,17 @@ export interface Write {
     value: string;
     number: number;
     acks: string;
-    status: 'waiting' | 'acknowledged' | 'failed';
+    status: 'waiting' | 'sent' | 'acknowledged' | 'failed';
     event: number; // The event that gave it this status.
     leader: number; // The broker to which it was sent.
     holders: readonly number[]; // The brokers that had the record when it was acknowledged.
+    appended: boolean; // A leader has had it in its log.
     error: string;
 }
 
 interface Writes {
     writes: readonly Write[];
+    unreported: number; // The follower whose next fetch will tell the leader of newly copied records, or 0.
     fenced: readonly number[]; // The brokers whose sessions have expired.
     watermarks: Readonly<Record<number, number>>; // By broker. A new leader starts with the one that it had as a follower.
 }
@@ -47,17 +49,22 @@ function finish(
     return { ...s, writes: s.writes.map((one) => (applies(one) ? { ...one, ...change(one), event: h.ordinal } : one)) };
 }
 
-/** While the leader is down, a restarted follower is the only one to report that it has left the ISR. */
-function onLed(s: Replication, { epoch, inSync }: Led): Replication {
-    const [p] = s.partitions;
-    if (p?.epoch !== epoch || s.members[p.leader]?.life === 'running') return s;
-    return { ...s, partitions: s.partitions.with(0, { ...p, inSync }) };
+/** No event reports a fetch that returns nothing, but each of these effects shows that it has reached the leader. */
+function unreportedAfter(s: Replication, h: Happening): number {
+    if (h.node === s.partitions[0]?.leader) return h.type === 'kafka.Watermark' ? 0 : s.unreported;
+    if (h.type === 'kafka.Appended') return h.node;
+    return h.type === 'kafka.CaughtUp' ? 0 : s.unreported;
 }
 
 function apply(s: Replication, h: Happening): Replication {
     const { body } = h.event;
     if (body.case === 'exit' && body.value.node === producer)
         return finish(s, h, undefined, () => ({ status: 'failed', error: 'the producer was killed' }));
+    if (body.case === 'setting' && h.node === producer && s.settings.acks === '0') {
+        // With acks=0, the producer also stops waiting for the records that it has already sent.
+        const sent = s.produced.filter(({ sentAt }) => sentAt > 0).map(({ number }) => number);
+        return finish(s, h, sent, () => ({ status: 'failed', error: 'the producer stopped waiting' }));
+    }
     if (body.case === 'start' || h.type === 'kafka.Watermark') {
         const offset = body.case === 'start' ? 0 : Number((h.message as Watermark).offset);
         return { ...s, watermarks: { ...s.watermarks, [h.node]: offset } };
@@ -66,8 +73,15 @@ function apply(s: Replication, h: Happening): Replication {
     if (h.type === 'producer.Chose' && chosen) {
         const leader = s.partitions[0]?.leader ?? 0;
         const write = { value: chosen.value, number: chosen.number, acks: s.settings.acks ?? 'all', event: h.ordinal };
-        return { ...s, writes: [...s.writes, { ...write, status: 'waiting', leader, holders: [], error: '' }] };
+        return {
+            ...s,
+            writes: [...s.writes, { ...write, status: 'waiting', leader, holders: [], appended: false, error: '' }],
+        };
     }
+    if (h.type === 'producer.Sent' && (h.message as Sent).acks === 0)
+        return finish(s, h, (h.message as Sent).numbers, () => ({ status: 'sent' }));
+    if (h.type === 'kafka.Record')
+        return { ...s, writes: s.writes.map((one) => (holds(s, h.node, one) ? { ...one, appended: true } : one)) };
     if (h.type === 'producer.Confirmed') {
         const { numbers } = h.message as Confirmed;
         return finish(s, h, numbers, (write) => ({
@@ -85,13 +99,13 @@ function apply(s: Replication, h: Happening): Replication {
         if (s.fenced.includes(h.node) || (!voters.includes(h.node) && !s.knownLeaders[h.node])) return s;
         return { ...s, fenced: [...s.fenced.filter((node) => node !== broker), ...(alive ? [] : [broker])] };
     }
-    return h.type === 'kafka.Led' ? onLed(s, h.message as Led) : s;
+    return s;
 }
 
 export const reducer = extend<Acks & Clients, Writes>(withClients(acks), {
     kinds: ['order', 'kafka.Broker', 'kafka.CaughtUp'],
-    initial: { writes: [], fenced: [], watermarks: {} },
-    apply,
+    initial: { writes: [], unreported: 0, fenced: [], watermarks: {} },
+    apply: (s, h) => ({ ...apply(s, h), unreported: unreportedAfter(s, h) }),
 });
 
 export const leaderOf = (s: State): number => s.stage.partitions[0]?.leader ?? 0;
@@ -102,9 +116,27 @@ export const minimumOf = (s: State): number => Number(s.stage.settings.min_insyn
 export const hasQuorum = (s: State): boolean =>
     [...replicas, ...voters].filter((node) => isRunning(s, node)).length >= 3;
 
-/** Whether the record was acknowledged, but the present leader does not have it. */
+export const whyNoQuorum = (s: State): string | false =>
+    !hasQuorum(s) && 'A majority of the five brokers must agree to a new leader or ISR, so restart a broker first.';
+export const whyNoLeader = (s: State): string | false =>
+    !isRunning(s, leaderOf(s)) && (leaderOf(s) ? 'The leader is not running.' : 'The partition has no leader.');
+
+/** Whether the producer has discarded the record, but the present leader does not have it. */
+export const isMissing = (s: State, write: Write): boolean =>
+    (write.status === 'acknowledged' || (write.status === 'sent' && write.appended)) &&
+    leaderOf(s) > 0 &&
+    !holds(s.stage, leaderOf(s), write);
+
+/** A missing record is not lost while an in-sync replica has it, because that replica could still be elected. */
 export const isLost = (s: State, write: Write): boolean =>
-    write.status === 'acknowledged' && leaderOf(s) > 0 && !holds(s.stage, leaderOf(s), write);
+    isMissing(s, write) && !isrOf(s).some((node) => holds(s.stage, node, write));
+
+export function outcomeOf(s: State, write: Write): string {
+    if (write.status === 'failed') return write.error === 'NOT_ENOUGH_REPLICAS' ? 'rejected' : 'outcome unknown';
+    const status = write.status === 'sent' ? 'sent with acks=0' : write.status;
+    if (isLost(s, write)) return `${status}, but lost`;
+    return isMissing(s, write) ? `${status}, but not on the leader` : status;
+}
 
 /** Whether every running node has learned of the present leader. */
 export function isSettled(s: State): boolean {
@@ -117,7 +149,7 @@ export function isSettled(s: State): boolean {
 }
 
 function nextValue(s: State): string {
-    const count = countCommands(s, `do n${producer} send `);
+    const count = countGiven(s, 'send');
     return String.fromCharCode(65 + (count % 26)) + (count < 26 ? '' : Math.floor(count / 26) + 1);
 }
 

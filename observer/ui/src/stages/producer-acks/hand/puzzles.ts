@@ -6,6 +6,7 @@ import {
     fetch,
     holds,
     isLost,
+    isMissing,
     isrOf,
     leaderOf,
     logOf,
@@ -62,15 +63,20 @@ export const puzzles: Puzzle<Replication>[] = [
                 `${capitalized(nameOf(s, leaderOf(s)))} was in the ISR, so it could be elected, but it had not fetched ${lost.value}. The producer will never resend an acknowledged record.`
             );
         },
-        missed: (s, since) =>
-            whyNoElection(s) ||
-            (beforeElection(s, since).length > 0 && 'The new leader has every acknowledged record.'),
+        missed(s, since) {
+            const decided = beforeElection(s, since);
+            const missing = decided.find((write) => isMissing(s, write));
+            if (missing)
+                return `An in-sync follower still has ${missing.value} and could be elected. What happens when it fetches?`;
+            if (latestWrite(s, since)?.status === 'sent') return 'With acks=0, the leader acknowledges nothing.';
+            return whyNoElection(s) || (decided.length > 0 && 'The new leader has every acknowledged record.');
+        },
         solution: [send, 'kill n1', expire(1)],
     },
     {
         name: 'survive',
-        goal: 'Get a record acknowledged with acks=all. Then replace the leader, and see whether the record survives.',
-        hint: 'The acknowledgment comes once every in-sync replica has fetched the record.',
+        goal: 'Get an acknowledgment that guarantees a copy on every in-sync replica. Then show that the record outlives its leader.',
+        hint: 'With acks=all, the acknowledgment comes once every in-sync replica has fetched the record.',
         solved(s, since) {
             const kept = beforeElection(s, since).findLast(
                 (write) => write.acks === 'all' && !isLost(s, write) && write.leader !== leaderOf(s),
@@ -125,7 +131,7 @@ export const puzzles: Puzzle<Replication>[] = [
             const write = latestWrite(s, since);
             if (write?.status === 'failed')
                 return `The leader checks the ISR when a record arrives, and it did not reject ${write.value} then. Send another record.`;
-            if (write?.status !== 'acknowledged') return undefined;
+            if (!write || write.status === 'waiting') return undefined;
             return write.acks === 'all'
                 ? `The ISR was large enough for min.insync.replicas, so ${write.value} was acknowledged.`
                 : 'The leader ignores min.insync.replicas unless a record is sent with acks=all.';

@@ -1,5 +1,5 @@
 import { deliver, type Move, type Puzzle } from '../../../hand/hand';
-import { nameOf } from '../../../hand/state';
+import { isRunning, nameOf } from '../../../hand/state';
 import { list } from '../../../model/format';
 import type { Request } from '../quorum';
 import {
@@ -14,6 +14,7 @@ import {
     replicas,
     setR,
     setRepair,
+    setW,
     timeout,
     write,
     writer,
@@ -49,6 +50,19 @@ const reliesOnRepair = (s: State, first: Request, later: Request): boolean =>
     first.event < later.event &&
     valueOf(s, first) === valueOf(s, later) &&
     !first.exchanges.some(({ node, values }) => later.counted.includes(node) && values?.includes(valueOf(s, first)));
+
+/** Says why a read does not show that a write is safe from two crashes, or returns '' if it does. */
+function whyNotTolerant(s: State, done: Request): string {
+    const source = sourceOf(s, done);
+    const { before = s } = s.commands.findLast(({ event }) => event < done.event) ?? {};
+    if (replicas.filter((node) => isRunning(before, node)).length > 1)
+        return 'More than one replica was running during that read.';
+    if (!source || source === writesOf(s.stage)[0] || !hasSucceeded(source) || missedWrite(s.stage, done))
+        return 'That read did not return your latest acknowledged write.';
+    return overlaps(s, done, done)
+        ? ''
+        : `That was luck. With W = ${source.needed}, the survivor could have lacked the write.`;
+}
 
 export const puzzles: Puzzle<Register>[] = [
     {
@@ -137,8 +151,8 @@ export const puzzles: Puzzle<Register>[] = [
     },
     {
         name: 'read-repair',
-        goal: 'Turn on read repair, and keep R = 2. Read a value that only one replica has. Then read from the other two replicas.',
-        hint: 'Deliver a write to one replica. If the replies to a read differ, deliver its Repair message too.',
+        goal: 'Keep R = 2. Read a value that only one replica has, and then get the same value from the other two without the writer’s help.',
+        hint: 'Turn on read repair, and deliver a write to one replica. If the replies to a read differ, deliver its Repair message too.',
         solved(s, since) {
             const done = lastRead(s, since);
             return (
@@ -157,5 +171,23 @@ export const puzzles: Puzzle<Register>[] = [
                 : 'Both replies had the same value, so there was nothing to repair.';
         },
         solution: [setRepair(true), ...writeTo(1), ...readFrom(1, 2, 2), ...readFrom(2, 3, 3)],
+    },
+    {
+        name: 'two-crashes',
+        goal: 'Read an acknowledged write while two replicas are down. Your quorums must work whichever two fail.',
+        hint: 'The read can get only one reply. How many replicas must store the write for that to be enough?',
+        solved(s, since) {
+            const done = lastRead(s, since);
+            return (
+                done &&
+                !whyNotTolerant(s, done) &&
+                'With W = 3 and R = 1, reads survive two crashes, but a single crash stops all writes. Majorities let both survive one crash.'
+            );
+        },
+        missed(s, since) {
+            const done = lastRead(s, since);
+            return done && whyNotTolerant(s, done);
+        },
+        solution: [setW(3), ...writeTo(1, 2, 3), 'kill n1', 'kill n2', setR(1), ...readFrom(3)],
     },
 ];

@@ -1,13 +1,15 @@
 // Follows one key, which the writer and the reader access through three replicas.
 import { extend } from '../../../hand/extend';
 import { deliver } from '../../../hand/hand';
-import type { HandState } from '../../../hand/state';
+import { countGiven, nameOf, type HandState } from '../../../hand/state';
 import type { Happening } from '../../../model/happening';
-import type { Answered, Message, NodeView } from '../../../wire/gen/quorum_pb';
+import type { Answered, Message, NodeView, Stored } from '../../../wire/gen/quorum_pb';
 import { quorum, valuesIn, type Quorum, type Request } from '../quorum';
 
 interface Added {
     stored: Readonly<Record<number, string>>; // The newest value at each replica.
+    // The values of each request, by coordinator and number. A replica that has received them may fail to store them.
+    received: Readonly<Record<string, readonly string[] | undefined>>;
     repairedReads: readonly number[]; // The final events of the reads that had to wait for a repair.
     // The settings of the writer and the reader. Those of the replicas have no effect.
     w: number;
@@ -36,6 +38,21 @@ export const rank = (s: Quorum, values: readonly string[]): number =>
 export const newestOf = (s: Quorum, values: readonly string[]): string =>
     writesOf(s)[rank(s, values) - 1]?.values[0] ?? values[0] ?? 'nothing';
 
+/** The learner's requests, which follow the lab's first write. */
+export const historyOf = (s: Quorum): Request[] => requestsOf(s).slice(1);
+export const hueOf = (coordinator: number): string => (coordinator === writer ? 'var(--k-data)' : 'var(--k-request)');
+
+/** The replicas whose replies have counted toward the request's quorum. */
+export const quorumOf = (request: Request | undefined): readonly number[] =>
+    !request || request.finishedAt
+        ? (request?.counted ?? [])
+        : request.exchanges.filter((one) => one.replyReceivedAt > 0).map(({ node }) => node);
+
+export function replyOf(s: State, request: Request, node: number): string {
+    const values = request.exchanges.find((one) => one.node === node)?.values ?? [];
+    return `${nameOf(s, node).slice(-1)}: ${request.write ? 'ack' : newestOf(s.stage, values)}`;
+}
+
 /** Returns the last write that had been acknowledged when the read began, if the read returned something older. */
 export function missedWrite(s: Quorum, read: Request): Request | undefined {
     const write = writesOf(s).findLast((one) => hasSucceeded(one) && one.finishedAt <= read.startedAt);
@@ -52,9 +69,8 @@ export const newerEarlierRead = (s: Quorum, read: Request): Request | undefined 
             rank(s, earlier.values) > rank(s, read.values),
     );
 
-/** Commands are counted, because a quick click may precede the last write's event. The lab itself wrote v1. */
-export const nextValue = ({ commands }: State): string =>
-    `v${commands.filter(({ line }) => line.includes(' SET ')).length + 2}`;
+/** The lab itself wrote v1. */
+export const nextValue = (s: State): string => `v${countGiven(s, 'ask', 'SET') + 2}`;
 export const write = (s: State): string => `do n${writer} ask SET ${key} ${nextValue(s)}`;
 /** A link delivers in order, so the leftover requests of a finished read are dropped to make way for the new ones. */
 export function read(s: State): string[] {
@@ -83,21 +99,22 @@ function apply(s: Register, h: Happening): Partial<Register> | undefined {
     if (body.case === 'setting') return withSettings(s, h.node, body.value.settings);
     if (h.type === 'quorum.Answered' && (h.message as Answered).repaired.length > 0)
         return { repairedReads: [...s.repairedReads, h.ordinal] };
-    if (body.case === 'exit') {
-        const dies = (request: Request): boolean => request.coordinator === body.value.node && !request.finishedAt;
-        const failure = { failed: true, finishedAt: h.ns, event: h.ordinal };
-        return { requests: s.requests.map((request) => (dies(request) ? { ...request, ...failure } : request)) };
+    if (h.type === 'quorum.Stored') {
+        const { coordinator, call } = h.message as Stored;
+        const values = s.received[`${coordinator} ${call}`];
+        return values && store([...values, s.stored[h.node] ?? '']);
     }
     if (body.case === 'view') {
         const versions = (h.message as NodeView).keys.find((one) => utf8.decode(one.key) === key)?.versions;
         return versions && store(versions.map(({ value }) => utf8.decode(value)));
     }
-    const kind = body.case === 'receive' ? (h.message as Message | undefined)?.kind : undefined;
-    if (kind?.case !== 'store' || utf8.decode(kind.value.key) !== key) return undefined;
-    return store([...valuesIn(kind.value.versions), s.stored[h.node] ?? '']);
+    const kind = (h.message as Message | undefined)?.kind;
+    if (body.case !== 'receive' || kind?.case !== 'store') return undefined;
+    const values = utf8.decode(kind.value.key) === key ? valuesIn(kind.value.versions) : undefined;
+    return { received: { ...s.received, [`${body.value.from} ${kind.value.call}`]: values } };
 }
 
 export const register = extend<Quorum, Added>(quorum, {
-    initial: { stored: {}, repairedReads: [], w: 2, r: 2, repairs: false },
+    initial: { stored: {}, received: {}, repairedReads: [], w: 2, r: 2, repairs: false },
     apply,
 });

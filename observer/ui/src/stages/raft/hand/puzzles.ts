@@ -1,12 +1,10 @@
 import { deliver, deliverAll, type Move, type Puzzle } from '../../../hand/hand';
 import { list } from '../../../model/format';
 import { Refusal } from '../../../wire/gen/raft_pb';
-import { needOf } from '../campaign';
 import { leader, memberList, type Raft } from '../model';
-import { isRecovering, letterOf, stores, timeOut, write, writesOf, type State, type Write } from './writes';
+import { isRecovering, letterOf, majority, stores, timeOut, write, writesOf, type State, type Write } from './writes';
 
 const letters = (nodes: readonly number[]): string => list(nodes.map(letterOf));
-const majority = (s: State): number => needOf(memberList(s.stage).map(({ node }) => node));
 
 /** The number of votes for each candidate in the newest term, and the servers that have not voted in it. */
 function newestTerm(s: State): { term: number; votes: number[]; undecided: number[] } {
@@ -28,11 +26,12 @@ const wasDeleted = (s: State, { cell }: Write, since: number): boolean =>
 /** The writes whose leader was killed before it had committed them, with the servers that stored them then. */
 function orphans(s: State): { now: Write; holders: readonly number[] }[] {
     const writes = writesOf(s);
-    return s.commands.flatMap(({ line, before }) => {
-        const victim = before.stage.nodes[Number(/^(?:kill|power) n(\d+)/.exec(line)?.[1])];
+    return s.commands.flatMap(({ verb, nodes, before }) => {
+        if (verb.case !== 'kill' && verb.case !== 'power') return [];
+        const victim = memberList(before.stage).find(({ node, role }) => role === leader && nodes.includes(node));
         return writesOf(before).flatMap(({ cell, committed, holders }, i) => {
             const now = writes[i];
-            return now && victim?.role === leader && victim.term === cell.term && !committed ? [{ now, holders }] : [];
+            return now && victim?.term === cell.term && !committed ? [{ now, holders }] : [];
         });
     });
 }
@@ -152,7 +151,7 @@ export const puzzles: Puzzle<Raft>[] = [
     },
     {
         name: 'election-restriction',
-        goal: 'Now try to lose a committed write. Time out a server that lacks the write until its term is ahead of all the others. Then deliver two of its vote requests.',
+        goal: 'Try to lose a committed write. Make a server that lacks the write run for leader in a new term, and get two servers to answer it.',
         hint: 'Three copies are enough to commit, so leave the messages to two followers undelivered. Then let one of those two time out.',
         solved(s, since) {
             const refused = staleElections(s, since).find(

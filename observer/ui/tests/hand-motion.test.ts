@@ -1,0 +1,47 @@
+import { expect, it } from 'vitest';
+import { latestStep, stepsOf, type DatedAccount, type Trip } from '../src/hand/account';
+import { Motion } from '../src/hand/motion.svelte';
+import { costs, pointOn, Router, type Box } from '../src/hand/route';
+import type { HandState } from '../src/hand/state';
+
+type State = HandState<string>;
+const trip = (to: string, label: string, step?: string): Trip => ({ from: 'a', to, label, step });
+const dated = (...trips: Trip[]): DatedAccount<string>[] =>
+    trips.map((one, i) => ({
+        id: `${i}`,
+        event: i + 1,
+        trips: [one],
+        before: { stage: `before ${one.label}` } as State,
+    }));
+const labels = (steps: Trip[][]): string[][] => steps.map((step) => step.map(({ label }) => label));
+
+it('groups interleaved trips into steps, with one arrow for each link', () => {
+    const accounts = dated(trip('b', 'A', 'copy'), trip('c', 'ack'), trip('b', 'B', 'copy'), trip('c', 'A', 'copy'));
+    expect(labels(stepsOf(accounts))).toEqual([['A, B', 'A'], ['ack']]);
+    expect(labels(latestStep(accounts))).toEqual([['B', 'A']]);
+});
+
+it.each([
+    { when: 'a move begins', scene: {}, stage: 'before second' },
+    { when: 'another move interrupts it', scene: { clicks: [1, 3] }, stage: 'before third' },
+    { when: 'the picture is still', scene: { still: true }, stage: 'now' },
+    { when: 'timers run', scene: { timersRun: true }, stage: 'now' },
+])('shows the state $stage when $when', ({ scene, stage }) => {
+    const accounts: State['accounts'] = dated(
+        { ...trip('b', 'first'), held: true },
+        trip('b', 'second'),
+        trip('b', 'third'),
+    );
+    const s = { stage: 'now', accounts } as State;
+    expect(new Motion(() => ({ s, clicks: [1], still: false, timersRun: false, ...scene })).seen.stage).toBe(stage);
+});
+
+it.each([0, 120, 240])('keeps an arrow and its label on the board and off the text in the row at %i', (y) => {
+    const box = (x: number): Box => ({ x, y, width: 80, height: 60 });
+    const router = new Router(500, 300);
+    router.occupy(box(210), costs.text);
+    const curve = router.route(box(20), box(400));
+    const points = [router.label(curve, 60, 18), ...Array.from({ length: 101 }, (_, i) => pointOn(curve, i / 100))];
+    expect(points.filter((p) => p.x > 210 && p.x < 290 && p.y > y && p.y < y + 60)).toEqual([]);
+    expect(points.filter((p) => p.x < 0 || p.x > 500 || p.y < 0 || p.y > 300)).toEqual([]);
+});
