@@ -289,7 +289,6 @@
             gap: 2px;
         }
         .billing :global(.b.b) {
-            height: 32px;
             padding: 0 5px;
             font-family: var(--cond);
         }

@@ -222,7 +222,6 @@
             padding-block: 2px;
         }
         .flow :global(.b.b) {
-            height: 32px;
             font-size: 13px;
             padding: 0 3px;
             font-family: var(--cond);

@@ -258,7 +258,6 @@
             border: 0;
         }
         .cafe :global(.b.b) {
-            height: 32px;
             padding: 0 6px;
             font-family: var(--cond);
         }
