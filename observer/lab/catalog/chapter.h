@@ -30,6 +30,10 @@ void chapter_inherit(struct lab_file *file, const Orrery__Lab *core, const char 
  * the chapter or its file cannot be read. */
 bool chapter_read(const char *core_path, const Orrery__Lab *core, const char *chapter,
                   struct lab_file *into, char *why, size_t why_size);
+/* Reads a revision of a sandbox that is kept for older share links, in earlier/CHAPTER-N.yaml.
+ * Returns false if there is none. */
+bool chapter_read_earlier(const char *core_path, const Orrery__Lab *core, const char *chapter,
+                          uint32_t revision, struct lab_file *into);
 /* Calls `each` for every chapter that can be read. */
 void chapters_each(const char *core_path, const Orrery__Lab *core,
                    void (*each)(void *ctx, const Orrery__Lab *chapter), void *ctx);

@@ -145,6 +145,17 @@ static void load_guide(const char *lab_path, Orrery__Lab *lab)
     buf_free(&clean);
 }
 
+static bool read_part(const char *path, const Orrery__Lab *core, const char *name,
+                      const struct task_selection *wish, struct lab_file *file, char *why,
+                      size_t why_size)
+{
+    if (task_exists(path, name))
+        return task_read(path, core, name, wish, file, why, why_size);
+    if (wish->linked && chapter_read_earlier(path, core, name, wish->linked->revision, file))
+        return true;
+    return chapter_read(path, core, name, file, why, why_size);
+}
+
 /* Reads and lints a chapter or task of the lab at `path`, or the lab itself if `chapter` is
  * NULL. */
 static bool read_and_lint(const char *path, const char *chapter, const struct task_selection *wish,
@@ -154,9 +165,7 @@ static bool read_and_lint(const char *path, const char *chapter, const struct ta
         return false;
     if (chapter && file->n_faults == 0) {
         struct lab_file core = *file;
-        bool read = task_exists(path, chapter)
-                        ? task_read(path, core.lab, chapter, wish, file, why, why_size)
-                        : chapter_read(path, core.lab, chapter, file, why, why_size);
+        bool read = read_part(path, core.lab, chapter, wish, file, why, why_size);
         lab_file_free(&core);
         if (!read)
             return false;

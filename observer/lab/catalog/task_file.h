@@ -1,7 +1,7 @@
 /* A task is a lab file with a `task` key instead of steps. Its file is tasks/NAME.yaml beside the
  * main lab.yaml, its name is LAB/NAME, and it inherits from the main lab as a chapter does.
  *
- * Before the file is parsed, every $NAME of the variant and of the dials is replaced in its text. A
+ * Before the file is parsed, every $NAME of the variant, dials and roles is replaced in its text. A
  * value can therefore appear anywhere: in a setting, a command, a count or a sentence. */
 #ifndef ORRERY_LAB_TASK_FILE_H
 #define ORRERY_LAB_TASK_FILE_H
@@ -24,6 +24,8 @@ struct task_selection {
     /* An attempt to replay, so that the task is loaded in the revision that the attempt used. NULL
      * selects the latest revision. */
     const Orrery__TaskAttempt *replay;
+    /* The lab of a share link, so that a sandbox is loaded in the revision that the link used. */
+    const Orrery__LabWish *linked;
 };
 
 bool task_is(const Orrery__Lab *lab, const char *kind);
