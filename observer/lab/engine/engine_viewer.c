@@ -37,8 +37,7 @@ static bool go(struct lab_engine *e, uint32_t beat, char *why, size_t why_size)
 {
     if (beat == e->lab->n_beats + 1 && lab_beat(e->lab, e->lab->n_beats) && take_offer(e))
         return true;
-    bool again = e->step == WALK_STUCK && beat == e->beat + 1; /* Of what the ending offers, too. */
-    if (!again && (beat < 1 || beat > e->lab->n_beats)) {
+    if (beat < 1 || beat > e->lab->n_beats + 1) { /* The ending follows the last step. */
         snprintf(why, why_size, "there is no step %u: the steps are numbered 1 to %zu", beat,
                  e->lab->n_beats);
         return false;
