@@ -14,10 +14,10 @@ class Classes(unittest.TestCase):
     def test_there_are_classes(self):
         self.assertTrue(CLASSES)
 
-    def test_the_assignment_is_accepted(self):
-        for folder in CLASSES:
-            with self.subTest(folder.name):
-                run = subprocess.run([ORRERY, "tasks", "--assignment", folder / "assignment.yaml"], capture_output=True, text=True, check=False)
+    def test_the_problem_sets_are_accepted(self):
+        for path in (folder / name for folder in CLASSES for name in ("assignment.yaml", "warm-up.yaml")):
+            with self.subTest(path):
+                run = subprocess.run([ORRERY, "tasks", "--assignment", path], capture_output=True, text=True, check=False)
                 self.assertEqual(run.returncode, 0, run.stderr)
 
     def test_the_timings_add_up_to_90_minutes(self):
