@@ -331,6 +331,8 @@ class Catalog:
             yield Test("labs/task-rules", [sys.executable, "-B", script], Suite.DEFAULT)
         for script in self.find("tests/labs/random_play.py"):
             yield Test("labs/random-play", ["/usr/bin/python3", "-B", script], Suite.EXTENDED, needs=("yaml",))
+        for script in self.find("tests/labs/checklist.py"):
+            yield Test("labs/checklist", [sys.executable, "-B", script], Suite.DEFAULT)
         for script in self.find("tests/labs/classes.py"):
             yield Test("labs/classes", [sys.executable, "-B", script], Suite.DEFAULT)
         for page in self.find("docs/labs.md"):

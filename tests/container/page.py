@@ -54,7 +54,7 @@ def answer_to(connection, ident):
             return kind >> 3
 
 
-def main(address, lab):
+def connect(address):
     url = urlparse(address)
     token = parse_qs(url.fragment)["token"][0]
     connection = socket.create_connection((url.hostname, url.port), timeout=60)
@@ -70,6 +70,11 @@ def main(address, lab):
     send(connection, ask(1, 20, field(1, token.encode())))
     if answer_to(connection, 1) != 20:
         sys.exit("the token was refused")
+    return connection
+
+
+def main(address, lab):
+    connection = connect(address)
     send(connection, ask(2, 22, field(2, lab.encode())))
     kind = answer_to(connection, 2)
     if kind != 22:
@@ -78,4 +83,5 @@ def main(address, lab):
     sys.stdin.read()
 
 
-main(*sys.argv[1:])
+if __name__ == "__main__":
+    main(*sys.argv[1:])

@@ -1,0 +1,210 @@
+"""Completes the items of a lab's checklist as the page and the terminal do, and grades the puzzles."""
+
+import csv
+import json
+import os
+import pty
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+from notebooks import field, line, name_line
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "container"))
+from page import connect, receive, send  # noqa: E402
+
+ORRERY = f"{os.environ['ORRERY_BIN']}/orrery"
+ROOT = Path(__file__).resolve().parents[2]
+ELECT, SPLIT, LOSE = (f"puzzle:raft/{name}" for name in ("elect", "split-vote", "lose-write"))
+
+
+def orrery(*words):
+    return subprocess.run([ORRERY, *words], capture_output=True, text=True, check=False)
+
+
+def checklist(lab):
+    return {f"{item['kind']}:{item['name']}": item for item in json.loads(orrery("labs", lab, "--json").stdout)}
+
+
+def progress(lab):
+    return {name: item["state"] for name, item in checklist(lab).items() if item["state"] != "open"}
+
+
+def completed(item, shown=0):
+    """NotebookAsk.completed"""
+    return field(6, field(1, item) + field(2, shown))
+
+
+def solved_line(student, item, passed=1, link="", move="kill n1"):
+    attempt = field(1, student) + field(3, field(2, move)) + field(6, passed) + field(12, link)
+    return line(field(1, item) + field(2, item) + field(12, attempt) + field(13, student))
+
+
+class OnNewMachine(unittest.TestCase):
+    def setUp(self):
+        folder = self.enterContext(tempfile.TemporaryDirectory())
+        os.chdir(folder)
+        os.environ.update(XDG_STATE_HOME=folder, XDG_RUNTIME_DIR=folder, ORRERY_LABS="")
+        self.notebook = Path(folder, "orrery/notebook")
+
+    def start(self, *words, **streams):
+        process = self.enterContext(subprocess.Popen([ORRERY, "run", *words, "--sim", "--no-record"], **streams))
+        self.addCleanup(process.kill)
+        return process
+
+    def start_observer(self):
+        output = self.start("raft", "--chapter=puzzles", "--no-open", "--port=0", "--spectators", stdout=subprocess.PIPE, text=True).stdout
+        addresses = (address for printed in output for address in re.findall(r"http://\S+", printed))
+        self.address, self.spectator_address = next(addresses), next(addresses)
+
+    def ask(self, request, address=None):
+        """Sends a NotebookAsk on a new connection, as another tab would, and returns the packed answer."""
+        with connect(address or self.address) as connection:
+            send(connection, field(1, 2) + field(26, request))
+            while not (answer := receive(connection)).startswith(field(1, 2)):
+                pass
+            return answer
+
+
+class Progress(OnNewMachine):
+    def test_progress_only_grows_and_moves_to_another_machine(self):
+        self.start_observer()
+        self.ask(completed(ELECT, shown=1) + completed(LOSE, shown=1))
+        self.assertIn(b"Split the vote", self.ask(completed(ELECT) + completed(SPLIT)))
+        stored = self.notebook.read_text()
+        self.ask(completed(ELECT, shown=1) + completed(SPLIT))
+        self.assertEqual(self.notebook.read_text(), stored)
+        expected = {ELECT: "done", SPLIT: "done", LOSE: "shown"}  # The task raft/split-vote stays open.
+        self.assertEqual(progress("raft"), expected)
+        self.assertIn("Walkthrough not done, Puzzles 2 of", orrery("labs").stdout)
+
+        saved = Path("saved").resolve()
+        orrery("notebook", "--student", "Ada", "--save", saved)
+        self.setUp()
+        orrery("notebook", "--add", saved)
+        self.assertEqual(progress("raft"), expected)
+
+    def test_students_who_share_a_machine_have_their_own_progress(self):
+        self.start_observer()
+        for student, item in ("Ada", ELECT), ("Ben", SPLIT), ("ada", ELECT):
+            orrery("notebook", "--student", student)
+            self.ask(completed(item))
+            self.assertEqual(progress("raft"), {item: "done"})
+
+    def test_a_walkthrough_needs_its_answers(self):
+        self.start_observer()
+        self.ask(completed("walkthrough:raft"))
+        self.assertEqual(progress("raft"), {"walkthrough:raft": "shown"})
+        exercises = re.search(r"^exercises:\n(.*?)^\w", (ROOT / "labs/raft/lab.yaml").read_text(), re.M | re.S)[1]
+        self.notebook.write_text("".join(line(field(1, "raft") + field(2, name)) for name in re.findall(r"- name: (\S+)", exercises)))
+        self.assertEqual(progress("raft"), {"walkthrough:raft": "done"})
+
+    def test_a_refusal_says_why_and_loses_nothing_else(self):
+        self.start_observer()
+        self.assertIn(b"read-only", self.ask(completed(SPLIT), self.spectator_address))
+        self.notebook.mkdir()
+        self.assertIn(b"cannot write the notebook", self.ask(completed(ELECT)))
+        self.notebook.rmdir()
+        for item in "task:raft/split-vote", "puzzle:raft/none", "puzzle:none/elect", "raft", "":
+            self.assertIn(b"there is no walkthrough, puzzle", self.ask(completed(item) + completed(ELECT)))
+        self.assertEqual(progress("raft"), {ELECT: "done"})
+
+    def test_work_in_the_terminal_counts(self):
+        self.assertEqual(orrery("run", "wal", "--chapter=experiments", "--sim", "--headless", "--no-record").returncode, 0)
+        self.assertEqual(progress("wal"), {})
+        screen, terminal = pty.openpty()
+        environment = os.environ | {"TERM": "xterm", "LINES": "50", "COLUMNS": "200"}
+        self.start("consistent-hashing", "--chapter=experiments", "--terminal", stdin=terminal, stdout=terminal, env=environment)
+        os.close(terminal)
+
+        drawn = b""
+        while b"Experiment" not in drawn:
+            drawn += os.read(screen, 65536)
+        for entries, (keys, state) in enumerate(((b":show me\r", "shown"), (b":try remove\r", "done")), 1):
+            os.write(screen, keys)
+            while not self.notebook.exists() or self.notebook.read_text().count("\n") < entries:
+                os.read(screen, 65536)
+            self.assertEqual(progress("consistent-hashing"), {"experiment:consistent-hashing/modulo": state})
+
+
+class LabFiles(OnNewMachine):
+    def write_own_lab(self, edit):
+        Path("mine").mkdir(exist_ok=True)
+        text = (ROOT / "labs/raft/lab.yaml").read_text().replace("name: raft\n", "name: mine\nstage: raft\n", 1)
+        Path("mine/lab.yaml").write_text(edit(text))
+        os.environ["ORRERY_LABS"] = os.getcwd()
+
+    def test_a_lab_needs_no_names_or_titles(self):
+        puzzles, names = r"  puzzles:\n(    .*\n)+", r"name: .*\n      title: .*\n(      repeats: .*\n)?      (?=goal)"
+        self.write_own_lab(lambda text: re.sub(f"{puzzles}|{names}", "", text))
+        items = checklist("mine")
+        self.assertEqual(items["puzzle:mine/elect"]["title"], "Elect a leader")
+        self.assertEqual(items["experiment:mine/1"]["title"], "Kill the leader, and watch the election.")
+
+    def test_bad_names_are_reported_with_their_line(self):
+        for old, new, error in (
+            ("name: lose-write", "name: elect", "the name elect is used twice"),
+            ("name: fast-failover", "name: failover", "the name failover is used twice"),
+            ("name: fast-failover", "name: Fast/Slow", "name is 'Fast/Slow'"),
+            ("repeats: split-vote", "repeats: none", "repeats is 'none'"),
+        ):
+            self.write_own_lab(lambda text: text.replace(old, new))
+            self.assertRegex(orrery("labs", "check", "mine/lab.yaml").stderr, rf"lab.yaml:\d\d\d.*{error}")
+
+
+class Grading(OnNewMachine):
+    def grade(self, notebook, *flags):
+        Path("ada.notebook").write_text(name_line("Ada") + notebook)
+        [row] = csv.DictReader(orrery("grade", "ada.notebook", "--csv", *flags).stdout.splitlines())
+        return row
+
+    def test_puzzles_appear_in_the_link_and_in_every_format(self):
+        self.start_observer()
+        link = orrery("share").stdout.strip()
+        count = sum(name.startswith("puzzle:") for name in checklist("raft"))
+        Path("set.yaml").write_text(f"items: [{{puzzles: raft, points: {count}}}, puzzle: wal/redo, task: raft/split-vote]")
+        self.assertRegex(orrery("tasks", "--problem-set=set.yaml").stdout, f"&item={ELECT}:1&.*&item=puzzle:wal/redo:1&item=raft/split-vote:1")
+
+        notebook = solved_line("Ada", ELECT, link=link) + solved_line("", SPLIT, link='"><i>', move="<i>") + solved_line("Ada", LOSE, passed=0)
+        row = self.grade(notebook, "--problem-set=set.yaml")
+        columns = "puzzles:raft (self-reported)", "puzzle:wal/redo (self-reported)", "raft/split-vote", "total", "puzzle replays"
+        url = f"http://127.0.0.1:7400/#/link/{link}"
+        self.assertEqual([row[name] for name in columns], ["2", "0", "0", "2", url])
+        page = Path("grades.html").read_text()
+        self.assertIn(f'Elect a leader: solved. <a href="{url}">', page)
+        self.assertIn("Lose a write: solved only by Show me", page)
+        self.assertNotIn("<i>", page)
+        orrery("grade", "ada.notebook", "--problem-set=set.yaml", "--gradescope=results.json")
+        results = json.loads(Path("results.json").read_text())
+        self.assertEqual(results["score"], 2)
+        self.assertIn(f"(self-reported)\nElect a leader: solved, replay at {url}", results["tests"][0]["output"])
+
+    def test_work_under_another_name_is_left_to_the_teacher(self):
+        self.assertEqual(self.grade(solved_line("Ben", ELECT))["total"], "")
+        self.assertEqual(self.grade(solved_line("Ben", ELECT), "--accept-other-names")["total"], "1")
+
+    def test_unassigned_puzzles_do_not_change_the_grades_for_tasks(self):
+        started_task = line(field(1, "raft/split-vote") + field(12, field(1, "Ada")))
+        self.assertEqual(self.grade(solved_line("Ada", ELECT) + started_task)["total"], "0")
+
+    def test_a_bad_item_is_reported_with_its_line(self):
+        for item, error in {
+            "puzzle: raft/none": "there is no puzzle 'raft/none'",
+            "puzzles: none": "there is no lab 'none'",
+            "puzzles: rate-limiting": "rate-limiting has no puzzles",
+            "puzzle: raft": "write 'puzzles: LAB' or 'puzzle: LAB/NAME'",
+            "puzzles: raft/elect": "write 'puzzles: LAB' or 'puzzle: LAB/NAME'",
+            "puzzles: wal": "is listed twice",
+            "puzzle: wal/redo": "assign the same puzzle",
+            "{puzzles: raft, walkthrough: raft}": "needs exactly one of",
+        }.items():
+            Path("set.yaml").write_text(f"items:\n  - puzzles: wal\n  - {item}\n")
+            run = orrery("tasks", "--problem-set=set.yaml")
+            self.assertEqual(run.returncode, 2)
+            self.assertRegex(run.stderr, f"set.yaml:3.*{error}")
+
+
+unittest.main()
