@@ -31,13 +31,13 @@ static struct tracker *new_lab_tracker(struct timeline *t, const Orrery__Lab *la
 {
     flags |= incident_flags_for_lab(lab);
     struct tracker *tracker = incidents_new(t, flags);
-    /* Outside a lab's sandbox, the picture and the timeline label nodes by number. */
-    for (uint32_t i = 0, first = 1; lab && (flags & INCIDENTS_LAB_SANDBOX) && i < lab->n_groups;
-         i++) {
+    /* In a walkthrough's explore view, the picture and the timeline label nodes by number. */
+    for (uint32_t i = 0, first = 1; lab && !lab->n_beats && i < lab->n_groups; i++) {
         const Orrery__LabGroup *group = lab->groups[i];
-        for (uint32_t k = 0; k < group->n_roles; k++)
+        uint32_t count = group->count ? group->count : 1;
+        for (uint32_t k = 0; k < group->n_roles && k < count; k++)
             incidents_name_node(tracker, first + k, group->roles[k]->name);
-        first += group->count ? group->count : 1;
+        first += count;
     }
     for (size_t i = 0; lab && (flags & INCIDENTS_LAB_SANDBOX) && i < lab->n_breaks; i++)
         incidents_expect_violation(tracker, lab->breaks[i]);

@@ -29,7 +29,9 @@ def claim(student, task, commands=(), settings=(), cause=""):
 
 
 def link_to_cut(student):
-    return "cut {} {}".format(*re.search(r"Make (n\d) and (n\d)", orrery("task", CAUSE, "--headless", "--student", student).stdout).groups())
+    printed = " ".join(orrery("task", CAUSE, "--headless", "--student", student).stdout.split())
+    servers = re.search(r"Make (server \w) and (server \w)", printed).groups()
+    return "cut {} {}".format(*(re.search(rf"(n\d) is {server}", printed)[1] for server in servers))
 
 
 def solved(student):

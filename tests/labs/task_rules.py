@@ -3,6 +3,7 @@
 import csv
 import json
 import os
+import re
 import shutil
 import subprocess
 import unittest
@@ -74,9 +75,17 @@ class Rules(unittest.TestCase):
         self.assertNotEqual(result.returncode, 0)
         self.assertIn("chapters lists 'torn'", result.stdout + result.stderr)
 
+    def test_sentences_use_the_names_of_the_lab(self) -> None:
+        for file in ROOT.glob("labs/*/tasks/*.yaml"):
+            text = file.read_text()
+            if "roles:" in (file.parents[1] / "lab.yaml").read_text():
+                self.assertIn("roles:", text, file)
+                for _, prose in re.findall(r"^( +)(?:goal|hints|lesson|missing|found|failed|symptom):(.*\n(?:\1 .*\n)*)", text, re.M):
+                    self.assertNotRegex(prose, r"(?<![\w$])n[\d$]|[Rr]eset the task", file)
+
     def test_a_node_that_is_not_running_is_named(self) -> None:
         task = "heartbeat/mutual-suspicion"
-        for steps, sentence in ("{do: pause all}", "n1 is paused."), ("{do: kill n2}", "n2 is down."), ("{do: pause n3}, {do: resume n3}", ""):
+        for steps, sentence in ("{do: pause all}", "Server A is paused."), ("{do: kill n2}", "Server B is down."), ("{do: pause n3}, {do: resume n3}", ""):
             copy_with_edit("own", task, "{do: cut n$a n$b}", steps)
             running = json.loads(orrery("task", task, "--headless", "--solution", "--json", labs="own").stdout)["conditions"][3]
             self.assertEqual((running["met"], running["detail"]), (not sentence, sentence))

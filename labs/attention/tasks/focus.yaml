@@ -4,6 +4,7 @@ promise: Scale the scores so that attention favors the best match without ignori
 groups:
   - protocol: attention
     count: 1
+    roles: [{name: the model, label: M}]
     settings: [text=my aunt zora made pie so we thank you, seed=$weights, layers=1, learn=0, scale=$scale, temperature=$temperature]
 
 task:

@@ -4,6 +4,7 @@ promise: Find out how a transformer distinguishes two copies of the same word.
 groups:
   - protocol: attention
     count: 1
+    roles: [{name: the model, label: M}]
     settings: [text=$text, seed=$weights, learn=0, slow_ms=10]
 
 controls:
@@ -42,7 +43,7 @@ task:
       found: "They get {two.looks.91 as percent} and {two.looks.94 as percent}."
     - text: You keep $rule
       unless: setting settings.key=$key settings.value!=$allowed
-      failed: This task must be solved with $rule. Reset it to try again.
+      failed: This task must be solved with $rule. Start over to try again.
     - text: The text and the score scale do not change
       since: 1
       unless: [order verb=read, order verb=write, setting settings.key=text, setting settings.key=scale]

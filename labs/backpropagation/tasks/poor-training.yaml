@@ -5,11 +5,13 @@ groups:
   - name: suspect
     protocol: backpropagation
     count: 1
+    roles: [{name: network A}]
     settings: [seed=$weights, "hidden=4,4", rate=0.3, by_hand=true, every_ms=100, check_every=5]
     flaws: $bug
   - name: reference
     protocol: backpropagation
     count: 1
+    roles: [{name: network B}]
     settings: [seed=$weights, "hidden=4,4", rate=0.3, by_hand=true, every_ms=100, check_every=5]
 
 controls:
@@ -25,16 +27,16 @@ task:
     - "bug=never-cleared, invariant=gradient, weights=2"
     - "bug=zero-init, invariant=symmetry, weights=3"
   goal: >-
-    The training code of n1 has a bug, and n2 is a correct network for comparison. Train them, check their gradients
+    The training code of $n1 has a bug, and $n2 is a correct one for comparison. Train them, check their gradients
     against finite differences, and identify the bug.
     Correct training starts from small random weights and clears the gradients before each step.
   prepare:
     - until: [{event: backpropagation.Network, count: 2, after: run}]
   conditions:
-    - text: Training goes wrong on n1
+    - text: Training goes wrong in $n1
       violated: backpropagation/$invariant
-      missing: The checker has found no error in the training of n1 yet. Train it for more steps.
-    - text: You check a gradient of n1 with finite differences
+      missing: The checker has found no error in the training of $n1 yet. Train it for more steps.
+    - text: You check a gradient of $n1 with finite differences
       until: [{event: backpropagation.Nudge node=n1}]
       missing: The result of a check appears below the network.
   answer: $bug
@@ -52,7 +54,7 @@ task:
       text: All weights start at zero.
       symptom: With that bug, the hidden layers get no gradient, so their neurons stay identical.
   hints:
-    - Switch between n1 and n2 above the network. Compare their weights, their gradient checks and the chart “Gradient by layer”.
+    - Switch between $n1 and $n2 above the network. Compare their weights, their gradient checks and the chart “Gradient by layer”.
     - Check a gradient in layer 1 and in the output layer. Then train with a learning rate of 0, which should keep the gradients at about the same size.
     - >-
       Click “Train both for 30 steps” and then “Check a gradient in layer 1”. If the two numbers differ, the error signals pass through the wrong weights.

@@ -4,6 +4,7 @@ promise: Choose a network size and a learning rate that separate two classes wit
 groups:
   - protocol: backpropagation
     count: 1
+    roles: [{name: the network, label: N}]
     settings: [seed=$weights, data=$data, hidden=$neurons, rate=$rate, batch=32, by_hand=true, burst=2, every_ms=50, check_every=20]
 
 task:

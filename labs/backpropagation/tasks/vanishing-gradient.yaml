@@ -4,6 +4,7 @@ promise: Build a network whose first layer receives almost no gradient.
 groups:
   - protocol: backpropagation
     count: 1
+    roles: [{name: the network, label: N}]
     settings: [seed=$weights, data=$data, "hidden=6,6", activation=tanh, rate=0.3, every_ms=400, check_every=100000]
 
 controls:

@@ -2,8 +2,8 @@ title: Which guarantee is broken?
 promise: Test an AP cluster and a CP cluster, and find the one that does not live up to its label.
 
 groups:
-  - {name: ap, protocol: cap, count: 3, settings: [mode=always, timeout_ms=1000, retry_ms=300], flaws: [$ap_bug], peers: [ap, alice, bob]}
-  - {name: cp, protocol: cap, count: 3, settings: [mode=sure, timeout_ms=1000, retry_ms=300], flaws: [$cp_bug], peers: [cp, alice, bob]}
+  - {name: ap, protocol: cap, count: 3, roles: [{name: AP replica 1, label: AP1}, {name: AP replica 2, label: AP2}, {name: AP replica 3, label: AP3}], settings: [mode=always, timeout_ms=1000, retry_ms=300], flaws: [$ap_bug], peers: [ap, alice, bob]}
+  - {name: cp, protocol: cap, count: 3, roles: [{name: CP replica 1, label: CP1}, {name: CP replica 2, label: CP2}, {name: CP replica 3, label: CP3}], settings: [mode=sure, timeout_ms=1000, retry_ms=300], flaws: [$cp_bug], peers: [cp, alice, bob]}
   - {name: alice, protocol: caller, count: 1, roles: [{name: Alice, label: Al}], settings: [name=Alice, every_ms=0, timeout_ms=10000, "nodes=n1,n4"], peers: [ap, cp, alice, bob]}
   - {name: bob, protocol: caller, count: 1, roles: [{name: Bob, label: Bob}], settings: [name=Bob, every_ms=0, timeout_ms=10000, "nodes=n3,n6"], peers: [ap, cp, alice, bob]}
 
@@ -51,11 +51,11 @@ task:
       symptom: With that bug, the AP replicas would still hold different values long after the partition has healed.
   hints:
     - Both clusters work on a healthy network. Test reads and writes on both sides of a partition, and read again after it heals.
-    - Open Details and look under “Latest responses”. The AP cluster (n1 to n3) must never show an error. The CP cluster (n4 to n6) must never return a stale value or the value of a write that it rejected.
+    - Open Details and look under “Latest responses”. The AP cluster must never show an error. The CP cluster must never return a stale value or the value of a write that it rejected.
     - >-
-      Split the network, and have Bob write “beach”. If n3 returns an error, the AP cluster is waiting for every replica.
-      If n6 returns an error but holds “beach”, it applied the write too early, so click Heal and have Bob read.
-      Otherwise, have Alice write “zoo” and have Bob read. Replica n6 then returns “park” without contacting a quorum.
+      Split the network, and have Bob write “beach”. If $n3 returns an error, the AP cluster is waiting for every replica.
+      If $n6 returns an error but holds “beach”, it applied the write too early, so click Heal and have Bob read.
+      Otherwise, have Alice write “zoo” and have Bob read. $N6 then returns “park” without contacting a quorum.
   lesson: >-
     A CP cluster must refuse requests that cannot reach a quorum, while an AP cluster must serve them and reconcile its replicas later.
     On a healthy network, both kinds of cluster appear to work, so you have to test their guarantees with a partition.

@@ -2,7 +2,7 @@ title: How long should a replica wait?
 promise: Choose a timeout that tolerates congestion but reports a partition quickly.
 
 groups:
-  - {name: cp, protocol: cap, count: 3, settings: [mode=sure, timeout_ms=$timeout_ms, retry_ms=2000], peers: [cp, alice, bob]}
+  - {name: cp, protocol: cap, count: 3, roles: [{name: replica 1}, {name: replica 2}, {name: replica 3}], settings: [mode=sure, timeout_ms=$timeout_ms, retry_ms=2000], peers: [cp, alice, bob]}
   - {name: alice, protocol: caller, count: 1, roles: [{name: Alice, label: Al}], settings: [name=Alice, every_ms=0, timeout_ms=10000, nodes=n1], peers: [cp, alice, bob]}
   - {name: bob, protocol: caller, count: 1, roles: [{name: Bob, label: Bob}], settings: [name=Bob, every_ms=0, write_percent=0, timeout_ms=10000, nodes=n3], peers: [cp, alice, bob]}
 

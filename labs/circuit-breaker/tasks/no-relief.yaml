@@ -28,16 +28,16 @@ task:
   kind: diagnose
   variants: ["bug=all-try, invariant=trials", "bug=only-errors, invariant=threshold", "bug=retry-storm, invariant=retries"]
   goal: >-
-    The breaker in n4 should open when half of its calls fail or take more than 500 ms, and it should later allow three trial calls.
-    Retries should be limited to 20% of purchases. Disrupt the database, n5, until n4 sends it too many calls, and then identify the bug.
+    The breaker in $n4 should open when half of its calls fail or take more than 500 ms, and it should later allow three trial calls.
+    Retries should be limited to 20% of purchases. Disrupt the database until $n4 sends it too many calls, and then identify the bug.
   prepare:
     - do: set n4 max_attempts=3
       until: [{event: breaker.Counted calls=10}]
   conditions:
-    - text: n4 sends the database more calls than its rules allow
+    - text: $N4 sends the database more calls than its rules allow
       violated: breaker/$invariant
-      missing: So far, n4 has followed its rules. Try one fault at a time for about ten seconds. Pause the database, raise its latency, or make half of its calls fail.
-      found: Open the linked event to see which rule n4 broke. Each retry appears in the timeline as a breaker.TriesAgain event.
+      missing: So far, $n4 has followed its rules. Try one fault at a time for about ten seconds. Pause the database, raise its latency, or make half of its calls fail.
+      found: Open the linked event to see which rule $n4 broke. Each retry appears in the timeline as a breaker.TriesAgain event.
   answer: $bug
   causes:
     - name: only-errors
@@ -51,12 +51,12 @@ task:
       symptom: With that bug, far more than three calls reach the database each time the breaker becomes half-open.
     - name: retry-storm
       text: Retries ignore the 20% limit.
-      symptom: With that bug, n4 retries every failed call immediately, so the database receives far more calls than there are purchases.
+      symptom: With that bug, $n4 retries every failed call immediately, so the database receives far more calls than there are purchases.
   hints:
     - A database can be slow, stop responding, or return errors. Each kind of fault tests a different rule, so try one at a time.
     - >-
       When calls are slow, check whether the breaker opens. When the database is paused, count the busy threads while the breaker is half-open.
-      When half of the calls fail, search the timeline in Details for breaker.TriesAgain, and check whether n4 retries more than 20% of the purchases.
+      When half of the calls fail, search the timeline in Details for breaker.TriesAgain, and check whether $n4 retries more than 20% of the purchases.
     - >-
       Pause the database for ten seconds. If the condition is met, the half-open breaker lets every call through.
       Otherwise, resume the database, wait for the breaker to close, and set the latency to 700 ms. If the breaker stays closed, it ignores slow calls.

@@ -32,7 +32,7 @@ task:
     - rate=8, timeout=1500, needed=1000, slow=1400, busy=740ms
   goal: >-
     Make the frontend reject 20 page views while the breaker stays closed and every database call succeeds.
-    You control the database, n5. The store receives $rate purchases per second, each service has 8 threads, and the timeout is $timeout ms.
+    You control the database. The store receives $rate purchases per second, each service has 8 threads, and the timeout is $timeout ms.
   prepare:
     - until: [{event: breaker.Counted calls=10}]
   conditions:

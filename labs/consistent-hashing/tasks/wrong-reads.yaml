@@ -4,12 +4,13 @@ promise: Find out why some reads go wrong when servers leave and rejoin the ring
 groups:
   - protocol: hashing
     count: 4
+    roles: [{name: server A}, {name: server B}, {name: server C}, {name: server D}]
     settings: [points=1, part_keys=1, part_ms=1000]
     flaws: $bug
 
 controls:
-  - {kind: command, title: NODE leaves, line: do NODE leave}
-  - {kind: command, title: NODE joins, line: do NODE join}
+  - {kind: command, title: Remove NODE, line: do NODE leave}
+  - {kind: command, title: Add NODE, line: do NODE join}
   - {kind: command, title: Read all keys, line: do n1 reads photo 40 10 40}
   - {kind: command, title: "Set photo:$key to", line: "do n1 ask SET photo:$key VALUE", choices: [red, green, blue]}
 
@@ -22,7 +23,7 @@ task:
     - "bug=serves-what-it-kept, key=17, owner=2"
   chapters: [handoff]
   goal: >-
-    Users saw wrong results on the day that n$owner, which stores photo:$key, left the ring and rejoined it.
+    Users saw wrong results on the day that $n$owner, which stores photo:$key, left the ring and rejoined it.
     Make a read go wrong, and then identify the bug. Rebalancing has been slowed to one key per second.
   prepare:
     - do: do n1 fill photo 40
@@ -48,11 +49,11 @@ task:
       symptom: With that bug, reads would still be sent to the server that had left.
   hints:
     - Reads can go wrong while keys are moving or after they have moved. A stale value is noticeable only if the key has been updated.
-    - Read all keys during rebalancing and again afterward. Also update photo:$key while n$owner is away. Is the wrong result a missing key or an old value?
+    - Read all keys during rebalancing and again afterward. Also update photo:$key while $n$owner is away. Is the wrong result a missing key or an old value?
     - >-
-      Make n$owner leave, and click "Read all keys" while the keys are moving. If a read goes wrong, a new owner answers before its keys have arrived.
-      Otherwise, wait until the keys have moved, set photo:$key to red, and make n$owner join. Wait 15 seconds and read all keys again.
-      The read of photo:$key returns the old value that n$owner kept.
+      Remove $n$owner, and click "Read all keys" while the keys are moving. If a read goes wrong, a new owner answers before its keys have arrived.
+      Otherwise, wait until the keys have moved, set photo:$key to red, and add $n$owner again. Wait 15 seconds and read all keys again.
+      The read of photo:$key returns the old value that $n$owner kept.
   lesson: >-
     A change to the ring moves ownership immediately, but the data follows later.
     A new owner must fetch the current value from the previous owner before it answers, even if it still has an old copy.

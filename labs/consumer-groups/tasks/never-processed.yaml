@@ -6,17 +6,20 @@ groups:
   - name: consumers
     protocol: consumer
     count: 2
+    roles: [{name: consumer 1, label: C1}, {name: consumer 2, label: C2}]
     settings: [topic=jobs, group_id=workers, session_timeout_ms=4000, heartbeat_interval_ms=500, record_ms_min=3000, record_ms_max=3000]
     flaws: $bug
     peers: [consumers, broker]
   - name: broker
     protocol: kafka
     count: 1
+    roles: [{name: the broker, label: B}]
     settings: [num_partitions=2, default_replication_factor=1]
     peers: [broker, producer, consumers]
   - name: producer
     protocol: producer
     count: 1
+    roles: [{name: the producer, label: P}]
     settings: [topic=jobs, autostart=false, partitioner=round-robin, rate=20, "keys=", "values=job"]
     peers: [broker, producer]
 
@@ -32,7 +35,7 @@ task:
     - bug=poll-interval-too-short, invariant=progress
   chapters: [leaving-and-stalling]
   goal: >-
-    Users report that the consumers (n1 and n2) never process some records. Each record takes three seconds to process.
+    Users report that the consumers never process some records. Each record takes three seconds to process.
     Make the problem happen, and then identify the bug.
   prepare:
     - until: [{event: consumer.Began, count: 2, after: run}]
@@ -64,7 +67,7 @@ task:
   hints:
     - Send some records and watch the committed offsets. Do they advance, and if so, when?
     - If the group seems healthy, kill a consumer while it is busy. Compare the last record that it finished with the offset at which the other consumer resumes.
-    - Send 10 records and wait. If the group keeps rebalancing and commits nothing, the poll interval is too short. Otherwise, kill n2 while it is busy. The takeover skips exactly one record, because its offset was committed too early.
+    - Send 10 records and wait. If the group keeps rebalancing and commits nothing, the poll interval is too short. Otherwise, kill $n2 while it is busy. The takeover skips exactly one record, because its offset was committed too early.
   lesson: >-
     At-least-once delivery requires a consumer to finish a record first and then commit its offset while it is still a member of the group.
     A commit that comes too early loses the record in a crash, and one that comes too late is rejected, so the record is repeated.

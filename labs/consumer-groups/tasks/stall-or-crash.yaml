@@ -5,16 +5,19 @@ groups:
   - name: consumers
     protocol: consumer
     count: 3
+    roles: [{name: consumer 1, label: C1}, {name: consumer 2, label: C2}, {name: consumer 3, label: C3}]
     settings: [topic=clicks, group_id=analytics, session_timeout_ms=$session_ms, heartbeat_interval_ms=$heartbeat_ms, request_timeout_ms=5000]
     peers: [consumers, broker]
   - name: broker
     protocol: kafka
     count: 1
+    roles: [{name: the broker, label: B}]
     settings: [num_partitions=3, default_replication_factor=1]
     peers: [broker, producer, consumers]
   - name: producer
     protocol: producer
     count: 1
+    roles: [{name: the producer, label: P}]
     settings: [topic=clicks, partitioner=round-robin, rate=6, "keys=", "values=click"]
     peers: [broker, producer]
 
@@ -49,13 +52,13 @@ task:
   conditions:
     - text: The stall does not cause a rebalance
       check: "{removed} = 0"
-      failed: The coordinator removed n2, which had only stalled for $stall ms.
+      failed: The coordinator removed $n2, which had only stalled for $stall ms.
     - text: A crashed consumer's partition is taken over within $limit ms
       check: "{takeover - crash} <= $limit ms"
       found: "The takeover took {takeover - crash}."
     - text: A consumer sends at most 20 heartbeats in 5 seconds
       check: "{heartbeats} <= 20"
-      found: "n1 sent {heartbeats} heartbeats."
+      found: "$N1 sent {heartbeats} heartbeats."
   hints:
     - A stall can begin just before a heartbeat is due. The coordinator then hears nothing for one heartbeat interval plus the whole stall.
     - After a crash, the coordinator waits for the session timeout. The other consumers learn of the rebalance only from their next heartbeat, so a short interval helps with both stalls and crashes.

@@ -2,7 +2,7 @@ title: How soon is “eventually”?
 promise: Make the replicas converge quickly after a partition without wasting messages.
 
 groups:
-  - {protocol: eventual, count: 3, settings: [anti_entropy_ms=$interval_ms]}
+  - {protocol: eventual, count: 3, roles: [{name: replica A}, {name: replica B}, {name: replica C}], settings: [anti_entropy_ms=$interval_ms]}
 
 task:
   kind: tune

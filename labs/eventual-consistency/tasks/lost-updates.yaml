@@ -2,7 +2,7 @@ title: The update that disappeared
 promise: Find out why the replicas converge on a state that ignores an acknowledged update.
 
 groups:
-  - {protocol: eventual, count: 3, settings: [anti_entropy_ms=1000, forget_ms=3000], flaws: [$bug]}
+  - {protocol: eventual, count: 3, roles: [{name: replica A}, {name: replica B}, {name: replica C}], settings: [anti_entropy_ms=1000, forget_ms=3000], flaws: [$bug]}
 
 controls:
   - {kind: command, title: Like, line: do NODE ask INCR likes}
@@ -49,9 +49,9 @@ task:
       Add likes on both sides of a partition. Overwrite a title that came from a replica with a fast clock, and compare the timestamps.
       Delete the title while one replica is isolated for a while.
     - >-
-      Isolate n1, add a like at n1 and another at n2, and click Heal. If a like is lost, the likes are stored as a single total.
-      Next, isolate n1, delete the title at n2, wait ten seconds, and click Heal. If the title returns, the deletion was forgotten.
-      Finally, set n1's clock offset to 600s, and set the title at n1 and then at n2. If the second title loses, its timestamp was too low.
+      Isolate $n1, add a like at $n1 and another at $n2, and click Heal. If a like is lost, the likes are stored as a single total.
+      Next, isolate $n1, delete the title at $n2, wait ten seconds, and click Heal. If the title returns, the deletion was forgotten.
+      Finally, set $n1's clock offset to 600s, and set the title at $n1 and then at $n2. If the second title loses, its timestamp was too low.
   lesson: >-
     Convergence means only that the replicas agree, and they can agree on the wrong state.
     A correct merge needs enough metadata, such as a count for each replica, timestamps that never go backward, and a record of each deletion (a tombstone).

@@ -2,7 +2,7 @@ title: The older write wins
 promise: Make the last-write-wins rule keep the earlier of two writes.
 
 groups:
-  - {protocol: eventual, count: 3, settings: [anti_entropy_ms=1000]}
+  - {protocol: eventual, count: 3, roles: [{name: replica A}, {name: replica B}, {name: replica C}], settings: [anti_entropy_ms=1000]}
 
 controls:
   - {kind: command, title: Write “Dawn” at n$a, line: do n$a ask SET title Dawn}
@@ -16,30 +16,30 @@ task:
   variants: ["a=1, b=2", "a=2, b=3", "a=3, b=1"]
   chapters: [clock-skew]
   goal: >-
-    The replicas store a photo's title with the last-write-wins rule. Write “Dawn” at n$a and then “Dusk” at n$b,
+    The replicas store a photo's title with the last-write-wins rule. Write “Dawn” at $n$a and then “Dusk” at $n$b,
     but make the older title overwrite the newer one.
   prepare:
     - do: [link all all --delay 100ms, do n1 ask SET title Noon]
       until: [{event: eventual.Merged now.key=title, count: 2}]
   hold_ms: 1000
   conditions:
-    - text: n$a accepts “Dawn”
+    - text: $N$a accepts “Dawn”
       until: [{event: eventual.Changed node=n$a now.key=title now.value=Dawn}]
-      missing: Nobody has written “Dawn” at n$a yet.
-    - text: n$b then accepts “Dusk”, which is the last write
+      missing: Nobody has written “Dawn” at $n$a yet.
+    - text: $N$b then accepts “Dusk”, which is the last write
       needs_previous: true
       until: [{event: eventual.Changed node=n$b now.key=title now.value=Dusk}]
       unless: eventual.Changed now.key=title now.value!=Dusk
-      missing: The most recent write has to be “Dusk” at n$b.
-    - text: “Dawn” overwrites “Dusk” at n$b
+      missing: The most recent write has to be “Dusk” at $n$b.
+    - text: “Dawn” overwrites “Dusk” at $n$b
       needs_previous: true
       until: [{event: eventual.Merged node=n$b now.key=title now.value=Dawn}]
       unless: eventual.Merged node=n$b now.key=title now.value!=Dawn
-      missing: n$b has not received a “Dawn” with a higher timestamp than its “Dusk”. If n$b sees “Dawn” first, it gives “Dusk” a higher timestamp, whatever the clocks say.
+      missing: $N$b has not received a “Dawn” with a higher timestamp than its “Dusk”. If $n$b sees “Dawn” first, it gives “Dusk” a higher timestamp, whatever the clocks say.
   hints:
     - The replicas do not know which write came last. They compare timestamps from their own clocks, but a replica that has already seen a write always gives its next write a higher timestamp.
-    - You need both a fast clock and a partition. Give “Dawn” a timestamp in the future, and keep n$b from seeing it until n$b has accepted “Dusk”.
-    - Click n$a, choose Isolate, and set its clock offset to 600s. Write “Dawn”, write “Dusk”, and then click Heal.
+    - You need both a fast clock and a partition. Give “Dawn” a timestamp in the future, and keep $n$b from seeing it until $n$b has accepted “Dusk”.
+    - Click $n$a, choose Isolate, and set its clock offset to 600s. Write “Dawn”, write “Dusk”, and then click Heal.
   lesson: >-
     The last-write-wins rule keeps the write with the highest timestamp, which is not always the write that came last.
     When two replicas accept writes while they cannot reach each other, a fast clock can make them silently discard the newer one.

@@ -5,28 +5,33 @@ groups:
   - name: broker
     protocol: kafka
     count: 1
+    roles: [{name: the broker, label: B}]
     settings: [num_partitions=1, default_replication_factor=1]
     peers: [broker, shop, worker, uncommitted, committed]
   - name: shop
     protocol: producer
     count: 1
+    roles: [{name: the producer, label: P}]
     settings: [topic=orders, autostart=false, "keys=", "values=tea cake soup bun milk rice nuts jam pie figs eggs ham", request_timeout_ms=2000, delivery_timeout_ms=600000, metadata_max_age_ms=600000]
     flaws: [$producer_bug]
     peers: [broker, shop]
   - name: worker
     protocol: worker
     count: 1
+    roles: [{name: the worker, label: W}]
     settings: [topic=orders, results=bills, group_id=billing, processing_guarantee=exactly-once, transactional_id=billing, transaction_timeout_ms=900000, record_ms=200]
     flaws: [$worker_bug]
     peers: [broker, worker]
   - name: uncommitted
     protocol: consumer
     count: 1
+    roles: [{name: the read_uncommitted consumer, label: RU}]
     settings: [topic=bills, record_ms_min=0, record_ms_max=0]
     peers: [broker, uncommitted]
   - name: committed
     protocol: consumer
     count: 1
+    roles: [{name: the read_committed consumer, label: RC}]
     settings: [topic=bills, isolation_level=read-committed, record_ms_min=0, record_ms_max=0]
     peers: [broker, committed]
 
@@ -45,7 +50,7 @@ task:
     - bug=no-idempotence, producer_bug=no-idempotence, worker_bug=, invariant=once
     - bug=offsets-outside-the-transaction, producer_bug=, worker_bug=offsets-outside-the-transaction, invariant=results
   goal: >-
-    A producer (n2) sends orders, and a worker (n3) bills them. Idempotence and transactions are enabled, but the read_committed
+    A producer sends orders, and a worker bills them. Idempotence and transactions are enabled, but the read_committed
     consumer sometimes receives two bills for one order. Make it happen, and then identify the bug.
   prepare:
     - do: link all all --delay 20ms

@@ -1,30 +1,35 @@
-title: Two consumers, two views of a crash
+title: Make two consumers disagree about a duplicate
 promise: Make one consumer receive a bill several times while another consumer of the same topic receives it once.
 
 groups:
   - name: broker
     protocol: kafka
     count: 1
+    roles: [{name: the broker, label: B}]
     settings: [num_partitions=1, default_replication_factor=1]
     peers: [broker, shop, worker, uncommitted, committed]
   - name: shop
     protocol: producer
     count: 1
+    roles: [{name: the producer, label: P}]
     settings: [topic=orders, autostart=false, rate=50]
     peers: [broker, shop]
   - name: worker
     protocol: worker
     count: 1
+    roles: [{name: the worker, label: W}]
     settings: [topic=orders, results=bills, group_id=billing, processing_guarantee=exactly-once, transactional_id=billing, transaction_timeout_ms=900000, autostart=false, record_ms=200]
     peers: [broker, worker]
   - name: uncommitted
     protocol: consumer
     count: 1
+    roles: [{name: the read_uncommitted consumer, label: RU}]
     settings: [topic=bills, record_ms_min=0, record_ms_max=0]
     peers: [broker, uncommitted]
   - name: committed
     protocol: consumer
     count: 1
+    roles: [{name: the read_committed consumer, label: RC}]
     settings: [topic=bills, isolation_level=read-committed, record_ms_min=0, record_ms_max=0]
     peers: [broker, committed]
 
@@ -43,7 +48,7 @@ task:
     - item=tea, orders=- soup - tea - cake, times=three times, repeats=2, spared=0, crashes=two such crashes
     - item=soup, orders=- cake - soup - tea, times=twice, repeats=1, spared=1, crashes=one such crash
   goal: >-
-    A transactional worker (n3) reads each order, writes a bill, and then commits. Three orders are waiting, and the second is for $item.
+    A transactional worker reads each order, writes a bill, and then commits. Three orders are waiting, and the second is for $item.
     Make the read_uncommitted consumer receive the $item bill $times, and the read_committed consumer only once.
   prepare:
     - do: link all all --delay 20ms
@@ -56,7 +61,7 @@ task:
       unless: [exit node=n4, order node=n4 verb=seek] # Reading the same record again does not count.
       missing:
         - This consumer has not received a bill for the $item yet.
-        - This consumer has not received enough copies of that bill. If the worker has already committed the bill, reset the task.
+        - This consumer has not received enough copies of that bill. If the worker has already committed the bill, start over.
     - text: The read_committed consumer receives the $item bill once
       until: [{event: consumer.Read node=n5 key=0/1}]
       missing: This consumer has not received that bill yet. It receives only committed bills.
@@ -67,7 +72,7 @@ task:
   hints:
     - A read_uncommitted consumer receives every record in the log, even if the record's transaction is later aborted.
     - The worker must crash after it has written the bill but before it commits. A crash button only sets a breakpoint, so click it before you process the order.
-    - Process the first order. Then click “Crash after the next write” and “Process an order”, wait for the crash, and restart n3. After $crashes, process the order normally.
+    - Process the first order. Then click “Crash after the next write” and “Process an order”, wait for the crash, and restart $n3. After $crashes, process the order normally.
   lesson: >-
     Aborting a transaction does not remove its records from the log; it only adds a marker that tells read_committed consumers to skip them.
     Exactly-once processing therefore works only if every downstream consumer uses read_committed, which is not the Java client's default.

@@ -5,26 +5,31 @@ groups:
   - name: broker
     protocol: kafka
     count: 1
+    roles: [{name: the broker, label: B}]
     settings: [num_partitions=1, default_replication_factor=1, records_told=200]
     peers: [broker, shop, worker, uncommitted, committed]
   - name: shop
     protocol: producer
     count: 1
+    roles: [{name: the producer, label: P}]
     settings: [topic=orders, autostart=false, rate=500, linger_ms=50, "keys=", "values="]
     peers: [broker, shop]
   - name: worker
     protocol: worker
     count: 1
+    roles: [{name: the worker, label: W}]
     settings: [topic=orders, results=bills, group_id=billing, processing_guarantee=$guarantee, transactional_id=billing, max_poll_records=$size, record_ms=$work, autostart=false]
     peers: [broker, worker]
   - name: uncommitted
     protocol: consumer
     count: 1
+    roles: [{name: the read_uncommitted consumer, label: RU}]
     settings: [topic=bills, record_ms_min=0, record_ms_max=0]
     peers: [broker, uncommitted]
   - name: committed
     protocol: consumer
     count: 1
+    roles: [{name: the read_committed consumer, label: RC}]
     settings: [topic=bills, isolation_level=read-committed, record_ms_min=0, record_ms_max=0]
     peers: [broker, committed]
 

@@ -4,6 +4,7 @@ promise: Find out why healthy servers are suspected although no heartbeats are l
 groups:
   - protocol: heartbeat
     count: 3
+    roles: [{name: server A}, {name: server B}, {name: server C}]
     settings: [interval_ms=100, detector=fixed, timeout_ms=1000]
     flaws: $bug
 

@@ -5,16 +5,20 @@ groups:
   - name: broker
     protocol: kafka
     count: 1
+    roles: [{name: the broker, label: B}]
     settings: [num_partitions=$partitions, default_replication_factor=1]
     peers: [broker, producer, consumers]
   - name: producer
     protocol: producer
     count: 1
+    roles: [{name: the producer, label: P}]
     settings: [autostart=false, partitioner=$partitioner, rate=$rate, keys=$keys, key_distribution=in-turn]
     peers: [broker, producer]
   - name: consumers
     protocol: consumer
     count: $partitions
+    roles: [{name: consumer 1, label: C1}, {name: consumer 2, label: C2}, {name: consumer 3, label: C3}, {name: consumer 4, label: C4},
+            {name: consumer 5, label: C5}, {name: consumer 6, label: C6}, {name: consumer 7, label: C7}, {name: consumer 8, label: C8}]
     settings: [assignment=place, record_ms_min=130, record_ms_max=270]
     peers: [broker, consumers]
 

@@ -1,4 +1,4 @@
-title: The lamp that stays on
+title: Reorder records despite hashing by key
 promise: Make one record overtake another with the same key, even though the producer hashes every key.
 
 # The consumers come first, so that the picture's consumer 1 is n1.
@@ -6,16 +6,20 @@ groups:
   - name: consumers
     protocol: consumer
     count: 5
+    roles: [{name: consumer 1, label: C1}, {name: consumer 2, label: C2}, {name: consumer 3, label: C3},
+            {name: consumer 4, label: C4}, {name: consumer 5, label: C5}]
     settings: [assignment=place, record_ms_min=100, record_ms_max=100, metadata_max_age_ms=300, fetch_max_wait_ms=800]
     peers: [broker, consumers]
   - name: broker
     protocol: kafka
     count: 1
+    roles: [{name: the broker, label: B}]
     settings: [num_partitions=3, default_replication_factor=1]
     peers: [broker, producer, consumers]
   - name: producer
     protocol: producer
     count: 1
+    roles: [{name: the producer, label: P}]
     settings: [autostart=false, partitioner=murmur2, rate=10, metadata_max_age_ms=200, keys=$lamp]
     peers: [broker, producer]
 
@@ -34,7 +38,7 @@ task:
     - lamp=garage, owner=1, more=5
   goal: >-
     Make the $lamp lamp end up on, even though the last command sent to it is “off”.
-    The producer hashes every key, and each partition has its own consumer (consumer 1 is n1, and so on).
+    The producer hashes every key, and each partition has its own consumer.
   prepare:
     - until: [{event: producer.Learned partitions=3, after: run}, {event: consumer.Began, count: 3, after: run}]
   hold_ms: 1000
@@ -57,8 +61,8 @@ task:
       failed: The producer chose a partition without using its hash function.
   hints:
     - Kafka keeps records in order only within a partition. The producer chooses the partition by taking the key's hash modulo the number of partitions.
-    - Keep an “on” command waiting in its partition, and then make the key move to another partition. Not every partition count moves every key. Partitions cannot be removed, so reset the task if you need to start over.
-    - Click n$owner and choose Pause. Send “on”, set the partition count to $more, and send “off”. Then resume n$owner.
+    - Keep an “on” command waiting in its partition, and then make the key move to another partition. Not every partition count moves every key. Partitions cannot be removed, so start over if you need to start over.
+    - Click $n$owner and choose Pause. Send “on”, set the partition count to $more, and send “off”. Then resume $n$owner.
   lesson: >-
     Adding partitions changes where many keys go, but the records that were already written stay where they are.
     To keep each key's records in order, stop the producers and let the consumers catch up before you add partitions. Then restart the producers, so that they all use the new mapping.

@@ -5,18 +5,22 @@ groups:
   - name: producers
     protocol: producer
     count: 2
+    roles: [{name: producer 1, label: P1}, {name: producer 2, label: P2}]
     settings: [autostart=false, partitioner=murmur2, rate=10, metadata_max_age_ms=200, "keys=kitchen porch cellar hall"]
     flaws: [$producer_bug]
     peers: [broker, producers]
   - name: broker
     protocol: kafka
     count: 1
+    roles: [{name: the broker, label: B}]
     settings: [num_partitions=3, default_replication_factor=1, auto_create_topics_enable=false]
     flaws: [$broker_bug]
     peers: [broker, producers, consumers]
   - name: consumers
     protocol: consumer
     count: 4
+    roles: [{name: consumer 1, label: C1}, {name: consumer 2, label: C2}, {name: consumer 3, label: C3},
+            {name: consumer 4, label: C4}]
     settings: [assignment=place, fetch_max_wait_ms=800]
     peers: [broker, consumers]
 
@@ -32,7 +36,7 @@ task:
     - bug=grow-under-keys, producer_bug=, broker_bug=grow-under-keys
   chapters: [two-hash-functions]
   goal: >-
-    Users report that a lamp's commands are sometimes applied out of order. The producer n1 has already sent “on” to four lamps.
+    Users report that a lamp's commands are sometimes applied out of order. $N1 has already sent “on” to four lamps.
     Get one lamp's commands into two different partitions, and then identify the cause.
   prepare:
     # The injected bug grows topics at startup and then every two seconds. The first records are sent in between.
@@ -48,7 +52,7 @@ task:
       missing: So far, each key has stayed in one partition.
     - text: You do not change the broker or its topic
       unless: operator nodes=3
-      failed: The problem also occurs when you leave the broker alone. Reset the task and use only the producers.
+      failed: The problem also occurs when you leave the broker alone. Start over and use only the producers.
     - text: You do not change how the producers choose partitions
       since: 1
       unless: [operator command.set, order verb=send-to]
@@ -70,7 +74,7 @@ task:
   hints:
     - A record's partition is the hash of its key modulo the number of partitions. Which part of that calculation could differ between two records?
     - Send a command to the same lamp from each producer. Then choose Details, and compare the calculations under “Latest records”.
-    - Send “off” to the hall lamp from n1 and from n2. If the hashes differ, the producers use different hash functions. If the number after “mod” has changed since the “on” command, the topic has grown.
+    - Send “off” to the hall lamp from $n1 and from $n2. If the hashes differ, the producers use different hash functions. If the number after “mod” has changed since the “on” command, the topic has grown.
   lesson: >-
     A key stays in one partition only while every producer uses the same hash function and the same partition count.
     The broker checks neither, so a new client library or an added partition can silently break the order.

@@ -4,12 +4,14 @@ promise: Find the bug in a group of services that use Lamport clocks to sort the
 groups:
   - protocol: lamport
     count: 4
+    roles: [{name: Store, label: St}, {name: Billing, label: B}, {name: Shipping, label: Sh},
+            {name: Inventory, label: In}]
     settings: [hold_ms=0, retry_ms=3600000, work_ms=300]
     flaws: $bug
 
 controls:
-  - {kind: command, title: Lock on n1, line: do n1 request}
-  - {kind: command, title: Lock on n2, line: do n2 request}
+  - {kind: command, title: Lock at n1, line: do n1 request}
+  - {kind: command, title: Lock at n2, line: do n2 request}
   - {kind: command, title: Delay the link from n2 to n1, line: link n2 n1 --one-way --delay 20s --reorder 0}
   - {kind: command, title: Stop delaying new messages, line: link n2 n1 --one-way --reorder 1}
 
@@ -45,11 +47,11 @@ task:
       text: Messages from one sender can be processed out of order.
       symptom: With that bug, a reply overtakes an earlier lock request, so the receiver takes the lock without knowing about that request.
   hints:
-    - Send a message from n1, whose clock is ahead, and compare the timestamps at both ends of the arrow. If they look right, test the lock.
+    - Send a message from $n1, whose clock is ahead, and compare the timestamps at both ends of the arrow. If they look right, test the lock.
     - A service takes the lock once every other service has replied, unless it knows of an earlier request. What if that request is still in flight?
     - >-
-      Reset the task and click "Delay the link from n2 to n1". Within 20 seconds, click "Lock on n2", "Stop delaying new messages", and "Lock on n1".
-      If a timestamp decreases along an arrow, the receiver ignores timestamps. If both services get the lock, n2's reply overtook its request.
+      Start over and click "Delay the link from $n2 to $n1". Within 20 seconds, click "Lock at $n2", "Stop delaying new messages", and "Lock at $n1".
+      If a timestamp decreases along an arrow, the receiver ignores timestamps. If both services get the lock, $n2's reply overtook its request.
   lesson: >-
     Lamport timestamps put causes first only if every receiver moves its clock past the timestamp of each message.
     Lamport's lock also needs each link to deliver messages in order, because only then does a reply prove that no earlier request is still in flight.

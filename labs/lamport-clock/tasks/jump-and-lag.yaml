@@ -4,6 +4,7 @@ promise: Make one Lamport clock jump ahead, and then give a later event a smalle
 groups:
   - protocol: lamport
     count: 3
+    roles: [{name: Store, label: St}, {name: Billing, label: B}, {name: Shipping, label: Sh}]
 
 # The stage has its own buttons for local events and messages.
 controls:
@@ -16,24 +17,24 @@ task:
     - jumper=2, busy=3, idle=1
     - jumper=3, busy=1, idle=2
   goal: >-
-    Make n$jumper's Lamport clock increase by exactly 5 in a single event.
-    Then create a later event, on any node, whose timestamp is smaller than n$jumper's timestamp after the jump.
+    Make $n$jumper's Lamport clock increase by exactly 5 in a single event.
+    Then create a later event, on any node, whose timestamp is smaller than $n$jumper's timestamp after the jump.
   prepare:
     - do: link all all --delay 300ms --jitter 0
   conditions:
-    - text: n$jumper's clock increases by exactly 5 in one event
+    - text: $N$jumper's clock increases by exactly 5 in one event
       until: [{event: lamport.Happened node=n$jumper, as: jumped}]
       readings: [{as: gain, measure: gained of=jumped}]
       check: "{gain} = 5"
-      missing: No event has happened on n$jumper yet.
-      failed: The last event moved n$jumper's clock from {jumped.own} to {jumped.number}, an increase of {gain}.
+      missing: No event has happened at $n$jumper yet.
+      failed: The last event moved $n$jumper's clock from {jumped.own} to {jumped.number}, an increase of {gain}.
       found: The clock jumped from {jumped.own} to {jumped.number}.
-    - text: A later event gets a timestamp below n$jumper's timestamp after the jump
+    - text: A later event gets a timestamp below $n$jumper's timestamp after the jump
       needs_previous: true
       until: [{event: lamport.Happened, as: later}]
       check: "{later.number} < {jumped.number}"
       missing: No event has happened since the jump.
-      failed: The last event got timestamp {later.number}, which is not below {jumped.number}. Try another node, or reset the task if every clock is too high.
+      failed: The last event got timestamp {later.number}, which is not below {jumped.number}. Try another node, or start over if every clock is too high.
       found: The later event got timestamp {later.number}, which is below {jumped.number}.
   hints:
     - A local event adds only one to the clock, and the wall clock has no effect on it. Which kind of event can add more?
@@ -41,8 +42,8 @@ task:
       A receiver takes the larger of its own clock and the message's timestamp, and then adds one. Sending is an event too.
       Keep the third node out of the conversation, so that its clock stays low.
     - >-
-      Reset the task, select n$busy, click “Local event at n$busy” three times, and click “Send from n$busy to n$jumper”.
-      When the message has arrived, select n$idle and click “Local event at n$idle”.
+      Start over, select $n$busy, click “Local event at $n$busy” three times, and click “Tell $n$jumper”.
+      When the message has arrived, select $n$idle and click “Local event at $n$idle”.
   lesson: >-
     The clock jumped because a receiver sets its clock to max(its own clock, the message's timestamp) + 1.
     A node that has not heard about the jump keeps its low clock, so a later event can have a smaller timestamp, but only if the two events are concurrent.

@@ -4,6 +4,7 @@ promise: Set a hybrid logical clock's maximum offset so that it tolerates normal
 groups:
   - protocol: lamport
     count: 3
+    roles: [{name: Store, label: St}, {name: Billing, label: B}, {name: Shipping, label: Sh}]
     settings: [ahead_ms_max=$offset_ms, work_ms=300]
 
 task:
@@ -21,7 +22,7 @@ task:
         - fast=420, slow=360, limit=1000, fast_by=420ms, slow_by=360ms, faulty=700ms, best=900, drift=700
   goal: >-
     A hybrid logical clock jumps forward to each timestamp that it receives, unless that timestamp is more than a maximum offset ahead of its wall clock.
-    Normally, n2's wall clock is $fast ms fast and n3's is $slow ms slow. Choose a maximum offset that tolerates this skew but protects n3 when n2's clock drifts to $drift ms fast.
+    Normally, $n2's wall clock is $fast ms fast and $n3's is $slow ms slow. Choose a maximum offset that tolerates this skew but protects $n3 when $n2's clock drifts to $drift ms fast.
   dials:
     - {name: offset_ms, title: Maximum offset, start: 0, min: 0, max: 2000, step: 50, unit: ms}
   prepare:
@@ -40,12 +41,12 @@ task:
     - text: No timestamp is ignored while the skew is normal
       check: "{ignored} = 0"
       failed: "The number of ignored timestamps was {ignored}. Ignoring a timestamp can make an effect sort before its cause."
-    - text: After the drift, n3's hybrid clock does not jump to n2's time
+    - text: After the drift, $n3's hybrid clock does not jump to $n2's time
       check: "{drifted.ahead_ns} <= $limit ms"
-      found: "When n2's message arrived, n3's hybrid clock was {drifted.ahead_ns} ahead."
+      found: "When $n2's message arrived, $n3's hybrid clock was {drifted.ahead_ns} ahead."
   hints:
     - A node compares each incoming timestamp with its own wall clock, not with the true time. Which two wall clocks are furthest apart?
-    - The offset must cover n2's error plus n3's error. It must be smaller than the same sum after the drift.
+    - The offset must cover $n2's error plus $n3's error. It must be smaller than the same sum after the drift.
     - Set the maximum offset to $best ms.
   lesson: >-
     The maximum offset must exceed the skew between any two healthy clocks, or effects can sort before their causes.

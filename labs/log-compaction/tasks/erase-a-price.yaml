@@ -1,4 +1,4 @@
-title: Erase a wrong price
+title: Erase a wrong price before it is read
 promise: Use compaction to remove a record from the log before a consumer can read it.
 
 # Each record is a batch of its own, and four batches fill a segment.
@@ -6,16 +6,19 @@ groups:
   - name: broker
     protocol: kafka
     count: 1
+    roles: [{name: the broker, label: B}]
     settings: [default_replication_factor=1, num_partitions=1, cleanup_policy=compact, segment_bytes=320, min_cleanable_dirty_ratio=0.1, cleaner_bytes_per_s=4000]
     peers: [broker, producer, consumer]
   - name: producer
     protocol: producer
     count: 1
+    roles: [{name: the producer, label: P}]
     settings: [client_id=producer, topic=prices, autostart=false, batch_size=1, rate=10]
     peers: [broker, producer]
   - name: consumer
     protocol: consumer
     count: 1
+    roles: [{name: the consumer, label: C}]
     settings: [client_id=consumer, topic=prices, assignment=all, record_ms_min=20, record_ms_max=20, paused=true]
     peers: [broker, consumer]
 

@@ -6,17 +6,20 @@ groups:
   - name: broker
     protocol: kafka
     count: 1
+    roles: [{name: the broker, label: B}]
     settings: [default_replication_factor=1, num_partitions=1, segment_bytes=320, min_cleanable_dirty_ratio=0.1, cleaner_bytes_per_s=1000, cleanup_policy=$policy, retention_bytes=$bytes, delete_retention_ms=$keep]
     flaws: [$flaw]
     peers: [broker, producer, consumer]
   - name: producer
     protocol: producer
     count: 1
+    roles: [{name: the producer, label: P}]
     settings: [client_id=producer, topic=prices, autostart=false, batch_size=1, rate=10]
     peers: [broker, producer]
   - name: consumer
     protocol: consumer
     count: 1
+    roles: [{name: the consumer, label: C}]
     settings: [client_id=consumer, topic=prices, assignment=all, record_ms_min=20, record_ms_max=20, fetch_max_wait_ms=200]
     peers: [broker, consumer]
 
@@ -43,14 +46,14 @@ task:
     - text: Soup is deleted, but the consumer has not read the tombstone
       until: [{event: kafka.Record key=soup tombstone=true, catch: "stone = offset"}]
       unless: consumer.Read key=soup tombstone=true
-      missing: The log has no unread tombstone for soup. If the consumer has already dropped soup, reset the task.
+      missing: The log has no unread tombstone for soup. If the consumer has already dropped soup, start over.
     - text: The consumer reads past the deletion and still shows soup
       needs_previous: true
       until: [{event: consumer.Read offset>$stone, as: skipped}]
       readings: [{as: told, measure: count event='consumer.Read key=soup tombstone=true', from: stocked}]
       check: "{told} = 0"
       missing: The consumer has not read any record that follows the tombstone.
-      failed: The consumer has already read an earlier tombstone for soup. Reset the task to try again.
+      failed: The consumer has already read an earlier tombstone for soup. Start over to try again.
       found: The consumer skipped to offset {skipped.offset} and never saw the tombstone.
     - text: The broker keeps its settings, and the consumer keeps its position
       since: 1

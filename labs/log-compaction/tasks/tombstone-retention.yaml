@@ -5,16 +5,19 @@ groups:
   - name: broker
     protocol: kafka
     count: 1
+    roles: [{name: the broker, label: B}]
     settings: [default_replication_factor=1, num_partitions=1, cleanup_policy=compact, segment_bytes=$segment_bytes, delete_retention_ms=$retention_ms, min_cleanable_dirty_ratio=0.1]
     peers: [broker, producer, consumer]
   - name: producer
     protocol: producer
     count: 1
+    roles: [{name: the producer, label: P}]
     settings: [client_id=producer, topic=prices, autostart=false, batch_size=1, rate=4, keys=cola tea cake, key_distribution=in-turn, "values="]
     peers: [broker, producer]
   - name: consumer
     protocol: consumer
     count: 1
+    roles: [{name: the consumer, label: C}]
     settings: [client_id=consumer, topic=prices, assignment=all, record_ms_min=20, record_ms_max=20, max_poll_records=500]
     peers: [broker, consumer]
 

@@ -6,11 +6,14 @@ groups:
   - name: brokers
     protocol: kafka
     count: 5
+    roles: [{name: broker 1, label: B1}, {name: broker 2, label: B2}, {name: broker 3, label: B3},
+            {name: broker 4, label: B4}, {name: broker 5, label: B5}]
     settings: [min_insync_replicas=$min_isr, replica_lag_time_max_ms=$lag_ms, broker_heartbeat_interval_ms=300, auto_create_topics_enable=false]
     peers: [brokers, producer]
   - name: producer
     protocol: producer
     count: 1
+    roles: [{name: the producer, label: P}]
     settings: [topic=notes, autostart=false, acks=$acks, "keys=", "values=", request_timeout_ms=10000, delivery_timeout_ms=60000, retry_backoff_ms=500]
     peers: [brokers, producer]
 

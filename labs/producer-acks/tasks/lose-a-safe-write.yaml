@@ -6,11 +6,14 @@ groups:
   - name: brokers
     protocol: kafka
     count: 5
+    roles: [{name: broker 1, label: B1}, {name: broker 2, label: B2}, {name: broker 3, label: B3},
+            {name: broker 4, label: B4}, {name: broker 5, label: B5}]
     settings: [min_insync_replicas=2, broker_session_timeout_ms=1500, broker_heartbeat_interval_ms=300, replica_fetch_wait_max_ms=1000, auto_create_topics_enable=false]
     peers: [brokers, producer]
   - name: producer
     protocol: producer
     count: 1
+    roles: [{name: the producer, label: P}]
     settings: [topic=notes, autostart=false, acks=all, rate=10, "keys=", "values=A B C D E F G H J K L M N P Q R S T U V W X Y Z", delivery_timeout_ms=600000, retry_backoff_ms=500]
     peers: [brokers, producer]
 
@@ -24,8 +27,8 @@ task:
   kind: cause
   variants: ["stale=2, other=3, records=2", "stale=3, other=2, records=2", "stale=2, other=3, records=3", "stale=3, other=2, records=3"]
   goal: >-
-    The producer uses acks=all, and brokers 1 to 3 (n1 to n3) hold the replicas.
-    Make n$stale the leader while it lacks at least $records acknowledged records.
+    The producer uses acks=all, and brokers 1 to 3 hold the replicas.
+    Make $n$stale the leader while it lacks at least $records acknowledged records.
   prepare:
     - until:
         - {event: kafka.Broker node=n1, count: 5, after: run, then: do n1 topic notes 1 3}
@@ -36,12 +39,12 @@ task:
     - text: The producer receives an acknowledgment
       until: [{event: producer.Confirmed acks=-1}]
       missing: No new record has been acknowledged yet.
-    - text: n$stale becomes the leader while it lacks at least $records acknowledged records
+    - text: $N$stale becomes the leader while it lacks at least $records acknowledged records
       until: [{event: kafka.Led node=n$stale leader=$stale}]
       readings: [{as: lost, measure: forgotten}]
       check: "{lost} >= $records"
-      missing: n$stale has not been elected. By default, the controller elects only members of the ISR.
-      failed: "When n$stale was elected, it was missing {lost} of the acknowledged records."
+      missing: $N$stale has not been elected. By default, the controller elects only members of the ISR.
+      failed: "When $n$stale was elected, it was missing {lost} of the acknowledged records."
       found: "{lost} acknowledged records were lost."
     - text: The producer keeps using acks=all
       unless: producer.Sent acks!=-1
@@ -49,7 +52,7 @@ task:
   hints:
     - With acks=all, the leader waits only for the in-sync replicas (ISR). A broker that is down drops out of the ISR and misses the writes.
     - Unclean leader election lets the controller elect a replica from outside the ISR if no in-sync replica is alive. Keep at least three of the five brokers running, because the controller needs a majority.
-    - Kill n$stale, send $records records, and wait until they are acknowledged. Then kill n1 and n$other, restart n$stale, and allow unclean election.
+    - Kill $n$stale, send $records records, and wait until they are acknowledged. Then kill $n1 and $n$other, restart $n$stale, and allow unclean election.
   lesson: >-
     With acks=all, an acknowledged record is safe only as long as each new leader comes from the ISR.
     Unclean leader election gives up that guarantee to keep the partition available, which is why Kafka disables it by default.

@@ -6,12 +6,15 @@ groups:
   - name: brokers
     protocol: kafka
     count: 5
+    roles: [{name: broker 1, label: B1}, {name: broker 2, label: B2}, {name: broker 3, label: B3},
+            {name: broker 4, label: B4}, {name: broker 5, label: B5}]
     settings: [min_insync_replicas=2, replica_lag_time_max_ms=600000, broker_session_timeout_ms=1500, broker_heartbeat_interval_ms=300, replica_fetch_wait_max_ms=1000, auto_create_topics_enable=false]
     flaws: [$broker_bug]
     peers: [brokers, producer]
   - name: producer
     protocol: producer
     count: 1
+    roles: [{name: the producer, label: P}]
     settings: [topic=notes, autostart=false, acks=all, rate=10, "keys=", "values=A B C D E F G H J K L M N P Q R S T U V W X Y Z", delivery_timeout_ms=600000, retry_backoff_ms=500]
     flaws: [$producer_bug]
     peers: [brokers, producer]
@@ -30,7 +33,7 @@ task:
     - bug=unclean-election, producer_bug=, broker_bug=unclean-election
   goal: >-
     The producer is configured with acks=all, and min.insync.replicas is 2, but acknowledged records sometimes disappear after a failover.
-    Brokers 1 to 3 (n1 to n3) hold the replicas. Make the cluster lose a record, and then identify the bug.
+    Brokers 1 to 3 hold the replicas. Make the cluster lose a record, and then identify the bug.
   prepare:
     - until:
         - {event: kafka.Broker node=n1, count: 5, after: run, then: do n1 topic notes 1 3}
@@ -64,8 +67,8 @@ task:
       symptom: With that bug, a broker that you kill and restart would come back with an empty log.
   hints:
     - The guarantee has two parts. Every in-sync replica must have a record before it is acknowledged, and every new leader must come from the ISR. Test each part separately.
-    - First, check whether a record is acknowledged while the followers cannot copy it. Then reset the task, and check whether a broker that missed a record can become the leader. Keep at least three brokers running, because the controller needs a majority.
-    - Cut n1 off from n2 and n3, and send a record. If it is acknowledged, the leader did not wait for the followers, so kill n1 to lose the record. Otherwise, reset the task, kill n3, send a record and wait for the acknowledgment. Then kill n1 and n2, and restart n3, which is elected from outside the ISR.
+    - First, check whether a record is acknowledged while the followers cannot copy it. Then start over, and check whether a broker that missed a record can become the leader. Keep at least three brokers running, because the controller needs a majority.
+    - Cut $n1 off from $n2 and $n3, and send a record. If it is acknowledged, the leader did not wait for the followers, so kill $n1 to lose the record. Otherwise, start over, kill $n3, send a record and wait for the acknowledgment. Then kill $n1 and $n2, and restart $n3, which is elected from outside the ISR.
   lesson: >-
     An acknowledged record survives a failover only if every in-sync replica has it and the new leader is one of those replicas.
     A violation of either rule goes unnoticed until the wrong broker fails, so test your configuration with real failures.

@@ -1,10 +1,12 @@
 title: A stale read despite majorities
 promise: Use a sloppy quorum to get a stale read even though R + W > N.
 
-# n1 to n3 are the replicas, n4 and n5 are the substitutes, n6 coordinates the writes, and n7 coordinates the reads.
 groups:
   - protocol: quorum
     count: 7
+    roles: [{name: replica A}, {name: replica B}, {name: replica C},
+            {name: spare 1, label: S1}, {name: spare 2, label: S2}, {name: the writer, label: Wr},
+            {name: the reader, label: Rd}]
     settings: [n=3, r=2, w=2, sloppy=true, read_first=false, read_repair=false, missing_ms=1000, timeout_ms=3000]
 
 controls:
@@ -17,9 +19,9 @@ task:
   revision: 1
   variants: ["a=1, b=2, c=3", "a=2, b=1, c=3", "a=3, b=1, c=2"]
   goal: >-
-    The replicas are n1 to n3, the writer is n6, and the reader is n7, with N = 3 and R = W = 2.
-    The quorum is sloppy, so two spare nodes in the writer's rack, n4 and n5, act as substitutes for unreachable replicas.
-    Get a new write acknowledged with n$a in its quorum, and then get a stale read.
+    This cluster has N = 3 replicas, and R = W = 2.
+    The quorum is sloppy, so the two spare nodes in the writer's rack act as substitutes for unreachable replicas.
+    Get a new write acknowledged with $n$a in its quorum, and then get a stale read.
   prepare:
     # The slow link keeps the target replica out of the first write's quorum, so the opening picture does not look like a solution.
     - do: [link n6 n$a --delay 100ms, do n6 ask SET x v1]
@@ -29,7 +31,7 @@ task:
     - do: [link all all --delay 100ms --jitter 5ms, link n7 n4 --delay 200ms, link n7 n5 --delay 200ms]
       wait_ms: 10
   conditions:
-    - text: Your latest write is acknowledged with n$a in its quorum
+    - text: Your latest write is acknowledged with $n$a in its quorum
       until:
         - {event: quorum.Confirmed key=x nodes=$a, catch: version = writes}
       unless: quorum.Writes key=x
@@ -53,7 +55,7 @@ task:
   hints:
     - A read is stale only if neither of its two replies comes from a node that has the write. What is the smallest number of replicas that can hold an acknowledged write?
     - If the writer can reach only one replica, a substitute supplies the second acknowledgment. The reader can still reach the other two replicas.
-    - Cut the writer's rack off from n$b and from n$c, and click Write. Then cut the reader off from n$a, and click Read.
+    - Cut the writer's rack off from $n$b and from $n$c, and click Write. Then cut the reader off from $n$a, and click Read.
   lesson: >-
     A sloppy quorum keeps accepting writes when most replicas are unreachable, but R + W > N no longer guarantees that the quorums overlap.
     Reads can be stale until the network heals and the substitutes pass the write on to the replicas, which is called hinted handoff.

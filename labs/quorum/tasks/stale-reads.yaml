@@ -1,10 +1,12 @@
 title: The stale read that should be impossible
 promise: Find out why a cluster with strict majority quorums returns stale reads.
 
-# n1 to n3 are the replicas, n4 and n5 are spare nodes in the writer's rack, n6 coordinates the writes, and n7 coordinates the reads.
 groups:
   - protocol: quorum
     count: 7
+    roles: [{name: replica A}, {name: replica B}, {name: replica C},
+            {name: spare 1, label: S1}, {name: spare 2, label: S2}, {name: the writer, label: Wr},
+            {name: the reader, label: Rd}]
     settings: [n=3, r=2, w=2, read_first=false, read_repair=false, hinted_handoff=$handoff, missing_ms=1000, timeout_ms=3000]
     flaws: $bug
 
@@ -55,11 +57,11 @@ task:
     - A correct cluster fails every request that can reach only one replica. Test this for writes and for reads.
     - >-
       Keep the write away from as many replicas as you can, and let the reader reach only the replicas that missed it.
-      Then look at which nodes are listed under “write quorum” and “read quorum”. Only n1, n2 and n3 are replicas.
+      Then look at which nodes are listed under “write quorum” and “read quorum”. The spare nodes, S1 and S2, are not replicas.
     - >-
-      Cut the writer's rack off from n2 and n3, and click Write. If the write is acknowledged, cut the reader off from n1 and click Read.
-      The write quorum then lists either n1 alone or n1 and a substitute. If the write fails, click Heal and wait a few seconds.
-      Cut the writer's rack off from n3 and the reader off from n1 and n2, and then click Write and Read. The read succeeds with only one reply.
+      Cut the writer's rack off from $n2 and $n3, and click Write. If the write is acknowledged, cut the reader off from $n1 and click Read.
+      The write quorum then lists either $n1 alone or $n1 and a substitute. If the write fails, click Heal and wait a few seconds.
+      Cut the writer's rack off from $n3 and the reader off from $n1 and $n2, and then click Write and Read. The read succeeds with only one reply.
   lesson: >-
     R + W > N prevents stale reads only if every request really waits for its full quorum among the same N replicas.
     A healthy network hides these bugs, because every replica receives every write almost at once.

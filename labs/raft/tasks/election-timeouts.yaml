@@ -5,6 +5,7 @@ seed: 20 # Any setting can produce an occasional split vote, so every student ge
 groups:
   - protocol: raft
     count: 5
+    roles: [{name: server A}, {name: server B}, {name: server C}, {name: server D}, {name: server E}]
     settings: [heartbeat_ms=100, election_ms_min=10000, election_ms_max=20000, check_quorum=false, pre_vote=false]
 
 task:

@@ -1,9 +1,10 @@
-title: Cause a split vote
+title: Split the vote twice in a row
 promise: Make two elections in a row end without a leader, and then break the tie.
 
 groups:
   - protocol: raft
     count: 5
+    roles: [{name: server A}, {name: server B}, {name: server C}, {name: server D}, {name: server E}]
     settings: [heartbeat_ms=400, election_ms_min=$shortest, election_ms_max=5000, check_quorum=false, pre_vote=false]
 
 controls:

@@ -5,15 +5,16 @@ promise: Find out why a read sometimes misses a write that was already acknowled
 groups:
   - protocol: raft
     count: 3
+    roles: [{name: server A}, {name: server B}, {name: server C}]
     settings: [heartbeat_ms=400, election_ms_min=590000, election_ms_max=600000, check_quorum=false, pre_vote=false]
     flaws: $bug
 
 controls:
   - {kind: power, title: Cut power}
   - {kind: cut, title: Isolate}
-  - {kind: do, title: Start election, setting: campaign}
-  - {kind: command, title: Write x, line: ask NODE INCR x}
-  - {kind: command, title: Read x, line: ask NODE GET x}
+  - {kind: do, title: Time out, setting: campaign}
+  - {kind: command, title: Write, line: ask NODE INCR x}
+  - {kind: command, title: Read, line: ask NODE GET x}
 
 task:
   kind: diagnose
@@ -56,9 +57,9 @@ task:
     - Watch the logs. Does a committed entry really disappear, or does a server answer without having it?
     - Let one server miss a write. Can that server answer a read, or win an election? Also check whether the logs survive a power failure.
     - >-
-      Isolate n3, write on n1, and read on n3. If n3 returns an old value, it reads locally. Otherwise, cut the power to n1, click Heal,
-      and start an election on n3. If n3 wins, the voters did not check its log, and a read on n3 shows the loss. If n3 loses, cut the power to n2 and n3,
-      restart both, start an election on n2, and read there. If the entry is gone, it was never synced.
+      Isolate $n3, write on $n1, and read on $n3. If $n3 returns an old value, it reads locally. Otherwise, cut the power to $n1, click Heal,
+      and time out $n3. If $n3 wins, the voters did not check its log, and a read on $n3 shows the loss. If $n3 loses, cut the power to $n2 and $n3,
+      restart both, time out $n2, and read there. If the entry is gone, it was never synced.
   lesson: >-
     An acknowledged write is safe only if a majority has synced it to disk and every later leader has it in its log.
     Reads must also be confirmed by the current leader, because any single server may be out of date.

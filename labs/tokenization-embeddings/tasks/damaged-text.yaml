@@ -4,6 +4,7 @@ promise: Find out why some text does not survive a round trip through the tokeni
 groups:
   - protocol: tokenization
     count: 1
+    roles: [{name: the model, label: M}]
     settings: [list=cl100k, every_ms=10, text=This task uses only published vocabularies.]
     flaws: $bug
 

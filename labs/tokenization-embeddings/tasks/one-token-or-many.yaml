@@ -4,6 +4,7 @@ promise: Find a word that one model reads as a single token and another model re
 groups:
   - protocol: tokenization
     count: 1
+    roles: [{name: the model, label: M}]
     settings: [list=$first, every_ms=10, text=This task uses only published vocabularies.]
 
 controls:

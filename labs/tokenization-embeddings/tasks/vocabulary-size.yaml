@@ -4,6 +4,7 @@ promise: Choose how many merges to learn, so that neither the sequence nor the v
 groups:
   - protocol: tokenization
     count: 1
+    roles: [{name: the model, label: M}]
     settings: [list=own, every_ms=10, burst=20]
 
 task:

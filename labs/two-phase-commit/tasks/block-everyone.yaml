@@ -1,15 +1,18 @@
-title: Block every participant
+title: Block every participant, and choose the outcome
 promise: Crash the coordinator at the right moment, and control the outcome of the blocked payment.
 
 groups:
   - name: bank
     protocol: twopc
     count: 4
+    roles: [{name: the coordinator, label: Co}, {name: Amy's DB, label: A}, {name: Bob's DB, label: B},
+            {name: Cleo's DB, label: C}]
     settings: ["accounts=Amy:100 Bob:100 Cleo:100", vote_timeout_ms=5000, inquiry_ms=700, idle_ms=0]
     peers: [bank, clients]
   - name: clients
     protocol: teller
     count: 1
+    roles: [{name: the client, label: App}]
     settings: [every_ms=0, think_ms=0, timeout_ms=8000]
     peers: [bank, clients]
 
@@ -27,7 +30,7 @@ task:
     - outcome=COMMITTED, verb=commit, other=ABORTED, other_verb=abort, action=send, moment=Sending, message=Commit, wrong=receive Vote
     - outcome=ABORTED, verb=abort, other=COMMITTED, other_verb=commit, action=receive, moment=Receiving, message=Vote, wrong=send Commit
   goal: >-
-    Crash the coordinator, n1, so that all three participants are blocked. Choose the moment so that the payment will $verb
+    Crash the coordinator so that all three participants are blocked. Choose the moment so that the payment will $verb
     when you restart the coordinator. Leave it down until every participant has asked for the decision.
   prepare:
     - until: [{event: twopc.Recovered, count: 4, after: run}]
@@ -41,10 +44,10 @@ task:
         - {event: send Question node=4, unless: spawn node=1}
       unless: twopc.Finished outcome=$other
       missing:
-        - Choose a crash point, send a payment, and leave n1 down for a few seconds. If the participants $other_verb the payment, try another point while n1 is running.
-        - The coordinator is down, but n2 has not asked for the decision yet. Wait a few seconds. If no participant is in doubt, restart n1 and try again.
-        - n3 has not asked for the decision yet.
-        - n4 has not asked for the decision yet.
+        - Choose a crash point, send a payment, and leave $n1 down for a few seconds. If the participants $other_verb the payment, try another point while $n1 is running.
+        - The coordinator is down, but $n2 has not asked for the decision yet. Wait a few seconds. If no participant is in doubt, restart $n1 and try again.
+        - $N3 has not asked for the decision yet.
+        - $N4 has not asked for the decision yet.
     - text: All three participants $verb the blocked payment
       needs_previous: true
       until: [{event: twopc.Finished outcome=$outcome why!=OPERATOR, count: 3}]
@@ -52,7 +55,7 @@ task:
   hints:
     - A participant is in doubt from the moment it votes yes until it receives the decision.
     - After a restart, the coordinator commits only if it finds COMMIT in its log. Should it crash before or after the commit point?
-    - Crash n1 before “$moment $message”, and send a payment. When the first condition is met, click Restart n1.
+    - Crash $n1 before “$moment $message”, and send a payment. When the first condition is met, click Restart $n1.
   lesson: >-
     A crash just before the commit point and a crash just after it look the same to the participants, but the outcomes are opposite.
     Only the coordinator's log can tell the two apart, so the participants must keep their locks and wait.

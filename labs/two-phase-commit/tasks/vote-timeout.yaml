@@ -5,11 +5,14 @@ groups:
   - name: bank
     protocol: twopc
     count: 4
+    roles: [{name: the coordinator, label: Co}, {name: Amy's DB, label: A}, {name: Bob's DB, label: B},
+            {name: Cleo's DB, label: C}]
     settings: ["accounts=Amy:100 Bob:100 Cleo:100", vote_timeout_ms=$vote_timeout_ms, inquiry_ms=10000, idle_ms=0]
     peers: [bank, clients]
   - name: clients
     protocol: teller
     count: 1
+    roles: [{name: the client, label: App}]
     settings: [every_ms=0, think_ms=0, timeout_ms=20000]
     peers: [bank, clients]
 
@@ -17,7 +20,7 @@ task:
   kind: tune
   variants: ["slow=600, delay=600ms, limit=1000, best=800", "slow=1000, delay=1000ms, limit=1400, best=1200", "slow=1400, delay=1400ms, limit=1800, best=1600"]
   goal: >-
-    Replies from n4 are slow. Set the vote timeout so that a payment still commits. If n4 freezes before it votes,
+    Replies from $n4 are slow. Set the vote timeout so that a payment still commits. If $n4 freezes before it votes,
     the other participants must unlock their accounts within $limit ms of the start of the prepare phase.
   dials:
     - {name: vote_timeout_ms, title: Vote timeout, start: 300, min: 100, max: 4000, step: 50, unit: ms}
@@ -37,16 +40,16 @@ task:
         - {event: twopc.Collecting, as: prepare}
         - {event: twopc.Finished outcome=ABORTED, count: 2, as: unlocked}
   conditions:
-    - text: The payment commits when n4 is only slow
+    - text: The payment commits when $n4 is only slow
       check: "{committed} = 3"
-      found: "The vote from n4 arrived after {voted - asked}, and the payment committed."
-      failed: "The vote from n4 arrived after {voted - asked}, but the coordinator had already aborted the payment."
-    - text: The other accounts are unlocked within $limit ms when n4 freezes
+      found: "The vote from $n4 arrived after {voted - asked}, and the payment committed."
+      failed: "The vote from $n4 arrived after {voted - asked}, but the coordinator had already aborted the payment."
+    - text: The other accounts are unlocked within $limit ms when $n4 freezes
       check: "{unlocked - prepare} <= $limit ms"
-      found: "n2 and n3 unlocked their accounts after {unlocked - prepare}."
+      found: "$N2 and $n3 unlocked their accounts after {unlocked - prepare}."
   hints:
     - The coordinator cannot tell a slow participant from a frozen one. Run a test to see how long the slow vote takes.
-    - The timeout must be longer than the round trip to n4. After it expires, the decision to abort needs another 100 ms to reach the participants.
+    - The timeout must be longer than the round trip to $n4. After it expires, the decision to abort needs another 100 ms to reach the participants.
     - Set the vote timeout to $best ms.
   lesson: >-
     Until the commit point, the coordinator can safely abort, so a vote timeout never endangers atomicity.

@@ -5,19 +5,22 @@ groups:
   - name: bank
     protocol: twopc
     count: 4
+    roles: [{name: the coordinator, label: Co}, {name: Amy's DB, label: A}, {name: Bob's DB, label: B},
+            {name: Cleo's DB, label: C}]
     settings: ["accounts=Amy:100 Bob:100 Cleo:100", vote_timeout_ms=5000, inquiry_ms=3000, idle_ms=0]
     flaws: $bug
     peers: [bank, clients]
   - name: clients
     protocol: teller
     count: 1
+    roles: [{name: the client, label: App}]
     settings: [every_ms=0, think_ms=0, timeout_ms=8000]
     peers: [bank, clients]
 
 controls:
-  - {kind: kill, title: Crash}
+  - {kind: kill, title: Kill}
   - {kind: command, title: Send a payment, line: do n5 pay Amy Bob=2 Cleo=1}
-  - {kind: command, title: n2 votes no, line: do n2 veto}
+  - {kind: command, title: Make n2 vote no, line: do n2 veto}
   - kind: command
     title: Crash NODE before
     line: break NODE --at 'VALUE' --then kill
@@ -65,9 +68,9 @@ task:
     - A participant that has voted yes must stay in doubt until it learns the decision. Test that with a crash of the coordinator and a crash of a participant.
     - Watch the status and the log of each participant. The total changes only if the participants end up with different outcomes.
     - >-
-      Click “n2 votes no”, crash n1 before “Receiving Vote”, and send a payment. If n3 and n4 commit or abort within ten seconds,
-      they decide alone. Otherwise, check whether they logged PREPARED. If the total is still 300, restart n1, crash n3 before
-      “Receiving Commit”, and send another payment. When n2 and n4 have committed, crash n1, restart n3, wait five seconds, and restart n1.
+      Click “Make $n2 vote no”, crash $n1 before “Receiving Vote”, and send a payment. If $n3 and $n4 commit or abort within ten seconds,
+      they decide alone. Otherwise, check whether they logged PREPARED. If the total is still 300, restart $n1, crash $n3 before
+      “Receiving Commit”, and send another payment. When $n2 and $n4 have committed, kill $n1, restart $n3, wait five seconds, and restart $n1.
   lesson: >-
     A yes vote is a promise to follow the coordinator's decision, even after a crash or a long silence.
     A participant must therefore log its change before it votes, and it must never decide alone afterward.

@@ -4,6 +4,7 @@ promise: Find out why a database sometimes has the wrong value after it recovers
 groups:
   - protocol: kv
     count: 1
+    roles: [{name: the database, label: DB}]
     settings: [sync=$sync, pages=3, checkpoint_bytes=0]
     flaws: [$flaw]
 

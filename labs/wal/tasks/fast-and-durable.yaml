@@ -4,6 +4,7 @@ promise: Choose a sync policy and a checkpoint interval for a database with a sl
 groups:
   - protocol: kv
     count: 1
+    roles: [{name: the database, label: DB}]
     settings: [sync=$sync, pages=3, checkpoint_bytes=$checkpoint_bytes]
 
 load: {clients: 8, rate: 5, keys: 8, value_bytes: $value, mix: [set 100]}

@@ -4,6 +4,7 @@ promise: Interrupt two writes before they are acknowledged, so that one is lost 
 groups:
   - protocol: kv
     count: 1
+    roles: [{name: the database, label: DB}]
     settings: [sync=group, pages=3, checkpoint_bytes=0]
 
 controls:

@@ -5,6 +5,7 @@
 #include "base/now.h"
 #include "cli/common/cli.h"
 #include "cli/common/page.h"
+#include "cli/labs/lab_printer.h"
 #include "cli/labs/problem_set.h"
 #include "cli/labs/task_text.h"
 #include "cli/programs/milestones.h"
@@ -270,6 +271,10 @@ static int report_trial(const Orrery__Lab *lab, const struct task_trial *trial)
     if (given.json) {
         print_result_json(task_trial_run(trial), state);
     } else {
+        struct lab_printer printer;
+        lab_printer_init(&printer, lab, print_line, NULL);
+        lab_printer_print_roles(&printer);
+        lab_printer_free(&printer);
         print_line(NULL, lab->task->goal);
         task_text_changes(NULL, state, print_line, NULL);
     }

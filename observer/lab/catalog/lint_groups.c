@@ -75,7 +75,8 @@ static void lint_group(struct lab_file *f, const Orrery__LabGroup *g, bool last)
         lab_fault(
             f, &g->grows,
             "only the last group can grow, because the nodes of later groups would be renumbered");
-    if (g->n_roles > (g->count ? g->count : 1))
+    /* In a task, the count may depend on a dial or on the variant. */
+    if (!f->lab->task && g->n_roles > (g->count ? g->count : 1))
         lab_fault(f, g->roles[0], "there are %zu roles, which is more than the group has nodes",
                   g->n_roles);
     for (size_t i = 0; i < g->n_roles; i++)

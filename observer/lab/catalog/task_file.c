@@ -4,6 +4,8 @@
 #include "base/must.h"
 #include "cluster/units.h"
 #include "lab/catalog/chapter.h"
+#include "lab/catalog/lint.h"
+#include "lab/file/groups.h"
 #include "lab/file/message.h"
 #include "lab/file/saved_text.h"
 #include "lab/text/bindings.h"
@@ -229,6 +231,22 @@ static bool parse_with_values(struct lab_file *file, const char *path, struct bu
     return apply_settings(parse_task(file, path, text), selection, why, why_size);
 }
 
+/* Replaces $n2 with the name of that node's role, and $N2 with the capitalized name. */
+static void substitute_roles(struct buf *text, const Orrery__Lab *lab)
+{
+    for (uint32_t node = 1; node <= lab_nodes(lab) && node <= LAB_NODES_MAX; node++) {
+        if (!lab_role(lab, node))
+            continue;
+        char id[16], *role = must_copy(lab_role(lab, node));
+        (void)snprintf(id, sizeof id, "n%u", node);
+        substitute_variable(text, bytes_str(id), bytes_str(role));
+        *id = 'N';
+        *role = (char)toupper((unsigned char)*role);
+        substitute_variable(text, bytes_str(id), bytes_str(role));
+        free(role);
+    }
+}
+
 /* Returns the hash that determines a variant's values and seed. */
 static uint64_t hash_variant(const char *lab, const char *task,
                              const struct task_selection *selection)
@@ -254,6 +272,10 @@ bool task_read(const char *core_path, const Orrery__Lab *core, const char *task,
     saved_text_normalize(buf_bytes(&saved), &text);
     buf_append(&text, bytes_of("", 1));
     read = read && parse_with_values(into, path, &text, draw >> 32, selection, why, why_size);
+    if (read) {
+        substitute_roles(&text, into->lab->n_groups ? into->lab : core);
+        read = apply_settings(parse_task(into, path, &text), selection, why, why_size);
+    }
     buf_free(&saved);
     buf_free(&text);
     if (!read)

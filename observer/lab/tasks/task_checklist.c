@@ -4,11 +4,13 @@
 #include "check/check.h"
 #include "check/measure_inner.h"
 #include "lab/engine/expected_events.h"
+#include "lab/file/groups.h"
 #include "lab/file/message.h"
 #include "lab/text/comparison.h"
 #include "timeline/processes.h"
 #include "viewers/filter.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -147,13 +149,18 @@ static void track_process(void *ctx, uint32_t node, enum process_change turn)
 
 /* Checks that the nodes that the condition requires are running. Returns true if the result has
  * changed. */
-static bool update_running_condition(struct item *item)
+static bool update_running_condition(const Orrery__Lab *lab, struct item *item)
 {
-    char sentence[40] = "";
-    for (size_t i = 0; i < item->condition->n_running && !*sentence; i++)
-        if (item->processes[i] != PROCESS_RUNS)
-            (void)snprintf(sentence, sizeof sentence, "%.20s is %s.", item->condition->running[i],
-                           process_is_paused(item->processes[i]) ? "paused" : "down");
+    char sentence[120] = "";
+    for (size_t i = 0; i < item->condition->n_running && !*sentence; i++) {
+        if (item->processes[i] == PROCESS_RUNS)
+            continue;
+        const char *id = item->condition->running[i], *role = lab_role(lab, taking_node(id));
+        (void)snprintf(sentence, sizeof sentence, "%.100s is %s.", role ? role : id,
+                       process_is_paused(item->processes[i]) ? "paused" : "down");
+        if (role)
+            *sentence = (char)toupper((unsigned char)*sentence);
+    }
     if (item->sentence && strcmp(item->sentence, sentence) == 0)
         return false;
     free(item->sentence);
@@ -172,7 +179,7 @@ static void activate_condition(struct checklist *c, struct item *item, uint64_t 
     item->unless = patterns_new(c->readings, condition->unless, condition->n_unless);
     item->any_of = patterns_new(c->readings, condition->any_of, condition->n_any_of);
     if (condition->n_running)
-        (void)update_running_condition(item);
+        (void)update_running_condition(c->texts.lab, item);
 }
 
 static bool measure_and_compare(struct checklist *c, struct item *item)
@@ -217,7 +224,7 @@ static bool apply_latest_event(struct checklist *c, struct item *item)
         !timeline_get(c->readings->timeline, c->ordinal, &e))
         return false;
     if (item->condition->n_running)
-        return update_running_condition(item);
+        return update_running_condition(c->texts.lab, item);
     if (patterns_match(&item->unless, &e))
         return handle_forbidden_event(c, item);
     if (item->status == LOOKING && patterns_match(&item->any_of, &e)) {

@@ -104,14 +104,14 @@ describe('the picture', () => {
     it('offers a spectator nothing, and a task only its own commands', async () => {
         const { page } = await open(browser, desk, 'dark');
         await visitLive(page, own.address, '#/task/heartbeat/mutual-suspicion');
-        await choose(page, 'n1', 'Links…');
-        await item(page, 'n2').click();
+        await choose(page, 'server A', 'Links…');
+        await item(page, 'server B').click();
         expect((await page.getByRole('menuitem').allInnerTexts()).map((label) => label.trim())).toEqual(['Cut']);
 
         const run = await paused(own, page);
         const { page: spectator } = await open(browser, desk, 'dark');
         await visitLive(spectator, own.lookingAddress, `#/run/${run.name}`);
-        await nodeButton(spectator, 'n1').click();
+        await nodeButton(spectator, 'server A').click();
         expect(
             await spectator.locator('[role="menu"], [data-link-target]').or(button(spectator, 'Split network')).count(),
         ).toBe(0);
@@ -122,7 +122,7 @@ describe('the picture', () => {
         await visitLive(page, own.address, '#/task/quorum/sloppy-quorum');
         await page.locator('.live-picture').getByText('acknowledged').waitFor();
         await button(page, 'Write').click();
-        await nodeButton(page, 'n1', 'with v2').waitFor();
+        await nodeButton(page, 'replica A', 'with v2').waitFor();
         await expectDrawn(page, 'task-requests');
     });
 

@@ -32,9 +32,10 @@ describe('tasks', () => {
 
         await prepared.waitFor();
         const first = await paused(own, page);
-        const [, from = '', to = ''] = /Make (n\d) and (n\d)/.exec(await panel.innerText()) ?? [];
-        await actOn(page, from, 'Kill');
-        await received(first, `kill ${from}`);
+        const [, from = '', to = ''] = /Make (server \w) and (server \w)/.exec(await panel.innerText()) ?? [];
+        const [fromId = '', toId = ''] = [from, to].map((name) => `n${'ABC'.indexOf(name.slice(-1)) + 1}`);
+        await actOn(page, fromId, 'Kill');
+        await received(first, `kill ${fromId}`);
         await first.runUntil(() => panel.getByText('Choose Start over to try again').waitFor());
         await panel.getByRole('button', { name: 'Show a hint' }).click();
         await panel.getByText('Hint 1.').waitFor();
@@ -45,8 +46,8 @@ describe('tasks', () => {
         await prepared.waitFor();
         const second = await paused(own, page);
         await page.getByLabel('Target node').selectOption({ label: from });
-        await page.getByLabel(/Cut the link/).selectOption(to);
-        await received(second, `link ${from} ${to}`);
+        await page.getByLabel(/Cut the link/).selectOption({ label: to });
+        await received(second, `link ${fromId} ${toId}`);
         await second.runUntil(() => solved.waitFor());
         await expectDrawn(page, 'task-solved');
         expect(await axe(page)).toEqual([]);
@@ -113,6 +114,25 @@ describe('tasks', () => {
 
         await page.evaluate(() => (location.hash = '#/task/wal/bad-recovery'));
         await panel.locator('a[href="#/lab/wal/chapter/torn-write"]').waitFor();
+        expect(complaints).toEqual([]);
+    });
+
+    it('use the names of their lab, but send commands with node IDs', async () => {
+        const { page, complaints } = await open(browser, desk, 'dark');
+        await visitLive(page, own.address, '#/task/attention/wrong-weights');
+        await page.getByText('No check has failed yet').waitFor();
+        const run = await paused(own, page);
+        await page.getByRole('button', { name: 'B', exact: true }).click();
+        await page.getByRole('button', { name: 'zora', exact: true }).first().click();
+        await received(run, 'do n2 look');
+        for (const [task, name] of [
+            ['quorum/sloppy-quorum', 'replica A'],
+            ['kafka-partitioning/split-key', 'producer 2'],
+        ] as const) {
+            await go(page, `#/task/${task}`);
+            await page.locator('.live-picture svg').getByText(name).first().waitFor();
+            expect(await page.locator('.live-picture').innerText()).not.toMatch(/\bn\d/);
+        }
         expect(complaints).toEqual([]);
     });
 

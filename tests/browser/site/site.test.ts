@@ -366,10 +366,11 @@ describe.runIf(site !== '')('the static site', () => {
             .getByText(/does not suspect/)
             .first()
             .waitFor();
-        const [, from = '', to = ''] = /Make (n\d) and (n\d)/.exec(await page.locator('.task').innerText()) ?? [];
+        const [, from = '', to = ''] =
+            /Make (server \w) and (server \w)/.exec(await page.locator('.task').innerText()) ?? [];
         await pace(page, 0);
         await page.getByLabel('Target node').selectOption({ label: from });
-        await page.getByLabel(/Cut the link/).selectOption(to);
+        await page.getByLabel(/Cut the link/).selectOption({ label: to });
         await pace(page, 1);
         await solved.waitFor();
         await go(page, '#/task/heartbeat/fast-and-accurate?set=interval_ms=40&set=timeout_ms=480');

@@ -56,7 +56,7 @@ describe.runIf(site !== '')('a student', () => {
         await page.getByRole('link', { name: /2\.5 points/ }).click();
         await page.getByText('You are working as Student 1').waitFor();
         await page.getByText('Preparing the cluster').waitFor({ state: 'detached' });
-        await press(page, 'Write x');
+        await press(page, 'Write');
         await written(page);
         await page.reload();
         await written(page);

@@ -4,7 +4,6 @@
     import { download } from '../model/copy';
     import { duration, many } from '../model/format';
     import { roleLabel } from '../model/choices';
-    import { labelOf } from '../model/roles';
     import type { Session } from '../model/session.svelte';
     import { isIsolated, processLabel, travelTime, type ClusterState } from '../stages/shared/cluster';
     import { clientsLane } from '../timeline/clients';
@@ -202,7 +201,7 @@
     /** A shortened role would lose the letter that tells "replica A" from "replica B". */
     function laneName(node: number): string {
         const name = session.labelOf(node);
-        return (session.sandbox && name.length > (upright ? 7 : 12) && labelOf(session.lab, node)) || name;
+        return name.length > (upright ? 7 : 12) ? session.shortLabelOf(node) : name;
     }
 
     function buildLane(node: number): Lane {
@@ -217,7 +216,7 @@
         const informative = rolesDiffer || new Set(listed.map((lane) => lane.role)).size > 1;
         const fixed = informative ? listed.find((lane) => lane.node === node)?.role : '';
         const role =
-            session.testsProgram || (session.sandbox && session.labelOf(node).length > 2) ? '' : current || fixed;
+            session.testsProgram || (session.namingLab && session.labelOf(node).length > 2) ? '' : current || fixed;
         return {
             node,
             name: node === clientsLane ? 'clients' : laneName(node),

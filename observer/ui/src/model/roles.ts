@@ -21,6 +21,9 @@ export function labelOf(lab: Lab | undefined, node: number): string {
     return role?.label || (role?.name.split(' ').at(-1) ?? '');
 }
 
+/** Whether a picture is given the lab's names for its nodes, instead of their IDs. */
+export const hasRoles = (nameOf: (node: number) => string): boolean => nameOf(1) !== 'n1';
+
 /** Every node that has a role. */
 export function rolesOf(lab: Lab): { node: number; role: string }[] {
     const nodes = lab.groups.reduce((sum, group) => sum + (group.count || 1), 0);

@@ -44,7 +44,7 @@
     // A sandbox's picture shows roles, but commands take IDs.
     const legend = $derived(
         new Intl.ListFormat('en').format(
-            (session.sandbox && session.lab ? rolesOf(session.lab) : []).map(
+            (session.namingLab ? rolesOf(session.namingLab) : []).map(
                 ({ node, role }) => `${session.nameOf(node)} is ${role}`,
             ),
         ),

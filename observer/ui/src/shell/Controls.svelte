@@ -53,7 +53,7 @@
         {@render stepping?.(line => (hovered = line))}
     </span>
     {#each shown as s (s.id)}
-        <Slider {...s} label={retitle(s.label)} onset={value => onact(s.line(value))} onhover={line => (hovered = line)} />
+        <Slider {...s} label={retitle(s.label)} {retitle} onset={value => onact(s.line(value))} onhover={line => (hovered = line)} />
     {/each}
     {#if extra > 0}
         <button class="b morebtn" type="button" aria-expanded={more} onclick={() => (more = !more)}><Icon name="set" /> {#if more}Fewer settings{:else}{extra} more settings{/if}</button>

@@ -111,7 +111,7 @@
             </dl>
         {:else if node}
             {@render nodeActions()}
-            <NodeCard node={session.sandbox ? { ...node, label: labelOf(node.node) } : node} flaws={session.flaws.get(node.node) ?? []} />
+            <NodeCard node={session.namingLab ? { ...node, label: labelOf(node.node) } : node} flaws={session.flaws.get(node.node) ?? []} />
         {/if}
         {#if line && typed.inShell}
             <p class="sub"><span>Equivalent command</span><span><Key of="copy" /> to copy</span></p>

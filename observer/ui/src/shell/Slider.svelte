@@ -2,7 +2,8 @@
     import { choiceLabel } from '../model/choices';
     import type { SliderSpec } from '../model/commands';
     import { typed } from '../model/typed.svelte';
-    let { label, min, max, step, unit, initial, log, choices, setting = '', chosen, line, onset, onhover }: SliderSpec & {
+    let { label, min, max, step, unit, initial, log, choices, setting = '', chosen, line, retitle = text => text, onset, onhover }: SliderSpec & {
+        retitle?: (text: string) => string; // Replaces the node names in a choice.
         onset: (value: string) => void; onhover: (line: string) => void;
     } = $props();
     const parts = 200;
@@ -32,8 +33,8 @@
     <span class="lb">{label}</span>
     {#if choices.length > 0}
         <select value={chosen} onchange={e => choose(e.currentTarget)} onfocus={() => onhover(now)} onblur={() => onhover('')}>
-            {#if !chosen}<option value="">{last ? `Last: ${choiceLabel(last, unit, setting)}` : 'Choose…'}</option>{/if}
-            {#each choices as choice (choice)}<option value={choice}>{choiceLabel(choice, unit, setting)}</option>{/each}
+            {#if !chosen}<option value="">{last ? `Last: ${retitle(choiceLabel(last, unit, setting))}` : 'Choose…'}</option>{/if}
+            {#each choices as choice (choice)}<option value={choice}>{retitle(choiceLabel(choice, unit, setting))}</option>{/each}
         </select>
     {:else}
         <input type="range" min={log ? 0 : min} max={log ? parts : max} step={log ? 1 : step} value={toTrack(value)}

@@ -61,7 +61,7 @@
     );
     const headTitle = (h: { layer: number; head: number }): string =>
         `Layer ${h.layer + 1}${(net?.heads ?? 1) > 1 ? `, head ${h.head + 1}` : ''}`;
-    const name = $derived(net ? nameOf(net.node) : '');
+    const name = $derived(net ? `n${net.node}` : '');
     const attentionRow = $derived(net?.rows[attentionRowKey(layer, head, from)]);
     const to = $derived(hovered >= 0 ? hovered : chosen.to >= 0 ? chosen.to : weights.indexOf(Math.max(...weights)));
     const pair = $derived(queryKeyPair(attentionRow, to));

@@ -49,6 +49,7 @@
 </script>
 
 <script lang="ts">
+    import { hasRoles } from '../../../model/roles';
     import { placeCaptionMarkers, nearbySpots } from '../../../walk/beads';
     import Numeral from '../../../walk/Numeral.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
@@ -77,6 +78,7 @@
         cluster,
         selected = 0,
         nameOf,
+        roleOf,
         onbead,
     }: PictureProps<Cap> = $props();
     const narrow = $derived(isNarrow(width));
@@ -221,7 +223,7 @@
             {cluster}
             {nameOf}
             writesOnly={show.has('writes')}
-            identified={!!cluster && !sandbox}
+            identified={!!cluster && !sandbox && !hasRoles(roleOf)}
             {since}
             lowerOnly={show.has('hidden')}
             quiet={asking ||

@@ -33,6 +33,7 @@
 </script>
 
 <script lang="ts">
+    import { hasRoles } from '../../../model/roles';
     import { placeCaptionMarkers, nearbySpots } from '../../../walk/beads';
     import Numeral from '../../../walk/Numeral.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
@@ -77,6 +78,7 @@
         attempt,
         sandbox,
         cluster,
+        roleOf,
         onbead,
     }: PictureProps<History> = $props();
     const SANDBOX_SLOTS = 18;
@@ -274,7 +276,11 @@
                 {box}
                 {topic}
                 link={linkToBroker(node)}
-                name={producers.length > 1 ? (s.members[node]?.name ?? '') : 'producer'}
+                name={producers.length > 1
+                    ? cluster && hasRoles(roleOf)
+                        ? roleOf(node)
+                        : (s.members[node]?.name ?? '')
+                    : 'producer'}
                 partitioner={show.has('partitioner') ? partitionerName(node) : ''}
                 choice={isIdle(node) ? undefined : latestProduced(s, burst, node, focus)}
                 namesHash={show.has('hash-names')}

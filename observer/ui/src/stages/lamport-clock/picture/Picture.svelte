@@ -35,7 +35,7 @@
             { label: `Local event at n${from}`, line: `do n${from} note price` },
             ...s.nodes
                 .filter((to) => to !== from)
-                .map((to) => ({ label: `Send from n${from} to n${to}`, line: `do n${from} send n${to}` })),
+                .map((to) => ({ label: `Tell n${to}`, line: `do n${from} send n${to}` })),
         ],
         minHeight: (s, width, parts) =>
             parts?.includes('wall-log') ? 400 : (showsQueues(s, width) ? 150 : 60) + 44 * s.nodes.length,
@@ -67,11 +67,12 @@
         sandbox,
         attempt,
         roleOf,
+        nameOf: shortNameOf,
         onbead,
     }: PictureProps<LamportClock> = $props();
     // A lab's sandbox keeps the walkthrough's names and layout.
     const generic = $derived(!!cluster && !sandbox);
-    const nameOf = (node: number): string => (generic ? roleOf(node) : roleTitle(roleOf(node)));
+    const nameOf = (node: number): string => (generic ? shortNameOf(node) : roleTitle(roleOf(node)));
 
     /** The events of the scene, including those that the replay has not reached yet. */
     const marks = $derived.by(() => {

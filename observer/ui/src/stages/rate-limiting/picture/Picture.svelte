@@ -52,6 +52,7 @@
         cluster,
         roleOf,
         term,
+        nameOf,
         onbead,
     }: PictureProps<RateLimit> = $props();
 
@@ -199,7 +200,7 @@
 
 <svg class="picture limiting" data-term={term} {width} {height} aria-hidden="true">
     {#if show.has('sandbox')}<Sandbox state={s} {at} {width} {height} {attempt} {sandbox} {cluster} {beads} {onbead} />
-    {:else if show.has('recent')}<Recent state={s} {at} {width} {height} nameOf={roleOf} />
+    {:else if show.has('recent')}<Recent state={s} {at} {width} {height} {nameOf} />
     {:else if show.has('gateways')}
         <Gateways state={s} nodes={sharers} {burst} box={page} {scale} shared={show.has('shared')} {roleOf} />
     {:else}
