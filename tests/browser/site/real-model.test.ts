@@ -51,6 +51,7 @@ beforeAll(() => {
     expect(spawnSync(join(bin, 'orrery'), ['model', 'install'], { env, stdio: 'inherit' }).status).toBe(0);
 });
 
+const copyModel = (cache: string): void => cpSync(installed, cache, { recursive: true, dereference: true });
 const field = (page: Page, name: string) => page.getByRole('textbox', { name, exact: true });
 const said = (page: Page, text: string | RegExp) => page.locator('.journal [aria-live]').getByText(text).waitFor();
 
@@ -152,11 +153,12 @@ it('calls the model damaged only while it is, and offers the download for a shar
     const { page, complaints, cache } = await openWithoutModel();
     const install = (): void => {
         rmSync(cache, { recursive: true });
-        cpSync(installed, cache, { recursive: true });
+        copyModel(cache);
     };
     install();
     truncateSync(join(cache, 'orrery/distilbert-lower.bin'), 1000);
     await page.reload();
+    await button(page, 'What happened').click();
     await page.getByText('The installed model is damaged').waitFor();
     install();
     await page.reload();
@@ -172,13 +174,14 @@ it('calls the model damaged only while it is, and offers the download for a shar
     await button(page, 'Download the model (268 MB)').waitFor();
     install();
     await button(page, 'Download the model (268 MB)').click();
+    await button(page, 'What happened').click();
     await said(page, 'The model guesses “french”');
     expect(complaints).toEqual([]);
 });
 
 it('leaves another lab alone when a download finishes', async () => {
     const { page, cache, finished } = await openWithoutModel();
-    cpSync(installed, cache, { recursive: true });
+    copyModel(cache);
     const lock = spawn('flock', [join(cache, 'orrery'), 'sh', '-c', 'echo; cat']); // It stands in for a slow download.
     onTestFinished(() => void lock.stdin.end());
     await once(lock.stdout, 'data');
@@ -200,7 +203,7 @@ it('says why an installation failed, and starts the puzzle after the next attemp
         .getByText(/failed .*404/)
         .waitFor();
     await expectDrawn(page, 'real-model-install');
-    cpSync(installed, cache, { recursive: true });
+    copyModel(cache);
     await take(page, 'Download the model (268 MB)');
     await said(page, 'The model guesses “french”');
     await go(page, '#/sandbox');

@@ -22,7 +22,7 @@
     const gap = $derived(middle(second) - size(second) / 2 - start);
 </script>
 
-<div class="swaplane" class:vertical class:still={play.target}>
+<div class="swaplane" class:vertical class:still={play.target || play.restoring}>
     <span class="lane-name" aria-hidden="true" hidden={hues.has(0)}>{name}</span>
     {#if gap >= ARROW_MIN}
         <svg aria-hidden="true">

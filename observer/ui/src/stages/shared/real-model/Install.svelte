@@ -14,7 +14,7 @@
         session={play.session}
         name={play.session.lab?.name ?? ''}
         refusal={shown().stage.rejection}
-        locked={play.locked !== ''}
+        locked={!play.session.canAct || play.locked !== ''}
         onretry={() => play.startOver()}
     />
 {/if}
