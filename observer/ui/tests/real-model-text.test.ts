@@ -1,4 +1,4 @@
-// How the Real model tabs edit and send the learner's text. These tests need no model.
+// How the DistilBERT boards edit and send the learner's text. These tests need no model.
 import { expect, it } from 'vitest';
 import { makeBlank } from '../src/stages/attention/hand/reading';
 import type { State } from '../src/stages/shared/real-model/model';

@@ -1,4 +1,4 @@
-// What the two Real model tabs share: the latest answers of the DistilBERT module, and how to name its tokens.
+// What the two DistilBERT boards share: the latest answers of the DistilBERT module, and how to name its tokens.
 import type { HandState } from '../../../hand/state';
 import type { Reducer } from '../../../model/fold';
 import type { Happening } from '../../../model/happening';
