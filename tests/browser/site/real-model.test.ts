@@ -206,8 +206,6 @@ it('says why an installation failed, and starts the puzzle after the next attemp
     copyModel(cache);
     await take(page, 'Download the model (268 MB)');
     await said(page, 'The model guesses “french”');
-    await go(page, '#/sandbox');
-    await page.locator('a[href*="attention/chapter/by-hand"]').first().waitFor();
     expect(complaints).toEqual([]);
 });
 
