@@ -17,7 +17,7 @@
                 {@const reader = readers[partition] ?? 0}
                 <li style:--hue={hueOf(reader)} style:--share="{(100 * (lags[partition] ?? 0)) / highest}%">
                     <span>{lags[partition]}</span>
-                    <b class:nobody={!reader}>{reader ? shortName(reader) : 'paused'}</b>
+                    <div><b class:nobody={!reader}>{reader ? shortName(reader) : 'paused'}</b></div>
                 </li>
             {/each}
         </ol>
@@ -51,7 +51,7 @@
         align-content: end;
         background: linear-gradient(0deg, color-mix(in srgb, var(--hue) 30%, transparent) var(--share), transparent 0);
     }
-    b {
+    li div {
         background: var(--hue);
         color: var(--bg-2);
     }
@@ -60,7 +60,7 @@
             grid-template-columns: minmax(0, 1fr);
         }
         .nobody {
-            font-size: 0;
+            display: none;
         }
     }
 </style>

@@ -123,7 +123,7 @@
     }
     .circle > span > :global(.b.b.b.b.ev) {
         position: absolute;
-        inset: -1px;
+        inset: min(-1px, 50% - 20px); /* A finger needs more room than a small node has. */
         min-width: 0;
         height: auto;
         min-height: 0;
@@ -146,7 +146,7 @@
     }
     @container board (max-width: 600px) {
         .circle {
-            width: min(100%, 330px);
+            width: min(100%, 360px);
         }
     }
 </style>
