@@ -54,11 +54,6 @@ export const clientOf = (s: State, node: number): Client => s.stage.clients[node
 export const readBy = (s: State, node: number): ConsumedRecord[] =>
     s.stage.consumed.filter(({ node: reader, event }) => reader === node && event > clientOf(s, node).started);
 
-/** Counts the learner's commands that start with `prefix`. A new record's value comes from this count instead of from
- * the log, so that two quick clicks write different values. */
-export const countCommands = (s: State, prefix: string): number =>
-    s.commands.filter(({ line }) => line.startsWith(prefix)).length;
-
 export const [broker, producer] = [1, 2]; // In the labs that have only one broker.
 export const whyNoBroker = (s: State): string | false => !isRunning(s, broker) && 'The broker is not running.';
 
