@@ -90,7 +90,7 @@ it('loses no quick click, undoes moves from anywhere, and keeps its place after 
     await inCard(page, 'Store', 'Tell Billing');
     await button(page, 'Deliver 7 from Store to Billing').click();
     await shows(7, 8, 0);
-    await journal(page).getByText('Billing went from 0 to 8').waitFor();
+    await page.getByText('Billing went from 0 to 8').waitFor();
 
     const beforeUndo = recordings();
     own.orrery('kill', 'n3', '--run', await runOf(page));
@@ -146,7 +146,7 @@ it('shows the same picture from a link and from a recording, and gives no credit
     await button(page, 'Previous move').click();
     await shows(1, 0, 0);
     await go(page, `#/link/${link}?puzzle=skip`);
-    await journal(page).getByText('Billing went from 0 to 2').waitFor();
+    await page.getByText('Billing went from 0 to 2').waitFor();
     await button(page, 'Puzzle 1').waitFor();
     await button(page, 'Undo').click();
     await idle(page);
