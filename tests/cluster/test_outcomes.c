@@ -103,6 +103,22 @@ static void a_finished_run_can_still_be_queried(void **state)
     assert_int_equal(LAB_RUN(l, text, "status"), 2);
 }
 
+static void the_final_shutdown_hides_no_verdict(void **state)
+{
+    static const char *const cases[][2] = {{"heartbeat", "passed       heartbeat agreement"},
+                                           {"gossip", "gossip agreement: this check needs"}};
+    struct lab *l = *state;
+    char text[32768], path[200];
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        snprintf(path, sizeof path, "%s/%s.orr", l->home, cases[i][0]);
+        assert_int_equal(LAB_RUN(l, text, "sandbox", cases[i][0], "--nodes", "3", "--set",
+                                 "interval_ms=100", "--headless", "--for", "3s", "--record", path),
+                         0);
+        (void)LAB_RUN(l, text, "check", path);
+        expect_contains(text, cases[i][1]);
+    }
+}
+
 static void copy_lab(const char *folder, const char *name, const char *from, const char *renamed)
 {
     char path[600], line[4096];
@@ -188,9 +204,8 @@ int main(void)
 {
 #define AT_HOME(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
     const struct CMUnitTest tests[] = {
-        AT_HOME(a_command_reports_its_own_outcome),
-        AT_HOME(a_finished_run_can_still_be_queried),
-        AT_HOME(labs_run_from_external_folders),
+        AT_HOME(a_command_reports_its_own_outcome),   AT_HOME(a_finished_run_can_still_be_queried),
+        AT_HOME(the_final_shutdown_hides_no_verdict), AT_HOME(labs_run_from_external_folders),
         AT_HOME(printed_file_names_are_shell_quoted),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
