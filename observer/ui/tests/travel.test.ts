@@ -82,6 +82,14 @@ describe('time travel', () => {
         await travel.jump(end * 0.8);
         for (const ns of [end * 0.2, end * 0.8, end]) expect(travel.at(ns)).toEqual(straight(ns));
     });
+    it('keeps its state until that of a jump arrives', async () => {
+        const travel = new Travel(heartbeat, g => Promise.resolve(glance(all, g)), () => undefined, Infinity);
+        await travel.jump(end * 0.8);
+        const shown = travel.at(end * 0.8);
+        expect(travel.at(end * 0.2)).toBe(shown);
+        await expect.poll(() => travel.knows(end * 0.2)).toBe(true);
+        expect(travel.at(end * 0.2)).not.toEqual(shown);
+    });
     it('asks once for the newest wish, however fast one scrubs', async () => {
         const asked: Glance[] = [];
         const travel = new Travel(heartbeat, async g => {

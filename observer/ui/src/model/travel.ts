@@ -28,6 +28,7 @@ export class Travel<S> {
     tookMs = 0; // the last jump, from the question to its state
     readsWhole = false; // The recording is fetched once, from its start to its end.
     private pasts: Past<S>[] = [];
+    private shown: S | undefined;
     private asked = false;
     private wanted = NaN;
 
@@ -45,13 +46,13 @@ export class Travel<S> {
         return this.pasts.find(p => ns >= p.from && ns <= p.to)?.fold;
     }
 
-    /** The state there; while it is being asked for, the nearest one before it that is known. */
+    /** Returns the state at `ns`. While that is being fetched, it returns its previous result, because drawing any
+     * other state in between would delay the right one. */
     at(ns: number): S {
         const fold = this.foldAt(ns);
-        if (fold) return fold.at(ns);
-        void this.jump(ns);
-        const near = this.pasts.filter(p => p.from <= ns).sort((a, b) => b.from - a.from)[0];
-        return near ? near.fold.at(ns) : (this.live.waypoint(ns)?.state ?? this.reducer.initial);
+        if (fold) this.shown = fold.at(ns);
+        else void this.jump(ns);
+        return this.shown ?? this.live.live;
     }
 
     knows(ns: number): boolean {
