@@ -370,6 +370,7 @@ sandbox:
       show_me: limit=1
     - name: budget
       title: Reach every node with few messages
+      repeats: anti-entropy
       goal: Using at most two gossip messages per node, make sure that every node gets the update.
       reached: "{missed} = 0 and {limit} <= 2 and {syncs} > 0 and {nodes_down} < 8"
       show_me: limit=1 sync=1
