@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { deliver } from '../src/hand/hand';
+import { deliver, type Move } from '../src/hand/hand';
 import hand from '../src/stages/eventual-consistency/hand/hand';
 import { copyAt, includedLikes, like, replicas, sync, total } from '../src/stages/eventual-consistency/hand/history';
 import { carry } from '../src/stages/eventual-consistency/hand/puzzles';
@@ -44,7 +44,7 @@ it('lets the replicas take turns in any order, even after a false start', async 
 
 it('gives the receiver a reason for every delivery, even if nothing changes', async () => {
     const cluster = await Cluster.start(lab, hand);
-    const reasonAfter = async (...moves: Parameters<typeof cluster.make>): Promise<string | undefined> => {
+    const reasonAfter = async (...moves: Move<typeof cluster.s.stage>[]): Promise<string | undefined> => {
         await cluster.make(...moves);
         const since = cluster.s.commands.at(-1)?.event ?? 0;
         return cluster.s.accounts.findLast(({ at, event }) => at === 'n2' && event > since)?.headline;

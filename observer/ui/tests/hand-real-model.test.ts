@@ -1,5 +1,4 @@
 // Near misses and other solutions in the Real model tabs. They need the model that the extended suite downloads.
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import attention from '../src/stages/attention/hand/hand';
@@ -10,7 +9,7 @@ import { tryPuzzle } from './by-hand';
 
 const cache = join(process.env.ORRERY_BUILD ?? '', 'cache');
 
-describe.runIf(existsSync(join(cache, 'orrery/distilbert-upper.bin')))('the real model', () => {
+describe('the real model', () => {
     beforeAll(() => void vi.stubEnv('XDG_CACHE_HOME', cache));
     afterAll(() => void vi.unstubAllEnvs());
 

@@ -17,7 +17,7 @@ const polling = { timeout: 120_000 };
 const realModelLabs = ['attention', 'tokenization-embeddings']; // See site/real-model.test.ts.
 const labs = labsOf(own).filter((lab) => lab.sandbox?.by_hand && !realModelLabs.includes(lab.name));
 const timedLab = 'heartbeat'; // Its last puzzle needs pauses of exact lengths, which only a simulation can guarantee.
-const byName = !process.env.ORRERY_SUITE; // The extended suite plays only one lab on the site, in site.test.ts.
+const isComplete = process.env.ORRERY_SUITE !== 'extended'; // The extended suite plays only one lab on the site, in site.test.ts.
 const recordings = (): string[] => readdirSync(join(own.folder, 'orrery/recordings'));
 const counters = (page: Page): Promise<string[]> => page.locator('.counter b').allTextContents();
 const journal = (page: Page): Locator => page.getByRole('region', { name: 'What happened' });
@@ -38,8 +38,8 @@ it.each(labs)('solves the puzzles of $name with the keyboard', async ({ name }) 
     expect(complaints).toEqual([]);
 });
 
-const siteViews = labs.flatMap(({ name }) => [desk, hand].map((size) => ({ name, size })));
-it.runIf(byName).each(siteViews)('solves the puzzles of $name on the site at $size.width', async ({ name, size }) => {
+const siteViews = labs.flatMap(({ name }) => [desk, laptop, hand].map((size) => ({ name, size })));
+it.each(isComplete ? siteViews : [])('solves the puzzles of $name on the site at $size.width', async ({ name, size }) => {
     const served = await serve(process.env.ORRERY_SITE ?? '');
     onTestFinished(served.end);
     const { page, complaints } = await openPrivate(browser, size, 'dark');

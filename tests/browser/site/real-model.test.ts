@@ -13,7 +13,7 @@ import { button, continueLink, idle } from '../support/puzzles';
 
 const site = process.env.ORRERY_SITE ?? '';
 const installed = join(process.env.ORRERY_BUILD ?? '', 'cache');
-const byName = !process.env.ORRERY_SUITE; // To save time, the extended suite runs only a part of this file.
+const isComplete = process.env.ORRERY_SUITE !== 'extended'; // To save time, the extended suite runs only a part of this file.
 const laptop = { width: 1366, height: 768 };
 const spain = 'I left Spain and grew up in France, so I speak _.';
 
@@ -84,7 +84,7 @@ const views = [
     { lab: 'tokenization-embeddings', size: hand, theme: 'light' },
 ] as const;
 
-it.each(byName ? views : views.slice(0, 2))(
+it.each(isComplete ? views : views.slice(0, 2))(
     'solves the puzzles of $lab at a width of $size.width',
     async ({ lab, size, theme }) => {
         const { page, complaints } = await open(browser, size, theme);
@@ -209,7 +209,7 @@ it('says why an installation failed, and starts the puzzle after the next attemp
     expect(complaints).toEqual([]);
 });
 
-it.runIf(byName)('downloads the model from the static site once, after a click', async () => {
+if (isComplete) it('downloads the model from the static site once, after a click', async () => {
     const served = await serve(site);
     onTestFinished(served.end);
     const downloads = (): number => served.sent.filter(({ path }) => /distilbert-.*\.bin/.test(path)).length;
