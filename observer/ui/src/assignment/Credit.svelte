@@ -9,15 +9,16 @@
     const { assigned, earned, milestones } = $derived(creditFor(assignment, currentSet.value));
 </script>
 
-<section aria-label="Your points">
+<section class="credit" aria-label="Your points">
     You have earned {earned}
     {assigned ? 'in this problem set' : 'under the recommended milestones'}.
     <Milestones {milestones} />
 </section>
 
 <style>
-    section {
+    .credit {
         margin: 12px 0 4px;
+        padding: 0;
         color: var(--ink-2);
         font-size: 14px;
     }

@@ -11,7 +11,8 @@ export interface Milestone {
 
 export interface Credit {
     assigned: boolean; // The points come from the problem set. Otherwise, they are the recommended percentages.
-    earned: string;
+    points: number;
+    earned: string; // For example, "2 of 5 points".
     milestones: Milestone[];
 }
 
@@ -28,6 +29,7 @@ export function creditFor({ name, scenarios, passed }: AssignmentSummary, set: P
     const format = (points: number): string => (item ? many(points, 'point') : `${points}%`);
     return {
         assigned: item !== undefined,
+        points: earned,
         earned: item ? `${earned} of ${format(item.points)}` : format(earned),
         milestones: all.map(({ through, points, reached }) => ({ through, worth: format(points), reached })),
     };
