@@ -284,7 +284,7 @@ char **program_resolve(const char *const *argv, char *why, size_t why_size)
         bool is_path =
             !is_module && (argv[i] == script || is_path_argument(argv[i], follows_program));
         resolved[i] = is_path ? absolute_path(argv[i]) : must_copy(argv[i]);
-        follows_program |= is_path;
+        follows_program |= is_path || is_module;
     }
     return resolved;
 }
