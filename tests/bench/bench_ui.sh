@@ -2,7 +2,7 @@
 # (ui_live.mjs); what each lab's walkthrough costs it (ui_walks.mjs);
 # the frame time and sentence delay of the default sandboxes (ui_sandboxes.mjs);
 # the time from a reader's action in a hands-on step to its result (ui_hands_on.mjs), and in a sandbox (ui_lab_sandboxes.mjs);
-# a click, a frame and Undo in the By hand tabs (ui_by_hand.mjs);
+# a click, a frame and Undo in the puzzles (ui_by_hand.mjs); Continue and the home page (path.mjs);
 # and what its timeline costs with a hundred to ten million events recorded: to open,
 # in memory, and to look at (ui_recorded.mjs, on recordings of a simulated cluster).
 set -euo pipefail
@@ -29,6 +29,7 @@ read -ra labs <<<"${ORRERY_BENCH_LABS:-${ORRERY_BENCH_QUICK:+rate-limiting}}"
 node "$ORRERY_ROOT/tests/bench/ui_hands_on.mjs" "${labs[@]}"
 node "$ORRERY_ROOT/tests/bench/ui_lab_sandboxes.mjs" "${labs[@]}"
 node "$ORRERY_ROOT/tests/bench/ui_by_hand.mjs" "${labs[@]}"
+ORRERY_BENCH_LABS="${labs[*]}" node "$ORRERY_ROOT/tests/bench/path.mjs" installed
 for size in $sizes; do
     case $size in
     1e2) record 1e2 2 1 1000 ;;

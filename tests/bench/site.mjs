@@ -206,7 +206,9 @@ async function model() {
     }).finally(observer.stop);
 }
 
-const parts = { visit, speed, turns, walks, python, model, shards: () => measurePython('raft-shards', 800) };
+const path = () => execFileSync(process.execPath, [join(root, 'tests/bench/path.mjs'), 'site'], { stdio: 'inherit' });
+
+const parts = { visit, path, speed, turns, walks, python, model, shards: () => measurePython('raft-shards', 800) };
 const wanted = words(process.env.ORRERY_BENCH_SITE, Object.keys(parts));
 if (wanted.some(part => !Object.hasOwn(parts, part))) {
     console.error(`ORRERY_BENCH_SITE wants some of: ${Object.keys(parts).join(' ')}`);
