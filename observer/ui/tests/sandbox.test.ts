@@ -65,13 +65,11 @@ describe('the controls of a sandbox', () => {
 });
 
 describe('the results of a sandbox', () => {
-    const stateWith = (values: number[], fromNs: number, met: boolean[] = []): SandboxState =>
+    const stateWith = (values: number[], fromNs: number): SandboxState =>
         create(SandboxStateSchema, {
-            met,
             attempts: values.map((value, i) => ({
                 number: i + 1,
                 fromNs,
-                met: met.reduce((mask, isMet, goal) => mask | (Number(isMet) << goal), 0),
                 label: `Setting ${i}`,
                 dials: [`${i}`, ''],
                 disturbed: value < 0,
@@ -91,13 +89,9 @@ describe('the results of a sandbox', () => {
     };
     const down = (node: string, fromNs = 0, toNs = 0) => ({ text: `${node} is down`, fromNs, toNs });
 
-    it('keep their rows and the finished experiments across a reset and a reload', () => {
-        const second = stateWith([5, 6], 2, [false, true]);
-        const results = mergeResults(
-            mergeResults(noResults, stateWith([1, 2, 3, 4], 1, [true, false]), file),
-            second,
-            file,
-        );
+    it('keep their rows across a reset and a reload', () => {
+        const second = stateWith([5, 6], 2);
+        const results = mergeResults(mergeResults(noResults, stateWith([1, 2, 3, 4], 1), file), second, file);
         const shown = (count: number) => firstAndLatest(results.rows, count).map(({ cells }) => cells[0]?.value);
         expect([9, 5, 3, 2, 0].map(shown)).toEqual([[1, 2, 3, 4, 5, 6], [1, 3, 4, 5, 6], [1, 5, 6], [5, 6], []]);
         expect(mergeResults(results, second, file)).toEqual(results);

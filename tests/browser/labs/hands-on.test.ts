@@ -31,6 +31,7 @@ it('runs the values of a slider on real processes, with the keyboard on a small 
         await response(page, new RegExp(`${size}\\srequests`));
         await page.locator('.drawn', { hasText: new RegExp(`${size}\\s+accepted`) }).waitFor();
         expect(await verdict(page)).toBe('Goal not reached yet');
+        expect(await page.locator('.dock .pri').count()).toBe(0);
     }
     expect(await page.getByRole('button', { name: /^Why/, includeHidden: true }).count()).toBe(0);
     await expectDrawn(page, 'hands-on-slider');

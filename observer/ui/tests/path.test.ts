@@ -1,0 +1,108 @@
+// Follows Continue through the checklists that the program lists.
+import { create } from '@bufbuild/protobuf';
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { afterEach, describe, expect, it } from 'vitest';
+import { parseRoute } from '../src/model/route';
+import { Session } from '../src/model/session.svelte';
+import { courses } from '../src/pages/courses';
+import { pathThrough, resumeItem } from '../src/path/following';
+import { findItem, itemsOf } from '../src/path/items';
+import { isCore, Kind, nextItem, State, type Item } from '../src/path/path';
+import { currentSet } from '../src/task/problem-set.svelte';
+import { ChecklistSchema } from '../src/wire/gen/checklist_pb';
+import { LabSchema } from '../src/wire/gen/lab_pb';
+
+const listing = execFileSync(join(process.env.ORRERY_BIN ?? '', 'orrery'), ['labs', '--json'], { encoding: 'utf8' });
+const labs = JSON.parse(listing) as { name: string; checklist: { kind: string; name: string; core: boolean }[] }[];
+
+function newLearner(course = ''): Session {
+    const session = new Session(() => expect.unreachable(), '');
+    session.course = course;
+    session.labs = labs.map(({ name }) => create(LabSchema, { name }));
+    session.checklists = labs.map(({ name: lab, checklist }) => {
+        const items = checklist.map(({ kind, name, core }) => {
+            const id = `${kind}:${name}`;
+            return { id, core, name, kind: Kind[kind.toUpperCase() as keyof typeof Kind] };
+        });
+        return create(ChecklistSchema, { lab, items });
+    });
+    return session;
+}
+
+const stored = (session: Session, id: string) =>
+    session.checklists.flatMap(({ items }) => items).find((item) => item.id === id)!;
+const coreOf = (session: Session, names: readonly string[]): Item[] =>
+    names.flatMap((name) => itemsOf(session, name).filter(isCore));
+const idsOf = (items: Item[]): string[] => items.map(({ id }) => id);
+
+/** Leaves each item in this state, and returns the items in the order in which Continue reached them. */
+function follow(session: Session, first: string, state = State.DONE): string[] {
+    const reached = [first];
+    stored(session, first).state = state;
+    const start = findItem(session, first)!;
+    const path = pathThrough(session, start.lab);
+    for (let item = nextItem(start, path); item; item = nextItem(item, path)) {
+        if (reached.includes(item.id)) throw new Error(`Continue returned to ${item.id}.`);
+        reached.push(item.id);
+        item.state = state;
+    }
+    return reached;
+}
+
+afterEach(() => (currentSet.value = undefined));
+
+describe('Continue', () => {
+    it.each(courses)('reaches each core item of the course $id exactly once, in order', ({ id, labs }) => {
+        const session = newLearner(id);
+        expect(follow(session, `walkthrough:${labs[0]}`)).toEqual(idsOf(coreOf(session, labs)));
+    });
+
+    it.each(courses)('returns to what was skipped in $id, but not to what was shown', ({ id, labs }) => {
+        const session = newLearner(id);
+        const core = idsOf(coreOf(session, labs));
+        expect(follow(session, core.at(-1)!, State.SHOWN).sort()).toEqual(core.sort());
+    });
+
+    it('never requires the pretrained model', () => {
+        const reached = follow(newLearner('model'), 'walkthrough:attention');
+        expect(reached.filter((id) => /^puzzle:(attention|tokenization)/.test(id))).toEqual([]);
+    });
+
+    it('returns to the course after a lab outside it', () => {
+        const session = newLearner('kafka');
+        const expected = idsOf(coreOf(session, ['gossip', 'wal', 'kafka-partitioning']));
+        expect(follow(session, 'walkthrough:gossip').slice(0, expected.length)).toEqual(expected);
+    });
+
+    it('leads from a task through the other tasks and back to the lab', () => {
+        const session = newLearner('class');
+        const tasks = idsOf(itemsOf(session, 'wal').filter(({ kind }) => kind === Kind.TASK));
+        expect(follow(session, tasks[0]!).slice(0, 4)).toEqual([...tasks, 'walkthrough:wal']);
+    });
+
+    it('keeps to a problem set, and skips what this installation lacks', () => {
+        const route = parseRoute(
+            '#/tasks?item=puzzle:raft/split-vote:0.5&item=gone:1&item=wal:1&item=raft/split-vote:2',
+        );
+        currentSet.value = route.page === 'tasks' ? route.problemSet : undefined;
+        const expected = ['puzzle:raft/split-vote', 'walkthrough:wal', 'task:raft/split-vote'];
+        expect(follow(newLearner('class'), expected[0]!)).toEqual(expected);
+    });
+
+    it('resumes after the latest work in the notebook', () => {
+        const session = newLearner();
+        const resumed = () => resumeItem(session, coreOf(session, ['wal', 'raft']))?.id;
+        expect(resumed()).toBeUndefined();
+        Object.assign(stored(session, 'walkthrough:wal'), { state: State.DONE, wallNs: 1n });
+        Object.assign(stored(session, 'puzzle:raft/elect'), { state: State.DONE, wallNs: 2n });
+        expect(resumed()).toBe('puzzle:raft/split-vote');
+    });
+});
+
+it('gives every item an address of its own', () => {
+    const session = newLearner();
+    const hrefs = labs.flatMap(({ name }) => itemsOf(session, name)).map(({ href }) => href);
+    expect(new Set(hrefs).size).toBe(hrefs.length);
+    expect(hrefs.filter((href) => parseRoute(href).page === 'catalogue')).toEqual([]);
+});

@@ -1,0 +1,177 @@
+// A learner's way through a lab, and what Orrery remembers of it.
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Locator, Page } from 'playwright-core';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { startObserver, type Observer } from '../support/observer';
+import { browse, desk, expectDrawn, go, hand, openPrivate, runOf, unsound, visitLive } from '../support/page';
+import { serve } from '../support/plain';
+import { button, continueLink, idle, solvePuzzles } from '../support/puzzles';
+import { walk } from '../support/reader';
+
+const browser = await browse();
+afterAll(() => browser.close());
+
+const site = process.env.ORRERY_SITE ?? '';
+const puzzles = '#/lab/lamport-clock/chapter/by-hand/sim';
+const link = (page: Page, name: string | RegExp): Locator => page.getByRole('link', { name });
+const hasMoves = (page: Page, count: number): Promise<void> =>
+    page.locator(`.handview[aria-busy=false][data-commands="${count}"]`).waitFor();
+
+async function observerForTest(words: string[] = [], folder?: string): Promise<Observer> {
+    const observer = await startObserver(words, folder);
+    onTestFinished(observer.end);
+    return observer;
+}
+
+/** Lets Show me choose the settings, and then runs them again without help. */
+async function solveExperiments(page: Page): Promise<void> {
+    await page.getByText('Experiment 1 of').waitFor();
+    const count = await button(page, /^Experiment \d/).count();
+    for (let experiment = 1; experiment <= count; experiment++) {
+        await button(page, 'Show me').click();
+        await button(page, `Experiment ${experiment}, shown`).waitFor();
+        await page.locator('.starters button').first().click();
+        await button(page, `Experiment ${experiment}, solved`).waitFor();
+        await page.getByText(`Experiment ${experiment} of ${count}`).waitFor();
+        if (experiment < count) await continueLink(page).click();
+    }
+    await page.getByText('Lab complete.').waitFor();
+}
+
+async function solveFirstPuzzle(page: Page): Promise<void> {
+    await page
+        .getByRole('region', { name: 'Store', exact: true })
+        .getByRole('button', { name: 'Tell Billing' })
+        .click();
+    await button(page, /^Deliver/).click();
+    await page.getByText('Solved.').waitFor();
+}
+
+it('completes a lab on real processes, with a restart on another port, and grades the hand-in', async () => {
+    const first = await startObserver([]);
+    const before = await openPrivate(browser, desk, 'light', 'no-preference');
+    await visitLive(before.page, first.address, '#/tasks');
+    await before.page.getByLabel('Your name or student ID').fill('Student 1');
+    await link(before.page, /^Labs$/).click();
+    await link(before.page, /^Lamport Clocks/).click();
+    await walk(before.page);
+    await before.page.emulateMedia({ reducedMotion: 'reduce' });
+    await continueLink(before.page).click();
+    await solvePuzzles(before.page);
+    expect(before.complaints).toEqual([]);
+    await before.close();
+
+    // The second observer starts while the first still has its port, and gets nothing but the notebook.
+    const folder = mkdtempSync(join(tmpdir(), 'orrery-browser-'));
+    mkdirSync(join(folder, 'orrery'), { mode: 0o700 });
+    cpSync(join(first.folder, 'orrery/notebook'), join(folder, 'orrery/notebook'));
+    const second = await observerForTest([], folder);
+    await first.end();
+    const { page, complaints } = await openPrivate(browser, desk, 'dark');
+    await visitLive(page, second.address, '#/');
+    await link(page, 'Continue: Experiment 1').click();
+    await solveExperiments(page);
+    await link(page, 'Review it or go further').click();
+    await page.getByRole('term').getByText('Puzzle 1:').waitFor();
+    await expectDrawn(page, 'path-overview', true);
+    expect(await unsound(page)).toEqual([]);
+
+    await go(page, '#/tasks?item=lamport-clock:1&item=puzzle:lamport-clock/skip:1');
+    await page.getByText('You have completed 2 of 2').waitFor();
+    const [handIn, problemSet] = [join(folder, 'work.notebook'), join(folder, 'set.yaml')];
+    const [download] = await Promise.all([
+        page.waitForEvent('download'),
+        button(page, 'Save a file to hand in').click(),
+    ]);
+    await download.saveAs(handIn);
+    writeFileSync(
+        problemSet,
+        'title: Clocks\nitems: [{walkthrough: lamport-clock}, {puzzles: lamport-clock, points: 8}]',
+    );
+    const grades = second.orrery('grade', handIn, '--problem-set', problemSet, '--page', join(folder, 'grades.html'));
+    expect(grades).toMatch(/9 of 9 +Student 1/);
+    expect(complaints).toEqual([]);
+});
+
+it.runIf(site)('completes a lab of a course on the static site, on a phone', async () => {
+    const served = await serve(site);
+    onTestFinished(served.end);
+    const { page, complaints } = await openPrivate(browser, hand, 'dark', 'no-preference');
+    await visitLive(page, served.address, '#/course/interview');
+    await link(page, /^5\. .*CAP/).click();
+    await walk(page);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await continueLink(page).click();
+    await solvePuzzles(page);
+    await continueLink(page).click();
+    await solveExperiments(page);
+    await link(page, /^Continue: Two-Phase Commit/i).waitFor();
+    await button(page, /Checklist: (\d+) of \1 done/).click();
+    await expectDrawn(page, 'path-phone');
+    expect(await unsound(page)).toEqual([]);
+    await page.goto(served.address);
+    await page.getByText('Interview preparation: lab 6 of 6').waitFor();
+    await link(page, /CAP.*Complete/).waitFor();
+    expect(complaints).toEqual([]);
+});
+
+it('opens each puzzle on a clean scene, and restores moves and results in a new tab', async () => {
+    const { address } = await observerForTest();
+    const { page, context, complaints } = await openPrivate(browser, desk, 'light');
+    await visitLive(page, address, puzzles);
+    await solveFirstPuzzle(page);
+    await continueLink(page).click();
+    await hasMoves(page, 0);
+    await button(page, 'Take an order').click({ clickCount: 3 });
+    await hasMoves(page, 3);
+    await link(page, /^Experiments/).click();
+    await button(page, 'Show me').click();
+    const result = await page.locator('.attempt-results .label').innerText();
+
+    const later = await context.newPage();
+    await visitLive(later, address, '#/lab/lamport-clock/chapter/sandbox/sim');
+    expect(await later.locator('.attempt-results .label').innerText()).toBe(result);
+    await link(later, /^Puzzles/).click();
+    await hasMoves(later, 3);
+    await button(later, 'Undo').click();
+    await button(later, 'Puzzle 1, solved').click();
+    await later.getByText('Solved.').waitFor();
+    await button(later, 'Start over').click();
+    await button(later, 'Puzzle 2').click();
+    await hasMoves(later, 2);
+    await button(later, 'Puzzle 1, solved').click();
+    await hasMoves(later, 0);
+    expect(complaints).toEqual([]);
+});
+
+it('reports a failed save, records nothing for a spectator, and imports old progress in a second tab', async () => {
+    const { address, lookingAddress, folder } = await observerForTest(['--watch']);
+    const [{ page, context }, spectator] = [
+        await openPrivate(browser, desk, 'light'),
+        await openPrivate(browser, desk, 'dark'),
+    ];
+    const storeAsVersion13 = (name: string): void =>
+        localStorage.setItem('orrery-puzzles lamport-clock/by-hand', JSON.stringify([name, 'unknown']));
+    await visitLive(page, address, puzzles);
+    await idle(page);
+    await spectator.page.addInitScript(storeAsVersion13, 'false-cause');
+    await visitLive(spectator.page, lookingAddress, `#/run/${await runOf(page)}`);
+
+    const notebook = join(folder, 'orrery/notebook');
+    mkdirSync(notebook); // Nobody can append to a folder.
+    await solveFirstPuzzle(page);
+    await page.getByText('Your progress was not saved').waitFor();
+    expect(await button(page, /solved$/).count()).toBe(0);
+    await hasMoves(spectator.page, 2);
+    expect(await spectator.page.getByRole('alert').count()).toBe(0);
+    rmSync(notebook, { recursive: true });
+
+    const other = await context.newPage();
+    await other.addInitScript(storeAsVersion13, 'wall-clock');
+    await visitLive(other, address, '#/lab/lamport-clock?summary');
+    await link(other, 'Puzzles 1/').waitFor();
+    await button(page, 'Try again').click();
+    await link(page, 'Puzzles 2/').waitFor();
+});
