@@ -31,6 +31,16 @@ describe('a walkthrough', () => {
         });
     }
 
+    it('skips from its last step to the ending', async () => {
+        const { page } = await open(browser, desk, 'dark');
+        await visit(page, own.address, '#/lab/quorum/sim?step=5');
+        await page.getByText('What does the read return?').first().waitFor();
+        await page.keyboard.press(']');
+        await page.getByText('What to remember').first().waitFor();
+        expect(await page.locator('.toast.bad').count()).toBe(0);
+        own.orrery('end', '--run', await runOf(page));
+    });
+
     it('waits for a picture that is slow to load', async () => {
         const { page } = await open(browser, desk, 'dark', 'no-preference');
         let deliver = (): void => undefined;

@@ -250,7 +250,7 @@ static void one_can_go_to_any_beat(void **state)
 {
     struct scene *s = *state;
     assert_false(go(s, 0));
-    assert_false(go(s, 5));
+    assert_false(go(s, 6));
     assert_true(go(s, 3)); /* Through what is before it, without its captions and questions. */
     assert_true(until_phase(s, 3, ORRERY__BEAT_PHASE__BEAT_WAITING));
     assert_true(state_of(s)->beats[0]->done);
@@ -267,6 +267,9 @@ static void one_can_go_to_any_beat(void **state)
     assert_int_equal(s->acts, acts);
     pause_walk(s, false);
     assert_int_equal(state_of(s)->beat, 3);
+    assert_true(until_phase(s, 3, ORRERY__BEAT_PHASE__BEAT_FAILED));
+    assert_true(go(s, 5)); /* The ending follows the last step. */
+    assert_true(until_phase(s, 4, ORRERY__BEAT_PHASE__BEAT_ENDED));
 }
 
 static void an_open_question_can_be_left(void **state)

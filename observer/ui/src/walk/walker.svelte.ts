@@ -72,6 +72,7 @@ export class Walker {
     private newestKey = ''; // The key of the latest scene that the run has reached.
     private sceneAgeMs = 0; // The time spent on this scene before its replay.
     private sceneFinished = false; // True once the observer has been told that the reader finished this scene.
+    private skipsToEnding = false; // True from when the reader skips the last step until the ending appears.
     private slowdown = $state(1); // The factor by which the current caption's time is extended.
     private timedCaption = 0; // The caption that `slowdown` was computed for.
     private denseMs = 0; // The time that dense pictures have added to this scene.
@@ -171,7 +172,7 @@ export class Walker {
         this.stopped = false;
         this.at = 0;
         this.recordingAnswers = {};
-        this.leads = this.followsAttempt = false;
+        this.leads = this.followsAttempt = this.skipsToEnding = false;
         this.attemptAgeMs = undefined;
         this.phase = 'live';
     }
@@ -234,6 +235,10 @@ export class Walker {
 
     /* Updates the phase when a question opens or is answered, when the scene fails, or when the lab ends. */
     private updateCurrentScene(scene: Scene): void {
+        if (this.skipsToEnding && this.labState?.phase === BeatPhase.BEAT_ENDED) {
+            this.skipsToEnding = this.stopped = false;
+            this.sceneFinished = true;
+        }
         if (this.isRunning && this.stopped && scene.shown) return; // The result would change the paused picture.
         const before = this.scene;
         if (scene !== before) this.scene = scene;
@@ -551,6 +556,18 @@ export class Walker {
         const known = this.scenes.find((s) => s.beat === beat && s.shown);
         if (known) this.startScene(known, true);
         else if (!this.session.recorded) this.session.labDo({ case: 'go', value: beat });
+    }
+
+    /** Skips to the next step, or from the last step to the ending. */
+    skipBeat(): void {
+        const next = (this.scene?.beat ?? 0) + 1;
+        const ending = (this.lab?.beats.length ?? 0) + 1;
+        if (next < ending) this.goToBeat(next);
+        else if (this.session.recorded || this.labState?.phase === BeatPhase.BEAT_ENDED) this.phase = 'end';
+        else if (next === ending) {
+            this.skipsToEnding = true;
+            this.session.labDo({ case: 'go', value: ending });
+        }
     }
 
     /** Runs the current step again after its expected events failed to occur. */
