@@ -1,4 +1,4 @@
-title: Reach every node on a budget
+title: Reach every node on a budget despite message loss
 promise: Spread an update quickly over a lossy network without sending too many messages.
 
 groups:
