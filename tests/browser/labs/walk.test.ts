@@ -36,7 +36,7 @@ describe('a walkthrough', () => {
         await visit(page, own.address, '#/lab/quorum/sim?step=5');
         await page.getByText('What does the read return?').first().waitFor();
         await page.keyboard.press(']');
-        await page.getByText('What to remember').first().waitFor();
+        await page.waitForURL(/summary/);
         expect(await page.locator('.toast.bad').count()).toBe(0);
         own.orrery('end', '--run', await runOf(page));
     });

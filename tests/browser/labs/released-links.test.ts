@@ -1,0 +1,75 @@
+// Links that earlier releases made still open with their picture, controls and results. Each entry of
+// released-links.json has what that release showed, so never regenerate an entry with a later version.
+import { readFileSync } from 'node:fs';
+import type { Page } from 'playwright-core';
+import { afterAll, expect, it } from 'vitest';
+import { ownObserver } from '../support/observer';
+import { browse, desk, go, open, runOf, visitLive } from '../support/page';
+
+interface ReleasedLink {
+    version: string;
+    name: string;
+    route: string;
+}
+interface ReleasedLinks {
+    experiments: (ReleasedLink & { results: string[][] })[];
+    puzzles: (ReleasedLink & { commands: number })[];
+    taskReviews: ReleasedLink[];
+    taskRuns: ReleasedLink[];
+}
+
+const links = JSON.parse(readFileSync(new URL('released-links.json', import.meta.url), 'utf8')) as ReleasedLinks;
+const [own, browser] = await Promise.all([ownObserver(), browse()]);
+afterAll(() => browser.close());
+
+async function checkLinks<Link extends ReleasedLink>(
+    all: Link[],
+    check: (page: Page, link: Link) => Promise<void>,
+): Promise<void> {
+    const { page, complaints } = await open(browser, desk, 'dark');
+    const errors = page.locator('.toast.bad').or(page.getByText('The run could not be started'));
+    const view = page.locator('.picture-frame, .handview').or(errors).first();
+    await visitLive(page, own.address, '#/notebook');
+    for (const link of all) {
+        console.log(`Opening ${link.name} from ${link.version}`);
+        await go(page, link.route);
+        await view.waitFor();
+        expect(await errors.allTextContents()).toEqual([]);
+        await check(page, link);
+        const run = await runOf(page);
+        await go(page, '#/notebook');
+        await view.waitFor({ state: 'detached' });
+        own.orrery('end', '--run', run);
+    }
+    expect(complaints).toEqual([]);
+}
+
+/** In the page: the cells of each result, without the marks that compare it with the row above. */
+const readResults = (rows: Element[]): string[][] =>
+    rows.map((row) =>
+        [...row.querySelectorAll('td')].map((cell) =>
+            (cell.firstChild?.textContent ?? '').replace(/\s/g, ' ').trim().replace(/^–$/, ''),
+        ),
+    );
+
+it('opens experiments with their picture, panel and results', () =>
+    checkLinks(links.experiments, async (page, { name, version, results }) => {
+        const rows = page.locator('.attempt-results tbody tr:not(.note)');
+        await page.locator('.picture-frame svg text').first().waitFor({ state: 'attached' });
+        await page.locator('.experiments').waitFor({ state: 'attached' });
+        await rows.nth(results.length - 1).waitFor();
+        const shown = await rows.evaluateAll(readResults);
+        // The link may end during one more attempt.
+        expect.soft(shown.slice(0, results.length), `${name} from ${version}`).toEqual(results);
+    }));
+
+it('opens puzzles with their board and moves', () =>
+    checkLinks(links.puzzles, (page, { commands }) =>
+        page.locator(`.handview[data-commands="${commands}"] .board button:enabled`).first().waitFor(),
+    ));
+
+it('opens the reviews of solved tasks', () =>
+    checkLinks(links.taskReviews, (page) => page.getByRole('heading', { name: 'Solved' }).waitFor()));
+
+it('opens the runs of tasks', () =>
+    checkLinks(links.taskRuns, (page) => page.locator('[data-node-button]').first().waitFor()));
