@@ -4,6 +4,7 @@
     import { download } from '../model/copy';
     import { duration, many } from '../model/format';
     import { roleLabel } from '../model/choices';
+    import { labelOf } from '../model/roles';
     import type { Session } from '../model/session.svelte';
     import { isIsolated, processLabel, travelTime, type ClusterState } from '../stages/shared/cluster';
     import { clientsLane } from '../timeline/clients';
@@ -201,7 +202,7 @@
     /** A shortened role would lose the letter that tells "replica A" from "replica B". */
     function laneName(node: number): string {
         const name = session.labelOf(node);
-        return name.length > (upright ? 7 : 12) ? session.shortLabelOf(node) : name;
+        return (name.length > (upright ? 7 : 12) && labelOf(session.namingLab, node)) || name;
     }
 
     function buildLane(node: number): Lane {
