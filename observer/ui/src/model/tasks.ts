@@ -16,6 +16,12 @@ export const kindTitle = (kind: string): string => kindTitles[kind] ?? 'Task';
 export const tasksOf = (lab: string, tasks: readonly TaskSummary[]): TaskSummary[] =>
     tasks.filter((task) => parentLabName(task.name) === parentLabName(lab));
 
+/** The programming assignment that a lab explains, preferring one that has not been passed yet. */
+export function assignmentOf(lab: string, assignments: readonly AssignmentSummary[]): AssignmentSummary | undefined {
+    const explained = assignments.filter(({ explainer }) => explainer === parentLabName(lab));
+    return explained.find(({ passed }) => !passed) ?? explained[0];
+}
+
 /** Converts a programming assignment to a row of the task list. */
 export const asTask = ({ name, title, summary, passed }: AssignmentSummary): TaskSummary =>
     create(TaskSummarySchema, { name, title, promise: summary, solved: passed, kind: 'program' });
