@@ -2,6 +2,8 @@
  * sentences. */
 #include "incidents/internal.h"
 
+#include <string.h>
+
 /* Elections and reconnections can make a request fail for this long after an action. */
 enum { SETTLING_MS = 3000 };
 /* After a failure, or under a fault that spares some messages, fewer successes may be luck. */
@@ -286,6 +288,7 @@ void outlook_claim(const struct tracker *t, const struct incident *x, struct out
     else
         state_rule(t, o, &claim);
     o->state = derive_state(x, o);
+    o->claims_length = strlen(o->waiting);
 }
 
 bool outlook_works(const struct outlook *o)

@@ -25,6 +25,7 @@ struct incident *action_open_incident(struct tracker *t, Orrery__Incident__Kind 
 
 void action_set_latest_and_notify(struct tracker *t, struct incident *x)
 {
+    x->action = clause_of("%s", x->outlook.headline);
     t->latest = x->id;
     t->latest_ns = t->now.ns;
     t->ever_degraded |= x->verb == VERB(LINK) || x->verb == VERB(HOLD) || x->verb == VERB(DISK) ||
@@ -76,6 +77,9 @@ static void handle_disk_command(struct tracker *t, const Orrery__DiskFault *disk
         repeats &= t->faults.disks[node - 1].slow_ns == disk->slow_ns;
         faults_disk(&t->faults, node, disk);
         const Orrery__DiskFault *now = &t->faults.disks[node - 1];
+        ledger_set(t, node, node, DISK_FAILS, disk_fails(now), x);
+        if (disk->has_slow_ns || disk->well)
+            ledger_set(t, node, node, DISK_IS_SLOW, (double)now->slow_ns, x);
         if (!repairs)
             outage_begin(t, &t->nodes[node].disk, x);
         else if (!disk_fails(now) && !now->slow_ns)

@@ -42,6 +42,15 @@ void report_stale_read(struct tracker *t, struct incident *read, struct incident
                            s->count == 1 ? "a stale read" : COUNT(s->count, "", "stale reads"));
 }
 
+struct incident *report_missed_write(struct tracker *t, uint32_t writer, uint64_t written_ns)
+{
+    struct causes causes =
+        causes_of_wait(t, WAIT(t->now.node, node_bit(writer), written_ns, .one_way = true));
+    if (causes.n && !t->hides_bug)
+        outcome_report(t, &outcome_stale_read, 0, causes);
+    return causes_newest(t, causes);
+}
+
 static void describe_overwrite(struct tracker *t, struct incident *x, const struct overwrite *lost)
 {
     if (!x)

@@ -24,7 +24,7 @@ enum {
     INCIDENT_STEPS_SHOWN = 6, /* Only this many of the most important steps are sent to viewers. */
     INCIDENT_BANDS_MAX = 32,
     INCIDENT_ARROWS_MAX = 64,
-    INCIDENT_ACTIONS_MAX = 2,
+    INCIDENT_ACTIONS_MAX = 4,
     INCIDENT_CLAIMS_MAX = 12,
     INCIDENT_SENTENCE_SIZE = 480,
     INCIDENT_LABEL_SIZE = 56,
@@ -105,7 +105,8 @@ struct outlook {
     /* Room for INCIDENT_CLAIMS_MAX claims, which are valid until the next status is computed. */
     struct stored_claim *claims;
     size_t n_claims;
-    bool doubted; /* The status already says why the protocol's rules are not enough. */
+    size_t claims_length; /* The claims end after this many bytes of `waiting`. */
+    bool doubted;         /* The status already says why the protocol's rules are not enough. */
 };
 
 struct request_counts {
@@ -119,6 +120,7 @@ struct incident {
     const char *label;
     struct event_ref root;
     node_set nodes;
+    struct clause action; /* What the command did, as in "n1 was isolated". */
     struct outlook outlook;
     /* The incident's status at the moment when the next fault, repair or change began. A result
      * that arrives later overrides it. */
@@ -139,7 +141,8 @@ struct incident {
     bool background; /* Viewers never select this incident automatically. */
     bool hidden;     /* The incident is not sent to viewers. */
     bool by_user;
-    uint32_t outages;     /* The number of outages caused by this incident that are still active. */
+    uint32_t outages; /* The number of outages caused by this incident that are still active. */
+    int periods; /* Likewise, its periods in the ledger, which a later fault does not take over. */
     uint32_t repaired_by; /* The ID of the repair that ended this incident's last outage. */
     bool splits; /* The fault is a partition that separates `nodes` from all other members. */
     bool asks;   /* The command was `do NODE ask`, which acts as a client request. */

@@ -51,6 +51,9 @@ size_t incidents_count_steps(const struct tracker *t);
  * revision 0 to get everything. Free the result with orrery__incidents__free_unpacked(). */
 Orrery__Incidents *incidents_changes_since(struct tracker *t, uint64_t *revision);
 
+/* Returns only the open outcomes and the condition. Free the result in the same way. */
+Orrery__Incidents *incidents_condition(struct tracker *t);
+
 /* Like incidents_of(), for a new tracker, which it frees. */
 Orrery__Incidents *incidents_read_recording(struct tracker *t, uint64_t until);
 /* Returns a recording's incidents up to the event `until`, or all of them if `until` is 0. */

@@ -22,6 +22,11 @@ static inline bool disk_fails(const Orrery__DiskFault *disk)
     return disk->full || disk->eio || disk->sync_fails;
 }
 
+/* Returns a sentence about what could not be examined for this event, or an empty one. */
+struct clause tracker_describe_limit(const struct tracker *t, uint64_t ordinal);
+/* Returns a retained incident as viewers see it. The caller frees the result. */
+Orrery__Incident *incident_to_message(struct tracker *t, uint32_t id);
+
 /* The functions below are defined in incident.c. */
 void incident_free(struct incident *x);
 void make_printable(char *text);
@@ -102,6 +107,9 @@ bool incident_is_request_after_action(const struct tracker *t, const struct inci
 /* Saves and returns the status of `x`, the latest fault, repair or change. Call this just before
  * the next one begins. */
 struct outlook outlook_save(const struct tracker *t, struct incident *x);
+/* Returns the narrator's verdict on the whole cluster, whether or not `x` is to blame for it. */
+struct outlook outlook_of_cluster(const struct tracker *t, const struct incident *x);
+/* Returns the status of `x`. `t->condition` must be up to date. */
 struct outlook outlook_now(const struct tracker *t, const struct incident *x);
 
 /* The functions below are defined in request_text.c. */

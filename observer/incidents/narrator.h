@@ -13,6 +13,7 @@
 #include "base/arena.h"
 #include "cluster/faults.h"
 #include "incidents/claims.h"
+#include "incidents/condition.h"
 #include "incidents/event_fields.h"
 #include "timeline/roles.h"
 
@@ -82,6 +83,9 @@ struct narrator {
      * repair or change, and for every fault that is still in effect. Calls happen at arbitrary
      * times, so it must change nothing but `o`. */
     void (*outlook)(const struct tracker *t, const struct incident *x, struct outlook *o);
+    /* Returns the causes of the waits that make `outlook` claim that requests through `nodes` are
+     * blocked. By default, each of those nodes waits for every member. */
+    struct causes (*blockers)(const struct tracker *t, node_set nodes);
     /* True if the narrator calls request_open_incident() and request_record() itself. The
      * tracker then ignores the clients' Invoke and Complete events. */
     bool own_requests;
@@ -122,7 +126,6 @@ struct tracked_link {
     uint32_t visible_cut;  /* Likewise, the ID of the incident that cut the link, or 0. */
     bool loses_all, loses_most, loses, throttles, reorders, holds;
     uint32_t degraded_by[LINK_DEGRADATIONS]; /* The incident that set each one, or 0. */
-    uint32_t delayed_by;   /* The one that best explains a late message. It outlasts a repair. */
     bool delayed_by_fault; /* In a sandbox, `delay_ns` is otherwise its usual delay. */
 };
 
@@ -224,6 +227,9 @@ struct tracker {
     char role_names[NODE_SET_SIZE][INCIDENT_LABEL_SIZE];
     bool mixed, oversized, scripted, hides_bug, shutting_down, finished;
     struct faults faults;
+    struct ledger ledger;
+    struct outcomes outcomes;
+    struct condition condition;                        /* As of the latest update for viewers. */
     struct incident *incidents[TRACKED_INCIDENTS_MAX]; /* Ordered by id. */
     size_t n_incidents;
     uint32_t last_id, adding, sends_to_examine;
@@ -329,7 +335,7 @@ bool past_sends_next(struct tracker *t, struct past_send *s);
 node_set tracker_reachable(const struct tracker *t, uint32_t node);
 
 /* Each cause_of_*() function returns the incident that explains an observation, or NULL if none
- * does. */
+ * does. If it has several causes (causes.h), this is the newest. */
 
 /* Returns the fault that explains why `to` has heard nothing from `from` since `since_ns`. */
 struct incident *cause_of_silence(const struct tracker *t, uint32_t from, uint32_t to,
@@ -377,10 +383,10 @@ void request_fail(struct tracker *t, struct incident *x, Orrery__IncidentRequest
                   const char *reason);
 /* Records whether an unacknowledged write took effect, and returns the step that should say why. */
 struct incident_step *request_resolve(struct tracker *t, struct incident *x, bool took_effect);
-/* Reports that the current node rejected a request after waiting for `peers`. This adds a step to
- * the incident of the fault that caused the wait. `in_doubt` marks a write that may still take
+/* Reports that the current node rejected a request after a wait. This opens an outcome,
+ * and adds a step to the incident of its newest cause. `in_doubt` marks a write that may still take
  * effect, and `because` is the reason to display. */
-void request_report_rejection(struct tracker *t, node_set peers, uint64_t waited_ns, bool in_doubt,
+void request_report_rejection(struct tracker *t, struct wait wait, bool writes, bool in_doubt,
                               const char *because);
 /* Returns the latest fault, repair or change if it happened before `ns`, and otherwise NULL. */
 struct incident *latest_action_if_before(const struct tracker *t, uint64_t ns);

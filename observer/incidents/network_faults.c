@@ -1,8 +1,6 @@
 /* Creates incidents for network partitions, degraded links and held messages. */
 #include "incidents/internal.h"
 
-#include <math.h>
-
 struct change {
     struct tracker *t;
     struct incident *x;
@@ -71,26 +69,19 @@ static uint32_t assign_degradations(struct change *c, struct tracked_link *l,
 {
     const struct {
         bool given, active;
-        uint64_t delay_ns; /* Roughly how long it holds a message up. */
     } kinds[LINK_DEGRADATIONS] = {
-        {given->has_delay_ns, l->delay_ns > 0, l->delay_ns},
-        {given->has_jitter_ns, l->jitter_ns > 0, l->jitter_ns},
-        {given->has_loss, l->loses, (uint64_t)(fmin(fabs(now->loss), 1) * 2e9)},
-        {given->has_duplicate, now->duplicate > 0, 0},
-        {given->has_reorder, l->reorders, 0},
-        {given->has_bandwidth, l->throttles, MILLISECONDS(1000)},
-        {c->x->verb == VERB(HOLD) && c->x->kind == KIND(FAULT), l->holds, UINT64_MAX}};
+        {given->has_delay_ns, l->delay_ns > 0},
+        {given->has_jitter_ns, l->jitter_ns > 0},
+        {given->has_loss, l->loses},
+        {given->has_duplicate, now->duplicate > 0},
+        {given->has_reorder, l->reorders},
+        {given->has_bandwidth, l->throttles},
+        {c->x->verb == VERB(HOLD) && c->x->kind == KIND(FAULT), l->holds}};
     uint32_t latest = 0;
-    uint64_t longest_ns = 0;
     for (size_t i = 0; i < LINK_DEGRADATIONS; i++) {
         c->eased |= l->degraded_by[i] && !kinds[i].active;
         l->degraded_by[i] = !kinds[i].active ? 0 : kinds[i].given ? c->x->id : l->degraded_by[i];
         latest = l->degraded_by[i] > latest ? l->degraded_by[i] : latest;
-        const struct incident *x = incident_get(c->t, l->degraded_by[i]);
-        if (x && kinds[i].delay_ns > longest_ns) {
-            longest_ns = kinds[i].delay_ns;
-            l->delayed_by = x->hidden ? 0 : x->id;
-        }
     }
     return latest;
 }
@@ -145,6 +136,13 @@ static void update_link(struct change *c, uint32_t from, uint32_t to, const Orre
         c->t->nodes[to].cut_from ^= node_bit(from);
     }
     update_link_degradation(c, from, to, f, &now);
+    ledger_set(c->t, from, to, LINK_IS_CUT, l->cut.active, c->x);
+    ledger_set(c->t, from, to, LINK_HOLDS, l->holds, c->x);
+    ledger_set(c->t, from, to, LINK_LOSES, l->loses_all ? 0 : now.loss, c->x);
+    ledger_set(c->t, from, to, LINK_JITTERS, (double)now.jitter_ns, c->x);
+    ledger_set(c->t, from, to, LINK_THROTTLES, (double)now.bandwidth, c->x);
+    if (f->has_delay_ns || !c->t->in_lab_sandbox) /* The ledger lacks a sandbox's usual delay. */
+        ledger_set(c->t, from, to, LINK_DELAYS, (double)now.delay_ns, c->x);
 }
 
 void inherit_link_faults(struct tracker *t, uint32_t added)

@@ -1,4 +1,4 @@
-/* Decides which fault or repair explains what a node has observed. */
+/* Tracks which nodes and links are out of service, and which repair brought them back. */
 #include "incidents/internal.h"
 
 void outage_begin(struct tracker *t, struct outage *o, struct incident *fault)
@@ -59,86 +59,6 @@ node_set tracker_reachable(const struct tracker *t, uint32_t node)
     if (!set_has(running, node))
         return 0;
     return running & ~t->nodes[node].cut_from & ~t->nodes[node].cut_to;
-}
-
-/* The state of a search for the outage that best explains why a node received no message between
- * `since_ns` and `now_ns`. */
-struct search {
-    uint64_t since_ns, now_ns;
-    uint32_t best; /* The ID of the fault. */
-    uint64_t best_ns;
-};
-
-/* Makes `o` the best candidate if it explains more of the wait than the current best. An outage
- * that explains less than a tenth is ignored. `limit_ns` is the longest delay that the outage can
- * cause. */
-static void consider_outage(struct search *s, const struct outage *o, uint64_t limit_ns)
-{
-    uint64_t from = o->from_ns > s->since_ns ? o->from_ns : s->since_ns;
-    uint64_t to = o->active ? s->now_ns : o->to_ns;
-    if (!o->fault || to < from || limit_ns == 0)
-        return;
-    uint64_t share = to - from < limit_ns ? to - from : limit_ns;
-    if (share < (s->now_ns - s->since_ns) / 10)
-        return;
-    if (!s->best || share > s->best_ns || (share == s->best_ns && o->fault < s->best)) {
-        s->best = o->fault;
-        s->best_ns = share;
-    }
-}
-
-static void consider_blocking_outages(const struct tracker *t, struct search *s, uint32_t from,
-                                      uint32_t to)
-{
-    consider_outage(s, &t->nodes[from].down, UINT64_MAX);
-    consider_outage(s, &t->nodes[from].paused, UINT64_MAX);
-    consider_outage(s, &t->links[from][to].cut, UINT64_MAX);
-    consider_outage(s, &t->nodes[to].paused, UINT64_MAX);
-}
-
-static void consider_delays(const struct tracker *t, struct search *s, uint32_t from, uint32_t to)
-{
-    struct outage link = t->links[from][to].degraded;
-    link.fault = t->links[from][to].delayed_by ? t->links[from][to].delayed_by : link.fault;
-    consider_outage(s, &link, link.delay_ns);
-    consider_outage(s, &t->nodes[from].disk, t->nodes[from].disk.delay_ns);
-}
-
-static struct incident *find_fault_between_nodes(const struct tracker *t, uint32_t from,
-                                                 uint32_t to, uint64_t since_ns, bool round_trip)
-{
-    struct search s = {.since_ns = since_ns < t->now.ns ? since_ns : t->now.ns,
-                       .now_ns = t->now.ns};
-    if (!node_bit(from) || !node_bit(to))
-        return NULL;
-    consider_blocking_outages(t, &s, from, to);
-    if (round_trip)
-        consider_outage(&s, &t->links[to][from].cut, UINT64_MAX);
-    if (!s.best) {
-        consider_delays(t, &s, from, to);
-        if (round_trip)
-            consider_delays(t, &s, to, from);
-    }
-    /* Fall back to any crash during the wait, because even a brief crash loses unsent messages. */
-    if (!s.best && t->nodes[from].down.fault && t->nodes[from].down.from_ns >= s.since_ns)
-        s.best = t->nodes[from].down.fault;
-    return incident_get(t, s.best);
-}
-
-struct incident *cause_of_silence(const struct tracker *t, uint32_t from, uint32_t to,
-                                  uint64_t since_ns)
-{
-    return find_fault_between_nodes(t, from, to, since_ns, false);
-}
-
-struct incident *cause_of_no_reply(const struct tracker *t, uint32_t requester, node_set peers,
-                                   uint64_t since_ns)
-{
-    struct incident *latest = NULL;
-    FOR_NODES (peer, peers)
-        latest =
-            incident_later(latest, find_fault_between_nodes(t, peer, requester, since_ns, true));
-    return latest;
 }
 
 static uint32_t newer_repair_id(uint32_t id, const struct outage *o, uint64_t since_ns)

@@ -6,10 +6,21 @@
 
 #include <string.h>
 
+enum { USUAL_ACTIONS = 2 }; /* More repairs are offered only if all of them would help. */
+
+/* A later fault on the same link or disk takes over the outage, but not the blame. */
+static bool is_blamed(const struct tracker *t, const struct incident *x)
+{
+    for (size_t i = 0; x->periods && i < t->outcomes.n_open; i++)
+        if (causes_contain(&t->outcomes.open[i].causes, x->id))
+            return true;
+    return false;
+}
+
 bool incident_is_current(const struct tracker *t, const struct incident *x)
 {
     bool removed = x->nodes && !(x->nodes & t->all);
-    return x->id == t->latest || (x->outages > 0 && !removed);
+    return x->id == t->latest || ((x->outages > 0 || is_blamed(t, x)) && !removed);
 }
 
 bool incident_is_request_after_action(const struct tracker *t, const struct incident *x)
@@ -104,12 +115,18 @@ static node_set node_if_affected(const struct outage *o, const struct incident *
 static void suggest_repair(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     node_set down = 0, paused = 0, disks = 0, clocks = 0;
-    if (!x->outages || x->hidden || run_tests_program(timeline_info(t->timeline)))
+    if (!x || !(x->outages || x->periods) || x->hidden ||
+        run_tests_program(timeline_info(t->timeline)))
         return;
     FOR_NODES (node, x->nodes & t->all) {
         down |= node_if_affected(&t->nodes[node].down, x, node);
+        if (x->verb == VERB(DISK)) /* The node's exit may have an incident of its own. */
+            down |= node_bit(node) & t->down;
         paused |= node_if_affected(&t->nodes[node].paused, x, node);
-        disks |= node_if_affected(&t->nodes[node].disk, x, node);
+        const struct periods *own = ledger_periods(t, node, node);
+        for (const struct period *p = own->all; p < own->all + own->n; p++)
+            if (p->incident == x->id && !p->repair && p->kind >= DISK_IS_SLOW)
+                disks |= node_bit(node);
         clocks |= node_if_affected(&t->nodes[node].clock, x, node);
     }
     suggest_node_command(t, o, disks, "Repair the disk of", "disk", " --well");
@@ -197,8 +214,27 @@ static void add_caveats(const struct tracker *t, const struct incident *x, struc
 
 static void suggest_repairs_for_all_faults(const struct tracker *t, struct outlook *o)
 {
-    for (size_t i = t->n_incidents; i-- > 0 && o->n_actions < INCIDENT_ACTIONS_MAX;)
-        suggest_repair(t, t->incidents[i], o);
+    for (size_t i = t->n_incidents; i-- > 0 && o->n_actions < USUAL_ACTIONS;)
+        if (t->incidents[i]->outages)
+            suggest_repair(t, t->incidents[i], o);
+}
+
+/* Offers to repair the faults that make requests fail, and returns whether there are any. */
+static bool suggest_helpful_repairs(const struct tracker *t, struct outlook *o)
+{
+    struct causes causes = condition_causes(&t->condition, SEVERITY_OF(FAILED));
+    for (size_t i = causes.n; i-- > 0;)
+        suggest_repair(t, incident_get(t, causes.all[i].incident), o);
+    for (size_t i = 0; i < causes.n_redundant; i++)
+        suggest_repair(t, incident_get(t, causes.redundant[i]), o);
+    return causes.n > 0;
+}
+
+struct outlook outlook_of_cluster(const struct tracker *t, const struct incident *x)
+{
+    struct outlook o = x->outlook;
+    compute_outlook(t, x, &o);
+    return o;
 }
 
 /* Returns a request's status. During a fault, it includes the cluster's status, because the
@@ -209,12 +245,35 @@ static struct outlook request_outlook(const struct tracker *t, const struct inci
     struct outlook o = past_outlook(x);
     if (!latest || o.state == STATE(DONE) || x->declined)
         return o;
-    struct outlook cluster = latest->outlook;
-    compute_outlook(t, latest, &cluster);
+    struct outlook cluster = outlook_of_cluster(t, latest);
     if ((cluster.state == STATE(BLOCKED) || latest->outages) && !*o.waiting)
         outlook_append(&o, "%s", cluster.waiting);
-    suggest_repairs_for_all_faults(t, &o);
+    if (!suggest_helpful_repairs(t, &o))
+        suggest_repairs_for_all_faults(t, &o);
     return o;
+}
+
+/* A fault gets the cluster's verdict only if it is one of the causes. */
+static Orrery__Incident__State state_of_fault(const struct tracker *t, const struct incident *x,
+                                              Orrery__Incident__State state)
+{
+    const struct condition *c = &t->condition;
+    struct causes stalling = condition_causes(c, SEVERITY_OF(BLOCKED));
+    struct causes failing = condition_causes(c, SEVERITY_OF(FAILED));
+    /* The exit after a disk error can have an incident of its own. */
+    uint32_t id =
+        x->verb == VERB(DISK) && !x->periods ? t->nodes[set_next(x->nodes, 0)].disk.fault : x->id;
+    if (causes_contain(&c->blockers, id))
+        return STATE(BLOCKED);
+    if (causes_contain(&stalling, id) || (causes_contain(&failing, id) && x->id != t->latest))
+        return STATE(DEGRADED);
+    if (causes_contain(&failing, id))
+        return state;
+    if (state == STATE(BLOCKED) && (c->blockers.n || x->blocked_before))
+        return STATE(ENDED);
+    return failing.n && (state == STATE(DEGRADED) || (stalling.n && state == STATE(UNFOLDING)))
+               ? STATE(ENDED)
+               : state;
 }
 
 struct outlook outlook_now(const struct tracker *t, const struct incident *x)
@@ -223,23 +282,26 @@ struct outlook outlook_now(const struct tracker *t, const struct incident *x)
         return request_outlook(t, x);
     if (!incident_is_current(t, x))
         return past_outlook(x);
-    /* Only the latest action gets a fresh verdict, so no fault is blamed for a later one. */
     struct outlook o = x->id == t->latest ? x->outlook : past_outlook(x);
-    suggest_repair(t, x, &o);
-    if (x->id != t->latest) {
+    bool has_repairs = x->id == t->latest && suggest_helpful_repairs(t, &o);
+    if (!has_repairs)
+        suggest_repair(t, x, &o);
+    if (x->id == t->latest) {
+        compute_outlook(t, x, &o);
+        add_caveats(t, x, &o);
+        if (!has_repairs)
+            suggest_repairs_for_all_faults(t, &o);
+    } else {
         describe_lasting_fault(t, x, &o);
-        return o;
     }
-    compute_outlook(t, x, &o);
-    add_caveats(t, x, &o);
-    suggest_repairs_for_all_faults(t, &o);
+    if (x->kind == KIND(FAULT) && !t->hides_bug)
+        o.state = state_of_fault(t, x, o.state);
     return o;
 }
 
 struct outlook outlook_save(const struct tracker *t, struct incident *x)
 {
-    struct outlook o = x->outlook;
-    compute_outlook(t, x, &o);
+    struct outlook o = outlook_of_cluster(t, x);
     x->last_outlook = o;
     x->has_last_outlook = x->changed = true;
     return o;

@@ -50,6 +50,8 @@ static void mark_node_down(struct tracker *t, struct incident *x, uint32_t node)
     struct tracked_node *n = &t->nodes[node];
     outage_end(t, &n->paused, NULL);
     outage_begin(t, &n->down, x);
+    ledger_set_down(t, node, x);
+    outcome_close(t, NULL, node_bit(node), ANY_SUBJECT);
     t->paused &= ~node_bit(node);
     t->down |= node_bit(node);
     n->n_commands = 0;
@@ -71,10 +73,12 @@ static void apply_process_action(struct tracker *t, struct incident *x, uint32_t
     struct tracked_node *n = &t->nodes[node];
     if (x->verb == VERB(PAUSE)) {
         outage_begin(t, &n->paused, x);
+        ledger_set(t, node, node, NODE_IS_PAUSED, 1, x);
         t->paused |= node_bit(node);
         band_set(x, node, BAND(PAUSED), t->now.ns, 0, "paused");
     } else if (x->verb == VERB(RESUME)) {
         outage_end(t, &n->paused, x);
+        ledger_set(t, node, node, NODE_IS_PAUSED, 0, x);
         t->paused &= ~node_bit(node);
         band_end_everywhere(t, node, BAND(PAUSED));
         watch_outgoing_links(t, x, node);
@@ -190,6 +194,8 @@ static void record_unexpected_exit(struct tracker *t, const Orrery__Exit *exit)
                              exit->unseen ? "became unreachable" : "stopped unexpectedly");
     }
     mark_node_down(t, x, exit->node);
+    if (disk_failed)
+        outcome_explain_event(t, causes_of_wait(t, WAIT(exit->node, node, t->now.ns)));
     action_set_latest_and_notify(t, x);
 }
 
@@ -223,6 +229,7 @@ void handle_process_spawn(struct tracker *t, uint32_t node)
     t->down &= ~node_bit(node);
     n->started_ns = t->now.ns;
     outage_end(t, &n->down, x);
+    ledger_set(t, node, node, NODE_IS_DOWN, 0, x);
     band_end_everywhere(t, node, BAND(DOWN));
     if (!x)
         return;

@@ -136,6 +136,9 @@ void request_record(struct tracker *t, struct incident *x, unsigned operations, 
     t->unlisted.succeeded += !x && succeeded;
     t->unlisted.failed += !x && !succeeded;
     evidence_record(t, operations, node, started_ns, succeeded);
+    if (succeeded && operations)
+        outcome_close(t, operations == OP(READ) ? &outcome_failed_read : &outcome_failed_write,
+                      node_bit(node), 0);
     if (!x)
         return;
     x->operations = x->operations ? x->operations : operations;
@@ -196,12 +199,13 @@ struct incident_step *request_resolve(struct tracker *t, struct incident *x, boo
     return s;
 }
 
-void request_report_rejection(struct tracker *t, node_set peers, uint64_t waited_ns, bool in_doubt,
+void request_report_rejection(struct tracker *t, struct wait wait, bool writes, bool in_doubt,
                               const char *because)
 {
     uint32_t node = t->now.node;
-    struct incident *x =
-        cause_of_no_reply(t, node, peers & ~node_bit(node), tracker_ago(t, waited_ns));
+    struct causes causes = causes_of_wait(t, wait);
+    outcome_report(t, writes ? &outcome_failed_write : &outcome_failed_read, 0, causes);
+    struct incident *x = wait.peers == node_bit(node) ? NULL : causes_newest(t, causes);
     x = x ? x : cause_of_setting(t, node, "timeout_ms");
     if (!x)
         return;
@@ -213,7 +217,7 @@ void request_report_rejection(struct tracker *t, node_set peers, uint64_t waited
         step_append(s, "A rejected write may still take effect.");
     if (s->count > 1)
         return;
-    band_set(x, node, BAND(WAITING), tracker_ago(t, waited_ns), t->now.ns, "waiting for a reply");
+    band_set(x, node, BAND(WAITING), wait.since_ns, t->now.ns, "waiting for a reply");
     incident_result(x, STATE(DETECTED), "%s rejected a request %s after the %s", NAME(t, node),
                     DURATION(incident_age(t, x)), x->kind == KIND(CHANGE) ? "change" : "fault");
 }

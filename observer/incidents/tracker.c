@@ -50,6 +50,7 @@ void incidents_free(struct tracker *t)
         incident_free(t->incidents[i]);
     violations_free(t->violations);
     faults_free(&t->faults);
+    ledger_free(&t->ledger);
     arena_free(&t->arena);
     buf_free(&t->event);
     buf_free(&t->summary);
@@ -155,6 +156,7 @@ static void register_incarnation(struct tracker *t, const struct entry *e)
     n->founders =
         start->last_founder ? n->members & (node_bit(start->last_founder + 1) - 1) : n->members;
     t->edition = start->edition;
+    t->ledger.has_messages = start->level != ORRERY__LEVEL__LEVEL_OFF;
     choose_narrator(t, start);
     struct incident *x =
         e->boot == 1 && start->last_founder ? incident_get(t, n->down.repair) : NULL;
@@ -220,6 +222,8 @@ static void dispatch_node_event(struct tracker *t, const struct entry *e)
     uint32_t body = e->head.body;
     if (e->boot != n->boot)
         register_incarnation(t, e);
+    if (set_has(t->ledger.watched, e->node))
+        ledger_witness(t, e);
     /* A new request can close its client's old connection, and then remains the current input. */
     if (body == BODY(DISCONNECT))
         requests_on_disconnect(t, e);
@@ -313,6 +317,22 @@ bool incidents_read(struct tracker *t, uint64_t limit)
             t->next_event = oldest - 1;
     }
     return t->next_event > newest;
+}
+
+struct clause tracker_describe_limit(const struct tracker *t, uint64_t ordinal)
+{
+    if (t->oversized)
+        return clause_of("Orrery traces effects to faults only in clusters of up to %d nodes.",
+                         NODE_SET_SIZE - 1);
+    if (ordinal >= t->next_event)
+        return clause_of("Orrery has examined only the first %" PRIu64
+                         " events for faults. Ask again to examine more.",
+                         t->next_event - 1);
+    if (ordinal <= t->ledger.forgotten)
+        return clause_of("Orrery no longer has the causes of this event. Run 'orrery why' on the "
+                         "recording to find them.");
+    return clause_of(
+        "%s", t->events_missing_ns ? "Some events were lost, so a cause may be missing." : "");
 }
 
 void incidents_finish(struct tracker *t)

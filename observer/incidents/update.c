@@ -275,7 +275,8 @@ static const char *state_label(const struct tracker *t, const struct incident *x
     static const char *const labels[] = {"still unfolding", "detected", "blocked", "recovered",
                                          "tolerated",       "done",     "failed",  "ended",
                                          "untested",        "degraded"};
-    if (state == STATE(ENDED) && x->kind == KIND(FAULT) && x->outages && incident_is_current(t, x))
+    if (state == STATE(ENDED) && x->kind == KIND(FAULT) && (x->outages || x->periods) &&
+        incident_is_current(t, x))
         return "still in effect";
     if (state == STATE(HARMED))
         return x->harm == FACT(LOST)                                 ? "data lost"
@@ -336,6 +337,7 @@ static void pack_incident(struct tracker *t, struct incident *x)
     b.message.event = (double)x->root.ordinal;
     b.message.at_ns = b.message.from_ns = b.message.to_ns = (double)x->root.ns;
     b.message.kind = x->kind;
+    b.message.background = x->background && !x->by_user;
     b.message.label = copy_string(&b, x->label);
     b.message.nodes = list_nodes(&b, x->nodes, &b.message.n_nodes);
     put_outlook(&b);
@@ -356,13 +358,62 @@ static void pack_incident(struct tracker *t, struct incident *x)
     arena_clear(&t->arena);
 }
 
+Orrery__Incident *incident_to_message(struct tracker *t, uint32_t id)
+{
+    struct incident *x = incident_get(t, id);
+    pack_incident(t, x);
+    Orrery__Incident *message = orrery__incident__unpack(NULL, x->packed.len, x->packed.base);
+    CHECK(message);
+    return message;
+}
+
+/* A task gets no outcomes, because finding the cause is the student's work. */
+static void put_condition(struct tracker *t, Orrery__Incidents *into)
+{
+    struct builder b = {.t = t};
+    into->condition = copy_sentence(&b, t->condition.summary);
+    into->outcomes = allocate(&b, PROBLEMS_MAX * sizeof(void *));
+    for (size_t i = 0; i < t->condition.n && !t->in_task; i++) {
+        const struct problem *p = &t->condition.problems[i];
+        Orrery__OpenOutcome *m = new_submessage(&b, &orrery__open_outcome__descriptor);
+        char *sentence = problem_describe(t, p);
+        m->sentence = copy_sentence(&b, sentence);
+        free(sentence);
+        m->severity = p->type->severity;
+        m->event = (double)p->event;
+        m->causes = allocate(&b, CAUSES_MAX * sizeof *m->causes);
+        for (; m->n_causes < p->causes.n; m->n_causes++)
+            m->causes[m->n_causes] = (double)p->causes.all[m->n_causes].event;
+        into->outcomes[into->n_outcomes++] = m;
+    }
+}
+
+Orrery__Incidents *incidents_condition(struct tracker *t)
+{
+    Orrery__Incidents message = ORRERY__INCIDENTS__INIT;
+    struct buf packed = {0};
+    uint64_t newest = timeline_newest(t->timeline);
+    struct clause limit = tracker_describe_limit(t, newest);
+    message.condition = limit.text;
+    if (!t->oversized && t->next_event > newest) {
+        condition_assess(t, 0, &t->condition);
+        put_condition(t, &message);
+    }
+    (void)repack_and_detect_change(&packed, &message.base, bytes_str(""));
+    Orrery__Incidents *copy = orrery__incidents__unpack(NULL, packed.len, packed.base);
+    CHECK(copy);
+    buf_free(&packed);
+    arena_clear(&t->arena);
+    return copy;
+}
+
 /* Returns the ID of the incident that viewers should show, which is usually the newest. An
  * unresolved fault stays on display until the user acts or a check fails. */
 static uint32_t choose_displayed_incident(const struct tracker *t)
 {
     const struct incident *latest = incident_get(t, t->latest);
     Orrery__Incident__State state =
-        latest && !latest->hidden ? outlook_now(t, latest).state : STATE(DONE);
+        latest && !latest->hidden ? outlook_of_cluster(t, latest).state : STATE(DONE);
     bool unresolved = state == STATE(UNFOLDING) || state == STATE(BLOCKED);
     for (size_t i = t->n_incidents; i-- > 0;) {
         const struct incident *x = t->incidents[i];
@@ -389,6 +440,7 @@ Orrery__Incidents *incidents_changes_since(struct tracker *t, uint64_t *revision
     uint32_t retained[TRACKED_INCIDENTS_MAX];
     Orrery__Incidents summary = ORRERY__INCIDENTS__INIT;
     struct buf packed = {0};
+    condition_assess(t, 0, &t->condition);
     for (size_t i = 0; i < t->n_incidents; i++) {
         struct incident *x = t->incidents[i];
         if (x->hidden)
@@ -404,7 +456,9 @@ Orrery__Incidents *incidents_changes_since(struct tracker *t, uint64_t *revision
     summary.unlisted_requests = (double)(t->unlisted.succeeded + t->unlisted.failed);
     summary.unlisted_failures = (double)t->unlisted.failed;
     summary.discarded = (double)t->discarded;
+    put_condition(t, &summary);
     t->revision += repack_and_detect_change(&t->summary, &summary.base, bytes_str(""));
+    arena_clear(&t->arena);
     buf_append(&packed, buf_bytes(&t->summary));
     Orrery__Incidents *update =
         *revision == t->revision ? NULL : orrery__incidents__unpack(NULL, packed.len, packed.base);

@@ -65,6 +65,26 @@ struct tracker *narration_new_unchecked_tracker(struct timeline *t, const Orrery
     return lab ? new_lab_tracker(t, lab, 0) : new_recording_tracker(t, 0);
 }
 
+struct tracker *narration_tracker(struct viewers *all)
+{
+    if (all->incidents)
+        return all->incidents;
+    if (!all->on_demand)
+        all->on_demand = narration_new_unchecked_tracker(all->timeline, all->lab.lab);
+    return all->on_demand;
+}
+
+static void send_condition(struct viewer *v, uint64_t ask)
+{
+    struct tracker *tracker = narration_tracker(v->of);
+    Orrery__Tell tell = ORRERY__TELL__INIT;
+    (void)incidents_read(tracker, EVENTS_PER_QUESTION);
+    tell.kind_case = ORRERY__TELL__KIND_INCIDENTS;
+    tell.incidents = incidents_condition(tracker);
+    viewer_send_reply(v, ask, &tell);
+    orrery__incidents__free_unpacked(tell.incidents, NULL);
+}
+
 static void send_update(struct viewer *v)
 {
     Orrery__Tell tell = ORRERY__TELL__INIT;
@@ -114,6 +134,10 @@ void narration_send_updates(struct viewers *all)
 
 void narration_subscribe(struct viewer *v, uint64_t ask, const Orrery__IncidentsAsk *request)
 {
+    if (request->condition_only) {
+        send_condition(v, ask);
+        return;
+    }
     v->incidents = (struct incident_watch){.on = true, .follows = request->follow, .ask = ask};
     v->of->next_narration_ns = 0;
     v->of->narrates |= !v->of->ending;
@@ -134,6 +158,7 @@ void narration_end(struct viewers *all)
             send_update(v);
         }
     incidents_free(all->incidents);
-    all->incidents = NULL;
+    incidents_free(all->on_demand);
+    all->incidents = all->on_demand = NULL;
     all->narrates = false;
 }

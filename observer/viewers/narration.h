@@ -14,6 +14,11 @@ Orrery__Incidents *narration_poll(struct viewers *all, uint64_t *revision);
 void narration_send_updates(struct viewers *all);
 void narration_end(struct viewers *all); /* Sends the last updates and frees the incidents. */
 
+/* A live run waits while a question is answered, so a question reads at most this many events. */
+enum { EVENTS_PER_QUESTION = 2000000 };
+/* Returns the tracker that answers questions about the run. It may have events left to read. */
+struct tracker *narration_tracker(struct viewers *all);
+
 /* Returns a recording's incidents up to the event `until`, or all of them if `until` is 0. */
 Orrery__Incidents *narration_find_recorded_incidents(struct timeline *t, uint64_t until);
 /* Returns a tracker that does not look for violations. If `lab` is NULL, the recording supplies

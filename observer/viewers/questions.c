@@ -244,9 +244,7 @@ static void ask_why(struct viewer *v, uint64_t ask, const Orrery__WhyAsk *asked)
 {
     Orrery__Tell tell = ORRERY__TELL__INIT;
     tell.kind_case = ORRERY__TELL__KIND_WHY;
-    struct timeline *t = v->of->timeline;
-    tell.why = asked->event ? reasons_explain_event(t, v->of->lab.lab, asked->event)
-                            : reasons_explain_latest(t, v->of->lab.lab, asked->node);
+    tell.why = reasons_answer(v->of, asked);
     if (!tell.why && asked->event) {
         refuse_event(v, ask, asked->event);
         return;

@@ -1,88 +1,41 @@
 #include "viewers/reasons.h"
 
 #include "base/must.h"
-#include "timeline/why/why.h"
-#include "viewers/incident_causes.h"
+#include "incidents/explanations.h"
 #include "viewers/narration.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-/* Finding the incidents means reading the run from its start, during which a live run waits. */
-enum { INCIDENT_EVENTS_MAX = 2000000 };
-
-static Orrery__Why *trace_event(struct timeline *t, uint64_t ordinal)
-{
-    struct why why;
-    if (!timeline_why(t, ordinal, &why))
-        return NULL;
-    Orrery__Why *message = must_alloc(1, sizeof *message);
-    orrery__why__init(message);
-    message->turns = must_alloc(why.n, sizeof *message->turns);
-    for (size_t i = 0; i < why.n; i++) {
-        const struct why_turn *from = &why.turns[i];
-        Orrery__Turn *turn = message->turns[message->n_turns++] = must_alloc(1, sizeof *turn);
-        orrery__turn__init(turn);
-        turn->event = from->event;
-        turn->at_ns = (double)from->ns;
-        turn->node = from->node;
-        turn->head = must_copy(from->head);
-        turn->detail = must_copy(from->detail);
-        turn->mark = must_copy(from->mark);
-    }
-    return message;
-}
-
-/* Reads the incidents only as far as the questions require, which must come in ascending order. */
-struct incident_reader {
-    struct tracker *tracker;
-    uint64_t read;
-};
-
-/* Returns NULL if there are none, or if the event is too far into the run. */
-static Orrery__Incidents *incidents_as_of(struct incident_reader *r, uint64_t ordinal)
-{
-    uint64_t revision = 0;
-    if (ordinal > INCIDENT_EVENTS_MAX)
-        return NULL;
-    if (ordinal > r->read) {
-        (void)incidents_read(r->tracker, ordinal - r->read);
-        r->read = ordinal;
-    }
-    return incidents_changes_since(r->tracker, &revision);
-}
-
-static Orrery__Why *explain(struct timeline *t, struct incident_reader *r, uint64_t ordinal)
-{
-    Orrery__Why *why = trace_event(t, ordinal);
-    Orrery__Incidents *all = why ? incidents_as_of(r, ordinal) : NULL;
-    if (all)
-        incident_causes_complete(why, t, all);
-    orrery__incidents__free_unpacked(all, NULL);
-    return why;
-}
-
 Orrery__Why *reasons_explain_event(struct timeline *t, const Orrery__Lab *lab, uint64_t ordinal)
 {
-    struct incident_reader reader = {narration_new_unchecked_tracker(t, lab), 0};
-    Orrery__Why *why = explain(t, &reader, ordinal);
-    incidents_free(reader.tracker);
+    struct tracker *tracker = narration_new_unchecked_tracker(t, lab);
+    (void)explanation_prepare(tracker, ordinal, UINT64_MAX);
+    Orrery__Why *why = explanation_of_event(tracker, ordinal);
+    incidents_free(tracker);
     return why;
 }
 
 Orrery__Why *reasons_explain_latest(struct timeline *t, const Orrery__Lab *lab, uint32_t node)
 {
-    uint64_t ordinal = timeline_latest_notable_event(t, node);
-    Orrery__Why *why = ordinal ? trace_event(t, ordinal) : NULL;
-    if (!why)
-        return NULL;
-    struct incident_reader reader = {narration_new_unchecked_tracker(t, lab), 0};
-    Orrery__Incidents *all = incidents_as_of(&reader, timeline_newest(t));
-    if (all)
-        incident_causes_prefer_latest(why, t, all, node);
-    orrery__incidents__free_unpacked(all, NULL);
-    incidents_free(reader.tracker);
+    struct tracker *tracker = narration_new_unchecked_tracker(t, lab);
+    (void)incidents_read(tracker, UINT64_MAX);
+    Orrery__Why *why = explanation_of_present(tracker, node);
+    incidents_free(tracker);
     return why;
+}
+
+Orrery__Why *reasons_answer(struct viewers *all, const Orrery__WhyAsk *question)
+{
+    struct tracker *tracker = narration_tracker(all);
+    uint64_t event = question->event;
+    if (!event) {
+        (void)incidents_read(tracker, EVENTS_PER_QUESTION);
+        return explanation_of_present(tracker, question->node);
+    }
+    if (!explanation_prepare(tracker, event, EVENTS_PER_QUESTION) && event <= EVENTS_PER_QUESTION)
+        return reasons_explain_event(all->timeline, all->lab.lab, event);
+    return explanation_of_event(tracker, event);
 }
 
 /* --- Explanations for the events that a lab's narration links to --- */
@@ -151,12 +104,13 @@ Orrery__Why **reasons_explain_linked_events(struct timeline *t, Orrery__LabMomen
     for (size_t i = 0; i < moments; i++)
         collect_linked_events(&links, &story[i]->base);
     Orrery__Why **all = must_alloc(links.n + 1, sizeof *all);
-    struct incident_reader reader = {narration_new_unchecked_tracker(t, NULL), 0};
+    struct tracker *tracker = narration_new_unchecked_tracker(t, NULL);
     *n = 0;
     for (size_t i = 0; i < links.n && links.all[i] <= until; i++) {
-        all[*n] = explain(t, &reader, links.all[i]);
+        (void)explanation_prepare(tracker, links.all[i], UINT64_MAX);
+        all[*n] = explanation_of_event(tracker, links.all[i]);
         *n += all[*n] != NULL;
     }
-    incidents_free(reader.tracker);
+    incidents_free(tracker);
     return all;
 }

@@ -33,6 +33,8 @@ static void a_cut_is_told_suspected_and_healed(void **state)
     uint64_t suspected = lab_wait(l, cut, "move node=n1 of=2 to=2", NULL, 0);
     lab_wait(l, cut, "move node=n2 of=3 to=2", NULL, 0);
     assert_int_equal(LAB_RUN(l, text, "status"), 0);
+    assert_non_null(strstr(text, "n1,n3 to n2: cut"));
+    assert_int_equal(LAB_RUN(l, text, "status", "--all"), 0);
     assert_non_null(strstr(text, "n1 to n2: cut"));
     assert_non_null(strstr(text, "n2 to n3: cut"));
     assert_null(strstr(text, "n1 to n3"));

@@ -1,12 +1,12 @@
 /* Recordings that were tampered with. Checksums are mended first, since otherwise nothing would get
  * past them. */
 #include "base/crc32c.h"
+#include "incidents/explanations.h"
 #include "incidents/incidents.h"
 #include "timeline/pyramid.h"
 #include "timeline/recording/orr.h"
 #include "timeline/timeline.h"
 #include "timeline/view/view.h"
-#include "timeline/why/why.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -38,6 +38,9 @@ static void mend(uint8_t *file, size_t size)
 static void look(struct timeline *t)
 {
     struct buf into = {0}, body = {0};
+    struct tracker *tracker = incidents_new(t, 0);
+    struct why_source source = explanation_source(tracker);
+    (void)incidents_read(tracker, 300);
     uint64_t past[8], oldest = timeline_oldest(t), newest = timeline_newest(t);
     for (uint64_t i = oldest, n = 0; i <= newest && n < 300; i++, n++) {
         struct entry e;
@@ -48,7 +51,8 @@ static void look(struct timeline *t)
         timeline_describe(t, &e, &into);
         timeline_json(t, &e, &into);
         struct why why;
-        if (n % 10 == 0 && (!timeline_why(t, i, &why) || why.n == 0 || why.n > WHY_TURNS_MAX))
+        if (n % 10 == 0 &&
+            (!timeline_why(t, &source, i, &why) || why.n == 0 || why.n > WHY_TURNS_MAX))
             abort();
         if (n % 50 == 0) {
             (void)timeline_past(t, i, past, 8);
@@ -81,6 +85,7 @@ static void look(struct timeline *t)
     pyramid_cells_free(&cells);
     buf_clear(&into);
     (void)timeline_blob(t, 7, &into, &body);
+    incidents_free(tracker);
     buf_free(&into);
     buf_free(&body);
 }

@@ -56,7 +56,7 @@ def goals_of(lab: str, *lines: str) -> set[int]:
 def incidents(lab: str, *lines: str, options: tuple[str, ...] = ()) -> str:
     recording = str(Path(tempfile.mkdtemp()) / "run.orr")
     orrery("run", lab, "--chapter", "sandbox", "--sim", "--headless", "--record", recording, *(f"--try={line}" for line in lines))
-    return orrery("incidents", recording, *options).stdout
+    return orrery("incidents", recording, "--all", *options).stdout
 
 
 def play_at_random(lab: str) -> None:

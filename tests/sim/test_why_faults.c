@@ -12,6 +12,8 @@ static void expect_text(Orrery__Why *why, const char *pattern)
     assert_non_null(why);
     for (size_t i = 0; i < why->n_turns; i++)
         buf_printf(&text, "%s (%s)\n", why->turns[i]->head, why->turns[i]->detail);
+    for (size_t i = 0; i < why->n_notes; i++)
+        buf_printf(&text, "%s\n", why->notes[i]);
     buf_append(&text, bytes_of("", 1));
     if (fnmatch(pattern, (const char *)text.base, 0) != 0)
         fail_msg("this does not match '%s':\n%s", pattern, (const char *)text.base);
@@ -36,11 +38,11 @@ static void a_lost_majority_is_the_cause_of_every_election(void **state)
 {
     (void)state;
     for (uint64_t ms = 1500; ms <= 6000; ms *= 2)
-        expect((struct play){"raft", {{"kill n2-n5", ms}}}, 0, "You killed n2, *stepped down*",
-               "You killed n2, *stepped down*");
+        expect((struct play){"raft", {{"kill n2-n5", ms}}}, 0, "n2, *were killed*no leader*",
+               "n2, *were killed*");
     expect((struct play){"raft", {{"kill n1", 100}, {"kill n2,n3", 4000}}}, 0,
-           "You killed n2 and n3*", NULL);
-    expect((struct play){"kafka", {{"kill n1,n2", 4000}}}, 0, "You killed n1 and n2*", NULL);
+           "n1 was killed*n2 and n3 were killed*", NULL);
+    expect((struct play){"kafka", {{"kill n1,n2", 4000}}}, 0, "n1 and n2 were killed*no controller*", NULL);
 }
 
 static void a_crash_is_the_cause_of_a_doubt(void **state)
@@ -49,16 +51,16 @@ static void a_crash_is_the_cause_of_a_doubt(void **state)
     expect((struct play){"twopc",
                          {{"break n1 --at 'twopc.Logging record=COMMIT'", 100},
                           {"do n6 pay a b=5", 8000}}},
-           2, "*killed n1, the coordinator*in doubt*", NULL);
+           2, "n1 was killed*in doubt*", NULL);
 }
 
 static void a_disk_fault_is_the_cause_of_an_exit(void **state)
 {
     (void)state;
     expect((struct play){"kv", {{"disk n1 --full", 100}, {"ask n1 SET z 1", 2000}}}, 1,
-           "You filled the disk of n1*", "You filled the disk of n1*");
+           "*full disk*disk error*", "*full disk*n1 crashed*");
     expect((struct play){"raft", {{"disk n1 --full", 100}, {"ask n1 SET z 1", 2000}}}, 0,
-           "You filled*", "You filled*became the leader*");
+           "*full disk*", "*full disk*became the leader*");
 }
 
 static void a_member_that_leaves_is_not_declared_dead(void **state)

@@ -3,6 +3,7 @@
 #include "cli/common/client.h"
 
 #include "base/check.h"
+#include "cli/cluster/link_summary.h"
 #include "cluster/units.h"
 #include "timeline/program_names.h"
 #include "timeline/schema/text.h"
@@ -13,7 +14,7 @@
 
 static struct {
     const char *run;
-    bool json;
+    bool json, all;
 } given;
 
 #define RUN_OPT                                                                                    \
@@ -25,7 +26,12 @@ static struct {
         "--json", OPT_FLAG, &given.json, NULL, "Print the result as JSON"                          \
     }
 
-const struct opt status_opts[] = {RUN_OPT, JSON_OPT, {NULL, 0, NULL, NULL, NULL}};
+const struct opt status_opts[] = {
+    {"--all", OPT_FLAG, &given.all, NULL,
+     "List every link fault and outcome; with --json, add the condition"},
+    RUN_OPT,
+    JSON_OPT,
+    {NULL, 0, NULL, NULL, NULL}};
 const struct opt end_opts[] = {RUN_OPT, {NULL, 0, NULL, NULL, NULL}};
 const struct opt runs_opts[] = {JSON_OPT, {NULL, 0, NULL, NULL, NULL}};
 
@@ -80,7 +86,28 @@ static const char *link_end_label(const Orrery__Status *s, uint32_t node, char n
     return has_label ? cli_clean(s->nodes[node - 1]->label) : receiver(node, name);
 }
 
-static void status_json(const Orrery__Status *s)
+enum { OUTCOMES_SHOWN = 3 };
+
+static void print_condition(const Orrery__Incidents *now)
+{
+    size_t shown = given.all || now->n_outcomes < OUTCOMES_SHOWN ? now->n_outcomes : OUTCOMES_SHOWN;
+    for (size_t i = 0; i < shown; i++)
+        printf("%s\n", now->outcomes[i]->sentence);
+    printf("%s%s\n\n", now->condition, shown < now->n_outcomes ? " Add --all to see more." : "");
+}
+
+static void print_condition_json(const Orrery__Incidents *now)
+{
+    printf(",\"condition\":[");
+    for (size_t i = 0; i < now->n_outcomes; i++) {
+        text_json_print(now->outcomes[i]->sentence);
+        printf(",");
+    }
+    text_json_print(now->condition);
+    printf("]");
+}
+
+static void status_json(const Orrery__Status *s, const Orrery__Incidents *now)
 {
     char name[16];
     printf("{\"run\":\"%s\",\"protocol\":\"%s\",\"seed\":%llu,\"simulated\":%s,\"pace\":%.10g,"
@@ -101,6 +128,8 @@ static void status_json(const Orrery__Status *s)
     text_json_print(s->recording);
     printf(",\"trouble\":");
     text_json_print(s->trouble);
+    if (now)
+        print_condition_json(now);
     json_texts("links", s->links, s->n_links);
     printf(",\"nodes\":[");
     for (size_t i = 0; i < s->n_nodes; i++) {
@@ -171,8 +200,10 @@ static void status_node(const Orrery__NodeStatus *n, bool has_voters, bool runs_
     if (*n->host)
         status_place(n);
     for (size_t i = 0; i < n->n_faults; i++)
-        printf("         %s\n", cli_clean(runs_program && i < n->n_fault_labels ? n->fault_labels[i]
-                                                                                : n->faults[i]));
+        if (given.all || runs_program || !link_summary_covers(n->faults[i]))
+            printf("         %s\n",
+                   cli_clean(runs_program && i < n->n_fault_labels ? n->fault_labels[i]
+                                                                   : n->faults[i]));
     bool failed = strcmp(n->state, "failed") == 0;
     if (failed && *n->words)
         printf("         %s\n", cli_clean(n->words));
@@ -203,6 +234,8 @@ static void status_text(const Orrery__Status *s)
     for (size_t i = 0; i < s->n_nodes; i++)
         status_node(s->nodes[i], group_has_voters(s, s->nodes[i]->group),
                     run_program_nodes(s->run) > 0);
+    if (!given.all && !run_program_nodes(s->run))
+        link_summary_print(s);
     for (size_t i = 0; i < s->n_links; i++)
         printf("%s%s\n", i ? "" : "\n", cli_clean(s->links[i]));
     if (s->held)
@@ -234,6 +267,29 @@ static int begin(const struct cli_command *c, const struct opt *opts, int argc, 
     return EXIT_DONE;
 }
 
+/* Finding the condition means reading the run's events, which a script that polls should not pay
+ * for. */
+static void print_status(struct client *client, const Orrery__Status *status)
+{
+    Orrery__IncidentsAsk question = ORRERY__INCIDENTS_ASK__INIT;
+    Orrery__Ask ask = ORRERY__ASK__INIT;
+    question.condition_only = true;
+    ask.kind_case = ORRERY__ASK__KIND_INCIDENTS;
+    ask.incidents = &question;
+    Orrery__Tell *reply =
+        (given.all || !given.json) && client_ask(client, &ask) ? client_hear(client) : NULL;
+    const Orrery__Incidents *now =
+        reply && reply->kind_case == ORRERY__TELL__KIND_INCIDENTS ? reply->incidents : NULL;
+    if (given.json) {
+        status_json(status, now);
+    } else {
+        if (now)
+            print_condition(now);
+        status_text(status);
+    }
+    orrery__tell__free_unpacked(reply, NULL);
+}
+
 int status_main(const struct cli_command *c, int argc, char **argv)
 {
     struct client client;
@@ -246,12 +302,8 @@ int status_main(const struct cli_command *c, int argc, char **argv)
     ask.kind_case = ORRERY__ASK__KIND_STATUS;
     ask.status = &status;
     Orrery__Tell *tell = answer(&client, &ask);
-    if (tell && tell->kind_case == ORRERY__TELL__KIND_STATUS) {
-        if (given.json)
-            status_json(tell->status);
-        else
-            status_text(tell->status);
-    }
+    if (tell && tell->kind_case == ORRERY__TELL__KIND_STATUS)
+        print_status(&client, tell->status);
     code = tell ? EXIT_DONE : EXIT_RUN_FAILED;
     if (tell)
         orrery__tell__free_unpacked(tell, NULL);

@@ -29,7 +29,7 @@ static void print_json(const struct part_result *parts, size_t n, double seconds
     puts("]}");
 }
 
-int outcome_report(const struct part_result *parts, size_t n, bool json)
+int outcome_finish(const struct part_result *parts, size_t n, bool json)
 {
     const struct part_result *last = &parts[n - 1];
     int code = last->outcome == LAB_PROVEN ? EXIT_DONE : EXIT_RUN_FAILED;

@@ -17,6 +17,6 @@ struct part_result {
 
 /* Prints the results of the lab's `n` parts and returns the exit code. A lab stops at its first
  * failure, so only the last part can have failed. */
-int outcome_report(const struct part_result *parts, size_t n, bool json);
+int outcome_finish(const struct part_result *parts, size_t n, bool json);
 
 #endif

@@ -514,7 +514,7 @@ static int play_headless(struct run *core)
         lab_file_free(&r->file);
     }
     if (code == EXIT_DONE && *results[0].name)
-        code = outcome_report(results, n, given.json);
+        code = outcome_finish(results, n, given.json);
     free(results);
     free(r);
     return code;

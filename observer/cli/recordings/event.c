@@ -62,6 +62,11 @@ static void print_explanation_json(const Orrery__Why *why)
         text_json_print(turn->mark);
         printf("}");
     }
+    printf("],\"notes\":[");
+    for (size_t i = 0; i < why->n_notes; i++) {
+        printf("%s", i ? "," : "");
+        text_json_print(why->notes[i]);
+    }
     printf("]}\n");
 }
 
@@ -69,12 +74,15 @@ static void print_explanation_text(const Orrery__Why *why)
 {
     for (size_t i = 0; i < why->n_turns; i++) {
         const Orrery__Turn *turn = why->turns[i];
-        char event[24], detail[200] = "";
+        char event[24];
         snprintf(event, sizeof event, "e%llu", (unsigned long long)turn->event);
+        printf("%-10s %11.3f s  %s", event, turn->at_ns / 1e9, turn->head);
         if (*turn->detail)
-            snprintf(detail, sizeof detail, " (%s)", turn->detail);
-        printf("%-10s %11.3f s  %s%s\n", event, turn->at_ns / 1e9, turn->head, detail);
+            printf(" (%s)", turn->detail);
+        printf("\n");
     }
+    for (size_t i = 0; i < why->n_notes; i++)
+        printf("%s%s\n", i ? "" : "\n", why->notes[i]);
 }
 
 static void print_explanation(const Orrery__Why *why)

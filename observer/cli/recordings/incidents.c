@@ -17,10 +17,11 @@ enum { REMEMBERED = 1024, LINES_MAX = 16 };
 
 static struct {
     const char *run;
-    bool json, follow, messages;
+    bool json, follow, messages, all;
 } given;
 
 const struct opt incidents_opts[] = {
+    {"--all", OPT_FLAG, &given.all, NULL, "Also list the requests of the built-in clients"},
     {"--follow", OPT_FLAG, &given.follow, NULL, "Keep printing new sentences until the run ends"},
     {"--messages", OPT_FLAG, &given.messages, NULL, "Also list the messages of each incident"},
     {"--run", OPT_TEXT, &given.run, "NAME", "The run to use, if several are active"},
@@ -126,6 +127,11 @@ static void print_json(const struct printer *p, const Orrery__Incidents *update)
     buf_free(&json);
 }
 
+static bool is_routine(const Orrery__Incident *x)
+{
+    return x->background && x->request && x->state != ORRERY__INCIDENT__STATE__HARMED;
+}
+
 static void print_update(struct printer *p, const Orrery__Incidents *update)
 {
     if (given.json) {
@@ -133,17 +139,27 @@ static void print_update(struct printer *p, const Orrery__Incidents *update)
         return;
     }
     p->now_ns = update->now_ns;
-    for (size_t i = 0; i < update->n_incidents; i++)
-        print_incident(p, update->incidents[i]);
+    double unlisted = update->unlisted_requests, failed = update->unlisted_failures;
+    for (size_t i = 0; i < update->n_incidents; i++) {
+        const Orrery__Incident *x = update->incidents[i];
+        if (given.all || !is_routine(x)) {
+            print_incident(p, x);
+            continue;
+        }
+        unlisted++;
+        failed += x->state == ORRERY__INCIDENT__STATE__FAILED;
+    }
     if (given.follow)
         return;
     if (update->n_incidents == 0)
         printf("This run has had no faults or client requests.\n");
-    if (update->unlisted_requests > 0)
-        printf("\nClient requests that are not listed: %.0f, of which %.0f failed.\n",
-               update->unlisted_requests, update->unlisted_failures);
+    if (unlisted > 0)
+        printf("\nClient requests that are not listed: %.0f, of which %.0f failed.%s\n", unlisted,
+               failed, unlisted > update->unlisted_requests ? " Add --all to see the latest." : "");
     if (update->discarded > 0)
         printf("\nEarlier incidents that are no longer listed: %.0f.\n", update->discarded);
+    for (size_t i = 0; i < update->n_outcomes; i++)
+        printf("%s%s\n", i ? "" : "\n", update->outcomes[i]->sentence);
 }
 
 static int print_recorded_incidents(struct printer *p, const char *path)

@@ -10,12 +10,14 @@
 enum { CHAIN_LENGTH = 4, PENDING_MAX = 2048 }; /* As in the protocol. */
 /* A purchase that is sent this close to the end of a cooldown may become the trial call. */
 enum { COOLDOWN_MARGIN_MS = 200 };
+enum { BUSY_THREADS_MIN = 4 }; /* As in reasons.c. */
 
 struct service {
     uint32_t position, caller, callee; /* The client has position 0, and the chains follow it. */
     Breaker__State state;
     Breaker__Counted window;
     uint32_t cause;              /* The incident that explains the latest slow or failed call. */
+    struct causes causes;        /* All of the faults behind that call. */
     uint32_t tripped;            /* The incident in which the breaker opened. */
     uint64_t since_ns, until_ns; /* The start and the end of the cooldown. */
 };
@@ -119,6 +121,62 @@ static struct incident *find_cause(const struct tracker *t, Breaker__Outcome out
     return x && incident_age(t, x) >= took_ns ? x : NULL;
 }
 
+static const struct outcome_type
+    open_breaker = {SEVERITY_OF(FAILED), "{nodes} opened {its|their} circuit {breaker|breakers}",
+                    false},
+    failed_requests = {SEVERITY_OF(FAILED), "Purchases through {subject} have failed", false};
+
+/* A call waits for every service behind its callee, up to the first one that is unreachable. */
+static struct causes causes_of_call(const struct tracker *t, uint32_t caller, uint32_t callee,
+                                    uint64_t took_ns)
+{
+    struct causes delays = {0};
+    for (; node_bit(callee); caller = callee, callee = service(t, callee)->callee) {
+        struct causes hop =
+            causes_of_wait(t, WAIT(caller, node_bit(callee), tracker_ago(t, took_ns)));
+        if (!set_has(tracker_reachable(t, caller), callee))
+            return hop;
+        causes_merge(&delays, hop);
+    }
+    return delays;
+}
+
+static struct causes causes_of_own_call(const struct tracker *t, uint64_t took_ns)
+{
+    return causes_of_call(t, t->now.node, service(t, t->now.node)->callee, took_ns);
+}
+
+static void on_call_accepted(struct tracker *t, const void *trace)
+{
+    if (((const Breaker__Seated *)trace)->taken >= BUSY_THREADS_MIN)
+        outcome_explain_event(t, causes_of_own_call(t, 0));
+}
+
+static struct causes find_blockers(const struct tracker *t, node_set edges)
+{
+    struct causes causes = {0};
+    FOR_NODES (edge, edges)
+        causes_merge(&causes, causes_of_call(t, ((const struct story *)t->state)->client, edge, 0));
+    return causes;
+}
+
+static void report_result(struct tracker *t, const Breaker__Ended *m)
+{
+    bool purchases = m->kind != BREAKER__KIND__LOOK;
+    if (m->outcome == CALL(ANSWERED)) {
+        outcome_close(t, &failed_requests, purchases ? t->all : 0, m->edge);
+        return;
+    }
+    struct causes causes =
+        m->outcome == CALL(STOPPED)
+            ? outcome_causes(t, &open_breaker, node_bit(m->by), 0)
+            : causes_of_call(t, t->now.node, m->edge, m->outcome == CALL(LATE) ? m->took_ns : 0);
+    if (purchases)
+        outcome_report(t, &failed_requests, m->edge, causes);
+    else
+        outcome_explain_event(t, causes);
+}
+
 static void describe_full_bulkhead(struct tracker *t, struct incident *x)
 {
     if (!x)
@@ -140,6 +198,7 @@ static void on_call_finished(struct tracker *t, const void *trace)
         describe_full_bulkhead(t, cause_of_setting(t, node, "max_concurrent_calls"));
     if (!m->attempts || (m->outcome != CALL(FAILED) && m->outcome != CALL(LATE)))
         return;
+    outcome_explain_event(t, causes_of_own_call(t, m->outcome == CALL(LATE) ? m->held_ns : 0));
     /* Report only the calls that are closest to the cause and began before the breaker opened. */
     bool closest =
         !service(t, callee)->callee || cause_of_no_reply(t, node, node_bit(callee), since_ns);
@@ -183,8 +242,11 @@ static void on_window_counts(struct tracker *t, const void *trace)
     const struct story *story = t->state;
     struct service *b = service(t, t->now.node);
     b->window = *m;
-    if (m->slow || m->outcome != CALL(ANSWERED))
+    if (m->slow || m->outcome != CALL(ANSWERED)) {
         b->cause = incident_id(find_cause(t, m->outcome, m->took_ns));
+        b->causes = causes_of_own_call(t, m->slow || m->outcome == CALL(LATE) ? m->took_ns : 0);
+        outcome_explain_event(t, b->causes);
+    }
     /* All hops share one deadline, so a delay on the way here can also cause a timeout. */
     for (uint32_t to = t->now.node; m->outcome == CALL(LATE) && !b->cause && to;
          to = service(t, to)->caller)
@@ -264,6 +326,10 @@ static void on_breaker_transition(struct tracker *t, const void *trace)
     if (m->state == BREAKER__STATE__FORCED_OPEN && (x = current_request_incident(t)))
         outlook_say(&x->outlook, x->outlook.state,
                     "While a breaker is forced open, it rejects every call.");
+    if (m->state == BREAKER__STATE__OPEN && m->why != BREAKER__WHY__ORDERED)
+        outcome_report(t, &open_breaker, 0, b->causes);
+    else if (m->state != BREAKER__STATE__HALF_OPEN)
+        outcome_close(t, &open_breaker, node_bit(t->now.node), 0);
     b->state = m->state;
     b->since_ns = t->now.ns;
     b->until_ns = m->state == BREAKER__STATE__OPEN ? m->until_ns : 0;
@@ -297,6 +363,7 @@ static void on_request_finished(struct tracker *t, const void *trace)
                    succeeded                            ? OUTCOME(SUCCEEDED)
                    : m->outcome == CALL(LATE) && !views ? OUTCOME(UNKNOWN)
                                                         : OUTCOME(FAILED));
+    report_result(t, m);
     if (!x || (unsigned)m->outcome > CALL(STOPPED) || !node_bit(m->edge))
         return;
     struct incident_step *s = step_add_event(x, step_key_of_node(m->edge), t->now);
@@ -400,6 +467,7 @@ static void describe_status(const struct tracker *t, const struct incident *x, s
 }
 
 static const struct trace_handler traces[] = {
+    {&breaker__seated__descriptor, on_call_accepted, NULL},
     {&breaker__left__descriptor, on_call_finished, NULL},
     {&breaker__turned_away__descriptor, on_call_rejected, NULL},
     {&breaker__counted__descriptor, on_window_counts, NULL},
@@ -416,5 +484,6 @@ const struct narrator breaker_narrator = {
     .added_node = "An added service gets no requests from a caller that is already running.",
     .keeps_removed_nodes = true,
     .outlook = describe_status,
+    .blockers = find_blockers,
     .roles_are_names = true,
 };

@@ -11,8 +11,7 @@ static const struct reason reasons[] = {
      .say = "{node} sent a request to write {value}"},
     {.of = "caller.Asks", .mark = "read", .say = "{node} sent a request to read the value"},
     {.of = "caller.Told outcome=REFUSED",
-     .because = "cap.Refused node=$replica saves=$saves | no answer of servers"
-                " | silence of anybody",
+     .because = "cap.Refused node=$replica saves=$saves",
      .mark = "rejected",
      .say = "The request of {node} was rejected"},
     {.of = "caller.Told saves=false",

@@ -301,7 +301,7 @@ static void check_read(struct tracker *t, struct key *k, const struct request *r
     }
     if (stale)
         report_stale_read(t, incident_get(t, read->incident),
-                          cause_of_silence(t, (uint32_t)latest->tag, read->node, latest->made_ns),
+                          report_missed_write(t, (uint32_t)latest->tag, latest->made_ns),
                           DATA(m->key), m->absent ? "no value" : DATA(m->value), latest->node);
 }
 
@@ -329,7 +329,9 @@ static void on_request_rejected(struct tracker *t, const void *trace)
     node_set awaited = m->answered ? t->nodes[node].founders : node_bit(primary_of(t, node));
     struct story *story = t->state;
     story->missed_quorum |= m->answered > 0;
-    request_report_rejection(t, awaited, m->took_ns, m->perhaps,
+    uint32_t spare = m->answered ? set_size(awaited) - m->needed : 0;
+    request_report_rejection(t, WAIT(node, awaited, tracker_ago(t, m->took_ns), .spare = spare),
+                             m->saves, m->perhaps,
                              story->missed_quorum ? "too few replicas responded in time"
                                                   : "the primary did not respond in time");
     if (!r)
@@ -394,13 +396,33 @@ static void on_client_finished(struct tracker *t, const void *trace)
         incident_result(x, STATE(FAILED), "n%u got no answer", client);
     else if (x && x->verb)
         describe_reply(t, x, m);
-    x = cause_of_no_reply(t, client, silent ? node_bit(m->replica) : 0, sent_ns);
+    struct causes causes =
+        causes_of_wait(t, WAIT(client, silent ? node_bit(m->replica) : 0, sent_ns));
+    if (causes.n)
+        outcome_report(t, &outcome_no_answer, m->replica, causes);
+    else
+        outcome_close(t, &outcome_no_answer, node_bit(client), m->replica);
+    x = causes_newest(t, causes);
     struct incident_step *s = x ? step_add_reaction(x, "clients", t->now) : NULL;
     if (s)
         step_say(s, "%s got no answer to %s.", NAMES(t, s->nodes),
                  COUNT(s->count, "request", "requests"));
     if (x && !x->has_result && x->verb == VERB(CUT))
         incident_result(x, STATE(DETECTED), "A request from %s timed out", NAME(t, t->now.node));
+}
+
+static struct causes find_blockers(const struct tracker *t, node_set nodes)
+{
+    struct causes causes = {0};
+    FOR_NODES (node, nodes) {
+        node_set needed = in_mode(t, node_bit(node), CAP__WAY__PRIMARY)
+                              ? node_bit(primary_of(t, node))
+                              : t->nodes[node].founders;
+        causes_merge(&causes,
+                     causes_of_wait(t, WAIT(node, needed, t->now.ns,
+                                            .spare = (set_size(needed) - 1) / 2, .endless = true)));
+    }
+    return causes;
 }
 
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
@@ -467,4 +489,5 @@ const struct narrator cap_narrator = {
     .added_node = "An added replica receives every write, but never counts toward a majority.",
     .keeps_removed_nodes = true,
     .outlook = describe_status,
+    .blockers = find_blockers,
 };

@@ -232,6 +232,9 @@ static void on_local_write(struct tracker *t, const void *trace)
     }
 }
 
+static const struct outcome_type unreplicated = {
+    SEVERITY_OF(NOTICED), "{nodes} accepted writes while a replica was unreachable", false};
+
 static void on_write_acknowledged(struct tracker *t, const void *trace)
 {
     const Eventual__Dot *dot = ((const Eventual__Confirmed *)trace)->dot;
@@ -243,9 +246,12 @@ static void on_write_acknowledged(struct tracker *t, const void *trace)
             request = incident_get(t, w->incident);
         }
     node_set absent = t->members & (~tracker_running(t) | t->nodes[t->now.node].cut_to);
-    struct incident *x = cause_of_no_reply(t, t->now.node, absent, t->now.ns);
+    struct causes causes =
+        causes_of_each_wait(t, WAIT(t->now.node, absent, t->now.ns, .endless = true));
+    struct incident *x = causes_newest(t, causes);
     if (!x)
         return;
+    outcome_report(t, &unreplicated, 0, causes);
     if (request)
         step_say(step_add_event(request, "unreachable", t->now),
                  "%s accepted the write while %s %s unreachable.", NAME(t, t->now.node),
@@ -403,8 +409,8 @@ static void on_reply(struct tracker *t, const struct entry *e)
         struct incident *x = incident_get(t, r->incident);
         if (x && x->outcome != OUTCOME(FAILED)) {
             (void)step_add_event(x, "reply", t->now); /* The result precedes the verdict. */
-            report_stale_read(t, x, cause_of_silence(t, r->writer, r->node, r->written_ns),
-                              r->key.text, request_format_reply(e).text, r->writer);
+            report_stale_read(t, x, report_missed_write(t, r->writer, r->written_ns), r->key.text,
+                              request_format_reply(e).text, r->writer);
         }
         r->node = 0;
     }

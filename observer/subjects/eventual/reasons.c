@@ -7,7 +7,7 @@ const struct reason eventual_reasons[] = {
     /* Link a write to any fault that was blocking messages. The fault did not cause the write, but
      * it explains why the replicas diverge. */
     {.of = "eventual.Changed",
-     .because = "silence of anybody",
+     .awaited = "",
      .mark = "write",
      .say = "{node} accepted a write without contacting any other replica"},
     {.of = "eventual.Confirmed",

@@ -28,7 +28,7 @@ const struct reason gossip_reasons[] = {
 
     /* The following rules explain how an unanswered ping leads to a member being declared dead. */
     {.of = "gossip.Unanswered",
-     .because = "no answer of $about",
+     .awaited = "about",
      .mark = "no reply",
      .say = "{node} pinged {about as node}",
      .detail = "there was no reply for {waited_ns}"},
@@ -39,7 +39,7 @@ const struct reason gossip_reasons[] = {
      .say = "{node} learned from {from as node} that {about as node} is suspected",
      .detail = "it spread from node to node: {path}"},
     {.of = "gossip.Belief rank=SUSPECTED",
-     .because = "no answer of $about",
+     .awaited = "about",
      .mark = "suspected",
      .say = "{node} pinged {about as node} and got no reply",
      .detail = "so it suspected that node and spread the suspicion"},
@@ -49,7 +49,7 @@ const struct reason gossip_reasons[] = {
      .say = "{node} declared {about as node} dead",
      .detail = "the suspicion was not refuted for {silent_ns}"},
     {.of = "gossip.Belief rank=DEAD why=UNANSWERED",
-     .because = "no answer of $about",
+     .awaited = "about",
      .mark = "dead",
      .say = "{node} pinged {about as node}, got no reply, and declared it dead"},
     {.of = "gossip.Belief rank=DEAD",

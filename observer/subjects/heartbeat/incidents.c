@@ -27,6 +27,15 @@ struct story {
     uint64_t false_suspicion_ns;
 };
 
+static struct causes causes_of_missing_heartbeats(const struct tracker *t, uint32_t peer,
+                                                  uint64_t since_ns)
+{
+    /* TCP needs both directions of a link. */
+    bool over_udp = tracker_setting(t, peer, "transport") != HEARTBEAT__TRANSPORT__TCP;
+    return causes_of_wait(
+        t, WAIT(t->now.node, node_bit(peer), since_ns, .one_way = over_udp, .no_sync = true));
+}
+
 static void on_detector_output(struct tracker *t, const void *trace)
 {
     const Heartbeat__Opinion *m = trace;
@@ -34,6 +43,8 @@ static void on_detector_output(struct tracker *t, const void *trace)
         return;
     struct suspicion *b = &((struct story *)t->state)->suspicions[t->now.node][m->peer];
     b->silent_since_ns = tracker_ago(t, m->silent_ns);
+    if (m->suspected)
+        outcome_explain_event(t, causes_of_missing_heartbeats(t, m->peer, b->silent_since_ns));
     b->ever_heard = m->last_beat != 0;
     b->by_heartbeat = m->evidence == HEARTBEAT__EVIDENCE__BEAT;
     if ((uint32_t)m->detector < HEARTBEAT__DETECTOR__LINK)
@@ -231,10 +242,10 @@ static void on_peer_suspected(struct tracker *t, uint32_t peer, struct suspicion
                                         : tracker_since(t, heard.ns) < timeout_ns / 10 * 9);
     early = early && !cause_of_silence(t, peer, node, heard.ns);
     bool woke = !closed && !early && due_ns >= n->paused.from_ns && due_ns <= n->paused.to_ns;
-    /* TCP needs both directions of a link. */
-    struct incident *x = tracker_setting(t, peer, "transport") == HEARTBEAT__TRANSPORT__TCP
-                             ? cause_of_no_reply(t, node, node_bit(peer), since_ns)
-                             : cause_of_silence(t, peer, node, since_ns);
+    struct causes causes = early ? causes_of_action(incident_get(t, n->clock.fault))
+                                 : causes_of_missing_heartbeats(t, peer, since_ns);
+    outcome_report(t, &outcome_suspected, peer, causes);
+    struct incident *x = causes_newest(t, causes);
     /* A node's own pause loses no heartbeats, because they wait in its queue. */
     if (x && x->verb == VERB(PAUSE) && !set_has(x->nodes, peer))
         x = cause_of_silence(t, peer, node, n->paused.to_ns + 1);
@@ -260,6 +271,8 @@ static void on_peer_suspected(struct tracker *t, uint32_t peer, struct suspicion
 
 static void on_peer_dead(struct tracker *t, uint32_t peer, struct suspicion *b)
 {
+    outcome_report(t, &outcome_declared_dead, peer,
+                   causes_of_missing_heartbeats(t, peer, b->silent_since_ns));
     struct incident *x = incident_get(t, b->incident);
     bool wrong = set_has(tracker_running(t), peer) && !t->hides_bug,
          reverse = is_reverse(t, x, peer);
@@ -368,6 +381,9 @@ static void on_event(struct tracker *t, const struct entry *e)
     story->peers[e->node][move->to] |= node_bit(move->of);
     if (move->from >= SUSPECTED && move->to < SUSPECTED)
         band_end(incident_get(t, b->incident), e->node, BAND(SUSPECTING), t->now.ns);
+    if (move->from >= SUSPECTED)
+        outcome_close(t, move->from == DEAD ? &outcome_declared_dead : &outcome_suspected,
+                      node_bit(e->node), move->of);
     if (move->to == SUSPECTED)
         on_peer_suspected(t, move->of, b);
     else if (move->to == DEAD)

@@ -233,6 +233,8 @@ static void on_partition_leader(struct tracker *t, const void *trace)
 {
     const Kafka__Led *m = trace;
     struct partition_story *p = kafka_track_partition(t, m->topic, m->partition);
+    if (m->epoch > 0)
+        kafka_report_in_sync(t, p, m->leader ? set_of(m->in_sync, m->n_in_sync) : 0);
     /* Only a registered broker reports leaders. This matters if the run omits message events. */
     ((struct kafka_story *)t->state)->unregistered &= ~node_bit(t->now.node);
     if (!p)
@@ -250,6 +252,7 @@ static void on_isr_changed(struct tracker *t, const void *trace)
 {
     const Kafka__InSync *m = trace;
     struct partition_story *p = kafka_track_partition(t, m->topic, m->partition);
+    kafka_report_in_sync(t, p, set_of(m->in_sync, m->n_in_sync));
     if (p && t->now.node == p->leader)
         update_isr(t, p, set_of(m->in_sync, m->n_in_sync), m->partition);
 }
@@ -289,6 +292,7 @@ static const struct trace_handler traces[] = {
     {&raft__membership__descriptor, kafka_track_voters, NULL},
     {&history__invoke__descriptor, kafka_track_proposal, NULL},
     {&history__complete__descriptor, kafka_track_commit, NULL},
+    {&kafka__broker__descriptor, kafka_report_session, NULL},
     {&kafka__led__descriptor, on_partition_leader, NULL},
     {&kafka__in_sync__descriptor, on_isr_changed, NULL},
     {&kafka__cut__descriptor, kafka_narrate_truncation, NULL},
@@ -346,6 +350,7 @@ const struct narrator kafka_narrator = {
     .opened = on_incident_opened,
     .spawned = on_node_spawned,
     .outlook = kafka_describe_status,
+    .blockers = kafka_find_blockers,
     .own_requests = true,
     .own_arrows = true,
 };

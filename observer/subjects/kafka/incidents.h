@@ -3,7 +3,7 @@
 #ifndef ORRERY_SUBJECTS_KAFKA_INCIDENTS_H
 #define ORRERY_SUBJECTS_KAFKA_INCIDENTS_H
 
-#include "incidents/narrator.h"
+#include "subjects/raft/incidents_outcomes.h"
 
 enum { NARRATED_PARTITIONS = 32, NARRATED_BATCHES = 64, NARRATED_COMMANDS = 16 };
 enum { NARRATED_RANGES = 16, NARRATED_ATTEMPTS = 8, NARRATED_PROPOSALS = 256 };
@@ -271,6 +271,16 @@ void kafka_track_revoked_partition(struct tracker *t, const void *trace);
 void kafka_narrate_consumer_began(struct tracker *t, const void *trace);
 void kafka_narrate_worker_sent(struct tracker *t, const void *trace);
 void kafka_narrate_worker_began(struct tracker *t, const void *trace);
+
+struct raft_group kafka_raft_group(const struct tracker *t);
+void kafka_report_session(struct tracker *t, const void *trace);
+/* Call this before the partition is updated. `p` is NULL for a partition that is not narrated. */
+void kafka_report_in_sync(struct tracker *t, const struct partition_story *p, node_set in_sync);
+void kafka_report_member(struct tracker *t, uint32_t member, bool has_expired, uint64_t silent_ns);
+/* `error` is NULL if no response arrived. */
+void kafka_report_failed_write(struct tracker *t, const struct batch_story *b, const char *error);
+void kafka_report_successful_write(struct tracker *t, uint32_t partition);
+struct causes kafka_find_blockers(const struct tracker *t, node_set nodes);
 
 void kafka_describe_status(const struct tracker *t, const struct incident *x, struct outlook *o);
 

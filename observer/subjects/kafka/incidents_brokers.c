@@ -84,6 +84,7 @@ void kafka_narrate_elected(struct tracker *t, const void *trace)
     struct incident *x = kafka_incident_for_effect(t, incident_get(t, k->election));
     if (m->term < k->controller_term)
         return;
+    raft_report_election(t, kafka_raft_group(t), m);
     k->controller = node;
     k->controller_term = m->term;
     k->controller_resigned = false;
@@ -116,6 +117,7 @@ void kafka_narrate_election_timeout(struct tracker *t, const void *trace)
     struct kafka_story *k = t->state;
     uint32_t node = t->now.node;
     uint64_t since_ns = tracker_ago(t, m->waited_ns);
+    raft_report_timeout(t, kafka_raft_group(t), m);
     struct incident *x = cause_of_silence(t, m->leader, node, since_ns);
     if (x && m->leader == k->controller && x->id > k->election && kafka_reaches_majority(t, node))
         k->election = x->id;
@@ -157,6 +159,7 @@ void kafka_narrate_stepped_down(struct tracker *t, const void *trace)
     uint32_t node = t->now.node;
     if (node != k->controller || k->controller_resigned)
         return;
+    raft_report_step_down(t, kafka_raft_group(t), m, 0);
     k->controller_resigned = true;
     if (m->why == RAFT__RESIGNATION__HIGHER_TERM)
         describe_deposed_controller(t, m->from);
@@ -326,6 +329,8 @@ void kafka_narrate_broker_event(struct tracker *t, const struct entry *e)
     uint32_t from = t->nodes[e->node].input_from, kind = e->head.kind;
     bool sent = e->head.body == BODY(SEND), received = e->head.body == BODY(RECEIVE);
     if (e->head.instance != 1) { /* The event is from the Raft node beside the broker. */
+        if (received && kind == RAFT__MESSAGE__KIND_APPEND_ENTRIES && from == k->controller)
+            raft_report_contact(t);
         if (sent && kind == RAFT__MESSAGE__KIND_REQUEST_VOTE && kafka_reaches_majority(t, e->node))
             ARROW(t, incident_get(t, k->election), e->ordinal, .count_repeats = true);
     } else if (received && kind == KIND_QUESTION) {

@@ -359,6 +359,7 @@ void kafka_narrate_acknowledged(struct tracker *t, const void *trace)
     kafka_deliver_acknowledgment(
         t, kafka_track_partition(t, current_client(t)->topic, (int32_t)m->partition),
         t->nodes[t->now.node].input_from, m->offset);
+    kafka_report_successful_write(t, m->partition);
     if (!b)
         return;
     b->producer = 0;
@@ -418,6 +419,7 @@ void kafka_narrate_failed(struct tracker *t, const void *trace)
     evidence_record(t, OP(WRITE), b->broker, b->sent.ns, false);
     const char *error =
         isupper((unsigned char)*m->why) ? m->why : NULL; /* Names are in capitals. */
+    kafka_report_failed_write(t, b, error);
     struct incident *x = incident_get(t, b->incident);
     if (x && b->failures == 1)
         describe_failed_write(t, step_add_reaction(x, "failed", t->now), b, error);

@@ -134,6 +134,7 @@ void kafka_narrate_membership_change(struct tracker *t, const void *trace)
     if ((joined && known && g->rebalancing) || set_has(k->fenced, t->now.node) ||
         m->what == KAFKA__MEMBER__WHAT__FENCED)
         return;
+    kafka_report_member(t, member, m->what == KAFKA__MEMBER__WHAT__EXPIRED, m->silent_ns);
     if (left)
         c->overran = !t->in_task && !c->leaving &&
                      tracker_setting(t, member, "record_ms_max") >

@@ -4,30 +4,30 @@
 #define TOPIC(k) TOPIC_NAME((k)->topic.text)
 
 /* Some partitions that share a problem, and the brokers that cause it. */
-struct problem {
+struct hindrance {
     uint64_t partitions;
     node_set brokers;
 };
 
 struct health {
-    struct problem hopeless;   /* No replica that may become the leader is available. */
-    struct problem leaderless; /* The leader is about to be replaced. */
-    struct problem stalled;    /* The leader cannot reach an in-sync replica. */
-    struct problem exposed;    /* The leader acknowledges writes that it cannot replicate. */
-    struct problem deposed;    /* A former leader does not know that it has been replaced. */
-    struct problem thin;       /* There are fewer in-sync replicas than min.insync.replicas. */
-    struct problem growing;    /* Likewise, but enough replicas are catching up. */
-    struct problem lagging;    /* A replica is out of sync, but it can reach the leader. */
-    node_set silent;           /* The brokers whose sessions have expired or will expire. */
-    node_set producers;        /* The producers that are running. */
-    uint64_t all;              /* Every partition of the topic. */
-    node_set hasty;            /* The producers that do not use acks=all. */
+    struct hindrance hopeless;   /* No replica that may become the leader is available. */
+    struct hindrance leaderless; /* The leader is about to be replaced. */
+    struct hindrance stalled;    /* The leader cannot reach an in-sync replica. */
+    struct hindrance exposed;    /* The leader acknowledges writes that it cannot replicate. */
+    struct hindrance deposed;    /* A former leader does not know that it has been replaced. */
+    struct hindrance thin;       /* There are fewer in-sync replicas than min.insync.replicas. */
+    struct hindrance growing;    /* Likewise, but enough replicas are catching up. */
+    struct hindrance lagging;    /* A replica is out of sync, but it can reach the leader. */
+    node_set silent;             /* The brokers whose sessions have expired or will expire. */
+    node_set producers;          /* The producers that are running. */
+    uint64_t all;                /* Every partition of the topic. */
+    node_set hasty;              /* The producers that do not use acks=all. */
     uint64_t stranded;    /* The partitions whose only in-sync replica still serves a producer. */
     uint64_t unreached;   /* The partitions whose leaders no producer can reach. */
     bool leader_suffices; /* No producer uses acks=all. */
 };
 
-static void add_problem(struct problem *p, int partition, node_set brokers)
+static void add_problem(struct hindrance *p, int partition, node_set brokers)
 {
     p->partitions |= (uint64_t)(brokers != 0) << partition;
     p->brokers |= brokers;

@@ -98,6 +98,7 @@ void kafka_describe_other_topics(const struct tracker *t, struct outlook *o)
                        TOPIC_NAME(k->others[i].topic),
                        offline ? "no running in-sync replica"
                                : "rejected writes, because too few replicas are in sync");
+        o->claims_length = strlen(o->waiting);
         return;
     }
 }

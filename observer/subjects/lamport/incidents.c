@@ -60,10 +60,16 @@ static void on_lock_requested(struct tracker *t, const void *trace)
     incident_result(x, STATE(UNFOLDING), "%s requested the lock", NAMES(t, s->nodes));
 }
 
+static const struct outcome_type waiting_for_lock = {
+    SEVERITY_OF(FAILED), "{nodes} {is|are} waiting for the lock", false};
+
 /* A process sends and resends its request to the peers that it must still hear from. */
 static void describe_blocked_lock_request(struct tracker *t, node_set peers)
 {
     uint32_t node = t->now.node;
+    struct causes causes = causes_of_each_wait(t, WAIT(node, peers, t->now.ns));
+    if (causes.n)
+        outcome_report(t, &waiting_for_lock, 0, causes);
     struct incident *x = cause_of_no_reply(t, node, peers & ~tracker_reachable(t, node), t->now.ns);
     if (!x || (step_find(x, "blocked") && set_has(step_find(x, "blocked")->nodes, node)))
         return;
@@ -121,6 +127,7 @@ static void on_lock_acquired(struct tracker *t, const void *trace)
     struct lock_request *r = &story->requests[node];
     story->waiting &= ~node_bit(node);
     story->holding |= node_bit(node);
+    outcome_close(t, &waiting_for_lock, node_bit(node), 0);
     r->until_released = !tracker_setting(t, node, "inside_ms");
     request_record(t, incident_get(t, r->incident), OP(LOCK), node, r->ns, OUTCOME(SUCCEEDED));
     band_end_everywhere(t, node, BAND(WAITING));
@@ -349,6 +356,16 @@ static void describe_order_status(const struct tracker *t, const struct incident
         outlook_append(o, "Any order whose message was dropped stays lost.");
 }
 
+/* A lock request or an order can get stuck between any two processes. */
+static struct causes find_blockers(const struct tracker *t, node_set nodes)
+{
+    struct causes causes = {0};
+    FOR_NODES (node, t->members | nodes)
+        causes_merge(&causes,
+                     causes_of_each_wait(t, WAIT(node, t->members, t->now.ns, .endless = true)));
+    return causes;
+}
+
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     const struct story *story = t->state;
@@ -404,5 +421,6 @@ const struct narrator lamport_narrator = {
     .view = describe_recovered_counter,
     .opened = on_incident_opened,
     .outlook = describe_status,
+    .blockers = find_blockers,
     .crash_ends_requests = true,
 };

@@ -238,7 +238,9 @@ static void on_counter_owner_timeout(struct tracker *t, const Limiter__Decision 
 {
     uint64_t asked_ns =
         tracker_ago(t, MILLISECONDS(tracker_setting(t, t->now.node, "ask_timeout_ms")));
-    struct incident *x = cause_of_no_reply(t, t->now.node, node_bit(m->owner), asked_ns);
+    struct causes causes = causes_of_wait(t, WAIT(t->now.node, node_bit(m->owner), asked_ns));
+    outcome_report(t, &outcome_no_answer, m->owner, causes);
+    struct incident *x = causes_newest(t, causes);
     x = incident_later(x, cause_of_setting(t, t->now.node, x ? "fail_open" : "ask_timeout_ms"));
     ((struct story *)t->state)->unanswered_ns = asked_ns;
     if (x && describe_timeout(t, x, m)->count == 1 && x->kind == KIND(FAULT))
@@ -263,6 +265,7 @@ static void on_decision(struct tracker *t, const void *trace)
         on_counter_owner_timeout(t, m);
         return;
     }
+    outcome_close(t, &outcome_no_answer, node_bit(t->now.node), m->owner);
     ((struct story *)t->state)->queued[t->now.node] += m->outcome == DECISION(DELAYED);
     struct incident *x = incident_get(t, t->latest);
     bool changed =
@@ -353,6 +356,12 @@ static void on_event(struct tracker *t, const struct entry *e)
         evidence_record(t, OP(REQUEST), send.node, send.head.mono_ns, true);
 }
 
+static struct causes find_blockers(const struct tracker *t, node_set gateways)
+{
+    uint32_t source = set_next(t->members & ~find_gateways(t), 0);
+    return causes_of_each_wait(t, WAIT(source, gateways, t->now.ns, .endless = true));
+}
+
 static void describe_status(const struct tracker *t, const struct incident *x, struct outlook *o)
 {
     const struct story *story = t->state;
@@ -409,6 +418,7 @@ const struct narrator limiter_narrator = {
     .opened = describe_lost_requests,
     .added_node = "An added gateway gets no requests from a generator that is already running.",
     .outlook = describe_status,
+    .blockers = find_blockers,
     .crash_ends_requests = true,
     .own_arrows = true,
     .roles_are_names = true,

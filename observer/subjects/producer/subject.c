@@ -25,8 +25,7 @@ static const struct reason reasons[] = {
      .mark = "acknowledged",
      .say = "{node} got the acknowledgment"},
     {.of = "producer.Failed",
-     .because = "kafka.Refused partition=$partition name=$why | no answer of servers"
-                " | silence of anybody",
+     .because = "kafka.Refused partition=$partition name=$why",
      .mark = "failed",
      .say = "{node} could not deliver the record",
      .detail = "{why}"},

@@ -325,16 +325,14 @@ static void on_request_failed(struct tracker *t, const void *trace)
                  "The version lookup failed, so the new value was never sent to a replica.");
     node_set silent = (quorum_replicas(t, node, c->n) | coordinator_of(t, node)->former) &
                       ~(c->repairs ? 0 : set_of(m->nodes, m->n_nodes));
-    struct incident *fault = cause_of_no_reply(t, node, silent, c->asked.ns);
-    /* The latest fault is not to blame if only the earlier ones rule out a strict quorum. */
-    node_set earlier = 0;
-    FOR_NODES (peer, tracker_setting(t, node, "sloppy") || c->repairs ? 0 : silent) {
-        const struct incident *own = cause_of_no_reply(t, node, node_bit(peer), c->asked.ns);
-        earlier |= own && own != fault ? node_bit(peer) : 0;
-    }
-    if (set_size(earlier & quorum_replicas(t, node, c->n)) + m->needed > c->n &&
-        set_size(silent & ~earlier) + m->needed <= c->n)
-        fault = cause_of_no_reply(t, node, earlier, c->asked.ns);
+    /* A read repair or a missing key needs more replies than the quorum. */
+    uint32_t missing = m->needed > m->n_nodes ? m->needed - (uint32_t)m->n_nodes : set_size(silent);
+    uint32_t spare = set_size(silent) > missing && !coordinator_of(t, node)->former && !c->repairs
+                         ? set_size(silent) - missing
+                         : 0;
+    struct causes causes = causes_of_wait(t, WAIT(node, silent, c->asked.ns, .spare = spare));
+    outcome_report(t, c->reads ? &outcome_failed_read : &outcome_failed_write, 0, causes);
+    struct incident *fault = causes_newest(t, causes);
     add_failed_request(t, fault, c, shortfall.text);
     x = latest_action_if_before(t, c->asked.ns);
     if (x && (x->kind == KIND(REPAIR) ||
@@ -447,5 +445,6 @@ const struct narrator quorum_narrator = {
     .added_node = "An added node coordinates requests, but it never replaces a replica.",
     .keeps_removed_nodes = true,
     .outlook = quorum_describe_status,
+    .blockers = quorum_find_blockers,
     .own_arrows = true,
 };

@@ -58,6 +58,7 @@ struct story {
 node_set quorum_replicas(const struct tracker *t, uint32_t node, uint64_t n);
 void quorum_track_replicas(struct tracker *t, const struct entry *start_or_setting);
 void quorum_describe_role(const struct tracker *t, struct incident_step *s, uint32_t node);
+struct causes quorum_find_blockers(const struct tracker *t, node_set coordinators);
 void quorum_describe_status(const struct tracker *t, const struct incident *x, struct outlook *o);
 
 /* Returns NULL if the write has been forgotten. */

@@ -76,6 +76,21 @@ static struct prospects assess(const struct tracker *t, uint32_t node)
     return p;
 }
 
+struct causes quorum_find_blockers(const struct tracker *t, node_set coordinators)
+{
+    struct causes causes = {0};
+    FOR_NODES (node, coordinators) {
+        struct prospects p = assess(t, node);
+        node_set replicas = quorum_replicas(t, node, 0);
+        const uint32_t quorums[] = {p.r, p.w};
+        for (size_t i = 0; i < 2; i++)
+            causes_merge(&causes, causes_of_wait(t, WAIT(node, replicas, t->now.ns,
+                                                         .spare = set_size(replicas) - quorums[i],
+                                                         .endless = true)));
+    }
+    return causes;
+}
+
 static struct phrase format_sizes(struct prospects p, unsigned operations)
 {
     return operations == OP(READ)    ? phrase_of("R = %u", p.r)

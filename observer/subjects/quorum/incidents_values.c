@@ -150,8 +150,15 @@ static void describe_stale_read(struct tracker *t, const struct call *c, const Q
                                 const struct write *missed, const char *value)
 {
     struct incident *x = incident_get(t, c->incident);
-    struct incident *cause = cause_of_no_reply(
-        t, missed->node, set_of(m->nodes, m->n_nodes) & ~node_bit(missed->node), missed->sent_ns);
+    /* The write missed the replicas that replied, and the read missed those that had the write. */
+    node_set replied = set_of(m->nodes, m->n_nodes);
+    struct causes causes = causes_of_each_wait(
+        t, WAIT(missed->node, replied & ~node_bit(missed->node), missed->sent_ns));
+    struct incident *cause = causes_newest(t, causes);
+    causes_merge(&causes, causes_of_each_wait(t, WAIT(t->now.node, missed->stored & ~replied,
+                                                      c->asked.ns, .no_sync = true)));
+    if (c->reads && !c->trial && !t->hides_bug)
+        outcome_report(t, &outcome_stale_read, 0, causes);
     bool disjoint = c->reads && missed->w + c->needed <= c->n;
     if (disjoint)
         cause = incident_later(cause, incident_later(cause_of_setting(t, t->now.node, "r"),

@@ -185,6 +185,8 @@ static void on_timeout(struct tracker *t, const void *trace)
     const Raft__ElectionTimeout *m = trace;
     struct raft_story *r = t->state;
     struct raft_server_story *server = &r->servers[t->now.node];
+    if (set_has(configured_nodes(r), t->now.node))
+        raft_report_timeout(t, raft_group_of(t), m);
     fail_requested_campaign(t, "timed out");
     bool outsider = !set_has(configured_nodes(r), t->now.node) && leader_has_quorum(t);
     struct incident *x =
@@ -370,6 +372,7 @@ static void on_elected(struct tracker *t, const void *trace)
         describe_victory(t, own, m);
     if (m->term < r->term)
         return;
+    raft_report_election(t, raft_group_of(t), m);
     r->unaware = 0;
     r->victory = t->now;
     /* A later fault may have separated the voters from the old leader. */
@@ -411,6 +414,7 @@ static void on_timer(struct tracker *t, const void *trace)
     if (server->heartbeat.ordinal != tracker_input(t) || server->heartbeat_from != r->leader ||
         !timeline_get(t->timeline, tracker_input(t), &input) || input.cause < r->victory.ordinal)
         return;
+    raft_report_contact(t);
     struct incident *campaign = unfinished_incident(t, server->campaign);
     struct incident *x = set_has(r->unaware, node) ? incident_get(t, r->elected) : NULL;
     fail_requested_campaign(t, PHRASE("heard from the leader, n%u,", r->leader));
@@ -539,6 +543,12 @@ static void on_node_spawned(struct tracker *t, struct incident *x, uint32_t node
     server->appended = server->campaign = 0;
 }
 
+static struct causes find_blockers(const struct tracker *t, node_set nodes)
+{
+    (void)nodes;
+    return raft_causes_of_no_majority(t, raft_group_of(t), WAIT(0, 0, t->now.ns, .endless = true));
+}
+
 static bool wants_commit_events(const struct tracker *t)
 {
     const struct raft_story *r = t->state;
@@ -570,5 +580,6 @@ const struct narrator raft_narrator = {
     .opened = on_incident_opened,
     .spawned = on_node_spawned,
     .outlook = raft_describe_status,
+    .blockers = find_blockers,
     .own_arrows = true,
 };

@@ -2,8 +2,7 @@
 #ifndef ORRERY_SUBJECTS_RAFT_INCIDENTS_H
 #define ORRERY_SUBJECTS_RAFT_INCIDENTS_H
 
-#include "incidents/narrator.h"
-#include "raft.pb-c.h"
+#include "subjects/raft/incidents_outcomes.h"
 
 /* The ID of the log that holds Raft entries. A separate log holds the term and vote. */
 enum { RAFT_LOG_ENTRIES = 1 };
@@ -105,6 +104,15 @@ static inline bool leader_has_quorum(const struct tracker *t)
 {
     const struct raft_story *r = t->state;
     return set_has(r->leading, r->leader) && reaches_majority(t, r->leader);
+}
+
+static inline struct raft_group raft_group_of(const struct tracker *t)
+{
+    const struct raft_story *r = t->state;
+    const struct raft_configuration *c = configuration_of(r, r->leader);
+    return (struct raft_group){c->voters, c->outgoing,
+                               set_has(r->leading, r->leader) ? r->leader : 0, &raft_no_leader,
+                               &outcome_new_leader};
 }
 
 /* Returns the voters that can reach a majority. */

@@ -105,11 +105,24 @@ static bool is_gone(const struct tracker *t, const struct raft_request_story *q)
     return q->sent && !q->n_entries && !q->in_transit && !t->in_task;
 }
 
+/* A request needs a leader that its node can reach, and that leader needs a majority. */
+static struct causes causes_of_timeout(const struct tracker *t, uint64_t since_ns)
+{
+    uint32_t leader = ((const struct raft_story *)t->state)->leader;
+    struct causes causes = outcome_causes(t, &raft_no_leader, 0, 0);
+    if (!causes.n)
+        causes = causes_of_wait(t, WAIT(t->now.node, node_bit(leader), since_ns));
+    return causes.n ? causes
+                    : raft_causes_of_no_majority(t, raft_group_of(t), WAIT(leader, 0, since_ns));
+}
+
 void raft_explain_failure(struct tracker *t, struct incident *x)
 {
     struct raft_story *r = t->state;
     if (!tracker_input_is(t, BODY(WAKE)))
         return; /* The error is not a timeout. */
+    outcome_report(t, x->reads ? &outcome_failed_read : &outcome_failed_write, 0,
+                   causes_of_timeout(t, x->root.ns));
     request_explain(x, CLAUSE("%s within %s",
                               x->reads ? "it could not rule out a stale read"
                               : x->outcome == OUTCOME(UNKNOWN) ? "it did not see the write commit"

@@ -81,6 +81,7 @@ void raft_narrate_step_down(struct tracker *t, const void *trace)
     struct raft_story *r = t->state;
     uint32_t node = t->now.node, from = node_bit(m->from) ? m->from : 0;
     struct incident *x = find_cause(t, m, from), *latest = incident_get(t, t->latest);
+    raft_report_step_down(t, raft_group_of(t), m, r->servers[node].timeout_ns);
     r->leading &= ~node_bit(node);
     fail_transfer(t, "it had to step down first");
     band_end_everywhere(t, node, BAND(LEADING));

@@ -4,7 +4,7 @@
 static const struct reason reasons[] = {
     {.of = "teller.Ends outcome=UNKNOWN",
      .failure = "",
-     .because = "no answer along send | silence since teller.Begins node=$node number=$number",
+     .because = "teller.Begins node=$node number=$number",
      .mark = "gave up",
      .say = "{node} gave up on its transaction",
      .detail = "it does not know whether the transaction committed"},

@@ -13,7 +13,7 @@ enum { FIELD_TRANSACTION = 1, VOTE_CHOICE = 2, DECISION_ACKNOWLEDGE = 2 };
 /* The states in Move events, as in node/protocols/twopc/state.h. */
 enum { TRANSACTION_OPEN = 1, TRANSACTION_VOTING = 2, PARTICIPANT_PREPARED = 2 };
 
-static struct transaction *find_transaction(const struct tracker *t, uint64_t id)
+struct transaction *twopc_find_transaction(const struct tracker *t, uint64_t id)
 {
     struct story *story = t->state;
     for (uint32_t age = 1; id && age <= TRANSACTIONS_MAX; age++) {
@@ -168,7 +168,7 @@ static void on_transaction_started(struct tracker *t, const void *trace)
 static void on_balance_changed(struct tracker *t, const void *trace)
 {
     const Twopc__Changed *m = trace;
-    struct transaction *txn = find_transaction(t, m->transaction);
+    struct transaction *txn = twopc_find_transaction(t, m->transaction);
     if (!txn)
         return;
     struct change c = {.node = t->now.node, .by = m->by};
@@ -188,9 +188,10 @@ static void on_balance_changed(struct tracker *t, const void *trace)
 static void on_lock_wait(struct tracker *t, const void *trace)
 {
     const Twopc__Waits *m = trace;
-    struct transaction *txn = find_transaction(t, m->transaction);
+    struct transaction *txn = twopc_find_transaction(t, m->transaction);
     if (!txn || !m->n_holders || txn->decided.ordinal)
         return;
+    txn->behind = m->holders[0];
     struct incident *x = incident_get(t, txn->request);
     if (x)
         step_say(step_replace(x, "waits", t->now),
@@ -201,7 +202,7 @@ static void on_lock_wait(struct tracker *t, const void *trace)
 static void on_voting_started(struct tracker *t, const void *trace)
 {
     const Twopc__Collecting *m = trace;
-    struct transaction *txn = find_transaction(t, m->transaction);
+    struct transaction *txn = twopc_find_transaction(t, m->transaction);
     if (!txn)
         return;
     txn->voting = true;
@@ -229,7 +230,7 @@ static void on_voted_no(struct tracker *t, struct transaction *txn)
 static void on_voted(struct tracker *t, const void *trace)
 {
     const Twopc__Voted *m = trace;
-    struct transaction *txn = find_transaction(t, m->transaction);
+    struct transaction *txn = twopc_find_transaction(t, m->transaction);
     if (txn && m->vote == TWOPC__CHOICE__NO)
         on_voted_no(t, txn);
     /* A vote that waits for a slow disk may be reported after its node has finished. */
@@ -329,7 +330,7 @@ static void record_trigger(const struct tracker *t, struct transaction *txn)
 static void on_decided(struct tracker *t, const void *trace)
 {
     const Twopc__Decided *m = trace;
-    struct transaction *txn = find_transaction(t, m->transaction);
+    struct transaction *txn = twopc_find_transaction(t, m->transaction);
     /* An outdated decision request may get a presumed outcome that no participant applies. */
     if (!txn || (txn->decided.ordinal && txn->inquirer && !txn->in_doubt))
         return;
@@ -338,6 +339,7 @@ static void on_decided(struct tracker *t, const void *trace)
     twopc_describe_decision(t, incident_get(t, txn->request), "decided", txn, m);
     if (!txn->decided.ordinal) {
         twopc_record_evidence(t, txn, m);
+        twopc_report_decision(t, txn, m);
         if (m->outcome == TWOPC__OUTCOME__COMMITTED)
             twopc_describe_first_commit(t, txn);
         else
@@ -357,7 +359,7 @@ static void on_decided(struct tracker *t, const void *trace)
 static void on_transaction_ended(struct tracker *t, const void *trace)
 {
     const Twopc__Ended *m = trace;
-    record_outcome(t, find_transaction(t, m->transaction), m->outcome);
+    record_outcome(t, twopc_find_transaction(t, m->transaction), m->outcome);
 }
 
 static struct incident_step *describe_participant_outcome(struct tracker *t, struct incident *x,
@@ -411,12 +413,13 @@ static void describe_end_of_doubt(struct tracker *t, struct incident *x,
 static void on_participant_finished(struct tracker *t, const void *trace)
 {
     const Twopc__Finished *m = trace;
-    struct transaction *txn = find_transaction(t, m->transaction);
+    struct transaction *txn = twopc_find_transaction(t, m->transaction);
     uint32_t node = t->now.node;
     if (!txn || m->why == TWOPC__REASON__ONLY_READ)
         return;
     txn->in_doubt &= ~node_bit(node);
     txn->finished |= node_bit(node);
+    twopc_report_end_of_doubt(t, txn->id);
     txn->committed |= m->outcome == TWOPC__OUTCOME__COMMITTED ? node_bit(node) : 0;
     struct incident *x = incident_get(t, txn->request);
     band_end(x, node, BAND(WAITING), t->now.ns);
@@ -454,7 +457,7 @@ static void on_recovered(struct tracker *t, const void *trace)
         txn->inquirer = node == txn->coordinator ? 0 : txn->inquirer;
     }
     for (size_t i = 0; i < m->n_in_doubt; i++) {
-        struct transaction *txn = find_transaction(t, m->in_doubt[i]);
+        struct transaction *txn = twopc_find_transaction(t, m->in_doubt[i]);
         if (!txn)
             continue;
         /* The node went down before it could report its vote, or it has lost the outcome. */
@@ -477,7 +480,7 @@ static void on_receive(struct tracker *t, const struct entry *e)
     if (e->head.instance != 1 || e->head.kind != TWOPC__MESSAGE__KIND_QUESTION)
         return;
     struct bytes message = wire_bytes(wire_bytes(e->head.payload, RECEIVE_BODY), e->head.kind);
-    struct transaction *txn = find_transaction(t, wire_number(message, FIELD_TRANSACTION));
+    struct transaction *txn = twopc_find_transaction(t, wire_number(message, FIELD_TRANSACTION));
     if (txn) {
         txn->inquiry = e->ordinal;
         txn->inquirer = t->nodes[e->node].input_from;
@@ -487,7 +490,7 @@ static void on_receive(struct tracker *t, const struct entry *e)
 static void on_send(struct tracker *t, const struct entry *e)
 {
     struct bytes message = wire_bytes(wire_bytes(e->head.payload, SEND_BODY), e->head.kind);
-    struct transaction *txn = find_transaction(t, wire_number(message, FIELD_TRANSACTION));
+    struct transaction *txn = twopc_find_transaction(t, wire_number(message, FIELD_TRANSACTION));
     if (!txn)
         return;
     struct incident *x = incident_get(t, txn->request);
@@ -497,6 +500,9 @@ static void on_send(struct tracker *t, const struct entry *e)
     case TWOPC__MESSAGE__KIND_WORK:
         txn->active_ns = txn->trigger.ns ? txn->active_ns : t->now.ns;
         txn->operation = e->ordinal;
+        txn->latest_worker = send_recipients(e);
+        txn->workers |= txn->latest_worker;
+        txn->behind = 0;
         break;
     case TWOPC__MESSAGE__KIND_PREPARE:
         step = "prepare";
@@ -536,7 +542,7 @@ static void on_state_changed(struct tracker *t, struct bytes move)
     bool participant = wire_number(move, MOVE_MACHINE);
     if (participant && !(disk->active && disk->delay_ns))
         return;
-    struct transaction *txn = find_transaction(t, wire_number(move, MOVE_OF));
+    struct transaction *txn = twopc_find_transaction(t, wire_number(move, MOVE_OF));
     uint64_t to = wire_number(move, MOVE_TO);
     if (!participant && to != TRANSACTION_OPEN && to != TRANSACTION_VOTING)
         record_trigger(t, txn);
@@ -645,6 +651,7 @@ const struct narrator twopc_narrator = {
     .added_node = "The participants are fixed, so an added node is a spare with no accounts.",
     .keeps_removed_nodes = true,
     .outlook = twopc_describe_status,
+    .blockers = twopc_find_blockers,
     .own_requests = true,
     .own_arrows = true,
     .watches_connections = true,

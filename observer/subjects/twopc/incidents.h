@@ -39,6 +39,8 @@ struct transaction {
     uint64_t voted_ns[NODE_SET_SIZE]; /* When each yes vote had reached the disk. */
     uint64_t active_ns;               /* When the coordinator's current timeout began. */
     node_set participants, voted_yes, in_doubt, finished, committed;
+    node_set workers, latest_worker; /* The participants that have been sent operations. */
+    uint32_t behind;   /* The transaction for whose lock the latest operation had to wait, or 0. */
     node_set slow;     /* The participants that had to write their vote to a slow disk. */
     node_set notified; /* The participants to which the decision has been sent. */
     bool voting, one_phase;
@@ -100,6 +102,7 @@ struct scope {
 };
 
 /* incidents.c */
+struct transaction *twopc_find_transaction(const struct tracker *t, uint64_t id);
 /* Draws the Prepare and Vote messages so far, for `step` or else for their usual steps. */
 void twopc_draw_voting(struct tracker *t, struct incident *x, const struct transaction *txn,
                        const char *step);
@@ -130,6 +133,14 @@ void twopc_record_evidence(struct tracker *t, const struct transaction *txn,
 void twopc_describe_no_vote(struct tracker *t, struct incident *x, const struct transaction *txn);
 void twopc_describe_decision(struct tracker *t, struct incident *x, const char *key,
                              const struct transaction *txn, const Twopc__Decided *m);
+
+/* incidents_outcomes.c */
+void twopc_report_decision(struct tracker *t, const struct transaction *txn,
+                           const Twopc__Decided *m);
+void twopc_report_doubt(struct tracker *t, const struct transaction *txn);
+void twopc_report_end_of_doubt(struct tracker *t, uint32_t transaction);
+void twopc_report_unanswered_client(struct tracker *t, uint32_t server, uint64_t since_ns);
+struct causes twopc_find_blockers(const struct tracker *t, node_set participants);
 
 /* incidents_faults.c */
 /* Returns the fault that explains why the current node has no connection to `peers`, or NULL. */

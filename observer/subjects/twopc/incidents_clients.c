@@ -105,6 +105,7 @@ void twopc_on_client_ended(struct tracker *t, const void *trace)
         request_explain(x, committed ? NULL : "the coordinator answered with an error");
     }
     if (answered) {
+        outcome_close(t, &outcome_no_answer, node_bit(node), ANY_SUBJECT);
         ARROW(t, x, tracker_input(t), .step = "decided");
         return;
     }
@@ -121,6 +122,7 @@ void twopc_on_client_ended(struct tracker *t, const void *trace)
     /* Skip the ROLLBACK that a client sends as it gives up. */
     struct event_ref request = client->sent[client->sent[0].ordinal > tracker_input(t)];
     describe_giving_up(t, x, request, disconnected);
+    twopc_report_unanswered_client(t, client->server, request.ns);
     x = disconnected ? twopc_cause_of_disconnect(t, node_bit(client->server))
                      : cause_of_no_reply(t, node, node_bit(client->server), request.ns);
     struct incident *change = x || disconnected ? NULL : cause_of_setting(t, node, "patience_ms");

@@ -87,6 +87,7 @@ void twopc_describe_inquiry(struct tracker *t, struct transaction *txn)
     story_of(t)->trouble = t->now.ordinal;
     if (!set_has(txn->in_doubt, node))
         return; /* The request waited for a slow disk until after the doubt had ended. */
+    twopc_report_doubt(t, txn);
     struct incident *x = cause_of_no_reply(t, node, node_bit(txn->coordinator), t->now.ns);
     if (x && x->verb == VERB(DISK) && !set_has(x->nodes, txn->coordinator))
         return; /* A participant's disk delays its vote, but does not withhold the decision. */

@@ -2,6 +2,8 @@
  * repair has gone unnoticed. */
 #include "subjects/twopc/incidents.h"
 
+#include <string.h>
+
 static bool uses_raft(const struct tracker *t)
 {
     uint32_t node = coordinator_of(t);
@@ -63,6 +65,16 @@ static struct clause list_faults(const struct tracker *t, node_set nodes)
     return list;
 }
 
+/* Returns whether a transaction holds locks on `working` while it waits for another participant. */
+static bool has_stalled_locks(const struct tracker *t, node_set working)
+{
+    FOR_TRANSACTIONS (txn, t)
+        if (!txn->decided.ordinal && (txn->workers & ~txn->finished & working) &&
+            (txn->workers & ~tracker_reachable(t, txn->coordinator)))
+            return true;
+    return false;
+}
+
 /* A claim's nodes are the participants that a transaction involves. */
 static void describe_availability(const struct tracker *t, const struct incident *x,
                                   struct outlook *o)
@@ -85,6 +97,10 @@ static void describe_availability(const struct tracker *t, const struct incident
           .verb = "commit", .declined = story_of(t)->declined,
           .doubt = uses_raft(t) && working != all ? "the Raft group is missing a member" : NULL,
           .scope = working == all ? "" : PHRASE("between %s", NAMES(t, working)));
+    if (has_stalled_locks(t, working)) {
+        outlook_append(o, "They may first have to wait for the locks of a stalled transaction.");
+        o->claims_length = strlen(o->waiting);
+    }
     if (!clients || !working)
         return;
     outlook_append(o, "%s cannot make payments, because %s.", NAMES(t, clients),

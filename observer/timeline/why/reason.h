@@ -17,24 +17,12 @@ struct reason {
     const char *of;
     /* A pattern that selects the cause, which is the latest earlier event that matches it.
      * Alternatives are separated by " | " and tried in order. If this is NULL or nothing matches,
-     * the recorded cause is used.
-     *
-     * These special forms select a fault or a repair instead:
-     *
-     * "silence of $about" selects the fault that blocked messages from the node whose number or
-     * name is in the field `about`. "no answer of $about" also accepts a fault that blocked
-     * requests to that node. "no answer of peers" selects such a fault for every node in the same
-     * group, and "no answer of servers" does so for the group that a client last contacted.
-     *
-     * "no answer along send Call" follows each node's latest message of that kind, and selects the
-     * first fault on that path. "no answer of $edge along send Call" names the first recipient.
-     *
-     * "silence of anybody" selects the latest active fault, and "return of anybody" selects the
-     * latest repair.
-     *
-     * "silence since PATTERN" selects a fault that is still active, or that was active at the
-     * latest event that matches PATTERN. */
+     * the recorded cause is used. */
     const char *because;
+    /* For an event that ends a wait, the field with the number or name of the awaited node, or ""
+     * for all peers. The faults behind that wait take precedence over `because`. An event that the
+     * narrator reports as an outcome (incidents/outcomes.h) has its faults already. */
+    const char *awaited;
     /* A short label for the page's timeline. If it is NULL, the search continues to the event's
      * cause but leaves the event out of the explanation. */
     const char *mark;

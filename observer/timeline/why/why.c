@@ -33,7 +33,7 @@ struct why_turn *why_add_turning_point(struct why_search *w, enum why_kind kind,
     for (size_t i = 0; i < w->n; i++) {
         if (w->found[i].turn.event == e->ordinal)
             return &w->discarded;
-        if (w->found[i].kind == kind && kind != WHY_JOINT_FAULT)
+        if (w->found[i].kind == kind)
             same = &w->found[i];
     }
     if ((same && kind != WHY_WROTE) || (!same && w->n == WHY_FOUND_MAX))
@@ -73,10 +73,12 @@ static void explain_timeout(struct why_search *w, const struct why_step *s)
     struct entry e;
     uint64_t at = s->silence == w->target.ordinal ? s->input.ordinal : s->silence;
     add_with_describer(w, WHY_SILENCE, at, s, why_describe_silence);
+    if (why_read_event(w, s->silence, &e))
+        why_take_outcome(w, &e, false);
     if (!why_read_event(w, s->earliest, &e))
         return;
     const struct entry first = e;
-    if (why_explain_silence(w, s->silent.silent, s->node, s->silent.silent_ns, &first))
+    if (why_explain_silence(w, s->silent.silent, s->silent.silent_ns, &first))
         return;
     w->unknown = s->silent.silent || why_last_leader(w, s->node, s->ns);
     if (!w->unknown)
@@ -91,7 +93,7 @@ static bool explain_renewed_contact(struct why_search *w, const struct why_step 
     if (!why_read_event(w, s->earliest, &e))
         return false;
     const struct entry first = e;
-    if (!why_explain_recovery(w, s->silent.silent, s->node, s->silent.silent_ns, &first))
+    if (!why_explain_recovery(w, s->silent.silent, s->silent.silent_ns, &first))
         return false;
     add_with_describer(w, WHY_SILENCE, s->input.ordinal, s, why_describe_renewed_contact);
     return true;
@@ -132,6 +134,8 @@ static void trace_causes(struct why_search *w, const struct entry *from)
     struct entry e = *from;
     for (int hop = 0; hop < HOPS_MAX; hop++) {
         why_read_step(w, &e, hop > 0, &s);
+        if (hop == 0 && s.role)
+            why_take_outcome(w, &e, true);
         if (add_step_to_explanation(w, &s, hop == 0))
             return;
         uint64_t next = why_trace_step_input(w, &s);
@@ -194,12 +198,12 @@ static int compare_ordinals(const void *a, const void *b, void *ctx)
     return x->event != y->event ? (x->event > y->event ? 1 : -1) : 0;
 }
 
-static void append_time_since_fault(const struct why_search *w, struct why *why)
+static void append_time_since_fault(struct why *why)
 {
     const struct why_turn *first = &why->turns[0];
     struct why_turn *last = &why->turns[why->n - 1];
     char detail[WHY_DETAIL_MAX], time[24];
-    if (why->n < 3 || first->event != w->fault || last->ns < first->ns)
+    if (why->n < 3 || last->ns < first->ns)
         return;
     memcpy(detail, last->detail, sizeof detail);
     why_format_duration(last->ns - first->ns, time);
@@ -236,33 +240,31 @@ static bool found_root_cause(const struct why_search *w)
     return false;
 }
 
-static const char unknown_cause[] = "the cause was not recorded";
-
-void why_retract_unknown_cause(char *detail)
+/* Once the faults are known, other crashes and starts along the recorded links are incidental. */
+static bool is_incidental(const struct why_search *w, const struct why_found *f)
 {
-    char *found = strstr(detail, unknown_cause);
-    if (found)
-        detail[found - detail >= 2 ? found - detail - 2 : 0] = '\0';
+    return w->faults.n &&
+           (f->kind == WHY_BEGAN || (f->kind == WHY_ROOT && why_command_verb(w->t, f->turn.event) !=
+                                                                ORRERY__COMMAND__VERB_DO));
 }
 
-static void select_turning_points(struct why_search *w, struct why *why)
+static void select_turning_points(struct why_search *w, size_t limit, struct why *why)
 {
     enum why_kind least = minimum_importance(w);
     qsort(w->found, w->n, sizeof *w->found, compare_importance);
-    for (size_t i = 0; i < w->n && why->n < WHY_TURNS_MAX; i++)
-        if ((w->found[i].kind >= least || why->n < TURNS_MIN) &&
-            !is_election_before_request(w, &w->found[i]))
+    for (size_t i = 0; i < w->n && why->n < limit; i++)
+        if ((w->found[i].kind >= least || why->n + w->faults.n < TURNS_MIN) &&
+            !is_election_before_request(w, &w->found[i]) && !is_incidental(w, &w->found[i]))
             why->turns[why->n++] = w->found[i].turn;
     sort_stable(why->turns, why->n, sizeof *why->turns, compare_ordinals, NULL);
-    if (w->fault && w->timed)
-        append_time_since_fault(w, why);
-    if (w->unknown && !found_root_cause(w)) {
-        char detail[WHY_DETAIL_MAX];
-        struct why_turn *first = &why->turns[0];
-        memcpy(detail, first->detail, sizeof detail);
-        why_format(first->detail, sizeof first->detail, "%s%s%s", detail, *detail ? "; " : "",
-                   unknown_cause);
-    }
+}
+
+static void admit_unknown_cause(const struct why_search *w, struct why_turn *first)
+{
+    char detail[WHY_DETAIL_MAX];
+    memcpy(detail, first->detail, sizeof detail);
+    why_format(first->detail, sizeof first->detail, "%s%s%s", detail, *detail ? "; " : "",
+               w->has_outcome ? "no recorded fault explains this" : "the cause was not recorded");
 }
 
 /* Loads the display names, such as "edge", that nodes report in snapshots of their state (View
@@ -323,20 +325,20 @@ static void keep_root_causes(struct why_search *w)
     size_t kept = 0;
     for (size_t i = 0; i < w->n; i++)
         if (w->found[i].kind == WHY_ROOT || w->found[i].kind == WHY_BEGAN ||
-            w->found[i].kind == WHY_CLIENT || w->found[i].kind == WHY_JOINT_FAULT)
+            w->found[i].kind == WHY_CLIENT)
             w->found[kept++] = w->found[i];
     w->n = kept;
 }
 
 /* Appends the sentences from the protocol's rules to `why`. Other sentences are dropped to make
- * room, but the root cause is kept. Of several joint faults, the latest are kept. */
-static void append_rule_explanations(struct why *why, const struct why *from_rules, bool joint)
+ * room, but the root cause is kept. */
+static void append_rule_explanations(struct why *why, const struct why *from_rules, size_t limit)
 {
-    size_t room = WHY_TURNS_MAX - (why->n > 0);
+    size_t room = limit - (why->n > 0);
     /* `from_rules` is ordered newest first, so this drops the oldest sentences if not all fit. */
     size_t n = from_rules->n < room ? from_rules->n : room;
-    size_t before = why->n < WHY_TURNS_MAX - n ? why->n : WHY_TURNS_MAX - n;
-    size_t root = !joint && before > 0;
+    size_t before = why->n < limit - n ? why->n : limit - n;
+    size_t root = before > 0;
     memmove(why->turns + root, why->turns + root + why->n - before,
             (before - root) * sizeof *why->turns);
     why->n = before;
@@ -357,9 +359,19 @@ static void capitalize_sentences(const struct why_search *w, struct why *why)
         }
 }
 
-bool timeline_why(struct timeline *t, uint64_t ordinal, struct why *why)
+void timeline_describe_faults(struct timeline *t, const struct why_faults *faults, struct why *why)
 {
-    struct why_search w = {.t = t, .marks = timeline_landmarks(t), .at = ordinal};
+    struct why_search w = {.t = t, .marks = timeline_landmarks(t), .faults = *faults};
+    why->n = 0;
+    load_node_labels(&w);
+    why_insert_faults(&w, UINT64_MAX, why);
+    capitalize_sentences(&w, why);
+}
+
+bool timeline_why(struct timeline *t, const struct why_source *source, uint64_t ordinal,
+                  struct why *why)
+{
+    struct why_search w = {.t = t, .marks = timeline_landmarks(t), .source = source, .at = ordinal};
     struct why_reasons reasons;
     struct why from_rules = {0};
     struct entry e;
@@ -373,9 +385,15 @@ bool timeline_why(struct timeline *t, uint64_t ordinal, struct why *why)
         explain_without_rules(&w, from_rules.n ? reasons.rest : ordinal);
     if (from_rules.n && reasons.last_has_rule)
         keep_root_causes(&w);
-    if (w.n)
-        select_turning_points(&w, why);
-    append_rule_explanations(why, &from_rules, w.found[0].kind == WHY_JOINT_FAULT);
+    size_t limit = WHY_CHAIN_MAX - (w.faults.n > 0);
+    select_turning_points(&w, limit, why);
+    append_rule_explanations(why, &from_rules, limit);
+    uint64_t first = why->turns[0].event;
+    why_insert_faults(&w, ordinal, why);
+    if (w.faults.n == 1 && w.timed && !from_rules.n && why->turns[0].event != first)
+        append_time_since_fault(why);
+    if (!w.faults.n && (w.has_outcome || (w.unknown && w.n)) && !found_root_cause(&w))
+        admit_unknown_cause(&w, &why->turns[0]);
     capitalize_sentences(&w, why);
     return true;
 }

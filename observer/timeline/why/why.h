@@ -2,8 +2,8 @@
  * follower timed out, it requested votes, two nodes voted yes, and it became the leader.
  *
  * The search follows recorded causes: from a receive to its send, from an effect to its step's
- * input, from a sync to its append, and from a restart to the preceding exit. From a timeout, it
- * moves to the fault that silenced the sender. If no cause was recorded, the explanation says so.
+ * input, from a sync to its append, and from a restart to the preceding exit. A timeout has no
+ * recorded cause, so a why_source supplies its faults. If there are none, the explanation says so.
  *
  * A protocol's own rules (reason.h) take precedence. Other events are interpreted by the meanings
  * of states and by conventional field names, such as `peer`, `silent_ns`, `granted` and `term`.
@@ -17,7 +17,9 @@
 #include "timeline/timeline.h"
 
 enum {
-    WHY_TURNS_MAX = 5,
+    WHY_CHAIN_MAX = 5, /* The length of a chain, in which all of the faults count as one turn. */
+    WHY_FAULTS_MAX = 16,
+    WHY_TURNS_MAX = WHY_CHAIN_MAX + WHY_FAULTS_MAX,
     /* The sizes of the strings in struct why_turn, in bytes, including the terminating NUL. */
     WHY_HEAD_MAX = 128,
     WHY_DETAIL_MAX = 160,
@@ -38,15 +40,41 @@ struct why { /* The turning points, oldest first. The last one is the event bein
     size_t n;
 };
 
+struct why_faults {
+    struct why_fault {
+        uint64_t event;
+        uint32_t node; /* The only node on which the fault mattered, or 0. */
+    } all[WHY_FAULTS_MAX];
+    size_t n;
+};
+
+/* A wait that ended in `event`. If `peer` is 0, the waiter waited for all of its peers. */
+struct why_wait {
+    uint32_t waiter, peer;
+    uint64_t event, since_ns, until_ns;
+    bool one_way; /* The peer sends without being asked. */
+};
+
+/* Knows which faults caused what. See incidents/explanations.h. */
+struct why_source {
+    const void *ctx;
+    /* Returns false unless the event, or optionally another one in its step, is an outcome. */
+    bool (*faults_of_outcome)(const void *ctx, const struct entry *e, bool whole_step,
+                              struct why_faults *into);
+    void (*faults_of_wait)(const void *ctx, const struct why_wait *wait, struct why_faults *into);
+    uint64_t (*repair_of_wait)(const void *ctx,
+                               const struct why_wait *wait); /* Returns 0 if none. */
+};
+
 /* Fills `why` with the explanation of an event. Returns false if the event does not exist. */
-bool timeline_why(struct timeline *t, uint64_t ordinal, struct why *why);
+bool timeline_why(struct timeline *t, const struct why_source *source, uint64_t ordinal,
+                  struct why *why);
+/* Fills `why` with a turn for each fault. */
+void timeline_describe_faults(struct timeline *t, const struct why_faults *faults, struct why *why);
 
 /* Returns which command the event is, or 0 if it is none or ends the run. A breakpoint that cuts
  * the power counts as `power`. */
 Orrery__Command__VerbCase why_command_verb(struct timeline *t, uint64_t ordinal);
-
-/* Removes the remark that the cause was not recorded from a turn's detail, if it has one. */
-void why_retract_unknown_cause(char *detail);
 
 /* Returns the latest election, suspicion, crash, restart or violation that involves the node (0 for
  * any node). Falls back to the latest event that the protocol can explain, and then to the node's

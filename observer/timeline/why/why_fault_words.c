@@ -103,6 +103,14 @@ static const char *command_participle(const Orrery__Command *c, struct why_nodes
         copy_nodes(c->kill->nodes, c->kill->n_nodes, targets);
         *mark = "killed";
         return "killed";
+    case ORRERY__COMMAND__VERB_REMOVE:
+        copy_nodes(c->remove->nodes, c->remove->n_nodes, targets);
+        *mark = "removed";
+        return "removed";
+    case ORRERY__COMMAND__VERB_RESTART:
+        copy_nodes(c->restart->nodes, c->restart->n_nodes, targets);
+        *mark = "started";
+        return "restarted";
     case ORRERY__COMMAND__VERB_CUT:
         copy_nodes(c->cut->a, c->cut->n_a, targets);
         *mark = "cut";
@@ -119,7 +127,10 @@ static const char *command_participle(const Orrery__Command *c, struct why_nodes
     case ORRERY__COMMAND__VERB_DISK:
         copy_nodes(c->disk->nodes, c->disk->n_nodes, targets);
         *mark = "disk";
-        return c->disk->slow_ns ? "given a slow disk" : "";
+        return c->disk->full                         ? "given a full disk"
+               : c->disk->eio || c->disk->sync_fails ? "given a failing disk"
+               : c->disk->slow_ns                    ? "given a slow disk"
+                                                     : "";
     default:
         *mark = "command";
         return "";
@@ -132,10 +143,10 @@ static bool describe_link_fault(struct why_search *w, const Orrery__LinkFault *l
                                 struct why_turn *turn)
 {
     bool cut = l->has_cut && l->cut;
-    const char *did = cut                              ? "were cut"
-                      : l->has_loss && l->loss > 0     ? "lost messages"
-                      : l->has_delay_ns && l->delay_ns ? "became slow"
-                                                       : NULL;
+    const char *did = cut                                           ? "were cut"
+                      : l->has_loss && l->loss > 0                  ? "lost messages"
+                      : l->delay_ns || l->jitter_ns || l->bandwidth ? "became slow"
+                                                                    : NULL;
     if (!did || (cut && !l->to))
         return false;
     if (l->from && l->to)
@@ -151,6 +162,23 @@ static bool describe_link_fault(struct why_search *w, const Orrery__LinkFault *l
     else
         why_format(turn->head, sizeof turn->head, "All links %s", did);
     return true;
+}
+
+/* Names both sides, because each of them may still reach other nodes. */
+static void describe_partition(struct why_search *w, const Orrery__Cut *cut, const char *names,
+                               struct why_turn *turn)
+{
+    struct why_nodes side = {0};
+    char others[WHY_HEAD_MAX] = "the clients";
+    copy_nodes(cut->b, cut->n_b, &side);
+    if (side.all[0] != ORRERY__LINK_END__CLIENTS)
+        why_format_nodes(w, &side, 0, others, sizeof others);
+    if (cut->one_way)
+        why_format(turn->head, sizeof turn->head, "Messages from %s to %s were blocked", names,
+                   others);
+    else
+        why_format(turn->head, sizeof turn->head, "%s %s disconnected from %s", names,
+                   cut->n_a == 1 && strcmp(names, "you") != 0 ? "was" : "were", others);
 }
 
 static bool includes_all_nodes(const struct why_search *w, const struct why_nodes *targets)
@@ -214,7 +242,7 @@ static void describe_command(struct why_search *w, const struct entry *e, struct
     else
         why_format_nodes(w, &targets, 0, names, sizeof names);
     const char *were = targets.n == 1 && strcmp(names, "you") != 0 ? "was" : "were";
-    if (w->target.head.body == ORRERY__EVENT__BODY_EXIT)
+    if (w->target.head.body == ORRERY__EVENT__BODY_EXIT && w->target.cause == e->ordinal)
         /* Quote the command line instead of its effect, because the exit being explained already
          * states the effect. */
         did = "";
@@ -222,6 +250,8 @@ static void describe_command(struct why_search *w, const struct entry *e, struct
                 describe_link_fault(w, o->command->link, turn);
     if (link)
         did = "";
+    else if (*did && o->command->verb_case == ORRERY__COMMAND__VERB_CUT)
+        describe_partition(w, o->command->cut, names, turn);
     else if (*did)
         why_format(turn->head, sizeof turn->head, "%s %s %s", names, were, did);
     else if (told)
@@ -251,6 +281,10 @@ void why_describe_fault(struct why_search *w, const struct entry *e, struct why_
     } else if (e->head.body == ORRERY__EVENT__BODY_SPAWN) {
         why_format(turn->head, sizeof turn->head, "%s was restarted", why_node_name(w, turn->node));
         why_format(turn->mark, sizeof turn->mark, "started");
+    } else if (e->head.body == ORRERY__EVENT__BODY_HALT) {
+        why_format(turn->head, sizeof turn->head, "%s stopped at a breakpoint",
+                   why_node_name(w, e->node));
+        why_format(turn->mark, sizeof turn->mark, "breakpoint");
     } else {
         describe_command(w, e, turn);
     }

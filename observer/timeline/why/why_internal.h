@@ -26,7 +26,7 @@ enum {
 };
 
 /* The kinds of turning point, from least to most important. An explanation has at most one of
- * each, except for WHY_JOINT_FAULT. */
+ * each. */
 enum why_kind {
     WHY_NOTHING,
     WHY_TIMER,
@@ -42,8 +42,7 @@ enum why_kind {
     WHY_QUORUM,
     WHY_ELECTED,
     WHY_CLIENT,
-    WHY_JOINT_FAULT, /* One of the faults that together left a node with too few peers. */
-    WHY_ROOT,        /* The root cause: a fault, a command or a gap in the events. */
+    WHY_ROOT, /* The root cause: a fault, a command or a gap in the events. */
     WHY_EVENT,
 };
 
@@ -116,6 +115,9 @@ struct why_found {
 struct why_search {
     struct timeline *t;
     const struct landmarks *marks;
+    const struct why_source *source;
+    struct why_faults faults;
+    bool has_outcome; /* The search has reached an outcome, so `faults` is final even if empty. */
     uint32_t cost;
     uint64_t at; /* The ordinal of the event that was read most recently. */
     /* The event to explain. Reading another event may invalidate its payload. */
@@ -123,7 +125,6 @@ struct why_search {
     /* An event to leave out because the sentence for `target` already describes it, or 0. */
     uint64_t covered;
     uint64_t client; /* The ordinal of the client request that `target` answers, or 0. */
-    uint64_t fault;  /* The fault event that kept the expected messages from arriving, or 0. */
     uint64_t record; /* The sequence number of the log record being traced, or 0. */
     bool timed;      /* True if the explanation should state the time since the fault. */
     bool unknown;    /* True if the search ended without finding a recorded cause. */
@@ -191,35 +192,22 @@ uint64_t why_trace_program_output(struct why_search *w, const struct why_step *s
  * set. */
 void why_read_step(struct why_search *w, const struct entry *e, bool whole, struct why_step *s);
 
-/* Adds the fault that kept node `at` from hearing from node `from` in the `silent_ns` leading up to
- * the event `before`. If `from` is 0, the last leader is assumed. Returns false if no fault is
- * found. */
-bool why_explain_silence(struct why_search *w, uint32_t from, uint32_t at, uint64_t silent_ns,
-                         const struct entry *before);
-/* Like why_explain_silence(). If `asked` is set, node `at` was waiting for a reply, so a fault that
- * blocked its request also counts. */
-bool why_explain_no_reply(struct why_search *w, uint32_t from, uint32_t at, uint64_t silent_ns,
-                          bool asked, const struct entry *before);
-/* Adds the fault that blocked all calls or replies between two nodes, or returns false. */
-bool why_explain_blocked_call(struct why_search *w, uint32_t caller, uint32_t callee,
-                              uint64_t waited_ns, const struct entry *before);
-/* Adds every fault that kept a node in the group of `member` from replying to the node of `before`.
- * Loss and delay count only if no node was cut off entirely. Returns false if there is no fault. */
-bool why_explain_silent_group(struct why_search *w, uint32_t member, uint64_t silent_ns,
-                              const struct entry *before);
-/* Explains a late timer by adding the command that paused node `at`. Returns false if there is no
- * such command. */
-bool why_explain_late_timer(struct why_search *w, uint32_t at, uint64_t late_ns,
-                            const struct entry *before);
-/* Adds the fault that cut node `at` off from its peers to the explanation. Returns false if no
- * fault is found. */
-bool why_explain_lost_peers(struct why_search *w, uint32_t at, uint64_t late_ns,
-                            const struct entry *before);
+/* If `e` is the first outcome that the search reaches, takes its faults. */
+void why_take_outcome(struct why_search *w, const struct entry *e, bool whole_step);
+/* Returns a wait of the node of `end` for a reply from `peer`. */
+struct why_wait why_wait_until(const struct entry *end, uint32_t peer, uint64_t waited_ns);
+/* Takes the faults of a wait, unless the search has its faults. Returns whether there are any. */
+bool why_explain_wait(struct why_search *w, struct why_wait wait);
+/* Likewise, for a node that heard nothing from `from`, or from its last leader if that is 0. */
+bool why_explain_silence(struct why_search *w, uint32_t from, uint64_t silent_ns,
+                         const struct entry *end);
+/* Inserts a turn for each of the search's faults that precedes the event `before`. */
+void why_insert_faults(struct why_search *w, uint64_t before, struct why *why);
 /* Returns the latest leader before `ns` other than `excluded`, or 0 if there was none. */
 uint32_t why_last_leader(const struct why_search *w, uint32_t excluded, uint64_t ns);
-/* Adds the repair that let messages from node `from` reach node `at` again. */
-bool why_explain_recovery(struct why_search *w, uint32_t from, uint32_t at, uint64_t silent_ns,
-                          const struct entry *before);
+/* Adds the repair that let messages from node `from` reach the node of `end` again. */
+bool why_explain_recovery(struct why_search *w, uint32_t from, uint64_t silent_ns,
+                          const struct entry *end);
 /* Describes an exit, a restart or a command. */
 void why_describe_fault(struct why_search *w, const struct entry *e, struct why_turn *turn);
 
@@ -228,12 +216,6 @@ bool why_describe_leadership(struct why_search *w, uint32_t node, uint64_t ns,
                              struct why_turn *turn);
 
 size_t why_count_landmarks_before(const struct landmarks *m, uint64_t ordinal);
-/* Adds the latest active fault, or the latest repair if `find_repair` is set. If there is none, it
- * adds the latest command. */
-bool why_add_latest_fault_or_repair(struct why_search *w, bool find_repair,
-                                    const struct entry *before);
-/* Adds the latest fault that was active at the event. Returns false if there was none. */
-bool why_add_active_fault(struct why_search *w, uint64_t ordinal);
 
 /* Traces the causes of `asked` with the protocol's rules (reason.h), and collects them in `all`.
  * `all` stays empty if no rule matches. */

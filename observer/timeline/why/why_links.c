@@ -49,18 +49,15 @@ void why_explain_truncation(struct why_search *w, const struct entry *truncate)
     uint64_t since_ns = at.head.mono_ns - e.head.mono_ns;
     add_event_to_explanation(w, WHY_RELATED, written);
     /* Look for the fault that kept the record from being replicated. */
-    why_explain_lost_peers(w, at.node, since_ns, &at);
+    why_explain_wait(w, why_wait_until(&at, 0, since_ns));
 }
 
 void why_explain_drop(struct why_search *w, const struct entry *drop)
 {
-    const struct entry at = *drop;
-    uint32_t from = (uint32_t)wire_number(drop->head.payload, 2);
-    uint32_t to = (uint32_t)wire_number(drop->head.payload, 3);
-    /* First check whether the receiver was down or partitioned. If not, look for a fault that
-     * affects only the direction from the sender to the receiver. */
-    if (!why_explain_silence(w, to, from, 0, &at))
-        why_explain_silence(w, from, to, 0, &at);
+    struct why_wait wait = why_wait_until(drop, (uint32_t)wire_number(drop->head.payload, 2), 0);
+    wait.waiter = (uint32_t)wire_number(drop->head.payload, 3);
+    wait.one_way = true;
+    why_explain_wait(w, wait);
 }
 
 static struct bytes read_key_field(struct timeline *t, const struct entry *e)
@@ -121,7 +118,8 @@ static void explain_wait_for_leader(struct why_search *w, const struct entry *re
             continue;
         const struct entry silence = e;
         why_describe_silence(w, &s, why_add_turning_point(w, WHY_SILENCE, &e));
-        why_explain_silence(w, s.silent.silent, s.node, s.silent.silent_ns, &silence);
+        why_take_outcome(w, &silence, false);
+        why_explain_silence(w, s.silent.silent, s.silent.silent_ns, &silence);
         return;
     }
 }
@@ -143,13 +141,14 @@ void why_explain_reply(struct why_search *w, const struct entry *reply)
                      wire_number(e.head.payload, 2) == request;
         if (asked) {
             w->client = before;
+            why_take_outcome(w, &at, true);
             add_event_to_explanation(w, WHY_CLIENT, before);
             explain_wait_for_leader(w, &at, before);
             /* Add any fault that cut this node off from the leader, because it would explain a
              * stale read. */
             uint32_t leader = why_last_leader(w, 0, at.head.mono_ns);
-            if (leader && leader != at.node && !w->fault && why_find_election_win(w, leader, &at))
-                (void)why_explain_silence(w, leader, at.node, 0, &at);
+            if (leader && leader != at.node && why_find_election_win(w, leader, &at))
+                (void)why_explain_silence(w, leader, 0, &at);
             return;
         }
     }
@@ -320,12 +319,14 @@ static void explain_timer_step(struct why_search *w, const struct why_step *s)
     const struct entry fired = e;
     uint64_t due = wire_number(e.head.payload, 1), ns = e.head.mono_ns;
     uint64_t late = due && ns > due ? ns - due : 0;
-    bool slept = late > WHY_LATE_NS && why_explain_late_timer(w, s->node, late, &fired);
+    if (late > WHY_LATE_NS)
+        why_explain_silence(w, s->node, late, &fired);
     struct why_step whole; /* The change of role may follow the event that is being explained. */
     why_read_step(w, &fired, true, &whole);
-    if (!slept && whole.role && whole.from_meaning == ORRERY__MEANS__MEANS_IN_CHARGE &&
-        !why_explain_silent_group(w, s->node, late, &fired))
-        why_explain_lost_peers(w, s->node, late, &fired);
+    if (whole.role && whole.from_meaning == ORRERY__MEANS__MEANS_IN_CHARGE) {
+        why_take_outcome(w, &fired, true);
+        why_explain_wait(w, why_wait_until(&fired, 0, late));
+    }
 }
 
 /* Explains a step that began when a connection to a peer opened or closed. */
@@ -339,7 +340,7 @@ static uint64_t explain_connection_change(struct why_search *w, const struct why
     uint32_t peer = (uint32_t)wire_number(e.head.payload, 1);
     bool up = wire_number(e.head.payload, 2) > 0;
     add_event_to_explanation(w, WHY_SILENCE, s->input.ordinal);
-    if (!up && !why_explain_silence(w, peer, s->node, 0, &link))
+    if (!up && !why_explain_wait(w, why_wait_until(&link, peer, 0)))
         w->unknown = true;
     return 0;
 }

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { KINDS_MAX = 8, HOPS_MAX = 64, CALL_DEPTH_MAX = 8, BACK_MAX = 4000 };
+enum { KINDS_MAX = 8, HOPS_MAX = 64, BACK_MAX = 4000 };
 
 /* An event pattern and its compiled forms. It is compiled once for each kind of node that the
  * search encounters. */
@@ -156,71 +156,19 @@ static uint64_t find_latest_match(struct why_search *w, struct pattern_cache *s,
     return 0;
 }
 
-/* Returns the recipient of the node's latest message that matches the pattern, or 0. */
-static uint32_t find_callee(struct why_search *w, uint32_t node, const char *send, uint64_t before)
+/* Returns whether any fault explains the wait that the rule describes. */
+static bool explain_awaited(struct why_search *w, const struct reason *r, const struct entry *e)
 {
-    char text[100];
-    why_format(text, sizeof text, "%s node=%u", send, node);
-    struct pattern_cache s = {.text = text};
-    const uint32_t cost = w->cost;
-    const uint64_t found = find_latest_match(w, &s, before);
-    w->cost = cost; /* The last node calls nobody, and that scan must not use up the budget. */
-    pattern_cache_free(&s);
-    struct entry e;
-    return why_read_event(w, found, &e) ? why_node_field(w, &e, "to") : 0;
-}
-
-/* Adds the first fault in the chain of calls from the node of `e`. `callee` is 0 if unknown. */
-static bool explain_stalled_call(struct why_search *w, uint32_t callee, const char *send,
-                                 uint64_t waited_ns, const struct entry *e)
-{
-    uint32_t caller = e->node;
-    if (!callee)
-        callee = find_callee(w, caller, send, e->ordinal);
-    for (int depth = 0; callee && depth < CALL_DEPTH_MAX; depth++) {
-        if (why_explain_blocked_call(w, caller, callee, waited_ns, e))
-            return true;
-        caller = callee;
-        callee = find_callee(w, caller, send, e->ordinal);
-    }
-    return false;
-}
-
-/* Handles a rule whose cause is a fault or repair, such as "silence of $about" (see reason.h).
- * Returns true if it added one to the explanation. */
-static bool apply_fault_clause(struct why_search *w, struct bytes words, const struct entry *e)
-{
-    static const char *const spans[] = {"silent_ns", "waited_ns", "took_ns", "gap_ns", "kept_ns"};
-    const struct entry at = *e;
-    char text[80];
+    static const char *const durations[] = {"silent_ns", "waited_ns", "took_ns", "gap_ns",
+                                            "kept_ns"};
     uint64_t ns = 0;
-    why_format(text, sizeof text, "%.*s", (int)words.len, (const char *)words.base);
-    if (strcmp(text, "silence of anybody") == 0 || strcmp(text, "return of anybody") == 0)
-        return why_add_latest_fault_or_repair(w, *text == 'r', &at);
-    for (size_t i = 0; i < sizeof spans / sizeof *spans && !ns; i++)
-        ns = why_number_field(w->t, e, spans[i]);
-    if (strcmp(text, "no answer of peers") == 0)
-        return why_explain_silent_group(w, at.node, ns, &at);
-    if (strcmp(text, "no answer of servers") == 0) {
-        const uint32_t server = find_callee(w, at.node, "send", at.ordinal);
-        return server && why_explain_silent_group(w, server, ns, &at);
-    }
-    const char *field = strstr(text, " of $");
-    char *along = strstr(text, " along ");
-    if (along) {
-        *along = '\0';
-        const uint32_t callee = field ? why_node_field(w, e, field + 5) : 0;
-        return explain_stalled_call(w, callee, along + strlen(" along "), ns, &at);
-    }
-    bool asked = strncmp(text, "no answer of $", 14) == 0;
-    if (!field || (!asked && strncmp(text, "silence of $", 12) != 0))
-        return false;
-    const uint32_t from = why_node_field(w, e, field + 5);
-    return from && why_explain_no_reply(w, from, at.node, ns, asked, &at);
+    for (size_t i = 0; i < sizeof durations / sizeof *durations && !ns; i++)
+        ns = why_number_field(w->t, e, durations[i]);
+    uint32_t peer = *r->awaited ? why_node_field(w, e, r->awaited) : 0;
+    return (peer || !*r->awaited) && why_explain_wait(w, why_wait_until(e, peer, ns));
 }
 
-/* Returns the event that the rule's `because` pattern selects, or 0. If the pattern selects a
- * fault, this adds the fault to the explanation and returns 0. */
+/* Returns the event that the rule's `because` pattern selects, or 0. */
 static uint64_t find_rule_cause(struct why_search *w, const struct reason *r, uint64_t ordinal)
 {
     uint64_t found = 0;
@@ -228,22 +176,12 @@ static uint64_t find_rule_cause(struct why_search *w, const struct reason *r, ui
     struct bytes words;
     for (const char *at = r->because; !found && next_alternative(&at, &words);) {
         struct buf text = {0};
-        if (!why_read_event(w, ordinal, &e) || apply_fault_clause(w, words, &e))
-            return 0;
-        if (strncmp((const char *)words.base, "no answer ", 10) == 0)
-            continue; /* This is not an event pattern, so a scan would only use up the budget. */
-        static const char since[] = "silence since ";
-        const size_t skip =
-            strncmp((const char *)words.base, since, sizeof since - 1) ? 0 : sizeof since - 1;
-        words = bytes_of(words.base + skip, words.len - skip);
         if (why_read_event(w, ordinal, &e) && why_expand_pattern(w->t, &e, words, &text)) {
             struct pattern_cache s = {.text = (const char *)text.base};
             found = find_latest_match(w, &s, ordinal);
             pattern_cache_free(&s);
         }
         buf_free(&text);
-        if (skip && (why_add_active_fault(w, ordinal) || why_add_active_fault(w, found)))
-            return 0;
     }
     return found;
 }
@@ -292,13 +230,15 @@ void why_trace_causes_by_rules(struct why_search *w, const struct entry *asked,
         if (all->n == 0 && (e.node != first.node || e.head.mono_ns != first.head.mono_ns))
             return;
         all->rest = ordinal;
+        why_take_outcome(w, &e, false);
         if (!r)
             return;
         add_to_group(all, r, &e, first.ordinal);
         all->last_has_rule = true;
         const uint64_t cause = e.cause;
-        uint64_t next = find_rule_cause(w, r, ordinal);
-        if (w->n)
+        uint64_t next =
+            r->awaited && explain_awaited(w, r, &e) ? 0 : find_rule_cause(w, r, ordinal);
+        if (!next && w->faults.n)
             all->rest = 0;
         else if (!next)
             /* Fall back to the recorded cause, such as the send of a received message. */
@@ -311,6 +251,6 @@ void why_trace_causes_by_rules(struct why_search *w, const struct entry *asked,
 
 void why_describe_rules(struct why_search *w, const struct why_reasons *all, struct why *into)
 {
-    for (size_t i = 0; i < all->n && i < WHY_TURNS_MAX; i++)
+    for (size_t i = 0; i < all->n && i < WHY_CHAIN_MAX; i++)
         into->n += describe_group(w, &all->groups[i], &into->turns[into->n]);
 }

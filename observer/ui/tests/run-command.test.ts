@@ -35,7 +35,8 @@ function fakeSession(answers: Partial<CommandSession>): { run: CommandSession; g
         },
         refusalBehind: () => Promise.resolve(''),
         refresh: () => Promise.resolve(status),
-        reasons: () => Promise.resolve([]),
+        reasons: () => Promise.resolve({ turns: [], notes: [] }),
+ condition: () => Promise.resolve(['There is no leader.']),
         peek: () => Promise.resolve(undefined),
         nameOf: (n) => `n${n}`,
         ...answers,
@@ -88,7 +89,8 @@ describe('running a command line', () => {
         expect(await enterLine(run, 'kill n1')).toMatchObject({ text: 'kill n1', bad: false });
     });
     it('shows the status of the cluster', async () => {
-        const { rows } = await enterLine(fakeSession({}).run, 'status');
+        const { text, rows } = await enterLine(fakeSession({}).run, 'status');
+expect(text).toBe('There is no leader.');
         expect(rows).toEqual([
             ['calm-otter', 'raft on 2 nodes, simulated, for 2.00\u2009s at pace 0.5, 41 events'],
             ['n1', 'running; leader; voter'],
@@ -108,16 +110,16 @@ describe('running a command line', () => {
         const { run } = fakeSession({
             reasons: (event) => {
                 asked.push(event);
-                return Promise.resolve([
-                    create(TurnSchema, { event: 5n, atNs: 1.5e9, head: 'n2 asked for votes', detail: 'in term 3' }),
-                ]);
+                return Promise.resolve({notes: ['There is no leader.'], turns: [
+ create(TurnSchema, { event: 5n, atNs: 1.5e9, head: 'n2 asked for votes', detail: 'in term 3' })]});
             },
         });
         expect((await enterLine(run, 'why e12')).rows).toEqual([['e5', '1.500 s  n2 asked for votes (in term 3)', 5]]);
         await enterLine(run, 'why', 33);
-        expect(asked).toEqual([12, 33]);
-        expect(await enterLine(run, 'why')).toMatchObject({
-            text: "why needs an event, for example 'why e1323'",
+        expect((await enterLine(run, 'why')).text).toBe('There is no leader.');
+expect(asked).toEqual([12, 33, 0]);
+        expect(await enterLine(run, 'show')).toMatchObject({
+            text: "show needs an event, for example 'show e1323'",
             bad: true,
         });
         expect(await enterLine(run, 'why not')).toMatchObject({

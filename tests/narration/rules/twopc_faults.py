@@ -214,6 +214,12 @@ def cut_off(s, nodes, coordinator, one_way):
     assert all(s.world.blocked(node, coordinator) + s.world.blocked(coordinator, node) == (1 if one_way else 2) for node in nodes)
 
 
+@rules.present("They may first have to wait for the locks of a stalled transaction")
+def stalled_locks(s):
+    reachable = s.world.reachable(COORDINATOR)
+    assert participants(s) - reachable and any(e.node in reachable for e in s.run.events("twopc.Locked"))
+
+
 @rules.present("the Raft group is missing a member")
 def raft_member_missing(s):
     assert len(s.run.events("start", on=COORDINATOR)[0].instances) > 1 and participants(s) - s.world.reachable(COORDINATOR)

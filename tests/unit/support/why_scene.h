@@ -10,8 +10,8 @@
 #include "cluster/command.h"
 #include "cluster/into_timeline.h"
 #include "cluster/units.h"
+#include "incidents/explanations.h"
 #include "timeline/schema/text.h"
-#include "timeline/why/why.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -110,10 +110,20 @@ static inline uint64_t find(struct scene *s, uint64_t from, const char *words, u
     return 0;
 }
 
+static inline bool find_chain(struct timeline *timeline, uint64_t event, struct why *why)
+{
+    struct tracker *tracker = incidents_new(timeline, 0);
+    struct why_source source = explanation_source(tracker);
+    (void)explanation_prepare(tracker, event, UINT64_MAX);
+    bool found = timeline_why(timeline, &source, event, why);
+    incidents_free(tracker);
+    return found;
+}
+
 static inline struct why explain_event(struct scene *s, uint64_t event)
 {
     struct why why;
-    assert_true(timeline_why(s->timeline, event, &why));
+    assert_true(find_chain(s->timeline, event, &why));
     assert_in_range(why.n, 1, WHY_TURNS_MAX);
     assert_int_equal(why.turns[why.n - 1].event, event);
     for (size_t i = 1; i < why.n; i++) /* Each is an event of its own, and before the next. */

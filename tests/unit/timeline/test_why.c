@@ -73,7 +73,7 @@ static void an_unrecorded_cause_is_not_guessed(void **state)
     run(s, 2000);
     struct why why = explain_event(s, find(s, at, "n1: peer n2 trusted -> suspected", NULL));
     expect_chain(&why, "silence, suspected");
-    expect_turn_text(&why, 0, "the cause was not recorded");
+    expect_turn_text(&why, 0, "no recorded fault explains this");
     end(s);
 }
 
@@ -89,11 +89,11 @@ static void dropped_events_end_the_chain(void **state)
     received(&s, 2, seq, 1, 21 * MS);
     timeline_flush(s.timeline);
     uint64_t newest = timeline_newest(s.timeline);
-    assert_true(timeline_why(s.timeline, newest, &why));
+    assert_true(find_chain(s.timeline, newest, &why));
     expect_chain(&why, "hole, receive");
     expect_turn_text(&why, 0, "Events of n2 are missing here");
     expect_turn_text(&why, 0, "7 of them");
-    assert_true(timeline_why(s.timeline, why.turns[0].event, &why));
+    assert_true(find_chain(s.timeline, why.turns[0].event, &why));
     assert_int_equal(why.n, 1);
     story_end(&s);
 }
@@ -276,7 +276,7 @@ static void explanations_are_bounded_and_printable(void **state)
     clock_t began = clock();
     uint64_t newest = timeline_newest(s.timeline);
     for (uint64_t at = 1; at <= newest; at += at < 100 ? 1 : 997) {
-        assert_true(timeline_why(s.timeline, at, &why));
+        assert_true(find_chain(s.timeline, at, &why));
         for (size_t i = 0; i < why.n; i++) {
             expect_printable(why.turns[i].head, WHY_HEAD_MAX);
             expect_printable(why.turns[i].detail, WHY_DETAIL_MAX);
@@ -285,8 +285,8 @@ static void explanations_are_bounded_and_printable(void **state)
     }
     report_speed("140 answers to why in a chain of 40,000 events",
                  (double)(clock() - began) * 1e3 / CLOCKS_PER_SEC, 7000);
-    assert_false(timeline_why(s.timeline, newest + 1, &why));
-    assert_false(timeline_why(s.timeline, 0, &why));
+    assert_false(find_chain(s.timeline, newest + 1, &why));
+    assert_false(find_chain(s.timeline, 0, &why));
     story_end(&s);
     free(line);
 }

@@ -126,14 +126,14 @@ static void an_open_breaker_goes_back_to_the_fault(void **state)
     end(s);
 }
 
-/* The event does not say which node was missing, so neither crash may be singled out. */
-static void a_timeout_is_explained_by_both_crashes(void **state)
+/* The request never got as far as the second crashed service. */
+static void a_timeout_is_explained_by_the_nearest_crash(void **state)
 {
     (void)state;
     struct scene *s = begin_chain();
     uint64_t at = act_and_run(s, "kill n2,n3", 2000);
     struct why why = explained(s, find(s, at, "exited", NULL), "outcome=LATE", "killed, timed out");
-    expect_turn_text(&why, 0, "Edge and orders were killed");
+    expect_turn_text(&why, 0, "Edge was killed");
     end(s);
 }
 
@@ -172,8 +172,9 @@ static void quorum_failures_and_hints_go_back_to_the_crash(void **state)
     uint64_t at = act_and_run(s, "kill n2", 500);
     act_and_run(s, "kill n3", 900);
     act_and_run(s, "restart n2,n3", 2500); /* The waiting requests fail only after this. */
-    struct why why = explained(s, at, "quorum.Failed", "killed, gave up");
-    expect_turn_text(&why, 0, "n3 was killed");
+    struct why why = explained(s, at, "quorum.Failed", "killed, killed, gave up");
+    expect_turn_text(&why, 0, "n2 was killed");
+    expect_turn_text(&why, 1, "n3 was killed");
     why = explained(s, at, "quorum.HandedOff owner=2", "killed, handoff");
     expect_turn_text(&why, 0, "n2 was killed");
     end(s);
@@ -214,7 +215,7 @@ int main(void)
         cmocka_unit_test(a_rebalance_goes_back_to_the_member_that_is_gone),
         cmocka_unit_test(each_expired_member_is_explained_by_its_own_crash),
         cmocka_unit_test(an_open_breaker_goes_back_to_the_fault),
-        cmocka_unit_test(a_timeout_is_explained_by_both_crashes),
+        cmocka_unit_test(a_timeout_is_explained_by_the_nearest_crash),
         cmocka_unit_test(a_prediction_and_its_weights_go_back_to_the_command),
         cmocka_unit_test(a_timestamp_goes_back_along_its_messages),
         cmocka_unit_test(a_torn_record_goes_back_to_its_write),

@@ -14,10 +14,11 @@
         terms: readonly Term[];
         onstep: (step: number) => void;
         told?: readonly Told[] | undefined; // The steps as a lab wrote them, with their terms already marked.
+        causes?: readonly string[]; // Sentences that say which faults make requests fail now.
         kicker?: Snippet | undefined; // Replaces the line above the headline.
         children: Snippet;
     }
-    let { incident, current, terms, onstep, told, kicker, children }: Props = $props();
+    let { incident, current, terms, onstep, told, causes = [], kicker, children }: Props = $props();
 
     let term = $state('');
     let expanded = $state(false); // A narrow screen shows only the current step, unless the list is expanded.
@@ -72,5 +73,6 @@
     </ol>
     {#if definition}<p class="gloss" role="status"><b>{definition.name}:</b> {definition.say}</p>{/if}
     {#if incident.waiting}<p class="outlook"><span class="numeral"></span>{unbroken(incident.waiting)}</p>{/if}
+    {#each causes as sentence, i (i)}<p class="outlook cause"><span class="numeral"></span>{unbroken(sentence)}</p>{/each}
     <div class="offers">{@render children()}</div>
 </article>

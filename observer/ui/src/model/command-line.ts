@@ -17,7 +17,7 @@ export const queryVerbs: readonly Verb[] = [
     },
     {
         name: 'why',
-        summary: 'Explain why an event happened (by default, the selected event)',
+        summary: 'Explain an event (by default, the selected one or the most serious outcome)',
         usage: '[EVENT]',
         flags: [],
         examples: ['why', 'why e1323'],

@@ -18,7 +18,8 @@ export interface CommandSession {
     give(line: string): Promise<{ sentence: string; event: number }>;
     refusalBehind(command: number): Promise<string>;
     refresh(): Promise<Status | undefined>;
-    reasons(event: number): Promise<Turn[]>;
+    reasons(event: number): Promise<{ turns: Turn[]; notes: string[] }>;
+    condition(): Promise<string[]>;
     peek(event: number): Promise<Happening | undefined>;
     nameOf(node: number): string;
 }
@@ -77,11 +78,12 @@ async function runQuery(
     if (name === 'status') {
         const status = await run.refresh();
         if (!status) throw new Error('the observer is not responding');
-        return { rows: formatStatusRows(status, (n) => run.nameOf(n)) };
+        return { text: (await run.condition()).join(' '), rows: formatStatusRows(status, (n) => run.nameOf(n)) };
     }
     if (name === 'why') {
-        const turns = await run.reasons(parseEventNumber(word, name, selection.event));
+        const { turns, notes } = await run.reasons(word === undefined ? selection.event : parseEventNumber(word, name, 0));
         return {
+text: notes.join(' '),
             rows: turns.map((t) => [
                 `e${t.event}`,
                 `${instant(t.atNs)} s  ${t.head}${t.detail ? ` (${t.detail})` : ''}`,

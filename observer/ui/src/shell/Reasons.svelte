@@ -6,12 +6,12 @@
     import EventLink from './EventLink.svelte';
 
     let { session, event, onjump }: { session: Session; event: number; onjump: (ordinal: number) => void } = $props();
-    let found = $state.raw<{ of: number; turns: Turn[] }>();
+    let found = $state.raw<{ of: number; turns: Turn[]; notes: string[] }>();
     $effect(() => {
         const of = event;
-        void session.why(of).then((turns) => {
-            if (of === event) found = { of, turns };
-        });
+        void session.reasons(of).then(({ turns, notes }) => {
+            if (of === event) found = { of, turns, notes };
+        }, () => undefined); // An exported page has explanations for only some of its events.
     });
     const turns = $derived(found?.of === event ? found.turns : []);
 </script>
@@ -34,6 +34,7 @@
             </li>
         {/each}
     </ol>
+    {#each found?.notes ?? [] as note (note)}<p>{note}</p>{/each}
 {/if}
 
 <style>

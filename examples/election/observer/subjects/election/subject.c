@@ -84,7 +84,7 @@ static const struct checker checker = {.invariants = invariants,
 
 /* --- The narrator adds an election to the incident of the fault that caused it. --- */
 
-struct causes {
+struct elections {
     uint32_t incident[NODE_SET_SIZE]; /* For each candidate, or 0 if no fault explains it. */
 };
 
@@ -92,18 +92,19 @@ static void on_candidacy(struct tracker *t, const void *trace)
 {
     const Election__Candidacy *m = trace;
     uint64_t since_ns = tracker_ago(t, m->waited_ns);
-    struct incident *x =
-        node_bit(m->leader) ? cause_of_silence(t, m->leader, t->now.node, since_ns) : NULL;
-    ((struct causes *)t->state)->incident[t->now.node] = x ? x->id : 0;
+    struct causes causes = causes_of_wait(t, WAIT(t->now.node, node_bit(m->leader), since_ns));
+    struct incident *x = causes_newest(t, causes);
+    ((struct elections *)t->state)->incident[t->now.node] = x ? x->id : 0;
     if (!x)
         return;
+    outcome_explain_event(t, causes);
     struct incident_step *s = step_add_reaction(x, "timeout", t->now);
     step_say(s, "%s heard no heartbeat and started an election.", NAMES(t, s->nodes));
 }
 
 static void on_elected(struct tracker *t, const void *trace)
 {
-    struct incident *x = incident_get(t, ((struct causes *)t->state)->incident[t->now.node]);
+    struct incident *x = incident_get(t, ((struct elections *)t->state)->incident[t->now.node]);
     (void)trace;
     if (x)
         incident_conclude_with_event(t, x, "elected", ORRERY__INCIDENT__STATE__RECOVERED);
@@ -114,7 +115,7 @@ static const struct trace_handler handlers[] = {
     {&election__elected__descriptor, on_elected, NULL},
     {0},
 };
-static const struct narrator narrator = {.state_size = sizeof(struct causes), .traces = handlers};
+static const struct narrator narrator = {.state_size = sizeof(struct elections), .traces = handlers};
 
 /* --- `orrery why` follows these rules from a victory back to the fault. --- */
 
@@ -132,7 +133,7 @@ static const struct reason reasons[] = {
      .mark = "vote",
      .say = "{sentence}"},
     {.of = "election.Candidacy",
-     .because = "silence of $leader",
+     .awaited = "leader",
      .mark = "timeout",
      .say = "{sentence}"},
     {0},

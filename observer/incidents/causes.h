@@ -1,0 +1,61 @@
+/* Finds the set of faults that made a wait fail. No other code chooses among faults.
+ *
+ * Each fault in the ledger is charged its share of the wait, and minor shares are ignored. Faults
+ * are then removed, newest first, for as long as the rest still explain the failure. */
+#ifndef ORRERY_INCIDENTS_CAUSES_H
+#define ORRERY_INCIDENTS_CAUSES_H
+
+#include "incidents/ledger.h"
+
+enum { CAUSES_MAX = 16 };
+
+/* A node's unsuccessful wait for its peers. */
+struct wait {
+    uint32_t waiter;
+    node_set peers;
+    uint64_t since_ns; /* A wait without a duration asks which faults are in the way now. */
+    uint64_t until_ns; /* 0 means the current event. */
+    uint32_t spare;    /* The number of `peers` that the waiter could have done without. */
+    bool one_way;      /* The peers send without being asked, as with heartbeats. */
+    bool no_sync;      /* The awaited message does not wait for a disk. */
+    bool endless;      /* There is no timeout, so only crashes, pauses and partitions matter. */
+};
+
+struct cause {
+    uint64_t event; /* The root event of the fault's incident. */
+    uint32_t incident;
+    uint8_t from, to; /* One of the places in the ledger at which the fault mattered. */
+    bool widespread;  /* It mattered at other places too. */
+};
+
+/* An empty set means that no recorded fault explains the wait. */
+struct causes {
+    struct cause all[CAUSES_MAX]; /* Oldest first. */
+    /* The incidents of faults that also silenced a peer, but that the failure did not need. */
+    uint32_t redundant[CAUSES_MAX];
+    uint32_t n, n_redundant;
+    bool incomplete; /* There were more than CAUSES_MAX causes. */
+};
+
+struct causes causes_of_wait(const struct tracker *t, struct wait wait);
+/* Treats the wait for each peer as a failure of its own. */
+struct causes causes_of_each_wait(const struct tracker *t, struct wait wait);
+/* Returns why none of `wait.peers` could collect a majority of them. */
+struct causes causes_of_lost_majority(const struct tracker *t, struct wait wait);
+#define WAIT(node, awaited, ...)                                                                   \
+    ((struct wait){.waiter = (node), .peers = (awaited), .since_ns = __VA_ARGS__})
+
+/* Returns a set with one action whose effect is not a wait, such as a clock jump. `x` may be NULL.
+ */
+struct causes causes_of_action(const struct incident *x);
+void causes_merge(struct causes *into, struct causes more);
+bool causes_contain(const struct causes *set, uint32_t incident);
+bool causes_cover(const struct causes *set, const struct causes *subset);
+/* Returns the period that keeps the cause in effect, or NULL. */
+const struct period *cause_period(const struct tracker *t, const struct cause *cause);
+/* Returns whether the set has members, and none of them has been repaired. */
+bool causes_in_effect(const struct tracker *t, const struct causes *set);
+/* Returns the incident of the newest cause, under which a narrator lists the effect, or NULL. */
+struct incident *causes_newest(const struct tracker *t, struct causes set);
+
+#endif

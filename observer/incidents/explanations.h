@@ -1,0 +1,22 @@
+/* Answers `orrery why`. The steps come from the recorded links (timeline/why/why.h), and the faults
+ * come from the tracker. Free an answer with orrery__why__free_unpacked(). */
+#ifndef ORRERY_INCIDENTS_EXPLANATIONS_H
+#define ORRERY_INCIDENTS_EXPLANATIONS_H
+
+#include "incidents/incidents.h"
+#include "session.pb-c.h"
+#include "timeline/why/why.h"
+
+/* Returns the tracker as the source of faults for timeline_why(). */
+struct why_source explanation_source(const struct tracker *t);
+/* Reads as far as is needed to explain the event, but no more than `limit` events. Returns false if
+ * the tracker has read so far beyond the event that it has forgotten its causes. */
+bool explanation_prepare(struct tracker *t, uint64_t ordinal, uint64_t limit);
+
+/* Returns NULL if the event does not exist. */
+Orrery__Why *explanation_of_event(const struct tracker *t, uint64_t ordinal);
+/* Explains the most serious open outcome that involves the node (0 for any node), or else its
+ * latest important event. Returns NULL if the node has reported nothing. */
+Orrery__Why *explanation_of_present(struct tracker *t, uint32_t node);
+
+#endif

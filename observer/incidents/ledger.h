@@ -1,0 +1,61 @@
+/* Records which command impaired each node and directed link, and when. It knows no protocol. */
+#ifndef ORRERY_INCIDENTS_LEDGER_H
+#define ORRERY_INCIDENTS_LEDGER_H
+
+#include "incidents/incident.h"
+
+/* Clock faults, duplication and reordering are absent, because they silence no node. */
+enum impairment {
+    NODE_IS_DOWN,
+    NODE_IS_PAUSED,
+    LINK_IS_CUT,
+    LINK_HOLDS,
+    LINK_LOSES,
+    LINK_DELAYS,
+    LINK_JITTERS,
+    LINK_THROTTLES,
+    DISK_IS_SLOW,
+    DISK_FAILS,
+};
+
+enum { PERIODS_MAX = 16 };
+
+/* The time during which one command kept one impairment in effect. */
+struct period {
+    enum impairment kind;
+    uint32_t incident;
+    uint64_t fault, repair;  /* The events that began and ended the period. */
+    uint64_t from_ns, to_ns; /* `to_ns` is UINT64_MAX until the repair. */
+    double size;             /* Nanoseconds, bytes per second, a probability, or else 1. */
+    uint64_t witnessed_ns;   /* When it last affected a message or a write, or 0. */
+    /* On a lossy link, this is when the oldest unreceived message becomes overdue. On a throttled
+     * link, it is when the queue will be empty. */
+    uint64_t due_ns;
+};
+
+/* The latest periods of one node or link, oldest first. */
+struct periods {
+    struct period all[PERIODS_MAX];
+    size_t n;
+};
+
+struct ledger {
+    /* Indexed by [sender][receiver]. A node's own periods are at [node][node]. */
+    struct periods *places[NODE_SET_SIZE][NODE_SET_SIZE];
+    node_set watched;   /* The nodes whose events can witness an impairment. */
+    bool has_messages;  /* The run records messages, so an impairment without a witness is idle. */
+    uint64_t forgotten; /* Up to this event, some periods or outcomes have been discarded. */
+};
+
+/* Makes `x` the cause of an impairment, or ends the impairment if `size` is 0. */
+void ledger_set(struct tracker *t, uint32_t from, uint32_t to, enum impairment kind, double size,
+                const struct incident *x);
+/* Records a crash. A node that exits after a disk error is down because of the disk fault. */
+void ledger_set_down(struct tracker *t, uint32_t node, const struct incident *x);
+/* Notes which impairments have affected the current event. */
+void ledger_witness(struct tracker *t, const struct entry *e);
+/* Returns the periods of a link, or of a node if both numbers are equal. Never returns NULL. */
+const struct periods *ledger_periods(const struct tracker *t, uint32_t from, uint32_t to);
+void ledger_free(struct ledger *ledger);
+
+#endif

@@ -1,0 +1,134 @@
+/* Reports Kafka's outcomes: offline brokers, replicas that fall behind, and failed writes. */
+#include "subjects/kafka/incidents.h"
+
+#include "kafka.pb-c.h"
+
+#include <string.h>
+
+static const struct outcome_type
+    no_controller = {SEVERITY_OF(BLOCKED), "The brokers have no controller", true},
+    new_controller = {SEVERITY_OF(NOTICED), "{nodes} was elected as the controller", true},
+    offline = {SEVERITY_OF(CHANGED), "{subject} {has|have} been marked offline", true},
+    lagging = {SEVERITY_OF(CHANGED), "{subject} fell out of the in-sync replicas", true},
+    expired = {SEVERITY_OF(CHANGED), "{subject} {was|were} removed from the consumer group", true},
+    failed_write = {SEVERITY_OF(FAILED), "Writes from {nodes} have failed", false};
+
+struct raft_group kafka_raft_group(const struct tracker *t)
+{
+    const struct kafka_story *k = t->state;
+    return (struct raft_group){.voters = k->voters,
+                               .leader = k->controller_resigned ? 0 : k->controller,
+                               .leaderless = &no_controller,
+                               .elected = &new_controller};
+}
+
+static struct causes causes_of_expired_session(const struct tracker *t, uint32_t broker)
+{
+    const struct kafka_story *k = t->state;
+    struct causes causes = outcome_causes(t, &offline, 0, broker);
+    uint32_t monitor = k->monitor && k->monitor != broker ? k->monitor : t->now.node;
+    struct wait wait =
+        WAIT(monitor, node_bit(broker), tracker_ago(t, kafka_session_timeout(t)), .no_sync = true);
+    return causes.n ? causes : causes_of_wait(t, wait);
+}
+
+void kafka_report_session(struct tracker *t, const void *trace)
+{
+    const Kafka__Broker *m = trace;
+    if (m->alive)
+        outcome_close(t, &offline, 0, m->broker);
+    else
+        outcome_report(t, &offline, m->broker, causes_of_expired_session(t, m->broker));
+}
+
+/* Returns why these replicas are not in sync. */
+static struct causes causes_of_absence(const struct tracker *t, node_set replicas)
+{
+    struct causes all = {0};
+    FOR_NODES (broker, replicas) {
+        struct causes lag = outcome_causes(t, &lagging, 0, broker);
+        causes_merge(&all, lag.n ? lag : causes_of_expired_session(t, broker));
+    }
+    return all;
+}
+
+void kafka_report_in_sync(struct tracker *t, const struct partition_story *p, node_set in_sync)
+{
+    node_set before = p ? p->in_sync : 0, left = before & ~in_sync,
+             joined = before ? in_sync & ~before : 0;
+    uint64_t limit_ns = MILLISECONDS(tracker_setting(t, t->now.node, "replica_lag_time_max_ms"));
+    FOR_NODES (broker, p && p->leader == t->now.node ? left & ~p->evicted : 0)
+        outcome_report(
+            t, &lagging, broker,
+            causes_of_wait(t, WAIT(p->leader, node_bit(broker), tracker_ago(t, limit_ns))));
+    FOR_NODES (broker, joined)
+        outcome_close(t, &lagging, 0, broker);
+    struct causes causes =
+        joined && !left
+            ? causes_of_action(kafka_cause_of_return(t, set_next(joined, 0)))
+            : causes_of_absence(t, left ? left : (p ? p->replicas : t->members) & ~in_sync);
+    if (causes.n)
+        outcome_explain_event(t, causes);
+}
+
+void kafka_report_member(struct tracker *t, uint32_t member, bool has_expired, uint64_t silent_ns)
+{
+    if (has_expired && member)
+        outcome_report(
+            t, &expired, member,
+            causes_of_wait(t, WAIT(t->now.node, node_bit(member), tracker_ago(t, silent_ns))));
+    else
+        outcome_close(t, &expired, 0, member);
+}
+
+void kafka_report_failed_write(struct tracker *t, const struct batch_story *b, const char *error)
+{
+    const struct kafka_story *k = t->state;
+    const struct partition_story *p = &k->partitions[b->partition % NARRATED_PARTITIONS];
+    struct causes causes = {0};
+    if (!error)
+        causes = causes_of_wait(t, WAIT(t->now.node, node_bit(b->broker), b->sent.ns));
+    else if (strstr(error, "NOT_ENOUGH_REPLICAS"))
+        causes = causes_of_absence(t, p->replicas & ~p->in_sync);
+    else if (!strstr(error, "TIMED_OUT") && !strstr(error, "LEADER"))
+        return; /* The broker has rejected the batch on its merits. */
+    if (!causes.n && (b->needs_followers || error))
+        causes = causes_of_each_wait(t, WAIT(b->broker, p->in_sync, b->sent.ns));
+    /* Only a majority of the brokers can replace the one that is missing. */
+    causes_merge(&causes, outcome_causes(t, &no_controller, 0, 0));
+    outcome_report(t, &failed_write, b->partition, causes);
+}
+
+void kafka_report_successful_write(struct tracker *t, uint32_t partition)
+{
+    outcome_close(t, &failed_write, node_bit(t->now.node), partition);
+}
+
+struct causes kafka_find_blockers(const struct tracker *t, node_set nodes)
+{
+    const struct kafka_story *k = t->state;
+    struct causes causes =
+        raft_causes_of_no_majority(t, kafka_raft_group(t), WAIT(0, 0, t->now.ns, .endless = true));
+    if (causes.n)
+        return causes;
+    for (const struct partition_story *p = k->partitions; p < k->partitions + NARRATED_PARTITIONS;
+         p++) {
+        if (p->leader && !set_has(nodes, p->leader) && set_has(tracker_running(t), p->leader))
+            continue;
+        node_set producers = k->producers & t->all;
+        causes_merge(&causes,
+                     causes_of_wait(t, WAIT(p->leader, producers, t->now.ns,
+                                            .spare = set_size(producers) - 1, .endless = true)));
+        if (!set_has(tracker_running(t), p->leader))
+            causes_merge(&causes, causes_of_absence(t, p->replicas));
+        else if (set_size(p->in_sync) < kafka_topic_setting(t, p->leader, MIN_IN_SYNC))
+            causes_merge(&causes, causes_of_absence(t, p->replicas & ~p->in_sync));
+    }
+    for (size_t i = 0; i < k->n_others; i++) {
+        const struct partition_story *p = &k->partitions[NARRATED_PARTITIONS + i];
+        node_set usable = p->in_sync & tracker_running(t);
+        if (!usable || set_size(p->in_sync) <= p->too_few)
+            causes_merge(&causes, causes_of_absence(t, p->replicas & ~usable));
+    }
+    return causes;
+}

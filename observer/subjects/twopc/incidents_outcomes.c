@@ -1,0 +1,82 @@
+/* Reports the outcomes of two-phase commit: aborts, participants in doubt, and unanswered clients.
+ */
+#include "subjects/twopc/incidents.h"
+
+/* Every participant is in doubt for a moment, which blocks nothing. */
+enum { LASTING_DOUBT_MS = 1500 };
+enum { LOCK_CHAIN_MAX = 8 };
+
+static const struct outcome_type
+    in_doubt = {SEVERITY_OF(BLOCKED),
+                "{nodes} {is|are} in doubt and cannot release {its|their} locks", false},
+    aborted = {SEVERITY_OF(FAILED), "Transactions that need {subject} have aborted", false};
+
+/* Returns why a transaction has made no progress. It may be waiting for another one's lock. */
+static struct causes causes_of_stall(const struct tracker *t, const struct transaction *txn,
+                                     uint64_t since_ns)
+{
+    struct causes causes = {0};
+    for (int i = 0; txn && !causes.n && i < LOCK_CHAIN_MAX; i++) {
+        node_set awaited = txn->voting ? txn->participants & ~txn->finished : txn->latest_worker;
+        causes = causes_of_each_wait(t, WAIT(txn->coordinator, awaited, since_ns));
+        if (!causes.n && !txn->voting && !txn->behind)
+            causes = causes_of_wait(t, WAIT(txn->coordinator, node_bit(txn->client), since_ns));
+        txn = twopc_find_transaction(t, txn->behind);
+    }
+    return causes;
+}
+
+void twopc_report_decision(struct tracker *t, const struct transaction *txn,
+                           const Twopc__Decided *m)
+{
+    FOR_NODES (node, m->outcome == TWOPC__OUTCOME__COMMITTED ? txn->workers : 0)
+        outcome_close(t, &aborted, t->all, node);
+    node_set silent = twopc_silent_nodes(txn, m);
+    struct causes all = {0};
+    FOR_NODES (node, silent) {
+        struct causes causes = causes_of_wait(
+            t, WAIT(txn->coordinator, node_bit(node), txn->active_ns, .until_ns = txn->trigger.ns));
+        if (!causes.n)
+            causes = causes_of_stall(t, twopc_find_transaction(t, txn->behind), txn->active_ns);
+        if (node != txn->client)
+            outcome_report(t, &aborted, node, causes);
+        causes_merge(&all, causes);
+    }
+    if (silent)
+        outcome_explain_event(t, all);
+}
+
+void twopc_report_doubt(struct tracker *t, const struct transaction *txn)
+{
+    uint64_t since_ns = txn->voted_ns[t->now.node];
+    struct causes causes =
+        causes_of_wait(t, WAIT(t->now.node, node_bit(txn->coordinator), since_ns));
+    if (!causes.n)
+        causes = causes_of_stall(t, txn, since_ns);
+    if (tracker_since(t, since_ns) < MILLISECONDS(LASTING_DOUBT_MS))
+        outcome_explain_event(t, causes);
+    else
+        outcome_report(t, &in_doubt, txn->id, causes);
+}
+
+void twopc_report_end_of_doubt(struct tracker *t, uint32_t transaction)
+{
+    outcome_close(t, &in_doubt, node_bit(t->now.node), transaction);
+}
+
+void twopc_report_unanswered_client(struct tracker *t, uint32_t server, uint64_t since_ns)
+{
+    const struct transaction *own = NULL;
+    FOR_TRANSACTIONS (txn, t)
+        if (txn->client == t->now.node && (!own || txn->began.ordinal > own->began.ordinal))
+            own = txn;
+    struct causes causes = causes_of_wait(t, WAIT(t->now.node, node_bit(server), since_ns));
+    outcome_report(t, &outcome_no_answer, server,
+                   causes.n ? causes : causes_of_stall(t, own, since_ns));
+}
+
+struct causes twopc_find_blockers(const struct tracker *t, node_set participants)
+{
+    return causes_of_each_wait(t,
+                               WAIT(coordinator_of(t), participants, t->now.ns, .endless = true));
+}
