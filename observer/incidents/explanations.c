@@ -56,15 +56,35 @@ static node_set nodes_with_same_protocol(const struct tracker *t, uint32_t node)
     return found;
 }
 
+/* A Drop names no fault, but its link, its time and its reason identify one. */
+static void fault_of_lost_message(const struct tracker *t, const struct why_wait *w,
+                                  struct why_faults *into)
+{
+    const struct periods *link = ledger_periods(t, w->peer, w->waiter);
+    const struct period *found = NULL;
+    for (const struct period *p = link->all; p < link->all + link->n; p++)
+        if (p->kind <= LINK_LOSES && p->fault < w->event &&
+            (!found || p->to_ns >= w->until_ns || p->to_ns > found->to_ns))
+            found = p;
+    if (found)
+        into->all[into->n++] = (struct why_fault){found->fault, 0};
+}
+
 static void faults_of_wait(const void *tracker, const struct why_wait *w, struct why_faults *into)
 {
     const struct tracker *t = tracker;
     if (t->oversized || w->event >= t->next_event)
         return;
+    struct entry e;
+    bool dropped = timeline_get(t->timeline, w->event, &e) && e.head.body == BODY(DROP);
+    if (dropped && wire_number(e.head.payload, DROP_REASON) == ORRERY__DROP_REASON__DROP_LOSS) {
+        fault_of_lost_message(t, w, into);
+        return;
+    }
     node_set peers = w->peer ? node_bit(w->peer) : nodes_with_same_protocol(t, w->waiter);
-    struct causes set =
-        causes_of_each_wait(t, WAIT(w->waiter, peers, w->since_ns, .until_ns = w->until_ns,
-                                    .one_way = w->one_way, .no_sync = w->one_way));
+    struct causes set = causes_of_each_wait(
+        t, WAIT(w->waiter, peers, w->since_ns, .until_ns = w->until_ns, .one_way = w->one_way,
+                .no_sync = w->one_way, .endless = dropped || !w->peer));
     list_faults(&set, into);
 }
 

@@ -42,7 +42,8 @@ static void a_lost_majority_is_the_cause_of_every_election(void **state)
                "n2, *were killed*");
     expect((struct play){"raft", {{"kill n1", 100}, {"kill n2,n3", 4000}}}, 0,
            "n1 was killed*n2 and n3 were killed*", NULL);
-    expect((struct play){"kafka", {{"kill n1,n2", 4000}}}, 0, "n1 and n2 were killed*no controller*", NULL);
+    expect((struct play){"kafka", {{"kill n1,n2", 4000}}}, 0,
+           "n1 and n2 were killed*no controller*", NULL);
 }
 
 static void a_crash_is_the_cause_of_a_doubt(void **state)

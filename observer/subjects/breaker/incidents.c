@@ -138,6 +138,9 @@ static struct causes causes_of_call(const struct tracker *t, uint32_t caller, ui
             return hop;
         causes_merge(&delays, hop);
     }
+    /* Like a delay, a slow database counts if it takes a quarter of the wait. */
+    if (!delays.n && 4 * MILLISECONDS(tracker_setting(t, caller, "database_ms")) > took_ns)
+        return causes_of_action(cause_of_setting(t, caller, "database_ms"));
     return delays;
 }
 

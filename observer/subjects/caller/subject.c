@@ -12,6 +12,7 @@ static const struct reason reasons[] = {
     {.of = "caller.Asks", .mark = "read", .say = "{node} sent a request to read the value"},
     {.of = "caller.Told outcome=REFUSED",
      .because = "cap.Refused node=$replica saves=$saves",
+     .server = "replica",
      .mark = "rejected",
      .say = "The request of {node} was rejected"},
     {.of = "caller.Told saves=false",

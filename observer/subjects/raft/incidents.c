@@ -456,6 +456,11 @@ static void on_event(struct tracker *t, const struct entry *e)
         raft_find_founders(t, e);
     if (r->tolerated || r->servers[e->node].rejoins)
         raft_narrate_log(t, e);
+    /* An entry that a leader appends without a majority cannot commit. */
+    if (e->head.body == BODY(APPEND) && r->no_majority && set_has(r->leading, e->node))
+        outcome_explain_event(
+            t, raft_causes_of_no_majority(t, raft_group_of(t),
+                                          WAIT(e->node, 0, t->now.ns, .endless = true)));
     if (r->n_requests)
         raft_follow_requests(t, e);
     if (e->head.body == BODY(RECEIVE) && kind == RAFT__MESSAGE__KIND_APPEND_ENTRIES)

@@ -23,6 +23,9 @@ struct reason {
      * for all peers. The faults behind that wait take precedence over `because`. An event that the
      * narrator reports as an outcome (incidents/outcomes.h) has its faults already. */
     const char *awaited;
+    /* For a rejected request, the field with the server. If `because` finds nothing, the cause is
+     * whatever separates that server from its peers. */
+    const char *server;
     /* A short label for the page's timeline. If it is NULL, the search continues to the event's
      * cause but leaves the event out of the explanation. */
     const char *mark;

@@ -183,6 +183,11 @@ static uint64_t find_rule_cause(struct why_search *w, const struct reason *r, ui
         }
         buf_free(&text);
     }
+    if (!found && r->server && why_read_event(w, ordinal, &e)) {
+        struct why_wait wait = why_wait_until(&e, 0, 0);
+        wait.waiter = why_node_field(w, &e, r->server);
+        (void)why_explain_wait(w, wait);
+    }
     return found;
 }
 

@@ -36,7 +36,7 @@ function fakeSession(answers: Partial<CommandSession>): { run: CommandSession; g
         refusalBehind: () => Promise.resolve(''),
         refresh: () => Promise.resolve(status),
         reasons: () => Promise.resolve({ turns: [], notes: [] }),
- condition: () => Promise.resolve(['There is no leader.']),
+        incidents: { outcomes: [{ sentence: 'There is no leader.' }], condition: 'n2 is not running.' },
         peek: () => Promise.resolve(undefined),
         nameOf: (n) => `n${n}`,
         ...answers,
@@ -90,7 +90,7 @@ describe('running a command line', () => {
     });
     it('shows the status of the cluster', async () => {
         const { text, rows } = await enterLine(fakeSession({}).run, 'status');
-expect(text).toBe('There is no leader.');
+        expect(text).toBe('There is no leader. n2 is not running.');
         expect(rows).toEqual([
             ['calm-otter', 'raft on 2 nodes, simulated, for 2.00\u2009s at pace 0.5, 41 events'],
             ['n1', 'running; leader; voter'],
@@ -110,14 +110,18 @@ expect(text).toBe('There is no leader.');
         const { run } = fakeSession({
             reasons: (event) => {
                 asked.push(event);
-                return Promise.resolve({notes: ['There is no leader.'], turns: [
- create(TurnSchema, { event: 5n, atNs: 1.5e9, head: 'n2 asked for votes', detail: 'in term 3' })]});
+                return Promise.resolve({
+                    notes: ['There is no leader.'],
+                    turns: [
+                        create(TurnSchema, { event: 5n, atNs: 1.5e9, head: 'n2 asked for votes', detail: 'in term 3' }),
+                    ],
+                });
             },
         });
         expect((await enterLine(run, 'why e12')).rows).toEqual([['e5', '1.500 s  n2 asked for votes (in term 3)', 5]]);
         await enterLine(run, 'why', 33);
         expect((await enterLine(run, 'why')).text).toBe('There is no leader.');
-expect(asked).toEqual([12, 33, 0]);
+        expect(asked).toEqual([12, 33, 0]);
         expect(await enterLine(run, 'show')).toMatchObject({
             text: "show needs an event, for example 'show e1323'",
             bad: true,

@@ -217,7 +217,7 @@ def cut_off(s, nodes, coordinator, one_way):
 @rules.present("They may first have to wait for the locks of a stalled transaction")
 def stalled_locks(s):
     reachable = s.world.reachable(COORDINATOR)
-    assert participants(s) - reachable and any(e.node in reachable for e in s.run.events("twopc.Locked"))
+    assert participants(s) - reachable and s.run.events("twopc.Began", last=s.now)
 
 
 @rules.present("the Raft group is missing a member")

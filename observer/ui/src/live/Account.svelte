@@ -73,6 +73,8 @@
     </ol>
     {#if definition}<p class="gloss" role="status"><b>{definition.name}:</b> {definition.say}</p>{/if}
     {#if incident.waiting}<p class="outlook"><span class="numeral"></span>{unbroken(incident.waiting)}</p>{/if}
-    {#each causes as sentence, i (i)}<p class="outlook cause"><span class="numeral"></span>{unbroken(sentence)}</p>{/each}
+    {#each causes as sentence, i (i)}<p class="outlook cause">
+            <span class="numeral"></span>{unbroken(sentence)}
+        </p>{/each}
     <div class="offers">{@render children()}</div>
 </article>

@@ -19,7 +19,7 @@ export interface CommandSession {
     refusalBehind(command: number): Promise<string>;
     refresh(): Promise<Status | undefined>;
     reasons(event: number): Promise<{ turns: Turn[]; notes: string[] }>;
-    condition(): Promise<string[]>;
+    readonly incidents: { outcomes: { sentence: string }[]; condition: string } | undefined;
     peek(event: number): Promise<Happening | undefined>;
     nameOf(node: number): string;
 }
@@ -78,12 +78,18 @@ async function runQuery(
     if (name === 'status') {
         const status = await run.refresh();
         if (!status) throw new Error('the observer is not responding');
-        return { text: (await run.condition()).join(' '), rows: formatStatusRows(status, (n) => run.nameOf(n)) };
+        const condition = [
+            ...(run.incidents?.outcomes ?? []).map(({ sentence }) => sentence),
+            run.incidents?.condition,
+        ];
+        return { text: condition.join(' '), rows: formatStatusRows(status, (n) => run.nameOf(n)) };
     }
     if (name === 'why') {
-        const { turns, notes } = await run.reasons(word === undefined ? selection.event : parseEventNumber(word, name, 0));
+        const { turns, notes } = await run.reasons(
+            word === undefined ? selection.event : parseEventNumber(word, name, 0),
+        );
         return {
-text: notes.join(' '),
+            text: notes.join(' '),
             rows: turns.map((t) => [
                 `e${t.event}`,
                 `${instant(t.atNs)} s  ${t.head}${t.detail ? ` (${t.detail})` : ''}`,

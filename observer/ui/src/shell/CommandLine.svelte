@@ -126,7 +126,8 @@
         {#each results as result (result)}
             <div class="one">
                 <span class="q mono">{result.line}</span>{#if result.event}<EventLink id={result.event} {onjump} />{/if}
-                {#if result.rows.length > 0}{#if result.text}<p>{result.text}</p>{/if}<dl class="kv">
+                {#if result.rows.length > 0}{#if result.text}<p>{result.text}</p>{/if}
+                    <dl class="kv">
                         {#each result.rows as [term, what, event], i (i)}<dt class="mono" class:whole={what === ''}>
                                 {#if event}<EventLink id={event} {onjump} />{:else}{term}{/if}
                             </dt>

@@ -9,9 +9,12 @@
     let found = $state.raw<{ of: number; turns: Turn[]; notes: string[] }>();
     $effect(() => {
         const of = event;
-        void session.reasons(of).then(({ turns, notes }) => {
-            if (of === event) found = { of, turns, notes };
-        }, () => undefined); // An exported page has explanations for only some of its events.
+        void session.reasons(of).then(
+            ({ turns, notes }) => {
+                if (of === event) found = { of, turns, notes };
+            },
+            () => undefined,
+        ); // An exported page has explanations for only some of its events.
     });
     const turns = $derived(found?.of === event ? found.turns : []);
 </script>

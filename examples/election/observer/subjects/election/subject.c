@@ -115,7 +115,8 @@ static const struct trace_handler handlers[] = {
     {&election__elected__descriptor, on_elected, NULL},
     {0},
 };
-static const struct narrator narrator = {.state_size = sizeof(struct elections), .traces = handlers};
+static const struct narrator narrator = {.state_size = sizeof(struct elections),
+                                         .traces = handlers};
 
 /* --- `orrery why` follows these rules from a victory back to the fault. --- */
 
@@ -132,10 +133,7 @@ static const struct reason reasons[] = {
      .because = "election.Candidacy node=$candidate term=$term",
      .mark = "vote",
      .say = "{sentence}"},
-    {.of = "election.Candidacy",
-     .awaited = "leader",
-     .mark = "timeout",
-     .say = "{sentence}"},
+    {.of = "election.Candidacy", .awaited = "leader", .mark = "timeout", .say = "{sentence}"},
     {0},
 };
 
