@@ -160,7 +160,7 @@ static void check_recording(const struct view *live, size_t commands)
     char why[300];
     struct timeline *t = timeline_open(path, why, sizeof why);
     assert_non_null(t);
-    Orrery__Incidents *all = incidents_of(t, 0, 0);
+    Orrery__Incidents *all = incidents_of(t, INCIDENTS_CHECKED, 0);
     assert_int_equal(all->n_incidents, live->incidents->n_incidents);
     for (size_t i = 0; i < all->n_incidents; i++) {
         const Orrery__Incident *x = all->incidents[i];
