@@ -63,7 +63,7 @@ export const puzzles: Puzzle<Operations>[] = [
     },
     {
         name: 'vanish',
-        goal: 'Lose an acknowledged write that two replicas have stored. A conflicting write from the third must replace it everywhere.',
+        goal: 'Get a write onto two replicas. Then make both lose it to a conflicting write from the third replica.',
         hint: 'Write on each side of a partition. The later write wins, once you heal the links and resend it.',
         solved(s, since) {
             const gone = justDiscarded(s, since).find(({ storedAt }) => storedAt.length > 1);
@@ -116,7 +116,7 @@ export const puzzles: Puzzle<Operations>[] = [
     },
     {
         name: 'overlap',
-        goal: 'Read the latest value at a replica that missed the write, while its link to the writer is still cut.',
+        goal: 'In CP mode, read the latest value at a replica that missed the write, while its link to the writer is still cut.',
         hint: 'In CP, a read needs any two replicas. The third replica can reach both of the others.',
         solved(s, since) {
             const done = lastRead(s, since);

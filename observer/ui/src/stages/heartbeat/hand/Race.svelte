@@ -37,8 +37,8 @@
 <section aria-label="Silences">
     <header>
         <h2>Time since the last heartbeat</h2>
-        <small>The test kills B and pauses A four times.</small>
-        <MoveButton move={testTimeout} why={noMonitor} class="pri">Test this timeout</MoveButton>
+        <small>The test pauses A four times and kills B.</small>
+        <MoveButton move={testTimeout} why={noMonitor}>Test this timeout</MoveButton>
     </header>
     <div class="entrant">
         <b class="setting-name">Timeout</b>

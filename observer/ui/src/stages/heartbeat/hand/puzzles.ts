@@ -52,7 +52,7 @@ export const puzzles: Puzzle<Monitoring>[] = [
     },
     {
         name: 'same-verdict',
-        goal: 'Get the same verdict for a dead server and for one that is still sending heartbeats.',
+        goal: 'Make the monitor suspect both a dead server and a server that is still sending heartbeats.',
         hint: 'The monitor knows only what reaches it.',
         solved(s) {
             const suspects = servers.filter((node) => isSuspected(s, node));

@@ -39,7 +39,7 @@ function afterRecovery(
         },
         missed(s, since) {
             const r = recovery(s, since);
-            return r && flaw(r, s);
+            return r && isRunning(s, node) && flaw(r, s);
         },
     };
 }
@@ -91,13 +91,13 @@ export const puzzles: Puzzle<Database>[] = [
                 return syncs > 1 ? `The log was synced ${syncs} times.` : '';
             },
             () =>
-                'The log is one sequential file, so one fsync covers writes to many pages. Group commit builds on this.',
+                'The log is one sequential file, so one fsync covers writes to many pages. Sharing an fsync like this is called group commit.',
         ),
         solution: [x, y, sync, cutPower, restart],
     },
     {
         name: 'checkpoint',
-        goal: 'Make two writes survive a power failure. Leave recovery only one log record to redo.',
+        goal: 'Make two writes survive a power failure, so that recovery has to redo only one of them.',
         hint: 'A checkpoint puts a write into the data file. The other write must reach the disk through the log.',
         ...afterRecovery(
             (r) => whyNotSurvived(r, 2) || (r.redone === 1 ? '' : `Recovery redid ${many(r.redone, 'record')}.`),
@@ -113,7 +113,7 @@ export const puzzles: Puzzle<Database>[] = [
         ...afterRecovery(
             (r) => {
                 const waited = r.policy !== 'manual' && r.policy !== 'never';
-                if (!r.powerFailed && r.writes === 0) return 'Now make a write, and cut the power.';
+                if (!r.powerFailed && r.writes === 0) return 'Now make a write, cut the power, and restart.';
                 return waited ? whyNotSurvived(r, 1) : 'Before that restart, the database did not wait for fsync.';
             },
             () =>
