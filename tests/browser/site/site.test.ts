@@ -278,16 +278,17 @@ describe.runIf(site !== '')('the static site', () => {
         const [n, saved] = [await page.locator('.entry').count(), join(own.folder, 'saved')];
         expect(await unsound(page)).toEqual([]);
         await file.saveAs(`${saved}.here`);
-        expect(own.orrery('notebook', '--add', `${saved}.here`)).toContain(`${n} of ${n} predictions`);
+        const entries = n + 1; // The predictions, and the walkthrough's ending.
+        expect(own.orrery('notebook', '--add', `${saved}.here`)).toContain(`${entries} of ${entries} entries`);
         own.orrery('notebook', '--save', saved);
         const other = (await visitor()).page;
         await other.goto(`${served.address}#/notebook`);
         for (const [one, added] of [
             [page, 0],
-            [other, n],
+            [other, entries],
         ] as const) {
             await one.locator('input[type=file]:enabled').setInputFiles(saved);
-            await one.getByText(`${added} of ${n} predictions`).waitFor();
+            await one.getByText(`${added} of ${entries} entries`).waitFor();
         }
         await other.reload();
         await other

@@ -201,7 +201,7 @@ function drawingFaults(): string[] {
         return box.width === 0 || box.right > Math.min(nav.right, innerWidth) + 1 || box.bottom > nav.bottom + 1;
     };
     return [
-        ...[...document.querySelectorAll('.topbar .nav a')].filter(isCutOff).map(link => `The navigation entry "${link.textContent}" is hidden or cut off.`),
+        ...[...document.querySelectorAll('.topbar .nav > :is(a, button), .topbar .nav :popover-open a')].filter(isCutOff).map(link => `The navigation entry "${link.textContent}" is hidden or cut off.`),
         ...(document.body.innerText.trim() === '' ? ['The page has no text.'] : []),
         ...(wider > 0 ? [`The page is ${wider} px wider than the screen.`] : []),
         ...[...markup.matchAll(/\b(undefined|NaN)\b|\[object \w+\]/g)].map(({ index }) => `A value is missing: ${markup.slice(Math.max(0, index - 60), index + 30)}`),
