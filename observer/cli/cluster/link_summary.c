@@ -61,7 +61,6 @@ void link_summary_print(const Orrery__Status *status)
     struct link_group *groups = must_alloc(room, sizeof *groups);
     for (size_t i = 0; i < status->n_nodes; i++)
         n += group_by_fault(status->nodes[i], groups + n);
-    printf("%s", n ? "\n" : "");
     for (struct link_group *g = groups; g < groups + n; g++) {
         for (struct link_group *other = g + 1; g->senders.len && other < groups + n; other++)
             if (strcmp(g->fault, other->fault) == 0 &&

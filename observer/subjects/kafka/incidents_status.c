@@ -166,10 +166,11 @@ static bool claim_partitions(const struct tracker *t, const struct incident *x,
     WRITES(BLOCKED, h->unreached, "no producer can reach the leader");
     if (h->producers || !t->in_lab_sandbox)
         WRITES(WORKS, UINT64_MAX,
-               healthy ? (k->has_other_topics ? "each of its partitions has a leader"
-                                              : "every partition has a leader")
-                       : CLAUSE("%s %s a leader", PARTITIONS(left),
-                                left & (left - 1) ? "each have" : "has"));
+               healthy
+                   ? (k->has_other_topics ? CLAUSE("each partition of %s has a leader", TOPIC(k))
+                                          : "every partition has a leader")
+                   : CLAUSE("%s %s a leader", PARTITIONS(left),
+                            left & (left - 1) ? "each have" : "has"));
 #undef WRITES
     if (h->exposed.brokers)
         outlook_append(o,

@@ -85,6 +85,7 @@ void raft_report_timeout(struct tracker *t, struct raft_group group, const Raft_
     if (!raft_causes_of_no_majority(t, group, WAIT(0, 0, t->now.ns, .endless = true)).n &&
         causes_in_effect(t, &lost))
         causes_merge(&causes, lost);
+    outcome_close(t, group.elected, t->all, ANY_SUBJECT);
     outcome_report(t, group.leaderless, 0, causes);
 }
 

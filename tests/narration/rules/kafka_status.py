@@ -48,8 +48,9 @@ def used_by(s, node):
     return set(state(s)) if s.world.protocols[node] == "producer" else {i for i, e in latest.items() if "bookmark" in e}
 
 
-@rules.present("(every partition|each of its partitions) has a leader")
-def all_led(s):
+@rules.present("(every partition|each partition of {word}) has a leader")
+def all_led(s, topic):
+    assert topic in (None, k.topic(s.run))
     assert all(p.leader in s.world.running for p in state(s).values())
 
 
