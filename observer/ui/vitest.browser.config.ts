@@ -8,7 +8,7 @@ const defaultSuite = ['browser/page/smoke.test.ts', 'browser/labs/walk.test.ts']
 /* The longest files start first, so that all workers finish at about the same time. */
 class LongestFirst extends BaseSequencer {
     override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-        const rank = (file: TestSpecification): number => (/\/(labs-\w+|site)\.test\.ts$/.test(file.moduleId) ? 0 : 1);
+        const rank = (file: TestSpecification): number => (/\/(labs-\w+|site|by-hand)\.test\.ts$/.test(file.moduleId) ? 0 : 1);
         return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
     }
 }

@@ -1,4 +1,4 @@
-// What the By hand tabs of all Kafka labs know about their clients: each consumer's position, and whether a client is
+// What the boards of all Kafka labs know about their clients: each consumer's position, and whether a client is
 // ready for a command.
 import { extend } from '../../../hand/extend';
 import { isRunning, type HandState } from '../../../hand/state';
