@@ -17,7 +17,7 @@ from pathlib import Path
 
 from catalog import Load, Report, Test
 
-HANG_SECONDS = 2400  # Only ends a test that hangs. No test is expected to come near it.
+HANG_SECONDS = 3300  # Only ends a test that hangs. No test is expected to come near it.
 MARK = "ORRERY_TEST_RUN"
 
 

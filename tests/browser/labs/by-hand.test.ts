@@ -1,6 +1,6 @@
 // The By hand tabs in the page. observer/ui/tests/hand-*.test.ts cover the puzzles' rules.
 import { readdirSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { labsOf } from '../support/labs';
@@ -73,8 +73,9 @@ it('ends each move with the same arrows and reason, whether it was animated, und
     await showsWrite(4);
 
     const run = await runOf(page);
+    const { recording } = JSON.parse(own.orrery('status', '--json', '--run', run)) as { recording: string };
     own.orrery('end', '--run', run);
-    await go(page, `#/recording/${recordings().find((file) => file.includes(run))}`);
+    await go(page, `#/recording/${basename(recording)}`);
     await button(page, 'Previous move').waitFor();
     await showsWrite(4);
     expect(complaints).toEqual([]);
