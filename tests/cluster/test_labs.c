@@ -187,7 +187,7 @@ static void usage(void **state)
 {
     (void)state;
     struct lab l;
-    char text[32768];
+    char text[131072];
     begin(&l);
     assert_int_equal(LAB_RUN(&l, text, "labs"), 0);
     assert_non_null(strstr(text, "heartbeat"));

@@ -19,6 +19,8 @@ const labs = labsOf(own).filter((lab) => lab.sandbox?.by_hand && !realModelLabs.
 const timedLab = 'heartbeat'; // Its last puzzle needs pauses of exact lengths, which only a simulation can guarantee.
 const isComplete = process.env.ORRERY_SUITE !== 'extended'; // The extended suite plays only one lab on the site, in site.test.ts.
 const recordings = (): string[] => readdirSync(join(own.folder, 'orrery/recordings'));
+const recordingOf = (run: string): string =>
+    basename((JSON.parse(own.orrery('status', '--json', '--run', run)) as { recording: string }).recording);
 const counters = (page: Page): Promise<string[]> => page.locator('.counter b').allTextContents();
 const journal = (page: Page): Locator => page.getByRole('region', { name: 'What happened' });
 const inCard = (page: Page, service: string, name: string): Promise<void> =>
@@ -39,16 +41,19 @@ it.each(labs)('solves the puzzles of $name with the keyboard', async ({ name }) 
 });
 
 const siteViews = labs.flatMap(({ name }) => [desk, laptop, hand].map((size) => ({ name, size })));
-it.each(isComplete ? siteViews : [])('solves the puzzles of $name on the site at $size.width', async ({ name, size }) => {
-    const served = await serve(process.env.ORRERY_SITE ?? '');
-    onTestFinished(served.end);
-    const { page, complaints } = await openPrivate(browser, size, 'dark');
-    await visitLive(page, served.address, `#/lab/${name}/chapter/by-hand`);
-    if (name === timedLab) await fixPauseLength(page);
-    await solvePuzzles(page);
-    await expectDrawn(page, `by-hand-${name}-site-${size.width}`, size === hand);
-    expect(complaints).toEqual([]);
-});
+it.each(isComplete ? siteViews : [])(
+    'solves the puzzles of $name on the site at $size.width',
+    async ({ name, size }) => {
+        const served = await serve(process.env.ORRERY_SITE ?? '');
+        onTestFinished(served.end);
+        const { page, complaints } = await openPrivate(browser, size, 'dark');
+        await visitLive(page, served.address, `#/lab/${name}/chapter/by-hand`);
+        if (name === timedLab) await fixPauseLength(page);
+        await solvePuzzles(page);
+        await expectDrawn(page, `by-hand-${name}-site-${size.width}`, size === hand);
+        expect(complaints).toEqual([]);
+    },
+);
 
 it('ends each move with the same arrows and reason, whether it was animated, undone or recorded', async () => {
     const { page, complaints } = await open(browser, laptop, 'light', 'no-preference');
@@ -73,9 +78,9 @@ it('ends each move with the same arrows and reason, whether it was animated, und
     await showsWrite(4);
 
     const run = await runOf(page);
-    const { recording } = JSON.parse(own.orrery('status', '--json', '--run', run)) as { recording: string };
+    const recording = recordingOf(run);
     own.orrery('end', '--run', run);
-    await go(page, `#/recording/${basename(recording)}`);
+    await go(page, `#/recording/${recording}`);
     await button(page, 'Previous move').waitFor();
     await showsWrite(4);
     expect(complaints).toEqual([]);
@@ -139,9 +144,9 @@ it('shows the same picture from a link and from a recording, and gives no credit
     await shows(1, 2, 0);
     const run = await runOf(page);
     const link = own.orrery('share', run).trim();
+    const recording = recordingOf(run);
     own.orrery('end', '--run', run);
 
-    const recording = recordings().find((file) => file.includes(run));
     await go(page, `#/recording/${recording}`);
     await shows(1, 2, 0);
     await button(page, 'Previous move').click();
