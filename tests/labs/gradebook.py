@@ -167,7 +167,7 @@ class Downloads(Course):
         write({"r/a/x.json": result().encode("utf-16"), "r/b/x.json": result().encode("utf-8-sig"),
                "r/c/x.json": result("unknown", scenarios=[{"limit": "Out of threads."}])})
         self.assertEqual(self.totals("--results", "r"), ["5", "5", ""])
-        self.assertRegex(self.rows[2]["notes"], "Out of threads.*inconclusive")
+        self.assertRegex(self.rows[2]["notes"], "inconclusive.*Out of threads")
 
     def test_the_checksum_ignores_the_folder_and_notices_every_zero(self):
         def id_of(folder, more=""):

@@ -115,7 +115,7 @@ class Rules(unittest.TestCase):
 
     def test_only_a_cluster_without_actions_or_roles_can_shrink(self) -> None:
         for chapter, nodes, allowed in (("by-hand", "8", True), ("by-hand", "1", False), ("sandbox", "8", False)):
-            run = orrery("run", "gossip", "--chapter", chapter, "--nodes", nodes, "--sim", "--headless", "--no-record")
+            run = orrery("run", "gossip", "--chapter", chapter, "--nodes", nodes, "--sim", "--headless", "--no-record", "--try", "do n1 tell hello")
             self.assertEqual((run.returncode == 0, "needs at least" in run.stderr), (allowed, not allowed), run.stderr)
 
     def test_a_command_counts_like_the_control_that_does_the_same(self) -> None:
