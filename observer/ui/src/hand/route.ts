@@ -26,7 +26,12 @@ export const costs = { place: 10, arrow: 5, text: 30, outside: 200 };
 const centerOf = (box: Box): Point => ({ x: box.x + box.width / 2, y: box.y + box.height / 2 });
 const distance = (a: Point, b: Point): number => Math.sqrt((a.x - b.x) ** 2 + (a.y - b.y) ** 2);
 const shifted = (p: Point, by: Point, times: number): Point => ({ x: p.x + by.x * times, y: p.y + by.y * times });
-const around = ({ x, y }: Point, width: number, height: number): Box => ({ x: x - width / 2, y: y - height / 2, width, height });
+const around = ({ x, y }: Point, width: number, height: number): Box => ({
+    x: x - width / 2,
+    y: y - height / 2,
+    width,
+    height,
+});
 const contains = (box: Box, { x, y }: Point): boolean =>
     !box.round && x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height;
 
