@@ -49,8 +49,10 @@ static bool faults_of_outcome(const void *tracker, const struct entry *e, bool w
 static node_set nodes_with_same_protocol(const struct tracker *t, uint32_t node)
 {
     const char *protocol = node_bit(node) ? t->settings[node].protocol : NULL;
+    if (!protocol)
+        return 0;
     node_set found = 0;
-    FOR_NODES (peer, protocol ? t->nodes[node].members : 0)
+    FOR_NODES (peer, t->nodes[node].members)
         if (t->settings[peer].protocol && strcmp(t->settings[peer].protocol, protocol) == 0)
             found |= node_bit(peer);
     return found;

@@ -60,7 +60,7 @@ void kafka_report_in_sync(struct tracker *t, const struct partition_story *p, no
     FOR_NODES (broker, p && p->leader == t->now.node ? left & ~p->evicted : 0)
         outcome_report(
             t, &lagging, broker,
-            causes_of_wait(t, WAIT(p->leader, node_bit(broker), tracker_ago(t, limit_ns))));
+            causes_of_wait(t, WAIT(t->now.node, node_bit(broker), tracker_ago(t, limit_ns))));
     FOR_NODES (broker, joined)
         outcome_close(t, &lagging, 0, broker);
     struct causes causes =

@@ -10,9 +10,10 @@ export function assignedId(name: string): string {
     return `${name.includes('/') ? 'task' : 'walkthrough'}:${name}`;
 }
 
-export const problemSetIds = ({ items, programming = [] }: ProblemSet): string[] => [
-    ...new Set([...items.map(({ name }) => assignedId(name)), ...programming.map(({ name }) => `assignment:${name}`)]),
-];
+export function problemSetIds({ items, programming = [] }: ProblemSet): string[] {
+    const ids = [...items.map(({ name }) => assignedId(name)), ...programming.map(({ name }) => `assignment:${name}`)];
+    return ids.filter((id, i) => ids.indexOf(id) === i);
+}
 
 class CurrentProblemSet {
     private route = $state.raw(parseRoute(localStore.getItem(storageKey) ?? ''));
