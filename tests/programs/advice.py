@@ -58,7 +58,7 @@ def check_libraries():
     python("a long traceback keeps the program's line", "node.spawn(crash())", 1, r'node\.py", line 7, in handle node\.spawn')
     python("so does a chain of them", "__import__('json').loads('[' * 3)", 1, r'node\.py", line 7')
     python("nested values keep their braces", "node.event('saw', {'seen': {'c5': {'seq': 8}}}); node.reply(request, {'id': 1})", 1,
-           re.escape("seen = {c5 = {seq = 8}}"))
+           re.escape("seen = (c5 = (seq = 8))"))
     python("run() is not called", reply, 1, r"end your program with node\.run", setup="sys.exit()")
     python("a refusal names its line", "__import__('subprocess').run('true')", 2, r"came from node\.py:7")
     javascript("console.log() logs", "console.log(request); node.reply(request, { id: node.random() });", 0)
