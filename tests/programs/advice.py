@@ -57,7 +57,7 @@ def check_libraries():
     python("a timer's function lacks an argument", reply, 1, r"see node\.py:4", setup="node.after(0.1, lambda peer: 0)")
     python("a long traceback keeps the program's line", "node.spawn(crash())", 1, r'node\.py", line 7, in handle node\.spawn')
     python("so does a chain of them", "__import__('json').loads('[' * 3)", 1, r'node\.py", line 7')
-    python("nested values keep their braces", "node.event('saw', {'seen': {'c5': {'seq': 8}}}); node.reply(request, {'id': 1})", 1,
+    python("nested values stay grouped", "node.event('saw', {'seen': {'c5': {'seq': 8}}}); node.reply(request, {'id': 1})", 1,
            re.escape("seen = (c5 = (seq = 8))"))
     python("run() is not called", reply, 1, r"end your program with node\.run", setup="sys.exit()")
     python("a refusal names its line", "__import__('subprocess').run('true')", 2, r"came from node\.py:7")
