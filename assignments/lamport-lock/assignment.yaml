@@ -6,7 +6,6 @@ workload: lock
 seeds: 50
 scenarios:
   - name: contention
-    milestone_percent: 40
     summary: All clients compete for the lock, and the nodes must share the work evenly.
     seeds: 20
     nodes: 5
@@ -15,6 +14,17 @@ scenarios:
     latency: 20ms
     max_msgs_per_op: 13
     settings: [max_load_ratio=2, timeout_ms=10000]
+  - name: clock-skew
+    milestone_percent: 60
+    summary: The wall clocks disagree, but messages still arrive in order.
+    seeds: 10
+    nodes: 5
+    duration: 5s
+    rate: 20
+    latency: 20ms
+    faults: clock
+    fault_interval: 1s
+    settings: timeout_ms=10000
   - name: reordering
     summary: Messages are delayed and reordered, and the wall clocks disagree.
     nodes: 5
