@@ -22,7 +22,7 @@ KINDS = {
     "browser": "the page's types and modules, and the page in Chromium",
     "model": "the pretrained language model and its installation",
     "tab": "the simulator compiled to WebAssembly",
-    "manual": "every command in the README and the manual",
+    "manual": "the commands in the README and the manual",
     "container": "the deployment manifests, and the Compose file under a private Docker engine",
     "engines": "the Dockerfile's image on Kubernetes, Swarm and Compose v2",
     "launcher": "set-up, packages and the test runner",
