@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
+import { seriesOf } from '../src/hand/hand';
 import hand from '../src/stages/cap/hand/hand';
 import {
     cut,
     discardedWrites,
     heal,
+    hueOf,
     isConsistent,
     isStale,
     links,
@@ -18,10 +20,11 @@ import {
     write,
 } from '../src/stages/cap/hand/operations';
 import { isolate3 } from '../src/stages/cap/hand/puzzles';
-import { replayInOtherMode, requestsIn } from '../src/stages/cap/hand/replay';
+import { repeatInOtherMode, requestsIn } from '../src/stages/cap/hand/replay';
 import { isCut } from '../src/stages/shared/links';
 import type { NodeView } from '../src/wire/gen/cap_pb';
 import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { boldIn } from './drawn-board';
 
 const lab = 'cap';
 
@@ -63,14 +66,37 @@ it('completes a waiting read that is resent over a healed link, and draws the cu
 it('repeats the same moves in the other mode, and back again', async () => {
     const cluster = await Cluster.start(lab, hand);
     const repeat = async (): Promise<string[]> => {
-        for (const move of replayInOtherMode(cluster.s))
-            if (typeof move !== 'function' || move(cluster.s) !== null) await cluster.make(move);
+        await cluster.make(repeatInOtherMode);
         const { stage } = cluster.s;
         return requestsIn(cluster.s, isConsistent(stage)).map((one) => responseTo(stage, one).text);
     };
     await cluster.make(...isolate3, write(1), read(3), read(2));
     expect(await repeat()).toEqual(['OK', 'error', '“cafe”']);
     expect(await repeat()).toEqual(['OK', '“cafe”, stale', '“beach”']);
+});
+
+it('repeats a kill and a restart, and stops repeating when the learner makes another move', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make('kill n2', 'kill n3', write(1), 'restart n2', write(1), repeatInOtherMode);
+    const start = cluster.s;
+    expect(requestsIn(start, true).map((one) => responseTo(start.stage, one).text)).toEqual(['error', 'OK']);
+    await cluster.make(restartAs('always'));
+    expect(seriesOf(repeatInOtherMode)?.(cluster.s, start)).toBe('kill n2');
+    await cluster.make(read(1));
+    expect(seriesOf(repeatInOtherMode)?.(cluster.s, start)).toBeNull();
+});
+
+it('does not call a request waiting after a change of mode has ended it', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(restartAs('sure'), ...isolate3, read(3), restartAs('always'));
+    expect(cluster.story).not.toContain('has to resend');
+});
+
+it('never gives a new value the color of a stale one', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(...isolate3, write(1), write(1), write(1));
+    const { stage } = cluster.s;
+    expect(hueOf(stage, valueAt(stage, 1))).not.toBe(hueOf(stage, valueAt(stage, 3)));
 });
 
 testRandomMoves(lab, hand, {
@@ -82,10 +108,10 @@ testRandomMoves(lab, hand, {
         ...links.map(([a, b]) => (isCut(s.stage.cuts, a, b) ? heal(a, b) : cut(a, b))),
         restartAs(isConsistent(s.stage) ? 'always' : 'sure'),
     ],
-    async check(cluster) {
+    async check(cluster, html) {
         const { stage } = cluster.s;
         for (const [node, { copies, calls }] of await cluster.views<NodeView>()) {
-            const shown = [valueAt(stage, node), waitingAt(stage, node) ? 1 : 0];
+            const shown = [...boldIn(html, `data-place="n${node}"`, 'p'), waitingAt(stage, node) ? 1 : 0];
             expect(shown).toEqual([new TextDecoder().decode(copies[0]?.value), calls]);
         }
         const stale = stage.operations.filter((one) => !one.write && isStale(stage, one));

@@ -6,6 +6,7 @@ import { carry } from '../src/stages/eventual-consistency/hand/puzzles';
 import { decodeText } from '../src/stages/eventual-consistency/key-state';
 import type { NodeView } from '../src/wire/gen/eventual_pb';
 import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { boldIn } from './drawn-board';
 
 const lab = 'eventual-consistency';
 
@@ -52,10 +53,12 @@ it('gives the receiver a reason for every delivery, even if nothing changes', as
     expect(await reasonAfter(...carry(1, 2))).toBe('No change');
     expect(await reasonAfter(like(1), like(2), ...carry(1, 2))).toBe('Lost update');
     expect(await reasonAfter(...carry(3, 2))).toBe('No change');
-    expect(await reasonAfter(...carry(2, 3), like(3), ...carry(3, 2))).toBe('Last write wins');
+    expect(await reasonAfter(...carry(2, 3), like(3), ...carry(3, 2))).toBe('Updated');
     expect(await reasonAfter(...carry(2, 1), like(2, 'likes'), ...carry(1, 2))).toBe('No change');
     expect(await reasonAfter(like(1, 'likes'), ...carry(1, 2))).toBe('Merged');
     expect(await reasonAfter(sync(1, 2), deliver({}, '--duplicate'))).toBe('Duplicate');
+    // The other counter's lost update must not be blamed on the G-counter.
+    expect(await reasonAfter(like(2), like(1), like(1, 'likes'), ...carry(1, 2))).toBe('Merged');
 });
 
 testRandomMoves(lab, hand, {
@@ -66,12 +69,16 @@ testRandomMoves(lab, hand, {
             (['', '--drop', '--duplicate'] as const).map((how) => deliver({ from, to }, how)),
         ),
     ],
-    async check(cluster) {
+    async check(cluster, html) {
         const { stage } = cluster.s;
         for (const [node, { keys }] of await cluster.views<NodeView>()) {
             const own = (key: string): number => Number(keys.find((one) => decodeText(one.key) === key)?.number ?? 0);
-            const { plain, likes } = copyAt(stage, node);
-            const shown = [total(plain), includedLikes(stage, plain).length, total(likes)];
+            const { plain } = copyAt(stage, node);
+            const shown = [
+                total(plain),
+                includedLikes(stage, plain).length,
+                ...boldIn(html, `data-place="n${node}"`, 'p').map(Number),
+            ];
             expect(shown).toEqual([own('plain'), own('plain'), own('likes')]);
         }
     },

@@ -12,9 +12,9 @@ import {
     work,
 } from '../src/stages/lamport-clock/hand/events';
 import hand from '../src/stages/lamport-clock/hand/hand';
-import { currentCounter } from '../src/stages/lamport-clock/lamport-clock';
 import type { NodeView } from '../src/wire/gen/lamport_pb';
 import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { boldIn } from './drawn-board';
 
 const lab = 'lamport-clock';
 const nodes = [store, billing, shipping];
@@ -57,10 +57,10 @@ testRandomMoves(lab, hand, {
         skew(10),
         skew(0),
     ],
-    async check(cluster) {
+    async check(cluster, html) {
         const { stage } = cluster.s;
         for (const [node, own] of await cluster.views<NodeView>())
-            expect(currentCounter(stage, node, Infinity)).toBe(Number(own.stamp?.number ?? 0));
+            expect(boldIn(html, `data-place="n${node}"`, 'p')).toEqual([String(own.stamp?.number ?? 0)]);
         const latest = stage.events.at(-1)!;
         for (const earlier of stage.events.slice(0, -1))
             expect(earlier.vector.every((entry, i) => entry <= latest.vector[i]!)).toBe(

@@ -4,7 +4,6 @@ import { isOf } from '../src/model/happening';
 import hand from '../src/stages/two-phase-commit/hand/hand';
 import {
     amy,
-    balance,
     coordinator,
     databases,
     guess,
@@ -18,6 +17,7 @@ import { collectVotes, prepareBoth } from '../src/stages/two-phase-commit/hand/p
 import { twoPhaseCommit } from '../src/stages/two-phase-commit/two-phase-commit';
 import type { NodeView } from '../src/wire/gen/twopc_pb';
 import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { boldIn } from './drawn-board';
 
 const lab = 'two-phase-commit';
 
@@ -111,13 +111,17 @@ testRandomMoves(lab, hand, {
             Array.from({ length: 6 }, (_, i) => deliver({ from, to }, i ? '' : '--drop')),
         ),
     ],
-    async check(cluster) {
+    async check(cluster, html) {
         const { stage } = cluster.s;
         for (const [node, { accounts, locks, transactions }] of await cluster.views<NodeView>()) {
-            const part = partAt(stage, node);
+            const [balance = '', status] = boldIn(html, `data-place="n${node}"`, 'div');
             if (node === coordinator) expect(stage.open).toEqual(transactions.map((t) => t.transaction));
             else
-                expect([balance(stage, node), part?.outcome === 'open', isInDoubt(part)]).toEqual([
+                expect([
+                    Number(balance.replace('$', '').replace('−', '-')),
+                    status === 'locked' || status === 'in doubt',
+                    status === 'in doubt',
+                ]).toEqual([
                     Number(new TextDecoder().decode(accounts[0]?.value)),
                     locks.length > 0,
                     transactions.some(({ state }) => state === 2),

@@ -2,20 +2,22 @@
 <script lang="ts">
     import Envelope from './Envelope.svelte';
     import { deliverShown } from './hand';
-    import { laneHue, type Row } from './lanes';
+    import type { Row } from './lanes';
     import MoveButton from './MoveButton.svelte';
     import { usePlay } from './play.svelte';
-    import { nameOf } from './state';
+    import { capitalized, nameOf } from './state';
 
     interface Props {
         nodes: readonly number[];
         rows: readonly Row[];
-        duplicates?: boolean; // Whether a held message can be delivered twice.
+        hueOf?: (node: number) => string;
+        // The lanes hang below their nodes, so they need no headings, and the held messages are delivered here.
+        attached?: boolean;
     }
-    let { nodes, rows, duplicates = false }: Props = $props();
+    let { nodes, rows, hueOf = () => 'var(--ink-2)', attached = false }: Props = $props();
 
     const id = $props.id();
-    const { shown, motion } = usePlay();
+    const { play, shown, motion } = usePlay();
     let scroller = $state<HTMLElement>();
     let width = $state(600);
     // A delivered message keeps its place until it has a row, and its reply appears only after that.
@@ -31,25 +33,33 @@
     ]);
     const laneWidth = $derived((width + 8) / nodes.length);
     const narrow = $derived(laneWidth < 240);
-    const rowHeight = $derived(narrow ? 44 : 38);
-    const x = (node: number): number => nodes.indexOf(node) * laneWidth + (narrow ? 10 : laneWidth / 2 - 4);
-    const y = (row: number): number => 28 + row * rowHeight;
+    const x = (node: number): number => (nodes.indexOf(node) + 0.5) * laneWidth - 4;
+    // A narrow diagram has each label below its event, so the arrows arrive above the label and leave below it.
+    const labelHeight = (row: Row | undefined): number =>
+        narrow && row?.node && row.title ? (row.detail ? 38 : 23) : 0;
+    const tops = $derived.by(() => {
+        let top = 22;
+        return [top, ...rows.map((row) => (top += narrow ? Math.max(24, labelHeight(row) + 16) : 38))];
+    });
+    const y = (row: number): number => tops[row] ?? (tops.at(-1) ?? 0) + (row - rows.length) * (narrow ? 46 : 38);
     const height = $derived(y(rows.length + held.length) - 10);
 
     /** An arrow leaves from the sender's latest row, or from just below any other node's. */
     function arrow({ from, send, lost }: NonNullable<Row['message']>, to: number, row: number): string {
-        const own = rows.findLastIndex((one) => one.event < send && !one.message?.lost && one.node === from);
         const latest = rows.findLastIndex((one) => one.event < send);
-        const startY = y(own >= 0 && own === latest ? own : latest + 0.45);
-        const side = Math.sign(x(to) - x(from));
-        const endX = lost ? x(to) - side * 26 : x(to) - side * 8;
-        return `M${x(from)} ${startY}L${endX} ${y(row)}${lost ? 'm-5 -5l10 10m0 -10l-10 10' : ''}`;
+        const below = narrow || rows[latest]?.node === from ? labelHeight(rows[latest]) : 17;
+        const startY = latest < 0 ? 4 : y(latest) + below + (rows[latest]?.node === 0 ? 10 : 0);
+        const endX = x(to) - Math.sign(x(to) - x(from)) * (lost ? 26 : 8);
+        // An arrow crosses the middle lane between two rows, so that it never seems to pass through an event there.
+        const skipsLane = Math.abs(nodes.indexOf(from) - nodes.indexOf(to)) > 1 && row > latest + 1;
+        const bend = skipsLane ? `L${(x(from) + x(to)) / 2} ${y(row) - 12}` : '';
+        return `M${x(from)} ${startY}${bend}L${endX} ${y(row)}${lost ? 'm-5 -5l10 10m0 -10l-10 10' : ''}`;
     }
 
-    /** Moves a label out of its arrow's way: to the left of the lane if there is room, and otherwise downward. */
+    /** Moves a label out of its arrow's way. */
     function placeOf({ node, message, event }: Row, next = Infinity): string {
+        if (narrow) return 'below';
         const fromRight = message !== undefined && x(message.from) > x(node);
-        if (narrow) return fromRight ? 'below' : '';
         const sent = messages.filter(({ from, send }) => from === node && send > event && send < next);
         const sendsRight = sent.length > 0 && sent.every(({ to }) => x(to) > x(node));
         return (message ? fromRight : sendsRight) || node === nodes[0] ? 'left' : '';
@@ -58,6 +68,11 @@
     $effect(() => scroller?.scrollTo({ top: height }));
 </script>
 
+{#if !attached}
+    <header aria-hidden="true">
+        {#each nodes as node (node)}<b>{capitalized(nameOf(shown(), node).replace(/^the /, ''))}</b>{/each}
+    </header>
+{/if}
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <section
     class="lanes"
@@ -72,25 +87,26 @@
         <marker {id} viewBox="0 0 10 10" refX="8" refY="5" markerWidth="6" markerHeight="6" orient="auto">
             <path d="M0 0L10 5L0 10z" fill="var(--ink-2)" />
         </marker>
-        {#each nodes as node (node)}<line x1={x(node)} x2={x(node)} y2="100%" stroke={laneHue(node)} />{/each}
+        {#each nodes as node (node)}<line x1={x(node)} x2={x(node)} y2="100%" stroke={hueOf(node)} />{/each}
         {#each rows as { node, message, event }, i (i)}
-            {#if event >= latestMove}<rect y={y(i - 0.6)} width="100%" height={rowHeight} />{/if}
+            {#if event >= latestMove}<rect y={y(i) - (narrow ? 12 : 22)} width="100%" height={y(i + 1) - y(i)} />{/if}
             {#if message}
                 <path
                     class="arrow"
-                    stroke={message.lost ? 'var(--fault)' : 'var(--ink-2)'}
+                    stroke={message.lost ? 'var(--fault)' : (message.hue ?? hueOf(message.from))}
                     marker-end={message.lost ? undefined : `url(#${id})`}
                     d={arrow(message, node, i)}
                 />
             {/if}
-            {#if node && !message?.lost}<circle cx={x(node)} cy={y(i)} r={message ? 4 : 7} fill={laneHue(node)} />{/if}
+            {#if node && !message?.lost}<circle
+                    cx={x(node)}
+                    cy={y(i)}
+                    r={message || narrow ? 4 : 7}
+                    fill={hueOf(node)}
+                />{/if}
         {/each}
         {#each held as message, i (message.event)}
-            <path
-                class="arrow waiting"
-                stroke={laneHue(message.from)}
-                d={arrow(message, message.to, rows.length + i)}
-            />
+            <path class="arrow waiting" stroke={hueOf(message.from)} d={arrow(message, message.to, rows.length + i)} />
         {/each}
     </svg>
     {#each rows as row, i (i)}
@@ -100,7 +116,7 @@
                 class={[tone, placeOf(row, rows[i + 1]?.event)]}
                 style:left="{x(node) + 10}px"
                 style:top="{y(i)}px"
-                style:max-width="{narrow ? laneWidth - 28 : laneWidth / 2 - 14}px"
+                style:max-width="{narrow ? laneWidth - 4 : laneWidth / 2 - 14}px"
             >
                 <span class="sr">{nameOf(shown(), node)}:</span>
                 <b>{title}</b>
@@ -108,20 +124,34 @@
             </p>{/if}
     {/each}
     {#each held as message, i (message.event)}
-        <div
-            class="held"
-            style:left="min({x(message.to) - 10}px, 100% - {duplicates && !narrow ? 240 : 165}px)"
-            style:top="{y(rows.length + i)}px"
-            style:--hue={laneHue(message.from)}
-        >
-            <Envelope {message} {duplicates} />
-            {#if duplicates && !narrow}<MoveButton move={deliverShown(message, '--duplicate')}>Deliver twice</MoveButton
-                >{/if}
-        </div>
+        {@const top = `${y(rows.length + i)}px`}
+        {#if attached}
+            <div
+                class="held"
+                style:left="min({x(message.to) - (narrow ? 56 : 10)}px, 100% - {narrow ? 120 : 240}px)"
+                style:top
+                style:--hue={hueOf(message.from)}
+            >
+                <Envelope {message} duplicates />
+                {#if !narrow}<MoveButton move={deliverShown(message, '--duplicate')}>Deliver twice</MoveButton>{/if}
+            </div>
+        {:else}
+            <p class="below awaited" style:left="{x(message.to) + 10}px" style:top>
+                {play.hand.message?.(message, shown()).label}
+            </p>
+        {/if}
     {/each}
 </section>
 
 <style>
+    header {
+        display: grid;
+        grid-auto-columns: 1fr;
+        grid-auto-flow: column;
+        gap: 8px;
+        border-bottom: 1px solid var(--line-2);
+        text-align: center;
+    }
     .lanes {
         position: relative;
         flex: 1 1 0;
@@ -174,11 +204,13 @@
         text-align: right;
         translate: calc(-100% - 20px) -65%;
     }
-    .below {
-        translate: 0 -10%;
+    .lanes p.below.below {
+        background: var(--bg-1);
+        text-align: center;
+        translate: calc(-50% - 10px) 6px;
     }
     .narrow p {
-        font: 400 13px/1.1 var(--cond);
+        font: 400 14px/15px var(--cond);
     }
     .detail {
         display: block;

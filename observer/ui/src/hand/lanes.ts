@@ -8,14 +8,14 @@ export interface Row {
     detail?: string | undefined;
     tone?: 'good' | 'bad' | 'discarded' | 'faint' | undefined;
     // The message that arrived here, with the number of its send event. A lost message stops halfway.
-    message?: { from: number; send: number; lost?: boolean };
+    message?: { from: number; send: number; lost?: boolean; hue?: string };
 }
 
 export function lostRow({ event, from, to, send }: Message, title: string): Row {
     return { event, node: to, title, tone: 'bad', message: { from, send, lost: true } };
 }
 
-const faultTitles: Record<string, string> = { kill: 'crashes', power: 'loses power', restart: 'restarts' };
+const faultTitles: Record<string, string> = { kill: 'is killed', power: 'loses power', restart: 'restarts' };
 
 /** A crash is drawn at its command, because the other nodes can notice it before the process's exit is reported. */
 export function faultRows<S>({ event, verb, nodes }: Command<S>): Row[] {
@@ -24,6 +24,3 @@ export function faultRows<S>({ event, verb, nodes }: Command<S>): Row[] {
 }
 
 export const inOrder = (rows: readonly Row[]): Row[] => rows.toSorted((a, b) => a.event - b.event);
-
-export const laneHue = (node: number): string =>
-    ['var(--k-request)', 'var(--k-control)', 'var(--k-data)'][node - 1] ?? 'var(--k-vote)';

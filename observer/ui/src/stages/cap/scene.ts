@@ -3,7 +3,7 @@ import { hasArrived, inFlight, progress, type Flight, type Trip } from '../share
 import { replicaValue, type Cap, type Store, type ClientRequest } from './cap';
 import type { MessageDetails } from './messages';
 
-const palette = ['var(--k-vote)', 'var(--k-data)', 'var(--k-control)'];
+export const palette = ['var(--k-vote)', 'var(--k-data)', 'var(--k-control)'];
 
 /** Returns the color of a value. Colors are assigned in the order in which the values were first written. */
 export function valueColor(s: Cap, value: string): string {

@@ -13,6 +13,10 @@ export interface MessageDetails {
 
 const utf8 = new TextDecoder();
 const votes: Record<Choice, string> = { [Choice.NO]: 'VOTE NO', [Choice.YES]: 'VOTE YES', [Choice.READ]: 'READ ONLY' };
+const colors = { work: 'request', prepare: 'vote', vote: 'data', inquiry: 'vote', decision: 'data', ack: 'data' };
+
+export const messageColor = ({ kind, aborts }: MessageDetails): string =>
+    aborts ? 'var(--fault)' : `var(--k-${colors[kind]})`;
 
 function describeWork(transaction: number, operation: Operation | undefined): MessageDetails {
     const label = `${operation?.verb === Verb.GET ? 'read' : 'write'} ${utf8.decode(operation?.key)}`;

@@ -1,18 +1,20 @@
-<!-- Three replicas in a triangle whose links can be cut, beside the history of their requests and messages. -->
+<!-- Two clients and three replicas whose links can be cut, beside the history of their requests and messages. -->
 <script lang="ts">
     import type { BoardProps } from '../../../hand/hand';
-    import { faultRows, inOrder, laneHue, type Row } from '../../../hand/lanes';
+    import { faultRows, inOrder, type Row } from '../../../hand/lanes';
     import Lanes from '../../../hand/Lanes.svelte';
     import MoveButton from '../../../hand/MoveButton.svelte';
     import NodeBox from '../../../hand/NodeBox.svelte';
     import Reason from '../../../hand/Reason.svelte';
     import { nameOf } from '../../../hand/state';
     import { isCut } from '../../shared/links';
+    import '../../shared/tight-nodes.css';
     import Comparison from './Comparison.svelte';
     import {
         cut,
         discardedWrites,
         heal,
+        hueOf,
         isConsistent,
         links,
         nextValue,
@@ -33,8 +35,6 @@
 
     let { s, seen }: BoardProps<Operations> = $props();
 
-    // The centers of the replicas, in percent of the triangle's box.
-    const corners: Record<number, [number, number]> = { 1: [17, 80], 2: [50, 18], 3: [83, 80] };
     const { stage } = $derived(seen);
     const discarded = $derived(discardedWrites(stage));
 
@@ -65,76 +65,71 @@
     );
 </script>
 
-<div class="cap">
+{#snippet requests(node: number)}
+    {@const why = waitingAt(s.stage, node) && 'This replica is still waiting for a quorum.'}
+    <div class="moves" data-place="client {node}">
+        <MoveButton move={write(node)} {why} class="pri" label="Write {nextValue(s)} at {nameOf(s, node)}"
+            >Write</MoveButton
+        >
+        <MoveButton move={read(node)} {why} label="Read at {nameOf(s, node)}">Read</MoveButton>
+    </div>
+{/snippet}
+
+<div class="cap tight-nodes">
     <div class="network">
-        <div class="mode" role="group" aria-label="Mode">
-            <small>Heal and restart as</small>
-            <span class="seg">
-                <MoveButton move={restartAs('always')} pressed={!isConsistent(stage)}>AP: always answer</MoveButton>
-                <MoveButton move={restartAs('sure')} pressed={isConsistent(stage)}>CP: need a quorum</MoveButton>
-            </span>
-        </div>
-        <div class="triangle">
-            <svg aria-hidden="true">
-                {#each links as [a, b] (`${a} ${b}`)}
-                    {@const [[x1, y1], [x2, y2]] = [corners[a] ?? [], corners[b] ?? []]}
-                    <line x1="{x1}%" y1="{y1}%" x2="{x2}%" y2="{y2}%" class:cut={isCut(stage.cuts, a, b)} />
-                {/each}
-            </svg>
-            {#each replicas as node (node)}
-                {@const waits = waitingAt(s.stage, node) !== undefined}
-                {@const why = waits && 'This replica is still waiting for a quorum.'}
-                {@const lost = discarded.findLast(({ storedAt }) => storedAt.includes(node))}
-                {@const previous = writesOf(stage)
-                    .filter(({ storedAt }) => storedAt.includes(node))
-                    .at(-2)}
-                {@const order = writesOf(stage).findLastIndex(({ value }) => value === valueAt(stage, node))}
-                <div class="replica at{node}">
-                    <NodeBox {node} hue={laneHue(node)}>
-                        <p class="value">
-                            “{valueAt(stage, node)}” {#if lost && lost === previous}<small class="erased"
-                                    >{lost.value}</small
-                                >{:else if order > 0}<small>write {order}</small>{/if}
-                        </p>
-                        <div class="moves">
-                            <MoveButton
-                                move={write(node)}
-                                {why}
-                                class="pri"
-                                label="Write {nextValue(s)} at {nameOf(s, node)}">Write</MoveButton
-                            >
-                            <MoveButton move={read(node)} {why} label="Read at {nameOf(s, node)}">Read</MoveButton>
-                            <MoveButton move={resend(node)} label="Resend at {nameOf(s, node)}">Resend</MoveButton>
-                            <MoveButton
-                                move={timeout(node)}
-                                why={!waits && 'No request is waiting at this replica.'}
-                                class="danger"
-                                label="Time out at {nameOf(s, node)}">Time out</MoveButton
-                            >
-                        </div>
-                        <Reason at="n{node}" lines={3} />
-                    </NodeBox>
-                </div>
-            {/each}
-            {#each links as [a, b] (`${a} ${b}`)}
-                {@const isDown = isCut(stage.cuts, a, b)}
-                {@const [[x1 = 0, y1 = 0], [x2 = 0, y2 = 0]] = [corners[a] ?? [], corners[b] ?? []]}
-                <span class="switch" style:left="{(x1 + x2) / 2}%" style:top="{(y1 + y2) / 2}%">
-                    <MoveButton
-                        move={isDown ? heal(a, b) : cut(a, b)}
-                        class={isDown ? 'danger' : ''}
-                        label="{isDown ? 'Heal' : 'Cut'} the link between replicas {a} and {b}"
-                        >{isDown ? 'Heal' : 'Cut'}</MoveButton
-                    >
-                </span>
-            {/each}
-        </div>
+        <span class="seg" role="group" aria-label="Mode">
+            <MoveButton move={restartAs('always')} pressed={!isConsistent(stage)}>AP: always answer</MoveButton>
+            <MoveButton move={restartAs('sure')} pressed={isConsistent(stage)}>CP: wait for a quorum</MoveButton>
+        </span>
+        <small class="warning">Switching heals all links and restarts the replicas.</small>
+        <div class="client alice">{@render requests(1)}<b>Alice</b>{@render requests(2)}</div>
+        <div class="client bob"><b>Bob</b>{@render requests(3)}</div>
+        {#each replicas as node (node)}
+            {@const value = valueAt(stage, node)}
+            {@const previous = writesOf(stage)
+                .filter(({ storedAt }) => storedAt.includes(node))
+                .at(-2)}
+            {@const order = writesOf(stage).findLastIndex((one) => one.value === value)}
+            <div class="replica at{node}">
+                <NodeBox {node} hue={hueOf(stage, value)}>
+                    <p class="value">
+                        <b>{value}</b>
+                        {#if previous && discarded.includes(previous)}<small class="erased">{previous.value}</small>
+                        {:else if order > 0}<small>write #{order}</small>{/if}
+                    </p>
+                    <div class="moves">
+                        <MoveButton move={resend(node)} label="Resend at {nameOf(s, node)}">Resend</MoveButton>
+                        <MoveButton
+                            move={timeout(node)}
+                            why={!waitingAt(s.stage, node) && 'No request is waiting at this replica.'}
+                            class="danger"
+                            label="Time out at {nameOf(s, node)}">Time out</MoveButton
+                        >
+                    </div>
+                    <Reason at="n{node}" lines={3} />
+                </NodeBox>
+            </div>
+        {/each}
+        {#each links as [a, b] (`${a} ${b}`)}
+            {@const isDown = isCut(s.stage.cuts, a, b)}
+            {@const wall = b === 2 ? 'M50 0V120' : 'M0 50H100'}
+            <div class="wire between{a}{b}" class:severed={isDown}>
+                <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+                    <path class="band" d={wall} /><path class="wall" d={wall} />
+                    <path d={b === 2 ? 'M0 50H100' : a === 1 ? 'M30 0 70 100' : 'M70 0 30 100'} />
+                </svg>
+                {#if isDown && b === 3}<small>partition</small>{/if}
+                <MoveButton
+                    move={isDown ? heal(a, b) : cut(a, b)}
+                    class={isDown ? 'danger' : ''}
+                    label="{isDown ? 'Heal' : 'Cut'} the link between replicas {a} and {b}"
+                    >{isDown ? 'Heal' : 'Cut'}</MoveButton
+                >
+            </div>
+        {/each}
     </div>
     <div class="history">
         <Comparison {s} {seen} />
-        <header>
-            {#each replicas as node (node)}<h2 style:color={laneHue(node)}>Replica {node}</h2>{/each}
-        </header>
         <Lanes nodes={replicas} {rows} />
     </div>
 </div>
@@ -146,60 +141,131 @@
         gap: 20px;
         height: 100%;
     }
-    .mode {
+    .network {
+        display: grid;
+        grid-template: auto auto auto 54px auto 96px auto / 39% 11% 11% 39%;
+        align-content: start;
+        isolation: isolate;
+    }
+    .seg,
+    .warning {
+        grid-column: 1 / -1;
+        justify-self: center;
+    }
+    .client {
         display: flex;
-        flex-wrap: wrap;
-        gap: 4px 10px;
         align-items: center;
+        justify-content: space-between;
+        border: 1px solid var(--line-2);
+        border-radius: 20px;
+        background: var(--bg-3);
     }
-    .triangle {
+    .alice {
+        grid-area: 3 / 1 / auto / -1;
+        margin-top: 4px;
+        padding: 3px 14px;
+    }
+    .client .moves {
         position: relative;
-        height: 570px;
-        margin-top: 16px;
     }
-    svg,
-    .replica,
-    .switch {
+    /* The connection from a client to its replica. */
+    .client .moves::after {
+        content: '';
         position: absolute;
+        inset: 100% 50% -58px auto;
+        z-index: -1;
+        border: 1px solid var(--line-2);
     }
-    svg {
-        width: 100%;
-        height: 100%;
+    .bob .moves::after {
+        inset: 50% -220% auto 100%;
     }
-    line {
-        stroke: var(--edge);
-        stroke-width: 3;
+    .alice .moves {
+        width: 36%;
     }
-    .cut {
-        stroke: var(--fault);
-        stroke-dasharray: 3 9;
+    .bob {
+        grid-area: 7 / 1;
+        place-self: center start;
+        flex-direction: column;
+        padding: 4px 4px 14px;
     }
-    .replica {
-        top: 61%;
-        width: 39%;
+    .bob .moves {
+        flex-direction: column;
+        width: max(46px, 7cqw);
     }
-    /* The links already show the partition, and its label would make the box cover their buttons. */
+    .replica > :global(section:not(.stopped)) {
+        outline: 1px solid var(--hue);
+        background: color-mix(in srgb, var(--hue) 8%, var(--bg-2));
+    }
+    /* The links already show the partition. */
     .replica :global(section:not(.stopped) header small) {
         display: none;
     }
-    .replica :global(header) {
-        justify-content: space-between;
+    .at1 {
+        grid-area: 5 / 1;
     }
     .at2 {
-        inset: 0 auto auto 30.5%;
+        grid-area: 5 / 4;
     }
     .at3 {
-        right: 0;
+        grid-area: 7 / 1 / auto / -1;
+        margin-inline: 34% 27%;
     }
-    .switch {
-        border-radius: 3px;
-        background: var(--bg-1);
-        translate: -50% -50%;
+    .wire {
+        position: relative;
+        display: grid;
+        place-items: center;
+    }
+    .wire > :global(.b) {
+        position: relative;
+        width: 44px;
+    }
+    .wire small {
+        position: absolute;
+        inset: 50% 3px auto;
+        color: var(--fault);
+        pointer-events: none;
+    }
+    .between12 {
+        grid-area: 5 / 2 / auto / 4;
+    }
+    .between13 {
+        grid-area: 6 / 1 / auto / 3;
+    }
+    .between23 {
+        grid-area: 6 / 3 / auto / 5;
+        text-align: right;
+    }
+    svg {
+        position: absolute;
+        width: 100%;
+        height: 100%;
+        overflow: visible;
+    }
+    path {
+        stroke-width: 2;
+        vector-effect: non-scaling-stroke;
+    }
+    .wall + path {
+        stroke: var(--edge);
+    }
+    .severed path {
+        stroke-dasharray: 2 5;
+    }
+    .severed .band {
+        stroke: var(--fault-bg);
+        stroke-width: 40;
+        stroke-dasharray: none;
+    }
+    .severed .wall {
+        stroke: var(--fault);
+        stroke-dasharray: 9 5;
     }
     .value {
         overflow: hidden;
-        font-size: 26px;
-        line-height: 1.2;
+        color: var(--hue);
+        font: 400 clamp(19px, 3cqw, 28px) / 30px var(--cond);
+        height: 32px;
+        text-align: center;
         text-overflow: ellipsis;
         white-space: nowrap;
     }
@@ -207,38 +273,14 @@
         padding: 0 4px;
         border-radius: 3px;
     }
-    .moves {
-        display: flex;
-        flex-wrap: wrap;
-        gap: 4px;
-    }
-    .moves > :global(.b) {
-        flex: 1 1 40%;
-        padding: 0 4px;
-    }
     .history {
         display: flex;
         flex-direction: column;
     }
-    header {
-        display: grid;
-        grid-template-columns: repeat(3, 1fr);
-        gap: 8px;
-    }
     @container board (max-width: 780px) {
         .cap {
-            display: block;
+            grid-template: auto 480px / 100%;
             height: auto;
-        }
-        .triangle {
-            height: 520px;
-        }
-        .value {
-            font-size: 18px;
-        }
-        .history {
-            height: 480px;
-            margin-top: 16px;
         }
     }
 </style>

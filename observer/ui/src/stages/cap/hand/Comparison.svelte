@@ -1,50 +1,12 @@
 <!-- The responses in each mode side by side, and a button that repeats the learner's moves in the other mode. -->
 <script lang="ts">
-    import { linesOf, type Move } from '../../../hand/hand';
-    import { usePlay } from '../../../hand/play.svelte';
-    import {
-        discardedWrites,
-        isConsistent,
-        isStale,
-        responseTo,
-        type Operation,
-        type Operations,
-        type State,
-    } from './operations';
-    import { replayInOtherMode, requestsIn } from './replay';
+    import MoveButton from '../../../hand/MoveButton.svelte';
+    import { discardedWrites, isConsistent, isStale, responseTo, type Operation, type State } from './operations';
+    import { canRepeat, repeatInOtherMode, requestsIn } from './replay';
 
     let { s, seen }: { s: State; seen: State } = $props();
 
-    const pauseMs = 700; // Leaves time to see each move's result.
     const requestsShown = 4;
-    const { play } = usePlay<Operations>();
-    let replay = $state.raw({ moves: [] as Move<Operations>[], commands: 0 });
-    const offered = $derived(replayInOtherMode(s));
-    const why = $derived(play.locked || (offered.length === 0 ? 'Read or write in this mode first.' : ''));
-
-    function makeNext([move, ...moves]: Move<Operations>[]): void {
-        const lines = move && linesOf(move, s);
-        if (typeof move === 'function' && move(s) === null) return makeNext(moves);
-        replay = {
-            moves: move && !lines ? [move, ...moves] : moves,
-            commands: s.commands.length + (lines?.length ?? 0),
-        };
-        if (lines) play.make(lines);
-    }
-
-    function press(): void {
-        if (replay.moves.length > 0) makeNext([]);
-        else if (why) play.notice = why;
-        else makeNext(offered);
-    }
-
-    // Any other move ends the replay, and so does Undo.
-    $effect(() => {
-        if (replay.moves.length === 0 || play.busy || play.moving) return;
-        if (s.commands.length !== replay.commands) return makeNext([]);
-        const timer = setTimeout(() => makeNext(replay.moves), pauseMs);
-        return () => clearTimeout(timer);
-    });
 
     function violationIn(requests: Operation[]): string {
         const lost = discardedWrites(seen.stage);
@@ -55,6 +17,9 @@
 </script>
 
 <div class="modes">
+    <MoveButton move={repeatInOtherMode} why={!canRepeat(s) && 'Read or write in this mode first.'}
+        >Repeat these moves in {isConsistent(s.stage) ? 'AP' : 'CP'}</MoveButton
+    >
     {#each ['AP', 'CP'] as mode (mode)}
         {@const requests = requestsIn(seen, mode === 'CP')}
         <section aria-label="Responses in {mode}" class:current={isConsistent(s.stage) === (mode === 'CP')}>
@@ -62,15 +27,12 @@
             <ol start={Math.max(0, requests.length - requestsShown) + 1}>
                 {#each requests.slice(-requestsShown) as one (one.began)}
                     {@const { text, tone } = responseTo(seen.stage, one)}
-                    <li>{one.write ? 'Write' : 'Read'} at {one.node}: <b class={tone}>{text}</b></li>
+                    <li>{one.write ? `Write “${one.value}”` : 'Read'} at {one.node}: <b class={tone}>{text}</b></li>
                 {/each}
             </ol>
             {#if requests.length === 0}<small>No requests yet</small>{/if}
         </section>
     {/each}
-    <button class="b" type="button" aria-disabled={!!why && replay.moves.length === 0} onclick={press}>
-        {replay.moves.length > 0 ? 'Stop repeating' : `Repeat these moves in ${isConsistent(s.stage) ? 'AP' : 'CP'}`}
-    </button>
 </div>
 
 <style>
@@ -99,7 +61,7 @@
         padding-left: 18px;
         list-style: decimal;
     }
-    button {
+    .modes > :global(.b) {
         grid-column: 1 / -1;
     }
     .good {

@@ -1,6 +1,5 @@
 import type { Account, Explanation, Trip } from '../../../hand/account';
 import type { Hand } from '../../../hand/hand';
-import { laneHue } from '../../../hand/lanes';
 import { nameOf } from '../../../hand/state';
 import type { Happening } from '../../../model/happening';
 import type { Kept } from '../../../wire/gen/cap_pb';
@@ -8,10 +7,13 @@ import { isCut } from '../../shared/links';
 import {
     changedLinks,
     discardedWrites,
+    hasQuorum,
+    hueOf,
     isConsistent,
     isStale,
     kindOf,
     labelOf,
+    messageHue,
     operations,
     setsMode,
     valueAt,
@@ -33,9 +35,10 @@ function explainCommand(h: Happening, s: State, before: State): Explanation {
     const accounts = changedLinks(s.stage, before.stage).flatMap(([a, b]): Account[] => {
         const link = `The link between replicas ${a} and ${b}`;
         if (isCut(s.stage.cuts, a, b)) return [{ text: `${link} is cut.` }];
-        const waiting = [a, b].filter((end) => waitingAt(s.stage, end));
+        // A change of mode begins with `heal`, and its restart ends every waiting request.
+        const waiting = [a, b].filter((end) => verb?.case !== 'heal' && waitingAt(s.stage, end));
         return [
-            { text: `${link} works again.` },
+            { text: `${link} is healed.` },
             ...waiting.map((end) => ({
                 at: `n${end}`,
                 headline: 'Still waiting',
@@ -73,11 +76,9 @@ function explainStored(node: number, s: State, before: State): Account {
 /** A link has room for one round trip, so only the history shows the query that precedes a write. */
 function tripOf(h: Happening, { stage }: State): Trip | undefined {
     const { body } = h.event;
-    const lost = body.case === 'drop' && stage.sent[h.cause];
-    if (lost) return { from: `n${h.node}`, to: `n${body.value.to}`, label: 'dropped', step: lost, lost: true };
     if (body.case !== 'receive') return undefined;
     const [{ from }, label = 'ack'] = [body.value, labelOf(h)];
-    const trip = { from: `n${from}`, to: `n${h.node}`, label, step: label, hue: laneHue(from) };
+    const trip = { from: `n${from}`, to: `n${h.node}`, label, step: label, hue: messageHue(stage, h) };
     const isReading = (node: number): boolean => stage.operations.findLast((one) => one.node === node)?.write === false;
     switch (kindOf(h)?.case) {
         case 'ask':
@@ -89,6 +90,23 @@ function tripOf(h: Happening, { stage }: State): Trip | undefined {
         default:
             return trip;
     }
+}
+
+/** A write's lost query gets an arrow only if it leaves the write without a quorum. */
+function explainDrop(s: State, from: number, to: number, label: string | undefined): Account | undefined {
+    const isQuery = label === 'latest?';
+    if (!label || (isQuery && waitingAt(s.stage, from)?.write && hasQuorum(s, from))) return undefined;
+    const trips = [{ from: `n${from}`, to: `n${to}`, label: 'dropped', step: label, lost: true }];
+    if (isQuery || label === `“${valueAt(s.stage, to)}”` || !isCut(s.stage.cuts, from, to)) return { trips };
+    const text = `Replica ${to} did not get ${label}, because link ${[from, to].sort().join('–')} is cut.`;
+    return { trips, at: `n${to}`, headline: 'Missed', text };
+}
+
+function clientTrip({ stage }: State, { node, ended, write, refused, value }: Operation): Trip {
+    const [client, replica, hue] = [`client ${node}`, `n${node}`, hueOf(stage, value)];
+    if (!ended) return { from: client, to: replica, label: write ? 'write' : 'read', hue };
+    if (refused) return { from: replica, to: client, label: 'error', hue: 'var(--fault)' };
+    return { from: replica, to: client, label: write ? 'OK' : `“${value}”`, hue };
 }
 
 /** Changing the mode restarts all replicas, which one sentence sums up. */
@@ -106,14 +124,16 @@ function explain(h: Happening, s: State, before: State): Explanation {
     if (isChangingMode(s)) return '';
     if (h.body === 'operator') return explainCommand(h, s, before);
     if (h.body === 'start') return { at, headline: 'Restarted', text: `${name} compares its value with the others.` };
+    if (h.event.body.case === 'drop') return explainDrop(s, h.node, h.event.body.value.to, s.stage.sent[h.cause]);
     const trip = tripOf(h, s);
     if (trip) return { trips: [trip] };
     const operation = s.stage.operations.findLast(({ began, ended }) => began === h.ordinal || ended === h.ordinal);
     if (!operation || h.body === 'exit') return undefined;
-    if (operation.ended) return { at, ...explainResponse(s, operation) };
+    const trips = [clientTrip(s, operation)];
+    if (operation.ended) return { at, trips, ...explainResponse(s, operation) };
     return operation.consistent
-        ? { at, headline: 'Waiting', text: `${name} queries the others, and needs one reply for a quorum.` }
-        : undefined;
+        ? { at, trips, headline: 'Waiting', text: `${name} queries the others, and needs one reply for a quorum.` }
+        : { trips };
 }
 
 export default { reducer: operations, puzzles, explain } satisfies Hand<Operations>;

@@ -1,11 +1,13 @@
 // Remembers the requests that the learner sent to the replicas, and the messages that carried their values.
 import { extend } from '../../../hand/extend';
 import type { Row } from '../../../hand/lanes';
-import type { Command, HandState } from '../../../hand/state';
+import { isRunning, type Command, type HandState } from '../../../hand/state';
 import type { Happening } from '../../../model/happening';
 import { Way, type Answered, type Asked, type Kept, type Message, type Refused } from '../../../wire/gen/cap_pb';
 import { isCut, type Cuts } from '../../shared/links';
 import { cap, type Cap } from '../cap';
+import { describeMessage } from '../messages';
+import { palette } from '../scene';
 
 export interface Operation {
     began: number; // This and `ended` are event numbers.
@@ -14,6 +16,7 @@ export interface Operation {
     call: bigint;
     write: boolean;
     value: string; // What was written or read.
+    hue: string; // The color of a write's value.
     failed: boolean;
     refused?: boolean; // The replica returned an error. A request also fails if its replica crashes.
     consistent: boolean; // Whether the store was in CP mode.
@@ -47,9 +50,13 @@ export const isConsistent = (s: Cap): boolean => s.stores[0]?.mode === Way.SURE;
 export const writesOf = (s: Operations): Operation[] => s.operations.filter((one) => one.write);
 export const writeOf = (s: Operations, value: string): Operation | undefined =>
     writesOf(s).findLast((one) => one.value === value);
+export const hueOf = (s: Operations, value = ''): string => writeOf(s, value)?.hue ?? 'var(--k-request)';
 export const hasSucceeded = (one: Operation): boolean => one.ended > 0 && !one.failed;
 export const waitingAt = (s: Operations, node: number): Operation | undefined =>
     s.operations.find((one) => one.node === node && one.ended === 0);
+
+export const hasQuorum = (s: State, node: number): boolean =>
+    replicas.some((peer) => peer !== node && isRunning(s, peer) && !isCut(s.stage.cuts, node, peer));
 
 export const isWrite = ({ verb }: Command<Operations>): boolean =>
     verb.case === 'do' && verb.value.words[0]?.toUpperCase() === 'SET';
@@ -113,10 +120,17 @@ function update(
     return { operations: s.operations.map((one) => (matches(one) ? { ...one, ...change(one) } : one)) };
 }
 
+/** Chooses a color for a new value that no other replica shows, so that replicas which differ also look different. */
+function freeHue(s: Operations, node: number): string {
+    const taken = replicas.map((one) => hueOf(s, valueAt(s, one)));
+    return palette.find((hue) => !taken.includes(hue)) ?? hueOf(s, valueAt(s, node));
+}
+
 function onAsked(s: Operations, h: Happening, { call, saves, value }: Asked): Partial<Added> {
     const request = { began: h.ordinal, ended: 0, node: h.node, call, write: saves, value: utf8.decode(value) };
     const context = { consistent: isConsistent(s), cuts: s.cuts, local: valueAt(s, h.node) };
-    return { operations: [...s.operations, { ...request, ...context, failed: false, storedAt: [] }] };
+    const hue = freeHue(s, h.node);
+    return { operations: [...s.operations, { ...request, ...context, hue, failed: false, storedAt: [] }] };
 }
 
 function onKept(s: Operations, h: Happening, { from }: Kept, before: Operations): Partial<Added> {
@@ -138,9 +152,12 @@ function onKept(s: Operations, h: Happening, { from }: Kept, before: Operations)
 export const kindOf = (h: Happening): Message['kind'] | undefined =>
     h.message?.$typeName === 'cap.Message' ? (h.message as Message).kind : undefined;
 
+export const messageHue = (s: Operations, h: Happening): string =>
+    hueOf(s, kindOf(h) && describeMessage(h.message as Message)?.value);
+
 export function labelOf(h: Happening): string | undefined {
     const kind = kindOf(h);
-    if (kind?.case === 'ask') return 'query';
+    if (kind?.case === 'ask') return 'latest?';
     return kind?.case === 'news' || kind?.case === 'found' ? `“${utf8.decode(kind.value.copy?.value)}”` : undefined;
 }
 
@@ -163,9 +180,9 @@ function messageRow(s: Operations, h: Happening): Row | undefined {
         event: h.ordinal,
         node: h.node,
         tone: 'faint',
-        message: { from: body.value.from, send: h.cause },
+        message: { from: body.value.from, send: h.cause, hue: messageHue(s, h) },
     } as const;
-    if (kind.case === 'ask') return { ...row, title: 'query' };
+    if (kind.case === 'ask') return { ...row, title: 'latest?' };
     if (kind.case === 'have') return waitingAt(s, h.node) && { ...row, title: 'ack' };
     if (kind.case !== 'news' && kind.case !== 'found') return undefined;
     const value = utf8.decode(kind.value.copy?.value);

@@ -1,8 +1,9 @@
 // Repeats the learner's moves in the other mode, so that the two modes' responses can be compared.
-import type { Move } from '../../../hand/hand';
+import { series } from '../../../hand/hand';
 import { isRunning, type Command } from '../../../hand/state';
-import { isCut } from '../../shared/links';
 import {
+    agree,
+    hasQuorum,
     isConsistent,
     isWrite,
     replicas,
@@ -23,31 +24,41 @@ export function requestsIn({ stage, commands }: State, consistent: boolean): Ope
     return stage.operations.filter(({ began }) => start && began > start.event && began <= last);
 }
 
-/** Waits for a request's response, and lets it time out if no other replica can reply. */
-const finishRequest =
-    (node: number): Move<Operations> =>
-    (s) => {
-        if (!waitingAt(s.stage, node)) return null;
-        const hasQuorum = replicas.some(
-            (peer) => peer !== node && isRunning(s, peer) && !isCut(s.stage.cuts, node, peer),
-        );
-        return hasQuorum ? undefined : timeout(node);
-    };
+const verbOf = ({ verb }: Command<Operations>): string | undefined =>
+    verb.case === 'do' ? verb.value.verb : verb.case;
+const isRequest = (command: Command<Operations>): boolean => verbOf(command) === 'ask';
+const withoutTimeouts = (commands: State['commands']): State['commands'] =>
+    commands.filter((command) => verbOf(command) !== 'timeout');
 
-function repeat(command: Command<Operations>): Move<Operations>[] {
-    const {
-        verb,
-        line,
-        nodes: [node = 0],
-    } = command;
-    if (verb.case !== 'do' || verb.value.verb === 'sync') return [line];
-    return verb.value.verb === 'ask' ? [isWrite(command) ? write(node) : line, finishRequest(node)] : [];
-}
-
-/** Returns no moves if the present mode has had no request. A move that returns null is to be skipped. */
-export function replayInOtherMode({ commands, stage }: State): Move<Operations>[] {
+/** Returns the commands that were given in the present mode. */
+function movesInMode({ commands }: State): State['commands'] {
     const switched = commands.findLastIndex(setsMode);
-    const moves = switched < 0 ? commands : commands.slice(switched + 2); // A restart follows the setting.
-    if (!moves.some(({ verb }) => verb.case === 'do' && verb.value.verb === 'ask')) return [];
-    return [restartAs(isConsistent(stage) ? 'always' : 'sure'), ...moves.flatMap(repeat)];
+    return withoutTimeouts(switched < 0 ? commands : commands.slice(switched + 2)); // A restart follows the setting.
 }
+
+export const canRepeat = (s: State): boolean => movesInMode(s).some(isRequest);
+
+/** Every write has a new value, so two writes are the same move if they go to the same replica. */
+const isSameMove = (a: Command<Operations>, b: Command<Operations> | undefined): boolean =>
+    b !== undefined && (isWrite(a) ? isWrite(b) && a.nodes[0] === b.nodes[0] : a.line === b.line);
+
+/** A request times out if no other replica can reply. Any move by the learner ends the series. */
+export const repeatInOtherMode = series<Operations>((s, start) => {
+    const change = restartAs(isConsistent(start.stage) ? 'always' : 'sure');
+    if (s.commands.length === start.commands.length) return canRepeat(s) ? change : null;
+    const planned = movesInMode(start);
+    const made = withoutTimeouts(s.commands.slice(start.commands.length + change.length));
+    if (!made.every((command, i) => isSameMove(command, planned[i]))) return null;
+
+    const [last, next] = [made.at(-1), planned[made.length]];
+    const restarted = s.commands.findLast((command) => verbOf(command) === 'restart');
+    const isStarting = (node: number): boolean =>
+        !isRunning(s, node) || (s.cluster.processes[node]?.event ?? 0) < (restarted?.event ?? 0);
+    if (restarted === s.commands.at(-1) && restarted?.nodes.some(isStarting)) return undefined;
+    if (!last && !agree(s.stage)) return undefined;
+    if (last && isRequest(last) && !s.stage.operations.some(({ began }) => began > last.event)) return undefined;
+    const waiting = replicas.find((node) => waitingAt(s.stage, node));
+    if (waiting) return hasQuorum(s, waiting) ? undefined : timeout(waiting);
+    if (!next) return null;
+    return isWrite(next) ? write(next.nodes[0] ?? 0)(s) : next.line;
+});

@@ -1,20 +1,23 @@
 <!-- Three replicas of a like counter, above the history of their likes and merges. It shows one merge rule at a time. -->
 <script lang="ts">
     import type { BoardProps } from '../../../hand/hand';
-    import { faultRows, inOrder, laneHue, lostRow, type Row } from '../../../hand/lanes';
+    import { faultRows, inOrder, lostRow, type Row } from '../../../hand/lanes';
     import Lanes from '../../../hand/Lanes.svelte';
     import MoveButton from '../../../hand/MoveButton.svelte';
     import NodeBox from '../../../hand/NodeBox.svelte';
     import Reason from '../../../hand/Reason.svelte';
     import { nameOf } from '../../../hand/state';
     import { many } from '../../../model/format';
+    import '../../shared/tight-nodes.css';
+    import { heartPath } from '../layout';
     import {
         copyAt,
-        counts,
         countsLabel,
         hasConverged,
+        hueOf,
         includedLikes,
         isSame,
+        keyInUse,
         like,
         likesOf,
         lostLikes,
@@ -36,7 +39,6 @@
         ['plain', 'Last write wins'],
         ['likes', 'G-counter'],
     ];
-    const heartsShown = 8;
     let key = $derived<Key>(puzzle === 'g-counter' ? 'likes' : 'plain');
     const likes = $derived(likesOf(seen.stage, key));
     const lost = $derived(lostLikes(seen.stage));
@@ -47,7 +49,7 @@
     function likeRow(one: Like): Row {
         const { event, node, before, after } = one;
         if (key === 'likes') return { event, node, title: '♥ like', detail: countsLabel(after) };
-        const sum = `${total(before)}\u00a0+\u00a01\u00a0=\u00a0${total(after)} at\u00a0${writtenAt(after)}`;
+        const sum = `${total(before)} → ${total(after)} at\u00a0${writtenAt(after)}`;
         return lost.has(one)
             ? { event, node, title: '♥ lost like', detail: sum, tone: 'bad' }
             : { event, node, title: '♥ like', detail: sum };
@@ -68,7 +70,7 @@
                 tone,
             };
         }
-        if (kept) return { ...row, title: duplicate ? 'duplicate, no change' : 'nothing new', tone: 'faint' };
+        if (kept) return { ...row, title: duplicate ? 'duplicate' : 'nothing new', tone: 'faint' };
         return { ...row, title: `now ${countsLabel(after.likes)}`, detail: `received ${countsLabel(received.likes)}` };
     }
 
@@ -87,7 +89,16 @@
     );
 </script>
 
-<div class="likes">
+<!-- One heart stands for each like, in the color of the replica that accepted it. They shrink to fit. -->
+{#snippet hearts(shown: readonly Like[], hollow?: ReadonlySet<Like>)}
+    <svg class="hearts" viewBox="0 0 {shown.length * 18} 18" width={shown.length * 18} height="18" aria-hidden="true">
+        {#each shown as one, i (one.event)}
+            <path d={heartPath(9 + i * 18, 9, 7)} fill={hueOf(one.node)} class:hollow={hollow?.has(one)} />
+        {/each}
+    </svg>
+{/snippet}
+
+<div class="likes tight-nodes">
     <header>
         <span class="seg" role="group" aria-label="Merge rule">
             {#each rules as [value, label] (value)}
@@ -97,7 +108,7 @@
             {/each}
         </span>
         <p class:wrong={converged && agreed < likes.length}>
-            You have added <b>{many(likes.length, 'like')}</b> to this counter.
+            You have added <b>{many(likes.length, 'like')}</b> to this counter. {@render hearts(likes, lost)}<br />
             {#if converged}The replicas agree on {agreed}.
             {:else if showSameTotal(seen.stage, key)}The totals match, but the states differ.
             {:else}The replicas differ.{/if}
@@ -106,41 +117,27 @@
     <div class="cards">
         {#each replicas as node (node)}
             {@const entries = copyAt(seen.stage, node)[key]}
-            <NodeBox {node} hue={laneHue(node)}>
-                <div class="value">
-                    <b>{total(entries)}</b>
-                    {#if key === 'plain'}
-                        {@const included = includedLikes(seen.stage, entries)}
-                        <span>
-                            <span class="hearts" aria-hidden="true">
-                                {included.length > heartsShown
-                                    ? '…'
-                                    : ''}{#each included.slice(-heartsShown) as one (one.event)}<span
-                                        style:color={laneHue(one.node)}>♥</span
-                                    >{/each}
-                            </span>
-                            <small>{included.length > 0 ? 'written' : 'created'} at {writtenAt(entries)}</small>
-                        </span>
-                    {:else}
-                        <span class="counts">
-                            {#each counts(entries) as count, i (i)}
-                                <span style:color={laneHue(i + 1)}><small>{letter(i + 1)}</small> {count}</span>
-                            {/each}
-                        </span>
-                    {/if}
+            <NodeBox {node} hue={hueOf(node)}>
+                <div class="contents">
+                    <p class="value">
+                        <span><b>{total(entries)}</b> {total(entries) === 1 ? 'like' : 'likes'}</span>
+                        {#if key === 'plain'}{@render hearts(includedLikes(seen.stage, entries))}{/if}
+                    </p>
+                    <Merge result={entries} arrival={latestMerge(node)} {key} {letter} />
                 </div>
-                <Merge arrival={latestMerge(node)} {key} />
                 <div class="moves">
                     <MoveButton move={like(node, key)} class="pri" label="Like at {nameOf(s, node)}">Like</MoveButton>
                     {#each replicas.filter((to) => to !== node) as to (to)}
                         <MoveButton move={sync(node, to)}>Send to {letter(to)}</MoveButton>
                     {/each}
                 </div>
-                <Reason at="n{node}" lines={3} />
+                <div style:visibility={(keyInUse(s.stage) ?? key) === key ? undefined : 'hidden'}>
+                    <Reason at="n{node}" lines={3} />
+                </div>
             </NodeBox>
         {/each}
     </div>
-    <Lanes nodes={replicas} rows={inOrder(rows)} duplicates />
+    <Lanes nodes={replicas} rows={inOrder(rows)} {hueOf} attached />
 </div>
 
 <style>
@@ -164,61 +161,51 @@
         grid-template-columns: repeat(3, minmax(0, 1fr));
         gap: 56px;
     }
-    .value,
-    .moves,
-    .counts {
-        display: flex;
-        flex-wrap: wrap;
-        gap: 4px;
-        align-items: center;
+    .contents {
+        display: grid;
+        grid-template-columns: 96px minmax(0, 1fr);
+        gap: 0 6px;
     }
     .value {
-        gap: 0 12px;
-        min-height: 44px;
+        display: grid;
+        grid-template: auto 18px / 100%;
+        place-content: center;
+        justify-items: center;
     }
-    .value > b {
-        font: 400 40px/1 var(--sans);
+    .value b {
+        margin-right: 2px;
+        font: 500 clamp(26px, 4cqw, 38px) / 1 var(--sans);
     }
     .hearts {
-        display: block;
-        min-height: 20px;
+        display: inline;
+        max-width: min(100%, 26cqw);
+        vertical-align: text-bottom;
     }
-    .counts > span {
-        padding: 3px 8px;
-        border: 1px solid;
-        border-radius: 3px;
-        font-size: 18px;
+    .hollow {
+        fill: none;
+        stroke: var(--fault);
+        stroke-width: 1.5;
     }
-    .moves > :global(.b) {
-        flex: 1 1 auto;
-        padding: 0 6px;
-    }
-    @container board (max-width: 600px) {
+    @container board (max-width: 780px) {
         .likes {
-            height: 620px;
+            height: 570px;
         }
         .cards {
-            gap: 8px;
+            gap: 6px;
         }
         header {
-            margin-bottom: 14px;
+            display: grid;
+            gap: 2px;
+            justify-items: start;
         }
-        header p {
-            min-height: 2lh; /* The buttons must not move when the sentence grows. */
+        .contents {
+            grid-template-columns: 100%;
         }
-        .value > b {
-            width: 100%;
-            font-size: 30px;
+        .cards .moves {
+            gap: 2px;
         }
-        .value small {
-            font: 400 13px var(--cond);
-        }
-        .counts > span {
-            padding: 2px 3px;
-            font: 400 15px var(--cond);
-        }
-        .moves > :global(.b) {
-            flex-basis: 100%;
+        .cards .moves > :global(.b) {
+            flex-basis: 0;
         }
     }
 </style>

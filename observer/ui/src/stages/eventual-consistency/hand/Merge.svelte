@@ -1,66 +1,83 @@
-<!-- The two versions that last met at a replica. Whatever lost the comparison is struck out. -->
+<!-- A replica's state, or the two versions that it has just merged. Whatever lost the comparison is marked. -->
 <script lang="ts">
-    import { laneHue } from '../../../hand/lanes';
-    import { counts, isSame, total, writtenAt, type Arrival, type Key } from './history';
+    import type { Entry } from '../key-state';
+    import Columns from '../picture/Columns.svelte';
+    import '../picture/picture.css';
+    import { counts, countsLabel, isSame, replicas, total, writtenAt, type Arrival, type Key } from './history';
 
-    let { arrival, key }: { arrival: Arrival | undefined; key: Key } = $props();
+    interface Props {
+        result: readonly Entry[];
+        arrival: Arrival | undefined;
+        key: Key;
+        letter: (node: number) => string;
+    }
+    let { result, arrival, key, letter }: Props = $props();
 
-    const result = $derived(arrival?.after[key] ?? []);
-    const versions = $derived(Object.entries({ had: arrival?.before[key], received: arrival?.received[key] }));
+    let width = $state(170);
 </script>
 
-<div>
-    {#each versions as [source, entries] (source)}
-        <p class:awaited={!entries}>
-            <small>{source}</small>
-            {#if entries && key === 'plain'}
-                <span class:beaten={!isSame(entries, result)}><b>{total(entries)}</b> at {writtenAt(entries)}</span>
-            {:else if entries}
-                <span>
-                    {#each counts(entries) as count, i (i)}
-                        <b class="entry" class:beaten={count < (counts(result)[i] ?? 0)} style:--hue={laneHue(i + 1)}
-                            >{count}</b
-                        >
-                    {/each}
-                </span>
-            {/if}
-        </p>
-    {/each}
+{#snippet columns(entries: readonly Entry[], width: number, names: string[] | undefined)}
+    {@const faded = counts(entries).map((count, i) => count < (counts(result)[i] ?? 0))}
+    <svg class="eventualpic" {width} height="24" role="img" aria-label={countsLabel(entries)}>
+        <Columns
+            box={{ x: 1, y: 1, width: width - 2, height: 22 }}
+            font={13}
+            counts={counts(entries)}
+            {faded}
+            {...names && { names }}
+        />
+    </svg>
+{/snippet}
+
+{#snippet version(source: string, entries: readonly Entry[])}
+    <p>
+        <small>{source}</small>
+        {#if key === 'likes'}{@render columns(entries, width - 40, undefined)}
+        {:else}<span class={isSame(entries, result) ? 'latest' : 'erased'}
+                ><b>{total(entries)}</b> at {writtenAt(entries)}</span
+            >{/if}
+    </p>
+{/snippet}
+
+<div bind:clientWidth={width}>
+    {#if arrival}
+        {@render version(`${letter(arrival.node)} had`, arrival.before[key])}
+        {@render version(`${letter(arrival.from)} sent`, arrival.received[key])}
+    {/if}
+    {#if key === 'plain'}{#if !arrival}<p><span>written at {writtenAt(result)}</span></p>{/if}
+    {:else if arrival}{@render version('max', result)}
+    {:else}{@render columns(result, width, replicas.map(letter))}{/if}
 </div>
 
 <style>
     div {
         display: grid;
+        grid-template-columns: 100%;
         gap: 2px;
+        align-content: center;
+        height: 76px;
+        font: 400 clamp(13px, 2cqw, 15px) / 21px var(--cond);
     }
     p {
         display: flex;
         align-items: center;
-        justify-content: space-between;
-        height: 24px;
-        padding: 0 6px;
-        border: 1.5px solid var(--line-2);
-        border-radius: 4px;
         white-space: nowrap;
     }
-    .entry {
-        display: inline-block;
-        width: 44px;
-        color: var(--hue);
+    small {
+        flex: 0 1 40px;
+        font-size: 13px;
+    }
+    svg {
+        fill: var(--ink-2);
+    }
+    span {
+        flex: 1;
+        border: 1.5px solid transparent;
+        border-radius: 4px;
+        background: var(--bg-3);
         text-align: center;
     }
-    .beaten {
-        color: var(--ink-3);
-        text-decoration: line-through 1px var(--fault);
-    }
-    @container board (max-width: 600px) {
-        p,
-        p small {
-            padding: 0 1px;
-            font: 400 12px var(--cond);
-        }
-        .entry {
-            width: 16px;
-        }
+    .latest {
+        border-color: var(--brass-g);
     }
 </style>

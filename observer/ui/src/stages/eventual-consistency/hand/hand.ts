@@ -1,6 +1,5 @@
 import type { Account, Explanation } from '../../../hand/account';
 import type { Hand } from '../../../hand/hand';
-import { laneHue } from '../../../hand/lanes';
 import { nameOf } from '../../../hand/state';
 import { list, many } from '../../../model/format';
 import type { Happening } from '../../../model/happening';
@@ -10,7 +9,9 @@ import {
     countsLabel,
     discardedBy,
     history,
+    hueOf,
     isSame,
+    keyInUse,
     keyOf,
     total,
     writtenAt,
@@ -21,26 +22,24 @@ import {
 } from './history';
 import { puzzles } from './puzzles';
 
-/** A message carries both counters, and is labeled with the one that was in use when it was sent. */
-function labelOf(s: State, { plain, likes }: Copy, send: number): string {
-    const key = s.stage.likes.findLast(({ event }) => event < send)?.key;
-    return key === 'likes' ? countsLabel(likes) : many(total(plain), 'like');
-}
+/** A message carries both counters. Its label and its reason describe the one that got the latest like. */
+const labelOf = (s: State, { plain, likes }: Copy): string =>
+    keyInUse(s.stage) === 'likes' ? countsLabel(likes) : many(total(plain), 'like');
 
 function explainRegisterMerge(s: State, arrival: Arrival): Account {
     const { before, received, after, node } = arrival;
     const discarded = discardedBy(s.stage, arrival).length;
     const text = isSame(before.plain, after.plain)
-        ? `${nameOf(s, node)} kept its ${total(before.plain)}, which was written later.`
-        : `${nameOf(s, node)} adopted the ${total(received.plain)}, which was written later.`;
+        ? `${nameOf(s, node)} kept its total of ${total(before.plain)}, which was written later.`
+        : `${nameOf(s, node)} adopted the total of ${total(received.plain)}, which was written later.`;
     return discarded > 0
         ? { headline: 'Lost update', tone: 'bad', text: `${text} That discards ${many(discarded, 'like')}.` }
-        : { headline: 'Last write wins', text };
+        : { headline: isSame(before.plain, after.plain) ? 'No change' : 'Updated', text };
 }
 
-function explainArrival(s: State, { node, from, send, duplicate, before, received }: Arrival): Account {
+function explainArrival(s: State, { node, from, duplicate, before, received }: Arrival): Account {
     const [at, name] = [`n${node}`, nameOf(s, node)];
-    const trips = [{ from: `n${from}`, to: at, label: labelOf(s, received, send), hue: laneHue(from) }];
+    const trips = [{ from: `n${from}`, to: at, label: labelOf(s, received), hue: hueOf(from) }];
     if (duplicate)
         return {
             at,
@@ -49,11 +48,12 @@ function explainArrival(s: State, { node, from, send, duplicate, before, receive
             text: `${name} merged the same state again, which changes nothing.`,
         };
     const hasNews =
-        (received.plain[0]?.time ?? 0) > (before.plain[0]?.time ?? 0) ||
-        counts(received.likes).some((count, i) => count > (counts(before.likes)[i] ?? 0));
+        keyInUse(s.stage) === 'likes'
+            ? counts(received.likes).some((count, i) => count > (counts(before.likes)[i] ?? 0))
+            : (received.plain[0]?.time ?? 0) > (before.plain[0]?.time ?? 0);
     return hasNews
         ? { trips, text: `${name} received ${nameOf(s, from)}’s state.` }
-        : { at, trips, headline: 'No change', text: `The message had nothing newer than ${name}’s own state.` };
+        : { at, trips, headline: 'No change', text: `${name} received nothing newer for this counter.` };
 }
 
 function explain(h: Happening, s: State): Explanation {
@@ -72,6 +72,8 @@ function explain(h: Happening, s: State): Explanation {
     if (arrival?.event === h.ordinal) return explainArrival(s, arrival);
     const key = h.type === 'eventual.Merged' && keyOf(h);
     if (!arrival || arrival.duplicate || !key) return undefined;
+    if (key !== keyInUse(s.stage))
+        return `${name} also merged the ${key === 'plain' ? 'last-write-wins total' : 'G-counter'}, which travels in the same message.`;
     if (key === 'plain') return { at, ...explainRegisterMerge(s, arrival) };
     return {
         at,
@@ -85,10 +87,10 @@ export default {
     reducer: history,
     puzzles,
     explain,
-    message({ sent, send }, s) {
+    message({ sent }, s) {
         const { plain, likes } = copyIn(sent);
         return {
-            label: labelOf(s, { plain, likes }, send),
+            label: labelOf(s, { plain, likes }),
             name: 'Anti-entropy message',
             rows: [
                 ['Last write wins', `${total(plain)}, written at ${writtenAt(plain)}`],

@@ -38,6 +38,8 @@ export type History = Eventual & Added;
 export type State = HandState<History>;
 
 export const replicas = [1, 2, 3];
+/** A replica has the color of its column in a G-counter. */
+export const hueOf = (node: number): string => `var(--k-${['request', 'vote', 'data'][node - 1] ?? 'control'})`;
 export const like = (node: number, key: Key = 'plain'): string => `do n${node} ask INCR ${key}`;
 export const sync = (from: number, to: number): string => `do n${from} sync n${to}`;
 
@@ -67,6 +69,7 @@ export const hasConverged = (s: Eventual, key: Key): boolean =>
     replicas.every((node) => isSame(copyAt(s, node)[key], copyAt(s, 1)[key]));
 export const showSameTotal = (s: Eventual, key: Key): boolean =>
     new Set(replicas.map((node) => total(copyAt(s, node)[key]))).size === 1;
+export const keyInUse = (s: History): Key | undefined => s.likes.at(-1)?.key;
 export const likesOf = (s: History, key: Key): Like[] => s.likes.filter((one) => one.key === key);
 
 /** Returns the likes that a register's total includes, oldest first. Each was added on top of the previous one. */

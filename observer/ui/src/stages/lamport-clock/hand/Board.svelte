@@ -5,10 +5,23 @@
     import NodeBox from '../../../hand/NodeBox.svelte';
     import Reason from '../../../hand/Reason.svelte';
     import { nameOf } from '../../../hand/state';
+    import '../../shared/tight-nodes.css';
     import type { ClockEvent } from '../causality';
     import { currentCounter, type LamportClock } from '../lamport-clock';
     import Diagram from './Diagram.svelte';
-    import { billing, happensBefore, hueOf, latestSale, send, skew, titleOf, vectorOf, work } from './events';
+    import {
+        billing,
+        happensBefore,
+        hueOf,
+        latestSale,
+        send,
+        skew,
+        sumOf,
+        timeOfDay,
+        titleOf,
+        vectorOf,
+        work,
+    } from './events';
     import SortedLog from './SortedLog.svelte';
     import Vectors from './Vectors.svelte';
 
@@ -28,12 +41,27 @@
     // A delivered message stays in the diagram until it has arrived.
     const drawn = $derived(seen === s ? s : (s.commands.at(-1)?.before ?? s));
 
+    function detailOf(e: ClockEvent): string {
+        if (vectors) return vectorOf(e.vector);
+        return puzzle === 'wall-clock' && e.kind === 'note' ? timeOfDay(s, e) : sumOf(e);
+    }
+
     function pick(e: ClockEvent): void {
         chosen = picked.includes(e) ? [] : picked.length === 1 ? [...picked, e] : [e];
     }
 </script>
 
-<div class="clocks">
+<div class="clocks tight-nodes">
+    <div class="skew" role="group" aria-label="Billing’s wall clock">
+        <small>Billing’s wall clock</small>
+        <span class="seg">
+            {#each skews as { minutes, label } (minutes)}
+                <MoveButton move={skew(minutes)} pressed={(skewsNs[billing] ?? 0) === minutes * 60e9}
+                    >{label}</MoveButton
+                >
+            {/each}
+        </span>
+    </div>
     <div class="services">
         <div class="boxes">
             {#each nodes as node (node)}
@@ -45,15 +73,14 @@
                             {@const sender = events.find(({ id }) => id === last.from)?.node ?? 0}
                             max(<b>{last.counterBefore}</b>,
                             <b style:--hue={hueOf(sender)}>{last.receivedTimestamp}</b>) + 1
-                        {:else if last}<b>{last.counterBefore}</b> + 1{:else}starts at {counter}{/if}
+                        {:else if last}<b>{last.counterBefore}</b> + 1{:else}counter = {counter}{/if}
                     </p>
-                    <NodeBox {node} hue={hueOf(node)}>
-                        <p class="counter">
+                    <NodeBox {node} hue={hueOf(node)} note={vectors && last ? vectorOf(last.vector) : ''}>
+                        <p class="counter moves">
                             <b>{counter}</b>
-                            <small>{vectors && last ? vectorOf(last.vector) : 'counter'}</small>
+                            <MoveButton move={work(node)} class="pri">{actions[node - 1] ?? 'Work'}</MoveButton>
                         </p>
-                        <MoveButton move={work(node)}>{actions[node - 1] ?? 'Work'}</MoveButton>
-                        <div class="sends">
+                        <div class="moves">
                             {#each nodes.filter((to) => to !== node) as to (to)}
                                 <MoveButton move={send(node, to)}>Tell {nameOf(s, to)}</MoveButton>
                             {/each}
@@ -74,19 +101,9 @@
             {:else if events.length > 1}Time runs downward. Click two events to compare them.
             {:else}Every event adds 1. A receiver first takes the larger of its counter and the message’s timestamp.{/if}
         </p>
-        <Diagram s={drawn} {vectors} {picked} onpick={pick} />
+        <Diagram s={drawn} {detailOf} {picked} onpick={pick} />
     </div>
     <div class="sorted">
-        <div class="skew" role="group" aria-label="Billing’s wall clock">
-            <small>Billing’s wall clock</small>
-            <span class="seg">
-                {#each skews as { minutes, label } (minutes)}
-                    <MoveButton move={skew(minutes)} pressed={(skewsNs[billing] ?? 0) === minutes * 60e9}
-                        >{label}</MoveButton
-                    >
-                {/each}
-            </span>
-        </div>
         {#if vectors}
             <Vectors s={seen} events={second ? picked : latestSale(seen)} />
         {:else}
@@ -102,12 +119,13 @@
 <style>
     .clocks {
         display: grid;
-        grid-template: 100% / minmax(0, 1fr) 304px;
+        grid-template: auto minmax(0, 1fr) / minmax(0, 1fr) 304px;
         gap: 12px;
         height: 100%;
     }
     .services {
         display: flex;
+        grid-area: 1 / 1 / 3;
         flex-direction: column;
     }
     .boxes {
@@ -135,18 +153,17 @@
     .sum b {
         color: var(--hue);
     }
-    .sends {
-        display: flex;
-        flex-wrap: wrap;
-        gap: 4px;
-    }
-    .sends > :global(.b) {
-        flex: 1 1 auto;
-        padding: 0 4px;
+    .counter {
+        align-items: center;
     }
     .counter b {
-        margin-right: 4px;
-        font: 400 32px/1 var(--sans);
+        flex: none;
+        min-width: 42px;
+        border-radius: 21px;
+        background: var(--hue);
+        color: var(--bg-2);
+        font: 500 22px/42px var(--sans);
+        text-align: center;
     }
     .rule {
         min-height: 34px;
@@ -156,14 +173,16 @@
     }
     .sorted {
         display: grid;
-        grid-template: auto minmax(0, 1fr) auto / 5fr 4fr;
+        grid-template: minmax(0, 1fr) auto / 5fr 4fr;
         gap: 14px 10px;
     }
-    .skew,
-    .sorted > button {
+    .skew {
         display: grid;
-        grid-column: 1 / -1;
         gap: 4px;
+        align-items: center;
+    }
+    .sorted > button {
+        grid-column: 1 / -1;
     }
     .seg > :global(.b) {
         flex: 1;
@@ -174,7 +193,14 @@
             height: auto;
         }
         .services {
-            height: 600px;
+            height: 530px;
+        }
+        .skew {
+            grid-template-columns: 72px 1fr;
+            margin-bottom: 6px;
+        }
+        .rule {
+            order: 1; /* Its length varies, which would move the events. */
         }
         .sorted {
             max-height: 420px;

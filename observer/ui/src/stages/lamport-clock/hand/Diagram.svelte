@@ -1,34 +1,39 @@
 <!-- The space-time diagram. Time runs downward, and each event has a row of its own. -->
 <script lang="ts">
     import Envelope from '../../../hand/Envelope.svelte';
+    import { faultRows, lostRow } from '../../../hand/lanes';
     import type { Message } from '../../../hand/state';
     import type { Message as Sent } from '../../../wire/gen/lamport_pb';
     import { causalRelation, findCausalChain, messagePairs, type ClockEvent } from '../causality';
-    import { hueOf, labelOf, sumOf, titleOf, vectorOf, type State } from './events';
+    import { hueOf, labelOf, titleOf, type State } from './events';
 
     interface Props {
         s: State;
-        vectors: boolean;
+        detailOf: (e: ClockEvent) => string;
         picked: ClockEvent[];
         onpick: (e: ClockEvent) => void;
     }
-    let { s, vectors, picked, onpick }: Props = $props();
+    let { s, detailOf, picked, onpick }: Props = $props();
 
     let scroller = $state<HTMLElement>();
     let width = $state(600);
     const { events, nodes } = $derived(s.stage);
     const narrow = $derived(width < 500);
     const row = 42;
+    // The outer lanes leave room for their labels, which face outward.
+    const inset = $derived(Math.max(108, width / nodes.length / 2));
     const x = (node: number): number =>
-        (nodes.indexOf(node) * (width + 8)) / nodes.length + (narrow ? 20 : width / nodes.length / 2);
-    const rows = $derived(new Map(events.map((e, i) => [e.id, i])));
-    const y = (e: ClockEvent): number => 28 + (rows.get(e.id) ?? 0) * row;
-    const waitingY = (i: number): number => 34 + events.length * row + i * (narrow ? 48 : 38);
-    const height = $derived(waitingY(s.held.length));
+        inset + (nodes.indexOf(node) * (width - 2 * inset)) / Math.max(1, nodes.length - 1);
+    const faults = $derived([...s.commands.flatMap(faultRows), ...s.lost.map((m) => lostRow(m, 'message lost'))]);
+    const ids = $derived(new Set([...events.map(({ id }) => id), ...faults.map(({ event }) => event)]));
+    const rows = $derived(new Map([...ids].sort((a, b) => a - b).map((id, i) => [id, i])));
+    const y = ({ id }: { id: number }): number => 28 + (rows.get(id) ?? 0) * row;
+    const waitingY = (i: number): number => 34 + rows.size * row + i * (narrow ? 48 : 38);
+    const height = $derived(waitingY(s.held.length) - 16);
 
-    /** A label stays clear of its event's arrow, unless there is no room on the left. */
+    /** A label stays clear of its event's arrow. */
     const labelIsLeft = (e: ClockEvent): boolean =>
-        !narrow && (e.to?.[0] ?? events.find(({ id }) => id === e.from)?.node ?? 0) > e.node;
+        e.node === nodes[0] || (e.to?.[0] ?? events.find(({ id }) => id === e.from)?.node ?? 0) > e.node;
 
     const sendOf = ({ from, sent }: Message): ClockEvent | undefined =>
         events.find(
@@ -65,7 +70,20 @@
             {@const from = sendOf(message)}
             {#if from}<path class="waiting" stroke={hueOf(from.node)} d={route(from, message.to, waitingY(i))} />{/if}
         {/each}
+        {#each s.lost as message, i (i)}
+            {@const from = sendOf(message)}
+            {#if from}<path
+                    class="waiting"
+                    stroke="var(--fault)"
+                    d={route(from, message.to, y({ id: message.event }))}
+                />{/if}
+        {/each}
     </svg>
+    {#each faults as { event, node, title, tone }, i (i)}
+        <p class="moment" style:left="{x(node)}px" style:top="{y({ id: event })}px">
+            <span style:color={tone === 'bad' ? 'var(--fault)' : undefined}>{title}</span>
+        </p>
+    {/each}
     {#each events as e (e.id)}
         <p
             class="moment"
@@ -85,7 +103,7 @@
             >
             <span
                 ><b class:named={e.kind === 'note'}>{labelOf(e)}</b>
-                <small>{vectors ? vectorOf(e.vector) : sumOf(e)}</small></span
+                <small>{detailOf(e)}</small></span
             >
         </p>
     {/each}
@@ -178,6 +196,9 @@
         border-radius: 3px;
         background: color-mix(in srgb, var(--bg-1) 85%, transparent);
         font: 400 14px/1.1 var(--cond);
+    }
+    .narrow span small {
+        font-size: 13px;
     }
     span small {
         display: block;

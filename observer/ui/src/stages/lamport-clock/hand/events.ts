@@ -2,6 +2,7 @@
 import { nameOf, type HandState } from '../../../hand/state';
 import { causalRelation, type ClockEvent } from '../causality';
 import type { LamportClock } from '../lamport-clock';
+import { laneColor } from '../picture/labels';
 
 export type State = HandState<LamportClock>;
 
@@ -19,6 +20,8 @@ export const vectorOf = (vector: readonly (number | bigint)[]): string => `[${ve
 export const labelOf = (e: ClockEvent): string => (e.kind === 'note' ? e.word : e.kind);
 export const titleOf = (s: State, e: ClockEvent): string => `${nameOf(s, e.node)} ${e.timestamp}`;
 export const wallNs = (e: ClockEvent): number => e.wallNs ?? e.ns;
+export const timeOfDay = (s: State, e: ClockEvent): string =>
+    new Date(s.stage.epochMs + wallNs(e) / 1e6).toTimeString().slice(0, 8);
 
 export const happensBefore = (s: State, a: ClockEvent, b: ClockEvent): boolean =>
     causalRelation(s.stage.events, a.id, b.id) === 'before';
@@ -45,5 +48,4 @@ export function misplaced(events: readonly ClockEvent[], sorted: readonly ClockE
     return found;
 }
 
-export const hueOf = (node: number): string =>
-    ['var(--k-request)', 'var(--k-control)', 'var(--k-data)'][node - 1] ?? 'var(--k-vote)';
+export const hueOf = (node: number): string => laneColor([store, billing, shipping], node);

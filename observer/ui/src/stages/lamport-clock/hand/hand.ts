@@ -21,8 +21,8 @@ function explainReceive(s: State, e: ClockEvent): Account {
     const sender = s.stage.events.find(({ id }) => id === e.from)?.node;
     const jumps = e.receivedTimestamp > e.counterBefore;
     return {
-        headline: jumps ? 'Jump' : 'No jump',
-        text: `${nameOf(s, e.node)} must exceed both numbers: ${equationOf(e)}.`,
+        headline: jumps ? 'Jumped' : 'Received',
+        text: `${nameOf(s, e.node)} added 1 to the larger number: ${equationOf(e)}.`,
         trips: sender
             ? [
                   {
@@ -41,14 +41,18 @@ function explain(h: Happening, s: State, before: State): Explanation {
     const [was, counter] = [before, s].map(({ stage }) => currentCounter(stage, h.node, Infinity));
     if (h.body === 'operator') return describeSkew(s, before);
     if (h.body === 'view' && counter !== was)
-        return { at, headline: 'Recovered', text: `${name} skips to ${counter}, so that no timestamp repeats.` };
+        return {
+            at,
+            headline: 'Recovered',
+            text: `${name} skips to ${counter}, so that no timestamp repeats.`,
+        };
     const e = s.stage.events.at(-1);
     if (e?.id !== h.ordinal) return undefined;
     if (e.kind === 'receive') return { at, ...explainReceive(s, e) };
     if (e.kind !== 'send')
         return { at, headline: 'Local event', text: `${name} added 1 to its counter, which is now ${counter}.` };
     const receivers = list((e.to ?? []).map((to) => nameOf(s, to)));
-    return { at, headline: 'Send', text: `${name} added 1, and sent timestamp ${e.timestamp} to ${receivers}.` };
+    return { at, headline: 'Sent', text: `${name} added 1, and sent timestamp ${e.timestamp} to ${receivers}.` };
 }
 
 export default {

@@ -1,14 +1,16 @@
-<!-- The coordinator between two databases, each with its log, above the sequence diagram of their messages. -->
+<!-- The coordinator above two databases, each with its log, beside the sequence diagram of their messages. -->
 <script lang="ts">
     import type { BoardProps } from '../../../hand/hand';
-    import { faultRows, inOrder, laneHue, lostRow } from '../../../hand/lanes';
+    import { faultRows, inOrder, lostRow } from '../../../hand/lanes';
     import Lanes from '../../../hand/Lanes.svelte';
     import MoveButton from '../../../hand/MoveButton.svelte';
     import NodeBox from '../../../hand/NodeBox.svelte';
     import Reason from '../../../hand/Reason.svelte';
     import { nameOf } from '../../../hand/state';
     import { Record_Kind } from '../../../wire/gen/twopc_pb';
-    import type { ParticipantTxn } from '../database';
+    import '../../shared/tight-nodes.css';
+    import Padlock from '../Padlock.svelte';
+    import { formatSigned, participantStatus } from '../scene';
     import {
         amount,
         amy,
@@ -16,6 +18,7 @@
         coordinator,
         databases,
         decision,
+        detailsOf,
         guess,
         isInDoubt,
         joe,
@@ -26,6 +29,7 @@
         type Payments,
     } from './payment';
     import Replies from './Replies.svelte';
+    import Wire from './Wire.svelte';
 
     let { s, seen }: BoardProps<Payments> = $props();
 
@@ -37,38 +41,41 @@
     const sum = $derived(balance(stage, amy) + balance(stage, joe));
     const missing = $derived((stage.databases[amy]?.initialTotal ?? sum) - sum);
     const unfinished = $derived(databases.some((node) => partAt(stage, node)?.outcome === 'open'));
-    const lost = $derived(s.lost.map((message) => lostRow(message, `${message.kind.toUpperCase()} is lost`)));
+    const lost = $derived(
+        s.lost.map((message) => lostRow(message, `${detailsOf(message.sent)?.label ?? message.kind} is lost`)),
+    );
     const dollars = (value: number): string => `${value < 0 ? '−' : ''}$${Math.abs(value)}`;
-
-    function status(part: ParticipantTxn | undefined): string {
-        if (!part) return 'idle';
-        if (part.outcome === 'open') return isInDoubt(part) ? 'locked, in doubt' : 'locked, not voted';
-        return part.outcome === 'committed' ? 'committed' : 'aborted';
-    }
+    const fates: Record<string, string> = { open: 'pending', committed: 'applied' };
 </script>
 
 {#snippet database(node: number)}
-    {@const part = partAt(stage, node)}
-    {@const by = part?.outcome === 'open' ? (part.changes[0]?.by ?? 0) : 0}
+    {@const [own, part] = [stage.databases[node], partAt(stage, node)]}
+    {@const status = own && participantStatus(stage, own, part)}
     {@const why = !isInDoubt(partAt(s.stage, node)) && 'This database is not in doubt.'}
-    <NodeBox {node} hue={laneHue(node)}>
+    <NodeBox {node} hue={status === 'in doubt' ? 'var(--k-vote)' : 'var(--ink-2)'}>
         <p class="balance">
+            {#if part?.outcome === 'open'}<svg viewBox="-10 -11 20 22" role="img" aria-label="Locked"><Padlock /></svg
+                >{/if}
             <b>{dollars(balance(stage, node))}</b>
-            {#if by}<small>{by > 0 ? '+' : ''}{dollars(by)}</small>{/if}
-            <span class="status" class:committed={part?.outcome === 'committed'} class:doubt={isInDoubt(part)}
-                >{status(part)}</span
-            >
         </p>
-        <div class="moves">
-            <MoveButton move={timeout(node)} {why} class="ask" label="Ask coordinator at {nameOf(s, node)}"
+        <p class="state">
+            {#if part?.changes[0]}
+                <span class:pending={part.outcome === 'open'}
+                    >{formatSigned(part.changes[0].by, '$')} {fates[part.outcome] ?? 'discarded'}</span
+                >
+            {/if}
+            {#if status && status !== 'crashed'}<b data-status={status}>{status}</b>{/if}
+        </p>
+        {@render log(node)}
+        <div class="moves guesses">
+            <MoveButton move={timeout(node)} {why} label="Ask coordinator at {nameOf(s, node)}"
                 >Ask coordinator</MoveButton
             >
-            <MoveButton move={guess(node, 'commit')} {why} label="Guess commit at {nameOf(s, node)}"
-                >Guess commit</MoveButton
-            >
-            <MoveButton move={guess(node, 'abort')} {why} label="Guess abort at {nameOf(s, node)}"
-                >Guess abort</MoveButton
-            >
+            {#each ['commit', 'abort'] as const as outcome (outcome)}
+                <MoveButton move={guess(node, outcome)} {why} label="Guess {outcome} at {nameOf(s, node)}"
+                    >Guess {outcome}</MoveButton
+                >
+            {/each}
         </div>
         <Reason at="n{node}" lines={3} />
     </NodeBox>
@@ -76,148 +83,152 @@
 
 {#snippet log(node: number)}
     {@const records = stage.databases[node]?.log.filter(({ transaction }) => transaction === stage.latest) ?? []}
-    <p class="disk" data-place="log {node}" style:--hue={laneHue(node)}>
-        <small>Log{stage.latest ? ` for T${stage.latest}` : ''}<span class="sr"> at {nameOf(s, node)}</span></small>
+    <p class="disk">
+        <small>Write-ahead log{stage.latest ? ` for T${stage.latest}` : ''}</small>
         {#each records as { event, record, forced, durable } (event)}
-            <b class:awaited={forced && !durable}>{Record_Kind[record]}</b>
-        {/each}
+            <b
+                class:awaited={forced && !durable}
+                class:decision={record === Record_Kind.COMMIT}
+                class:fresh={event > (s.commands.at(-1)?.event ?? 0)}>{Record_Kind[record]}</b
+            >
+        {:else}no record{/each}
     </p>
 {/snippet}
 
-<div class="bank">
-    <p class="total" class:wrong={missing !== 0 && !unfinished}>
-        {#if missing !== 0 && unfinished}An account is still locked, so the total is not final.
-        {:else}
-            The balances add up to <b>{dollars(sum)}</b>.
-            {#if missing > 0}{dollars(missing)} has vanished.
-            {:else if missing < 0}{dollars(-missing)} has appeared from nowhere.{/if}{/if}
-    </p>
-    <div class="cards">
-        {#each nodes as node (node)}{@render log(node)}{/each}
-        {@render database(amy)}
-        <NodeBox node={coordinator} hue={laneHue(coordinator)}>
-            <Replies {stage} />
-            <div class="moves">
-                <MoveButton move={pay} why={whyNoPayment(s.stage)} class="pri">Pay Joe ${amount}</MoveButton>
-                <MoveButton
-                    move={timeout(coordinator)}
-                    why={s.stage.open.length === 0 && 'The coordinator is not waiting for anything.'}
-                    >{resends ? 'Resend' : 'Time out'}</MoveButton
-                >
-            </div>
-            <Reason at="n{coordinator}" lines={3} />
-        </NodeBox>
-        {@render database(joe)}
+<div class="bank tight-nodes">
+    <div class="nodes">
+        <div class="coordinator">
+            <NodeBox node={coordinator} hue="var(--ink-2)">
+                <Replies {stage} />
+                <div class="controls">
+                    {@render log(coordinator)}
+                    <MoveButton move={pay} why={whyNoPayment(s.stage)} class="pri">Pay Joe ${amount}</MoveButton>
+                    <MoveButton
+                        move={timeout(coordinator)}
+                        why={s.stage.open.length === 0 && 'The coordinator is not waiting for anything.'}
+                        >{resends ? 'Resend' : 'Time out'}</MoveButton
+                    >
+                </div>
+                <Reason at="n{coordinator}" />
+            </NodeBox>
+        </div>
+        {#each databases as node (node)}<Wire {node} />{/each}
+        {#each databases as node (node)}{@render database(node)}{/each}
+        <p class="total" class:wrong={missing !== 0 && !unfinished}>
+            {#if missing !== 0 && unfinished}An account is still locked, so the total is not final.
+            {:else}
+                The total of all balances is <b>{dollars(sum)}</b>.
+                {#if missing !== 0}${Math.abs(missing)} {missing > 0 ? 'is missing' : 'was created'}.{/if}
+            {/if}
+        </p>
     </div>
-    <Lanes {nodes} rows={inOrder([...seen.commands.flatMap(faultRows), ...lost, ...stage.rows])} />
+    <div class="history">
+        <Lanes {nodes} rows={inOrder([...seen.commands.flatMap(faultRows), ...lost, ...stage.rows])} />
+    </div>
 </div>
 
 <style>
     .bank {
-        display: flex;
-        flex-direction: column;
+        display: grid;
+        grid-template: 100% / minmax(0, 3fr) minmax(0, 2fr);
+        gap: 20px;
         height: 100%;
     }
+    .nodes {
+        display: grid;
+        grid-template-columns: repeat(2, minmax(0, 1fr));
+        gap: 0 3%;
+        align-content: start;
+    }
+    .coordinator,
     .total {
-        margin-bottom: 10px;
+        grid-column: 1 / -1;
+    }
+    .controls {
+        display: grid;
+        grid-template-columns: 1fr auto 80px;
+        gap: 6px;
+        align-items: center;
+    }
+    .history {
+        display: flex;
+        flex-direction: column;
+    }
+    .total {
+        margin-top: 4px;
+        text-align: center;
     }
     .wrong {
         color: var(--fault);
     }
-    .cards {
-        display: grid;
-        grid-template-columns: repeat(3, minmax(0, 1fr));
-        gap: 40px 90px;
+    .disk,
+    .balance,
+    .state {
+        display: flex;
+        gap: 0 5px;
+        align-items: center;
+        justify-content: center;
     }
     .disk {
-        display: flex;
         flex-wrap: wrap;
-        gap: 2px 5px;
-        align-items: center;
-        min-height: 32px;
-        padding: 2px 8px;
-        border: 1px solid var(--edge);
-        border-radius: 6px;
-        background: var(--bg-3);
+        min-height: 44px;
+        border-radius: 4px;
+        background: var(--cell);
+        color: var(--ink-2);
+        font: 400 14px/18px var(--cond);
+    }
+    .disk small {
+        width: 100%;
+        color: inherit;
+        text-align: center;
     }
     .disk b {
-        padding: 0 4px;
-        border: 1.5px solid var(--hue);
+        padding: 0 3px;
         border-radius: 3px;
         background: var(--bg-2);
-        font: 500 13px/18px var(--cond);
+        color: var(--ink);
     }
-    .balance,
-    .moves {
-        display: flex;
-        flex-wrap: wrap;
-        gap: 0 6px;
-        align-items: center;
-        min-height: 32px;
-    }
-    .balance b {
-        font: 400 28px/1 var(--sans);
-    }
-    .status {
-        margin-left: auto;
-        font-size: 14px;
-        padding: 2px 8px;
-        border-radius: 3px;
-        background: var(--bg-3);
-    }
-    .committed {
+    .disk .decision {
         color: var(--ok);
     }
-    .doubt {
-        background: var(--brass-bg);
-        color: var(--brass);
+    .fresh {
+        outline: 2px solid var(--brass-g);
     }
-    .moves {
-        gap: 4px;
+    .balance {
+        font: 400 30px/1 var(--sans);
     }
-    .moves > :global(.b) {
-        flex: 1 1 auto;
-        padding: 0 6px;
+    svg {
+        height: 24px;
     }
-    .moves > :global(.b.ask) {
-        flex-basis: 100%;
+    .state {
+        height: 22px;
+        font: 400 14px/22px var(--cond);
     }
-    @container board (max-width: 600px) {
+    .pending {
+        color: var(--k-request);
+    }
+    [data-status] {
+        padding: 0 8px;
+        border-radius: 11px;
+        background: var(--ink-2);
+        color: var(--bg-1);
+    }
+    [data-status='in doubt'] {
+        background: var(--k-vote);
+    }
+    [data-status='committed'] {
+        background: var(--ok);
+    }
+    .nodes .guesses > :global(.b) {
+        flex-basis: min-content;
+        height: 40px;
+        line-height: 1.05;
+        white-space: normal;
+    }
+    @container board (max-width: 780px) {
         .bank {
-            height: 620px;
-        }
-        .cards {
-            gap: 24px 10px;
-        }
-        .cards :global(header) {
-            flex-wrap: nowrap;
-        }
-        .cards :global(h2) {
-            font: 500 14px/1.1 var(--cond);
-        }
-        .cards :global(header small) {
-            width: 0;
-            overflow: hidden;
-        }
-        .disk {
-            align-content: start;
-            height: 70px;
-        }
-        .total {
-            font: 400 14px var(--cond);
-        }
-        .balance {
-            align-content: start;
-            min-height: 48px;
-        }
-        .status {
-            width: 100%;
-            padding: 2px 4px;
-            font: 400 13px/1.4 var(--cond);
-        }
-        .moves > :global(.b) {
-            flex-basis: 100%;
-            font-family: var(--cond);
+            grid-template: auto 360px / 100%;
+            height: auto;
         }
     }
 </style>

@@ -28,27 +28,19 @@
 
 <style>
     div {
-        display: grid;
-        grid-template-columns: 1fr 1fr;
+        display: flex;
         gap: 4px;
-        align-content: start;
-        height: 66px;
+        align-items: center;
+        height: 28px;
     }
     small {
-        grid-column: 1 / -1;
+        flex: 1;
     }
     span {
-        padding: 3px 0;
+        width: 80px;
         border: 1.5px solid var(--ok);
         border-radius: 4px;
         color: var(--ok);
         text-align: center;
-    }
-    @container board (max-width: 600px) {
-        div {
-            grid-template-columns: 1fr;
-            height: 92px;
-            line-height: 1.15;
-        }
     }
 </style>

@@ -1,21 +1,18 @@
 import type { Account, Explanation } from '../../../hand/account';
 import type { Hand } from '../../../hand/hand';
-import { laneHue } from '../../../hand/lanes';
 import { nameOf } from '../../../hand/state';
 import type { Happening } from '../../../model/happening';
 import {
     Choice,
     Outcome,
     Reason,
-    Record_Kind,
     type Decided,
     type Ended,
     type Finished,
-    type Logged,
     type Recovered,
     type Voted,
 } from '../../../wire/gen/twopc_pb';
-import type { MessageDetails } from '../messages';
+import { messageColor, type MessageDetails } from '../messages';
 import { awaitsVotes } from '../two-phase-commit';
 import {
     databases,
@@ -110,7 +107,7 @@ function explainWaiting(s: State, node: number, details: MessageDetails): Accoun
             ? { headline: 'Too late', text: 'The coordinator is no longer waiting for that vote.' }
             : {
                   headline: 'No change',
-                  text: `${nameOf(s, node)} has already finished T${transaction}, so ${label} changes nothing.`,
+                  text: `${nameOf(s, node)} has nothing pending for T${transaction}, so ${label} changes nothing.`,
               };
     if (!s.stage.open.includes(transaction)) return undefined;
     if (kind === 'inquiry')
@@ -173,24 +170,15 @@ function reasonFor(h: Happening, s: State): Account | undefined {
     }
 }
 
-/** Returns what arrived with this event: a message, or a record on its way to or from the log. */
-function travelIn(h: Happening, s: State): Account | undefined {
-    const [node, log, hue] = [`n${h.node}`, `log ${h.node}`, laneHue(h.node)];
+function explainArrival(h: Happening, s: State): Account | undefined {
     const details = detailsOf(h);
-    if (details && h.event.body.case === 'receive') {
-        const { from } = h.event.body.value;
-        return {
-            text: `${nameOf(s, h.node)} received ${labelOf(s.stage, details)} from ${nameOf(s, from)}.`,
-            trips: [{ from: `n${from}`, to: node, label: details.label, hue: laneHue(from) }],
-        };
-    }
-    if (h.type === 'twopc.Logged' && (h.message as Logged).record !== Record_Kind.NUMBERS)
-        return { trips: [{ from: node, to: log, label: 'fsync', hue }] };
-    if (h.type !== 'twopc.Recovered') return undefined;
-    const { inDoubt, decided } = h.message as Recovered;
-    return inDoubt.length + decided.length > 0
-        ? { trips: [{ from: log, to: node, label: 'recover', hue }] }
-        : undefined;
+    if (!details || h.event.body.case !== 'receive') return undefined;
+    const { from } = h.event.body.value;
+    const [link, label] = [`${from}-${h.node}`, labelOf(s.stage, details)];
+    return {
+        text: `${nameOf(s, h.node)} received ${label} from ${nameOf(s, from)}.`,
+        trips: [{ from: `n${from}/${link}`, to: `n${h.node}/${link}`, label, hue: messageColor(details) }],
+    };
 }
 
 /** A crash is reported at its command, because a database can react to it before the process's exit is reported. */
@@ -198,7 +186,7 @@ function explainKill(s: State, node: number): Account {
     const loss = s.held.some(({ from }) => from === node)
         ? ', and its undelivered messages were lost'
         : ', but its log survives';
-    return { at: `n${node}`, headline: 'Crashed', tone: 'bad', text: `${nameOf(s, node)} was killed${loss}.` };
+    return { at: `n${node}`, headline: 'Killed', tone: 'bad', text: `${nameOf(s, node)} was killed${loss}.` };
 }
 
 function explain(h: Happening, s: State, before: State): Explanation {
@@ -207,7 +195,9 @@ function explain(h: Happening, s: State, before: State): Explanation {
         return command.nodes.map((node) => explainKill(before, node));
     if (command?.verb.case === 'kill' && h.body === 'exit') return '';
     const reason = reasonFor(h, s);
-    const accounts = [travelIn(h, s), reason && { ...reason, at: `n${h.node}` }].filter((one) => one !== undefined);
+    const accounts = [explainArrival(h, s), reason && { ...reason, at: `n${h.node}` }].filter(
+        (one) => one !== undefined,
+    );
     return accounts.length > 0 ? accounts : undefined;
 }
 

@@ -17,7 +17,7 @@ import {
     type Recovered,
 } from '../../../wire/gen/twopc_pb';
 import { findParticipantTxn, totalBalance, type ParticipantTxn } from '../database';
-import { describeMessage, type MessageDetails } from '../messages';
+import { describeMessage, messageColor, type MessageDetails } from '../messages';
 import { awaitsVotes, twoPhaseCommit, type Transaction, type TwoPhaseState } from '../two-phase-commit';
 
 interface Added {
@@ -83,7 +83,8 @@ function rowFor(s: Payments, h: Happening): Omit<Row, 'event'> | undefined {
     const { node, event } = h;
     const details = detailsOf(h);
     if (event.body.case === 'receive' && details) {
-        const row = { node, title: labelOf(s, details), message: { from: event.body.value.from, send: h.cause } };
+        const message = { from: event.body.value.from, send: h.cause, hue: messageColor(details) };
+        const row = { node, title: labelOf(s, details), message };
         return isLate(s, node, details) ? { ...row, detail: 'changes nothing', tone: 'faint' } : row;
     }
     if (h.type === 'twopc.Began') return { node: 0, title: `Transaction T${(h.message as Began).transaction}` };
@@ -107,7 +108,7 @@ function effectOf(h: Happening): string | undefined {
     if (h.type === 'twopc.Decided' && (h.message as Decided).why === Reason.VOTED_NO) return 'decides to abort';
     if (h.type === 'twopc.Ended') return `forgets T${(h.message as Ended).transaction}`;
     if (h.type !== 'twopc.Finished') return undefined;
-    return (h.message as Finished).outcome === Outcome.COMMITTED ? 'commits and unlocks' : 'aborts and unlocks';
+    return (h.message as Finished).outcome === Outcome.COMMITTED ? 'commits, unlocks' : 'aborts, unlocks';
 }
 
 function withRow(s: Payments, h: Happening): readonly Row[] {

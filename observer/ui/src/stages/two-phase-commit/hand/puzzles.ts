@@ -121,7 +121,7 @@ export const puzzles: Puzzle<Payments>[] = [
     },
     {
         name: 'recover',
-        goal: 'Crash the coordinator when only one database has committed. Then get the other to commit without guessing.',
+        goal: 'Make the payment commit at both databases, although the coordinator goes down between the two commits. Neither may guess.',
         hint: 'The decision is in the coordinator’s log, which survives a crash.',
         solved: (s, since) =>
             outcomes(s, since) === 'committed,committed' &&
