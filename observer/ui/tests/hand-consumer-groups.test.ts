@@ -15,13 +15,18 @@ import {
     poll,
     positionsOf,
     setCooperative,
+    shortName,
     step,
     silentSessions,
 } from '../src/stages/consumer-groups/hand/model';
 import { isActiveMember } from '../src/stages/kafka/groups';
+import { broker } from '../src/stages/kafka/hand/clients';
 import { topics } from '../src/stages/kafka/topics';
 import type { NodeView } from '../src/wire/gen/consumer_pb';
+import type { NodeView as BrokerView } from '../src/wire/gen/kafka_pb';
 import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { boldIn } from './drawn-board';
+import { drawingIn, pointerOffset } from './drawn-logs';
 
 const lab = 'consumer-groups';
 
@@ -44,6 +49,8 @@ it.each([
     const cluster = await Cluster.start(lab, hand);
     await cluster.make(setCooperative(cooperative), join(4));
     expect(cluster.s.stage.history.slice(-3).map((period) => period.readers.join())).toEqual(readers);
+    await cluster.make(join(5));
+    expect(await cluster.draw()).toContain(`${cooperative ? 0 : 2} of 2`);
 });
 
 it('builds up lag only in the partition of a dead member, and shows no reader without the broker', async () => {
@@ -63,6 +70,10 @@ it('repeats no record in the puzzles about lag', async () => {
 it('gives no credit for joining alone', async () => {
     expect((await tryPuzzle(lab, hand, 'share', [step, join(4)])).lesson).toBe('');
     expect((await tryPuzzle(lab, hand, 'idle', [join(4), join(5), step])).nearMiss).toContain('keep up');
+});
+
+it('does not credit an eager rebalance for keeping a partition running', async () => {
+    expect((await tryPuzzle(lab, hand, 'keep-reading', [join(4)])).nearMiss).toContain('paused both');
 });
 
 it('keeps the old and the new session of a restarted consumer apart', async () => {
@@ -93,7 +104,7 @@ testRandomMoves(lab, hand, {
         ]),
         ...silentSessions(s).flatMap(({ node }) => [expire(node), expire(node)]),
     ],
-    async check(cluster) {
+    async check(cluster, html) {
         const views = await cluster.views();
         for (const node of consumers.filter((one) => isRunning(cluster.s, one))) {
             const reported = (views.get(node) as NodeView).positions.map(({ partition, offset }) => [
@@ -101,6 +112,13 @@ testRandomMoves(lab, hand, {
                 Number(offset),
             ]);
             expect(positionsOf(cluster.s, node)).toEqual(Object.fromEntries(reported));
+            if (!isRunning(cluster.s, broker)) continue;
+            const logs = (views.get(broker) as BrokerView).partitions.filter(({ topic }) => topic === 'clicks');
+            for (const [p, offset = 0] of reported) {
+                const end = Number(logs.find(({ partition }) => partition === p)?.end);
+                expect(pointerOffset(drawingIn(html, `Log of partition ${p}`), shortName(node))).toBe(offset);
+                expect(boldIn(html, `data-place="partition ${p}"`, 'h2')).toEqual([`lag ${end - offset}`]);
+            }
         }
     },
 });

@@ -13,8 +13,11 @@ import { billsDuring } from '../src/stages/exactly-once/picture/work-periods';
 import { topicRecords } from '../src/stages/exactly-once/pipeline';
 import { broker, readBy } from '../src/stages/kafka/hand/clients';
 import type { NodeView } from '../src/wire/gen/consumer_pb';
+import type { NodeView as BrokerView } from '../src/wire/gen/kafka_pb';
 import type { NodeView as WorkerView } from '../src/wire/gen/worker_pb';
 import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { boldIn } from './drawn-board';
+import { drawingIn, recordStates } from './drawn-logs';
 
 const lab = 'exactly-once';
 const steps = (count: number): string[] => Array.from({ length: count }, () => step);
@@ -25,6 +28,10 @@ testSolutions(lab, hand);
 it('says that a crash before the bill repeats nothing', async () => {
     const { nearMiss } = await tryPuzzle(lab, hand, 'twice', [step, restart, step]);
     expect(nearMiss).toContain('repeats nothing');
+});
+
+it('does not claim that a new guarantee protects a bill that was written before it', async () => {
+    expect((await tryPuzzle(lab, hand, 'twice', [...steps(2), restartWith('exactly-once'), step])).nearMiss).toBe('');
 });
 
 it('does not credit a transaction that was never interrupted', async () => {
@@ -43,7 +50,7 @@ it('draws the commit to both the bills and the offset, before the consumer gets 
     await cluster.make(restartWith('exactly-once'), ...steps(5));
     const trips = cluster.s.accounts.flatMap(({ trips = [] }) => trips.map(({ label, to }) => `${label} to ${to}`));
     expect(trips.slice(0, 4)).toEqual(['offset 0 to n3', 'tea to n3', 'tea to bills/0', 'offset 1 to offsets']);
-    expect(trips.slice(4, 6).sort()).toEqual(['COMMIT to bills/1', 'COMMIT to offsets']);
+    expect(trips.slice(4, 6).sort()).toEqual(['commit bill to bills/1', 'commit offset to offsets']);
     expect(trips.slice(6)).toEqual(['tea to n4']);
 });
 
@@ -73,6 +80,12 @@ testRandomMoves(lab, hand, {
             ({ kind, state }) => !kind && (!state || state === 'duplicate'),
         );
         expect(readBy(s, consumer).map(({ offset }) => offset)).toEqual(valid.map(({ offset }) => offset));
-        expect(valid).toHaveLength((views.get(consumer) as NodeView).records);
+        const html = await cluster.draw();
+        const received = boldIn(html, 'aria-label="Bills received"', 'div').map((text) => parseInt(text));
+        expect(received.reduce((sum, count) => sum + count, 0)).toBe((views.get(consumer) as NodeView).records);
+        for (const label of ['Orders', 'Bills']) {
+            const log = (views.get(broker) as BrokerView).partitions.find(({ topic }) => topic === label.toLowerCase());
+            expect(recordStates(drawingIn(html, label))).toHaveLength(Number(log?.end ?? 0));
+        }
     },
 });

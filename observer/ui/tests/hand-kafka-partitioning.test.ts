@@ -6,16 +6,15 @@ import {
     consumers,
     keys,
     poll,
-    positionIn,
     processedRecords,
     send,
-    storedRecords,
     usePartitioner,
 } from '../src/stages/kafka-partitioning/hand/model';
 import { broker } from '../src/stages/kafka/hand/clients';
 import type { NodeView } from '../src/wire/gen/consumer_pb';
 import type { NodeView as BrokerView } from '../src/wire/gen/kafka_pb';
 import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { drawingIn, recordStates } from './drawn-logs';
 
 const lab = 'kafka-partitioning';
 
@@ -66,14 +65,15 @@ testRandomMoves(lab, hand, {
         ...stage.partitions.map((_, i) => poll(i)),
         ...['murmur2', 'round-robin'].map(usePartitioner),
     ],
-    async check(cluster) {
+    async check(cluster, html) {
         const views = await cluster.views();
         const { s } = cluster;
+        const drawn = (partition: number): string[] => recordStates(drawingIn(html, `Partition ${partition}`));
         for (const { overtaker, partition } of processedRecords(s)) expect(overtaker?.partition).not.toBe(partition);
         for (const { partition, end } of isRunning(s, broker) ? (views.get(broker) as BrokerView).partitions : [])
-            expect(storedRecords(s).filter((record) => record.partition === partition)).toHaveLength(Number(end));
+            expect(drawn(partition)).toHaveLength(Number(end));
         for (const node of consumers.filter((one) => isRunning(s, one)))
             for (const { partition, offset } of (views.get(node) as NodeView).positions)
-                expect(positionIn(s, partition)).toBe(Math.max(0, Number(offset)));
+                expect(drawn(partition).filter((state) => state === 'faded')).toHaveLength(Math.max(0, Number(offset)));
     },
 });

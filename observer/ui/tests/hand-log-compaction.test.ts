@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { stepsOf } from '../src/hand/account';
 import { isRunning } from '../src/hand/state';
 import { isOf } from '../src/model/happening';
 import { broker } from '../src/stages/kafka/hand/clients';
@@ -12,7 +13,6 @@ import {
     endOf,
     keepFor,
     keys,
-    listedPrice,
     passDay,
     readAll,
     readOne,
@@ -24,6 +24,7 @@ import {
 import type { NodeView } from '../src/wire/gen/consumer_pb';
 import type { NodeView as BrokerView, Replaced } from '../src/wire/gen/kafka_pb';
 import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { drawingIn, pointerOffset, recordStates, textsIn } from './drawn-logs';
 
 const lab = 'log-compaction';
 const utf8 = new TextDecoder();
@@ -61,9 +62,16 @@ it('draws an arrow to each removed record from the record that replaces it', asy
     const cluster = await Cluster.start(lab, hand);
     await cluster.make(roll, clean);
     expect(cluster.s.accounts.flatMap(({ trips = [] }) => trips)).toMatchObject([
-        { from: 'log/2', to: 'log/0' },
-        { from: 'log/4', to: 'log/1' },
+        { from: 'log/lane 2', to: 'log/lane 0' },
+        { from: 'log/lane 4', to: 'log/lane 1' },
     ]);
+    expect(recordStates(drawingIn(await cluster.draw(), 'The log')).slice(0, 3)).toEqual(['deleted', 'deleted', '']);
+});
+
+it('draws one arrow for reading to the end', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(readAll);
+    expect(stepsOf(cluster.s.accounts).flat()).toHaveLength(1);
 });
 
 testRandomMoves(lab, hand, {
@@ -80,10 +88,13 @@ testRandomMoves(lab, hand, {
         keepFor(dayMs),
         keepFor(2 * dayMs),
     ],
-    async check(cluster) {
+    async check(cluster, html) {
         const views = await cluster.views();
         const { s } = cluster;
         if (isRunning(s, broker)) expect(endOf(s)).toBe(Number((views.get(broker) as BrokerView).partitions[0]?.end));
+        const log = drawingIn(html, 'The log');
+        const stored = recordStates(log).filter((state) => state !== 'deleted' && state !== 'removed');
+        expect(stored).toHaveLength(recordsOf(s).length);
         const pass = cluster.events.findLast((h) => h.type === 'kafka.Replaced');
         if (pass) {
             const { end, kept } = pass.message as Replaced;
@@ -91,11 +102,10 @@ testRandomMoves(lab, hand, {
             if (pass.ordinal > (s.commands.at(-1)?.event ?? 0)) expect(activeBase(s)).toBe(Number(end));
         }
         if (!isRunning(s, consumer)) return;
-        const table = (views.get(consumer) as NodeView).latest.map(({ key, value }) => [
-            utf8.decode(key),
-            utf8.decode(value),
-        ]);
-        const listed = keys.map((key) => [key, listedPrice(s.stage, key)]).filter(([, price]) => price);
-        expect(listed.sort()).toEqual(table);
+        const { latest, positions } = views.get(consumer) as NodeView;
+        const table = new Map(latest.map(({ key, value }) => [utf8.decode(key), `$${utf8.decode(value)}`]));
+        const drawn = textsIn(drawingIn(html, 'Prices')).filter((text) => /^(\$|none)/.test(text));
+        expect(drawn.slice(0, keys.length)).toEqual(keys.map((key) => table.get(key) ?? 'none'));
+        expect(pointerOffset(log, 'consumer')).toBe(Math.max(0, Number(positions[0]?.offset ?? 0)));
     },
 });

@@ -13,6 +13,7 @@ export interface LogInput {
     spans?: readonly Span[];
     hops?: { label: string; from?: number; offsets: readonly number[] }; // The records that a consumer has read.
     slots?: number; // The number of records that the row is sized for.
+    minPitch?: number; // The oldest records are left out if the slots would be narrower than this.
     header?: number; // The space above the segments, for brackets.
     breaks?: readonly number[]; // The offsets that have a space before them. By default, each segment has one.
     lanes: number;
@@ -50,7 +51,7 @@ function newestThatFit(records: readonly RowRecord[], slots: number): readonly R
 }
 
 export function layoutLogsAndTable(
-    frame: Frame,
+    frame: Pick<Frame, 'small' | 'width' | 'height'>,
     logs: readonly LogInput[],
     keys: number,
     tableRows: number,
@@ -76,7 +77,7 @@ export function layoutLogsAndTable(
         y += laneHeight * input.lanes + (input.lanes > 0 ? 6 : 0);
         const labelWidth = logs.some((log) => log.lanes > 0) ? (small ? 40 : 62) : 0;
         const room = width - 2 * margin - labelWidth - 2;
-        const records = newestThatFit(input.records, Math.floor(room / (small ? 25 : 44)));
+        const records = newestThatFit(input.records, Math.floor(room / (input.minPitch ?? (small ? 25 : 44))));
         const row = layoutRow(records, {
             x: margin,
             y,

@@ -11,6 +11,7 @@ export interface Segment {
     from: number;
     to: number;
     kind: 'clean' | 'dirty' | 'active' | 'deleted';
+    name?: string; // Replaces the kind in the segment's label.
 }
 
 export interface TableRow {

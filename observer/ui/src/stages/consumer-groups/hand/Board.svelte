@@ -1,30 +1,37 @@
-<!-- The partitions on the left are wired to the consumers that own them, and the coordinator is on the right. -->
+<!-- The coordinator is above its group, and each partition is wired to the consumer that owns it. -->
 <script lang="ts">
     import type { BoardProps } from '../../../hand/hand';
     import MoveButton from '../../../hand/MoveButton.svelte';
     import NodeBox from '../../../hand/NodeBox.svelte';
     import Reason from '../../../hand/Reason.svelte';
     import { isRunning, nameOf } from '../../../hand/state';
+    import Disc from '../../../walk/Disc.svelte';
+    import Choice from '../../kafka/hand/Choice.svelte';
     import { broker, producer, whyNoBroker } from '../../kafka/hand/clients';
+    import Stack from '../../kafka/hand/Stack.svelte';
     import Coordinator from './Coordinator.svelte';
     import History from './History.svelte';
     import {
         commit,
         committedIn,
         consumers,
+        generationOf,
         hasJoined,
         hueOf,
         isBlocked,
         isFull,
+        isStable,
         join,
         leave,
         membersOf,
         ownedBy,
         ownerOf,
+        partitionList,
         partitions,
         positionsOf,
         recordsMax,
         setCooperative,
+        shortName,
         silentSessions,
         step,
         type Groups,
@@ -37,22 +44,106 @@
     const cannotSwitch = $derived(
         noBroker ||
             ((membersOf(s).length > 1 || silentSessions(s).length > 0) &&
-                'All members must agree on this setting, so change it while the group has only one healthy member.') ||
+                'All members must agree on this setting, so first reduce the group to one running member.') ||
             (consumers.some((node) => !isRunning(s, node)) && 'Restart all consumers first.'),
     );
     const uncommittedBy = (node: number): number =>
         ownedBy(s, node).reduce((sum, p) => sum + Math.max(0, (positionsOf(s, node)[p] ?? 0) - committedIn(s, p)), 0);
 
-    function wire(partition: number, node: number): string {
-        const from = partition === 0 ? 0.2 : 0.8;
-        const to = (consumers.indexOf(node) + 1.5) / (consumers.length + 1);
-        return `M0 ${from}C0.5 ${from} 0.5 ${to} 1 ${to}`;
-    }
+    const isListed = (node: number): boolean => membersOf(seen).some((member) => member.node === node);
+    const countListedFrom = (node: number): number => (isListed(node) ? 1 + countListedFrom(node + 1) : 0);
+
+    // Where a wire begins and ends, as a fraction of the board's width.
+    const outlet = (partition: number): number => (partition === 0 ? 0.2 : 0.8);
+    const inlet = (partition: number, node: number): number =>
+        (consumers.indexOf(node) + 0.6 + 0.2 * partition) / consumers.length;
+    const wire = (partition: number, node: number): string => `M${outlet(partition)} 1L${inlet(partition, node)} 0`;
 </script>
 
-<div class="grouping">
-    <div class="ownership">
-        <div class="topic-column">
+<Stack>
+    <div class="grouping">
+        <NodeBox
+            node={broker}
+            note="is the group coordinator{isBlocked(seen) ? ', and is waiting for a silent member' : ''}"
+        >
+            <div class="toolbar controls">
+                <Choice
+                    label="Rebalancing"
+                    options={{ eager: 'Eager', cooperative: 'Cooperative' }}
+                    value={s.stage.cooperative ? 'cooperative' : 'eager'}
+                    move={(strategy) => setCooperative(strategy === 'cooperative')}
+                    why={cannotSwitch}
+                />
+            </div>
+            <div class="decisions">
+                <Reason at="n{broker}" lines={1} />
+                {#if generationOf(seen) > 1 && isStable(seen) && !seen.stage.switching}<small
+                        >Partitions paused in the last rebalance: <b
+                            >{seen.stage.interrupted.length} of {partitions.length}</b
+                        ></small
+                    >{/if}
+            </div>
+            <Coordinator {s} {seen} />
+        </NodeBox>
+        <div class="consumers">
+            {#each consumers as node, i (node)}
+                {@const name = nameOf(s, node)}
+                {@const member = hasJoined(s, node)}
+                {@const uncommitted = uncommittedBy(node)}
+                {#if isListed(node) && !isListed(node - 1)}
+                    <div class="group-outline" style:grid-column="{i + 1} / span {countListedFrom(node)}">
+                        <small>group</small>
+                    </div>
+                {/if}
+                <div class="consumer" style:grid-column={i + 1}>
+                    <NodeBox
+                        {node}
+                        hue={member ? hueOf(node) : undefined}
+                        note={!member
+                            ? 'has not joined'
+                            : ownedBy(seen, node).length > 0
+                              ? `owns ${partitionList(ownedBy(seen, node))}`
+                              : 'has no partition'}
+                    >
+                        <svg viewBox="0 0 56 56" aria-hidden="true"
+                            ><Disc
+                                x={28}
+                                y={28}
+                                r={26}
+                                name={shortName(node)}
+                                life={s.cluster.processes[node]?.life}
+                            /></svg
+                        >
+                        <div class="membership">
+                            <MoveButton
+                                move={member ? leave(node) : join(node)}
+                                why={noBroker}
+                                label="{member ? 'Leave' : 'Join'} with {name}">{member ? 'Leave' : 'Join'}</MoveButton
+                            >
+                            <MoveButton
+                                move={commit(node)}
+                                why={noBroker || (uncommitted === 0 && 'There is no new offset to commit.')}
+                                label="Commit on {name}">Commit</MoveButton
+                            >
+                        </div>
+                        <Reason at="n{node}" />
+                    </NodeBox>
+                </div>
+            {/each}
+        </div>
+        <svg class="wires" viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
+            {#each partitions as partition (partition)}
+                {@const owner = ownerOf(seen, partition)}
+                {@const absent = silentSessions(seen).find((member) => member.partitions.includes(partition))?.node}
+                {#if owner}<path d={wire(partition, owner)} stroke={hueOf(owner)} />
+                    <circle data-place="partition {partition}/wire" cx={outlet(partition)} cy="1" r="0.001" />
+                    <circle data-place="n{owner}/wire {partition}" cx={inlet(partition, owner)} r="0.001" />
+                {:else if absent && !isRunning(seen, absent)}
+                    <path d={wire(partition, absent)} stroke="var(--fault)" stroke-dasharray="5 5" />
+                {/if}
+            {/each}
+        </svg>
+        <div class="partitions">
             <Partition {s} {seen} partition={0} />
             <NodeBox node={producer}>
                 <MoveButton
@@ -66,148 +157,113 @@
             </NodeBox>
             <Partition {s} {seen} partition={1} />
         </div>
-        <div class="coordinating">
-            <NodeBox
-                node={broker}
-                note={isBlocked(seen)
-                    ? 'cannot rebalance until the silent member’s session expires'
-                    : 'is the group coordinator'}
-            >
-                <div class="decisions">
-                    <Reason at="n{broker}" />
-                    <div>
-                        <small class="strategy">Rebalancing</small><span
-                            class="seg"
-                            role="group"
-                            aria-label="Rebalancing"
-                        >
-                            {#each [false, true] as cooperative (cooperative)}
-                                {@const pressed = s.stage.cooperative === cooperative}
-                                <MoveButton move={setCooperative(cooperative)} {pressed} why={!pressed && cannotSwitch}
-                                    >{cooperative ? 'Cooperative' : 'Eager'}</MoveButton
-                                >
-                            {/each}
-                        </span>
-                    </div>
-                </div>
-            </NodeBox>
-        </div>
-        <svg viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
-            {#each partitions as partition (partition)}
-                {@const owner = ownerOf(seen, partition)}
-                {@const absent = silentSessions(seen).find((member) => member.partitions.includes(partition))?.node}
-                {#if owner}<path d={wire(partition, owner)} stroke={hueOf(owner)} />
-                {:else if absent && !isRunning(seen, absent)}
-                    <path d={wire(partition, absent)} stroke="var(--fault)" stroke-dasharray="5 5" />
-                {/if}
-            {/each}
-        </svg>
-        {#each consumers as node (node)}
-            {@const name = nameOf(s, node)}
-            {@const member = hasJoined(s, node)}
-            {@const uncommitted = uncommittedBy(node)}
-            <NodeBox
-                {node}
-                hue={member ? hueOf(node) : undefined}
-                note={!member ? 'not a member' : ownedBy(seen, node).length > 0 ? `${uncommitted} uncommitted` : 'idle'}
-            >
-                <div class="membership">
-                    <MoveButton
-                        move={member ? leave(node) : join(node)}
-                        why={noBroker}
-                        label="{member ? 'Leave' : 'Join'} with {name}">{member ? 'Leave' : 'Join'}</MoveButton
-                    >
-                    <MoveButton
-                        move={commit(node)}
-                        why={noBroker || (uncommitted === 0 && 'There is no new offset to commit.')}
-                        label="Commit on {name}">Commit</MoveButton
-                    >
-                </div>
-                <Reason at="n{node}" />
-            </NodeBox>
-        {/each}
-        <Coordinator {s} {seen} />
     </div>
     <History history={seen.stage.history} />
-</div>
+</Stack>
 
 <style>
     .grouping {
         --gap: 14px;
     }
-    .grouping :global(.nodebox.nodebox) {
-        gap: 3px;
-        padding-block: 3px 5px;
-    }
-    .coordinating {
-        display: grid;
-        grid-area: 1 / 3 / 2 / -1;
-    }
     .decisions {
+        display: flex;
+        justify-content: space-between;
+        font-family: var(--cond);
+        white-space: nowrap;
+    }
+    .consumers {
         display: grid;
-        grid-template-columns: minmax(0, 1fr) auto;
-        gap: 0 8px;
+        grid-template-columns: repeat(3, minmax(0, 1fr));
+        gap: var(--gap);
+        margin: 66px calc(var(--gap) / 2) 0;
+    }
+    .consumers > div {
+        position: relative;
+        grid-row: 1;
+    }
+    .group-outline {
+        margin: calc(var(--gap) / -2);
+        border: 2px dashed var(--brass-g);
+        border-radius: 10px;
+        background: var(--brass-bg);
+    }
+    .group-outline small {
+        position: absolute;
+        bottom: 100%;
+        color: var(--brass);
+    }
+    .consumer > :global(.nodebox) {
+        display: grid;
+        grid-template: 'name name' 'disc moves' 'disc reason' / 48px minmax(0, 1fr);
+        gap: 3px 6px;
         align-items: center;
+        padding: 4px 6px;
     }
-    .ownership {
+    .consumer :global(header) {
+        grid-area: name;
+    }
+    .consumer :global([data-reason] p) {
+        font-family: var(--cond);
+    }
+    .consumer svg {
+        grid-area: disc;
+    }
+    .consumer svg :global(text.name) {
+        font-size: 20px;
+    }
+    .membership {
         display: grid;
-        grid-template: repeat(4, 1fr) / minmax(0, 1fr) 10% 31% 12% 13%;
-        row-gap: var(--gap);
+        grid-area: moves;
+        grid-template-columns: 1fr 1fr;
+        gap: 4px;
     }
-    .ownership > :global(.nodebox) {
-        grid-column: 3;
-    }
-    .topic-column {
-        display: grid;
-        grid-area: 1 / 1 / -1;
-        grid-template-columns: minmax(0, 1fr);
-        gap: 24px;
-        align-content: space-between;
-    }
-    svg {
-        grid-area: 1 / 2 / -1;
+    .wires {
+        position: relative;
+        display: block;
         width: 100%;
-        height: 100%;
+        height: 58px;
     }
     path {
         fill: none;
         stroke-width: 8;
-        opacity: 0.45;
+        opacity: 0.3;
         vector-effect: non-scaling-stroke;
     }
-    .strategy {
-        display: block;
-    }
-    .membership {
+    .partitions {
         display: grid;
-        grid-template-columns: 1fr 1fr;
-        gap: 4px;
+        grid-template-columns: minmax(0, 1fr) auto minmax(0, 1fr);
+        gap: 54px;
+        align-items: center;
+        margin-bottom: 6px;
     }
-    @container board (max-width: 600px) {
+    @container board (max-width: 780px) {
         .grouping {
             --gap: 6px;
         }
-        .strategy,
-        .grouping :global(.nodebox header small) {
+        .consumers {
+            margin-top: 62px;
+        }
+        .consumer > :global(.nodebox) {
+            grid-template: 'disc name' 'moves moves' 'reason reason' / 40px minmax(0, 1fr);
+        }
+        .consumer :global([data-reason]) {
+            grid-area: reason;
+        }
+        .consumer :global(h2) {
             display: none;
         }
-        .grouping :global(.nodebox.nodebox) {
-            gap: 0;
-            padding: 0 4px 3px;
+        .wires {
+            height: 38px;
         }
-        .grouping :global(h2) {
-            flex: 1;
-            font-size: 14px;
+        .partitions {
+            grid-template-columns: repeat(2, minmax(0, 1fr));
+            gap: 8px;
+            margin: 0;
         }
-        .grouping :global(.b) {
-            padding-inline: 4px;
-        }
-        .decisions {
-            grid-template-columns: 1fr;
-            justify-items: start;
-        }
-        .ownership {
-            grid-template-columns: minmax(0, 1fr) 20px 140px 18px 54px;
+        .partitions > :global(.nodebox) {
+            flex-direction: row;
+            grid-area: 2 / 1 / 3 / -1;
+            justify-self: center;
         }
     }
 </style>

@@ -1,4 +1,4 @@
-<!-- The group as its coordinator sees it. Each consumer's entry is level with that consumer. -->
+<!-- The group as its coordinator sees it. Each consumer's entry is above that consumer. -->
 <script lang="ts">
     import MoveButton from '../../../hand/MoveButton.svelte';
     import { isDead } from '../../../model/processes';
@@ -28,14 +28,20 @@
     }
 </script>
 
-<ul class:rebalancing class:down aria-label="Members and their assignments">
+<ul class:rebalancing aria-label="Members and their assignments">
     {#each consumers as node (node)}
         {@const members = down ? [] : membersOf(seen).filter((member) => member.node === node)}
         <li data-place="member {node}" style:border-color={members.length > 0 ? hueOf(node) : undefined}>
-            {#each members as member (member.id)}<b>{entryOf(member)}</b>{/each}
+            <span
+                >{#each members as member (member.id)}<b>{entryOf(member)}</b>{:else}<small
+                        >{down ? '' : `${shortName(node)} is not a member`}</small
+                    >{/each}
+                {#if members.length === 1 && members[0]?.silent}<small class="wide-only">sends no heartbeats</small
+                    >{/if}</span
+            >
             {#if !down && silentSessions(s).some((member) => member.node === node)}
                 <MoveButton move={expire(node)} class="danger" label="Expire session of {shortName(node)}"
-                    >Expire<span>session</span></MoveButton
+                    >Expire session</MoveButton
                 >
             {/if}
         </li>
@@ -45,41 +51,33 @@
 <style>
     ul {
         display: grid;
-        grid-area: 2 / 5 / -1;
-        grid-template: subgrid / minmax(0, 1fr);
-        margin: calc(-1px - var(--gap)) 0 0;
-        padding: var(--gap) 6px 6px;
-        border: 1px solid var(--line-2);
-        border-top: 0;
-        border-radius: 0 0 6px 6px;
-        background: var(--bg-2);
+        grid-template: 38px / repeat(3, minmax(0, 1fr));
+        gap: var(--gap);
+        margin: 0;
+        padding: 0;
+        line-height: 1.1;
         list-style: none;
     }
-    .rebalancing {
+    li {
+        display: flex;
+        align-items: center;
+        justify-content: space-evenly;
+        border: 1.5px solid var(--line);
+        border-radius: 6px;
+    }
+    .rebalancing li {
         background: var(--brass-bg);
     }
-    .down {
-        border-color: var(--fault);
-        background: var(--fault-bg);
+    b {
+        display: block;
     }
-    li {
-        display: grid;
-        place-content: center;
-        border: 1px dashed var(--line);
-        border-radius: 6px;
-        text-align: center;
-    }
-    li > :global(.b) {
-        gap: 4px;
-        padding: 0 4px;
-    }
-    @container board (max-width: 600px) {
+    @container board (max-width: 780px) {
         ul {
-            padding-inline: 1px;
-            font: 13px/14px var(--cond);
+            grid-template-rows: 44px;
+            font: 13px/1 var(--cond);
         }
-        span {
-            display: none;
+        li > :global(.b) {
+            width: 48px;
         }
     }
 </style>

@@ -1,66 +1,80 @@
-<!-- Each partition's lag over time, in the color of the consumer that was reading it. -->
+<!-- Each partition's reader and lag over time, with a column for each step and for each phase of a rebalance. -->
 <script lang="ts">
     import { hueOf, partitions, shortName, type Period } from './model';
 
     let { history }: { history: readonly Period[] } = $props();
 
-    const periodsShown = 16;
-    const periods = $derived(history.slice(-periodsShown));
+    let width = $state(900);
+    const columns = $derived(width < 600 ? 8 : 14);
+    const periods = $derived(history.slice(-columns));
     const highest = $derived(Math.max(5, ...periods.flatMap(({ lags }) => lags)));
+
+    /** Whether a crash, rather than a rebalance, began the pause that a partition is in. */
+    function isOrphaned({ event }: Period, partition: number): boolean {
+        const lastRead = history.findLastIndex((period) => period.event <= event && period.readers[partition]);
+        return history[lastRead + 1]?.cause === 'crash';
+    }
 </script>
 
-<div class="lags">
+<div class="lags" style:--columns={columns} bind:clientWidth={width}>
     {#each partitions as partition (partition)}
-        <small>Lag of P{partition} over time</small>
-        <ol aria-label="Partition {partition} over time" style:--periods={periodsShown}>
-            {#each periods as { readers, lags }, i (i)}
-                {@const reader = readers[partition] ?? 0}
-                <li style:--hue={hueOf(reader)} style:--share="{(100 * (lags[partition] ?? 0)) / highest}%">
-                    <span>{lags[partition]}</span>
-                    <div><b class:nobody={!reader}>{reader ? shortName(reader) : 'paused'}</b></div>
+        <small>P{partition} <span class="wide-only">over time</span></small>
+        <ol aria-label="Partition {partition} over time">
+            {#each periods as period (period.event)}
+                {@const [reader, lag = 0] = [period.readers[partition], period.lags[partition]]}
+                <li
+                    class:unread={!reader}
+                    style:--hue={reader || isOrphaned(period, partition) ? hueOf(reader) : 'var(--brass-g)'}
+                    style:--share="{(100 * lag) / highest}%"
+                >
+                    <span class="wide-only">lag {lag}</span> <b>{reader ? shortName(reader) : 'paused'}</b>
                 </li>
             {/each}
         </ol>
     {/each}
+    <p>
+        {#each periods as { event, cause } (event)}<span>{cause}</span>{/each}
+    </p>
 </div>
 
 <style>
     .lags {
         display: grid;
-        grid-template-columns: 70px minmax(0, 1fr);
-        gap: 6px;
-        align-items: end;
-        margin-top: 10px;
+        grid-template-columns: auto minmax(0, 1fr);
+        gap: 3px 8px;
+        align-items: center;
     }
-    ol {
+    ol,
+    p {
         display: grid;
-        grid-template-columns: repeat(var(--periods), minmax(0, 1fr));
+        grid-column: 2;
+        grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
         gap: 1px;
         margin: 0;
         padding: 0;
-        border-bottom: 1px solid var(--line-2);
-        list-style: none;
+        font: 13px/16px var(--cond);
+        text-align: center;
+    }
+    ol {
+        background: var(--bg-0);
+        outline: 1px solid var(--line);
     }
     li {
         display: grid;
-        grid-template-rows: 36px 17px;
-        font: 13px/17px var(--cond);
-        text-align: center;
     }
-    span {
+    li span {
+        height: 34px;
         align-content: end;
-        background: linear-gradient(0deg, color-mix(in srgb, var(--hue) 30%, transparent) var(--share), transparent 0);
+        background: linear-gradient(0deg, color-mix(in srgb, var(--hue) 25%, transparent) var(--share), transparent 0);
     }
-    li div {
+    b {
+        border: 1px solid var(--hue);
         background: var(--hue);
         color: var(--bg-2);
     }
-    @container board (max-width: 600px) {
-        .lags {
-            grid-template-columns: minmax(0, 1fr);
-        }
-        .nobody {
-            display: none;
-        }
+    .unread b {
+        border-style: dashed;
+        background: var(--bg-2);
+        color: var(--ink);
     }
 </style>

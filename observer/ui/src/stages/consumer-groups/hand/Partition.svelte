@@ -1,23 +1,13 @@
-<!-- A partition's whole log, with its reader's position above it and the group's committed offset below it. -->
+<!-- A partition's log, with its reader's position above it and the group's committed offset below it. -->
 <script lang="ts">
     import MoveButton from '../../../hand/MoveButton.svelte';
     import { whyNoBroker } from '../../kafka/hand/clients';
-    import {
-        committedIn,
-        endOf,
-        hueOf,
-        lagOf,
-        ownerOf,
-        partitions,
-        poll,
-        readsOf,
-        shortName,
-        type State,
-    } from './model';
+    import Log from '../../kafka/hand/Log.svelte';
+    import type { Pointer, RowRecord } from '../../kafka/partition/layout';
+    import { committedIn, endOf, hueOf, lagOf, ownerOf, poll, readsOf, shortName, type State } from './model';
 
     let { s, seen, partition }: { s: State; seen: State; partition: number } = $props();
 
-    const slots = $derived(Math.max(8, ...partitions.map((p) => endOf(s, p))));
     const reader = $derived(seen.stage.history.at(-1)?.readers[partition]);
     const position = $derived(seen.stage.reached[partition] ?? 0);
     const committed = $derived(committedIn(seen, partition));
@@ -27,13 +17,24 @@
             (!owner && 'No running consumer owns this partition.') ||
             (lagOf(s, partition) === 0 && 'This partition has no unread record.'),
     );
+    const records = $derived(
+        Array.from({ length: endOf(seen, partition) }, (_, offset): RowRecord => {
+            const reads = readsOf(seen, { partition, offset }).length;
+            if (reads > 1) return { offset, state: 'duplicate', value: `×${reads}` };
+            const record = { offset, value: reads > 0 ? '✓' : '' };
+            return offset < position ? { ...record, state: 'faded' } : { ...record, color: 'var(--k-request)' };
+        }),
+    );
+    const pointers = $derived<Pointer[]>([
+        {
+            offset: position,
+            side: 'above',
+            label: reader ? shortName(reader) : 'no consumer',
+            tone: reader ? 'accent' : 'fault',
+        },
+        { offset: committed, label: `committed offset ${committed}`, shape: 'flag', tone: 'ok' },
+    ]);
 </script>
-
-{#snippet marker(offset: number, text: string, hue: string)}
-    <p class="offsets">
-        <span class:flipped={offset > slots / 2} style:left="{(100 * offset) / slots}%" style:color={hue}>{text}</span>
-    </p>
-{/snippet}
 
 <section data-place="partition {partition}" aria-label="Partition {partition}" style:--hue={hueOf(reader)}>
     <header>
@@ -42,22 +43,13 @@
             >Process</MoveButton
         >
     </header>
-    {@render marker(position, reader ? `${shortName(reader)} is here` : 'paused', hueOf(reader))}
-    <ol style:grid-template-columns="repeat({slots}, minmax(0, 1fr))">
-        {#each { length: endOf(seen, partition) }, offset (offset)}
-            {@const reads = readsOf(seen, { partition, offset }).length}
-            <li class:processed={offset < position} class:repeated={reads > 1}>
-                <span>{offset}</span>
-                {#if reads > 0}<small>{reads > 1 ? `×${reads}` : '✓'}</small>{/if}
-            </li>
-        {/each}
-    </ol>
-    {@render marker(committed, `committed ${committed}`, 'var(--ok)')}
+    <Log label="Log of partition {partition}" {records} {pointers} slots={8} minPitch={8} first={position - 2} />
 </section>
 
 <style>
     section {
-        padding: 5px 10px;
+        --height: 102px;
+        padding: 4px 10px 0;
         border: 2px solid var(--hue);
         border-radius: 6px;
         background: var(--bg-2);
@@ -72,64 +64,15 @@
         color: var(--hue);
         font-size: 19px;
     }
-    ol {
-        display: grid;
-        height: 40px;
-        margin: 0;
-        padding: 0;
-        list-style: none;
-    }
-    li {
-        display: grid;
-        place-content: center;
-        margin: 0 1px;
-        border: 1px solid var(--hue);
-        border-radius: 3px;
-        background: color-mix(in srgb, var(--hue) 22%, var(--bg-2));
-        font: 500 15px/16px var(--cond);
-        text-align: center;
-        container-type: inline-size;
-    }
-    li small {
-        color: inherit;
-    }
-    .processed {
-        border-color: var(--line-2);
-        background: none;
-        color: var(--ink-3);
-    }
-    .repeated {
-        border: 2px solid var(--brass-g);
-        background: var(--brass-bg);
-        color: var(--ink);
-    }
-    .offsets {
-        position: relative;
-        height: 18px;
-    }
-    .offsets span {
-        position: absolute;
-        padding: 0 5px;
-        box-shadow: -2px 0 currentColor;
-        font: 500 14px/18px var(--cond);
-        white-space: nowrap;
-    }
-    .offsets .flipped {
-        box-shadow: 2px 0 currentColor;
-        translate: -100%;
-    }
-    @container (max-width: 9px) {
-        li > * {
-            display: none;
-        }
-    }
-    @container board (max-width: 600px) {
+    @container board (max-width: 780px) {
         section {
-            padding: 5px;
+            --height: 92px;
+            padding: 2px 4px 0;
         }
         h2 b {
             display: block;
             margin: 0;
+            line-height: 1;
         }
     }
 </style>

@@ -19,6 +19,7 @@ import {
     hueOf,
     isSettled,
     membersOf,
+    ownedBy,
     ownerOf,
     partitionList,
     readsOf,
@@ -38,7 +39,18 @@ function explainMember({ member, what }: Member, s: State, before: State): Accou
     const [was, is] = [before, s].map((state) => membersOf(state).find(({ id }) => id === member));
     const node = (is ?? was)?.node ?? 0;
     const name = node ? nameOf(s, node) : 'an external consumer';
-    if (is && was) return { trips: request(node, 'rejoin', `rejoin ${generationOf(s)}`) };
+    // A cooperative rebalance has two rounds, so only the messages that change something get an arrow.
+    if (is && was)
+        return s.stage.cooperative ? undefined : { trips: request(node, 'rejoin', `rejoin ${generationOf(s)}`) };
+    if (s.stage.switching)
+        return (
+            is && {
+                at: coordinator,
+                headline: 'Switched',
+                text: `${name} had to leave and rejoin once to change its strategy.`,
+                trips: request(node, 'rejoin', 'join'),
+            }
+        );
     if (is) {
         const joined = { at: coordinator, trips: request(node, 'join', 'join') };
         return silentSessions(s).length > 0
@@ -59,7 +71,7 @@ function explainMember({ member, what }: Member, s: State, before: State): Accou
         ? {
               at: coordinator,
               headline: 'Member left',
-              text: `${name} said that it was leaving, so no timeout was needed.`,
+              text: `${name} left the group, so the coordinator did not wait for a timeout.`,
               trips: request(node, 'leave', 'leave'),
           }
         : {
@@ -73,11 +85,20 @@ function explainAssignment({ member, partitions, generation }: Plan, s: State): 
     const node = membersOf(s).find(({ id }) => id === member)?.node;
     if (!node) return undefined;
     const at = `n${node}`;
+    const owned = ownedBy(s, node);
+    const lost = owned.filter((partition) => !partitions.includes(partition));
+    if (owned.length > 0 && owned.join() === partitions.join())
+        return {
+            at,
+            headline: 'Not paused',
+            tone: 'good',
+            text: `${nameOf(s, node)} kept ${partitionList(owned)} during the rebalance.`,
+        };
     const trips = [
         {
             from: `member ${node}`,
             to: at,
-            label: partitionList(partitions),
+            label: lost.length > 0 ? `revoke ${partitionList(lost)}` : partitionList(partitions),
             hue: hueOf(node),
             step: `assign ${generation}`,
         },
@@ -90,20 +111,20 @@ function explainConsumer(h: Happening, s: State, before: State): Account {
     const { partition, offset } = h.message as Began | GaveBack | Read;
     const [at, name] = [`n${h.node}`, nameOf(s, h.node)];
     if (h.type === 'consumer.GaveBack') {
-        const why = hasJoined(s, h.node) && !s.stage.cooperative ? ' for the eager rebalance' : '';
+        const why =
+            hasJoined(s, h.node) && !s.stage.cooperative && !s.stage.switching ? ' for the eager rebalance' : '';
         return { at, headline: 'Revoked', text: `${name} gave up partition ${partition}${why}.` };
     }
     if (h.type === 'consumer.Began') {
-        const text = `${name} starts partition ${partition} at the committed offset, ${offset}.`;
+        const text = `${name} resumes P${partition} at committed offset\u00a0${offset}.`;
         const rewinds = offset < (before.stage.reached[partition] ?? 0);
         return rewinds ? { at, text, headline: 'Rewound', tone: 'bad' } : { at, text, headline: 'Assigned' };
     }
     const record = `record ${offset} of partition ${partition}`;
-    const trips = [
-        { from: `partition ${partition}`, to: at, label: `read ${offset}`, hue: hueOf(h.node), step: 'records' },
-    ];
+    const [from, to] = [`partition ${partition}/wire`, `${at}/wire ${partition}`];
+    const trips = [{ from, to, toward: to, label: `read ${offset}`, hue: hueOf(h.node), step: 'records' }];
     return readsOf(s, { partition, offset: Number(offset) }).length > 1
-        ? { at, trips, headline: 'Duplicate', tone: 'bad', text: `${name} repeated the uncommitted ${record}.` }
+        ? { at, trips, headline: 'Duplicate', tone: 'bad', text: `${name} repeated ${record}.` }
         : { at, trips, text: `${name} processed ${record}.` };
 }
 
@@ -113,7 +134,7 @@ function explainCommit({ partition, offset }: Bookmark, s: State): Account {
     return { at: coordinator, headline: 'Committed', tone: 'good', text, trips };
 }
 
-function explainAppend({ topic, partition, offset }: Stored, s: State): Account | undefined {
+function explainAppend({ topic, partition }: Stored, s: State): Account | undefined {
     if (topic !== 'clicks') return undefined;
     const unread = ownerOf(s, partition) ? '' : ', which nobody is reading';
     return {
@@ -122,7 +143,7 @@ function explainAppend({ topic, partition, offset }: Stored, s: State): Account 
             {
                 from: `n${producer}`,
                 to: `partition ${partition}`,
-                label: `write ${offset}`,
+                label: 'write',
                 hue: 'var(--ink-2)',
                 step: 'records',
             },
@@ -138,16 +159,20 @@ function explain(h: Happening, s: State, before: State): Explanation {
     if (h.type === 'kafka.Record') return explainAppend(h.message as Stored, s);
     if (['consumer.Began', 'consumer.GaveBack', 'consumer.Read'].includes(h.type)) return explainConsumer(h, s, before);
     if (body.case === 'exit' && hasJoined(before, body.value.node)) {
-        const text = `${nameOf(s, body.value.node)} crashed, but it stays a member until its session expires.`;
+        const text = `${nameOf(s, body.value.node)} is dead, but it is a member until its session expires.`;
         return { at: `n${body.value.node}`, headline: 'Silent', tone: 'bad', text };
     }
     if (body.case === 'start' && consumers.includes(h.node))
-        return `${nameOf(s, h.node)} started as a new process, which has not joined yet.`;
+        return {
+            at: `n${h.node}`,
+            headline: 'Restarted',
+            text: `${nameOf(s, h.node)} must join again as a new member.`,
+        };
     const settings = body.case === 'operator' ? doneBy(body.value).settings : [];
     if (settings.some(({ key, value }) => key === 'enable_auto_commit' && value === 'true'))
         return 'Auto-commit is on, so the consumers commit their offsets by themselves.';
     if (s.stage.cooperative === before.stage.cooperative) return undefined;
-    return `A rebalance now pauses ${s.stage.cooperative ? 'only the partitions that move' : 'every partition'}.`;
+    return `Later rebalances will pause ${s.stage.cooperative ? 'only the partitions that move' : 'every partition'}.`;
 }
 
 export default {

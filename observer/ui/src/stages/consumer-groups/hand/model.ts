@@ -4,6 +4,7 @@ import { isRunning, type HandState } from '../../../hand/state';
 import { doneBy } from '../../../model/commands';
 import type { Happening } from '../../../model/happening';
 import { isDead } from '../../../model/processes';
+import type { Began } from '../../../wire/gen/consumer_pb';
 import { Group_State as Phase, Member_What as What, type Member as MemberEvent } from '../../../wire/gen/kafka_pb';
 import { findProgress, type Session } from '../../kafka/groups';
 import { broker, clientOf, clientsAreReady, producer, withClients, type Clients } from '../../kafka/hand/clients';
@@ -12,7 +13,7 @@ import { logEndOffset, topics, type ConsumedRecord, type Topics } from '../../ka
 
 /** Each partition's reader and lag during one step, or during one phase of a rebalance. */
 export interface Period {
-    cause: 'step' | 'stopped' | 'assigned';
+    cause: 'start' | 'step' | 'crash' | 'switch' | 'revoke' | 'resume';
     event: number;
     readers: readonly number[]; // 0 if nobody can read the partition.
     lags: readonly number[];
@@ -23,6 +24,8 @@ interface Membership {
     departed: readonly string[]; // The member IDs that have left. A restarted coordinator may list them again.
     crashes: readonly { node: number; event: number }[];
     cooperative: boolean;
+    switching: boolean; // The latest rebalance only changed the strategy.
+    interrupted: readonly number[]; // The partitions whose reading had to begin again in the latest rebalance.
     reached: readonly number[]; // The position of each partition's latest reader.
     history: readonly Period[];
 }
@@ -38,15 +41,23 @@ function trackConsumers(s: Groups, h: Happening): Groups {
     const { body } = h.event;
     if (body.case === 'exit') {
         const { node } = body.value;
-        return { ...s, joined: { ...s.joined, [node]: false }, crashes: [...s.crashes, { node, event: h.ordinal }] };
+        return {
+            ...s,
+            switching: false,
+            joined: { ...s.joined, [node]: false },
+            crashes: [...s.crashes, { node, event: h.ordinal }],
+        };
     }
     const change = h.type === 'kafka.Member' ? (h.message as MemberEvent) : undefined;
     if (change?.what === What.LEFT) return { ...s, departed: [...s.departed, change.member] };
     const strategy = body.case === 'operator' && doneBy(body.value).settings.find(({ key }) => key === strategySetting);
-    if (strategy) return { ...s, cooperative: strategy.value === cooperativeStrategy };
+    if (strategy) return { ...s, switching: true, cooperative: strategy.value === cooperativeStrategy };
     const verb = body.case === 'order' ? body.value.verb : '';
+    if (h.type === 'consumer.Began')
+        return { ...s, interrupted: [...new Set([...s.interrupted, (h.message as Began).partition])] };
+    if (verb === 'expire') return { ...s, switching: false, interrupted: [] };
     if (verb !== 'join' && verb !== 'leave') return s;
-    return { ...s, joined: { ...s.joined, [h.node]: verb === 'join' } };
+    return { ...s, switching: false, interrupted: [], joined: { ...s.joined, [h.node]: verb === 'join' } };
 }
 
 function startsStep({ event: { body } }: Happening): boolean {
@@ -64,7 +75,8 @@ function trackLag(s: Groups, h: Happening): Groups {
     const lags = reached.map((position, p) => endOf({ stage: s }, p) - position);
     const last = s.history.at(-1);
     const newReader = readers.find((node, p) => node !== (last?.readers[p] ?? 0));
-    const change = newReader ? 'assigned' : 'stopped';
+    const stop = h.body === 'exit' ? 'crash' : s.switching ? 'switch' : 'revoke';
+    const change = !newReader ? stop : s.history.length > 1 ? 'resume' : 'start';
     const cause = startsStep(h) ? 'step' : newReader !== undefined && change !== last?.cause && change;
     if (cause) return { ...s, reached, history: [...s.history, { cause, event: h.ordinal, readers, lags }] };
     return { ...s, reached, history: last ? s.history.with(-1, { ...last, readers, lags }) : [] };
@@ -72,7 +84,16 @@ function trackLag(s: Groups, h: Happening): Groups {
 
 export const reducer = extend<Topics & Clients, Membership>(withClients(topics), {
     kinds: ['order'],
-    initial: { joined: {}, departed: [], crashes: [], cooperative: false, reached: [], history: [] },
+    initial: {
+        joined: {},
+        departed: [],
+        crashes: [],
+        cooperative: false,
+        switching: false,
+        interrupted: [],
+        reached: [],
+        history: [],
+    },
     apply: (s, h) => trackLag(trackConsumers(s, h), h),
 });
 
@@ -80,6 +101,7 @@ export const shortName = (node: number): string => (node ? `C${consumers.indexOf
 export const hueOf = (node = 0): string => (node ? keyColor(consumers.indexOf(node)) : 'var(--fault)');
 export const partitionList = (list: readonly number[]): string => list.map((p) => `P${p}`).join(', ') || 'none';
 export const lagOf = (s: State, partition: number): number => s.stage.history.at(-1)?.lags[partition] ?? 0;
+
 export const phaseOf = (s: State): Phase => s.stage.groups.all[0]?.state ?? Phase.EMPTY;
 export const generationOf = (s: State): number => s.stage.groups.all[0]?.generation ?? 0;
 export const hasJoined = (s: State, node: number): boolean => !!s.stage.joined[node];

@@ -10,6 +10,7 @@ import {
     join,
     ownedBy,
     partitions,
+    setCooperative,
     step,
     poll,
     readsOf,
@@ -58,6 +59,8 @@ function latestStep({ stage }: State): Period | undefined {
     if (period?.cause !== 'step') return undefined;
     return stage.partitions.every((p) => (logRecords(p).at(-1)?.event ?? 0) > period.event) ? period : undefined;
 }
+
+const isShared = (s: State): boolean => new Set(s.stage.history.at(-1)?.readers.filter(Boolean)).size > 1;
 
 export const puzzles: Puzzle<Groups>[] = [
     {
@@ -142,5 +145,21 @@ export const puzzles: Puzzle<Groups>[] = [
                 : 'Nothing was repeated, but the previous owner was not killed.';
         },
         solution: [join(second), poll(first, 0), commit(first), `kill n${first}`, expire(first), poll(second, 0)],
+    },
+    {
+        name: 'keep-reading',
+        goal: 'Move one partition to a new member, in a rebalance that does not pause the other partition.',
+        hint: 'In an eager rebalance, every member first gives up all its partitions.',
+        solved: (s) =>
+            isShared(s) &&
+            s.stage.cooperative &&
+            s.stage.interrupted.length === 1 &&
+            'The cooperative rebalance paused only the partition that moved. The price is a second round, because the old owner must give up that partition before it can be reassigned.',
+        missed: (s) =>
+            isShared(s) &&
+            !s.stage.cooperative &&
+            'The eager rebalance paused both partitions. Let the new member leave, and try again.',
+        setup: autoCommit,
+        solution: [setCooperative(true), join(second)],
     },
 ];

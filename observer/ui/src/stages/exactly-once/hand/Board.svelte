@@ -1,4 +1,4 @@
-<!-- The worker's steps between the producer and the consumer, above what the broker stores: orders, offset and bills. -->
+<!-- The worker's steps, between the orders log that it reads and the bills log that it writes. -->
 <script lang="ts">
     import type { BoardProps } from '../../../hand/hand';
     import MoveButton from '../../../hand/MoveButton.svelte';
@@ -7,9 +7,9 @@
     import { Stepped_Next as Next } from '../../../wire/gen/worker_pb';
     import Choice from '../../kafka/hand/Choice.svelte';
     import { broker, producer, whyNoBroker } from '../../kafka/hand/clients';
-    import Log, { type Cell } from '../../kafka/hand/Log.svelte';
+    import Log from '../../kafka/hand/Log.svelte';
     import Stack from '../../kafka/hand/Stack.svelte';
-    import { keyColor } from '../../kafka/partition/layout';
+    import { keyColor, type Pointer, type RowRecord } from '../../kafka/partition/layout';
     import { committedOffset, topicRecords } from '../pipeline';
     import {
         consumer,
@@ -43,41 +43,38 @@
     };
     const guarantee = $derived(guaranteeOf(s));
     const labels = $derived<Record<Step, string>>({
-        start: guarantee === 'exactly-once' ? 'Register and resume' : 'Look up the offset',
+        start: guarantee === 'exactly-once' ? 'Register' : 'Look up the offset',
         [Next.FETCH]: 'Read an order',
         [Next.PRODUCE]: 'Write the bill',
         [Next.COMMIT_OFFSET]: guarantee === 'exactly-once' ? 'Add the offset' : 'Commit the offset',
         [Next.COMMIT_TRANSACTION]: 'Commit both',
     });
     const transactional = $derived(guarantee === 'exactly-once');
+    const sequence = $derived<Step[]>(['start', Next.FETCH, ...(writes[guarantee] ?? [])]);
+    const isDone = (one: Step): boolean => sequence.indexOf(one) < sequence.indexOf(s.stage.next);
     const noBroker = $derived(whyNoBroker(s));
 
     const orders = $derived(recordsIn(seen, 'orders'));
     const committed = $derived(committedOffset(seen.stage, worker));
-    const orderCells = $derived(
-        orders.map((order): Cell => {
-            const cell = { offset: order.offset, title: order.value, hue: hueOf(seen, order.value) };
-            if (wasSkipped(seen, order)) return { ...cell, look: 'wrong', note: 'skipped' };
-            return { ...cell, look: order.offset < committed ? 'faded' : undefined };
+    const held = $derived(heldOrder(seen));
+    const orderRecords = $derived(
+        orders.map((order): RowRecord => {
+            const record = { offset: order.offset, value: order.value, color: hueOf(seen, order.value) };
+            if (wasSkipped(seen, order)) return { ...record, state: 'lost' };
+            if (order.offset === held?.offset) return { ...record, state: 'highlighted' };
+            return order.offset < committed ? { ...record, state: 'faded' } : record;
         }),
     );
-    const held = $derived(heldOrder(seen));
-    const orderMarkers = $derived([
-        { offset: committed, label: 'committed' },
-        { offset: held ? held.offset + 1 : (seen.stage.position ?? -1), label: 'next read', hue: 'var(--ink-2)' },
-    ]);
-    const looks: Record<string, Cell['look']> = { aborted: 'removed', uncommitted: 'tentative', duplicate: 'wrong' };
-    const billCells = $derived(
-        topicRecords(seen.stage, 'bills').map(({ offset, value = '', kind, state = '', note }): Cell =>
-            kind === 'marker'
-                ? { offset, title: value, note: 'marker', look: 'faded' }
-                : {
-                      offset,
-                      title: value,
-                      note: state === 'uncommitted' ? state : note,
-                      hue: hueOf(seen, value),
-                      look: looks[state],
-                  },
+    const flag = $derived<Pointer>({
+        offset: committed,
+        label: 'committed offset',
+        shape: 'flag',
+        side: 'above',
+        tone: 'ok',
+    });
+    const bills = $derived(
+        topicRecords(seen.stage, 'bills').map((bill) =>
+            bill.kind ? bill : { ...bill, color: hueOf(seen, bill.value ?? '') },
         ),
     );
     const received = $derived(
@@ -106,7 +103,8 @@
         move={() => (isNext ? step : undefined)}
         why={noBroker ||
             (isNext ? hasNoOrder(s) && 'There is no new order.' : `The next step is “${labels[s.stage.next]}”.`)}
-        class={isNext ? 'pri' : ''}>{labels[one]}</MoveButton
+        label={labels[one]}
+        class={isNext ? 'pri' : ''}>{isDone(one) ? '✓ ' : ''}{labels[one]}</MoveButton
     >
 {/snippet}
 
@@ -115,45 +113,65 @@
         <div class="producer">
             <NodeBox node={producer}><MoveButton move={placeOrder} why={noBroker}>Place an order</MoveButton></NodeBox>
         </div>
-        <div class="worker">
-            <NodeBox node={worker} note={held ? `holds the ${held.value} order in memory` : ''}>
-                <Choice
-                    label="Restart with"
-                    options={guarantees}
-                    value={guarantee}
-                    move={restartWith}
-                    why={hasOpenTransaction(s) &&
-                        'A transaction is still open. Commit it, or let a restarted worker register, which aborts it.'}
-                />
-                <div class="controls">
-                    {@render stepButton('start')} <span aria-hidden="true">→</span>
-                    {@render stepButton(Next.FETCH)} <span aria-hidden="true">→</span>
+        <div class="broker">
+            <NodeBox node={broker}>
+                <small class="toolbar">orders log</small>
+                <div class="orders">
+                    <Log
+                        label="Orders"
+                        place="orders"
+                        records={orderRecords}
+                        slots={4}
+                        minPitch={20}
+                        pointers={[flag]}
+                    />
+                    <p class="offsets" data-place="offsets">
+                        <small>committed offset</small>
+                        <b>{committed}</b>
+                        {#if seen.stage.pendingOffset !== undefined && transactional}<small class="open"
+                                >{seen.stage.pendingOffset} is pending</small
+                            >{/if}
+                    </p>
                 </div>
-                <fieldset
-                    class="controls"
-                    class:transactional
-                    class:open={hasOpenTransaction(seen)}
-                    data-place="transaction"
-                >
-                    <legend
-                        >{!transactional
-                            ? 'Two separate writes'
-                            : hasOpenTransaction(seen)
-                              ? 'Open transaction'
-                              : 'One transaction'}</legend
-                    >
-                    {#each writes[guarantee] ?? [] as one, i (one)}
-                        {#if i > 0}<span aria-hidden="true">→</span>{/if}
-                        {@render stepButton(one)}
-                    {/each}
-                </fieldset>
-                <Reason at="n{worker}" />
             </NodeBox>
         </div>
+        <div class="worker">
+            <NodeBox node={worker} note={held ? `holds the ${held.value} order in memory` : ''}>
+                <div class="toolbar controls">
+                    <Choice
+                        label="Restart with"
+                        options={guarantees}
+                        value={guarantee}
+                        move={restartWith}
+                        why={hasOpenTransaction(s) &&
+                            'A transaction is still open. Commit it, or let a restarted worker register, which aborts it.'}
+                    />
+                </div>
+                <div class="worker-steps">
+                    {@render stepButton('start')}
+                    {@render stepButton(Next.FETCH)}
+                    <fieldset class:transactional class:open={hasOpenTransaction(seen)}>
+                        <legend
+                            >{!transactional
+                                ? 'Two separate writes'
+                                : hasOpenTransaction(seen)
+                                  ? 'Open transaction'
+                                  : 'One transaction'}</legend
+                        >
+                        {#each writes[guarantee] ?? [] as one (one)}{@render stepButton(one)}{/each}
+                    </fieldset>
+                </div>
+                <Reason at="n{worker}" lines={1} />
+            </NodeBox>
+        </div>
+        <section class="bills broker-part" class:down={noBroker} aria-label="The bills log">
+            <Log label="Bills" place="bills" records={bills} slots={4} minPitch={28} />
+            <h2>The same broker <small>bills log</small></h2>
+            <Reason at="n{broker}" />
+        </section>
         <div class="consumer">
-            <NodeBox node={consumer}>
-                <small>uses read_committed</small>
-                <div class="controls received">
+            <NodeBox node={consumer} note="read_committed">
+                <div class="controls received" aria-label="Bills received" role="group">
                     {#each received as { order, count } (order.offset)}
                         <span class="token" class:bad={count !== 1}
                             >{order.value}: <b>{count} {count === 1 ? 'bill' : 'bills'}</b></span
@@ -163,37 +181,9 @@
                 <Reason at="n{consumer}" />
             </NodeBox>
         </div>
-        <div class="broker">
-            <NodeBox node={broker}>
-                <div class="topics">
-                    <div>
-                        <small>Orders</small>
-                        <Log
-                            label="Orders"
-                            place="orders"
-                            cells={orderCells}
-                            end={orders.length}
-                            markers={orderMarkers}
-                        />
-                    </div>
-                    <p class="offsets" data-place="offsets">
-                        <small>Committed offset</small>
-                        <b>{committed}</b>
-                        {#if seen.stage.pendingOffset !== undefined && transactional}<small class="open"
-                                >{seen.stage.pendingOffset} is uncommitted</small
-                            >{/if}
-                    </p>
-                    <div class="bills">
-                        <small>Bills</small>
-                        <Log label="Bills" place="bills" cells={billCells} end={billCells.length} />
-                    </div>
-                </div>
-                <Reason at="n{broker}" lines={1} />
-            </NodeBox>
-        </div>
     </div>
     {#each runs as run (run.number)}
-        <div class="controls past-steps">
+        <div class="controls past-steps wide-only">
             <small>Run {run.number}, {run.guarantee}</small>
             {#if run.steps.length > stepsShown}…{/if}
             {#each run.steps.slice(-stepsShown) as { step: done, offset }, i (i)}
@@ -209,12 +199,17 @@
 <style>
     .billing {
         display: grid;
-        grid-template: 'producer worker consumer' 'broker broker broker' / 180px minmax(0, 1fr) 250px;
-        gap: 52px 20px;
+        grid-template:
+            'broker broker producer' 'worker worker worker' 'bills consumer consumer' / minmax(0, 1fr)
+            40px 190px;
+        gap: 44px 60px;
     }
     .producer {
         grid-area: producer;
-        align-self: end;
+        align-self: center;
+    }
+    .broker {
+        grid-area: broker;
     }
     .worker {
         grid-area: worker;
@@ -229,12 +224,35 @@
         align-content: start;
         font-family: var(--cond);
     }
-    .broker {
-        grid-area: broker;
+    .orders {
+        --height: 88px;
+        display: grid;
+        grid-template-columns: 112px minmax(0, 1fr);
+        gap: 8px;
+    }
+    .bills {
+        --height: 64px;
+        grid-area: bills;
+    }
+    .bills > :global(.drawing) {
+        margin-block: 4px 12px;
+        grid-column: 1 / -1;
+    }
+    .worker-steps,
+    fieldset {
+        display: grid;
+        grid-auto-columns: minmax(0, 1fr);
+        grid-auto-flow: column;
+        gap: 1.4cqw;
+        align-items: end;
+    }
+    .worker-steps > :global(.b) {
+        margin-bottom: 8px;
     }
     fieldset {
+        grid-column: span 3;
         margin: 0;
-        padding: 2px 8px 8px;
+        padding: 0 6px 6px;
         border: 2px solid transparent;
         border-radius: 8px;
     }
@@ -247,57 +265,59 @@
         border-color: var(--edge);
     }
     /* Everything in the open transaction has the same outline. */
-    .open,
-    .bills :global(.record.tentative) {
+    .open {
         border: 2px dashed var(--brass);
         background: var(--brass-bg);
         color: var(--ink);
     }
-    .topics {
-        --slot: 60px;
-        --tall: 40px;
-        display: grid;
-        grid-template-columns: minmax(0, 5fr) 124px minmax(0, 7fr);
-        gap: 6px 12px;
-        min-height: 114px;
-    }
-    .bills {
-        --slot: 82px;
+    .bills :global(.record.uncommitted rect) {
+        fill: var(--brass-bg);
+        stroke: var(--brass);
+        stroke-width: 2;
     }
     .offsets {
         display: grid;
-        align-self: start;
-        padding: 4px;
-        border: 1.5px solid var(--edge);
+        order: -1;
+        align-content: start;
+        padding: 2px;
+        border: 1.5px solid var(--ok);
         border-radius: 6px;
         font-family: var(--cond);
+        line-height: 1.1;
         text-align: center;
     }
     .offsets b {
-        color: var(--brass);
-        font: 400 30px/1.2 var(--sans);
+        color: var(--ok);
+        font: 400 30px/1.1 var(--sans);
     }
     .past-steps small {
         width: 140px;
     }
     @container board (max-width: 780px) {
         .billing {
-            grid-template: 'worker worker' 'broker broker' 'producer consumer' / 140px minmax(0, 1fr);
-            gap: 14px 6px;
+            grid-template: 'producer' 'broker' 'worker' 'bills' 'consumer' / minmax(0, 1fr);
+            gap: 24px;
         }
-        .billing :global(.nodebox) {
-            gap: 2px;
+        .producer {
+            margin-bottom: -18px;
         }
-        .billing :global(.b.b) {
-            padding: 0 5px;
-            font-family: var(--cond);
+        :is(.producer, .consumer) > :global(.nodebox) {
+            display: grid;
+            grid-template-columns: 1fr 1fr;
+            align-items: center;
         }
-        .topics {
-            grid-template-columns: minmax(0, 1fr) 80px;
+        .orders {
+            grid-template-columns: 76px minmax(0, 1fr);
         }
         .bills {
-            --slot: 68px;
-            grid-column: 1 / -1;
+            --height: 56px;
+            grid-template-columns: 1fr auto;
+        }
+        .received {
+            grid-area: 2 / 1 / 3 / -1;
+        }
+        .worker :global([role='group'] small) {
+            display: none;
         }
     }
 </style>

@@ -86,7 +86,7 @@ function explainRecord(s: State, { topic }: Stored): Explanation {
 }
 
 function explainOffset(s: State, offset: number): Account {
-    const account = { at: atBroker, trips: [{ from: atWorker, to: 'offsets', label: `offset ${offset}` }] };
+    const account = { at: atWorker, trips: [{ from: atWorker, to: 'offsets', label: `offset ${offset}` }] };
     return guaranteeOf(s) === 'exactly-once'
         ? {
               ...account,
@@ -101,9 +101,9 @@ function explainMarker({ topic, offset, committed }: Marker): Account {
     const to = topic === 'bills' ? `bills/${offset}` : 'offsets';
     const trips = [
         {
-            from: 'transaction',
+            from: atWorker,
             to,
-            label: committed ? 'COMMIT' : 'ABORT',
+            label: `${committed ? 'commit' : 'abort'} ${topic === 'bills' ? 'bill' : 'offset'}`,
             step: 'markers',
             hue: committed ? 'var(--ok)' : 'var(--fault)',
         },
@@ -128,10 +128,8 @@ function explainMarker({ topic, offset, committed }: Marker): Account {
 function explainBill(s: State): Explanation {
     const bill = s.stage.consumed.at(-1);
     if (!bill) return undefined;
-    const trips = carrying(s, bill.value, `bills/${bill.offset}`, atConsumer).map((trip) => ({
-        ...trip,
-        step: 'bills',
-    }));
+    // A restarted consumer reads many bills at once, and they share one arrow.
+    const trips = carrying(s, bill.value, 'bills', atConsumer).map((trip) => ({ ...trip, step: 'bills' }));
     return readBy(s, consumer).filter(({ key }) => key === bill.key).length > 1
         ? {
               at: atConsumer,

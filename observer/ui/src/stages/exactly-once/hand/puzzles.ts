@@ -55,12 +55,11 @@ export const puzzles: Puzzle<Billing>[] = [
         missed(s, since) {
             const offset = resumedAt(s, since);
             if (offset === undefined) return undefined;
-            if (guaranteeOf(s) !== 'at-least-once') return 'The worker’s present guarantee rules out a second bill.';
             const order = recordsIn(s, 'orders')[offset];
-            return (
-                (!order || billsFor(s, order).length === 0) &&
-                'The worker resumed at an order that had no bill, so it repeats nothing.'
-            );
+            if (order && billsFor(s, order).some((bill) => outcomeOf(s, bill) !== 'aborted')) return undefined;
+            return guaranteeOf(s) === 'at-least-once'
+                ? 'The worker resumed at an order that had no bill, so it repeats nothing.'
+                : 'The worker’s current guarantee rules out a second bill.';
         },
         solution: [step, step, ...crash, step, step, step],
     },

@@ -7,9 +7,9 @@
     import { grouped } from '../../../model/format';
     import Choice from '../../kafka/hand/Choice.svelte';
     import { broker, producer, whyNoBroker } from '../../kafka/hand/clients';
-    import Log, { type Cell } from '../../kafka/hand/Log.svelte';
+    import Log from '../../kafka/hand/Log.svelte';
     import Stack from '../../kafka/hand/Stack.svelte';
-    import { logEndOffset } from '../../kafka/topics';
+    import type { RowRecord } from '../../kafka/partition/layout';
     import LampCard from './LampCard.svelte';
     import {
         addPartition,
@@ -33,18 +33,26 @@
     let { s, seen }: BoardProps<Partitioning> = $props();
 
     const partitioners = { murmur2: 'Hash the key', 'round-robin': 'Round-robin' };
+    let brokerWidth = $state(320);
+    const numberedMax = $derived(brokerWidth / 42); // In a longer log, the records are too narrow for their numbers.
     const present = $derived(consumers.filter((node) => s.names[node])); // An older recording has three.
     const all = $derived(storedRecords(seen));
     const latest = $derived(seen.stage.produced.at(-1));
     const noBroker = $derived(whyNoBroker(s));
     const lagIn = (state: State, index: number): number =>
         waitingRecords(state).filter(({ partition }) => partition === index).length;
-    const cellsOf = (partition: number): Cell[] =>
+    const recordsIn = (partition: number): RowRecord[] =>
         all
             .filter((record) => record.partition === partition)
-            .map(({ offset, key, value, serial }) => {
-                const look = offset < positionIn(seen, partition) ? 'faded' : undefined;
-                return { offset, title: key || 'no key', value: `#${serial} ${value}`, hue: hueOf(key), look };
+            .map(({ offset, key, value, serial }, _, ofPartition) => {
+                const state = offset < positionIn(seen, partition) ? 'faded' : undefined;
+                return {
+                    offset,
+                    key,
+                    value: ofPartition.length > numberedMax ? value : `#${serial} ${value}`,
+                    color: hueOf(key),
+                    state,
+                };
             });
 </script>
 
@@ -52,6 +60,7 @@
     <div class="flow" style:--rows={present.length}>
         <div class="producer">
             <NodeBox node={producer}>
+                <Choice label="Partitioner" options={partitioners} value={partitionerOf(s)} move={usePartitioner} />
                 <div class="switches">
                     {#each keys as key (key)}
                         <span data-place="n{producer}/{key}">
@@ -64,27 +73,26 @@
                 <p class="partitioner" data-place="partitioner">
                     {#if latest && isHashed(latest)}
                         <span>hash(<b style:color={hueOf(latest.key)}>{latest.key}</b>) mod {latest.partitions}</span>
-                        <small>= {grouped(latest.hash)} mod {latest.partitions}</small>
+                        <small class="wide-only">= {grouped(latest.hash)} mod {latest.partitions}</small>
                         <b>= partition {latest.partition}</b>
                     {:else if latest}<span>next in turn</span> <b>= partition {latest.partition}</b>
                     {:else}<small>The partitioner chooses each record’s partition.</small>{/if}
                 </p>
                 <Reason at="partitioner" lines={5} />
-                <Choice label="Partitioner" options={partitioners} value={partitionerOf(s)} move={usePartitioner} />
             </NodeBox>
         </div>
-        <div class="broker">
-            <NodeBox node={broker}>
+        <div class="broker" bind:clientWidth={brokerWidth}>
+            <NodeBox node={broker} note="topic “lamps”">
                 {#each s.stage.partitions as { index } (index)}
-                    {@const p = seen.stage.partitions[index]}
                     <div class="partition">
-                        <small>Partition {index}</small>
+                        <small>partition {index}, lag <b>{lagIn(seen, index)}</b></small>
                         <Log
                             label="Partition {index}"
                             place="partition {index}"
-                            cells={cellsOf(index)}
-                            end={p ? logEndOffset(p) : 0}
-                            markers={[{ offset: positionIn(seen, index), label: 'next' }]}
+                            records={recordsIn(index)}
+                            slots={4}
+                            minPitch={24}
+                            first={positionIn(seen, index) - 1}
                         />
                     </div>
                 {/each}
@@ -104,8 +112,7 @@
                                 why={noBroker || (lagIn(s, index) === 0 && `Partition ${index} has no unread record.`)}
                                 label="Process next record in partition {index}">Process next</MoveButton
                             >
-                            <small>lag <b>{lagIn(seen, index)}</b></small>
-                        {:else}<small>has no partition</small>{/if}
+                        {:else}<small>is idle</small>{/if}
                     </div>
                     <Reason at="n{node}" />
                 </NodeBox>
@@ -113,6 +120,7 @@
         {/each}
         <div class="lamps">
             <h2>The lamps</h2>
+
             {#each lampsOf(seen) as lamp (lamp.key)}<LampCard {lamp} hue={hueOf(lamp.key)} />{/each}
         </div>
     </div>
@@ -120,11 +128,10 @@
 
 <style>
     .flow {
-        --slot: 47px;
-        --tall: 34px;
+        --height: 66px;
         --first-row: 2;
         display: grid;
-        grid-template: auto repeat(var(--rows), minmax(142px, auto)) / 180px minmax(0, 1fr) 204px 146px;
+        grid-template: auto repeat(var(--rows), 142px) / 184px minmax(0, 1fr) 190px 150px;
         gap: 6px 30px;
     }
     .producer {
@@ -132,6 +139,7 @@
     }
     .switches {
         display: grid;
+        margin-block: 20px 44px;
         grid-template-columns: 124px;
         gap: 6px;
     }
@@ -142,8 +150,9 @@
         display: grid;
         align-content: center;
         height: 80px;
-        margin-top: 44px;
+        margin-top: 10px;
         padding: 0 6px;
+        color: var(--brass);
         border: 1.5px solid var(--edge);
         border-radius: 6px;
         font-family: var(--cond);
@@ -161,10 +170,10 @@
         grid-template: subgrid / minmax(0, 1fr);
     }
     .partition {
+        display: grid;
+        gap: 44px;
+        align-content: start;
         border-top: 1px solid var(--line-2);
-    }
-    .partition :global(.record.record > *) {
-        font: 500 12px/14px var(--cond);
     }
     .spare {
         display: grid;
@@ -178,57 +187,77 @@
         display: grid;
         grid-area: 1 / 4 / -1;
         gap: 4px;
-        align-content: center;
-        grid-template-rows: auto repeat(4, minmax(88px, auto));
-        margin-left: 14px;
+        align-self: center;
+        grid-template-rows: auto repeat(4, minmax(90px, auto));
+        margin-left: 20px;
+        border: 1px solid var(--line-2);
+        border-radius: 6px;
+        text-align: center;
     }
     @container board (max-width: 780px) {
         .flow {
-            --first-row: 4;
-            grid-template: auto auto auto repeat(var(--rows), auto) / minmax(0, 1fr) 136px;
-            gap: 4px 12px;
+            --first-row: 3;
+            --height: 56px;
+            grid-template: auto auto repeat(var(--rows), 100px) / minmax(0, 1fr) 68px 58px;
+            gap: 2px 36px;
         }
         .producer {
             grid-area: 1 / 1 / 2 / -1;
         }
-        .switches,
-        .lamps {
-            grid-template: auto / repeat(4, auto);
-            gap: 3px;
+        .producer > :global(.nodebox) {
+            display: grid;
+            grid-template-columns: 1fr 90px 130px;
         }
-        .partition {
-            line-height: 1;
+        .producer :global([role='group']),
+        .partitioner {
+            grid-column: span 2;
+        }
+        .switches {
+            grid-column: 1 / -1;
+            grid-template-columns: 5fr 6fr 6.5fr 6fr;
+            gap: 2px;
+            margin: 0;
         }
         .partitioner {
             display: flex;
             gap: 4px;
             align-items: center;
-            height: 28px;
-            margin-top: 12px;
+            height: 24px;
+            margin-top: 16px;
             font-size: 13px;
         }
+        .producer :global([data-reason]) {
+            align-self: end;
+            white-space: nowrap;
+        }
         .broker {
-            grid-row: 3 / -1;
+            grid-row: 2 / -1;
+        }
+        .partition {
+            gap: 4px;
         }
         .consumer {
             grid-column: 2;
         }
-        .lamps h2,
+        .flow .consumer > :global(.nodebox.nodebox) {
+            gap: 0;
+            padding: 0 2px;
+        }
+        .consumer :global(header) {
+            display: contents;
+        }
+        .flow .consumer :global(header > .b) {
+            order: 1;
+            width: 100%;
+        }
+        /* The arrows end at a partition, because there is no room for them between the records. */
+        .partition :global([data-place*='/']),
+        .producer :global([role='group'] small),
         .consumer :global([data-reason]) {
             display: none;
         }
-        .flow :global(.nodebox) {
-            gap: 2px;
-            padding-block: 2px;
-        }
-        .flow :global(.b.b) {
-            font-size: 13px;
-            padding: 0 3px;
-            font-family: var(--cond);
-        }
         .lamps {
-            grid-area: 2 / 1 / 3 / -1;
-            grid-template: minmax(56px, auto) / repeat(4, 1fr);
+            grid-area: 2 / 3 / -1;
             margin: 0;
         }
     }

@@ -1,5 +1,6 @@
 <!-- A lamp, and the order in which the consumers processed its records. -->
 <script lang="ts">
+    import Bulb from '../picture/Bulb.svelte';
     import { isWrong, type Lamp } from './model';
 
     let { lamp, hue }: { lamp: Lamp; hue: string | undefined } = $props();
@@ -10,17 +11,17 @@
 
 <div class="room" class:wrong={isWrong(lamp)} data-place="lamp {lamp.key}">
     <p>
-        <svg viewBox="0 0 40 40" class:lit={lamp.actual === 'on'} aria-hidden="true">
-            <path d="M15 31v-3a10 10 0 1 1 10 0v3zM16 35h8" />
-            {#if lamp.actual === 'on'}<path d="M20 1v4M2 19h4M34 19h4M7 6l3 3M33 6l-3 3" />{/if}
-        </svg>
+        <svg viewBox="0 0 40 40" aria-hidden="true"
+            ><Bulb x={20} y={20} r={16} on={lamp.actual === 'on'} wrong={isWrong(lamp)} /></svg
+        >
         <span
-            ><b style:color={hue}>{lamp.key}</b> is {lamp.actual}{isWrong(lamp)
+            ><b style:color={hue}>{lamp.key}</b> is&nbsp;{lamp.actual}{isWrong(lamp)
                 ? `, but should be ${lamp.wanted}`
-                : ''}.</span
+                : ''}</span
         >
     </p>
     <div class="order">
+        {#if applied.length > 0}<small class="wide-only">applied:</small>{/if}
         {#if applied.length > recordsShown}…{/if}
         {#each applied.slice(-recordsShown) as { serial, value, overtaker, replay }, i (i)}
             <span class="token" class:bad={overtaker}
@@ -32,8 +33,9 @@
 
 <style>
     .room {
-        padding: 6px 8px;
-        border: 1px solid var(--line-2);
+        padding: 4px;
+        text-align: left;
+        border: 1px solid transparent;
         border-radius: 6px;
     }
     .wrong {
@@ -57,24 +59,22 @@
     }
     svg {
         flex: none;
-        width: 36px;
-        fill: none;
-        stroke: var(--ink-3);
-        stroke-width: 1.5;
-    }
-    .lit {
-        fill: gold;
-        stroke: var(--brass);
+        width: 38px;
     }
     @container board (max-width: 780px) {
         .room {
             padding: 2px;
         }
         p {
+            flex-direction: column;
+            text-align: center;
             font: 400 13px/1.1 var(--cond);
         }
         svg {
             width: 26px;
+        }
+        .token:not(:last-child) {
+            display: none;
         }
     }
 </style>

@@ -1,6 +1,7 @@
 import type { Account, Explanation } from '../../../hand/account';
 import type { Hand } from '../../../hand/hand';
 import { isRunning, nameOf } from '../../../hand/state';
+import { many } from '../../../model/format';
 import type { Happening } from '../../../model/happening';
 import { broker, clientsAreReady, producer } from '../../kafka/hand/clients';
 import {
@@ -53,8 +54,8 @@ function explainAppend(s: State, record: Stored): Account {
     const { partition, value, key } = record;
     const ahead = waitingRecords(s).filter((one) => one.partition === partition).length - 1;
     return {
-        text: `The broker appended ${nameOfRecord(record)}${ahead > 0 ? `, which waits behind ${ahead} more` : ''}.`,
-        trips: [{ from: 'partitioner', to: placeOf(record), label: `${key} ${value}`, hue: hueOf(key) }],
+        text: `The broker appended ${nameOfRecord(record)}${ahead > 0 ? `, which waits behind ${many(ahead, 'record')}` : ''}.`,
+        trips: [{ from: 'partitioner', to: placeOf(record), label: value, hue: hueOf(key) }],
     };
 }
 
@@ -64,7 +65,7 @@ function explainOrder(consumer: string, read: Processed): Account {
         ? {
               headline: 'Late',
               tone: 'bad',
-              text: `${consumer} processed #${read.serial} after #${read.overtaker.serial}.`,
+              text: `${consumer} processed #${read.serial} after the newer #${read.overtaker.serial}.`,
           }
         : { headline: `Offset ${read.offset}`, text: `${consumer} processed “${read.key} ${read.value}”.` };
 }
@@ -73,7 +74,7 @@ function explainRead(s: State, node: number, read: Processed): Account[] {
     const { key, value } = read;
     const [at, hue] = [`n${node}`, hueOf(key)];
     return [
-        { trips: [{ from: placeOf(read), to: at, label: `${key} ${value}`, hue }] },
+        { trips: [{ from: placeOf(read), to: at, label: value, hue }] },
         {
             at,
             ...explainOrder(nameOf(s, node), read),
@@ -87,7 +88,7 @@ function explainMetadata(s: State, before: State): Explanation {
     if (known === 0 || count <= known) return undefined;
     return {
         at: 'partitioner',
-        headline: 'New count',
+        headline: 'New partition',
         text: `The producer now chooses among ${count} partitions instead of ${known}.`,
         trips: [{ from: `partition ${count - 1}`, to: 'partitioner', label: 'metadata' }],
     };
@@ -103,7 +104,11 @@ function explain(h: Happening, s: State, before: State): Explanation {
     if (s.stage.partitions.length > before.stage.partitions.length)
         return 'The broker added an empty partition. Existing records stay where they are.';
     if (h.body === 'start' && consumers.includes(h.node))
-        return { at: `n${h.node}`, headline: 'Offset 0', text: `${nameOf(s, h.node)} has no committed offset.` };
+        return {
+            at: `n${h.node}`,
+            headline: 'Restarted',
+            text: `${nameOf(s, h.node)} has no committed offset, so it starts over.`,
+        };
     if (partitionerOf(s) === partitionerOf(before)) return undefined;
     return `The producer now ${partitionerOf(s) === 'round-robin' ? 'uses the partitions in turn' : 'hashes each key'}. Existing records stay where they are.`;
 }

@@ -10,7 +10,7 @@ export type Partitioning = History & Clients;
 export type State = HandState<Partitioning>;
 export const reducer = withClients(history);
 
-export const keys = ['hall', 'kitchen', 'stairs', 'porch'];
+export const keys = ['hall', 'porch', 'kitchen', 'stairs'];
 export const consumers = [3, 4, 5, 6]; // By partition.
 
 export interface Stored extends LogRecord {

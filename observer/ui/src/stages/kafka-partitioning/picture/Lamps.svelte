@@ -4,6 +4,7 @@
     import { fitText } from '../../shared/labels';
     import { bulbPosition, type Box } from '../layout';
     import type { Lamp } from '../scene';
+    import Bulb from './Bulb.svelte';
 
     interface Props {
         lamps: readonly Lamp[];
@@ -42,12 +43,7 @@
         {@const room = box.x + (i + 1) * share - left + size / 2}
         {@const middle = bulbPosition(box, i, lamps.length).y}
         <g class="lamp" class:on={lamp.on} class:wrong={lamp.wrong} data-lamp={lamp.key}>
-            {#if lamp.on}<circle class="glow" cx={x} cy={y} r={r * 1.15} />{/if}
-            <path
-                class="bulb"
-                transform="translate({x} {y}) scale({r / 10})"
-                d="M-3.5 6C-4 3-7.5 1.5-7.5-3a7.5 7.5 0 1 1 15 0c0 4.5-3.5 6-4 9zM-3 8.5h6M-2 11h4"
-            />
+            <Bulb {x} {y} {r} on={lamp.on} wrong={lamp.wrong} />
             <text x={x + r * 1.3} y={middle - size * 0.9} style:fill={colorForKey(lamp.key)}
                 >{lamp.key.slice(0, 8)} lamp</text
             >
@@ -67,26 +63,7 @@
         font-family: var(--cond);
         font-weight: 500;
     }
-    .bulb {
-        fill: var(--bg-0);
-        stroke: var(--edge);
-        stroke-width: 1.5;
-        stroke-linecap: round;
-        vector-effect: non-scaling-stroke;
-    }
-    .on .bulb {
-        fill: #ffd84d;
-        stroke: var(--brass-g);
-    }
-    .glow {
-        fill: #ffd84d;
-        opacity: 0.22;
-    }
     .lamp.wrong .applied {
         fill: var(--fault);
-    }
-    .wrong .bulb {
-        stroke: var(--fault);
-        stroke-width: 2.5;
     }
 </style>

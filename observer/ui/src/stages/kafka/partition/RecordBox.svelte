@@ -11,8 +11,9 @@
     }
 
     let { record, x, y, width, height }: Props = $props();
-    const value = $derived(record.kind === 'tombstone' ? 'null' : record.value);
-    const lines = $derived([record.key, value].filter((line): line is string => !!line));
+    const value = $derived(record.kind === 'tombstone' ? (width < 18 ? '–' : 'null') : record.value);
+    const key = $derived(width < 18 ? record.key?.slice(0, 1) : record.key);
+    const lines = $derived([key, value].filter((line): line is string => !!line));
     const largest = $derived(lines.length > 1 ? Math.min(20, height / 2.9, width / 2.8) : Math.min(20, height / 2));
 
     // Returns a font size at which the text fits the box, but at least 12 px. A character is about 0.47 em wide.

@@ -33,7 +33,7 @@ const carrying = ({ key, value }: Pick<LogRecord, 'key' | 'value'>, from: string
 
 function explainAppend(record: LogRecord): Account {
     const { key, offset, tombstone } = record;
-    const account = { at: atBroker, trips: [carrying(record, `n${producer}`, `log/${offset}`)] };
+    const account = { at: atBroker, trips: [carrying(record, `n${producer}`, `log/lane ${offset}`)] };
     return tombstone
         ? {
               ...account,
@@ -43,7 +43,7 @@ function explainAppend(record: LogRecord): Account {
         : {
               ...account,
               headline: 'Appended',
-              text: `The broker stored ${nameOfRecord(record)} at offset ${offset}, and overwrote nothing.`,
+              text: `The broker stored ${nameOfRecord(record)} at offset ${offset} without overwriting anything.`,
           };
 }
 
@@ -55,8 +55,10 @@ function explainRemoval(s: State): Explanation {
     const newer = record.why === Why.SUPERSEDED ? offsetMap[record.key] : undefined;
     if (recordsOf(s).some(({ key, offset }) => key === record.key && offset < (newer ?? 0))) return undefined;
     const cause =
-        newer === undefined ? { from: 'cleaner', label: 'expired' } : { from: `log/${newer}`, label: 'replaces' };
-    return { trips: [{ ...cause, to: `log/${record.offset}`, hue: hueOf(record.key), step: 'clean' }] };
+        newer === undefined
+            ? { from: 'cleaner', to: `log/${record.offset}`, label: 'expired' }
+            : { from: `log/lane ${newer}`, to: `log/lane ${record.offset}`, label: 'replaces' };
+    return { trips: [{ ...cause, hue: hueOf(record.key), step: 'clean' }] };
 }
 
 /** Says why a pass has kept a record that is not a current price. */
@@ -92,7 +94,7 @@ function explainRead(s: State, before: State): Explanation {
         at: atConsumer,
         headline: `Offset ${read.offset}`,
         text: `The consumer ${gap}read ${nameOfRecord(read)}${drop}.`,
-        trips: [{ ...carrying(read, `log/${read.offset}`, atConsumer), step: 'read' }],
+        trips: [{ ...carrying(read, 'log/read', atConsumer), hue: 'var(--brass)', step: 'read' }],
     };
 }
 

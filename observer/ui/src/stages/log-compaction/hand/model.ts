@@ -91,7 +91,9 @@ export function formatSpan(ms: number): string {
     return hours > 0 ? `${hours} h` : `${Math.ceil(ms / 1000)} s`;
 }
 
-export const nextPrice = (s: State, key: string): number => (firstPrices[key] ?? 0) + 1 + countGiven(s, 'send', key);
+/** Prices have one digit, so that they fit into the records of a long log. */
+export const nextPrice = (s: State, key: string): number =>
+    (((firstPrices[key] ?? 0) + countGiven(s, 'send', key)) % 9) + 1;
 export const write = (key: string) => (s: State) => `do n${producer} send ${key} ${nextPrice(s, key)}`;
 export const remove = (key: string): string => `do n${producer} delete ${key}`;
 export const roll = `do n${broker} roll prices`;

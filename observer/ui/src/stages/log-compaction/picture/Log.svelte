@@ -21,7 +21,7 @@
     const row = $derived(layout.row);
     const size = $derived(small ? 12 : 14);
 
-    function segmentLabel({ kind, width, from, to }: Segment & { width: number }): string[] {
+    function segmentLabel({ kind, name, width, from, to }: Segment & { width: number }): string[] {
         const stored = layout.input.records.filter(
             ({ offset, state, collapse }) =>
                 offset >= from && offset < to && state !== 'removed' && state !== 'deleted' && collapse !== 1,
@@ -29,7 +29,9 @@
         if (kind === 'clean' && !namesDirty && width > 220)
             return [`compacted segment (${many(stored.length, 'record')})`];
         if (kind === 'clean' && !namesDirty && width > 120) return ['compacted segment'];
-        const words = kind === 'active' || kind === 'deleted' || namesDirty ? [kind, 'segment'] : ['segment'];
+        const words =
+            name || kind === 'active' || kind === 'deleted' || namesDirty ? [name ?? kind, 'segment'] : ['segment'];
+        if (name && width < 28) return [];
         if (width < 50) return words.slice(0, 1);
         return textWidth(words.join(' '), size) < width ? [words.join(' ')] : words;
     }
