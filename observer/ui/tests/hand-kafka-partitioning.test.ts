@@ -58,6 +58,13 @@ it('does not credit a new partition for what round-robin did', async () => {
     expect((await tryPuzzle(lab, hand, 'grow', moves)).nearMiss).toContain('did not hash');
 });
 
+it('holds back the next move from the moment that a new partition is requested', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    const { stage } = cluster.s;
+    await cluster.make(addPartition);
+    expect(hand.settled({ ...cluster.s, stage })).toBe(false);
+});
+
 testRandomMoves(lab, hand, {
     moves: ({ stage }) => [
         ...(stage.partitions.length < consumers.length ? [addPartition] : []),

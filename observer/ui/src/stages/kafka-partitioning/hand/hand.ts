@@ -5,6 +5,7 @@ import { many } from '../../../model/format';
 import type { Happening } from '../../../model/happening';
 import { broker, clientsAreReady, producer } from '../../kafka/hand/clients';
 import {
+    addPartition,
     consumers,
     hueOf,
     isHashed,
@@ -115,8 +116,8 @@ function explain(h: Happening, s: State, before: State): Explanation {
 
 /** A client learns of a new partition only when it next refreshes its metadata. */
 function settled(s: State): boolean {
-    const isInformed = (node: number): boolean =>
-        !isRunning(s, node) || partitionsKnownTo(s, node) === s.stage.partitions.length;
+    const count = s.commands.at(-1)?.line === addPartition ? consumers.length : s.stage.partitions.length;
+    const isInformed = (node: number): boolean => !isRunning(s, node) || partitionsKnownTo(s, node) === count;
     return clientsAreReady(s) && (!isRunning(s, broker) || [producer, ...consumers].every(isInformed));
 }
 
