@@ -53,11 +53,10 @@
     const isListed = (node: number): boolean => membersOf(seen).some((member) => member.node === node);
     const countListedFrom = (node: number): number => (isListed(node) ? 1 + countListedFrom(node + 1) : 0);
 
-    // Where a wire begins and ends, as a fraction of the board's width.
-    const outlet = (partition: number): number => (partition === 0 ? 0.2 : 0.8);
-    const inlet = (partition: number, node: number): number =>
-        (consumers.indexOf(node) + 0.6 + 0.2 * partition) / consumers.length;
-    const wire = (partition: number, node: number): string => `M${outlet(partition)} 1L${inlet(partition, node)} 0`;
+    function wire(partition: number, node: number) {
+        const inlet = (consumers.indexOf(node) + 0.6 + 0.2 * partition) / consumers.length;
+        return { x1: partition === 0 ? '20%' : '80%', y1: '100%', x2: `${100 * inlet}%` };
+    }
 </script>
 
 <Stack>
@@ -131,15 +130,17 @@
                 </div>
             {/each}
         </div>
-        <svg class="wires" viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
+        <svg class="wires" aria-hidden="true">
             {#each partitions as partition (partition)}
                 {@const owner = ownerOf(seen, partition)}
                 {@const absent = silentSessions(seen).find((member) => member.partitions.includes(partition))?.node}
-                {#if owner}<path d={wire(partition, owner)} stroke={hueOf(owner)} />
-                    <circle data-place="partition {partition}/wire" cx={outlet(partition)} cy="1" r="0.001" />
-                    <circle data-place="n{owner}/wire {partition}" cx={inlet(partition, owner)} r="0.001" />
+                {#if owner}
+                    {@const ends = wire(partition, owner)}
+                    <line {...ends} stroke={hueOf(owner)} />
+                    <circle data-place="partition {partition}/wire" cx={ends.x1} cy={ends.y1} r="1" fill="none" />
+                    <circle data-place="n{owner}/wire {partition}" cx={ends.x2} r="1" fill="none" />
                 {:else if absent && !isRunning(seen, absent)}
-                    <path d={wire(partition, absent)} stroke="var(--fault)" stroke-dasharray="5 5" />
+                    <line {...wire(partition, absent)} stroke="var(--fault)" stroke-dasharray="5 5" />
                 {/if}
             {/each}
         </svg>
@@ -223,11 +224,9 @@
         width: 100%;
         height: 58px;
     }
-    path {
-        fill: none;
+    line {
         stroke-width: 8;
         opacity: 0.3;
-        vector-effect: non-scaling-stroke;
     }
     .partitions {
         display: grid;

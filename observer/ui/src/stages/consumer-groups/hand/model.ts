@@ -158,6 +158,9 @@ export const isBlocked = (s: State): boolean => phaseOf(s) !== Phase.STABLE && s
 
 export function isSettled(s: State): boolean {
     if (!isRunning(s, broker)) return true;
+    const before = s.commands.at(-1)?.before ?? s;
+    const mustRejoin = before.stage.cooperative !== s.stage.cooperative && isStable(before);
+    if (mustRejoin && generationOf(before) === generationOf(s)) return false;
     const hasRevoked = s.stage.cooperative || partitions.every((partition) => !ownerOf(s, partition));
     const isEmpty = phaseOf(s) === Phase.EMPTY && !consumers.some((node) => isRunning(s, node) && hasJoined(s, node));
     return clientsAreReady(s) && (isStable(s) || (hasRevoked && (isBlocked(s) || isEmpty)));

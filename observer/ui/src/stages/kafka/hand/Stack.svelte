@@ -28,7 +28,8 @@
         /* A fault is named on the border, where it moves no button. */
         .nodebox header small.fault {
             position: absolute;
-            top: -8px;
+            top: -9px;
+            right: 12px;
             display: block;
             padding: 0 3px;
             background: var(--bg-1);
