@@ -56,6 +56,7 @@ async function look(page, url) {
         }
     };
     await settled();
+    say('the first state of the stage, while the page opens', Math.max(0, ...await page.evaluate(() => window.timelineJumps.splice(0))), 'ms');
     await page.keyboard.press('0');
     await settled();
     await page.mouse.move(box.x + 88 + (box.width - 88) * 0.45, box.y + 60);

@@ -31,11 +31,12 @@
     import LiveTable from './LiveTable.svelte';
     import Overview from './Overview.svelte';
 
-    let { session, looking, paper, lanes: nodeLanes, held: kept, upright, parts, title = '', curveName, curveTurn, curvesAt, onselect, oncut = () => undefined, onfork, onpick, isolated = [] }: {
+    let { session, looking, paper, lanes: nodeLanes, held: kept, upright, parts, title = '', curveName, curveTurn, curvesAt, onselect, oncut = () => undefined, onfork, onpick, isolated = [], jumping = false }: {
         session: Session; looking: Looking; paper: Paper; lanes: number[]; held: ReadonlySet<string>; upright: boolean;
         curveName: string; curveTurn: number; curvesAt: (times: number[]) => CurveDrawn[]; onselect: (ordinal: number) => void;
         oncut?: (pairs: Pair[]) => void; onfork?: (() => void) | undefined;
         onpick?: (node: number) => void; isolated?: number[];
+        jumping?: boolean; // The stage is fetching its state at the needle.
         parts?: { at: number; event: number } | undefined; // of a fork, and of what it is beside
         title?: string; // it is beside another one, which has the controls of both
     } = $props();
@@ -134,8 +135,18 @@
         const key = looking.curved && curveName !== '' && end > from && level < 2 ? [Math.round(view.from / 2e7), Math.round(view.to / 2e7), looking.live && !looking.recorded ? Math.floor(ms / 80) : curveTurn].join() : '';
         if (key === curveKey) return;
         curveKey = key;
+        const hadCurves = curves.length > 0;
         curves = key === '' ? [] : curvesAt(Array.from({ length: samples }, (_, i) => from + ((end - from) * i) / (samples - 1)));
-        painted = '';
+        if (hadCurves || curves.length > 0) painted = '';
+    }
+
+    // A crowded timeline takes longer to paint than a jump's state takes to arrive. A short wait puts both in one frame.
+    const jumpWaitMs = 60;
+    let waitsUntilMs = 0;
+    function waitsForJump(ms: number): boolean {
+        if (!jumping) waitsUntilMs = 0;
+        else waitsUntilMs ||= ms + jumpWaitMs;
+        return ms < waitsUntilMs && !looking.playing && !dragging;
     }
 
     let painted = '';
@@ -147,6 +158,7 @@
         if (!title) looking.reached = paper.reached;
         const view = looking.view;
         lookUp(view, ms);
+        if (waitsForJump(ms)) return;
         sampleCurves(view, ms);
         const at = looking.needle;
         // Of a run that goes on, in steps that are seen: lanes of nodes that say nothing go on, too.

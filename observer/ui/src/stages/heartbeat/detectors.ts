@@ -64,7 +64,9 @@ export interface Spread {
 
 export function spread(values: readonly number[]): Spread {
     if (values.length === 0) return { mean: 0, deviation: 0 };
-    const mean = values.reduce((a, b) => a + b, 0) / values.length;
-    const deviation = Math.sqrt(values.reduce((a, b) => a + (b - mean) ** 2, 0) / values.length);
-    return { mean, deviation };
+    let [sum, squares] = [0, 0];
+    for (const value of values) sum += value;
+    const mean = sum / values.length;
+    for (const value of values) squares += (value - mean) * (value - mean);
+    return { mean, deviation: Math.sqrt(squares / values.length) };
 }
