@@ -5,6 +5,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, expect, it } from 'vitest';
 import { ownObserver } from '../support/observer';
 import { browse, desk, go, open, runOf, visitLive } from '../support/page';
+import { button, idle } from '../support/puzzles';
 
 interface ReleasedLink {
     version: string;
@@ -67,6 +68,19 @@ it('opens puzzles with their board and moves', () =>
     checkLinks(links.puzzles, (page, { commands }) =>
         page.locator(`.handview[data-commands="${commands}"] .board button:enabled`).first().waitFor(),
     ));
+
+it('undoes a move on the cluster of an earlier revision, and leads to the current puzzles', () =>
+    checkLinks([links.puzzles.find(({ name }) => name.startsWith('gossip'))!], async (page, { commands }) => {
+        const nodeCount = async (): Promise<number> =>
+            (JSON.parse(own.orrery('status', '--json', '--run', await runOf(page))) as { nodes: unknown[] }).nodes.length;
+        await page.locator(`.handview[data-commands="${commands}"]`).waitFor();
+        await button(page, 'Undo').click();
+        await idle(page);
+        expect(await nodeCount()).toBe(8);
+        await page.getByRole('link', { name: 'Open the puzzles' }).click();
+        await button(page, 'Hint').waitFor();
+        expect(await nodeCount()).toBe(32);
+    }));
 
 it('opens the reviews of solved tasks', () =>
     checkLinks(links.taskReviews, (page) => page.getByRole('heading', { name: 'Solved' }).waitFor()));

@@ -25,13 +25,14 @@ export async function loadChecklist(session: Session, lab: string): Promise<void
     if (answer?.case === 'labs') updateChecklists(session, answer.value.checklists);
 }
 
-/** Returns whether the reports were saved. */
-export async function save(session: Session, reports: readonly Report[] = []): Promise<boolean> {
+/** Returns whether the reports were saved. They are saved at once, but their check marks wait for `untilDrawn`. */
+export async function save(session: Session, reports: readonly Report[] = [], untilDrawn?: () => Promise<unknown>): Promise<boolean> {
     const completed = [...unsaved.reports.splice(0), ...reports];
     if (completed.length === 0) return true;
     try {
         const answer = await session.ask({ case: 'notebook', value: create(NotebookAskSchema, { completed }) });
         await session.notebookFile?.(''); // On the static site, a check mark appears only once it has been stored.
+        await untilDrawn?.();
         if (answer.case === 'notebook') updateChecklists(session, answer.value.checklists);
         return true;
     } catch (error) {
@@ -42,12 +43,12 @@ export async function save(session: Session, reports: readonly Report[] = []): P
 }
 
 /** Reports an item of the open run. If the report has moves and the run is simulated, it gets a replay link. */
-export async function complete(session: Session, report: Report): Promise<void> {
+export async function complete(session: Session, report: Report, untilDrawn?: () => Promise<unknown>): Promise<void> {
     if (!session.canAct || !isListed(session, report.id) || stateOf(session, report.id) === State.DONE) return;
     const hasReplay = report.moves && !report.shown && session.run?.simulated;
     // A run can be too long for a link, but the work still counts.
     const link = hasReplay ? await requestShareLink((question) => session.ask(question)).catch(() => '') : '';
-    await save(session, [{ ...report, link }]);
+    await save(session, [{ ...report, link }], untilDrawn);
 }
 
 /** Version 1.3 kept solved puzzles in the browser. They are imported only once, so that a later student who uses the
