@@ -72,7 +72,8 @@ it('opens puzzles with their board and moves', () =>
 it('undoes a move on the cluster of an earlier revision, and leads to the current puzzles', () =>
     checkLinks([links.puzzles.find(({ name }) => name.startsWith('gossip'))!], async (page, { commands }) => {
         const nodeCount = async (): Promise<number> =>
-            (JSON.parse(own.orrery('status', '--json', '--run', await runOf(page))) as { nodes: unknown[] }).nodes.length;
+            (JSON.parse(own.orrery('status', '--json', '--run', await runOf(page))) as { nodes: unknown[] }).nodes
+                .length;
         await page.locator(`.handview[data-commands="${commands}"]`).waitFor();
         await button(page, 'Undo').click();
         await idle(page);

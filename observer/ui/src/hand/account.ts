@@ -10,6 +10,7 @@ export interface Trip {
     /** The trips of a move that share this name travel together. By default, those of one account do. */
     step?: string;
     held?: boolean; // It ends where its message waits. The picture does not lag behind such a trip.
+    halfway?: boolean; // Its message was waiting between the two places, so the flight begins there.
     toward?: string; // The arrow bows toward this place, such as the center of a ring, instead of finding its own way.
     stressed?: boolean; // The arrow stays thick among many.
     lost?: boolean; // The arrow ends in a cross before it arrives.

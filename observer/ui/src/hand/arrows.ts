@@ -12,11 +12,17 @@ export interface Arrow extends DatedTrip {
 
 const mostRoutedPerStep = 6; // More curves than this would tangle.
 const lostAt = 0.65; // How much of its way a lost message travels.
+const narrowBoardPx = 600; // Such a board has no room to repeat a label.
 const bow = 0.33;
 const segments = 32;
 const tagSize = { perLetter: 6.4, padding: 14, height: 18 };
 const ordinals = new Intl.PluralRules('en', { type: 'ordinal' });
 const suffixes: Record<string, string> = { one: 'st', two: 'nd', few: 'rd' };
+
+function isScrolledOut(place: Element, list: Element): boolean {
+    const [{ y, height }, { top, bottom }] = [place.getBoundingClientRect(), list.getBoundingClientRect()];
+    return (y + height / 2 < top || y + height / 2 > bottom) && getComputedStyle(list).overflowY === 'auto';
+}
 
 function survey(board: HTMLElement, origin: DOMRect): { places: Map<string, Box>; router: Router } {
     const boxOf = ({ x, y, width, height }: DOMRect): Box => ({ x: x - origin.x, y: y - origin.y, width, height });
@@ -25,6 +31,8 @@ function survey(board: HTMLElement, origin: DOMRect): { places: Map<string, Box>
     for (const place of board.querySelectorAll<HTMLElement>('[data-place]')) {
         if (place.getClientRects().length === 0) continue;
         const box = { ...boxOf(place.getBoundingClientRect()), round: 'round' in place.dataset };
+        const outer = place.parentElement?.closest('[data-place]');
+        if (outer && isScrolledOut(place, outer)) continue;
         places.set(place.dataset.place ?? '', box);
         if (!place.querySelector('[data-place]')) router.occupy(box, costs.place);
     }
@@ -85,7 +93,7 @@ export function layOutArrows(layer: HTMLElement, steps: readonly DatedTrip[][]):
     });
     return routed.map(({ trip, stepIndex, thin, repeats, curve }) => {
         const ordinal = steps.length > 1 ? `${stepIndex + 1}${suffixes[ordinals.select(stepIndex + 1)] ?? 'th'}` : '';
-        const text = repeats ? '' : trip.label;
+        const text = repeats && (thin || layer.clientWidth < narrowBoardPx) ? '' : trip.label;
         const width = (ordinal + text).length * tagSize.perLetter + tagSize.padding;
         const tag =
             text || (ordinal && !thin) ? { ...router.label(curve, width, tagSize.height), ordinal, text } : undefined;

@@ -18,6 +18,8 @@ type Port = Point & { outward: Point };
 const cell = 4; // This and all other lengths are in pixels.
 const gap = 5; // Between an arrow and its place.
 const shortestArrow = 26;
+const replyOffset = 14;
+const replyDiscount = 0.5; // A reply is easiest to follow beside its request, even if another curve covers less.
 const reaches = [20, 50, 100, 150]; // How far a curve may head away from a place before it turns.
 
 /** What it costs to cover one pixel of something, where one pixel of detour costs 1. */
@@ -99,10 +101,22 @@ function curvesBetween(from: Box, to: Box): Curve[] {
     return curves.filter((curve) => distance(curve[0], curve[3]) >= shortestArrow);
 }
 
+/** Returns a curve that leads back beside this one. The sign of `offset` chooses the side. */
+function backAlong([start, first, second, end]: Curve, offset: number): Curve {
+    const normal = (a: Point, b: Point): Point => ({
+        x: (a.y - b.y) / distance(a, b),
+        y: (b.x - a.x) / distance(a, b),
+    });
+    const nearStart = (p: Point): Point => shifted(p, normal(start, first), offset);
+    const nearEnd = (p: Point): Point => shifted(p, normal(second, end), offset);
+    return [nearEnd(end), nearEnd(second), nearStart(first), nearStart(start)];
+}
+
 /** Knows what is drawn where on a board. */
 export class Router {
     private readonly columns: number;
     private readonly grid: Uint8Array;
+    private readonly routed: { from: Box; to: Box; curve: Curve }[] = [];
 
     constructor(width: number, height: number) {
         this.columns = Math.ceil(width / cell);
@@ -117,10 +131,16 @@ export class Router {
 
     route(from: Box, to: Box): Curve {
         let best = { curve: straight(from, to), cost: Infinity };
+        const request = this.routed.findLast((one) => one.from === to && one.to === from)?.curve;
+        for (const curve of request ? [backAlong(request, replyOffset), backAlong(request, -replyOffset)] : []) {
+            const cost = this.costOf(curve, from, to, Infinity) * replyDiscount;
+            if (cost < best.cost) best = { curve, cost };
+        }
         for (const curve of curvesBetween(from, to)) {
             const cost = this.costOf(curve, from, to, best.cost);
             if (cost < best.cost) best = { curve, cost };
         }
+        this.routed.push({ from, to, curve: best.curve });
         return best.curve;
     }
 

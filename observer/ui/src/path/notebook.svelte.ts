@@ -26,7 +26,11 @@ export async function loadChecklist(session: Session, lab: string): Promise<void
 }
 
 /** Returns whether the reports were saved. They are saved at once, but their check marks wait for `untilDrawn`. */
-export async function save(session: Session, reports: readonly Report[] = [], untilDrawn?: () => Promise<unknown>): Promise<boolean> {
+export async function save(
+    session: Session,
+    reports: readonly Report[] = [],
+    untilDrawn?: () => Promise<unknown>,
+): Promise<boolean> {
     const completed = [...unsaved.reports.splice(0), ...reports];
     if (completed.length === 0) return true;
     try {
