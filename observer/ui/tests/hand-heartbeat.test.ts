@@ -14,6 +14,7 @@ import { scoreOf, testTimeout } from '../src/stages/heartbeat/hand/timeout-test'
 import { monitor } from '../src/stages/heartbeat/heartbeat';
 import type { NodeView } from '../src/wire/gen/heartbeat_pb';
 import { Cluster, testRandomMoves, testSolutions, tryPuzzle } from './by-hand';
+import { boldIn } from './drawn-board';
 
 const lab = 'heartbeat';
 
@@ -64,14 +65,27 @@ it('repairs the cluster before each test, and scores only the timeouts that were
     expect(mistakes, cluster.story).toEqual([4, undefined, 1, undefined]);
 });
 
+it('draws each silence against the timeout that judged it', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    const lines = async (): Promise<string[]> =>
+        [...(await cluster.draw(0)).matchAll(/<i[^>]*style="left: (\d+)[.\d]*%;"/g)].map(([, percent = '']) => percent);
+    await cluster.make(`kill n${serverA}`);
+    const [judged] = await lines();
+    await cluster.make(setTimeoutTo(1), `kill n${monitor}`, `restart n${monitor}`);
+    expect((await lines()).map((line) => line === judged)).toEqual([true, false, false, false, false]);
+    expect((await cluster.draw(0)).match(/detected at \d/g)).toEqual(['detected at 2']);
+});
+
 testRandomMoves(lab, hand, {
     count: 30,
     moves: (s) => [
         ...servers.flatMap((node) => [cutLink(node), repairLink(node)]),
         ...(isRunning(s, monitor) ? [setTimeoutTo(2), setTimeoutTo(8)] : []),
     ],
-    async check(cluster) {
+    async check(cluster, html) {
         for (const { peer, suspectedBy } of (await cluster.views<NodeView>()).get(monitor)?.peers ?? [])
-            expect(isSuspected(cluster.s, peer)).toBe((suspectedBy & 1) === 1);
+            expect(boldIn(html.split('class="evidence')[peer - 1] ?? '', '<p', 'p')[0] === 'suspected').toBe(
+                (suspectedBy & 1) === 1,
+            );
     },
 });

@@ -19,7 +19,9 @@
     const scores = $derived(choices.map((choice) => scoreOf(s, choice * 1e9)));
     const silences = $derived(
         [...s.stage.past, ...Object.values(s.stage.current)]
-            .filter(({ causes, suspicions }) => causes.length + suspicions.length > 0)
+            .filter(
+                ({ followsHeartbeat, causes, suspicions }) => followsHeartbeat && causes.length + suspicions.length > 0,
+            )
             .slice(-rows)
             .sort((a, b) => a.from - b.from),
     );
@@ -50,19 +52,6 @@
             {/each}
         </div>
     </div>
-    {#each { length: rows }, row (row)}
-        {@const silence = silences[row]}
-        {@const outcome = silence && outcomeOf(silence)}
-        <div class="entrant">
-            <span>{silence && `${letterOf(silence.node)} ${silence.causes.slice(-2).join(', ') || 'was running'}`}</span
-            >
-            <div class="course">
-                {#if silence}<SilenceBar {silence} {now} percentAt={(ns) => percentOf(ns - silence.from)} />{/if}
-                {#if timeoutNs(s) < axisNs}<i style:left="{percentOf(timeoutNs(s))}%"></i>{/if}
-            </div>
-            <b class="ending" style:color={outcome?.hue}>{outcome?.text}</b>
-        </div>
-    {/each}
     {#if scores.some(Boolean)}
         <div class="entrant">
             <span>False positives</span>
@@ -71,6 +60,20 @@
             </div>
         </div>
     {/if}
+    {#each { length: rows }, row (row)}
+        {@const silence = silences[row]}
+        {@const outcome = silence && outcomeOf(silence)}
+        {@const timeout = silence?.timeouts.at(-1) ?? timeoutNs(s)}
+        <div class="entrant">
+            <span>{silence && `${letterOf(silence.node)} ${silence.causes.slice(-2).join(', ') || 'was running'}`}</span
+            >
+            <div class="course">
+                {#if silence}<SilenceBar {silence} {now} percentAt={(ns) => percentOf(ns - silence.from)} />{/if}
+                {#if timeout < axisNs}<i style:left="{percentOf(timeout)}%"></i>{/if}
+            </div>
+            <b class="ending" style:color={outcome?.hue}>{outcome?.text}</b>
+        </div>
+    {/each}
 </section>
 
 <style>

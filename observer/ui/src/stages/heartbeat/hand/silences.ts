@@ -15,7 +15,7 @@ export interface Silence {
     followsHeartbeat: boolean;
     interrupted?: boolean; // The monitor died before the next heartbeat.
     causes: readonly Cause[];
-    timeouts: readonly number[]; // Each timeout that was in force before the first suspicion.
+    timeouts: readonly number[]; // Each timeout that was in force before the first suspicion, with the latest one last.
     suspicions: readonly { from: number; to?: number; mistaken: boolean }[];
 }
 
@@ -41,7 +41,7 @@ function causeOf(s: Heartbeats, node: number): Cause | undefined {
 }
 
 const including = <T>(all: readonly T[], one: T | undefined): readonly T[] =>
-    one === undefined || all.includes(one) ? all : [...all, one];
+    one === undefined || all.at(-1) === one ? all : [...all.filter((other) => other !== one), one];
 
 function withOpinion(silence: Silence, { suspected }: Opinion, ns: number): Silence {
     const earlier = silence.suspicions.map((suspicion) => ({ to: ns, ...suspicion }));

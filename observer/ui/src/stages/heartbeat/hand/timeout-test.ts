@@ -56,7 +56,9 @@ export function scoreOf({ stage }: State, timeout: number): Score | undefined {
         timeouts.every((one) => one === timeout),
     );
     const lengthOf = ({ from, to = from }: Silence): number => to - from;
-    const crash = faced.findLast((silence) => silence.suspicions.length > 0 && !isFalsePositive(silence));
+    const crash = faced.findLast(
+        (silence) => silence.followsHeartbeat && silence.suspicions.length > 0 && !isFalsePositive(silence),
+    );
     const survived = faced.filter(({ to, interrupted, causes }) => to && !interrupted && !causes.includes('crashed'));
     const pauses = survived
         .map((_, first) => survived.slice(first, first + pausesNs.length))
