@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { isRunning } from '../src/hand/state';
 import { rumorKey } from '../src/stages/gossip/packets';
 import hand from '../src/stages/gossip/hand/hand';
-import { countPushes, deliveryAt, informed, nodesOf, reachOf } from '../src/stages/gossip/hand/epidemic';
+import { countPushes, informed, nodesOf, reachOf } from '../src/stages/gossip/hand/epidemic';
 import {
     exchange,
     publish,
@@ -63,6 +63,7 @@ it('compares only finished updates, and accounts for every message', async () =>
     expect(count('new') + count('duplicate') + count('lost')).toBe(2 * informed(cluster.s.stage));
     await cluster.make(runAntiEntropy, 'kill n5');
     expect(cluster.s.stage.finished.map(reachOf)).toEqual([reachOf(run), 32]);
+    expect(await cluster.draw(0)).toMatch(/\+ \d+\sexchanges/);
 });
 
 it('loses a message to a dead node, and informs that node again after its restart', async () => {
@@ -76,10 +77,10 @@ testRandomMoves(lab, hand, {
         ...[publish, round, round, round, exchange(3), exchange(8), pushTo(2), pushTo(3), setLoss(0.3)],
         ...(nodesOf(s.stage).every((node) => isRunning(s, node)) ? [setFanout(2), setLimit(2)] : []),
     ],
-    async check(cluster) {
+    async check(cluster, html) {
         const key = cluster.s.stage.rumors.at(-1)?.key;
         for (const [node, own] of await cluster.views<NodeView>())
-            expect(deliveryAt(cluster.s.stage, node) !== undefined).toBe(
+            expect(new RegExp(`data-place="n${node}"[^>]*data-condition="(spreading|stopped)"`).test(html)).toBe(
                 own.latest.some((news) => rumorKey(news) === key),
             );
     },

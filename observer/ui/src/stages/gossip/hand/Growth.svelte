@@ -1,5 +1,6 @@
 <!-- The informed nodes and the messages of each round, and the results of the updates that have finished spreading. -->
 <script lang="ts">
+    import { many } from '../../../model/format';
     import {
         countExchanges,
         countPushes,
@@ -38,7 +39,7 @@
             loss !== '0' && `${loss}% loss`,
             result.hadCrash && 'crash',
             result.rounds.some(({ kind }) => kind === 'chosen peer') && 'chosen peers',
-            countExchanges(result) > 0 && `${countExchanges(result)} × anti-entropy`,
+            countExchanges(result) > 0 && 'then anti-entropy',
         ]
             .filter(Boolean)
             .join(', ');
@@ -65,9 +66,9 @@
         />
     {/each}
     <text y="149">
-        Messages:
+        {many(countPushes(run.rounds), 'message')}:
         {#each outcomes as outcome (outcome)}
-            <tspan dx="8" fill={hues[outcome]}>■</tspan>
+            <tspan dx="2" fill={hues[outcome]}>■</tspan>
             {countPushes(run.rounds, outcome)}
             {outcome}
         {/each}
@@ -80,6 +81,13 @@
             r="4"
             fill={round.kind === 'anti-entropy' ? hues.repaired : hues.new}
         />
+        {#if round.kind === 'anti-entropy'}
+            <path
+                d="M{x(i + 1)} 207v{(-50 * round.senders.length) / mostPushes}"
+                stroke={hues.repaired}
+                stroke-width={220 / lastRound}
+            />
+        {/if}
         {#each outcomes as outcome, below (outcome)}
             <path
                 d="M{x(i + 1)} {207 - heightOf(round, below)}V{207 - heightOf(round, below + 1)}"
@@ -103,7 +111,12 @@
                     <td style:color={hueOf(result)}>{settingsLabel(result)}</td>
                     <td>{reachOf(result)}</td>
                     <td>{roundsNeeded(result)}</td>
-                    <td>{countPushes(result.rounds)}</td>
+                    <td>
+                        {countPushes(result.rounds)}
+                        {#if countExchanges(result) > 0}<div style:color={hues.repaired}>
+                                + {many(countExchanges(result), 'exchange')}
+                            </div>{/if}
+                    </td>
                 </tr>
             {/each}
         </tbody>
@@ -120,7 +133,8 @@
         font-size: 14px;
         line-height: 16px;
     }
-    th {
+    th,
+    td div {
         color: var(--ink-3);
         font-weight: 400;
         white-space: nowrap;

@@ -18,7 +18,7 @@
     let { s, seen, tool }: { s: State; seen: State; tool: Tool } = $props();
 
     const size = 500;
-    const conditions = ['spreading', 'stopped', 'stale', 'down'] as const;
+    const conditions = ['uninformed', 'spreading', 'stopped', 'stale', 'down'] as const;
     const nodes = $derived(nodesOf(s.stage));
     const stopped = $derived(hasStopped(seen.stage) || countExchanges(seen.stage.run) > 0);
     const r = $derived(Math.min(28, 600 / Math.max(1, nodes.length)));
@@ -30,7 +30,7 @@
         return { x: size / 2 + distance * Math.sin(angle), y: size / 2 - distance * Math.cos(angle) };
     }
 
-    function conditionOf(node: number): (typeof conditions)[number] | 'uninformed' {
+    function conditionOf(node: number): (typeof conditions)[number] {
         const delivery = deliveryAt(seen.stage, node);
         if (!isRunning(seen, node)) return 'down';
         if (!delivery) return stopped ? 'stale' : 'uninformed';
@@ -74,7 +74,7 @@
 </div>
 <p style:--hue={hues.new}>
     {#each conditions as condition (condition)}<small><i data-condition={condition}></i>{condition}</small>{/each}
-    <small style:--hue={hues.repaired}><i data-condition="spreading"></i>repaired</small>
+    <small style:--hue={hues.repaired}><i data-condition="stopped"></i>repaired</small>
 </p>
 
 <style>
@@ -136,6 +136,7 @@
     p,
     small {
         display: flex;
+        flex-wrap: wrap;
         gap: 4px;
         align-items: center;
         justify-content: space-evenly;

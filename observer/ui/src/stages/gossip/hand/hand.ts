@@ -8,6 +8,7 @@ import {
     hasStopped,
     informed,
     isQuiet,
+    nodesOf,
     reducer,
     settingsOf,
     staleNodes,
@@ -49,10 +50,10 @@ function explainRound(s: Epidemic, latest: Round): Account {
     const isSingle = latest.pushes.length === 1;
     const outcomes = effects.flatMap(([outcome, effect]) => {
         const count = countPushes([latest], outcome);
-        return count === 0 ? [] : isSingle ? effect : `${count} ${effect}`;
+        return count === 0 ? [] : isSingle ? effect : `${count === latest.pushes.length ? 'each' : count} ${effect}`;
     });
     const sent = `${latest.senders.length > 1 ? 'The spreading nodes' : `Node ${latest.senders.join()}`} sent ${many(latest.pushes.length, 'message')}`;
-    const details = `, ${isSingle ? 'which' : 'of which'} ${new Intl.ListFormat('en').format(outcomes)}`;
+    const details = `, ${isSingle ? 'which' : outcomes.length === 1 ? 'and' : 'of which'} ${new Intl.ListFormat('en').format(outcomes)}`;
     const text = `${sent}${outcomes.length > 0 ? details : ''}.`;
     return { at: 'ring', headline: `Round ${s.run.rounds.length}`, text };
 }
@@ -60,6 +61,8 @@ function explainRound(s: Epidemic, latest: Round): Account {
 function explainEnd(s: Epidemic): Account {
     const missed = staleNodes(s).length;
     const stopped = 'Every informed node has reached its message limit';
+    const repaired = nodesOf(s).filter((node) => deliveryAt(s, node)?.repaired).length;
+    const success = repaired > 0 ? `Anti-entropy repaired ${many(repaired, 'node')}` : stopped;
     return missed > 0
         ? {
               at: 'ring',
@@ -67,11 +70,13 @@ function explainEnd(s: Epidemic): Account {
               tone: 'bad',
               text: `${stopped}, so ${many(missed, 'node')} will stay stale.`,
           }
-        : { at: 'ring', headline: 'Finished', tone: 'good', text: `${stopped}, and no running node is stale.` };
+        : { at: 'ring', headline: 'Finished', tone: 'good', text: `${success}, and no running node is stale.` };
 }
 
 function explainSettings(s: Epidemic, before: Epidemic): string | undefined {
     const [{ fanout, limit, loss }, was] = [settingsOf(s), settingsOf(before)];
+    if (fanout > limit && (fanout !== was.fanout || limit !== was.limit))
+        return `The fanout is ${fanout}, but each node stops at its limit of ${many(limit, 'message')}.`;
     if (fanout !== was.fanout) return `Each informed node now tells ${many(fanout, 'random peer')} per round.`;
     if (limit !== was.limit) return `A node now stops spreading an update after ${many(limit, 'message')}.`;
     return loss === was.loss ? undefined : `The network now loses ${Math.round(loss * 100)}% of the messages.`;

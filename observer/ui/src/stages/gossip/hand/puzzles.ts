@@ -87,7 +87,7 @@ export const puzzles: Puzzle<Epidemic>[] = [
                 return overBudget(s.run, cheapMessages) || wasLucky;
             },
             ({ run }) =>
-                `Anti-entropy repaired the stale nodes with ${many(countExchanges(run), 'exchange')}. An exchange compares all of two nodes’ data, so real systems gossip first and run anti-entropy less often.`,
+                `Anti-entropy repaired the stale nodes with ${many(countExchanges(run), 'exchange')}. In an exchange, two nodes compare all their data, so real systems gossip first and run anti-entropy less often.`,
         ),
         solution: [setLimit(1), publish, runToEnd, runAntiEntropy],
     },
