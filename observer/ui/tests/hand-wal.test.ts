@@ -8,6 +8,7 @@ import {
     kill,
     node,
     restart,
+    restartAndCutPower,
     restartWith,
     sync,
     writesIn,
@@ -25,6 +26,11 @@ testSolutions(lab, hand);
 it('says that killing the process loses nothing', async () => {
     const { nearMiss } = await tryPuzzle(lab, hand, 'lose', [x, kill, restart]);
     expect(nearMiss).toContain('does not erase');
+});
+
+it('loses the page cache of a killed database to a later power failure', async () => {
+    const { lesson, story } = await tryPuzzle(lab, hand, 'lose', [x, kill, restartAndCutPower, restart]);
+    expect(lesson, story).toContain('was told x = 1');
 });
 
 it('says that a write after the checkpoint still needs an fsync', async () => {

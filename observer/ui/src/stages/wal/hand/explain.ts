@@ -96,7 +96,7 @@ function explainRecovery({ redone, lost, syncedAtStart }: Recovery): Account[] {
     accounts.push({
         at: 'file',
         headline: 'Recovered',
-        text: `Recovery loaded the data file and redid ${many(redone, 'log record')}.`,
+        text: `The database loaded the data file and redid ${many(redone, 'log record')}.`,
     });
     const writes =
         lost.length > 3 ? `the last ${lost.length} writes` : list(lost.map((write) => write.replaceAll(' ', '\u00a0')));
@@ -121,7 +121,7 @@ export function explain(h: Happening, { stage }: State, { stage: old }: State): 
             at: 'file',
             headline: 'Checkpointed',
             tone: 'good',
-            text: 'The dirty pages were saved, so recovery no longer needs the log up to here.',
+            text: 'The dirty pages were saved, so recovery no longer needs their log records.',
         };
     const saved = newlyDurable(store, before);
     const pages = keys.flatMap((key) => pageTrips(h, store, key));

@@ -91,13 +91,13 @@ export const puzzles: Puzzle<Database>[] = [
                 return syncs > 1 ? `The log was synced ${syncs} times.` : '';
             },
             () =>
-                'The log is one sequential file, so one fsync covers writes to many pages. Sharing an fsync like this is called group commit.',
+                'The log is one sequential file, so one fsync covers writes to many pages. Group commit builds on this: it holds back several replies until their shared fsync.',
         ),
         solution: [x, y, sync, cutPower, restart],
     },
     {
         name: 'checkpoint',
-        goal: 'Make two writes survive a power failure, so that recovery has to redo only one of them.',
+        goal: 'Make two writes survive a power failure. Recovery must redo exactly one of them.',
         hint: 'A checkpoint puts a write into the data file. The other write must reach the disk through the log.',
         ...afterRecovery(
             (r) => whyNotSurvived(r, 2) || (r.redone === 1 ? '' : `Recovery redid ${many(r.redone, 'record')}.`),
