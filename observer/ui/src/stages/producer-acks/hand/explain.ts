@@ -23,9 +23,9 @@ const names = (s: State, nodes: readonly number[]): string => list(nodes.map((no
 const valuesOf = (records: readonly { value: string }[]): string =>
     records.length > 6 ? many(records.length, 'record') : list(records.map(({ value }) => value));
 
-const toLeader = (s: State, follower: number, label: string): Trip => ({
-    from: `log ${follower}`,
-    to: `log ${leaderOf(s)}`,
+const toLeader = (s: State, follower: number, offset: number, label: string): Trip => ({
+    from: `log ${follower}/${offset}`,
+    to: `log ${leaderOf(s)}/${offset}`,
     label,
     hue: 'var(--k-beat)',
 });
@@ -115,13 +115,22 @@ function explainLeader(h: Happening, s: State, before: State): Account | undefin
 function explainFollower(h: Happening, s: State, before: State): Account | undefined {
     const [at, name, { body }] = [`n${h.node}`, nameOf(s, h.node), h.event];
     if (body.case === 'order' && body.value.verb === 'fetch') {
-        const trips = [{ ...toLeader(s, h.node, 'fetch'), lost: !isRunning(s, leaderOf(s)) }];
-        return { at, text: `${name} asked the leader for new records.`, trips };
+        const offset = logOf(s.stage, h.node).length;
+        const trips = [{ ...toLeader(s, h.node, offset, 'fetch'), lost: !isRunning(s, leaderOf(s)) }];
+        return { at, text: `${name} asked the leader for the records from offset ${offset} onward.`, trips };
     }
     if (h.type === 'kafka.Cut') {
         const cut = logOf(before.stage, h.node).filter(({ offset }) => offset >= (h.message as Cut).from);
         if (cut.length === 0) return undefined;
-        const trips = [{ from: `log ${leaderOf(s)}`, to: `log ${h.node}`, label: 'logs differ', hue: 'var(--fault)' }];
+        const offset = cut[0]?.offset;
+        const trips = [
+            {
+                from: `log ${leaderOf(s)}/${offset}`,
+                to: `log ${h.node}/${offset}`,
+                label: 'logs differ',
+                hue: 'var(--fault)',
+            },
+        ];
         return {
             at,
             headline: 'Truncated',
@@ -177,7 +186,10 @@ function explainMetadata(s: State, before: State): Account[] {
             accounts.push({
                 at,
                 headline: 'Out of sync',
-                text: `${name} left the ISR, so the leader no longer waits for it.`,
+                text:
+                    node === leaderOf(before)
+                        ? `${name} lost its leadership and left the ISR.`
+                        : `${name} left the ISR, so the leader no longer waits for it.`,
             });
     }
     if (leaderOf(s) !== leaderOf(before)) accounts.push(explainElection(s));
@@ -197,7 +209,7 @@ export function explain(h: Happening, s: State, before: State): Explanation {
     const accounts = [explainNode(h, s, before) ?? [], explainMetadata(s, before)].flat();
     const reporter = s.stage.unreported === 0 && leaderOf(s) > 0 ? before.stage.unreported : 0;
     const reported = logOf(s.stage, reporter).at(-1);
-    if (reported) accounts.unshift({ trips: [toLeader(s, reporter, `has ${reported.value}`)] });
+    if (reported) accounts.unshift({ trips: [toLeader(s, reporter, reported.offset + 1, `has ${reported.value}`)] });
     const lost = s.stage.writes.filter(
         (write, i) => isLost(s, write) && !isLost(before, before.stage.writes[i] ?? write),
     );

@@ -29,8 +29,9 @@
     const overlap = $derived(stage.r + stage.w > replicas.length);
     const succeeded = $derived(historyOf(stage).filter(hasSucceeded));
     const write = $derived(succeeded.findLast((one) => one.write));
+    const latestRead = $derived(historyOf(stage).findLast((one) => !one.write));
     // The quorum of a read that began earlier says nothing about this write.
-    const read = $derived(succeeded.findLast((one) => !one.write && one.startedAt >= (write?.finishedAt ?? 0)));
+    const read = $derived(succeeded.find((one) => one === latestRead && one.startedAt >= (write?.finishedAt ?? 0)));
     const waiting = $derived(s.held.filter((message) => seen.held.includes(message)));
 </script>
 

@@ -43,7 +43,7 @@ function explainRequest(h: Happening, s: State, request: Request): Account | und
         case 'quorum.Asked':
             return {
                 headline: 'Waiting',
-                text: `The ${write ? `writer sent ${value} to` : 'reader asked'} all replicas, and needs ${quorum}.`,
+                text: `The ${write ? `writer sent ${value} to` : 'reader queried'} all replicas, and needs ${quorum}.`,
             };
         case 'quorum.Confirmed':
             return {
@@ -82,7 +82,7 @@ function explainArrival(s: State, from: number, to: number, { kind }: Message): 
     if (kind.case === 'store' || kind.case === 'fetch') {
         if (replicas.includes(from)) return undefined; // A command from a terminal can make a replica the coordinator.
         const label = kind.case === 'store' ? newestOf(s.stage, valuesIn(kind.value.versions)) : 'read';
-        return { trips: [{ from: `n${from}`, to: `n${to}`, label, hue: hueOf(from), step: 'request' }] };
+        return { trips: [{ from: `n${from}`, to: `n${to}`, label, hue: hueOf(from), step: 'request', halfway: true }] };
     }
     if (kind.case !== 'found' && kind.case !== 'done') return undefined;
     const label =
@@ -114,7 +114,7 @@ function explainLoss(h: Happening, s: State): Explanation {
     if (!lost) return undefined;
     const { from, to, kind } = lost;
     if (kind === 'Fetch' && !isWaiting(s.stage, reader))
-        return `The last read’s leftover message to ${nameOf(s, to)} was dropped.`;
+        return `The previous read had finished, so its request to ${nameOf(s, to)} was dropped.`;
     return {
         text: `The message from ${nameOf(s, from)} to ${nameOf(s, to)} was lost.`,
         trips: [{ from: `n${from}`, to: `n${to}`, label: 'lost', lost: true }],

@@ -74,7 +74,7 @@ function explainLog(h: Happening, s: State, me: Member): Account | undefined {
         if (me.role !== leader)
             return {
                 headline: unlessDeleted('Stored'),
-                text: `${name} stored ${entry}, because its log matches the leader’s up to there.`,
+                text: `${name} stored ${entry}, because its earlier entries match the leader’s.`,
             };
         if (!isWrite(last.short)) return { text: `${name} appended ${entry}${purposes[last.short] ?? ''}.` };
         return {
@@ -97,7 +97,7 @@ function explainLog(h: Happening, s: State, me: Member): Account | undefined {
             ? {
                   headline: 'Committed',
                   tone: 'good',
-                  text: `${name} knows that a majority stores entry ${index}, so its log is committed up to there.`,
+                  text: `${name} knows that a majority stores entry ${index}, so it commits that entry and all earlier ones.`,
               }
             : {
                   headline: index < me.log.last ? undefined : unlessDeleted('Committed'),
@@ -162,12 +162,12 @@ export function explain(h: Happening, s: State): Explanation {
     }
     const held = s.held.find(({ event }) => event === h.ordinal);
     if (held) {
-        const hue = hueOf(held.sent?.message as Message | undefined);
+        const message = held.sent?.message as Message | undefined;
         const trip: Trip = {
             from: `n${held.from}`,
-            to: `inbox ${held.to}`,
-            label: 'sent',
-            hue,
+            to: `inbox ${held.to}/${held.event}`,
+            label: message ? labelOf(message) : '',
+            hue: hueOf(message),
             step: 'send',
             held: true,
         };
