@@ -20,6 +20,7 @@ import { drawBoard } from './drawn-board';
 
 const seed = Number(process.env.ORRERY_SEED ?? 7);
 const pace = 0.001; // At pace 0, a simulation cannot skip ahead.
+const startingPace = 0.02; // A run answers only after its nodes have started, which takes a simulated millisecond.
 const stepMs = 250;
 const patienceMs = 60_000;
 
@@ -66,7 +67,7 @@ async function startRun(lab: string): Promise<Connection> {
     const options = [
         '--chapter=by-hand',
         '--sim',
-        `--pace=${pace}`,
+        `--pace=${startingPace}`,
         `--seed=${seed}`,
         '--no-record',
         '--no-open',
