@@ -1,4 +1,4 @@
-title: Reorder a hashed key while the consumers are running
+title: Reorder a key's records while the consumers are running
 promise: Make one record overtake another with the same key, even though the producer hashes every key.
 
 # The consumers come first, so that the picture's consumer 1 is n1.

@@ -73,7 +73,14 @@ it('gives no credit for joining alone', async () => {
 });
 
 it('does not credit an eager rebalance for keeping a partition running', async () => {
-    expect((await tryPuzzle(lab, hand, 'keep-reading', [join(4)])).nearMiss).toContain('paused both');
+    const { nearMiss } = await tryPuzzle(lab, hand, 'keep-reading', [join(4), 'pause n4', join(5), step]);
+    expect(nearMiss).toContain('read nothing');
+});
+
+it('keeps the cost of an eager rebalance beside that of a cooperative one', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(autoCommit, ...hand.puzzles.at(-1)!.solution);
+    expect(await cluster.draw()).toMatch(/>on<.*2 of 2.*0 of 2.*\+2.*\+1/s);
 });
 
 it('keeps the old and the new session of a restarted consumer apart', async () => {

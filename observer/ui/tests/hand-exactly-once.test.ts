@@ -45,12 +45,12 @@ it('accepts a crash after the offset has been added to the transaction', async (
     expect(lesson, story).toContain('aborted');
 });
 
-it('draws the commit to both the bills and the offset, before the consumer gets the bill', async () => {
+it('draws the commit as one request, before the consumer gets the bill', async () => {
     const cluster = await Cluster.start(lab, hand);
     await cluster.make(restartWith('exactly-once'), ...steps(5));
     const trips = cluster.s.accounts.flatMap(({ trips = [] }) => trips.map(({ label, to }) => `${label} to ${to}`));
     expect(trips.slice(0, 4)).toEqual(['offset 0 to n3', 'tea to n3', 'tea to bills/0', 'offset 1 to offsets']);
-    expect(trips.slice(4, 6).sort()).toEqual(['commit bill to bills/1', 'commit offset to offsets']);
+    expect([...new Set(trips.slice(4, 6))]).toEqual(['commit transaction to bills broker']);
     expect(trips.slice(6)).toEqual(['tea to n4']);
 });
 

@@ -55,7 +55,7 @@ it('reopens the previous segment in every view when a crash erases an empty one'
         .reduce((s, h) => topics.apply(s, h), topics.initial);
     expect(shared.partitions[0]?.cleaner.segments).toEqual([0, 4]);
     await cluster.make(clean);
-    expect(cluster.story).toContain('It kept milk\u00a0$1, because it never reads the active segment.');
+    expect(cluster.story).toContain('It kept milk\u00a0$1, because its replacement is in the active segment.');
 });
 
 it('draws an arrow to each removed record from the record that replaces it', async () => {

@@ -4,23 +4,22 @@
     import MoveButton from '../../../hand/MoveButton.svelte';
     import NodeBox from '../../../hand/NodeBox.svelte';
     import Reason from '../../../hand/Reason.svelte';
-    import { isRunning, nameOf } from '../../../hand/state';
+    import { isRunning, nameOf, whyUnavailable } from '../../../hand/state';
     import Disc from '../../../walk/Disc.svelte';
     import Choice from '../../kafka/hand/Choice.svelte';
     import { broker, producer, whyNoBroker } from '../../kafka/hand/clients';
     import Stack from '../../kafka/hand/Stack.svelte';
     import Coordinator from './Coordinator.svelte';
+    import Costs from './Costs.svelte';
     import History from './History.svelte';
     import {
         commit,
         committedIn,
         consumers,
-        generationOf,
         hasJoined,
         hueOf,
         isBlocked,
         isFull,
-        isStable,
         join,
         leave,
         membersOf,
@@ -34,6 +33,8 @@
         shortName,
         silentSessions,
         step,
+        strategyOf,
+        switchStrategy,
         type Groups,
     } from './model';
     import Partition from './Partition.svelte';
@@ -43,9 +44,8 @@
     const noBroker = $derived(whyNoBroker(s));
     const cannotSwitch = $derived(
         noBroker ||
-            ((membersOf(s).length > 1 || silentSessions(s).length > 0) &&
-                'All members must agree on this setting, so first reduce the group to one running member.') ||
-            (consumers.some((node) => !isRunning(s, node)) && 'Restart all consumers first.'),
+            (consumers.some((node) => !isRunning(s, node)) && 'Resume or restart all consumers first.') ||
+            (silentSessions(s).length > 0 && 'Expire the silent member’s session first.'),
     );
     const uncommittedBy = (node: number): number =>
         ownedBy(s, node).reduce((sum, p) => sum + Math.max(0, (positionsOf(s, node)[p] ?? 0) - committedIn(s, p)), 0);
@@ -69,18 +69,15 @@
                 <Choice
                     label="Rebalancing"
                     options={{ eager: 'Eager', cooperative: 'Cooperative' }}
-                    value={s.stage.cooperative ? 'cooperative' : 'eager'}
-                    move={(strategy) => setCooperative(strategy === 'cooperative')}
+                    value={strategyOf(s.stage)}
+                    move={(strategy) =>
+                        strategy === strategyOf(s.stage) ? setCooperative(s.stage.cooperative) : switchStrategy(s)}
                     why={cannotSwitch}
                 />
             </div>
             <div class="decisions">
                 <Reason at="n{broker}" lines={1} />
-                {#if generationOf(seen) > 1 && isStable(seen) && !seen.stage.switching}<small
-                        >Partitions paused in the last rebalance: <b
-                            >{seen.stage.interrupted.length} of {partitions.length}</b
-                        ></small
-                    >{/if}
+                <small>Auto-commit is <b>{s.stage.autoCommits ? 'on' : 'off'}</b></small>
             </div>
             <Coordinator {s} {seen} />
         </NodeBox>
@@ -119,11 +116,17 @@
                                 why={noBroker}
                                 label="{member ? 'Leave' : 'Join'} with {name}">{member ? 'Leave' : 'Join'}</MoveButton
                             >
-                            <MoveButton
-                                move={commit(node)}
-                                why={noBroker || (uncommitted === 0 && 'There is no new offset to commit.')}
-                                label="Commit on {name}">Commit</MoveButton
-                            >
+                            {#if s.stage.autoCommits}
+                                <MoveButton move="pause n{node}" why={whyUnavailable(s, node)} label="Pause {name}"
+                                    >Pause</MoveButton
+                                >
+                            {:else}
+                                <MoveButton
+                                    move={commit(node)}
+                                    why={noBroker || (uncommitted === 0 && 'There is no new offset to commit.')}
+                                    label="Commit on {name}">Commit</MoveButton
+                                >
+                            {/if}
                         </div>
                         <Reason at="n{node}" />
                     </NodeBox>
@@ -146,7 +149,8 @@
         </svg>
         <div class="partitions">
             <Partition {s} {seen} partition={0} />
-            <NodeBox node={producer}>
+            <div class="source">
+                <NodeBox node={producer}><small class="wide-only">writes 2 records per step</small></NodeBox>
                 <MoveButton
                     move={step}
                     waits
@@ -155,11 +159,11 @@
                         (isFull(s) && `A partition here holds ${recordsMax} records. Start over to continue.`)}
                     >Run a step</MoveButton
                 >
-            </NodeBox>
+            </div>
             <Partition {s} {seen} partition={1} />
         </div>
     </div>
-    <History history={seen.stage.history} />
+    <div class="results"><History history={seen.stage.history} /><Costs s={seen} /></div>
 </Stack>
 
 <style>
@@ -235,7 +239,18 @@
         align-items: center;
         margin-bottom: 6px;
     }
+    .source,
+    .results {
+        display: grid;
+        gap: 4px 12px;
+    }
+    .results {
+        grid-template-columns: minmax(0, 1fr) auto;
+    }
     @container board (max-width: 780px) {
+        .results {
+            grid-template-columns: minmax(0, 1fr);
+        }
         .grouping {
             --gap: 6px;
         }
@@ -259,8 +274,8 @@
             gap: 8px;
             margin: 0;
         }
-        .partitions > :global(.nodebox) {
-            flex-direction: row;
+        .source {
+            grid-auto-flow: column;
             grid-area: 2 / 1 / 3 / -1;
             justify-self: center;
         }

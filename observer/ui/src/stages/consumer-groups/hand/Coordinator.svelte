@@ -36,7 +36,8 @@
                 >{#each members as member (member.id)}<b>{entryOf(member)}</b>{:else}<small
                         >{down ? '' : `${shortName(node)} is not a member`}</small
                     >{/each}
-                {#if members.length === 1 && members[0]?.silent}<small class="wide-only">sends no heartbeats</small
+                {#if members.length === 1 && (members[0]?.silent || !rebalancing)}<small class="wide-only"
+                        >sends {members[0]?.silent ? 'no ' : ''}heartbeats</small
                     >{/if}</span
             >
             {#if !down && silentSessions(s).some((member) => member.node === node)}

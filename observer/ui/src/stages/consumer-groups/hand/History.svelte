@@ -5,20 +5,20 @@
     let { history }: { history: readonly Period[] } = $props();
 
     let width = $state(900);
-    const columns = $derived(width < 600 ? 8 : 14);
+    const columns = $derived(width < 500 ? 8 : 12);
     const periods = $derived(history.slice(-columns));
     const highest = $derived(Math.max(5, ...periods.flatMap(({ lags }) => lags)));
 
-    /** Whether a crash, rather than a rebalance, began the pause that a partition is in. */
+    /** Whether a fault, rather than a rebalance, began the pause that a partition is in. */
     function isOrphaned({ event }: Period, partition: number): boolean {
         const lastRead = history.findLastIndex((period) => period.event <= event && period.readers[partition]);
-        return history[lastRead + 1]?.cause === 'crash';
+        return ['crash', 'pause'].includes(history[lastRead + 1]?.cause ?? '');
     }
 </script>
 
 <div class="lags" style:--columns={columns} bind:clientWidth={width}>
     {#each partitions as partition (partition)}
-        <small>P{partition} <span class="wide-only">over time</span></small>
+        <small>P{partition}</small>
         <ol aria-label="Partition {partition} over time">
             {#each periods as period (period.event)}
                 {@const [reader, lag = 0] = [period.readers[partition], period.lags[partition]]}

@@ -1,7 +1,6 @@
 import type { Account, Explanation, Trip } from '../../../hand/account';
 import type { Hand } from '../../../hand/hand';
 import { nameOf } from '../../../hand/state';
-import { doneBy } from '../../../model/commands';
 import type { Happening } from '../../../model/happening';
 import type { Began, GaveBack, Read } from '../../../wire/gen/consumer_pb';
 import {
@@ -32,6 +31,7 @@ import {
 import { puzzles } from './puzzles';
 
 const coordinator = `n${broker}`;
+const rebalanceEvents = ['kafka.Member', 'kafka.Plan', 'consumer.Began', 'consumer.GaveBack'];
 const request = (node: number, label: string, step: string): Trip[] =>
     node ? [{ from: `n${node}`, to: `member ${node}`, label, step, hue: hueOf(node) }] : [];
 
@@ -41,24 +41,15 @@ function explainMember({ member, what }: Member, s: State, before: State): Accou
     const name = node ? nameOf(s, node) : 'an external consumer';
     // A cooperative rebalance has two rounds, so only the messages that change something get an arrow.
     if (is && was)
-        return s.stage.cooperative ? undefined : { trips: request(node, 'rejoin', `rejoin ${generationOf(s)}`) };
-    if (s.stage.switching)
-        return (
-            is && {
-                at: coordinator,
-                headline: 'Switched',
-                text: `${name} had to leave and rejoin once to change its strategy.`,
-                trips: request(node, 'rejoin', 'join'),
-            }
-        );
+        return s.stage.cooperative ? undefined : { trips: request(node, 'JoinGroup', `rejoin ${generationOf(s)}`) };
     if (is) {
-        const joined = { at: coordinator, trips: request(node, 'join', 'join') };
+        const joined = { at: coordinator, trips: request(node, 'JoinGroup', 'join') };
         return silentSessions(s).length > 0
             ? {
                   ...joined,
                   headline: 'Blocked',
                   tone: 'bad',
-                  text: 'The rebalance must wait until the silent member’s session expires.',
+                  text: 'The rebalance must wait until the silent member rejoins or its session expires.',
               }
             : {
                   ...joined,
@@ -72,7 +63,7 @@ function explainMember({ member, what }: Member, s: State, before: State): Accou
               at: coordinator,
               headline: 'Member left',
               text: `${name} left the group, so the coordinator did not wait for a timeout.`,
-              trips: request(node, 'leave', 'leave'),
+              trips: request(node, 'LeaveGroup', 'leave'),
           }
         : {
               at: coordinator,
@@ -86,7 +77,6 @@ function explainAssignment({ member, partitions, generation }: Plan, s: State): 
     if (!node) return undefined;
     const at = `n${node}`;
     const owned = ownedBy(s, node);
-    const lost = owned.filter((partition) => !partitions.includes(partition));
     if (owned.length > 0 && owned.join() === partitions.join())
         return {
             at,
@@ -98,7 +88,7 @@ function explainAssignment({ member, partitions, generation }: Plan, s: State): 
         {
             from: `member ${node}`,
             to: at,
-            label: lost.length > 0 ? `revoke ${partitionList(lost)}` : partitionList(partitions),
+            label: 'SyncGroup',
             hue: hueOf(node),
             step: `assign ${generation}`,
         },
@@ -111,14 +101,14 @@ function explainConsumer(h: Happening, s: State, before: State): Account {
     const { partition, offset } = h.message as Began | GaveBack | Read;
     const [at, name] = [`n${h.node}`, nameOf(s, h.node)];
     if (h.type === 'consumer.GaveBack') {
-        const why =
-            hasJoined(s, h.node) && !s.stage.cooperative && !s.stage.switching ? ' for the eager rebalance' : '';
+        const why = hasJoined(s, h.node) && !s.stage.cooperative ? ' for the eager rebalance' : '';
         return { at, headline: 'Revoked', text: `${name} gave up partition ${partition}${why}.` };
     }
     if (h.type === 'consumer.Began') {
         const text = `${name} resumes P${partition} at committed offset\u00a0${offset}.`;
         const rewinds = offset < (before.stage.reached[partition] ?? 0);
-        return rewinds ? { at, text, headline: 'Rewound', tone: 'bad' } : { at, text, headline: 'Assigned' };
+        const repeats = `${name} will repeat the uncommitted part of P${partition}.`;
+        return rewinds ? { at, text: repeats, headline: 'Rewound', tone: 'bad' } : { at, text, headline: 'Assigned' };
     }
     const record = `record ${offset} of partition ${partition}`;
     const [from, to] = [`partition ${partition}/wire`, `${at}/wire ${partition}`];
@@ -129,16 +119,15 @@ function explainConsumer(h: Happening, s: State, before: State): Account {
 }
 
 function explainCommit({ partition, offset }: Bookmark, s: State): Account {
-    const text = `The coordinator stored offset ${offset} for partition ${partition}.`;
+    const text = `P${partition}’s committed offset is now\u00a0${offset}.`;
     const trips = request(ownerOf(s, partition) ?? 0, 'commit', 'commit');
     return { at: coordinator, headline: 'Committed', tone: 'good', text, trips };
 }
 
 function explainAppend({ topic, partition }: Stored, s: State): Account | undefined {
     if (topic !== 'clicks') return undefined;
-    const unread = ownerOf(s, partition) ? '' : ', which nobody is reading';
     return {
-        text: `The producer wrote to partition ${partition}${unread}.`,
+        text: `The producer wrote to P${partition}${ownerOf(s, partition) ? '' : ', which nobody is reading'}.`,
         trips: [
             {
                 from: `n${producer}`,
@@ -153,6 +142,7 @@ function explainAppend({ topic, partition }: Stored, s: State): Account | undefi
 
 function explain(h: Happening, s: State, before: State): Explanation {
     const { body } = h.event;
+    if (s.stage.switching && rebalanceEvents.includes(h.type)) return undefined;
     if (h.type === 'kafka.Member') return explainMember(h.message as Member, s, before);
     if (h.type === 'kafka.Plan') return explainAssignment(h.message as Plan, s);
     if (h.type === 'kafka.Bookmark') return explainCommit(h.message as Bookmark, s);
@@ -168,11 +158,8 @@ function explain(h: Happening, s: State, before: State): Explanation {
             headline: 'Restarted',
             text: `${nameOf(s, h.node)} must join again as a new member.`,
         };
-    const settings = body.case === 'operator' ? doneBy(body.value).settings : [];
-    if (settings.some(({ key, value }) => key === 'enable_auto_commit' && value === 'true'))
-        return 'Auto-commit is on, so the consumers commit their offsets by themselves.';
     if (s.stage.cooperative === before.stage.cooperative) return undefined;
-    return `Later rebalances will pause ${s.stage.cooperative ? 'only the partitions that move' : 'every partition'}.`;
+    return `All members must use the same strategy, so the group starts again with at most one member.`;
 }
 
 export default {

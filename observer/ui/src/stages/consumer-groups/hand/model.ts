@@ -4,16 +4,21 @@ import { isRunning, type HandState } from '../../../hand/state';
 import { doneBy } from '../../../model/commands';
 import type { Happening } from '../../../model/happening';
 import { isDead } from '../../../model/processes';
-import type { Began } from '../../../wire/gen/consumer_pb';
+import type { GaveBack } from '../../../wire/gen/consumer_pb';
 import { Group_State as Phase, Member_What as What, type Member as MemberEvent } from '../../../wire/gen/kafka_pb';
 import { findProgress, type Session } from '../../kafka/groups';
 import { broker, clientOf, clientsAreReady, producer, withClients, type Clients } from '../../kafka/hand/clients';
 import { keyColor } from '../../kafka/partition/layout';
 import { logEndOffset, topics, type ConsumedRecord, type Topics } from '../../kafka/topics';
 
+export const strategies = ['eager', 'cooperative'] as const;
+type Strategy = (typeof strategies)[number];
+export const strategyOf = ({ cooperative }: Groups): Strategy => (cooperative ? 'cooperative' : 'eager');
+
 /** Each partition's reader and lag during one step, or during one phase of a rebalance. */
 export interface Period {
-    cause: 'start' | 'step' | 'crash' | 'switch' | 'revoke' | 'resume';
+    cause: 'start' | 'step' | 'crash' | 'pause' | 'switch' | 'revoke' | 'resume';
+    during: Strategy | false; // The kind of rebalance that was waiting for a member.
     event: number;
     readers: readonly number[]; // 0 if nobody can read the partition.
     lags: readonly number[];
@@ -23,9 +28,10 @@ interface Membership {
     joined: Readonly<Record<number, boolean>>; // Whether each running consumer has been told to join.
     departed: readonly string[]; // The member IDs that have left. A restarted coordinator may list them again.
     crashes: readonly { node: number; event: number }[];
+    autoCommits: boolean;
     cooperative: boolean;
     switching: boolean; // The latest rebalance only changed the strategy.
-    interrupted: readonly number[]; // The partitions whose reading had to begin again in the latest rebalance.
+    revoked: Partial<Record<Strategy, readonly number[]>>; // The partitions given up in the latest rebalance of each kind.
     reached: readonly number[]; // The position of each partition's latest reader.
     history: readonly Period[];
 }
@@ -50,14 +56,23 @@ function trackConsumers(s: Groups, h: Happening): Groups {
     }
     const change = h.type === 'kafka.Member' ? (h.message as MemberEvent) : undefined;
     if (change?.what === What.LEFT) return { ...s, departed: [...s.departed, change.member] };
-    const strategy = body.case === 'operator' && doneBy(body.value).settings.find(({ key }) => key === strategySetting);
+    const settings = body.case === 'operator' ? doneBy(body.value).settings : [];
+    const commits = settings.find(({ key }) => key === 'enable_auto_commit');
+    if (commits) return { ...s, autoCommits: commits.value === 'true' };
+    const strategy = settings.find(({ key }) => key === strategySetting);
     if (strategy) return { ...s, switching: true, cooperative: strategy.value === cooperativeStrategy };
     const verb = body.case === 'order' ? body.value.verb : '';
-    if (h.type === 'consumer.Began')
-        return { ...s, interrupted: [...new Set([...s.interrupted, (h.message as Began).partition])] };
-    if (verb === 'expire') return { ...s, switching: false, interrupted: [] };
+    const kind = strategyOf(s);
+    if (h.type === 'consumer.GaveBack' && !s.switching) {
+        const given = new Set(s.revoked[kind]).add((h.message as GaveBack).partition);
+        return { ...s, revoked: { ...s.revoked, [kind]: [...given] } };
+    }
+    const revoked = s.groups.all[0]?.state === Phase.STABLE ? { ...s.revoked, [kind]: [] } : s.revoked;
+    if (verb === 'expire') return { ...s, switching: false, revoked };
     if (verb !== 'join' && verb !== 'leave') return s;
-    return { ...s, switching: false, interrupted: [], joined: { ...s.joined, [h.node]: verb === 'join' } };
+    const joined = { ...s.joined, [h.node]: verb === 'join' };
+    const isPartOfSwitch = s.switching && verb === 'leave' && Object.values(joined).includes(true);
+    return isPartOfSwitch ? { ...s, joined } : { ...s, switching: false, revoked, joined };
 }
 
 function startsStep({ event: { body } }: Happening): boolean {
@@ -75,10 +90,21 @@ function trackLag(s: Groups, h: Happening): Groups {
     const lags = reached.map((position, p) => endOf({ stage: s }, p) - position);
     const last = s.history.at(-1);
     const newReader = readers.find((node, p) => node !== (last?.readers[p] ?? 0));
-    const stop = h.body === 'exit' ? 'crash' : s.switching ? 'switch' : 'revoke';
-    const change = !newReader ? stop : s.history.length > 1 ? 'resume' : 'start';
+    const hasStalled = last?.readers.some((node) => node && !isUp(node));
+    const stop = h.body === 'exit' ? 'crash' : hasStalled ? 'pause' : 'revoke';
+    const start = s.history.length > 1 ? 'resume' : 'start';
+    const switching = s.switching && !hasStalled;
+    const change = switching ? 'switch' : newReader ? start : stop;
     const cause = startsStep(h) ? 'step' : newReader !== undefined && change !== last?.cause && change;
-    if (cause) return { ...s, reached, history: [...s.history, { cause, event: h.ordinal, readers, lags }] };
+    const isWaiting = s.groups.all[0]?.state === Phase.PREPARING;
+    const during = isWaiting && strategyOf(s);
+    if (cause)
+        return {
+            ...s,
+            switching,
+            reached,
+            history: [...s.history, { cause, during, event: h.ordinal, readers, lags }],
+        };
     return { ...s, reached, history: last ? s.history.with(-1, { ...last, readers, lags }) : [] };
 }
 
@@ -88,9 +114,10 @@ export const reducer = extend<Topics & Clients, Membership>(withClients(topics),
         joined: {},
         departed: [],
         crashes: [],
+        autoCommits: false,
         cooperative: false,
         switching: false,
-        interrupted: [],
+        revoked: {},
         reached: [],
         history: [],
     },
@@ -101,6 +128,13 @@ export const shortName = (node: number): string => (node ? `C${consumers.indexOf
 export const hueOf = (node = 0): string => (node ? keyColor(consumers.indexOf(node)) : 'var(--fault)');
 export const partitionList = (list: readonly number[]): string => list.map((p) => `P${p}`).join(', ') || 'none';
 export const lagOf = (s: State, partition: number): number => s.stage.history.at(-1)?.lags[partition] ?? 0;
+
+/** How much the total lag grew in the latest step that ran while a rebalance of this kind was waiting. */
+export function lagAddedDuring({ stage: { history } }: State, strategy: Strategy): number | undefined {
+    const index = history.findLastIndex(({ cause, during }) => cause === 'step' && during === strategy);
+    const totalAt = (i: number): number => history[i]?.lags.reduce((sum, lag) => sum + lag) ?? 0;
+    return index < 0 ? undefined : Math.max(0, totalAt(index) - totalAt(index - 1));
+}
 
 export const phaseOf = (s: State): Phase => s.stage.groups.all[0]?.state ?? Phase.EMPTY;
 export const generationOf = (s: State): number => s.stage.groups.all[0]?.generation ?? 0;
@@ -161,6 +195,7 @@ export function isSettled(s: State): boolean {
     const before = s.commands.at(-1)?.before ?? s;
     const mustRejoin = before.stage.cooperative !== s.stage.cooperative && isStable(before);
     if (mustRejoin && generationOf(before) === generationOf(s)) return false;
+    if (s.stage.switching && silentSessions(s).length > 0) return false; // The other members are still leaving.
     const hasRevoked = s.stage.cooperative || partitions.every((partition) => !ownerOf(s, partition));
     const isEmpty = phaseOf(s) === Phase.EMPTY && !consumers.some((node) => isRunning(s, node) && hasJoined(s, node));
     return clientsAreReady(s) && (isStable(s) || (hasRevoked && (isBlocked(s) || isEmpty)));
@@ -175,6 +210,15 @@ const setOnConsumers = `set ${consumers.map((node) => `n${node}`).join()}`;
 export const autoCommit = `${setOnConsumers} enable_auto_commit=true auto_commit_interval_ms=0`;
 export const setCooperative = (cooperative: boolean): string =>
     `${setOnConsumers} ${strategySetting}=${cooperative ? cooperativeStrategy : 'range'}`;
+
+/** All members must agree on the strategy, so the group starts again with one member. */
+export const switchStrategy = (s: State): string[] => [
+    setCooperative(!s.stage.cooperative),
+    ...consumers
+        .filter((node) => hasJoined(s, node))
+        .slice(1)
+        .map(leave),
+];
 
 export const recordsMax = 30; // A longer log would not fit on the board.
 export const isFull = (s: State): boolean => partitions.some((p) => endOf(s, p) >= recordsMax);

@@ -10,7 +10,9 @@ import {
     join,
     ownedBy,
     partitions,
-    setCooperative,
+    switchStrategy,
+    isBlocked,
+    lagAddedDuring,
     step,
     poll,
     readsOf,
@@ -60,7 +62,19 @@ function latestStep({ stage }: State): Period | undefined {
     return stage.partitions.every((p) => (logRecords(p).at(-1)?.event ?? 0) > period.event) ? period : undefined;
 }
 
-const isShared = (s: State): boolean => new Set(s.stage.history.at(-1)?.readers.filter(Boolean)).size > 1;
+function nextForComparison(s: State): string {
+    const hasEagerResult = lagAddedDuring(s, 'eager') !== undefined;
+    if (hasEagerResult && !s.stage.cooperative)
+        return 'Even the healthy members read nothing. Get every consumer running, choose Cooperative, and repeat the experiment.';
+    if (!hasEagerResult && s.stage.cooperative) return 'Measure an eager rebalance first.';
+    if (isBlocked(s))
+        return s.stage.cooperative && !s.stage.history.at(-1)?.readers.some(Boolean)
+            ? 'No healthy member owns a partition. Share the partitions before you pause a member.'
+            : 'The rebalance is waiting for the silent member. Run a step now.';
+    return 'With two members in the group, pause one of them. Then let the third consumer join.';
+}
+
+const slowRebalance = [join(second), `pause n${second}`, join(third), step];
 
 export const puzzles: Puzzle<Groups>[] = [
     {
@@ -91,7 +105,7 @@ export const puzzles: Puzzle<Groups>[] = [
                 !!idle &&
                 period?.readers.includes(0) &&
                 silentSessions(s).length > 0 &&
-                `${capitalized(nameOf(s, idle))} could not help, because a partition has only one owner. A dead member keeps its partitions until its session expires, which takes 45 seconds by default in Kafka.`
+                `${capitalized(nameOf(s, idle))} could not help, because a partition has only one owner. A silent member keeps its partitions until its session expires, which takes 45 seconds by default in Kafka.`
             );
         },
         missed: (s) =>
@@ -103,7 +117,7 @@ export const puzzles: Puzzle<Groups>[] = [
     },
     {
         name: 'twice',
-        goal: 'Make two different consumers process the same record.',
+        goal: 'Auto-commit is now off. Make two different consumers process the same record.',
         hint: 'A partition’s new owner starts at the committed offset, not where the previous owner stopped.',
         solved(s, since) {
             const read = s.stage.consumed.at(-1);
@@ -148,18 +162,18 @@ export const puzzles: Puzzle<Groups>[] = [
     },
     {
         name: 'keep-reading',
-        goal: 'Move one partition to a new member, in a rebalance that does not pause the other partition.',
-        hint: 'In an eager rebalance, every member first gives up all its partitions.',
-        solved: (s) =>
-            isShared(s) &&
-            s.stage.cooperative &&
-            s.stage.interrupted.length === 1 &&
-            'The cooperative rebalance paused only the partition that moved. The price is a second round, because the old owner must give up that partition before it can be reassigned.',
-        missed: (s) =>
-            isShared(s) &&
-            !s.stage.cooperative &&
-            'The eager rebalance paused both partitions. Let the new member leave, and try again.',
+        goal: 'A rebalance waits for its slowest member. Run a step while an eager rebalance is waiting. Then do the same with less lag.',
+        hint: 'Let consumer 2 join, pause it, and let consumer 3 join. Try this with each strategy.',
+        solved(s) {
+            const [eager = 0, cooperative = Infinity] = [lagAddedDuring(s, 'eager'), lagAddedDuring(s, 'cooperative')];
+            return (
+                latestStep(s)?.during &&
+                cooperative < eager &&
+                `The eager rebalance stopped every member, so the lag grew by ${eager} in one step. In the cooperative rebalance, a healthy member kept reading, so the lag grew by ${cooperative}.`
+            );
+        },
+        missed: (s) => s.commands.length > 1 && nextForComparison(s),
         setup: autoCommit,
-        solution: [setCooperative(true), join(second)],
+        solution: [...slowRebalance, `resume n${second}`, switchStrategy, ...slowRebalance],
     },
 ];

@@ -43,11 +43,11 @@
     };
     const guarantee = $derived(guaranteeOf(s));
     const labels = $derived<Record<Step, string>>({
-        start: guarantee === 'exactly-once' ? 'Register' : 'Look up the offset',
+        start: guarantee === 'exactly-once' ? 'Register its ID' : 'Look up the offset',
         [Next.FETCH]: 'Read an order',
         [Next.PRODUCE]: 'Write the bill',
         [Next.COMMIT_OFFSET]: guarantee === 'exactly-once' ? 'Add the offset' : 'Commit the offset',
-        [Next.COMMIT_TRANSACTION]: 'Commit both',
+        [Next.COMMIT_TRANSACTION]: 'Commit transaction',
     });
     const transactional = $derived(guarantee === 'exactly-once');
     const sequence = $derived<Step[]>(['start', Next.FETCH, ...(writes[guarantee] ?? [])]);
@@ -67,7 +67,7 @@
     );
     const flag = $derived<Pointer>({
         offset: committed,
-        label: 'committed offset',
+        label: 'resume point',
         shape: 'flag',
         side: 'above',
         tone: 'ok',
@@ -86,8 +86,8 @@
     const [runsShown, stepsShown] = [3, 5];
     const runs = $derived(
         seen.stage.runs
-            .map((run, i) => ({ ...run, number: i + 1 }))
             .filter(({ steps }) => steps.length > 0)
+            .map((run, i) => ({ ...run, number: i + 1 }))
             .slice(-runsShown),
     );
     function pastStep(done: Next, offset: number, transactional: boolean): string {
@@ -139,7 +139,7 @@
             <NodeBox node={worker} note={held ? `holds the ${held.value} order in memory` : ''}>
                 <div class="toolbar controls">
                     <Choice
-                        label="Restart with"
+                        label="Guarantee"
                         options={guarantees}
                         value={guarantee}
                         move={restartWith}
@@ -164,9 +164,9 @@
                 <Reason at="n{worker}" lines={1} />
             </NodeBox>
         </div>
-        <section class="bills broker-part" class:down={noBroker} aria-label="The bills log">
+        <section class="bills broker-part" class:down={noBroker} aria-label="The bills log" data-place="bills broker">
+            <h2>The broker’s bills log</h2>
             <Log label="Bills" place="bills" records={bills} slots={4} minPitch={28} />
-            <h2>The same broker <small>bills log</small></h2>
             <Reason at="n{broker}" />
         </section>
         <div class="consumer">
@@ -184,7 +184,7 @@
     </div>
     {#each runs as run (run.number)}
         <div class="controls past-steps wide-only">
-            <small>Run {run.number}, {run.guarantee}</small>
+            <small>Worker run {run.number}, {run.guarantee}</small>
             {#if run.steps.length > stepsShown}…{/if}
             {#each run.steps.slice(-stepsShown) as { step: done, offset }, i (i)}
                 <span class="token" style:border-color={keyColor(offset)}
@@ -235,7 +235,7 @@
         grid-area: bills;
     }
     .bills > :global(.drawing) {
-        margin-block: 4px 12px;
+        margin-bottom: 12px;
         grid-column: 1 / -1;
     }
     .worker-steps,
@@ -291,7 +291,7 @@
         font: 400 30px/1.1 var(--sans);
     }
     .past-steps small {
-        width: 140px;
+        width: 190px;
     }
     @container board (max-width: 780px) {
         .billing {
@@ -311,7 +311,6 @@
         }
         .bills {
             --height: 56px;
-            grid-template-columns: 1fr auto;
         }
         .received {
             grid-area: 2 / 1 / 3 / -1;

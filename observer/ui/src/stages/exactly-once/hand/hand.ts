@@ -24,14 +24,19 @@ import {
 import { puzzles } from './puzzles';
 
 const [atBroker, atWorker, atConsumer] = [`n${broker}`, `n${worker}`, `n${consumer}`];
+// All trips of a move share a step, because ordinals on the arrows would look like counts of duplicates.
+const together = 'move';
 const carrying = (s: State, item: string, from: string, to: string): Trip[] => [
-    { from, to, label: item, hue: hueOf(s, item) },
+    { from, to, label: item, hue: hueOf(s, item), step: together },
 ];
 
 function explainResume(s: State): Account {
     const offset = s.stage.position ?? 0;
     const { [offset - 1]: previous, [offset]: next } = recordsIn(s, 'orders');
-    const account = { at: atWorker, trips: [{ from: 'offsets', to: atWorker, label: `offset ${offset}` }] };
+    const account = {
+        at: atWorker,
+        trips: [{ from: 'offsets', to: atWorker, label: `offset ${offset}`, step: together }],
+    };
     const resumes = `The worker resumes at the committed offset, ${offset}`;
     if (previous && wasSkipped(s, previous))
         return {
@@ -96,18 +101,10 @@ function explainOffset(s: State, offset: number): Account {
         : { ...account, headline: 'Committed', text: `A restarted worker would now resume at offset ${offset}.` };
 }
 
-/** A transaction ends with one marker among the bills, and with another among the offsets if it has added one. */
-function explainMarker({ topic, offset, committed }: Marker): Account {
-    const to = topic === 'bills' ? `bills/${offset}` : 'offsets';
-    const trips = [
-        {
-            from: atWorker,
-            to,
-            label: `${committed ? 'commit' : 'abort'} ${topic === 'bills' ? 'bill' : 'offset'}`,
-            step: 'markers',
-            hue: committed ? 'var(--ok)' : 'var(--fault)',
-        },
-    ];
+/** One request ends a transaction, so its markers among the bills and among the offsets share one arrow. */
+function explainMarker({ topic, committed }: Marker): Account {
+    const [label, hue] = committed ? ['commit transaction', 'var(--ok)'] : ['abort transaction', 'var(--fault)'];
+    const trips = [{ from: atWorker, to: 'bills broker', label, hue, step: together }];
     if (topic !== 'bills') return { trips };
     return committed
         ? {
@@ -115,7 +112,7 @@ function explainMarker({ topic, offset, committed }: Marker): Account {
               trips,
               headline: 'Committed',
               tone: 'good',
-              text: 'The bill and the offset took effect together.',
+              text: 'After one request, the broker committed both the bill and the offset.',
           }
         : {
               at: atBroker,
@@ -129,7 +126,7 @@ function explainBill(s: State): Explanation {
     const bill = s.stage.consumed.at(-1);
     if (!bill) return undefined;
     // A restarted consumer reads many bills at once, and they share one arrow.
-    const trips = carrying(s, bill.value, 'bills', atConsumer).map((trip) => ({ ...trip, step: 'bills' }));
+    const trips = carrying(s, bill.value, 'bills', atConsumer);
     return readBy(s, consumer).filter(({ key }) => key === bill.key).length > 1
         ? {
               at: atConsumer,
@@ -150,7 +147,10 @@ function explainBill(s: State): Explanation {
 /** Undo waits for a command's sentences, so the end of every step has one. */
 function explainStep(s: State, finished: Billing['next']): Explanation {
     if (finished === 'start') return explainResume(s);
-    return finished === Next.FETCH ? explainRead(s) : 'The broker acknowledged the request.';
+    if (finished === Next.FETCH) return explainRead(s);
+    if (s.stage.next === Next.FETCH) return 'The worker has finished this order.';
+    if (s.stage.next === Next.PRODUCE) return 'The bill has not been written yet.';
+    return `The committed offset is still ${committedOffset(s.stage, worker)}.`;
 }
 
 function explain(h: Happening, s: State, before: State): Explanation {
@@ -164,7 +164,7 @@ function explain(h: Happening, s: State, before: State): Explanation {
     } else if (committedOffset(s.stage, worker) > committedOffset(before.stage, worker))
         return explainOffset(s, committedOffset(s.stage, worker));
     if (h.body === 'start' && h.node === consumer)
-        return 'The consumer restarted with no memory, so it counts the bills again from offset 0.';
+        return 'The consumer restarted with no memory, so it reads every bill again. The worker’s guarantee covers only what is in the log.';
     if (h.body === 'start' && h.node === worker)
         return {
             at: atWorker,

@@ -34,7 +34,7 @@
 
     const partitioners = { murmur2: 'Hash the key', 'round-robin': 'Round-robin' };
     let brokerWidth = $state(320);
-    const numberedMax = $derived(brokerWidth / 42); // In a longer log, the records are too narrow for their numbers.
+    const numberedMax = $derived(brokerWidth / 42); // In a longer log, the records are too narrow for their values.
     const present = $derived(consumers.filter((node) => s.names[node])); // An older recording has three.
     const all = $derived(storedRecords(seen));
     const latest = $derived(seen.stage.produced.at(-1));
@@ -49,7 +49,7 @@
                 return {
                     offset,
                     key,
-                    value: ofPartition.length > numberedMax ? value : `#${serial} ${value}`,
+                    value: ofPartition.length > numberedMax ? `#${serial}` : `#${serial} ${value}`,
                     color: hueOf(key),
                     state,
                 };
@@ -75,7 +75,7 @@
                         <span>hash(<b style:color={hueOf(latest.key)}>{latest.key}</b>) mod {latest.partitions}</span>
                         <small class="wide-only">= {grouped(latest.hash)} mod {latest.partitions}</small>
                         <b>= partition {latest.partition}</b>
-                    {:else if latest}<span>next in turn</span> <b>= partition {latest.partition}</b>
+                    {:else if latest}<span>The last record went to</span> <b>partition {latest.partition}</b>
                     {:else}<small>The partitioner chooses each record’s partition.</small>{/if}
                 </p>
                 <Reason at="partitioner" lines={5} />
@@ -85,7 +85,11 @@
             <NodeBox node={broker} note="topic “lamps”">
                 {#each s.stage.partitions as { index } (index)}
                     <div class="partition">
-                        <small>partition {index}, lag <b>{lagIn(seen, index)}</b></small>
+                        <small
+                            >partition {index}, lag <b>{lagIn(seen, index)}</b><span class="wide-only"
+                                >, next offset to read <b>{positionIn(seen, index)}</b></span
+                            ></small
+                        >
                         <Log
                             label="Partition {index}"
                             place="partition {index}"
@@ -112,7 +116,7 @@
                                 why={noBroker || (lagIn(s, index) === 0 && `Partition ${index} has no unread record.`)}
                                 label="Process next record in partition {index}">Process next</MoveButton
                             >
-                        {:else}<small>is idle</small>{/if}
+                        {:else}<small>reads only partition {index}</small>{/if}
                     </div>
                     <Reason at="n{node}" />
                 </NodeBox>
@@ -131,7 +135,7 @@
         --height: 66px;
         --first-row: 2;
         display: grid;
-        grid-template: auto repeat(var(--rows), 142px) / 184px minmax(0, 1fr) 190px 150px;
+        grid-template: auto repeat(var(--rows), 142px) / 184px minmax(0, 1fr) 190px 172px;
         gap: 6px 30px;
     }
     .producer {

@@ -33,7 +33,7 @@
 
 <style>
     .room {
-        padding: 4px;
+        padding: 6px 8px;
         text-align: left;
         border: 1px solid transparent;
         border-radius: 6px;

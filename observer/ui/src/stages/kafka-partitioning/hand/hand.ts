@@ -25,13 +25,15 @@ import {
 } from './model';
 import { puzzles } from './puzzles';
 
+// The hops of a record share a step, because ordinals on the arrows would look like the order of records.
+const step = 'record';
 const placeOf = ({ partition, offset }: Stored): string => `partition ${partition}/${offset}`;
 
 function explainChoice({ stage: { produced } }: State): Explanation {
     const record = produced.at(-1);
     if (!record) return undefined;
     const { key, partition, partitions } = record;
-    const trips = [{ from: `n${producer}/${key}`, to: 'partitioner', label: key, hue: hueOf(key) }];
+    const trips = [{ from: `n${producer}/${key}`, to: 'partitioner', label: key, hue: hueOf(key), step }];
     const at = 'partitioner';
     if (!isHashed(record)) return { at, trips, headline: 'Key ignored', text: `It was partition ${partition}’s turn.` };
     const previous = produced.slice(0, -1).findLast((one) => one.key === key && isHashed(one));
@@ -56,7 +58,9 @@ function explainAppend(s: State, record: Stored): Account {
     const ahead = waitingRecords(s).filter((one) => one.partition === partition).length - 1;
     return {
         text: `The broker appended ${nameOfRecord(record)}${ahead > 0 ? `, which waits behind ${many(ahead, 'record')}` : ''}.`,
-        trips: [{ from: 'partitioner', to: placeOf(record), label: value, hue: hueOf(key) }],
+        trips: [
+            { from: 'partitioner', to: placeOf(record), label: `#${record.serial} ${value}`, hue: hueOf(key), step },
+        ],
     };
 }
 
@@ -72,14 +76,14 @@ function explainOrder(consumer: string, read: Processed): Account {
 }
 
 function explainRead(s: State, node: number, read: Processed): Account[] {
-    const { key, value } = read;
+    const { key, value, serial } = read;
     const [at, hue] = [`n${node}`, hueOf(key)];
     return [
-        { trips: [{ from: placeOf(read), to: at, label: value, hue }] },
+        { trips: [{ from: placeOf(read), to: at, label: `#${serial} ${value}`, hue, step }] },
         {
             at,
             ...explainOrder(nameOf(s, node), read),
-            trips: keys.includes(key) ? [{ from: at, to: `lamp ${key}`, label: value, hue }] : [],
+            trips: keys.includes(key) ? [{ from: at, to: `lamp ${key}`, label: `#${serial}`, hue, step }] : [],
         },
     ];
 }
@@ -104,6 +108,9 @@ function explain(h: Happening, s: State, before: State): Explanation {
     if (h.type === 'producer.Learned') return explainMetadata(s, before);
     if (s.stage.partitions.length > before.stage.partitions.length)
         return 'The broker added an empty partition. Existing records stay where they are.';
+    const { body } = h.event;
+    if (body.case === 'exit' && consumers.slice(0, s.stage.partitions.length).includes(body.value.node))
+        return `${nameOf(s, body.value.node)} is down. Its partition waits, because the assignment here is fixed. A consumer group would reassign it.`;
     if (h.body === 'start' && consumers.includes(h.node))
         return {
             at: `n${h.node}`,

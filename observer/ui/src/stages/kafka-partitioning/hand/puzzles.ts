@@ -119,7 +119,7 @@ export const puzzles: Puzzle<Partitioning>[] = [
     },
     {
         name: 'keep-order',
-        goal: 'This producer uses round-robin. Turn a lamp on and off, so that no consumer could process the two records out of order.',
+        goal: 'Choose a partitioner that guarantees the order of a lamp’s records. Then turn a lamp on and off, and process both records.',
         setup: usePartitioner('round-robin'),
         hint: 'Hashing sends a key to the same partition every time.',
         solved(s, since) {
@@ -130,8 +130,8 @@ export const puzzles: Puzzle<Partitioning>[] = [
                 `Hashing put the last two ${lamp.key} records into one partition, so neither could overtake the other. The price is that a hot key gets only one consumer.`
             );
         },
-        missed(s, since) {
-            const lamp = latestLamp(s, since);
+        missed(s) {
+            const lamp = lampsOf(s).find(({ key }) => key === s.stage.produced.at(-1)?.key);
             return lamp && whyUnguaranteed(s, lamp);
         },
         solution: [usePartitioner('murmur2'), hall, hall, poll(0), poll(0)],

@@ -67,7 +67,7 @@
     const priceCell = (price: string, missing: string) => ({ text: price ? `$${price}` : missing, empty: !price });
     const prices = $derived<TableRow[]>([
         {
-            name: 'its price',
+            name: 'price read',
             note: '',
             cells: keys.map((key) => ({
                 ...priceCell(listedPrice(seen.stage, key), 'none'),
@@ -82,7 +82,14 @@
         },
     ]);
     const findings = $derived<TableRow[]>([
-        { name: 'offset map', note: 'latest offset', cells: keys.map((key) => ({ text: String(scanned[key] ?? '') })) },
+        {
+            name: 'offset map',
+            note: 'new records',
+            cells: keys.map((key) => ({
+                text: String(scanned[key] ?? (justCleaned ? 'none' : '')),
+                empty: justCleaned && !(key in scanned),
+            })),
+        },
         { name: 'tombstone', note: 'time left', cells: keys.map((key) => ({ text: timerOf(key) })) },
     ]);
 </script>
@@ -134,7 +141,7 @@
                 <div class="wide-only"><Reason at="n{broker}" lines={1} /></div>
             </NodeBox>
         </div>
-        <NodeBox node={consumer}>
+        <NodeBox node={consumer} note={unread(seen).length > 0 ? 'has not caught up' : 'has caught up'}>
             <div class="controls reads">
                 <MoveButton move={readOne} why={whyNoRead}>Read one record</MoveButton>
                 <MoveButton move={readAll} why={whyNoRead}>Read to the end</MoveButton>
@@ -144,7 +151,7 @@
         </NodeBox>
         <section class="broker-part" class:down={noBroker} aria-label="The broker’s log cleaner" data-place="cleaner">
             <div class="controls">
-                <h2 class="wide-only">The log cleaner <small>on day {day + 1}</small></h2>
+                <h2 class="wide-only">The broker’s cleaner <small>day {day + 1}</small></h2>
                 <MoveButton move={clean} class="pri">Run the cleaner</MoveButton>
                 <MoveButton
                     move={passDay}
@@ -153,7 +160,7 @@
                 >
             </div>
             <Choice
-                label="Tombstones last"
+                label="Keep tombstones for"
                 options={retentions}
                 value={String(retentionMs(s))}
                 move={keepFor}

@@ -16,6 +16,7 @@
     const read = $derived(s.stage.consumed.filter(({ event }) => event > moveBegan).map(({ offset }) => offset));
     const removed = $derived(partition?.cleaner.removed ?? []);
     const removedNow = $derived(removed.filter(({ removedAt }) => removedAt >= (seen.commands.at(-1)?.ns ?? 0)));
+    const showsGaps = $derived(width / endOf(seen) >= 60);
     const crowded = $derived(width / (recordsOf(seen).length + removedNow.length) < 40);
 
     const records = $derived(
@@ -26,8 +27,10 @@
                 color: hueOf(entry.key),
             };
             const removal = removed.find(({ offset }) => offset === entry.offset);
-            if (removal) return { ...record, state: 'deleted', collapse: removedNow.includes(removal) ? 0 : 1 };
-            return read.includes(entry.offset) ? { ...record, state: 'highlighted' } : record;
+            if (removal && removedNow.includes(removal)) return { ...record, state: 'deleted' };
+            if (removal) return { ...record, state: 'removed', collapse: showsGaps ? 0 : 1 };
+            const isOutdated = recordsOf(seen).some(({ key, offset }) => key === entry.key && offset > entry.offset);
+            return isOutdated ? { ...record, state: 'faded' } : record;
         }),
     );
     const layout = $derived.by(() => {

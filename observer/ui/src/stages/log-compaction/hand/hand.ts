@@ -67,11 +67,13 @@ function whyKept(s: State): string {
     const outdated = records.find(({ key, offset }) => records.some((r) => r.key === key && r.offset > offset));
     const tombstone = records.findLast((r) => r.tombstone);
     const timer = tombstone && s.stage.tombstones[tombstone.offset];
-    if (timer)
-        return timer.firstKeptMs === timer.lastKeptMs
-            ? `It started the timer of ${nameOfRecord(tombstone)}.`
-            : `The ${tombstone.key} tombstone has not expired.`;
-    return outdated ? `It kept ${nameOfRecord(outdated)}, because it never reads the active segment.` : '';
+    const hasJustStarted = timer && timer.firstKeptMs === timer.lastKeptMs;
+    if (outdated && !hasJustStarted)
+        return `It kept ${nameOfRecord(outdated)}, because its replacement is in the active segment.`;
+    if (!timer) return '';
+    return hasJustStarted
+        ? `It started the timer of ${nameOfRecord(tombstone)}.`
+        : `The ${tombstone.key} tombstone has not expired.`;
 }
 
 function explainPass(s: State, before: State): Account {
@@ -88,7 +90,7 @@ function explainPass(s: State, before: State): Account {
 function explainRead(s: State, before: State): Explanation {
     const read = s.stage.consumed.at(-1);
     if (!read) return undefined;
-    const gap = read.offset > positionOf(before) ? 'skipped a gap and ' : '';
+    const gap = read.offset > positionOf(before) ? `found no record at offset ${positionOf(before)} and ` : '';
     const drop = !read.value && listedPrice(before.stage, read.key) ? `, so it dropped ${read.key}` : '';
     return {
         at: atConsumer,
@@ -105,7 +107,7 @@ function explain(h: Happening, s: State, before: State): Explanation {
         return {
             at: atBroker,
             headline: 'Segment closed',
-            text: 'The broker closed the segment, as it does when one is full. The cleaner can now read it.',
+            text: 'The broker closed the segment, so the cleaner can now read it.',
         };
     if (h.type === 'kafka.Cleaned') return explainRemoval(s);
     if (h.type === 'kafka.Replaced') return explainPass(s, before);

@@ -106,7 +106,7 @@ export const puzzles: Puzzle<Compaction>[] = [
             return (
                 kept &&
                 kept.lastKeptMs - kept.firstKeptMs >= dayMs &&
-                'A topic must keep its tombstones until its slowest consumer has read them. Kafka calls this setting delete.retention.ms.'
+                'Kafka does not wait for consumers, so tombstones must be kept for longer than the slowest consumer needs to catch up.'
             );
         },
         missed(s, since) {

@@ -76,9 +76,9 @@
             height={layout.laneHeight - 5}
         />
         {#if record.kind === 'tombstone' && width > 60}
-            <text class="key" x={x + width / 2} y={y - layout.laneHeight / 2 - 3} font-size={size} text-anchor="middle"
-                >tombstone</text
-            >
+            <!-- The segment's title is directly above the first lane. -->
+            {@const shift = y === layout.lanes[0] ? layout.laneHeight / 2 + 11 : -layout.laneHeight / 2 - 3}
+            <text class="key" x={x + width / 2} y={y + shift} font-size={size} text-anchor="middle">tombstone</text>
         {/if}
     {/if}
 {/each}
