@@ -71,8 +71,22 @@ it('repeats the same moves in the other mode, and back again', async () => {
         return requestsIn(cluster.s, isConsistent(stage)).map((one) => responseTo(stage, one).text);
     };
     await cluster.make(...isolate3, write(1), read(3), read(2));
-    expect(await repeat()).toEqual(['OK', 'error', '“cafe”']);
-    expect(await repeat()).toEqual(['OK', '“cafe”, stale', '“beach”']);
+    expect(await repeat()).toEqual(['OK', 'error', '“zoo”']);
+    expect(replicas.map((node) => valueAt(cluster.s.stage, node))).toEqual(['zoo', 'zoo', 'park']);
+    expect(await repeat()).toEqual(['OK', '“park”, stale', '“zoo”']);
+});
+
+it.each([
+    [[read(1)], ['“park”']],
+    [
+        [...isolate3, write(1), read(3), write(3), heal(1, 3), heal(2, 3), resend(3)],
+        ['OK, then lost', '“park”, stale', 'OK'],
+    ],
+])('keeps the first mode’s responses when their values are written again (%#)', async (moves, responses) => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make(...moves, repeatInOtherMode);
+    expect(requestsIn(cluster.s, false).map((one) => responseTo(cluster.s.stage, one).text)).toEqual(responses);
+    expect(requestsIn(cluster.s, true)).toHaveLength(responses.length);
 });
 
 it('repeats a kill and a restart, and stops repeating when the learner makes another move', async () => {
@@ -80,7 +94,7 @@ it('repeats a kill and a restart, and stops repeating when the learner makes ano
     await cluster.make('kill n2', 'kill n3', write(1), 'restart n2', write(1), repeatInOtherMode);
     const start = cluster.s;
     expect(requestsIn(start, true).map((one) => responseTo(start.stage, one).text)).toEqual(['error', 'OK']);
-    await cluster.make(restartAs('always'));
+    await cluster.make(restartAs('always'), write(1, 'park'));
     expect(seriesOf(repeatInOtherMode)?.(cluster.s, start)).toBe('kill n2');
     await cluster.make(read(1));
     expect(seriesOf(repeatInOtherMode)?.(cluster.s, start)).toBeNull();

@@ -23,7 +23,6 @@
         resend,
         responseTo,
         restartAs,
-        setsMode,
         timeout,
         valueAt,
         waitingAt,
@@ -32,6 +31,7 @@
         type Operation,
         type Operations,
     } from './operations';
+    import { movesInMode } from './replay';
 
     let { s, seen }: BoardProps<Operations> = $props();
 
@@ -51,16 +51,11 @@
         ];
     }
 
-    /** A change of mode gets one row instead of three restarts. */
-    const commandRows = $derived(
-        seen.commands.flatMap((command, i, all): Row[] => {
-            if (setsMode(command)) return [{ event: command.event, node: 0, title: 'The mode changes' }];
-            return all.slice(i - 1, i).some(setsMode) ? [] : faultRows(command);
-        }),
-    );
+    // The history covers the present mode, from the first move after the restart and the reset.
+    const start = $derived(movesInMode(seen)[0]?.event ?? Infinity);
     const rows = $derived(
-        inOrder([...stage.operations.flatMap(rowsOf), ...stage.messages, ...commandRows]).filter(
-            ({ event }) => event >= (s.commands[0]?.event ?? Infinity),
+        inOrder([...stage.operations.flatMap(rowsOf), ...stage.messages, ...seen.commands.flatMap(faultRows)]).filter(
+            ({ event }) => event >= start,
         ),
     );
 </script>
@@ -68,10 +63,14 @@
 {#snippet requests(node: number)}
     {@const why = waitingAt(s.stage, node) && 'This replica is still waiting for a quorum.'}
     <div class="moves" data-place="client {node}">
-        <MoveButton move={write(node)} {why} class="pri" label="Write {nextValue(s)} at {nameOf(s, node)}"
-            >Write</MoveButton
+        <span data-place="client {node}/write"
+            ><MoveButton move={write(node)} {why} class="pri" label="Write {nextValue(s)} at {nameOf(s, node)}"
+                >Write</MoveButton
+            ></span
         >
-        <MoveButton move={read(node)} {why} label="Read at {nameOf(s, node)}">Read</MoveButton>
+        <span data-place="client {node}/read"
+            ><MoveButton move={read(node)} {why} label="Read at {nameOf(s, node)}">Read</MoveButton></span
+        >
     </div>
 {/snippet}
 
@@ -89,13 +88,12 @@
             {@const previous = writesOf(stage)
                 .filter(({ storedAt }) => storedAt.includes(node))
                 .at(-2)}
-            {@const order = writesOf(stage).findLastIndex((one) => one.value === value)}
             <div class="replica at{node}">
                 <NodeBox {node} hue={hueOf(stage, value)}>
                     <p class="value">
                         <b>{value}</b>
-                        {#if previous && discarded.includes(previous)}<small class="erased">{previous.value}</small>
-                        {:else if order > 0}<small>write #{order}</small>{/if}
+                        {#if previous && discarded.includes(previous)}<small class="erased">{previous.value}</small
+                            >{/if}
                     </p>
                     <div class="moves">
                         <MoveButton move={resend(node)} label="Resend at {nameOf(s, node)}">Resend</MoveButton>
@@ -118,7 +116,7 @@
                     <path class="band" d={wall} /><path class="wall" d={wall} />
                     <path d={b === 2 ? 'M0 50H100' : a === 1 ? 'M30 0 70 100' : 'M70 0 30 100'} />
                 </svg>
-                {#if isDown && b === 3}<small>partition</small>{/if}
+                {#if b === 3 && [1, 2].every((peer) => isCut(s.stage.cuts, peer, 3))}<small>partition</small>{/if}
                 <MoveButton
                     move={isDown ? heal(a, b) : cut(a, b)}
                     class={isDown ? 'danger' : ''}
@@ -167,6 +165,13 @@
     }
     .client .moves {
         position: relative;
+    }
+    .client span {
+        display: grid;
+        flex: 1;
+    }
+    .client span > :global(.b) {
+        padding: 0 3px;
     }
     /* The connection from a client to its replica. */
     .client .moves::after {

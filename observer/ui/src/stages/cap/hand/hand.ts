@@ -6,7 +6,6 @@ import type { Kept } from '../../../wire/gen/cap_pb';
 import { isCut } from '../../shared/links';
 import {
     changedLinks,
-    discardedWrites,
     hasQuorum,
     hueOf,
     isConsistent,
@@ -16,8 +15,10 @@ import {
     messageHue,
     operations,
     setsMode,
+    shouldSurvive,
     valueAt,
     waitingAt,
+    writeOf,
     type Operation,
     type Operations,
     type State,
@@ -30,7 +31,7 @@ function explainCommand(h: Happening, s: State, before: State): Explanation {
         const what = waitingAt(s.stage, node)
             ? 'the messages of its waiting request'
             : 'its value to any replica that may lack it';
-        return { at: `n${node}`, headline: 'Resend', text: `${nameOf(s, node)} resends ${what}.` };
+        return { at: `n${node}`, headline: 'Retry', text: `${nameOf(s, node)} resends ${what}.` };
     }
     const accounts = changedLinks(s.stage, before.stage).flatMap(([a, b]): Account[] => {
         const link = `The link between replicas ${a} and ${b}`;
@@ -68,8 +69,9 @@ function explainResponse(s: State, done: Operation): Account {
 function explainStored(node: number, s: State, before: State): Account {
     const [old, value] = [valueAt(before.stage, node), valueAt(s.stage, node)];
     const text = `${nameOf(s, node)} replaced “${old}” with the newer “${value}”.`;
-    return discardedWrites(s.stage).some((one) => one.value === old)
-        ? { headline: 'Write lost', tone: 'bad', text }
+    const replaced = writeOf(s.stage, old);
+    return replaced && shouldSurvive(s.stage, replaced)
+        ? { headline: 'Conflict', tone: 'bad', text }
         : { headline: 'Stored', text };
 }
 
@@ -92,18 +94,19 @@ function tripOf(h: Happening, { stage }: State): Trip | undefined {
     }
 }
 
-/** A write's lost query gets an arrow only if it leaves the write without a quorum. */
+/** A lost query gets an arrow only if it leaves its request without a quorum. */
 function explainDrop(s: State, from: number, to: number, label: string | undefined): Account | undefined {
-    const isQuery = label === 'latest?';
-    if (!label || (isQuery && waitingAt(s.stage, from)?.write && hasQuorum(s, from))) return undefined;
-    const trips = [{ from: `n${from}`, to: `n${to}`, label: 'dropped', step: label, lost: true }];
-    if (isQuery || label === `“${valueAt(s.stage, to)}”` || !isCut(s.stage.cuts, from, to)) return { trips };
+    const isQuery = label === 'query';
+    if (!label || (isQuery && hasQuorum(s, from))) return undefined;
+    const trips = [{ from: `n${from}`, to: `n${to}`, label, step: label, lost: true }];
+    const hasSeen = writeOf(s.stage, valueAt(s.stage, from))?.storedAt.includes(to);
+    if (isQuery || hasSeen || !isCut(s.stage.cuts, from, to)) return { trips };
     const text = `Replica ${to} did not get ${label}, because link ${[from, to].sort().join('–')} is cut.`;
     return { trips, at: `n${to}`, headline: 'Missed', text };
 }
 
 function clientTrip({ stage }: State, { node, ended, write, refused, value }: Operation): Trip {
-    const [client, replica, hue] = [`client ${node}`, `n${node}`, hueOf(stage, value)];
+    const [client, replica, hue] = [`client ${node}/${write ? 'write' : 'read'}`, `n${node}`, hueOf(stage, value)];
     if (!ended) return { from: client, to: replica, label: write ? 'write' : 'read', hue };
     if (refused) return { from: replica, to: client, label: 'error', hue: 'var(--fault)' };
     return { from: replica, to: client, label: write ? 'OK' : `“${value}”`, hue };
@@ -120,10 +123,15 @@ function explain(h: Happening, s: State, before: State): Explanation {
             ? 'The replicas restart in CP mode, in which every request needs a quorum.'
             : 'The replicas restart in AP mode, in which each one answers on its own.';
     const { from } = h.type === 'cap.Kept' ? (h.message as Kept) : { from: 0 };
+    const latest = s.stage.operations.at(-1);
+    if (latest?.restores && latest.began > (s.commands.at(-1)?.event ?? 0))
+        return latest.began === h.ordinal
+            ? `The value is reset to “${latest.value}”, and your moves are repeated.`
+            : '';
     if (from && from !== h.node) return { at, ...explainStored(h.node, s, before) };
     if (isChangingMode(s)) return '';
     if (h.body === 'operator') return explainCommand(h, s, before);
-    if (h.body === 'start') return { at, headline: 'Restarted', text: `${name} compares its value with the others.` };
+    if (h.body === 'start') return { at, headline: 'Restarted', text: `${name} recovered its value from disk.` };
     if (h.event.body.case === 'drop') return explainDrop(s, h.node, h.event.body.value.to, s.stage.sent[h.cause]);
     const trip = tripOf(h, s);
     if (trip) return { trips: [trip] };
@@ -131,9 +139,10 @@ function explain(h: Happening, s: State, before: State): Explanation {
     if (!operation || h.body === 'exit') return undefined;
     const trips = [clientTrip(s, operation)];
     if (operation.ended) return { at, trips, ...explainResponse(s, operation) };
-    return operation.consistent
-        ? { at, trips, headline: 'Waiting', text: `${name} queries the others, and needs one reply for a quorum.` }
-        : { trips };
+    const text = operation.write
+        ? `${name} asks a quorum for the latest version, so it can pick a higher one.`
+        : `${name} asks the others for their values, and needs one reply for a quorum.`;
+    return operation.consistent ? { at, trips, headline: 'Waiting', text } : { trips };
 }
 
 export default { reducer: operations, puzzles, explain } satisfies Hand<Operations>;

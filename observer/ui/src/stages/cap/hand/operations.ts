@@ -17,11 +17,13 @@ export interface Operation {
     write: boolean;
     value: string; // What was written or read.
     hue: string; // The color of a write's value.
+    restores: boolean; // This write restores the initial value before the learner's moves are repeated.
     failed: boolean;
     refused?: boolean; // The replica returned an error. A request also fails if its replica crashes.
     consistent: boolean; // Whether the store was in CP mode.
     cuts: Cuts;
     local: string; // For a read, the replica's value at the start. For a write, the value that it replaced there.
+    replaced?: number | undefined; // When the write of that replaced value began.
     storedAt: readonly number[]; // The replicas that have ever stored a write's value.
 }
 
@@ -29,6 +31,7 @@ interface Added {
     operations: readonly Operation[];
     messages: readonly Row[];
     sent: Readonly<Record<number, string>>; // The label of each query and value that was sent, by its send event.
+    sources: Readonly<Record<number, number | undefined>>; // When the write that each replica holds began.
     changed: number; // The latest event that changed a replica's value.
 }
 export type Operations = Cap & Added;
@@ -48,8 +51,9 @@ export const valueAt = (s: Cap, node: number): string => s.held[node]?.[key] ?? 
 export const agree = (s: Cap): boolean => replicas.every((node) => valueAt(s, node) === valueAt(s, 1));
 export const isConsistent = (s: Cap): boolean => s.stores[0]?.mode === Way.SURE;
 export const writesOf = (s: Operations): Operation[] => s.operations.filter((one) => one.write);
-export const writeOf = (s: Operations, value: string): Operation | undefined =>
-    writesOf(s).findLast((one) => one.value === value);
+/** Repeated moves write the same values again, so a value belongs to its latest write before a given event. */
+export const writeOf = (s: Operations, value: string, before = Infinity): Operation | undefined =>
+    s.operations.findLast((one) => one.write && one.value === value && one.began < before);
 export const hueOf = (s: Operations, value = ''): string => writeOf(s, value)?.hue ?? 'var(--k-request)';
 export const hasSucceeded = (one: Operation): boolean => one.ended > 0 && !one.failed;
 export const waitingAt = (s: Operations, node: number): Operation | undefined =>
@@ -58,22 +62,22 @@ export const waitingAt = (s: Operations, node: number): Operation | undefined =>
 export const hasQuorum = (s: State, node: number): boolean =>
     replicas.some((peer) => peer !== node && isRunning(s, peer) && !isCut(s.stage.cuts, node, peer));
 
-export const isWrite = ({ verb }: Command<Operations>): boolean =>
+const isWrite = ({ verb }: Command<Operations>): boolean =>
     verb.case === 'do' && verb.value.words[0]?.toUpperCase() === 'SET';
 export const setsMode = ({ verb }: Command<Operations>): boolean =>
     verb.case === 'set' && verb.value.settings.some((pair) => ['mode', 'way'].includes(pair.split('=')[0] ?? ''));
 export const changedLinks = (s: Cap, before: Cap): (typeof links)[number][] =>
     links.filter(([a, b]) => isCut(s.cuts, a, b) !== isCut(before.cuts, a, b));
 
-/** Every write gets its own value. Commands are counted, because a quick click may precede the last write's event. */
+/** Returns an unused value. Commands are counted, because a quick click may precede the last write's event. */
 export function nextValue({ commands }: State): string {
-    const n = commands.filter(isWrite).length + 1;
+    const n = new Set([places[0], ...commands.filter(isWrite).map(({ line }) => line.split(' ').at(-1))]).size;
     return `${places[n % places.length] ?? ''}${n < places.length ? '' : Math.floor(n / places.length) + 1}`;
 }
 
 /** Whether a write began after that of the value read had finished, and was acknowledged before the read began. */
 export function isStale(s: Operations, read: Operation): boolean {
-    const source = writeOf(s, read.value);
+    const source = writeOf(s, read.value, read.ended);
     return (
         source !== undefined &&
         hasSucceeded(source) &&
@@ -82,14 +86,12 @@ export function isStale(s: Operations, read: Operation): boolean {
     );
 }
 
-/** Returns the acknowledged writes that no replica has, and that were not replaced by a writer who had seen them. */
+/** Whether a write was acknowledged, and no writer who had seen it has replaced it. */
+export const shouldSurvive = (s: Operations, one: Operation): boolean =>
+    hasSucceeded(one) && !s.operations.some(({ replaced }) => replaced === one.began);
+
 export const discardedWrites = (s: Operations): Operation[] =>
-    writesOf(s).filter(
-        (one) =>
-            hasSucceeded(one) &&
-            replicas.every((node) => valueAt(s, node) !== one.value) &&
-            !writesOf(s).some((later) => later.storedAt.length > 0 && later.local === one.value),
-    );
+    writesOf(s).filter((one) => shouldSurvive(s, one) && !replicas.some((node) => s.sources[node] === one.began));
 
 export function responseTo(s: Operations, one: Operation): { text: string; tone?: 'good' | 'bad' } {
     if (!one.ended) return { text: 'waiting' };
@@ -100,9 +102,9 @@ export function responseTo(s: Operations, one: Operation): { text: string; tone?
 }
 
 export const write =
-    (node: number) =>
+    (node: number, value?: string) =>
     (s: State): string =>
-        `do n${node} ask SET ${key} ${nextValue(s)}`;
+        `do n${node} ask SET ${key} ${value ?? nextValue(s)}`;
 export const read = (node: number): string => `do n${node} ask GET ${key}`;
 export const timeout = (node: number): string => `do n${node} timeout`;
 export const resend = (node: number): string => `do n${node} sync`;
@@ -129,8 +131,10 @@ function freeHue(s: Operations, node: number): string {
 function onAsked(s: Operations, h: Happening, { call, saves, value }: Asked): Partial<Added> {
     const request = { began: h.ordinal, ended: 0, node: h.node, call, write: saves, value: utf8.decode(value) };
     const context = { consistent: isConsistent(s), cuts: s.cuts, local: valueAt(s, h.node) };
-    const hue = freeHue(s, h.node);
-    return { operations: [...s.operations, { ...request, ...context, hue, failed: false, storedAt: [] }] };
+    const isFirstInMode = s.operations.at(-1)?.consistent !== context.consistent;
+    const restores = saves && isFirstInMode && writeOf(s, request.value) !== undefined;
+    const hue = restores ? hueOf(s, request.value) : freeHue(s, h.node);
+    return { operations: [...s.operations, { ...request, ...context, hue, restores, failed: false, storedAt: [] }] };
 }
 
 function onKept(s: Operations, h: Happening, { from }: Kept, before: Operations): Partial<Added> {
@@ -138,6 +142,7 @@ function onKept(s: Operations, h: Happening, { from }: Kept, before: Operations)
     const stored = (one: Operation): Partial<Operation> => ({
         storedAt: [...new Set([...one.storedAt, h.node])],
         local: from === h.node ? valueAt(before, h.node) : one.local,
+        replaced: from === h.node ? s.sources[h.node] : one.replaced,
     });
     // A value that has arrived counts as ignored until the replica reports that it has stored it.
     const arrival = s.messages.findLast(
@@ -146,7 +151,8 @@ function onKept(s: Operations, h: Happening, { from }: Kept, before: Operations)
     const messages = s.messages.map((row) =>
         row === arrival ? { ...row, title: `stores “${valueAt(s, h.node)}”` } : row,
     );
-    return from === 0 ? {} : { changed: h.ordinal, messages, ...update(s, (one) => one === source, stored) };
+    const sources = { ...s.sources, [h.node]: source?.began };
+    return from === 0 ? {} : { changed: h.ordinal, sources, messages, ...update(s, (one) => one === source, stored) };
 }
 
 export const kindOf = (h: Happening): Message['kind'] | undefined =>
@@ -157,7 +163,7 @@ export const messageHue = (s: Operations, h: Happening): string =>
 
 export function labelOf(h: Happening): string | undefined {
     const kind = kindOf(h);
-    if (kind?.case === 'ask') return 'latest?';
+    if (kind?.case === 'ask') return 'query';
     return kind?.case === 'news' || kind?.case === 'found' ? `“${utf8.decode(kind.value.copy?.value)}”` : undefined;
 }
 
@@ -182,7 +188,7 @@ function messageRow(s: Operations, h: Happening): Row | undefined {
         tone: 'faint',
         message: { from: body.value.from, send: h.cause, hue: messageHue(s, h) },
     } as const;
-    if (kind.case === 'ask') return { ...row, title: 'latest?' };
+    if (kind.case === 'ask') return { ...row, title: 'query' };
     if (kind.case === 'have') return waitingAt(s, h.node) && { ...row, title: 'ack' };
     if (kind.case !== 'news' && kind.case !== 'found') return undefined;
     const value = utf8.decode(kind.value.copy?.value);
@@ -215,6 +221,6 @@ function apply(s: Operations, h: Happening, before: Operations): Partial<Operati
 
 export const operations = extend<Cap, Added>(cap, {
     kinds: ['cap.Asked', 'cap.Answered'],
-    initial: { operations: [], messages: [], sent: {}, changed: 0 },
+    initial: { operations: [], messages: [], sent: {}, sources: {}, changed: 0 },
     apply,
 });

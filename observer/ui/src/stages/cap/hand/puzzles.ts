@@ -32,7 +32,7 @@ const lastRead = ({ stage }: State, since: number): Operation | undefined =>
 function justDiscarded({ stage }: State, since: number): Operation[] {
     const winner = writeOf(stage, valueAt(stage, 1));
     if (!winner || !agree(stage) || stage.changed < since) return [];
-    const lastSeen = writeOf(stage, winner.local)?.began ?? 0;
+    const lastSeen = winner.replaced ?? 0;
     return discardedWrites(stage).filter(({ began }) => began > lastSeen);
 }
 
@@ -49,7 +49,7 @@ export const puzzles: Puzzle<Operations>[] = [
             return (
                 done &&
                 isStale(s.stage, done) &&
-                `The write never reached ${nameOf(s, done.node)}, which answered anyway. An AP system stays available, so it cannot stay consistent.`
+                `The write never reached ${nameOf(s, done.node)}, which answered anyway. An AP system gives up consistency to stay available. Now repeat these moves in CP.`
             );
         },
         missed(s, since) {
@@ -63,13 +63,13 @@ export const puzzles: Puzzle<Operations>[] = [
     },
     {
         name: 'vanish',
-        goal: 'Get a write onto two replicas. Then make both lose it to a conflicting write from the third replica.',
+        goal: 'Get a write onto two replicas. Then overwrite it with a conflicting write from the third replica.',
         hint: 'Write on each side of a partition. The later write wins, once you heal the links and resend it.',
         solved(s, since) {
             const gone = justDiscarded(s, since).find(({ storedAt }) => storedAt.length > 1);
             return (
                 gone &&
-                `“${gone.value}” was acknowledged and reached a majority, but it is silently lost. The replicas keep the value with the later timestamp, a rule called last write wins.`
+                `“${gone.value}” reached a majority, but a replica that had never seen it overwrote it. The later of two conflicting writes survives, a rule called last write wins.`
             );
         },
         missed(s, since) {
@@ -98,7 +98,7 @@ export const puzzles: Puzzle<Operations>[] = [
         },
         missed({ stage }, since) {
             const [first, second] = writesOf(stage)
-                .filter(({ began }) => began >= since)
+                .filter(({ began, restores }) => began >= since && !restores)
                 .slice(-2);
             if (first && !isConsistent(stage)) return needsCp;
             const last = second ?? first;
@@ -120,7 +120,7 @@ export const puzzles: Puzzle<Operations>[] = [
         hint: 'In CP, a read needs any two replicas. The third replica can reach both of the others.',
         solved(s, since) {
             const done = lastRead(s, since);
-            const source = done && writeOf(s.stage, done.value);
+            const source = done && writeOf(s.stage, done.value, done.ended);
             return (
                 source &&
                 done.consistent &&

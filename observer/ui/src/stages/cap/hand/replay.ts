@@ -5,7 +5,6 @@ import {
     agree,
     hasQuorum,
     isConsistent,
-    isWrite,
     replicas,
     restartAs,
     setsMode,
@@ -21,7 +20,7 @@ import {
 export function requestsIn({ stage, commands }: State, consistent: boolean): Operation[] {
     const last = stage.operations.findLast((one) => one.consistent === consistent)?.began ?? 0;
     const start = commands.findLast((one) => setsMode(one) && one.event < last) ?? commands[0];
-    return stage.operations.filter(({ began }) => start && began > start.event && began <= last);
+    return stage.operations.filter(({ began, restores }) => !restores && start && began > start.event && began <= last);
 }
 
 const verbOf = ({ verb }: Command<Operations>): string | undefined =>
@@ -30,25 +29,24 @@ const isRequest = (command: Command<Operations>): boolean => verbOf(command) ===
 const withoutTimeouts = (commands: State['commands']): State['commands'] =>
     commands.filter((command) => verbOf(command) !== 'timeout');
 
-/** Returns the commands that were given in the present mode. */
-function movesInMode({ commands }: State): State['commands'] {
+/** Returns the commands that were given in the present mode, after any write that restored the initial value. */
+export function movesInMode({ commands, stage }: State): State['commands'] {
     const switched = commands.findLastIndex(setsMode);
-    return withoutTimeouts(switched < 0 ? commands : commands.slice(switched + 2)); // A restart follows the setting.
+    const restored = stage.operations.findLast(({ restores }) => restores)?.began ?? 0;
+    const moves = switched < 0 ? commands : commands.slice(switched + 2); // A restart follows the setting.
+    return withoutTimeouts(moves).filter(({ event }) => event > restored);
 }
 
 export const canRepeat = (s: State): boolean => movesInMode(s).some(isRequest);
-
-/** Every write has a new value, so two writes are the same move if they go to the same replica. */
-const isSameMove = (a: Command<Operations>, b: Command<Operations> | undefined): boolean =>
-    b !== undefined && (isWrite(a) ? isWrite(b) && a.nodes[0] === b.nodes[0] : a.line === b.line);
 
 /** A request times out if no other replica can reply. Any move by the learner ends the series. */
 export const repeatInOtherMode = series<Operations>((s, start) => {
     const change = restartAs(isConsistent(start.stage) ? 'always' : 'sure');
     if (s.commands.length === start.commands.length) return canRepeat(s) ? change : null;
-    const planned = movesInMode(start);
+    const initialValue = requestsIn(start, isConsistent(start.stage))[0]?.local;
+    const planned = [write(1, initialValue)(start), ...movesInMode(start).map(({ line }) => line)];
     const made = withoutTimeouts(s.commands.slice(start.commands.length + change.length));
-    if (!made.every((command, i) => isSameMove(command, planned[i]))) return null;
+    if (!made.every(({ line }, i) => line === planned[i])) return null;
 
     const [last, next] = [made.at(-1), planned[made.length]];
     const restarted = s.commands.findLast((command) => verbOf(command) === 'restart');
@@ -57,8 +55,8 @@ export const repeatInOtherMode = series<Operations>((s, start) => {
     if (restarted === s.commands.at(-1) && restarted?.nodes.some(isStarting)) return undefined;
     if (!last && !agree(s.stage)) return undefined;
     if (last && isRequest(last) && !s.stage.operations.some(({ began }) => began > last.event)) return undefined;
+    if (made.length === 1 && s.stage.operations.at(-1)?.storedAt.length !== replicas.length) return undefined;
     const waiting = replicas.find((node) => waitingAt(s.stage, node));
     if (waiting) return hasQuorum(s, waiting) ? undefined : timeout(waiting);
-    if (!next) return null;
-    return isWrite(next) ? write(next.nodes[0] ?? 0)(s) : next.line;
+    return next ?? null;
 });
