@@ -58,6 +58,12 @@ it('says why a restarted database votes no', async () => {
     expect(story).toContain('lost its pending change');
 });
 
+it('says that an overdraft causes a no vote', async () => {
+    const cluster = await Cluster.start(lab, hand);
+    await cluster.make('do n1 ask MSET Amy -20 Joe 220', deliver({ to: amy }));
+    expect(cluster.story).toContain('would overdraw Amy’s account by $20.');
+});
+
 it('loses a message that is dropped, or whose receiver or sender has crashed', async () => {
     const cluster = await Cluster.start(lab, hand);
     await cluster.make(...collectVotes, deliver({ to: amy }, '--drop'), 'kill n3', deliver({ to: joe }));

@@ -50,7 +50,7 @@
 
 {#snippet database(node: number)}
     {@const [own, part] = [stage.databases[node], partAt(stage, node)]}
-    {@const status = own && participantStatus(stage, own, part)}
+    {@const status = stage.guessers.includes(node) ? 'guessed' : own && participantStatus(stage, own, part)}
     {@const why = !isInDoubt(partAt(s.stage, node)) && 'This database is not in doubt.'}
     <NodeBox {node} hue={status === 'in doubt' ? 'var(--k-vote)' : 'var(--ink-2)'}>
         <p class="balance">
@@ -134,6 +134,10 @@
         gap: 20px;
         height: 100%;
     }
+    /* A label that stayed on a wire would look like a message that is still waiting. */
+    :global(.bank ~ .trails span) {
+        visibility: hidden;
+    }
     .nodes {
         display: grid;
         grid-template-columns: repeat(2, minmax(0, 1fr));
@@ -215,6 +219,9 @@
     }
     [data-status='in doubt'] {
         background: var(--k-vote);
+    }
+    [data-status='guessed'] {
+        background: var(--fault);
     }
     [data-status='committed'] {
         background: var(--ok);

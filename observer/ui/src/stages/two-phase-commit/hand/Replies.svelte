@@ -15,7 +15,7 @@
 
 <div>
     {#if stage.open.includes(stage.latest)}
-        <small>{committed ? 'Phase 2 needs both ACKs.' : 'Phase 1 needs both votes.'}</small>
+        <small>{committed ? 'Phase 2 announces the commit.' : 'Phase 1 needs both votes.'}</small>
         {#each owners as { node, name } (node)}
             <span class:awaited={!replied.includes(node)}
                 >{name}: {replied.includes(node) ? (committed ? 'ACK' : 'yes') : '?'}</span

@@ -14,52 +14,63 @@
     );
 </script>
 
-<!-- Each direction has its own side of the link, so that two arrows never meet. -->
-{#snippet ends(link: string)}
-    <p><i data-place="n{coordinator}/{link}"></i><i data-place="n{node}/{link}"></i></p>
+<!-- Each direction has its own wire, so that a reply never waits under the arrow of its request. -->
+{#snippet wire(from: number, to: number)}
+    <p class:up={from === node}><i data-place="n{from}/{from}-{to}"></i><i data-place="n{to}/{from}-{to}"></i></p>
 {/snippet}
 
-<div class="wire">
-    {@render ends(`${coordinator}-${node}`)}
+<div class="wires">
+    {@render wire(coordinator, node)}
+    {@render wire(node, coordinator)}
     <div class="waiting">
         {#each held as message (message.event)}
             {@const details = detailsOf(message.sent)}
-            <div style:--hue={details && messageColor(details)}>
-                <b aria-hidden="true">{message.to === node ? '↓' : '↑'}</b><Envelope {message} />
+            <div
+                style:--hue={details && messageColor(details)}
+                style:justify-self={message.to === node ? 'start' : 'end'}
+            >
+                <Envelope {message} />
             </div>
         {/each}
     </div>
-    {@render ends(`${node}-${coordinator}`)}
 </div>
 
 <style>
-    .wire {
-        display: flex;
-        justify-content: center;
-        height: 144px;
-        padding: 0 8px;
-        background: repeating-linear-gradient(var(--edge) 0 3px, transparent 3px 7px) center / 1.5px 100% no-repeat;
+    .wires {
+        position: relative;
     }
     .waiting {
+        position: relative;
         display: grid;
-        flex: 0 1 204px;
         gap: 3px;
-        place-content: safe center;
+        align-content: safe center;
+        height: 144px;
+        padding: 0 3px;
         overflow: auto;
         white-space: nowrap;
         scrollbar-width: thin;
     }
-    b {
-        margin-right: 2px;
-        color: var(--hue);
-        font-size: 20px;
-    }
     p {
+        position: absolute;
+        inset: 0 auto 0 22%;
         display: grid;
         align-content: space-between;
+        background: repeating-linear-gradient(var(--edge) 0 3px, transparent 3px 7px);
+    }
+    p::after {
+        content: '';
+        position: absolute;
+        inset: auto -3px 5px;
+        height: 8px;
+        background: var(--edge);
+        clip-path: polygon(0 0, 100% 0, 50% 100%);
+    }
+    .up {
+        left: 78%;
+        rotate: 180deg;
     }
     i {
-        width: 1px;
+        width: 1.5px;
         height: 1px;
     }
 </style>

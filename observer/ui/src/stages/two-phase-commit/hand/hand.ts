@@ -134,6 +134,9 @@ function explainSend(s: State, node: number, { kind, aborts, transaction }: Mess
     return undefined;
 }
 
+const refusalOf = ({ why }: Voted): string =>
+    why.replace(/^(.+) would hold -(\d+)$/, 'the payment would overdraw $1’s account by $$$2');
+
 function reasonFor(h: Happening, s: State): Account | undefined {
     const name = nameOf(s, h.node);
     const details = detailsOf(h);
@@ -147,7 +150,11 @@ function reasonFor(h: Happening, s: State): Account | undefined {
             };
         case 'twopc.Voted':
             return (h.message as Voted).vote === Choice.NO
-                ? { headline: 'Votes no', tone: 'bad', text: `${name} aborted, because ${(h.message as Voted).why}.` }
+                ? {
+                      headline: 'Votes no',
+                      tone: 'bad',
+                      text: `${name} aborted, because ${refusalOf(h.message as Voted)}.`,
+                  }
                 : {
                       headline: 'In doubt',
                       text: `${name} logged its change and voted yes, so it may no longer abort on its own.`,
@@ -175,9 +182,10 @@ function explainArrival(h: Happening, s: State): Account | undefined {
     if (!details || h.event.body.case !== 'receive') return undefined;
     const { from } = h.event.body.value;
     const [link, label] = [`${from}-${h.node}`, labelOf(s.stage, details)];
+    const to = `n${h.node}/${link}`;
     return {
         text: `${nameOf(s, h.node)} received ${label} from ${nameOf(s, from)}.`,
-        trips: [{ from: `n${from}/${link}`, to: `n${h.node}/${link}`, label, hue: messageColor(details) }],
+        trips: [{ from: `n${from}/${link}`, to, toward: to, halfway: true, label, hue: messageColor(details) }],
     };
 }
 

@@ -24,7 +24,7 @@ interface Added {
     latest: number; // The number of the latest transaction, or 0.
     open: readonly number[]; // The transactions that the coordinator has in memory.
     acknowledged: readonly number[]; // The databases whose ACK for the latest transaction the coordinator remembers.
-    guessed: boolean; // An operator has decided the latest transaction at some database.
+    guessers: readonly number[]; // The databases at which an operator has decided the latest transaction.
     blockedAt: number; // The event after which the latest transaction was first half committed and blocked, or 0.
     rows: readonly Row[];
 }
@@ -101,10 +101,10 @@ function rowFor(s: Payments, h: Happening): Omit<Row, 'event'> | undefined {
 function effectOf(h: Happening): string | undefined {
     if (h.type === 'twopc.Logged') {
         const { record } = h.message as Logged;
-        return record === Record_Kind.PREPARED || record === Record_Kind.COMMIT
-            ? `logs ${Record_Kind[record]}`
-            : undefined;
+        if (record === Record_Kind.COMMIT) return 'commit point';
+        return record === Record_Kind.PREPARED ? 'logs PREPARED' : undefined;
     }
+    if (h.type === 'twopc.Decided' && (h.message as Decided).why === Reason.NO_RECORD) return 'presumed abort';
     if (h.type === 'twopc.Decided' && (h.message as Decided).why === Reason.VOTED_NO) return 'decides to abort';
     if (h.type === 'twopc.Ended') return `forgets T${(h.message as Ended).transaction}`;
     if (h.type !== 'twopc.Finished') return undefined;
@@ -140,17 +140,18 @@ function acknowledgedAfter(s: Payments, h: Happening): readonly number[] {
 function apply(s: Payments, h: Happening): Partial<Payments> {
     const changed = { open: openAfter(s, h), rows: withRow(s, h), acknowledged: acknowledgedAfter(s, h) };
     if (h.type === 'twopc.Began' && h.node === coordinator)
-        return { ...changed, latest: (h.message as Began).transaction, guessed: false, blockedAt: 0 };
-    const guessed = s.guessed || (h.type === 'twopc.Finished' && (h.message as Finished).why === Reason.OPERATOR);
+        return { ...changed, latest: (h.message as Began).transaction, guessers: [], blockedAt: 0 };
+    const guessed = h.type === 'twopc.Finished' && (h.message as Finished).why === Reason.OPERATOR;
+    const guessers = guessed ? [...s.guessers, h.node] : s.guessers;
     const blocked =
         isDown(s, coordinator) &&
         databases.some((node) => partAt(s, node)?.outcome === 'committed') &&
         databases.some((node) => isInDoubt(partAt(s, node)));
-    return { ...changed, guessed, blockedAt: s.blockedAt || (blocked ? h.ordinal : 0) };
+    return { ...changed, guessers, blockedAt: s.blockedAt || (blocked ? h.ordinal : 0) };
 }
 
 export const payments = extend<TwoPhaseState, Added>(twoPhaseCommit, {
     kinds: ['twopc.Began', 'twopc.Ended'],
-    initial: { latest: 0, open: [], acknowledged: [], guessed: false, blockedAt: 0, rows: [] },
+    initial: { latest: 0, open: [], acknowledged: [], guessers: [], blockedAt: 0, rows: [] },
     apply,
 });

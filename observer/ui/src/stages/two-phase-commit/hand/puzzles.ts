@@ -30,6 +30,7 @@ function outcomes({ stage }: State, since: number): string {
         : '';
 }
 
+const hasGuess = ({ guessers }: Payments): boolean => guessers.length > 0;
 const bothVotedYes = ({ stage }: State): boolean => databases.every((node) => partAt(stage, node)?.vote === 'yes');
 
 function whyNotBlocked(s: State, since: number): string | undefined {
@@ -60,19 +61,19 @@ export const puzzles: Puzzle<Payments>[] = [
     },
     {
         name: 'abort',
-        goal: 'Make the payment abort at both databases, even though both voted yes. Neither may guess.',
+        goal: 'Make the payment abort at both databases, even though both voted yes. Do not use the Guess buttons.',
         hint: 'A vote counts only if it reaches the coordinator in time.',
         solved: (s, since) =>
             outcomes(s, since) === 'undone,undone' &&
             bothVotedYes(s) &&
-            !s.stage.guessed &&
+            !hasGuess(s.stage) &&
             'Two yes votes do not commit a transaction. Only the coordinator’s COMMIT record does, so a database in doubt cannot assume the outcome.',
         missed(s, since) {
             const decided = decision(s.stage);
             if (decided?.outcome === 'committed' && decided.event >= since)
                 return 'This payment has passed the commit point, so it can no longer abort. Undo, or finish it and start another.';
             if (!outcomes(s, since)) return undefined;
-            return s.stage.guessed
+            return hasGuess(s.stage)
                 ? 'That was a guess. Let the coordinator decide to abort.'
                 : 'The payment aborted before both databases had voted yes.';
         },
@@ -83,14 +84,14 @@ export const puzzles: Puzzle<Payments>[] = [
         goal: 'Commit the payment at one database. Leave the other in doubt, with no running node that knows the decision.',
         hint: 'Deliver both votes, but only one COMMIT message. Then kill the two nodes that know the decision.',
         solved: ({ stage }, since) =>
-            !stage.guessed &&
+            !hasGuess(stage) &&
             isDown(stage, coordinator) &&
             databases.some((node) => isDown(stage, node) && partAt(stage, node)?.outcome === 'committed') &&
             databases.some((node) => !isDown(stage, node) && isInDoubt(partAt(stage, node))) &&
             Object.values(stage.processes).some(({ event }) => event >= since) &&
             'The remaining database cannot tell whether the payment committed or aborted, so it must keep its lock and wait. This is why two-phase commit is called blocking.',
         missed(s, since) {
-            if (s.stage.guessed) return 'That was a guess, so start another payment.';
+            if (hasGuess(s.stage)) return 'That was a guess, so start another payment.';
             if (!s.stage.blockedAt || outcomes(s, since)) return whyNotBlocked(s, since);
             const informed = databases.find(
                 (node) => !isDown(s.stage, node) && partAt(s.stage, node)?.outcome === 'committed',
@@ -121,15 +122,15 @@ export const puzzles: Puzzle<Payments>[] = [
     },
     {
         name: 'recover',
-        goal: 'Make the payment commit at both databases, although the coordinator goes down between the two commits. Neither may guess.',
+        goal: 'Make the payment commit at both databases, although the coordinator goes down between the two commits. Do not use the Guess buttons.',
         hint: 'The decision is in the coordinator’s log, which survives a crash.',
         solved: (s, since) =>
             outcomes(s, since) === 'committed,committed' &&
             s.stage.blockedAt > 0 &&
-            !s.stage.guessed &&
+            !hasGuess(s.stage) &&
             'The coordinator logged COMMIT before it told anyone, so it gave the same answer after its crash. Atomicity held, at the price of waiting.',
         missed: (s, since) =>
-            s.stage.guessed && outcomes(s, since)
+            hasGuess(s.stage) && outcomes(s, since)
                 ? 'That was a guess. Start another payment, and let the coordinator finish it.'
                 : whyNotBlocked(s, since),
         solution: [...commitAtAmy, `kill n${coordinator}`, `restart n${coordinator}`, deliver({ to: joe })],
