@@ -92,8 +92,8 @@ it('loses no quick click, undoes moves from anywhere, and keeps its place after 
         expect.poll(() => counters(page), polling).toEqual(values.map(String));
     await visitLive(page, own.address, '#/lab/lamport-clock/chapter/by-hand?puzzle=skip');
     await button(page, 'Take an order').click({ clickCount: 5 });
-    await inCard(page, 'Store', 'Tell Billing');
-    await inCard(page, 'Store', 'Tell Billing');
+    await inCard(page, 'Store', 'Send to Billing');
+    await inCard(page, 'Store', 'Send to Billing');
     await button(page, 'Deliver 7 from Store to Billing').click();
     await shows(7, 8, 0);
     await page.getByText('Billing went from 0 to 8').waitFor();
@@ -139,7 +139,7 @@ it('shows the same picture from a link and from a recording, and gives no credit
         expect.poll(() => counters(page), polling).toEqual(values.map(String));
     rmSync(join(own.folder, 'orrery/notebook'), { force: true }); // Earlier tests have solved these puzzles.
     await visitLive(page, own.address, '#/lab/lamport-clock/chapter/by-hand/sim?seed=4242&puzzle=wall-clock');
-    await inCard(page, 'Store', 'Tell Billing');
+    await inCard(page, 'Store', 'Send to Billing');
     await button(page, 'Step').click();
     await shows(1, 2, 0);
     const run = await runOf(page);

@@ -43,7 +43,7 @@ async function solveExperiments(page: Page): Promise<void> {
 async function solveFirstPuzzle(page: Page): Promise<void> {
     await page
         .getByRole('region', { name: 'Store', exact: true })
-        .getByRole('button', { name: 'Tell Billing' })
+        .getByRole('button', { name: 'Send to Billing' })
         .click();
     await button(page, /^Deliver/).click();
     await page.getByText('Solved.').waitFor();

@@ -50,10 +50,10 @@
         const below = narrow || rows[latest]?.node === from ? labelHeight(rows[latest]) : 17;
         const startY = latest < 0 ? 4 : y(latest) + below + (rows[latest]?.node === 0 ? 10 : 0);
         const endX = x(to) - Math.sign(x(to) - x(from)) * (lost ? 26 : 8);
-        // An arrow crosses the middle lane between two rows, so that it never seems to pass through an event there.
-        const skipsLane = Math.abs(nodes.indexOf(from) - nodes.indexOf(to)) > 1 && row > latest + 1;
-        const bend = skipsLane ? `L${(x(from) + x(to)) / 2} ${y(row) - 12}` : '';
-        return `M${x(from)} ${startY}${bend}L${endX} ${y(row)}${lost ? 'm-5 -5l10 10m0 -10l-10 10' : ''}`;
+        // An arrow is straight, unless it has to bow around another node's event.
+        const [midX, midY] = [(x(from) + x(to)) / 2, (startY + y(row)) / 2];
+        const isBlocked = rows.some(({ node }, i) => Math.abs(x(node) - midX) < 1 && Math.abs(y(i) - midY) < 10);
+        return `M${x(from)} ${startY}${isBlocked ? `Q${midX} ${midY + 40} ` : 'L'}${endX} ${y(row)}${lost ? 'm-5 -5l10 10m0 -10l-10 10' : ''}`;
     }
 
     /** Moves a label out of its arrow's way. */
@@ -125,17 +125,17 @@
     {/each}
     {#each held as message, i (message.event)}
         {@const top = `${y(rows.length + i)}px`}
-        {#if attached}
+        {#if attached && shown().held.some(({ event }) => event === message.event)}
             <div
                 class="held"
-                style:left="min({x(message.to) - (narrow ? 56 : 10)}px, 100% - {narrow ? 120 : 240}px)"
+                style:left="min({x(message.to) - (narrow ? 56 : 10)}px, 100% - {narrow ? 145 : 260}px)"
                 style:top
                 style:--hue={hueOf(message.from)}
             >
                 <Envelope {message} duplicates />
                 {#if !narrow}<MoveButton move={deliverShown(message, '--duplicate')}>Deliver twice</MoveButton>{/if}
             </div>
-        {:else}
+        {:else if !attached}
             <p class="below awaited" style:left="{x(message.to) + 10}px" style:top>
                 {play.hand.message?.(message, shown()).label}
             </p>

@@ -15,7 +15,7 @@ export function lostRow({ event, from, to, send }: Message, title: string): Row 
     return { event, node: to, title, tone: 'bad', message: { from, send, lost: true } };
 }
 
-const faultTitles: Record<string, string> = { kill: 'is killed', power: 'loses power', restart: 'restarts' };
+const faultTitles: Record<string, string> = { kill: 'crashes', power: 'loses power', restart: 'restarts' };
 
 /** A crash is drawn at its command, because the other nodes can notice it before the process's exit is reported. */
 export function faultRows<S>({ event, verb, nodes }: Command<S>): Row[] {

@@ -74,9 +74,9 @@
         return { ...row, title: `now ${countsLabel(after.likes)}`, detail: `received ${countsLabel(received.likes)}` };
     }
 
-    /** Returns the merge that produced a replica's value, unless the replica has accepted a like since then. */
+    /** Returns a replica's merge only if the latest move caused it. */
     function latestMerge(node: number): Arrival | undefined {
-        const since = likes.findLast((one) => one.node === node)?.event ?? start;
+        const since = Math.max(start, seen.commands.at(-1)?.event ?? 0);
         return seen.stage.arrivals.findLast((one) => one.node === node && one.event > since);
     }
 

@@ -16,7 +16,7 @@
     let width = $state(170);
 </script>
 
-{#snippet columns(entries: readonly Entry[], width: number, names: string[] | undefined)}
+{#snippet columns(entries: readonly Entry[], width: number)}
     {@const faded = counts(entries).map((count, i) => count < (counts(result)[i] ?? 0))}
     <svg class="eventualpic" {width} height="24" role="img" aria-label={countsLabel(entries)}>
         <Columns
@@ -24,7 +24,7 @@
             font={13}
             counts={counts(entries)}
             {faded}
-            {...names && { names }}
+            {...width > 100 && { names: replicas.map(letter) }}
         />
     </svg>
 {/snippet}
@@ -32,9 +32,9 @@
 {#snippet version(source: string, entries: readonly Entry[])}
     <p>
         <small>{source}</small>
-        {#if key === 'likes'}{@render columns(entries, width - 40, undefined)}
+        {#if key === 'likes'}{@render columns(entries, width - 40)}
         {:else}<span class={isSame(entries, result) ? 'latest' : 'erased'}
-                ><b>{total(entries)}</b> at {writtenAt(entries)}</span
+                ><b>{total(entries)}</b>{total(entries) > 0 ? ` at ${writtenAt(entries)}` : ''}</span
             >{/if}
     </p>
 {/snippet}
@@ -44,9 +44,9 @@
         {@render version(`${letter(arrival.node)} had`, arrival.before[key])}
         {@render version(`${letter(arrival.from)} sent`, arrival.received[key])}
     {/if}
-    {#if key === 'plain'}{#if !arrival}<p><span>written at {writtenAt(result)}</span></p>{/if}
+    {#if key === 'plain'}{#if !arrival && total(result) > 0}<p><span>written at {writtenAt(result)}</span></p>{/if}
     {:else if arrival}{@render version('max', result)}
-    {:else}{@render columns(result, width, replicas.map(letter))}{/if}
+    {:else}{@render columns(result, width)}{/if}
 </div>
 
 <style>

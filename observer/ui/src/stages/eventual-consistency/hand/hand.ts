@@ -24,7 +24,7 @@ import { puzzles } from './puzzles';
 
 /** A message carries both counters. Its label and its reason describe the one that got the latest like. */
 const labelOf = (s: State, { plain, likes }: Copy): string =>
-    keyInUse(s.stage) === 'likes' ? countsLabel(likes) : many(total(plain), 'like');
+    keyInUse(s.stage) === 'likes' ? countsLabel(likes) : `${total(plain)} at ${writtenAt(plain)}`;
 
 function explainRegisterMerge(s: State, arrival: Arrival): Account {
     const { before, received, after, node } = arrival;
@@ -53,18 +53,15 @@ function explainArrival(s: State, { node, from, duplicate, before, received }: A
             : (received.plain[0]?.time ?? 0) > (before.plain[0]?.time ?? 0);
     return hasNews
         ? { trips, text: `${name} received ${nameOf(s, from)}’s state.` }
-        : { at, trips, headline: 'No change', text: `${name} received nothing newer for this counter.` };
+        : { at, trips, headline: 'No change', text: `${name} received a state that is no newer than its own.` };
 }
 
 function explain(h: Happening, s: State): Explanation {
     const [at, name] = [`n${h.node}`, nameOf(s, h.node)];
     const [like, arrival] = [s.stage.likes.at(-1), s.stage.arrivals.findLast(({ node }) => node === h.node)];
     if (h.event.body.case === 'send')
-        return {
-            at,
-            headline: 'Sent',
-            text: `${name} sent its state to ${list(h.event.body.value.to.map((to) => nameOf(s, to)))}.`,
-        };
+        return `${name} sent its state to ${list(h.event.body.value.to.map((to) => nameOf(s, to)))}.`;
+    if (h.body === 'start') return { at, headline: 'Restarted', text: `${name} recovered its state from disk.` };
     if (like?.event === h.ordinal) {
         const change = like.key === 'plain' ? `wrote the total ${total(like.after)}` : 'raised its own count';
         return { at, headline: 'Accepted', text: `${name} ${change} without asking the others.` };

@@ -133,7 +133,7 @@ export const puzzles: Puzzle<History>[] = [
             Math.max(s.stage.changed.likes, s.stage.arrivals.at(-1)?.event ?? 0) >= since &&
             hasConcurrentLikes(s) &&
             hasDuplicate(s) &&
-            `You added ${likesOf(s.stage, 'likes').length} likes, and every replica counted ${agreedTotal(s, 'likes')}. Each replica raises only its own count, and a maximum ignores both order and duplicates.`,
+            `You added ${likesOf(s.stage, 'likes').length} likes, and every replica counted ${agreedTotal(s, 'likes')}. A merge keeps the maximum of each count, so late or repeated messages do no harm. Such a data type is called a CRDT.`,
         missed: (s, since) =>
             justConverged(s, 'likes', since) &&
             (hasConcurrentLikes(s)

@@ -3,7 +3,6 @@
     import type { BoardProps } from '../../../hand/hand';
     import MoveButton from '../../../hand/MoveButton.svelte';
     import NodeBox from '../../../hand/NodeBox.svelte';
-    import Reason from '../../../hand/Reason.svelte';
     import { nameOf } from '../../../hand/state';
     import '../../shared/tight-nodes.css';
     import type { ClockEvent } from '../causality';
@@ -68,24 +67,23 @@
                 {@const counter = currentCounter(seen.stage, node, Infinity)}
                 {@const last = events.findLast((e) => e.node === node && e.timestamp === counter)}
                 <div class="service">
-                    <p class="sum" class:awaited={!last} data-place="sum {node}" style:--hue={hueOf(node)}>
-                        {#if last?.kind === 'receive'}
+                    <p class="sum" data-place="sum {node}" style:--hue={hueOf(node)}>
+                        {#if last?.kind === 'receive' && last === events.at(-1)}
                             {@const sender = events.find(({ id }) => id === last.from)?.node ?? 0}
                             max(<b>{last.counterBefore}</b>,
                             <b style:--hue={hueOf(sender)}>{last.receivedTimestamp}</b>) + 1
-                        {:else if last}<b>{last.counterBefore}</b> + 1{:else}counter = {counter}{/if}
+                        {:else}counter = {counter}{/if}
                     </p>
                     <NodeBox {node} hue={hueOf(node)} note={vectors && last ? vectorOf(last.vector) : ''}>
                         <p class="counter moves">
                             <b>{counter}</b>
                             <MoveButton move={work(node)} class="pri">{actions[node - 1] ?? 'Work'}</MoveButton>
                         </p>
-                        <div class="moves">
+                        <div class="moves sends">
                             {#each nodes.filter((to) => to !== node) as to (to)}
-                                <MoveButton move={send(node, to)}>Tell {nameOf(s, to)}</MoveButton>
+                                <MoveButton move={send(node, to)}>Send to {nameOf(s, to)}</MoveButton>
                             {/each}
                         </div>
-                        <Reason at="n{node}" lines={3} />
                     </NodeBox>
                 </div>
             {/each}
@@ -164,6 +162,11 @@
         color: var(--bg-2);
         font: 500 22px/42px var(--sans);
         text-align: center;
+    }
+    .service .sends > :global(.b) {
+        padding: 0;
+        font: 500 14px/1.05 var(--cond);
+        white-space: normal;
     }
     .rule {
         min-height: 34px;

@@ -2,6 +2,7 @@
 <script lang="ts">
     import Envelope from '../../../hand/Envelope.svelte';
     import { faultRows, lostRow } from '../../../hand/lanes';
+    import { usePlay } from '../../../hand/play.svelte';
     import type { Message } from '../../../hand/state';
     import type { Message as Sent } from '../../../wire/gen/lamport_pb';
     import { causalRelation, findCausalChain, messagePairs, type ClockEvent } from '../causality';
@@ -15,6 +16,7 @@
     }
     let { s, detailOf, picked, onpick }: Props = $props();
 
+    const { shown } = usePlay();
     let scroller = $state<HTMLElement>();
     let width = $state(600);
     const { events, nodes } = $derived(s.stage);
@@ -40,11 +42,13 @@
             (e) => e.node === from && e.timestamp === Number((sent?.message as Sent | undefined)?.stamp?.number),
         );
 
-    /** An arrow crosses the middle lane between two rows, so that it never seems to pass through an event there. */
+    /** An arrow is straight, unless it has to bow around an event in the middle lane. */
     function route(from: ClockEvent, to: number, endY: number): string {
         const side = Math.sign(to - from.node);
-        const bend = Math.abs(to - from.node) > 1 ? `L${x(from.node + side)} ${endY - row / 2}` : '';
-        return `M${x(from.node)} ${y(from)}${bend}L${x(to) - side * 19} ${endY - 8}`;
+        const [midX, midY] = [(x(from.node) + x(to)) / 2, (y(from) + endY) / 2];
+        const inTheWay = events.find((e) => Math.abs(x(e.node) - midX) < 1 && Math.abs(y(e) - midY) < row / 2);
+        const line = inTheWay ? `Q${midX} ${2 * y(inTheWay) + row + 4 - midY} ` : 'L';
+        return `M${x(from.node)} ${y(from)}${line}${x(to) - side * 19} ${endY - 8}`;
     }
 
     // One event lights up its causes and effects, and two events light up a chain between them.
@@ -64,7 +68,13 @@
         </marker>
         {#each nodes as node (node)}<line x1={x(node)} x2={x(node)} y2="100%" stroke={hueOf(node)} />{/each}
         {#each messagePairs(events) as [from, to] (to.id)}
-            <path class="arrow" class:lit={lit.includes(from) && lit.includes(to)} d={route(from, to.node, y(to))} />
+            <path class="gap" d={route(from, to.node, y(to))} />
+            <path
+                class="arrow"
+                stroke={hueOf(from.node)}
+                class:lit={lit.includes(from) && lit.includes(to)}
+                d={route(from, to.node, y(to))}
+            />
         {/each}
         {#each s.held as message, i (message.event)}
             {@const from = sendOf(message)}
@@ -114,7 +124,7 @@
             style:top="{waitingY(i)}px"
             style:--hue={hueOf(message.from)}
         >
-            <Envelope {message} />
+            {#if shown().held.some(({ event }) => event === message.event)}<Envelope {message} />{/if}
         </div>
     {/each}
 </div>
@@ -141,8 +151,12 @@
         stroke-width: 1.6;
         stroke-linejoin: round;
     }
+    .gap {
+        fill: none;
+        stroke: var(--bg-1);
+        stroke-width: 9;
+    }
     .arrow {
-        stroke: var(--ink-2);
         marker-end: url(#clock-arrow);
     }
     .arrow.lit {
@@ -194,7 +208,7 @@
     span {
         padding: 0 3px;
         border-radius: 3px;
-        background: color-mix(in srgb, var(--bg-1) 85%, transparent);
+        background: color-mix(in srgb, var(--bg-1) 50%, transparent);
         font: 400 14px/1.1 var(--cond);
     }
     .narrow span small {

@@ -9,19 +9,26 @@
     const sorted = $derived(sortEvents(s.stage.events, by === 'timestamp' ? (e) => e.timestamp : wallNs));
     const early = $derived(misplaced(s.stage.events, sorted));
     const hasTie = $derived(by === 'timestamp' && sorted.some((e, i) => e.timestamp === sorted[i - 1]?.timestamp));
+
+    let scroller = $state<HTMLElement>();
+    $effect(() => {
+        const newest = scroller?.querySelectorAll('li')[sorted.findIndex((e) => e === s.stage.events.at(-1))];
+        if (scroller && newest)
+            scroller.scrollTo({ top: newest.offsetTop + newest.offsetHeight - scroller.clientHeight });
+    });
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<section aria-label="Events sorted by {by}" tabindex="0">
+<section aria-label="Events sorted by {by}" tabindex="0" bind:this={scroller}>
     <h2>By {by === 'timestamp' ? 'Lamport clock' : by}</h2>
     <p class:wrong={early.size > 0}>
         {#if early.size > 0}✗ {many(early.size, 'effect comes before its cause', 'effects come before their causes')}.
-        {:else if sorted.length > 1}✓ Causes come first. {hasTie ? 'The left lane wins a tie.' : ''}{/if}
+        {:else if sorted.length > 1}✓ Causes come first. {hasTie ? 'Process IDs break ties.' : ''}{/if}
     </p>
     <ol>
         {#each sorted as e (e.id)}
             <li class:early={early.has(e.id)} style:--hue={hueOf(e.node)}>
-                <b>{titleOf(s, e)}</b>
+                <b>{titleOf(s, e)}:</b>
                 {labelOf(e)}
                 {#if by === 'wall clock'}<time>{timeOfDay(s, e)}</time>{/if}
             </li>
@@ -31,6 +38,7 @@
 
 <style>
     section {
+        position: relative;
         overflow-y: auto;
         scrollbar-width: thin;
     }

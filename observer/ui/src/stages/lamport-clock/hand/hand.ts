@@ -19,10 +19,8 @@ function describeSkew(s: State, before: State): string | undefined {
 
 function explainReceive(s: State, e: ClockEvent): Account {
     const sender = s.stage.events.find(({ id }) => id === e.from)?.node;
-    const jumps = e.receivedTimestamp > e.counterBefore;
     return {
-        headline: jumps ? 'Jumped' : 'Received',
-        text: `${nameOf(s, e.node)} added 1 to the larger number: ${equationOf(e)}.`,
+        text: `${nameOf(s, e.node)} was at ${e.counterBefore} and received timestamp ${e.receivedTimestamp}, so it moved to ${equationOf(e)}.`,
         trips: sender
             ? [
                   {
@@ -37,22 +35,17 @@ function explainReceive(s: State, e: ClockEvent): Account {
 }
 
 function explain(h: Happening, s: State, before: State): Explanation {
-    const [at, name] = [`n${h.node}`, nameOf(s, h.node)];
+    const name = nameOf(s, h.node);
     const [was, counter] = [before, s].map(({ stage }) => currentCounter(stage, h.node, Infinity));
     if (h.body === 'operator') return describeSkew(s, before);
     if (h.body === 'view' && counter !== was)
-        return {
-            at,
-            headline: 'Recovered',
-            text: `${name} skips to ${counter}, so that no timestamp repeats.`,
-        };
+        return `${name} had reserved the timestamps up to ${counter} on disk. It resumes there, so no timestamp repeats.`;
     const e = s.stage.events.at(-1);
     if (e?.id !== h.ordinal) return undefined;
-    if (e.kind === 'receive') return { at, ...explainReceive(s, e) };
-    if (e.kind !== 'send')
-        return { at, headline: 'Local event', text: `${name} added 1 to its counter, which is now ${counter}.` };
+    if (e.kind === 'receive') return explainReceive(s, e);
+    if (e.kind !== 'send') return `${name} added 1 to its counter, which is now ${counter}.`;
     const receivers = list((e.to ?? []).map((to) => nameOf(s, to)));
-    return { at, headline: 'Sent', text: `${name} added 1, and sent timestamp ${e.timestamp} to ${receivers}.` };
+    return `${name} added 1, and sent timestamp ${e.timestamp} to ${receivers}.`;
 }
 
 export default {

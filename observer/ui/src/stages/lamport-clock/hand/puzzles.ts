@@ -75,8 +75,8 @@ export const puzzles: Puzzle<LamportClock>[] = [
     },
     {
         name: 'false-cause',
-        goal: 'Fake a cause. Between a payment and a shipment, give Shipping a message from Billing that carries no news of the payment. The shipment must still get the larger timestamp.',
-        hint: 'A message carries news only of what happened before it was sent.',
+        goal: 'Take a payment, deliver a message from Billing to Shipping, and then ship. The shipment must get the larger timestamp, although Shipping has not heard of the payment.',
+        hint: 'A message reflects only what happened before it was sent, so send it early.',
         solved(s, since) {
             const sale = sales(s, since).find(
                 (sale) => !sale.caused && sale.paid.timestamp < sale.shipped.timestamp && heardFromBilling(s, sale),
@@ -97,7 +97,7 @@ export const puzzles: Puzzle<LamportClock>[] = [
     },
     {
         name: 'vector-clock',
-        goal: 'A vector clock shows which events are concurrent. Follow one payment with two shipments that have larger timestamps. News of the payment must reach Shipping between the two.',
+        goal: 'Take a payment. Ship once before Shipping hears of it, and once after. Both shipments need larger timestamps than the payment, so that only vector clocks reveal which is concurrent.',
         hint: 'Ship until Shipping’s counter passes the payment’s timestamp. Then send the news, and watch the Billing column.',
         solved(s, since) {
             const [paid, ...shipments] = latestSale(s);
@@ -108,7 +108,7 @@ export const puzzles: Puzzle<LamportClock>[] = [
             return (
                 fake &&
                 real &&
-                `The payment’s vector has ${entry(paid)} for Billing. One shipment has only ${entry(fake)}, so it is concurrent. The last one has ${entry(real)}, which proves that the payment happens before it.`
+                `The payment’s vector has ${entry(paid)} for Billing. The shipment with timestamp ${fake.timestamp} has only ${entry(fake)}, so it is concurrent. The later shipment has ${entry(real)}, which proves that the payment happens before it.`
             );
         },
         missed: (s, since) =>
