@@ -334,7 +334,7 @@ sandbox:
         - {as: missed, measure: unheard from=n$origin}
         - {as: sent, measure: "count event='send Call news.origin=$origin news.number=$update'"}
         - {as: syncs, measure: "count event='send Exchange answer=false'"}
-        - {as: starts, measure: "count event='start'"} # A restarted node syncs once, even without anti-entropy.
+        - {as: switched, measure: "count event='setting settings.key=exchange_ms'"} # A restart causes syncs even without anti-entropy.
         - {as: stranded, measure: unheard from=n$origin, to: syncs}
         - {as: updates, measure: "count event='gossip.Told'"}
       explains: "{update} > 0 and {updates} = 1 or {updates} = 0 and {nodes_down} > 0"
@@ -349,15 +349,15 @@ sandbox:
         - {at: round, if: "{ended.number} > 0 and {missed} > 0 and {syncs} = 0", say: "The informed nodes have sent {sent|message|messages}, but none reached the stale nodes. Only [anti-entropy] can update them now."}
         - {at: round, if: "{missed} = 0 and {syncs} = 0", say: "Each node needs only one of the {sent} messages. This [redundancy] makes up for unlucky choices of peer and for lost messages."}
         - {at: legend, if: "{missed} = 0 and {syncs} = 0 and {limit} < 8 or {missed} = 0 and {syncs} = 0 and {limit} = 8 and {loss} = 60", say: "This setting is not reliable, because with so few messages an update sometimes misses a node."}
-        - {at: round, if: "{syncs} > {starts}", say: "With [anti-entropy], each node keeps comparing its state with a random peer, so every reachable node eventually catches up."}
-        - {at: round, if: "{syncs} > 0 and {syncs} <= {starts}", say: "A restarted node asks one peer for the updates that it lacks."}
-      row: [{if: "{syncs} > {starts}", say: "{limit} per node, {loss} loss, anti-entropy"}, "{limit} per node, {loss} loss"]
+        - {at: round, if: "{syncs} > 0 and {sync} = 1 or {syncs} > 0 and {switched} > 0", say: "With [anti-entropy], each node keeps comparing its state with a random peer, so every reachable node eventually catches up."}
+        - {at: round, if: "{syncs} > 0 and {sync} = 0 and {switched} = 0", say: "A node that rejoins the cluster syncs with a peer, even while anti-entropy is off."}
+      row: [{if: "{syncs} > 0 and {sync} = 1 or {syncs} > 0 and {switched} > 0", say: "{limit} per node, {loss} loss, anti-entropy"}, "{limit} per node, {loss} loss"]
   # Peers are chosen at random, so one run cannot show that a setting is better.
   results:
     - title: Stale nodes
       say:
-        - {if: "{sync} = 0 and {syncs} > {starts}", say: "{stranded}, then {missed}"}
-        - {if: "{missed} > 0 and {syncs} > {starts}", say: "{missed} so far"}
+        - {if: "{sync} = 0 and {syncs} > 0 and {switched} > 0", say: "{stranded}, then {missed}"}
+        - {if: "{missed} > 0 and {syncs} > 0 and {sync} = 1 or {missed} > 0 and {syncs} > 0 and {switched} > 0", say: "{missed} so far"}
         - "{missed}"
     - {title: Gossip messages, say: "{sent}"}
     - {title: Sync requests, say: "{syncs}"}
@@ -374,7 +374,7 @@ sandbox:
       title: Reach every node with few messages
       repeats: anti-entropy
       goal: Using at most two gossip messages per node, make sure that every node gets the update.
-      reached: "{missed} = 0 and {limit} <= 2 and {syncs} > {starts} and {nodes_down} < 8"
+      reached: "{missed} = 0 and {limit} <= 2 and {syncs} > 0 and {sync} = 1 and {nodes_down} < 8 or {missed} = 0 and {limit} <= 2 and {syncs} > 0 and {switched} > 0 and {nodes_down} < 8"
       show_me: limit=1 sync=1
     - name: redundancy
       title: Overcome message loss with gossip alone
