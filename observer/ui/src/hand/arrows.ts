@@ -1,5 +1,6 @@
 // Measures a board in the page, and lays out the arrows of a move on it.
 import { findPlace, type DatedTrip } from './account';
+import type { Hand } from './hand';
 import { costs, pointOn, Router, shortened, straight, type Box, type Curve, type Point } from './route';
 
 export interface Arrow extends DatedTrip {
@@ -70,7 +71,11 @@ function shapeOf(curve: Curve): Pick<Arrow, 'path' | 'tip'> {
 }
 
 /** `layer` covers the board, which is its parent. The steps get ordinals, because a number resembles a term or an offset. */
-export function layOutArrows(layer: HTMLElement, steps: readonly DatedTrip[][]): Arrow[] {
+export function layOutArrows(
+    layer: HTMLElement,
+    steps: readonly DatedTrip[][],
+    tags: Hand<unknown>['arrowTags'],
+): Arrow[] {
     if (steps.length === 0 || !layer.parentElement) return [];
     const { places, router } = survey(layer.parentElement, layer.getBoundingClientRect());
     const routed = steps.flatMap((step, stepIndex) => {
@@ -92,8 +97,10 @@ export function layOutArrows(layer: HTMLElement, steps: readonly DatedTrip[][]):
         return arrows;
     });
     return routed.map(({ trip, stepIndex, thin, repeats, curve }) => {
-        const ordinal = steps.length > 1 ? `${stepIndex + 1}${suffixes[ordinals.select(stepIndex + 1)] ?? 'th'}` : '';
-        const text = repeats && (thin || layer.clientWidth < narrowBoardPx) ? '' : trip.label;
+        const ordinal =
+            steps.length > 1 && !tags ? `${stepIndex + 1}${suffixes[ordinals.select(stepIndex + 1)] ?? 'th'}` : '';
+        const isRedundant = repeats && (thin || layer.clientWidth < narrowBoardPx);
+        const text = isRedundant || tags === 'none' ? '' : trip.label;
         const width = (ordinal + text).length * tagSize.perLetter + tagSize.padding;
         const tag =
             text || (ordinal && !thin) ? { ...router.label(curve, width, tagSize.height), ordinal, text } : undefined;

@@ -24,10 +24,8 @@ import {
 import { puzzles } from './puzzles';
 
 const [atBroker, atWorker, atConsumer] = [`n${broker}`, `n${worker}`, `n${consumer}`];
-// All trips of a move share a step, because ordinals on the arrows would look like counts of duplicates.
-const together = 'move';
 const carrying = (s: State, item: string, from: string, to: string): Trip[] => [
-    { from, to, label: item, hue: hueOf(s, item), step: together },
+    { from, to, label: item, hue: hueOf(s, item) },
 ];
 
 function explainResume(s: State): Account {
@@ -35,7 +33,7 @@ function explainResume(s: State): Account {
     const { [offset - 1]: previous, [offset]: next } = recordsIn(s, 'orders');
     const account = {
         at: atWorker,
-        trips: [{ from: 'offsets', to: atWorker, label: `offset ${offset}`, step: together }],
+        trips: [{ from: 'offsets', to: atWorker, label: `offset ${offset}` }],
     };
     const resumes = `The worker resumes at the committed offset, ${offset}`;
     if (previous && wasSkipped(s, previous))
@@ -104,7 +102,7 @@ function explainOffset(s: State, offset: number): Account {
 /** One request ends a transaction, so its markers among the bills and among the offsets share one arrow. */
 function explainMarker({ topic, committed }: Marker): Account {
     const [label, hue] = committed ? ['commit transaction', 'var(--ok)'] : ['abort transaction', 'var(--fault)'];
-    const trips = [{ from: atWorker, to: 'bills broker', label, hue, step: together }];
+    const trips = [{ from: atWorker, to: 'bills broker', label, hue, step: 'markers' }];
     if (topic !== 'bills') return { trips };
     return committed
         ? {
@@ -126,7 +124,7 @@ function explainBill(s: State): Explanation {
     const bill = s.stage.consumed.at(-1);
     if (!bill) return undefined;
     // A restarted consumer reads many bills at once, and they share one arrow.
-    const trips = carrying(s, bill.value, 'bills', atConsumer);
+    const trips = carrying(s, bill.value, 'bills', atConsumer).map((trip) => ({ ...trip, step: 'bills' }));
     return readBy(s, consumer).filter(({ key }) => key === bill.key).length > 1
         ? {
               at: atConsumer,
@@ -177,6 +175,7 @@ function explain(h: Happening, s: State, before: State): Explanation {
 export default {
     reducer,
     puzzles,
+    arrowTags: 'label', // Ordinals would look like counts of duplicates.
     explain,
     step: { move: (s) => (hasNoOrder(s) ? undefined : step), impossible: 'There is no new order.' },
     settled: clientsAreReady,

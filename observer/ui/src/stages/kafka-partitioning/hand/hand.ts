@@ -25,15 +25,13 @@ import {
 } from './model';
 import { puzzles } from './puzzles';
 
-// The hops of a record share a step, because ordinals on the arrows would look like the order of records.
-const step = 'record';
 const placeOf = ({ partition, offset }: Stored): string => `partition ${partition}/${offset}`;
 
 function explainChoice({ stage: { produced } }: State): Explanation {
     const record = produced.at(-1);
     if (!record) return undefined;
     const { key, partition, partitions } = record;
-    const trips = [{ from: `n${producer}/${key}`, to: 'partitioner', label: key, hue: hueOf(key), step }];
+    const trips = [{ from: `n${producer}/${key}`, to: 'partitioner', label: key, hue: hueOf(key) }];
     const at = 'partitioner';
     if (!isHashed(record)) return { at, trips, headline: 'Key ignored', text: `It was partition ${partition}’s turn.` };
     const previous = produced.slice(0, -1).findLast((one) => one.key === key && isHashed(one));
@@ -58,9 +56,7 @@ function explainAppend(s: State, record: Stored): Account {
     const ahead = waitingRecords(s).filter((one) => one.partition === partition).length - 1;
     return {
         text: `The broker appended ${nameOfRecord(record)}${ahead > 0 ? `, which waits behind ${many(ahead, 'record')}` : ''}.`,
-        trips: [
-            { from: 'partitioner', to: placeOf(record), label: `#${record.serial} ${value}`, hue: hueOf(key), step },
-        ],
+        trips: [{ from: 'partitioner', to: placeOf(record), label: `#${record.serial} ${value}`, hue: hueOf(key) }],
     };
 }
 
@@ -79,11 +75,11 @@ function explainRead(s: State, node: number, read: Processed): Account[] {
     const { key, value, serial } = read;
     const [at, hue] = [`n${node}`, hueOf(key)];
     return [
-        { trips: [{ from: placeOf(read), to: at, label: `#${serial} ${value}`, hue, step }] },
+        { trips: [{ from: placeOf(read), to: at, label: `#${serial} ${value}`, hue }] },
         {
             at,
             ...explainOrder(nameOf(s, node), read),
-            trips: keys.includes(key) ? [{ from: at, to: `lamp ${key}`, label: `#${serial}`, hue, step }] : [],
+            trips: keys.includes(key) ? [{ from: at, to: `lamp ${key}`, label: `#${serial}`, hue }] : [],
         },
     ];
 }
@@ -137,6 +133,7 @@ function pollOldest(s: State): string | undefined {
 export default {
     reducer,
     puzzles,
+    arrowTags: 'label', // Ordinals would look like the order of the records.
     explain,
     step: { move: pollOldest, impossible: 'No running consumer has a record to process.' },
     settled,

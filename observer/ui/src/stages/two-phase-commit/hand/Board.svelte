@@ -134,10 +134,6 @@
         gap: 20px;
         height: 100%;
     }
-    /* A label that stayed on a wire would look like a message that is still waiting. */
-    :global(.bank ~ .trails span) {
-        visibility: hidden;
-    }
     .nodes {
         display: grid;
         grid-template-columns: repeat(2, minmax(0, 1fr));

@@ -212,6 +212,7 @@ function explain(h: Happening, s: State, before: State): Explanation {
 export default {
     reducer: payments,
     puzzles,
+    arrowTags: 'none', // A label that stayed on a wire would look like a message that is still waiting.
     explain,
     message({ sent, kind }, s) {
         const details = detailsOf(sent);
