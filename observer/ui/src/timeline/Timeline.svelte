@@ -141,7 +141,7 @@
     }
 
     // A crowded timeline takes longer to paint than a jump's state takes to arrive. A short wait puts both in one frame.
-    const jumpWaitMs = 60;
+    const jumpWaitMs = 100;
     let waitsUntilMs = 0;
     function waitsForJump(ms: number): boolean {
         if (!jumping) waitsUntilMs = 0;
