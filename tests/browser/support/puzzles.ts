@@ -5,7 +5,7 @@ import { expect } from 'vitest';
 import { AskSchema } from '../../src/wire/gen/session_pb';
 
 interface Press {
-    name: string; // The button's label.
+    name: string; // The button's label, with TIME for a timestamp, which differs between runs.
     index: number; // Among the buttons with that label.
     inMessage: string; // The button to press in the message that this opens.
     effects: number; // How many sentences and messages the earlier presses had caused.
@@ -65,7 +65,8 @@ export function fixPauseLength(page: Page): Promise<void> {
 
 async function pointedPress(page: Page): Promise<Press> {
     const press = await boardButtons(page).evaluateAll((buttons) => {
-        const nameOf = (one: Element): string => one.getAttribute('aria-label') ?? one.textContent.trim();
+        const nameOf = (one: Element): string =>
+            (one.getAttribute('aria-label') ?? one.textContent.trim()).replace(/\d+\.\d+\ss\b/, 'TIME');
         const pointed = buttons.find((one) => one.closest('.pointed'))!;
         const namesakes = buttons.filter((one) => nameOf(one) === nameOf(pointed));
         const inside = pointed.closest('.envelope.pointed')?.querySelector('.pointed');
@@ -77,6 +78,9 @@ async function pointedPress(page: Page): Promise<Press> {
     });
     return { ...press, effects: await effects(page) };
 }
+
+const atAnyTime = (name: string): string | RegExp =>
+    name.includes('TIME') ? new RegExp(`^${name.replace('TIME', '[\\d.]+\\ss')}$`) : name;
 
 async function watchSolution(page: Page): Promise<Press[]> {
     const presses: Press[] = [];
@@ -105,7 +109,9 @@ export async function solvePuzzles(page: Page, press = (one: Locator): Promise<v
         for (const { name, index, inMessage, effects: earlier } of presses) {
             await expect.poll(() => effects(page), { timeout: 60_000, interval: 20 }).toBeGreaterThanOrEqual(earlier);
             await idle(page);
-            const target = boardButtons(page).and(button(page, name)).nth(index);
+            const target = boardButtons(page)
+                .and(button(page, atAnyTime(name)))
+                .nth(index);
             await target.and(page.locator(':not([aria-disabled=true])')).waitFor();
             await press(target);
             if (inMessage)
