@@ -64,9 +64,9 @@ static pid_t start_agent_at(struct yard *y, int i, const char *key, bool elsewhe
     int fd = open(log, O_WRONLY | O_CREAT | O_APPEND, 0600);
     dup2(fd, STDERR_FILENO);
     if (elsewhere)
-        execlp("unshare", "unshare", "--time", "--monotonic", "1000", "--boottime", "1000",
-               "--fork", "--kill-child", ORRERY, "agent", "--observer", y->where, "--key-file", key,
-               "--disk", disk, (char *)NULL);
+        execlp("unshare", "unshare", "--map-root-user", "--time", "--monotonic", "1000",
+               "--boottime", "1000", "--fork", "--kill-child", ORRERY, "agent", "--observer",
+               y->where, "--key-file", key, "--disk", disk, (char *)NULL);
     execl(ORRERY, "orrery", "agent", "--observer", y->where, "--key-file", key, "--disk", disk,
           "--advertise", "localhost", (char *)NULL);
     _exit(127);
@@ -362,7 +362,8 @@ static void clocks_of(struct lab *l, double ns[3], double bound_ns[3])
 
 static bool other_clocks_possible(void)
 {
-    return system("unshare --time --monotonic 1000 --boottime 1000 --fork true 2>/dev/null") == 0;
+    return system("unshare --map-root-user --time --monotonic 1000 --boottime 1000 --fork true "
+                  "2>/dev/null") == 0;
 }
 
 static void begin_with_one_elsewhere(struct yard *y, const char *flag)
@@ -475,8 +476,8 @@ static void every_address_of_a_name_is_called(void **state)
 {
     struct yard *y = *state;
     char hosts[160], disk[160], where[60];
-    if (system("unshare --mount true 2>/dev/null") != 0)
-        skip(); /* It takes root to say what a name means. */
+    if (system("unshare --map-root-user --mount true 2>/dev/null") != 0)
+        skip(); /* Replacing /etc/hosts needs a mount namespace. */
     for (int i = 0; i < AGENTS; i++)
         end_agent(y, i);
     snprintf(hosts, sizeof hosts, "%s/hosts", y->lab.home);
@@ -487,7 +488,7 @@ static void every_address_of_a_name_is_called(void **state)
     assert_true(y->agents[0] >= 0);
     if (y->agents[0] == 0) {
         prctl(PR_SET_PDEATHSIG, SIGKILL);
-        execlp("unshare", "unshare", "--mount", "sh", "-c",
+        execlp("unshare", "unshare", "--map-root-user", "--mount", "sh", "-c",
                "mount --bind \"$0\" /etc/hosts && exec \"$@\"", hosts, ORRERY, "agent",
                "--observer", where, "--key-file", y->key, "--disk", disk, (char *)NULL);
         _exit(127);

@@ -15,7 +15,7 @@ static const uint64_t slept_ns = UINT64_C(5000) * 1000000000;
 static bool simulate_suspend(void)
 {
     static const char offsets[] = "boottime 5000 0\n";
-    if (unshare(CLONE_NEWTIME) != 0)
+    if (unshare(CLONE_NEWTIME) != 0 && unshare(CLONE_NEWUSER | CLONE_NEWTIME) != 0)
         return false;
     int fd = open("/proc/self/timens_offsets", O_WRONLY | O_CLOEXEC);
     bool set = fd >= 0 && write(fd, offsets, sizeof offsets - 1) == (ssize_t)sizeof offsets - 1;
