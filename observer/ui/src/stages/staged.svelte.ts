@@ -34,6 +34,7 @@ export class Staged {
     fetching = $state(0); // requests for a past state that are under way
     private fresh = 0; // newest ordinal that the fold has
     private rested = 0; // the page's clock, when it may be drawn again
+    private shownNs = 0;
     private kinds: string[] = [];
     private reducer: Reducer<unknown> | undefined;
 
@@ -103,6 +104,13 @@ export class Staged {
     at(ns: number, live: boolean): unknown {
         void this.turn;
         return live ? this.travel?.live.live : this.travel?.at(ns);
+    }
+
+    /** The instant of the state that at() returns. It stays behind during a jump, so the old state is not drawn again. */
+    instantShown(ns: number, live: boolean): number {
+        void this.turn;
+        if (live || this.knows(ns)) this.shownNs = ns;
+        return this.shownNs;
     }
 
     /** The state of the processes and links. */

@@ -64,9 +64,10 @@ export interface Spread {
 
 export function spread(values: readonly number[]): Spread {
     if (values.length === 0) return { mean: 0, deviation: 0 };
-    let [sum, squares] = [0, 0];
-    for (const value of values) sum += value;
+    let sum = 0;
+    let squares = 0;
+    for (let i = 0; i < values.length; i++) sum += values[i]!;
     const mean = sum / values.length;
-    for (const value of values) squares += (value - mean) * (value - mean);
+    for (let i = 0; i < values.length; i++) squares += (values[i]! - mean) * (values[i]! - mean);
     return { mean, deviation: Math.sqrt(squares / values.length) };
 }

@@ -189,10 +189,10 @@ function onGap(s: Heartbeats, h: Happening, gap: Gap): Heartbeats {
     const gaps = g > 0 ? [...old.gaps, g].slice(-rules.window) : old.gaps;
     const lastBeat = Number(gap.number);
     const offsets = [...old.offsets, h.ns - lastBeat * rules.interval].slice(-rules.window);
-    const learnt = learntOf(gaps, rules);
-    const heard: Heard = { at: h.ns, event: h.ordinal, missed: Number(gap.missed), ...learnt };
+    const { mean, deviation } = learntOf(gaps, rules);
+    const heard: Heard = { at: h.ns, event: h.ordinal, missed: Number(gap.missed), mean, deviation };
     const next: Belief = {
-        ...old, heardAt: h.ns, lastBeat, gaps, offsets, ...learnt,
+        ...old, heardAt: h.ns, lastBeat, gaps, offsets, mean, deviation,
         state: old.state === 0 ? 1 : old.state, event: h.ordinal, heard: [...old.heard, heard].slice(-historyOf(s)),
     };
     next.limits = limitsOf(next, rules);
