@@ -6,7 +6,8 @@ import { processorClock, say, sayLoad, startBrowser, startObserver } from './ui_
 
 const orrery = (...words) => execFileSync(join(process.env.ORRERY_BIN, 'orrery'), words, { encoding: 'utf8' });
 
-/** Runs in the page. Presses the board's buttons in a fixed pseudorandom order, without killing a node. */
+/** Runs in the page. Presses the board's buttons in a fixed pseudorandom order, without killing a node. It also skips
+ * gossip's anti-entropy, which cannot be undone. */
 async function play(name) {
     const seen = { frames: 0, responses: [] };
     const view = () => document.querySelector('.handview');
@@ -21,7 +22,7 @@ async function play(name) {
     }
     const isIdle = () => view()?.ariaBusy === 'false';
     const possible = () => [...view().querySelectorAll('[data-move][aria-disabled=false]:not([aria-pressed=true])')]
-        .filter(button => button.checkVisibility() && !/^(kill|power) /.test(button.dataset.move));
+        .filter(button => button.checkVisibility() && !/^(kill|power) |,n\d+ exchange$/.test(button.dataset.move));
     location.hash = `#/lab/${name}/chapter/by-hand?seed=7`;
     for (let move = 1; move <= 30; move++) {
         await until(() => isIdle() && possible().length > 0);

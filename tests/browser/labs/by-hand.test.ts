@@ -133,6 +133,21 @@ it('loses no quick click, undoes moves from anywhere, and keeps its place after 
     expect(complaints).toEqual([]);
 });
 
+it('refuses an Undo that would repeat a race between real processes', async () => {
+    const { page } = await open(browser, laptop, 'dark');
+    await visitLive(page, own.address, '#/lab/gossip/chapter/by-hand?puzzle=fanout');
+    await button(page, 'Start over').click();
+    for (const move of ['Message limit 1', 'Publish', 'Anti-entropy']) {
+        await idle(page);
+        await button(page, move).click();
+    }
+    await page.getByText('32 of 32 informed').waitFor();
+    await idle(page);
+    await button(page, 'Undo').click({ force: true });
+    await page.getByText('The processes have raced each other').waitFor();
+    own.orrery('end', '--run', await runOf(page));
+});
+
 it('shows the same picture from a link and from a recording, and gives no credit for them', async () => {
     const { page, complaints } = await open(browser, laptop, 'light');
     const shows = (...values: number[]): Promise<void> =>

@@ -109,4 +109,5 @@ export default {
     explain,
     step: { move: round, impossible: 'No node is spreading an update.' },
     settled: (s) => isQuiet(s.stage),
+    races: ({ verb, nodes }) => verb.case === 'do' && verb.value.verb === 'exchange' && nodes.length > 1,
 } satisfies Hand<Epidemic>;
