@@ -87,6 +87,8 @@ const views = [
 it.each(isComplete ? views : views.slice(0, 2))(
     'solves the puzzles of $lab at a width of $size.width',
     async ({ lab, size, theme }) => {
+        // Continue would skip the puzzles that an earlier test has solved.
+        rmSync(join(own.folder, 'orrery/notebook'), { force: true });
         const { page, complaints } = await open(browser, size, theme);
         await visitLive(page, own.address, `#/lab/${lab}/chapter/by-hand`);
         await solveWithKeyboard(page, lab, `real-model-${size.width}`);
