@@ -10,9 +10,10 @@
         node: number;
         note?: string; // A few words beside the name, such as the node's role.
         hue?: string;
+        class?: string;
         children: Snippet;
     }
-    let { node, note = '', hue, children }: Props = $props();
+    let { node, note = '', hue, class: extra = '', children }: Props = $props();
 
     const { shown } = usePlay();
     const name = $derived(capitalized(nameOf(shown(), node)));
@@ -20,7 +21,7 @@
     const fault = $derived(stopped || partitionStatusLabel(shown().cluster, node, (peer) => nameOf(shown(), peer)));
 </script>
 
-<section class="nodebox" class:stopped style:--hue={hue} aria-label={name} data-place="n{node}">
+<section class="nodebox {extra}" class:stopped style:--hue={hue} aria-label={name} data-place="n{node}">
     <header>
         <h2>{name}</h2>
         <small class:fault>{[stopped ? '' : note, fault].filter(Boolean).join(', ')}</small>

@@ -64,6 +64,7 @@
         <NodeBox
             node={broker}
             note="is the group coordinator{isBlocked(seen) ? ', and is waiting for a silent member' : ''}"
+            class="with-toolbar"
         >
             <div class="toolbar controls">
                 <Choice

@@ -114,7 +114,7 @@
             <NodeBox node={producer}><MoveButton move={placeOrder} why={noBroker}>Place an order</MoveButton></NodeBox>
         </div>
         <div class="broker">
-            <NodeBox node={broker}>
+            <NodeBox node={broker} class="with-toolbar">
                 <small class="toolbar">orders log</small>
                 <div class="orders">
                     <Log
@@ -136,7 +136,7 @@
             </NodeBox>
         </div>
         <div class="worker">
-            <NodeBox node={worker} note={held ? `holds the ${held.value} order in memory` : ''}>
+            <NodeBox node={worker} note={held ? `holds the ${held.value} order in memory` : ''} class="with-toolbar">
                 <div class="toolbar controls">
                     <Choice
                         label="Guarantee"

@@ -49,7 +49,7 @@
             padding: 0;
         }
         /* A node's toolbar shares the line of its name. */
-        .nodebox:has(> .toolbar) {
+        .nodebox.with-toolbar {
             display: grid;
             grid-template-columns: auto auto minmax(0, 1fr) auto;
             gap: 2px 10px;

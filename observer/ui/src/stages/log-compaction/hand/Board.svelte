@@ -112,7 +112,7 @@
 <Stack>
     <div class="cafe">
         <div class="producer">
-            <NodeBox node={producer}>
+            <NodeBox node={producer} class="with-toolbar">
                 <div class="toolbar writes">
                     {#each keys as key (key)}
                         <MoveButton move={write(key)} why={whyNoWrite} label="Write {key} ${nextPrice(s, key)}"
@@ -129,7 +129,11 @@
             </NodeBox>
         </div>
         <div class="broker">
-            <NodeBox node={broker} note="holds {records.length} of the {endOf(seen)} records written">
+            <NodeBox
+                node={broker}
+                note="holds {records.length} of the {endOf(seen)} records written"
+                class="with-toolbar"
+            >
                 <div class="toolbar controls">
                     <MoveButton move={roll} why={activeBase(s) === endOf(s) && 'The active segment is empty.'}
                         >Close the segment</MoveButton
