@@ -65,11 +65,18 @@
         { name: 'Activation', choices: activations, current: net?.activation },
         { name: 'Learning rate', choices: rates, current: net?.rate },
     ]);
-    const figures = $derived.by(() => {
+    // A figure is drawn again only when its own part of the state changes.
+    const { stage } = $derived(s);
+    const { measurements } = $derived(stage);
+    const plane = $derived.by(() => {
         if (!net || width === 0) return undefined;
-        const [data, losses] = [new Sketch(width, width / 1.5, new Set()), new Sketch(width, 200, new Set())];
-        drawLosses(losses, s.stage.measurements);
-        return { data, losses, points: drawData(data, net, s.stage) };
+        const sketch = new Sketch(width, width / 1.5, new Set());
+        return { sketch, points: drawData(sketch, net, stage) };
+    });
+    const losses = $derived.by(() => {
+        const sketch = new Sketch(width, 200, new Set());
+        drawLosses(sketch, measurements);
+        return sketch;
     });
 
     function pickPoint(index: number): void {
@@ -119,17 +126,17 @@
         </section>
     </div>
     <div class="data-side" bind:clientWidth={width}>
-        {#if figures}
+        {#if plane}
             <div class="plane" role="img" aria-label="The points and the decision boundary">
-                <Drawing sketch={figures.data} beads={[]} term="" onbead={() => undefined} />
+                <Drawing sketch={plane.sketch} beads={[]} term="" onbead={() => undefined} />
                 <!-- The keyboard reaches the same points through "Next point". -->
-                <svg {width} height={figures.data.height}>
-                    {#each figures.points as { x, y }, i (i)}
+                <svg {width} height={plane.sketch.height}>
+                    {#each plane.points as { x, y }, i (i)}
                         <circle cx={x} cy={y} r="8" role="presentation" onclick={() => pickPoint(i)} />
                     {/each}
                 </svg>
             </div>
-            <Drawing sketch={figures.losses} beads={[]} term="" onbead={() => undefined} />
+            <Drawing sketch={losses} beads={[]} term="" onbead={() => undefined} />
         {/if}
         <small>Updates on all {net?.labels.length} filled points</small>
         <div class="move-row">

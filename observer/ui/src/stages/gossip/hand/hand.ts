@@ -1,6 +1,6 @@
 import type { Account, Explanation, Trip } from '../../../hand/account';
 import type { Hand } from '../../../hand/hand';
-import { many } from '../../../model/format';
+import { list, many } from '../../../model/format';
 import type { Happening } from '../../../model/happening';
 import {
     countPushes,
@@ -53,7 +53,7 @@ function explainRound(s: Epidemic, latest: Round): Account {
         return count === 0 ? [] : isSingle ? effect : `${count === latest.pushes.length ? 'each' : count} ${effect}`;
     });
     const sent = `${latest.senders.length > 1 ? 'The spreading nodes' : `Node ${latest.senders.join()}`} sent ${many(latest.pushes.length, 'message')}`;
-    const details = `, ${isSingle ? 'which' : outcomes.length === 1 ? 'and' : 'of which'} ${new Intl.ListFormat('en').format(outcomes)}`;
+    const details = `, ${isSingle ? 'which' : outcomes.length === 1 ? 'and' : 'of which'} ${list(outcomes)}`;
     const text = `${sent}${outcomes.length > 0 ? details : ''}.`;
     return { at: 'ring', headline: `Round ${s.run.rounds.length}`, text };
 }
