@@ -20,13 +20,15 @@ export interface SavedAttempt {
     assisted: boolean;
 }
 
-/** Returns the moves that led to a state, up to the first one that let timers run. From there, a replay would differ. */
-export function repeatableMoves<S>(hand: Hand<S>, s: HandState<S>): SavedMove[] {
+/** Returns the moves that led to a state, up to the first one that let timers run or real processes race. From
+ * there, a replay would differ. */
+export function repeatableMoves<S>(hand: Hand<S>, s: HandState<S>, isSimulated: boolean): SavedMove[] {
     const moves: SavedMove[] = [];
-    for (const [i, { line, delivery, before, ns }] of s.commands.entries()) {
+    for (const [i, command] of s.commands.entries()) {
+        const { line, delivery, before, ns } = command;
         const following = s.commands[i + 1];
         const after = following?.before ?? s;
-        if (hand.timersRun?.(after)) break;
+        if (hand.timersRun?.(after) || (!isSimulated && hand.races?.(command))) break;
         const passedMs = Math.floor(((following?.ns ?? Infinity) - ns) / 1e6);
         const skipMs = Math.min(hand.longestMoveMs ?? defaultSkipMs, passedMs);
         moves.push({
