@@ -7,6 +7,7 @@
 #include "storage/completions.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* Counts the lab's questions that were answered, and those that were answered correctly. */
@@ -103,19 +104,44 @@ Orrery__Checklist *catalog_read_checklist(const char *notebook_path, const char 
 
 /* --- completions --- */
 
-/* Returns the checklist of the lab in an item's ID, or NULL. Each lab is read only once. */
-static const Orrery__Checklist *find_checklist(Orrery__Notebook *cache, const char *id)
+/* One catalog for each lab in a report. Reading a lab delays the learner's next command, so each is
+ * read only once. */
+struct reported_labs {
+    Orrery__Labs **catalogs;
+    size_t n;
+};
+
+/* Returns the checklist of the lab in an item's ID, or NULL. */
+static const Orrery__Checklist *find_checklist(struct reported_labs *labs,
+                                               const char *notebook_path, const char *id)
 {
     char lab[LAB_NAME_MAX];
     const char *colon = strchr(id, ':');
     chapter_split(colon ? colon + 1 : "", lab);
-    for (size_t i = 0; i < cache->n_checklists; i++)
-        if (strcmp(cache->checklists[i]->lab, lab) == 0)
-            return cache->checklists[i];
-    Orrery__Checklist *list = catalog_read_checklist("", lab);
-    if (list)
-        MESSAGE_APPEND(cache, checklists, list);
-    return list;
+    if (!*lab)
+        return NULL;
+    for (size_t i = 0; i < labs->n; i++)
+        if (strcmp(labs->catalogs[i]->labs[0]->name, lab) == 0)
+            return labs->catalogs[i]->checklists[0];
+    Orrery__Labs *catalog = catalog_read(notebook_path, lab, false);
+    if (catalog->n_checklists == 0) {
+        orrery__labs__free_unpacked(catalog, NULL);
+        return NULL;
+    }
+    labs->catalogs[labs->n++] = catalog;
+    return catalog->checklists[0];
+}
+
+static Orrery__Notebook *updated_checklists(const struct reported_labs *labs,
+                                            const char *notebook_path)
+{
+    Orrery__Notebook *notebook = notebook_read(notebook_path), *reply = notebook_read("");
+    for (size_t i = 0; i < labs->n; i++) {
+        const Orrery__Labs *catalog = labs->catalogs[i];
+        MESSAGE_APPEND(reply, checklists, checklist_make(catalog->labs[0], catalog, notebook));
+    }
+    orrery__notebook__free_unpacked(notebook, NULL);
+    return reply;
 }
 
 /* Tasks and assignments cannot be reported, because Orrery checks them itself. */
@@ -137,17 +163,14 @@ static bool record(const char *notebook_path, const Orrery__Checklist *list,
 Orrery__Notebook *catalog_complete(const char *notebook_path, Orrery__Completion *const *completed,
                                    size_t n, char *why, size_t why_size)
 {
-    Orrery__Notebook *before = notebook_read("");
+    struct reported_labs labs = {must_alloc(n, sizeof(void *)), 0};
     bool saved = true;
     for (size_t i = 0; i < n; i++)
-        saved &= record(notebook_path, find_checklist(before, completed[i]->id), completed[i], why,
-                        why_size);
-    Orrery__Notebook *after = saved ? notebook_read("") : NULL;
-    for (size_t i = 0; after && i < before->n_checklists; i++) {
-        Orrery__Checklist *list = catalog_read_checklist(notebook_path, before->checklists[i]->lab);
-        if (list)
-            MESSAGE_APPEND(after, checklists, list);
-    }
-    orrery__notebook__free_unpacked(before, NULL);
-    return after;
+        saved &= record(notebook_path, find_checklist(&labs, notebook_path, completed[i]->id),
+                        completed[i], why, why_size);
+    Orrery__Notebook *reply = saved ? updated_checklists(&labs, notebook_path) : NULL;
+    for (size_t i = 0; i < labs.n; i++)
+        orrery__labs__free_unpacked(labs.catalogs[i], NULL);
+    free(labs.catalogs);
+    return reply;
 }
