@@ -133,7 +133,7 @@ it('loses no quick click, undoes moves from anywhere, and keeps its place after 
     expect(complaints).toEqual([]);
 });
 
-it('refuses an Undo that would repeat a race between real processes', async () => {
+it('repeats no race between real processes, for Undo or on a later visit', async () => {
     const { page } = await open(browser, laptop, 'dark');
     await visitLive(page, own.address, '#/lab/gossip/chapter/by-hand?puzzle=fanout');
     await button(page, 'Start over').click();
@@ -145,7 +145,56 @@ it('refuses an Undo that would repeat a race between real processes', async () =
     await idle(page);
     await button(page, 'Undo').click({ force: true });
     await page.getByText('The processes have raced each other').waitFor();
+
+    await button(page, /^Puzzle 1/).click();
+    await page.getByText('Puzzle 1 of').waitFor();
+    await idle(page);
+    await go(page, '#/lab/gossip/chapter/by-hand?puzzle=fanout');
+    await page.getByText(/^1 of 32 informed/).waitFor();
+    await idle(page);
+    expect(await page.getByText(/^1 of 32 informed/).count()).toBe(1);
     own.orrery('end', '--run', await runOf(page));
+});
+
+it('marks a puzzle as solved only when the picture has shown the solving move', async () => {
+    rmSync(join(own.folder, 'orrery/notebook'), { force: true });
+    const { page } = await openPrivate(browser, laptop, 'light', 'no-preference');
+    await visitLive(page, own.address, '#/lab/exactly-once/chapter/by-hand/sim');
+    const boardAtCheckMark = page.waitForFunction(
+        () =>
+            document.querySelector('[aria-label="Puzzle 1, solved"]') && {
+                ...document.querySelector<HTMLElement>('.board')!.dataset,
+            },
+    );
+    for (let step = 0; step < 3; step++) {
+        await idle(page);
+        await button(page, 'Step').click();
+    }
+    expect(await (await boardAtCheckMark).jsonValue()).toEqual({ moving: 'false' });
+});
+
+// Chromium treats all :has() rules as one, so a single `.a:has(.b) > *` restyles the whole page after every insertion.
+it('restyles only a few elements when one is added to a board', async () => {
+    const { page } = await openPrivate(browser, laptop, 'light');
+    await visitLive(page, own.address, '#/lab/raft/chapter/by-hand/sim');
+    await idle(page);
+    await browser.startTracing(page, { categories: ['devtools.timeline'] });
+    await page.locator('.board').evaluate((board) => {
+        board.getBoundingClientRect();
+        console.timeStamp();
+        board.insertAdjacentHTML('beforeend', '<p><span>A reason</span></p>');
+        board.getBoundingClientRect();
+        console.timeStamp();
+    });
+    const { traceEvents } = JSON.parse(String(await browser.stopTracing())) as {
+        traceEvents: { name: string; ts: number; args: { elementCount: number } }[];
+    };
+    const [start, end] = traceEvents.filter(({ name }) => name === 'TimeStamp').map(({ ts }) => ts);
+    const restyled = traceEvents
+        .filter(({ name, ts }) => name === 'UpdateLayoutTree' && ts > start! && ts < end!)
+        .reduce((sum, { args }) => sum + args.elementCount, 0);
+    expect(restyled).toBeGreaterThan(0);
+    expect(restyled).toBeLessThan(30);
 });
 
 it('shows the same picture from a link and from a recording, and gives no credit for them', async () => {

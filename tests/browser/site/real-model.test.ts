@@ -211,20 +211,22 @@ it('says why an installation failed, and starts the puzzle after the next attemp
     expect(complaints).toEqual([]);
 });
 
-if (isComplete)
-    it('downloads the model from the static site once, after a click', async () => {
+it.each(isComplete ? [desk, laptop, hand] : [])(
+    'downloads the model from the static site once, after a click, at a width of $width',
+    async (size) => {
         const served = await serve(site);
         onTestFinished(served.end);
         const downloads = (): number => served.sent.filter(({ path }) => /distilbert-.*\.bin/.test(path)).length;
-        const { page, complaints } = await openPrivate(browser, desk, 'light');
+        const { page, complaints } = await openPrivate(browser, size, 'light');
         await visitLive(page, served.address, '#/lab/attention/chapter/by-hand');
         await button(page, 'Download the model (72 MB)').waitFor();
         expect(downloads()).toBe(0);
         await take(page, 'Download the model (72 MB)');
-        await solveWithKeyboard(page, 'attention', 'real-model-site');
+        await solveWithKeyboard(page, 'attention', `real-model-site-${size.width}`);
         await visitLive(page, served.address, '#/');
         await go(page, '#/lab/tokenization-embeddings/chapter/by-hand');
-        await solveWithKeyboard(page, 'tokenization-embeddings', 'real-model-site');
+        await solveWithKeyboard(page, 'tokenization-embeddings', `real-model-site-${size.width}`);
         expect(downloads()).toBe(3);
         expect(complaints).toEqual([]);
-    });
+    },
+);
