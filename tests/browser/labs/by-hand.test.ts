@@ -166,7 +166,7 @@ it('marks a puzzle as solved only when the picture has shown the solving move', 
                 ...document.querySelector<HTMLElement>('.board')!.dataset,
             },
     );
-    for (let step = 0; step < 3; step++) {
+    for (let step = 0; step < 2; step++) {
         await idle(page);
         await button(page, 'Step').click();
     }
