@@ -11,6 +11,7 @@ export const kindNames: Record<Kind, KindNames> = {
     [Kind.WALKTHROUGH]: { one: 'Walkthrough', heading: 'Walkthrough', purpose: '' },
     [Kind.PUZZLE]: { one: 'Puzzle', heading: 'Puzzles', purpose: 'Make it happen by hand' },
     [Kind.EXPERIMENT]: { one: 'Experiment', heading: 'Experiments', purpose: 'Compare settings' },
+    [Kind.DESIGN]: { one: 'Design', heading: 'Design', purpose: 'Make the tradeoff yourself' },
     [Kind.CHAPTER]: { one: 'Chapter', heading: 'Chapters', purpose: 'Watch a harder case' },
     [Kind.TASK]: { one: 'Task', heading: 'Tasks', purpose: 'Work on a running system' },
     [Kind.ASSIGNMENT]: { one: 'Programming', heading: 'Programming', purpose: 'Build it yourself' },

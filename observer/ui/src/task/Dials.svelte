@@ -2,7 +2,7 @@
      values. -->
 <script lang="ts">
     import { choiceLabel } from '../model/choices';
-    import type { TaskDial } from '../wire/gen/lab_pb';
+    import type { TaskDial } from '../wire/gen/task_pb';
     import Icon from '../shell/Icon.svelte';
 
     interface Props {
