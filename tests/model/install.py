@@ -9,6 +9,7 @@ import json
 import os
 import random
 import resource
+import shutil
 import subprocess
 import tempfile
 import threading
@@ -77,6 +78,16 @@ class Install(unittest.TestCase):
 
     def test_the_next_run_resumes(self):
         self.fails(["install"], 1, "was interrupted .*check your connection", 2 * [{"drop_at": 1000}])
+        self.fails(["install"], 1, ARRIVED_WHOLE, [{}])
+        self.assertEqual(self.hub.starts, [1000])
+
+    def test_a_busy_server_keeps_a_partial_download_whatever_curl_returns(self):
+        curl = self.folder / "curl"
+        self.fails(["install"], 1, "was interrupted", 2 * [{"drop_at": 1000}])
+        for code in 22, 0:
+            curl.write_text(f'#!/bin/sh\n{shutil.which("curl")} "$@"\nexit {code}\n')
+            curl.chmod(0o755)
+            self.fails(["install"], 1, "server is busy", [{"status": 429, "retry_after": 3600}], PATH=str(self.folder))
         self.fails(["install"], 1, ARRIVED_WHOLE, [{}])
         self.assertEqual(self.hub.starts, [1000])
 

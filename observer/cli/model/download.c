@@ -126,7 +126,8 @@ int download_run(struct download *d)
         size_t before = download_received(d);
         int code = run_curl(d, message);
         size_t after = download_received(d);
-        if (code == 0 || after >= d->file->size)
+        /* Newer versions of curl exit with 0 when they give up on a busy server. */
+        if ((code == 0 && after > before) || after >= d->file->size)
             break;
         if (code == CURL_CANNOT_RESUME && can_resume) {
             can_resume = false;

@@ -107,6 +107,7 @@ static bool find_hub_cache(char folder[PATH_MAX])
     static const struct {
         const char *variable, *subfolder;
     } places[] = {{"HF_HUB_CACHE", ""},
+                  {"HUGGINGFACE_HUB_CACHE", ""},
                   {"HF_HOME", "/hub"},
                   {"XDG_CACHE_HOME", "/huggingface/hub"},
                   {"HOME", "/.cache/huggingface/hub"}};
@@ -128,7 +129,7 @@ bool hub_read_cached(const struct hub_file *file, struct bytes *into)
     /* The repository is also known without its owner, and other revisions have the same files. */
     (void)snprintf(pattern, sizeof pattern, "%s/models--*%s/snapshots/*/%s", folder,
                    strchr(repository, '/') + 1, file->name);
-    (void)glob(pattern, 0, NULL, &copies);
+    (void)glob(pattern, GLOB_TILDE, NULL, &copies);
     for (size_t i = 0; i < copies.gl_pathc && !found; i++)
         found = read_verified(file, copies.gl_pathv[i], into, why);
     globfree(&copies);
