@@ -61,6 +61,14 @@ clang               command:clang
 llvm                command:llvm-symbolizer
 '
 
+packages_of_webkit='
+webkit2gtk-driver   command:WebKitWebDriver
+python3-selenium    python:selenium
+xvfb                command:xvfb-run
+xauth               command:xauth
+dbus-daemon         command:dbus-run-session
+'
+
 packages_of_platforms='
 qemu-user           command:qemu-aarch64
 mmdebstrap          command:mmdebstrap

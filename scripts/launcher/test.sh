@@ -24,6 +24,7 @@ install_for_tests() {
     if needed 'sanitize:.*'; then need_packages "be tested with sanitizers" "$packages_to_sanitize$(fuzz_runtime_package)"; fi
     if needed 'site|tab|wasi'; then need_packages_of_site; fi
     if needed site; then need_firefox; fi
+    if needed webkit; then need_packages "be tested in WebKit" "$packages_of_webkit"; fi
     if needed tarballs; then need_packages "be tested on other platforms" "$packages_of_platforms"; fi
     if needed go; then need_packages "test its Go starter" "$packages_of_go"; fi
     if needed java; then need_jars "test Kafka's Java client" "$root/tests/client/java/pom.xml" "$build/jars/client"; fi

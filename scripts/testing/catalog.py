@@ -375,6 +375,10 @@ class Catalog:
         yield vitest("all-chapters", Suite.EXHAUSTIVE, True, "browser/labs/labs-chapters.test.ts")
         yield vitest("all-sandboxes", Suite.EXHAUSTIVE, True, "browser/labs/sandboxes.test.ts")
         yield vitest("all-puzzles", Suite.EXHAUSTIVE, True, "browser/labs/by-hand.test.ts", "browser/site/real-model.test.ts")
+        for script in self.find("tests/browser/site/webkit.py"):
+            command: list[str | Path] = ["xvfb-run", "--auto-servernum", "dbus-run-session", "/usr/bin/python3", "-B", script]
+            environment = {"ORRERY_SITE": str(page / "site")}
+            yield Test("browser/webkit", command, Suite.RELEASE, Load.HEAVY, ("site", "webkit"), environment=environment)
         for file in self.find("observer/ui/tests/*.test.ts"):
             yield vitest(f"units/{file.name}", Suite.BY_NAME, False, f"tests/{file.name}")
         for file in self.find("tests/browser/*/*.test.ts"):

@@ -112,6 +112,13 @@ describe.runIf(site !== '')('the static site', () => {
         expect(complaints).toEqual([]);
     });
 
+    it('tells the user of an old browser to update it', async () => {
+        const { page } = await visitor();
+        await page.addInitScript(() => Reflect.deleteProperty(HTMLElement.prototype, 'popover'));
+        await page.goto(served.address);
+        expect(await page.getByText('too old').innerText()).toContain('Safari 17');
+    });
+
     /** Denies the observer's worker access to storage, as a private window may. */
     async function forgetful(context: BrowserContext): Promise<void> {
         await context.route('**/worker-*.js', async (route) => {

@@ -75,6 +75,7 @@
         font-size: 12px;
         line-height: 1.3;
         color: var(--ink-2);
+        -webkit-user-select: all;
         user-select: all;
     }
     .said {

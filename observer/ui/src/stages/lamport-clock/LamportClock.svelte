@@ -205,6 +205,7 @@
     svg {
         touch-action: pan-y;
         cursor: grab;
+        -webkit-user-select: none;
         user-select: none;
     }
     .grip {
