@@ -53,15 +53,6 @@ static char *text_copy(const char *text)
     return copy;
 }
 
-static const struct verb *verb_find(const char *name)
-{
-    name = command_original(name);
-    for (unsigned i = 0; i < verbs_n; i++)
-        if (strcmp(verbs[i].name, name) == 0)
-            return &verbs[i];
-    return NULL;
-}
-
 bool command_is_verb(const char *word)
 {
     return verb_find(word) != NULL;
@@ -466,19 +457,10 @@ static bool any_flag(const struct verb *v, ProtobufCMessage *m)
     return false;
 }
 
-/* Where the user's own data starts, which may be long and contain line breaks and tabs. */
-static size_t first_data_word(const char *const *words, size_t n)
-{
-    const struct verb *v = n ? verb_find(words[0]) : NULL;
-    if (v && strcmp(v->name, "do") == 0)
-        return 3;
-    return v && (strcmp(v->name, "set") == 0 || strcmp(v->name, "ask") == 0) ? 2 : n;
-}
-
 static bool printable_words(const char *const *words, size_t n, const struct sentence *why)
 {
     enum { WORD_BYTES_MAX = 1023, DATA_BYTES_MAX = (64 << 10) + 64 }; /* With a setting's name. */
-    size_t first_data = first_data_word(words, n);
+    size_t first_data = verb_first_data_word(words, n);
     for (size_t i = 0; i < n; i++) {
         const char *spaces = i >= first_data ? "\t\n\v\f\r" : "";
         size_t most = i >= first_data ? DATA_BYTES_MAX : WORD_BYTES_MAX;
@@ -539,6 +521,20 @@ static bool sensible(const struct verb *v, ProtobufCMessage *m, const struct sen
     return true;
 }
 
+/* A command's first two arguments may name a node in several words, as a caption does. */
+static bool parse_with_names(const struct verb *v, ProtobufCMessage *m, const char *const *given,
+                             size_t n, const struct sentence *why)
+{
+    char ids[2][NODE_ID_SIZE];
+    const char **words = memcpy(fresh(n, sizeof *words), given, n * sizeof *words);
+    size_t names = verb_first_data_word(words, n) < n ? 1 : 2;
+    for (size_t i = 1; i <= names && i < n; i++)
+        n -= node_words_shorten(words + i, n - i, why->roles, ids[i - 1]);
+    bool parsed = parse_words(v, m, words, n, why);
+    free(words);
+    return parsed;
+}
+
 static void put_in(Orrery__Command *command, const struct verb *v, ProtobufCMessage **message)
 {
     const ProtobufCFieldDescriptor *field =
@@ -580,7 +576,7 @@ Orrery__Command *command_parse_roles(const char *const *words, size_t n,
     orrery__command__init(command);
     ProtobufCMessage *m;
     put_in(command, v, &m);
-    if (parse_words(v, m, words, n, &sentence) && sensible(v, m, &sentence))
+    if (parse_with_names(v, m, words, n, &sentence) && sensible(v, m, &sentence))
         return command;
     orrery__command__free_unpacked(command, NULL);
     return NULL;

@@ -107,6 +107,42 @@ bool node_list_complement(const uint32_t *nodes, size_t n, const struct role_fin
     return false;
 }
 
+/* Returns how many words form the name of one node, or 0 if no two or more words do. */
+static size_t match_long_name(const char *const *words, size_t n, const struct role_finder *roles,
+                              uint32_t *node)
+{
+    enum { NAME_WORDS_MAX = 4 };
+    char name[120], why[200];
+    struct node_list found;
+    size_t matched = 0;
+    if (!needs_lookup(words[0], strlen(words[0])))
+        return 0;
+    (void)snprintf(name, sizeof name, "%s", words[0]);
+    for (size_t i = 1; i < n && i < NAME_WORDS_MAX && isalnum((unsigned char)*words[i]); i++) {
+        size_t length = strlen(name);
+        (void)snprintf(name + length, sizeof name - length, " %s", words[i]);
+        if (!roles->find(roles->ctx, name, &found, why, sizeof why))
+            continue;
+        *node = found.nodes[0];
+        matched = i + 1;
+        node_list_free(&found);
+    }
+    return matched;
+}
+
+size_t node_words_shorten(const char **words, size_t n, const struct role_finder *roles,
+                          char id[NODE_ID_SIZE])
+{
+    uint32_t node;
+    size_t matched = roles && n ? match_long_name(words, n, roles, &node) : 0;
+    if (!matched)
+        return 0;
+    (void)snprintf(id, NODE_ID_SIZE, "n%u", node);
+    words[0] = id;
+    memmove(words + 1, words + matched, (n - matched) * sizeof *words);
+    return matched - 1;
+}
+
 bool word_continues_node_list(const char *word)
 {
     return *word == ',' || (*word == 'n' && isdigit((unsigned char)word[1]));

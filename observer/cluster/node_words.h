@@ -32,4 +32,11 @@ size_t node_words_join(const char *const *words, size_t n, bool numbers, struct 
  * "n1/n2". */
 size_t join_partition_sides(const char *const *words, size_t n, struct buf *joined);
 
+enum { NODE_ID_SIZE = 16 };
+
+/* If the words start with a name such as "server B", replaces that name with the node's ID, which
+ * is stored in `id`. Returns how many fewer words there are. */
+size_t node_words_shorten(const char **words, size_t n, const struct role_finder *roles,
+                          char id[NODE_ID_SIZE]);
+
 #endif

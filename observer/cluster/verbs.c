@@ -2,7 +2,8 @@
 
 #include "cluster/command.h"
 
-#include <stddef.h>
+#include "cluster/command.h"
+
 #include <string.h>
 
 #define NODES                                                                                      \
@@ -212,4 +213,21 @@ const char *command_alias(const char *verb)
         if (strcmp(aliases[i].verb, verb) == 0)
             return aliases[i].alias;
     return NULL;
+}
+
+const struct verb *verb_find(const char *name)
+{
+    name = command_original(name);
+    for (unsigned i = 0; i < verbs_n; i++)
+        if (strcmp(verbs[i].name, name) == 0)
+            return &verbs[i];
+    return NULL;
+}
+
+size_t verb_first_data_word(const char *const *words, size_t n)
+{
+    const struct verb *v = n ? verb_find(words[0]) : NULL;
+    if (v && strcmp(v->name, "do") == 0)
+        return 3;
+    return v && (strcmp(v->name, "set") == 0 || strcmp(v->name, "ask") == 0) ? 2 : n;
 }

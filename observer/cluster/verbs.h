@@ -4,6 +4,7 @@
 #define ORRERY_CLUSTER_VERBS_H
 
 #include <stdbool.h>
+#include <stddef.h>
 
 enum unit_kind {
     UNIT_NODES = 1, /* n1,n3-n5 or all */
@@ -46,5 +47,8 @@ extern const unsigned verbs_n;
 
 /* The placeholder for the value of a verb's flag, such as "DURATION"; NULL if it takes none. */
 const char *verb_flag_place(const struct verb *v, const char *flag);
+/* Where the user's own data starts, which may be long and contain line breaks and tabs. */
+size_t verb_first_data_word(const char *const *words, size_t n);
+const struct verb *verb_find(const char *name);
 
 #endif

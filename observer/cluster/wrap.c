@@ -1,7 +1,11 @@
 #include "cluster/wrap.h"
 
+#include "base/check.h"
+
+#include <stdarg.h>
 #include <stdint.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
 #include <unistd.h>
@@ -18,6 +22,18 @@ void wrap_print(const char *text, size_t at, size_t width)
         text += n + 1;
     }
     puts(text);
+}
+
+void wrap_printf(const char *format, ...)
+{
+    char *text;
+    va_list args;
+    va_start(args, format);
+    int length = vasprintf(&text, format, args);
+    va_end(args);
+    CHECK(length >= 0);
+    wrap_print(text, 0, wrap_width());
+    free(text);
 }
 
 size_t wrap_width(void)

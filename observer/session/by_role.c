@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 static bool has_role(const Orrery__NodeStatus *n, struct bytes role)
 {
@@ -77,6 +78,31 @@ static bool pick_one_node(const Orrery__Status *s, const char *role, struct node
     return true;
 }
 
+/* A node answers to its label, and to the last words of its name. */
+static bool has_lab_name(const Orrery__NodeStatus *n, const char *name)
+{
+    for (const char *at = n->lab_name; *at; at += strspn(at, " ")) {
+        if (strcasecmp(at, name) == 0)
+            return true;
+        at += strcspn(at, " ");
+    }
+    return strcasecmp(n->lab_label, name) == 0;
+}
+
+static bool find_by_lab_name(const Orrery__Status *s, const char *name, struct node_list *into,
+                             char *why, size_t why_size)
+{
+    for (size_t i = 0; i < s->n_nodes; i++)
+        if (has_lab_name(s->nodes[i], name))
+            into->nodes[into->n++] = s->nodes[i]->node;
+    if (into->n == 0)
+        format_unknown_role(s, name, why, why_size);
+    else if (into->n > 1)
+        (void)snprintf(why, why_size, "both n%u and n%u are called '%.40s'; name the one you mean",
+                       into->nodes[0], into->nodes[1], name);
+    return into->n == 1;
+}
+
 bool nodes_by_role(const Orrery__Status *status, const char *role, struct node_list *into,
                    char *why, size_t why_size)
 {
@@ -88,9 +114,8 @@ bool nodes_by_role(const Orrery__Status *status, const char *role, struct node_l
         collect_nodes_with_role(status, bytes_of(role, length - 1), into);
     if (!into->n && length > 2 && strcmp(role + length - 2, "es") == 0)
         collect_nodes_with_role(status, bytes_of(role, length - 2), into);
-    if (!into->n)
-        format_unknown_role(status, role, why, why_size);
-    if (into->n && (!singular || pick_one_node(status, role, into, why, why_size)))
+    if (into->n ? !singular || pick_one_node(status, role, into, why, why_size)
+                : find_by_lab_name(status, role, into, why, why_size))
         return true;
     node_list_free(into);
     return false;

@@ -5,6 +5,7 @@
 #include "base/check.h"
 #include "base/must.h"
 #include "cluster/cluster.h"
+#include "cluster/lab_roles.h"
 #include "timeline/program_names.h"
 #include "timeline/sentence.h"
 
@@ -37,6 +38,11 @@ static Orrery__NodeStatus *node_status(struct session *s, uint32_t number)
     into->node = number;
     into->name = must_copy(n.name);
     into->label = must_copy(timeline_lane(s->timeline, number));
+    const Orrery__Lab *lab = s->viewers.lab.lab;
+    if (lab && lab_role(lab, number)) {
+        into->lab_name = must_copy(lab_role(lab, number));
+        into->lab_label = must_copy(lab_role_label(lab, number));
+    }
     into->group = must_copy(n.group);
     into->pid = n.pid;
     into->boot = n.boot;

@@ -132,11 +132,15 @@ int canvas_wrap(struct canvas *c, int x, int y, int columns, int lines, const ch
     int used = 0;
     while (*text && used < lines && columns > 4) {
         int indent = used ? 2 : 0;
-        bool last = used + 1 == lines;
-        size_t n = last ? strlen(text) : line_bytes(text, columns - indent);
+        size_t n = line_bytes(text, columns - indent);
+        /* The last line ends at a word too, because a part of a number would be another number. */
+        bool is_cut = used + 1 == lines && text[n];
+        if (is_cut)
+            n = line_bytes(text, columns - indent - 1);
         if (c) {
             char line[1024];
-            snprintf(line, sizeof line, "%.*s", (int)(n < sizeof line ? n : sizeof line - 1), text);
+            snprintf(line, sizeof line, "%.*s%s", (int)(n < 1000 ? n : 1000), text,
+                     is_cut ? "\u2026" : "");
             canvas_text(c, x + indent, y + used, columns - indent, line, style);
         }
         used++;

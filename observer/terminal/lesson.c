@@ -28,6 +28,7 @@ void view_lesson(struct view *v, const struct terminal_lesson *lesson)
     replace_text(&l->title, lesson->title);
     replace_text(&l->prompt, lesson->prompt);
     l->continues = lesson->continues;
+    l->answer_keys = lesson->answer_keys;
     v->dirty = true;
 }
 

@@ -214,6 +214,9 @@ struct row *model_add(struct model *m, enum row_kind kind, const struct entry *e
                     .to_ns = at};
     if (at > m->told_ns)
         m->told_ns = at;
+    /* A young fold is drawn below this row, so its time must not be earlier. */
+    if (m->growing.fold && at > m->growing.to_ns)
+        m->growing.to_ns = at;
     return append(m, &r);
 }
 

@@ -54,9 +54,10 @@ struct terminal_options {
 /* The current step of a lab, or the state of a task. No string is NULL, and all are copied. */
 struct terminal_lesson {
     const char *title;
-    const char *text;   /* Each paragraph ends in a newline. */
-    const char *prompt; /* What the learner can do next. */
-    bool continues;     /* Enter sends the command "next". */
+    const char *text;        /* Each paragraph ends in a newline. */
+    const char *prompt;      /* What the learner can do next. */
+    bool continues;          /* Enter sends the command "next". */
+    const char *answer_keys; /* A literal with the keys that start an answer, or NULL. */
 };
 
 /* The state of the run, for the line on top. Strings are copied. */

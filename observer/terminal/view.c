@@ -2,6 +2,7 @@
 
 #include "base/check.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -482,6 +483,9 @@ void view_key(struct view *v, uint32_t key)
         v->help = false;
         return;
     }
+    const char *answer_keys = v->live && v->prompt == PROMPT_NONE ? v->lesson.answer_keys : NULL;
+    if (answer_keys && key > ' ' && key < 0x7f && strchr(answer_keys, tolower((int)key)))
+        view_ask(v, PROMPT_COMMAND);
     if (v->prompt != PROMPT_NONE) {
         view_type(v, key);
         return;

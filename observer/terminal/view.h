@@ -26,6 +26,7 @@ enum { VIEW_WIDTH_MIN = 40, VIEW_HEIGHT_MIN = 10, VIEW_CONE_MAX = 20000, VIEW_SA
 struct lesson {
     char *title, *text, *prompt; /* All NULL outside a lab. */
     bool continues;
+    const char *answer_keys;
     size_t changed_at;          /* One past the first byte of text that is new; 0 once drawn. */
     int top;                    /* The first visible line of the text. */
     int text_lines, page_lines; /* As last drawn. */

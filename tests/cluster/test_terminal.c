@@ -208,9 +208,35 @@ static void a_walkthrough_waits_for_the_learner(void **state)
     tmux(&d, "send-keys ':try n5' Enter");
     wait_for(&d, "Goal not reached");
     assert_true(shows(&d, "Keep the next write from committing"));
+    tmux(&d, "send-keys ':pause B' Enter");
+    wait_for(&d, "pause n2");
+    tmux(&d, "send-keys ':kill server c' Enter");
+    wait_for(&d, "kill n3");
     tmux(&d, "send-keys q");
     wait_for(&d, "ended with 0");
     get_up(&d);
+}
+
+static void a_question_accepts_what_it_shows(void **state)
+{
+    static const char *const answers[] = {"send-keys b Enter", "send-keys :B Enter",
+                                          "send-keys 'answer B' Enter"};
+    struct desk d;
+    (void)state;
+    for (size_t i = 0; i < sizeof answers / sizeof answers[0]; i++) {
+        if (!sit_down(&d, "run quorum --chapter failures --terminal --sim --seed 1 --pace 10"))
+            skip();
+        wait_for(&d, "Press Enter to continue");
+        tmux(&d, "send-keys Enter");
+        wait_for(&d, "2/2 (.*\n)+ Press Enter to continue");
+        tmux(&d, "send-keys Enter");
+        wait_for(&d, "type its letter");
+        tmux(&d, answers[i]);
+        wait_for(&d, "You predicted B");
+        tmux(&d, "send-keys q");
+        wait_for(&d, "ended with 0");
+        get_up(&d);
+    }
 }
 
 int main(void)
@@ -219,6 +245,7 @@ int main(void)
         cmocka_unit_test(kills_and_reads),
         cmocka_unit_test(a_task_keeps_its_goal_and_checklist),
         cmocka_unit_test(a_walkthrough_waits_for_the_learner),
+        cmocka_unit_test(a_question_accepts_what_it_shows),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

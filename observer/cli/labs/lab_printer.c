@@ -460,14 +460,19 @@ static const char *describe_hands_on(struct lab_printer *t, const Orrery__BeatSt
 static const char retry_prompt[] = "Type :again to retry this step, or :next to skip it.";
 static const char continue_prompt[] = "Press Enter to continue.";
 
+/* Both include the first letter of the word "answer". */
+static const char choice_keys[] = "abcdefg", number_keys[] = "a0123456789";
+
 static const char *describe_exercise(struct lab_printer *t, const Orrery__Exercise *x,
                                      const Orrery__ExerciseState *s)
 {
     struct buf text = {0};
     print_question(t, x, s);
-    if (s->state == ORRERY__ANSWER_STATE__ANSWER_OPEN)
-        return x->n_choices ? "Make a prediction by typing, for example, :answer A"
-                            : "Make a prediction by typing :answer and a number.";
+    if (s->state == ORRERY__ANSWER_STATE__ANSWER_OPEN) {
+        t->pane->answer_keys = x->n_choices ? choice_keys : number_keys;
+        return x->n_choices ? "To make a prediction, type its letter and press Enter."
+                            : "To make a prediction, type a number and press Enter.";
+    }
     if (x->n_choices)
         buf_printf(&text, "You predicted %c.", 'A' + (char)s->mine);
     else
@@ -516,6 +521,7 @@ void lab_pane_init(struct lab_pane *pane, const Orrery__Lab *lab, const Orrery__
     *pane = (struct lab_pane){0};
     if (s->task) {
         describe_task(&t, s->task);
+        pane->answer_keys = s->task->can_diagnose ? choice_keys : NULL;
     } else if (s->sandbox) {
         describe_sandbox(&t, s->sandbox);
     } else if (s->phase == ORRERY__BEAT_PHASE__BEAT_ENDED) {

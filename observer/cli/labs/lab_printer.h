@@ -10,6 +10,7 @@
 struct lab_pane {
     struct buf title, text, prompt;
     bool continues;
+    const char *answer_keys; /* As in struct terminal_lesson. */
 };
 
 struct lab_printer {
@@ -27,7 +28,7 @@ struct lab_printer {
 /* Initializes the printer, which passes each line to `say`. `lab` must outlive the printer. */
 void lab_printer_init(struct lab_printer *t, const Orrery__Lab *lab,
                       void (*say)(void *ctx, const char *line), void *ctx);
-/* Prints each node's role, because captions use roles and commands use IDs. */
+/* Prints each node's role, because captions use roles and events use IDs. */
 void lab_printer_print_roles(struct lab_printer *t);
 void lab_printer_free(struct lab_printer *t);
 

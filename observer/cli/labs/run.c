@@ -149,7 +149,8 @@ static void show_lesson(struct run *r, const Orrery__LabState *s)
                     &(struct terminal_lesson){.title = (const char *)pane.title.base,
                                               .text = (const char *)pane.text.base,
                                               .prompt = (const char *)pane.prompt.base,
-                                              .continues = pane.continues});
+                                              .continues = pane.continues,
+                                              .answer_keys = pane.answer_keys});
     lab_pane_free(&pane);
 }
 
@@ -198,6 +199,15 @@ static bool has_failed(const Orrery__Lab *lab, const Orrery__LabState *s)
     return s->phase == ORRERY__BEAT_PHASE__BEAT_FAILED;
 }
 
+/* Returns the answer in a line such as "answer B", "b" or "250", or NULL for any other line. */
+static const char *answer_in(const char *line)
+{
+    if (strncmp(line, "answer ", 7) == 0)
+        return line + 7 + strspn(line + 7, " ");
+    bool is_letter = isalpha((unsigned char)line[0]) && !line[1];
+    return is_letter || isdigit((unsigned char)line[0]) ? line : NULL;
+}
+
 /* "answer A", "try 5", "show me", "again" and "next" are for the lab; everything else is for the
  * cluster. */
 static bool lab_line(struct run *r, const char *line)
@@ -206,9 +216,9 @@ static bool lab_line(struct run *r, const char *line)
     Orrery__LabDo what = ORRERY__LAB_DO__INIT;
     const Orrery__LabState *s = lab_engine_state(lab_play_engine(r->play));
     char why[200] = "there is no open question to answer";
-    bool done, answers = strncmp(line, "answer ", 7) == 0;
-    if (answers) {
-        const char *text = line + 7 + strspn(line + 7, " ");
+    const char *text = answer_in(line);
+    bool done;
+    if (text) {
         answer.choice = isalpha((unsigned char)*text) ? toupper((unsigned char)*text) - 'A' : -1;
         answer.number = strtod(text, NULL);
         for (uint32_t i = 0; i < s->n_exercises; i++)
@@ -245,9 +255,9 @@ static bool task_line(struct run *r, const char *line)
         terminal_say(r->screen.terminal, "The goal is at the top of the pane above.", false);
         return true;
     }
-    if (strncmp(line, "answer ", 7) == 0) {
+    if (answer_in(line)) {
         what.verb_case = ORRERY__LAB_DO__VERB_DIAGNOSE;
-        what.diagnose = (uint32_t)(toupper((unsigned char)line[7 + strspn(line + 7, " ")]) - 'A');
+        what.diagnose = (uint32_t)(toupper((unsigned char)*answer_in(line)) - 'A');
     } else if (strcmp(line, "hint") == 0) {
         what.verb_case = ORRERY__LAB_DO__VERB_HINT;
     } else {
@@ -582,10 +592,12 @@ static bool sensible(const Orrery__Lab *lab, char *why, size_t why_size)
         for (size_t k = 0; k < lab->n_flaws; k++)
             found |= strcmp(lab->flaws[k]->flaw, given.flaws.items[i]) == 0;
         if (!found) {
-            snprintf(why, why_size,
-                     "the lab %s does not demonstrate the bug '%.40s'; 'orrery labs --json' lists "
-                     "each lab's bugs under \"flaws\"",
-                     lab->name, given.flaws.items[i]);
+            size_t at =
+                (size_t)snprintf(why, why_size, "the lab %s does not demonstrate the bug '%.40s'",
+                                 lab->name, given.flaws.items[i]);
+            for (size_t k = 0; k < lab->n_flaws && at < why_size; k++)
+                at += (size_t)snprintf(why + at, why_size - at, "%s%s",
+                                       k ? ", " : "; the choices are: ", lab->flaws[k]->flaw);
             return false;
         }
     }

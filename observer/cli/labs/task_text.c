@@ -69,7 +69,7 @@ const char *task_text_prompt(const Orrery__TaskState *state)
                    ? "Type :hint for a hint. To try again, press q and restart the task."
                    : "To try again, press q and restart the task.";
     if (state->can_diagnose)
-        return "Pick the cause by typing, for example, :answer A";
+        return "To pick the cause, type its letter and press Enter.";
     return state->hints_left ? "Type : and a command, or :hint for a hint."
                              : "Type : and a command.";
 }

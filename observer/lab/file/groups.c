@@ -11,16 +11,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-static uint32_t count_of(const Orrery__LabGroup *g)
-{
-    return g->count ? g->count : 1;
-}
-
 uint32_t lab_nodes(const Orrery__Lab *lab)
 {
     uint64_t n = 0;
     for (size_t i = 0; i < lab->n_groups; i++)
-        n += count_of(lab->groups[i]);
+        n += lab_group_size(lab->groups[i]);
     return n < UINT32_MAX ? (uint32_t)n : UINT32_MAX;
 }
 
@@ -29,32 +24,6 @@ static size_t growing(const Orrery__Lab *lab)
 {
     size_t n = lab->n_groups;
     return n == 1 || lab->groups[n - 1]->grows ? n - 1 : n;
-}
-
-static const Orrery__Role *find_role(const Orrery__Lab *lab, uint32_t node)
-{
-    for (size_t i = 0; i < lab->n_groups && node > 0; i++) {
-        const Orrery__LabGroup *g = lab->groups[i];
-        if (node <= count_of(g))
-            return node <= g->n_roles ? g->roles[node - 1] : NULL;
-        node -= count_of(g);
-    }
-    return NULL;
-}
-
-const char *lab_role(const Orrery__Lab *lab, uint32_t node)
-{
-    const Orrery__Role *role = find_role(lab, node);
-    return role ? role->name : NULL;
-}
-
-const char *lab_role_label(const Orrery__Lab *lab, uint32_t node)
-{
-    const Orrery__Role *role = find_role(lab, node);
-    if (!role)
-        return NULL;
-    const char *space = strrchr(role->name, ' ');
-    return *role->label ? role->label : space ? space + 1 : role->name;
 }
 
 /* Steps, actions and roles refer to particular nodes. A lab that has none of them may shrink. */
@@ -90,7 +59,7 @@ struct cluster_group lab_group(const Orrery__Lab *lab, size_t i, struct cluster_
     *instance = (struct cluster_instance){g->protocol, (const char *const *)g->settings,
                                           g->n_settings, (const char *const *)g->flaws, g->n_flaws};
     return (struct cluster_group){.name = lab->n_groups > 1 ? g->name : NULL,
-                                  .nodes = count_of(g),
+                                  .nodes = lab_group_size(g),
                                   .instances = instance,
                                   .n_instances = 1};
 }

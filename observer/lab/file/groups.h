@@ -3,6 +3,7 @@
 #define ORRERY_LAB_GROUPS_H
 
 #include "cluster/cluster.h"
+#include "cluster/lab_roles.h"
 #include "lab.pb-c.h"
 
 struct lab_wish {
@@ -34,10 +35,5 @@ struct cluster_group lab_group(const Orrery__Lab *lab, size_t i, struct cluster_
 bool lab_groups_make(struct lab_groups *into, const Orrery__Lab *lab, const struct lab_wish *wish,
                      char *why, size_t why_size);
 void lab_groups_free(struct lab_groups *g);
-
-/* What the walkthrough calls a node, such as "server A". NULL if the node has no role. */
-const char *lab_role(const Orrery__Lab *lab, uint32_t node);
-/* The short form of that name, such as "A". */
-const char *lab_role_label(const Orrery__Lab *lab, uint32_t node);
 
 #endif

@@ -115,7 +115,7 @@ static void the_pane_holds_the_whole_current_step(void **state)
     narrate_until(s, &l.telling, 1, ORRERY__BEAT_PHASE__BEAT_READING);
     expect_pane(s, "1/3 Gone", "1  n3 is killed.\n2  Nobody says so.\n", "Enter");
     narrate_until(s, &l.telling, 1, ORRERY__BEAT_PHASE__BEAT_ASKING);
-    expect_pane(s, "1/3 Gone", QUESTION, ":answer A");
+    expect_pane(s, "1/3 Gone", QUESTION, "type its letter");
     assert_true(answer(s, 0, 1, 0, why));
     narrate_until(s, &l.telling, 1, ORRERY__BEAT_PHASE__BEAT_READING);
     run(s, 5);
