@@ -11,6 +11,7 @@
 #include "history/formats/history_read.h"
 #include "history/logs/delivery.h"
 #include "timeline/schema/text.h"
+#include "timeline/sentence.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -146,7 +147,23 @@ static void print_explanation(const struct check *c, const struct finding *f)
     }
 }
 
-static void print_text(const struct check *c, uint64_t entries, const char *path)
+static void print_evidence(struct timeline *t, const struct finding *f)
+{
+    struct buf line = {0};
+    struct entry e;
+    for (uint32_t i = 0; i < f->n_events; i++) {
+        buf_clear(&line);
+        if (timeline_get(t, f->events[i], &e))
+            timeline_format_event_line(t, &e, &line);
+        buf_append(&line, bytes_of("", 1));
+        int at = printf("%21s e%-5" PRIu64 " ", i ? "" : "shown by", f->events[i]);
+        wrap_print((const char *)line.base, (size_t)at, wrap_width());
+    }
+    buf_free(&line);
+}
+
+static void print_text(struct timeline *t, const struct check *c, uint64_t entries,
+                       const char *path)
 {
     const struct finding *all;
     uint32_t n = check_findings(c, &all);
@@ -158,9 +175,7 @@ static void print_text(const struct check *c, uint64_t entries, const char *path
         int at = printf("%-12s ", finding_word(f));
         wrap_print(line, (size_t)at, wrap_width());
         print_explanation(c, f);
-        for (uint32_t k = 0; k < f->n_events; k++)
-            (void)printf("%s e%" PRIu64 "%s", k ? "," : "             shown by", f->events[k],
-                         k + 1 == f->n_events ? "\n" : "");
+        print_evidence(t, f);
         if (f->n_excused && !finding_states_excuses(f)) {
             finding_describe_excuses(f, line);
             wrap_print(line, (size_t)printf("%-12s ", ""), wrap_width());
@@ -403,12 +418,13 @@ static int judge_recorded(struct asked *a, struct check *c)
     return exit_code(VERDICT_UNKNOWN);
 }
 
-static int print_findings(const struct asked *a, const struct check *c, uint64_t entries)
+static int print_findings(const struct asked *a, struct timeline *t, const struct check *c,
+                          uint64_t entries)
 {
     if (a->json)
         print_json(c, entries);
     else
-        print_text(c, entries, a->path);
+        print_text(t, c, entries, a->path);
     return exit_code(check_verdict(c));
 }
 
@@ -425,7 +441,7 @@ static int check_recording(struct asked *a)
     else
         check_at_the_end(c);
     (void)check_feed_timeline(c, t, 0, 0, NULL, &entries);
-    int code = a->chosen ? judge_recorded(a, c) : print_findings(a, c, entries);
+    int code = a->chosen ? judge_recorded(a, c) : print_findings(a, t, c, entries);
     check_free(c);
     timeline_free(t);
     return code;

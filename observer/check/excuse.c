@@ -47,7 +47,7 @@ void finding_describe_excuses(const struct finding *f, char into[FINDING_SENTENC
     into[0] = '\0';
     for (uint32_t i = 0; i < f->n_excused && at < FINDING_SENTENCE_MAX; i++)
         at += (size_t)snprintf(into + at, FINDING_SENTENCE_MAX - at,
-                               "%s%" PRIu64 " %s, which is excused because %s", i ? "; " : "",
+                               "%s%" PRIu64 " %s, which is allowed because %s", i ? "; " : "",
                                f->excused[i].count, excused_what(&f->excused[i]),
                                f->excused[i].excuse->why);
 }

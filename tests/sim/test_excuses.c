@@ -46,7 +46,7 @@ static void a_power_failure_loses_acknowledged_data(void **state)
 {
     (void)state;
     expect((struct play){"kafka", {{"power n1,n2,n3", 1000}, {"restart n1,n2,n3", 10000}}},
-           "kafka/confirmed", "[1-9]* acknowledged with acks=all were lost, which is excused *");
+           "kafka/confirmed", "[1-9]* acknowledged with acks=all were lost, which is allowed *");
     expect((struct play){"kafka", {{"kill n1,n2,n3", 1000}, {"restart n1,n2,n3", 10000}}},
            "kafka/confirmed", "no record acknowledged with acks=all was lost");
     expect((struct play){"kv",
@@ -63,16 +63,16 @@ static void a_removal_loses_data(void **state)
     (void)state;
     const struct play removal = {
         "hashing", {{"add", 2000}, {"remove n6", 3000}, {"ask n1 GET photo:1", 1000}}};
-    expect(removal, "hashing/lost", "7 keys were lost, which is excused *");
-    expect(removal, "hashing/reads", "1 read missed an earlier write, which is excused *");
+    expect(removal, "hashing/lost", "7 keys were lost, which is allowed *");
+    expect(removal, "hashing/reads", "1 read missed an earlier write, which is allowed *");
     expect((struct play){"kafka", {{"remove n1-n3", 1000}}}, "kafka/confirmed",
-           "* lost every in-sync replica, which is excused *");
+           "* lost every in-sync replica, which is allowed *");
     expect((struct play){"eventual",
                          {{"cut n1/others", 100},
                           {"ask n1 SET z 1", 500},
                           {"remove n1", 100},
                           {"stop n2,n3", 1000}}},
-           "eventual/heard", "* missing from every running replica, which is excused *");
+           "eventual/heard", "* missing from every running replica, which is allowed *");
 }
 
 static void removing_a_receiver_loses_no_key(void **state)
@@ -95,8 +95,8 @@ static void removing_a_receiver_loses_its_writes(void **state)
                                   {"ask n1 SET photo:1 newer", 800},
                                   {"remove n6", 9000},
                                   {"ask n1 GET photo:1", 1000}}};
-    expect(removal, "hashing/lost", "1 key lost its latest write, which is excused *value");
-    expect(removal, "hashing/reads", "1 read missed an earlier write, which is excused *");
+    expect(removal, "hashing/lost", "1 key lost its latest write, which is allowed *value");
+    expect(removal, "hashing/reads", "1 read missed an earlier write, which is allowed *");
 }
 
 static void weaker_settings_allow_anomalies(void **state)
@@ -108,21 +108,21 @@ static void weaker_settings_allow_anomalies(void **state)
                           {"cut n1,n4/n2,n3,n5", 100},
                           {"ask n4 SET z 2", 3000},
                           {"ask n5 GET z", 2000}}},
-           "quorum/regular", "* stale, which is excused because the quorums *");
+           "quorum/regular", "* stale, which is allowed because the quorums *");
     expect((struct play){"cap", {{"cut n1/n2-n5", 2000}, {"ask n1 SET z 1", 5000}}},
-           "cap/available", "* rejected, which is excused *");
+           "cap/available", "* rejected, which is allowed *");
 }
 
 static void faults_excuse_their_effects(void **state)
 {
     (void)state;
     expect((struct play){"kv", {{"disk n1 --full", 100}, {"ask n1 SET z 1", 1000}}},
-           "lives/survival", "1 process exited, which is excused because a disk fault *");
+           "lives/survival", "1 process exited, which is allowed because a disk fault *");
     expect((struct play){"heartbeat", {{"pause n2", 5000}, {"resume n2", 3000}}},
-           "heartbeat/accuracy", "* of live nodes occurred, which is excused *");
+           "heartbeat/accuracy", "* of live nodes occurred, which is allowed *");
     expect((struct play){"eventual",
                          {{"cut n1/others", 100}, {"ask n1 SET z 1", 500}, {"remove n1", 2000}}},
-           "eventual/heard", "* missing from every running replica, which is excused *");
+           "eventual/heard", "* missing from every running replica, which is allowed *");
 }
 
 int main(void)

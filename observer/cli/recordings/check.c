@@ -115,7 +115,7 @@ static void print_json(const char *file, int code, const struct buf *output, str
 static void print_text(const char *file, int code, const struct buf *output, struct bytes why)
 {
     static const char *const words[CODES] = {"passed", "failed", "not read", "inconclusive"};
-    static const char proven[] = "passed ", excused[] = "which is excused";
+    static const char proven[] = "passed ", excused[] = "which is allowed";
     printf("%-12s %s%s%.*s\n", words[code], cli_clean(file), why.len ? ": " : "", (int)why.len,
            (const char *)why.base);
     const char *at = (const char *)output->base, *end = at + output->len;
