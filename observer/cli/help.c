@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { WIDTH = 100, OVERVIEW_WIDTH = 79, NAME_COLUMNS = 11, FLAG_COLUMNS = 24 };
+enum { WIDTH = 100, NAME_COLUMNS = 11, FLAG_COLUMNS = 24 };
 
 const char help_about[] =
     "runs distributed protocols as real processes, lets you break them, and shows what happens";
@@ -80,7 +80,7 @@ static void verbs_list(void)
         print_row(command_verb(i), NAME_COLUMNS, command_summary(i), cli_alias(command_verb(i)));
 }
 
-/* The commands that the overview describes. It lists the others only by name. */
+/* The commands that the overview describes. `help --all` describes the others. */
 static const struct {
     const char *name, *arguments, *summary;
 } essentials[] = {
@@ -91,42 +91,29 @@ static const struct {
     {"sandbox", "PROTOCOL", "Start a cluster for your own experiments"},
     {"status", "", "Show the nodes of the running cluster"},
     {"kill", "NODES", "Crash nodes, as in 'orrery kill leader'"},
+    {"pause", "NODES", "Suspend nodes until you 'resume' them"},
+    {"restart", "NODES", "Start crashed nodes again"},
+    {"partition", "NODES", "Cut nodes off until you 'heal' the network"},
     {"why", "[EVENT]", "Explain what led to an event"},
     {"end", "", "Stop the running cluster"},
+    {"sim", "PROTOCOL", "Test a protocol under random faults"},
+    {"check", "FILE", "Check a recording or a history for violations"},
     {"new", "NAME", "Create a starter program for your own node"},
     {"try", "NAME -- COMMAND", "Test your own program under faults"},
+    {"grade", "FOLDER", "Grade the work that students have handed in"},
 };
 enum { ESSENTIALS = sizeof essentials / sizeof essentials[0] };
-
-static void list_unless_essential(const char *name, struct buf *list)
-{
-    for (size_t i = 0; i < ESSENTIALS; i++)
-        if (strcmp(essentials[i].name, name) == 0)
-            return;
-    buf_printf(list, "%s%s", list->len ? ", " : "Other commands: ", name);
-}
 
 /* The overview fits a terminal of 80 by 24 characters. */
 static void help_overview(void)
 {
-    size_t n;
-    const struct cli_command *commands = cli_commands(&n);
-    struct buf others = {0};
     printf("Orrery runs distributed protocols, lets you break them, and shows what happens.\n"
            "  orrery                      Open the labs in your browser\n");
     for (size_t i = 0; i < ESSENTIALS; i++)
         printf("  orrery %s %-*s %s\n", essentials[i].name, 19 - (int)strlen(essentials[i].name),
                essentials[i].arguments, essentials[i].summary);
-    for (size_t i = 0; i < command_verbs(); i++)
-        list_unless_essential(command_verb(i), &others);
-    for (size_t i = 0; i < n; i++)
-        list_unless_essential(commands[i].name, &others);
-    buf_append(&others, bytes_of("", 1));
-    putchar('\n');
-    wrap_print((const char *)others.base, 0, OVERVIEW_WIDTH);
-    buf_free(&others);
     printf("\nWithout a browser, add --terminal to 'orrery', 'orrery run' or 'orrery task'.\n"
-           "For details, run 'orrery COMMAND --help' or 'orrery help --all'.\n");
+           "'orrery help --all' lists all commands, and 'orrery help COMMAND' explains one.\n");
 }
 
 static void help_all(void)

@@ -1,6 +1,6 @@
 /* Implements storage/paths.h for a browser tab, where runs have no sockets. */
-#include "storage/background_runs.h"
 #include "storage/paths.h"
+#include "storage/run_priority.h"
 
 #include <errno.h>
 #include <stdio.h>

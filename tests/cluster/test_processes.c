@@ -212,6 +212,7 @@ static void two_runs_live_side_by_side(void **state)
     assert_non_null(strstr(text, "2 runs are active; choose one with --run:"));
     assert_non_null(strstr(text, l->run));
     assert_non_null(strstr(text, other.run));
+    assert_non_null(strstr(text, " (heartbeat, started "));
     assert_int_equal(LAB_RUN(l, text, "kill", "n1", "--run", other.run), 0);
     assert_true(gone_in_time(other.pids[0]));
     assert_int_equal(LAB_RUN(l, text, "status", "--run", l->run, "--json"), 0);

@@ -146,13 +146,14 @@ static void everything_has_help(void **state)
                                            "link",    "break",  "status",   "show",
                                            "why",     "replay", "timeline", "log"};
     char text[32768];
-    assert_int_equal(LAB_RUN(l, text, "help", "--all"), 0);
-    assert_non_null(strstr(text, "Freeze nodes"));
     assert_int_equal(LAB_RUN(l, text, "--help"), 0);
     size_t lines = 0;
     for (const char *at = text; *at; at += strcspn(at, "\n") + 1, lines++)
         assert_in_range(strcspn(at, "\n"), 0, 79);
     assert_in_range(lines, 1, 22); /* That leaves room for the launcher's line and the prompt. */
+    assert_non_null(strstr(text, "orrery partition"));
+    assert_int_equal(LAB_RUN(l, text, "help", "--all"), 0);
+    assert_non_null(strstr(text, "Freeze nodes"));
     for (size_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
         char own[8192], heading[40];
         assert_non_null(strstr(text, commands[i]));

@@ -71,6 +71,21 @@ def collect_submissions(reader):
         shutil.copy(f"{reader.folder}/{name}", f"{reader.folder}/exported/{copy}")
 
 
+def open_first_lab(reader):
+    """The README's reader leaves this lab open to the end."""
+    line = "./orrery run rate-limiting"
+    reader.type(line, stays(line, URL, beside=True, then=lambda _: reader.running()))
+    reader.notes["lab"] = reader.status()["run"]
+
+
+def only_first_lab_runs(reader):
+    return [run["run"] for run in reader.json("runs")] == [reader.notes["lab"]]
+
+
+def named_recording_fails(reader):
+    return verdict(re.search(r"\S+\.orr", reader.output)[0], "refuted")(reader)
+
+
 def note_failing_event(reader):
     reader.notes["EVENT"] = re.search(r"debug lost.orr (e\d+) -- ", reader.output)[1]
 
@@ -193,13 +208,15 @@ PAGES = {
     "README.md": [
         opens("./orrery"),
         Step("./orrery test", skip="it runs this test"),
-        starts("./orrery sandbox raft --nodes 5", "raft", 5, leader),
-        does("./orrery kill leader", old_leader_down, new_leader, before=note_leader),
+        stays("./orrery sandbox raft --nodes 5", "n1", beside=True, before=open_first_lab, then=all_of(cluster("raft", 5), leader)),
+        Step("./orrery kill leader", r"using \S+ \(raft, ", before=note_leader, then=all_of(old_leader_down, new_leader)),
         Step("./orrery why", r"(?s)was killed.*lead"),
-        END,
-        Step("./orrery run wal --headless --sim --seed 7 --bug ack-before-sync", r" e\d+", 1, then=recorded("refuted")),
+        does("./orrery end", only_first_lab_runs),
+        Step("./orrery run wal --headless --sim --seed 7 --bug ack-before-sync", r" e\d+", 1, then=named_recording_fails),
         NEW_BROADCAST,
         Step("./orrery try broadcast --seeds 20 -- python3 broadcast/node.py", NOT_WRITTEN, 1),
+        Step("./orrery log", "comes from its recording"),
+        Step("./orrery debug -- python3 broadcast/node.py", r"\(Pdb\)", then=only_first_lab_runs),
         LIST_ASSIGNMENTS,
     ],
     "docs/own-node.md": [
@@ -243,10 +260,9 @@ PAGES = {
         END,
         Step("./orrery run wal --headless --sim --seed 7 --bug ack-before-sync --record bug.orr", code=1,
              then=verdict("bug.orr", "refuted")),
-        Step("./orrery check bug.orr", r"(?s)failed.*durability.*orrery show e27 ", 1),
-        Step("./orrery show e27 bug.orr", "e27"),
-        does("./orrery run wal --headless --sim --seed 7 --chapter core", recorded("proven")),
-        Step("./orrery sim kv --edition latest --seeds 20", "20 seeds, 0 failed"),
+        Step("./orrery check bug.orr", r"(?s)failed.*durability.*shown by e\d+ .*set.*unsynced.*read of x", 1),
+        Step("./orrery sim wal --edition latest --seeds 20 --bug ack-before-sync", "20 seeds, [1-9]", 1),
+        Step("./orrery sim wal --edition latest --seeds 20", "20 seeds, 0 failed"),
         opens("./orrery run raft", cluster("raft", 3)),
     ],
     "docs/labs.md": [

@@ -125,6 +125,11 @@ int act_main(int argc, char **argv)
         return cli_fail(
             EXIT_BAD_USAGE,
             "stop needs NODES, as in 'orrery stop n2'; to end the whole run, use 'orrery end'");
+    if (line.n == 3 && strcmp(line.words[0], "set") == 0 && !strchr(line.words[2], '='))
+        return cli_fail(EXIT_BAD_USAGE,
+                        "'%.60s' is not a setting; write KEY=VALUE, as in 'orrery set all "
+                        "timeout_ms=500'. To store a value, use 'orrery ask n1 set x 1'",
+                        line.words[2]);
     Orrery__Command *command = NULL;
     if (!names_event(&line)) {
         const struct role_finder roles = {client_find_role, &line.run};

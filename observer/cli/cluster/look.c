@@ -5,6 +5,7 @@
 #include "base/check.h"
 #include "cli/cluster/link_summary.h"
 #include "cluster/units.h"
+#include "cluster/wrap.h"
 #include "timeline/program_names.h"
 #include "timeline/schema/text.h"
 
@@ -92,8 +93,9 @@ static void print_condition(const Orrery__Incidents *now)
 {
     size_t shown = given.all || now->n_outcomes < OUTCOMES_SHOWN ? now->n_outcomes : OUTCOMES_SHOWN;
     for (size_t i = 0; i < shown; i++)
-        printf("%s\n", now->outcomes[i]->sentence);
-    printf("%s%s\n\n", now->condition, shown < now->n_outcomes ? " Add --all to see more." : "");
+        wrap_print(now->outcomes[i]->sentence, 0, wrap_width());
+    wrap_printf("%s%s", now->condition, shown < now->n_outcomes ? " Add --all to see more." : "");
+    putchar('\n');
 }
 
 static void print_condition_json(const Orrery__Incidents *now)
@@ -181,6 +183,9 @@ static void status_node(const Orrery__NodeStatus *n, bool has_voters, bool runs_
     struct buf line = {0};
     buf_printf(&line, "%-6s %-9s %7s %11u  %-13s", *n->label ? n->label : n->name, n->state, pid,
                n->boot, cli_clean(role));
+    size_t details_at = line.len + 2;
+    if (*n->lab_name)
+        buf_printf(&line, "  %s", cli_clean(n->lab_name));
     if (*n->group && strcmp(n->group, role) != 0)
         buf_printf(&line, "  group %s", cli_clean(n->group));
     if (*n->client_line && strcmp(n->state, "removed") != 0)
@@ -195,7 +200,9 @@ static void status_node(const Orrery__NodeStatus *n, bool has_voters, bool runs_
         buf_printf(&line, "  (%llu events lost)", (unsigned long long)n->lost);
     while (line.base[line.len - 1] == ' ')
         line.len--;
-    printf("%.*s\n", (int)line.len, (const char *)line.base);
+    buf_append(&line, bytes_of("", 1));
+    size_t at = (size_t)printf("%.*s", (int)details_at, (const char *)line.base);
+    wrap_print((const char *)line.base + at, at, wrap_width());
     buf_free(&line);
     if (*n->host)
         status_place(n);
@@ -224,10 +231,10 @@ static void status_text(const Orrery__Status *s)
     duration_print((double)s->now_ns, &time);
     buf_append(&time, bytes_of("", 1));
     size_t nodes = run_program_nodes(s->run) ? run_program_nodes(s->run) : s->n_nodes;
-    printf("%s: %s on %zu node%s%s, running for %s at pace %.10g, %llu events\n", s->run->name,
-           s->run->protocol, nodes, nodes == 1 ? "" : "s",
-           s->run->simulated ? " in the simulator" : "", (const char *)time.base, s->pace,
-           (unsigned long long)s->newest);
+    wrap_printf("%s: %s on %zu node%s%s, running for %s at pace %.10g, %llu events", s->run->name,
+                s->run->protocol, nodes, nodes == 1 ? "" : "s",
+                s->run->simulated ? " in the simulator" : "", (const char *)time.base, s->pace,
+                (unsigned long long)s->newest);
     buf_free(&time);
     printf("\n%-6s %-9s %7s %11s  %-13s  %s\n", "node", "state", "pid", "incarnation", "role",
            "details");
@@ -339,11 +346,7 @@ static void print_run(const char *name)
     char why[600];
     if (!client_open(&client, name, why, sizeof why))
         return;
-    Orrery__StatusAsk status = ORRERY__STATUS_ASK__INIT;
-    Orrery__Ask ask = ORRERY__ASK__INIT;
-    ask.kind_case = ORRERY__ASK__KIND_STATUS;
-    ask.status = &status;
-    Orrery__Tell *tell = client_ask(&client, &ask) ? client_hear(&client) : NULL;
+    Orrery__Tell *tell = client_ask_status(&client) ? client_hear(&client) : NULL;
     if (tell && tell->kind_case == ORRERY__TELL__KIND_STATUS) {
         const Orrery__Status *s = tell->status;
         if (given.json)

@@ -1,29 +1,69 @@
 #include "cli/common/client.h"
 
+#include "base/now.h"
+#include "cli/common/cli.h"
 #include "cluster/frame.h"
 #include "session/by_role.h"
-#include "storage/background_runs.h"
+#include "storage/run_priority.h"
 
 #include <errno.h>
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
-enum { TELL_MAX = 64 << 20, READ_SIZE = 1 << 16 };
+enum { TELL_MAX = 64 << 20, READ_SIZE = 1 << 16, DESCRIBE_TIMEOUT_MS = 2000, DESCRIBED_MAX = 8 };
+
+/* Appends "calm-otter (raft, started 40 s ago)". A run that is suspended gets only its name. */
+static void describe_run(const struct paths *p, const char *name, struct buf *into)
+{
+    struct client client = {.fd = run_connect(p, name)};
+    struct pollfd reply = {.fd = client.fd, .events = POLLIN};
+    bool answers = client_ask_status(&client) && poll(&reply, 1, DESCRIBE_TIMEOUT_MS) > 0;
+    Orrery__Tell *tell = answers ? client_hear(&client) : NULL;
+    char path[PATH_ROOM];
+    struct stat socket; /* A simulated run has a fixed start date, so its socket gives its age. */
+    buf_printf(into, "%s", name);
+    if (tell && tell->kind_case == ORRERY__TELL__KIND_STATUS &&
+        paths_socket(p, name, path, sizeof path) && stat(path, &socket) == 0) {
+        long long age_s = now_wall() / 1000000000 - socket.st_mtime;
+        buf_printf(into, " (%s, started %lld %s ago)", tell->status->run->protocol,
+                   age_s < 120 ? age_s : age_s / 60, age_s < 120 ? "s" : "min");
+    }
+    orrery__tell__free_unpacked(tell, NULL);
+    client_close(&client);
+}
+
+static void announce_choice(const struct paths *p, const char *name)
+{
+    static bool announced; /* A command that names a role connects more than once. */
+    struct buf run = {0};
+    if (announced)
+        return;
+    announced = true;
+    describe_run(p, name, &run);
+    cli_fail(0, "using %.*s; --run selects another run", (int)run.len, (const char *)run.base);
+    buf_free(&run);
+}
 
 static bool choose(const struct paths *p, char name[RUN_NAME_MAX], char *why, size_t why_size)
 {
     static char names[RUNS_LISTED_MAX][RUN_NAME_MAX];
-    size_t n = runs_list(p, names), in_front = 0, chosen = 0;
-    for (size_t i = 0; i < n; i++)
-        if (!run_is_in_background(p, names[i])) {
-            in_front++;
-            chosen = i;
+    size_t n = runs_list(p, names), counts[RUN_FROM_TERMINAL + 1] = {0};
+    enum run_priority highest = RUN_IN_BACKGROUND;
+    for (size_t i = 0; i < n; i++) {
+        enum run_priority priority = run_get_priority(p, names[i]);
+        counts[priority]++;
+        if (priority >= highest) {
+            highest = priority;
+            memcpy(name, names[i], RUN_NAME_MAX);
         }
-    if (n == 1 || in_front == 1) {
-        memcpy(name, names[chosen], RUN_NAME_MAX);
+    }
+    if (counts[highest] == 1) {
+        if (highest == RUN_FROM_TERMINAL && counts[RUN_IN_PAGE] > 0)
+            announce_choice(p, name);
         return true;
     }
     if (n == 0) {
@@ -31,9 +71,15 @@ static bool choose(const struct paths *p, char name[RUN_NAME_MAX], char *why, si
                  "nothing is running; start a cluster with 'orrery sandbox heartbeat'");
         return false;
     }
-    size_t at = (size_t)snprintf(why, why_size, "%zu runs are active; choose one with --run:", n);
-    for (size_t i = 0; i < n && at < why_size; i++)
-        at += (size_t)snprintf(why + at, why_size - at, " %s", names[i]);
+    struct buf list = {0};
+    size_t listed = 0;
+    for (; listed < n && listed < DESCRIBED_MAX; listed++) {
+        buf_printf(&list, "%s", listed ? ", " : "");
+        describe_run(p, names[listed], &list);
+    }
+    snprintf(why, why_size, "%zu runs are active; choose one with --run: %.*s%s", n, (int)list.len,
+             (const char *)list.base, listed < n ? "; 'orrery runs' lists the rest" : "");
+    buf_free(&list);
     return false;
 }
 
@@ -137,13 +183,9 @@ bool client_find_role(void *ctx, const char *role, struct node_list *into, char 
                       size_t why_size)
 {
     struct client client;
-    Orrery__StatusAsk status = ORRERY__STATUS_ASK__INIT;
-    Orrery__Ask ask = ORRERY__ASK__INIT;
-    ask.kind_case = ORRERY__ASK__KIND_STATUS;
-    ask.status = &status;
-    char reason[400];
+    char reason[600];
     if (!client_open(&client, *(const char **)ctx, reason, sizeof reason)) {
-        if (strcmp(role, "all") == 0) {
+        if (strcmp(role, "all") == 0 || *client.run) { /* The run is the problem, not the role. */
             snprintf(why, why_size, "%s", reason);
             return false;
         }
@@ -153,7 +195,7 @@ bool client_find_role(void *ctx, const char *role, struct node_list *into, char 
             role, reason);
         return false;
     }
-    Orrery__Tell *tell = client_ask(&client, &ask) ? client_hear(&client) : NULL;
+    Orrery__Tell *tell = client_ask_status(&client) ? client_hear(&client) : NULL;
     snprintf(why, why_size, "the run %s ended before it answered", client.run);
     bool found = tell && tell->kind_case == ORRERY__TELL__KIND_STATUS &&
                  nodes_by_role(tell->status, role, into, why, why_size);
@@ -161,6 +203,15 @@ bool client_find_role(void *ctx, const char *role, struct node_list *into, char 
         orrery__tell__free_unpacked(tell, NULL);
     client_close(&client);
     return found;
+}
+
+uint64_t client_ask_status(struct client *c)
+{
+    Orrery__StatusAsk status = ORRERY__STATUS_ASK__INIT;
+    Orrery__Ask ask = ORRERY__ASK__INIT;
+    ask.kind_case = ORRERY__ASK__KIND_STATUS;
+    ask.status = &status;
+    return client_ask(c, &ask);
 }
 
 uint64_t client_ask_incidents(struct client *c, bool follow)

@@ -14,12 +14,13 @@ struct client {
     uint64_t asked;
 };
 
-/* Connects to the run of that name, or (NULL) to the only one there is. False and a sentence. */
+/* Connects to the named run. If `run` is NULL, storage/run_priority.h decides. */
 bool client_open(struct client *c, const char *run, char *why, size_t why_size);
 void client_close(struct client *c);
 
 /* Sends a question; the id is filled in and returned; 0 when the run is gone. */
 uint64_t client_ask(struct client *c, Orrery__Ask *ask);
+uint64_t client_ask_status(struct client *c);
 uint64_t client_ask_incidents(struct client *c, bool follow);
 /* The next answer; waits for it. NULL when the run is gone, or spoke nonsense. */
 Orrery__Tell *client_hear(struct client *c);

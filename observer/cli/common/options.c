@@ -77,6 +77,17 @@ static const struct opt *find(const struct opt *opts, const char *flag, size_t l
     return NULL;
 }
 
+/* A stray number or "-n" usually stands for the number of nodes. */
+static bool unexpected(const struct parse *p, const char *word)
+{
+    uint64_t number;
+    bool means_nodes =
+        find(p->opts, "--nodes", 7) && (whole_parse(word, &number) || strcmp(word, "-n") == 0);
+    snprintf(p->why, p->size, "unexpected argument '%s' for %s; %s", word, p->command,
+             means_nodes ? "did you mean to use --nodes?" : "add --help to see the usage");
+    return false;
+}
+
 bool options_parse(const struct opt *opts, int argc, char **argv, size_t words_max,
                    struct opt_words *words, char *why, size_t why_size)
 {
@@ -97,12 +108,8 @@ bool options_parse_into(const struct opt *opts, int argc, char **argv, size_t wo
         }
         bool one_letter = argv[i][0] == '-' && strlen(argv[i]) == 2 && find(opts, argv[i], 2);
         if (!flags || (strncmp(argv[i], "--", 2) != 0 && !one_letter)) {
-            if (*n == words_max) {
-                snprintf(why, why_size,
-                         "unexpected argument '%s' for %s; add --help to see the usage", argv[i],
-                         argv[0]);
-                return false;
-            }
+            if (*n == words_max)
+                return unexpected(&p, argv[i]);
             words[(*n)++] = argv[i];
             continue;
         }

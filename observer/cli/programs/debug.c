@@ -4,6 +4,7 @@
 #include "cli/programs/dashes.h"
 #include "cli/programs/debug_trace.h"
 #include "cli/programs/debuggers.h"
+#include "cli/programs/latest_test.h"
 #include "cli/programs/node_command.h"
 #include "cli/programs/try_leads.h"
 #include "course/try_notice.h"
@@ -17,7 +18,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { EVENTS_MAX = 64, PRINTS_BEFORE_DEBUGGER = 8, NEARBY_STEPS = 24 };
+enum { EVENTS_MAX = 64, PRINTS_BEFORE_DEBUGGER = 8, NEARBY_STEPS = 24, EVENT_WORD_SIZE = 32 };
 
 static bool no_debugger, trace;
 
@@ -234,7 +235,7 @@ static int debug_event(struct timeline *t, struct choice choice, const char *con
 static size_t parse_events(const char *list, struct choice *events)
 {
     for (size_t n = 0; n < EVENTS_MAX; list++) {
-        char word[32];
+        char word[EVENT_WORD_SIZE];
         size_t length = strcspn(list, ",");
         events[n].with_next_steps = length > 0 && list[length - 1] == '+';
         (void)snprintf(word, sizeof word, "%.*s", (int)length - events[n].with_next_steps, list);
@@ -259,6 +260,16 @@ static int refuse_events(const char *list, const char *recording)
     return EXIT_BAD_USAGE;
 }
 
+static bool find_latest_failure(char path[PATH_ROOM], char event[EVENT_WORD_SIZE])
+{
+    char why[600];
+    struct timeline *t = latest_test_find(path) ? timeline_open(path, why, sizeof why) : NULL;
+    uint64_t failure = t ? try_leads_find_failure(t) : 0;
+    timeline_free(t);
+    (void)snprintf(event, EVENT_WORD_SIZE, "e%" PRIu64, failure);
+    return failure != 0;
+}
+
 int debug_main(const struct cli_command *c, int argc, char **argv)
 {
     struct opt_words words;
@@ -270,9 +281,19 @@ int debug_main(const struct cli_command *c, int argc, char **argv)
         end++;
     if (!options_parse(debug_opts, end, argv, OPT_WORDS_MAX, &words, why, sizeof why))
         return cli_bad_usage(c, why);
-    if (words.n != 2 || end + 1 >= argc)
-        return cli_bad_usage(c, "debug needs a recording, an event and your program, as in 'orrery "
-                                "debug run.orr e874 -- python3 node.py'");
+    if ((words.n != 0 && words.n != 2) || end + 1 >= argc)
+        return cli_bad_usage(
+            c, "debug needs your program, as in 'orrery debug -- python3 node.py', which stops at "
+               "the latest failure. To stop elsewhere, put a recording and an event before --");
+    char latest[PATH_ROOM], failure[EVENT_WORD_SIZE];
+    if (words.n == 0) {
+        if (!find_latest_failure(latest, failure))
+            return cli_fail(EXIT_BAD_USAGE,
+                            "there is no recent failure of a simulated test; run 'orrery try' with "
+                            "--seeds, or put a recording and an event before --");
+        words.words[0] = latest;
+        words.words[1] = failure;
+    }
     size_t n = parse_events(words.words[1], events);
     if (n > 1 && !trace)
         return cli_bad_usage(c, "a debugger stops at one event, so choose one or add --trace");

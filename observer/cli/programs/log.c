@@ -7,6 +7,7 @@
 #include "cli/common/cli.h"
 #include "cli/common/client.h"
 #include "cli/common/viewing.h"
+#include "cli/programs/latest_test.h"
 #include "course/try_notice.h"
 #include "timeline/merged_log.h"
 #include "timeline/program_names.h"
@@ -260,29 +261,28 @@ static int print_built_in_node(const struct cli_command *c, struct client *clien
     return EXIT_DONE;
 }
 
+static int print_ended_run(const char *path)
+{
+    cli_fail(0, "the run has ended, so this log comes from its recording, %s",
+             strrchr(path, '/') + 1);
+    return print_recording(path);
+}
+
 static int print_live_run(const struct cli_command *c, struct client *client)
 {
-    Orrery__StatusAsk status = ORRERY__STATUS_ASK__INIT;
-    Orrery__Ask ask = ORRERY__ASK__INIT;
-    ask.kind_case = ORRERY__ASK__KIND_STATUS;
-    ask.status = &status;
-    (void)client_ask(client, &ask);
+    (void)client_ask_status(client);
     Orrery__Tell *tell = next_answer(client, ORRERY__TELL__KIND_STATUS);
     if (!tell)
         return cli_fail(EXIT_RUN_FAILED, "the run %s ended before it answered", client->run);
-    int code = tests_program(tell->status->run) ? print_live_program(client, tell->status)
-                                                : print_built_in_node(c, client);
+    /* A built-in protocol's log needs a node, so a bare `log` beside a lab means the user's test.
+     */
+    char path[PATH_ROOM];
+    bool is_bare = !given.node && !given.run && !given.follow;
+    int code = tests_program(tell->status->run)    ? print_live_program(client, tell->status)
+               : is_bare && latest_test_find(path) ? print_ended_run(path)
+                                                   : print_built_in_node(c, client);
     orrery__tell__free_unpacked(tell, NULL);
     return code;
-}
-
-static bool is_recording_of_program(const char *path)
-{
-    char why[600];
-    struct timeline *t = timeline_open(path, why, sizeof why);
-    bool found = t && tests_program(timeline_info(t));
-    timeline_free(t);
-    return found;
 }
 
 int log_main(const struct cli_command *c, int argc, char **argv)
@@ -311,7 +311,5 @@ int log_main(const struct cli_command *c, int argc, char **argv)
     if (given.follow || !cli_newest_recording(given.run, newest) ||
         !is_recording_of_program(newest))
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
-    cli_fail(0, "the run has ended, so this log comes from its recording, %s",
-             strrchr(newest, '/') + 1);
-    return print_recording(newest);
+    return print_ended_run(newest);
 }

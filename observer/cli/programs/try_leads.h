@@ -11,6 +11,8 @@
  * lines, and adds them to the recording. `recording` is the path of `t`, or "". */
 void try_leads_put(struct timeline *t, const struct check *c, const struct try_options *o,
                    const char *recording, struct buf *into);
+/* Returns the event at which to debug the test's failure, or 0 if there is none. */
+uint64_t try_leads_find_failure(struct timeline *t);
 /* Appends the place in the source that crashed or wrote the replay's output, if it is known. */
 void try_leads_put_source(const struct replay *r, const struct replay_pass *pass, struct buf *into);
 
