@@ -7,10 +7,10 @@ import { Travel, type Glance } from '../model/travel';
 import { curvesOver } from '../timeline/curves';
 import type { CurveDrawn } from '../timeline/draw/brush';
 import type { LiveView, PictureProps } from '../walk/picture';
-import { partsNamed } from '../walk/scenes';
 import type { Forking } from '../model/route';
 import { hasStage, findStage } from './all';
 import { previewFork } from './fork-preview';
+import { loadPictures, type PictureChooser } from './pictures';
 import { clusterReducer, type ClusterState } from './shared/cluster';
 import type { Curves, StageProps } from './stage';
 
@@ -22,7 +22,7 @@ export const stagedOf = new WeakMap<Session, Staged>();
 
 export class Staged {
     view = $state.raw<Component<StageProps<unknown>> | undefined>();
-    picture = $state.raw<Component<PictureProps<unknown>> | undefined>(); // that a walk shows instead
+    pictureFor = $state.raw<PictureChooser<unknown> | undefined>(); // A walkthrough shows a picture instead of the view.
     liveView = $state.raw<(LiveView<unknown> & { picture: Component<PictureProps<unknown>> }) | undefined>();
     pictureOnly = $state(false);
     isPlain = $state(false); // The run has no stage of its own.
@@ -47,7 +47,7 @@ export class Staged {
     async begin(stage: string): Promise<number> {
         const { session } = this;
         const parts = findStage(stage, session.run?.protocol ?? '');
-        const [reducer, view, curves, picture] = await Promise.all([parts.reducer(), parts.view(), parts.curves?.(), parts.picture?.()]);
+        const [reducer, view, curves, picture, pictureFor] = await Promise.all([parts.reducer(), parts.view(), parts.curves?.(), parts.picture?.(), loadPictures(parts, session.lab)]);
         this.fresh = this.drawn = 0;
         const from = await session.whereToWatch();
         const earlier = from > 0 && !session.recorded ? await this.fetch(clusterReducer.kinds, { at: from, to: from, from: 0 }) : [];
@@ -63,8 +63,8 @@ export class Staged {
         this.view = view.default;
         this.isPlain = parts === findStage('plain', '');
         // A lab that was written for an earlier picture gets the explore view's drawing instead of a wrong one.
-        this.picture = hasStage(stage) && partsNamed(session.lab).every(part => picture?.parts.includes(part)) ? picture?.default : undefined;
-        this.pictureOnly = parts.pictureOnly === true && this.picture !== undefined;
+        this.pictureFor = hasStage(stage) ? pictureFor : undefined;
+        this.pictureOnly = parts.pictureOnly === true && this.pictureFor !== undefined;
         this.curves = curves;
         return from;
     }

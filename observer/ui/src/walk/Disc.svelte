@@ -11,6 +11,7 @@
         life = 'running',
         role = '',
         under = '',
+        subject,
     }: {
         x: number;
         y: number;
@@ -20,6 +21,7 @@
         life?: Life;
         role?: '' | 'leads' | 'asks'; // 'leads' marks a leader, and 'asks' marks a candidate.
         under?: string; // A second line below the name, such as "term 2".
+        subject?: string | undefined; // The names by which captions refer to the disc.
     } = $props();
     const dead = $derived(isDead(life));
     const condition = $derived(life === 'running' ? { leads: 'leader', asks: 'candidate', '': life }[role] : life);
@@ -34,7 +36,7 @@
     );
 </script>
 
-<g class={`pdisc ${life} ${dead ? '' : role}`} class:dead data-node={name} data-description={condition}>
+<g class={`pdisc ${life} ${dead ? '' : role}`} class:dead data-node={name} data-description={condition} data-subject={subject}>
     {#if role === 'leads' && !dead}<circle class="crown" cx={x} cy={y} r={r + 7} />{/if}
     <circle class="body" data-anchor={node} cx={x} cy={y} {r} />
     {#if dead}<path class="cross" d={cross} />{/if}

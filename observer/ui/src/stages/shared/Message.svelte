@@ -13,6 +13,9 @@
         filled?: boolean; // Fills the label's background to emphasize it.
         fontSize?: number;
         labelAt?: number; // The label follows the arrowhead up to this fraction of the distance.
+        subject?: string | undefined; // The names by which captions refer to the message.
+        arrivedNs?: number | undefined; // The message fades once the captions have moved past this time.
+        route?: string | undefined; // For screen readers, such as "from Bob to the coordinator".
     }
 
     let {
@@ -26,6 +29,9 @@
         filled = false,
         fontSize = 14,
         labelAt = 0.5,
+        subject,
+        arrivedNs,
+        route,
     }: Props = $props();
 
     const tip = $derived(pointBetween(from, to, progress));
@@ -41,7 +47,7 @@
     const center = $derived(pointBetween(from, to, Math.min(labelAt, Math.max(reach, behindTip))));
 </script>
 
-<g class="message" class:filled style:--hue={color} data-message={label}>
+<g class="message" class:filled style:--hue={color} data-message={label} data-subject={subject} data-arrived={arrivedNs} data-description={route && `Message ${route}`}>
     <path class="trail" class:dashed d={`M${from.x} ${from.y}L${tip.x} ${tip.y}`} />
     {#if lost && progress >= 0.5}
         <path class="cross" d={`M${tip.x - 7} ${tip.y - 7}l14 14m0 -14l-14 14`} />
