@@ -10,6 +10,7 @@ question: When is a write safe from a crash?
 seconds: 108
 strip: hide
 chapters: [isr-shrinks, old-leader, page-cache, trusting-the-leader]
+unlisted: [trusting-the-leader]
 
 terms:
   - {name: partition, say: "An ordered log of records. A record's position in the log is its offset."}
@@ -226,7 +227,6 @@ exercises:
       - ""
       - The producer still has both records.
       - The producer reports an error only if its retries keep failing.
-    offers: [{choice: B, say: Lose them with an injected bug, chapter: trusting-the-leader}]
     tell:
       - {of: reelected, at: producer, show: [controller], pause: true, say: "The old leader never acknowledged F and G. An in-sync follower takes over."}
       - {of: acked_g, at: produce, pause: true, say: "The producer resends both, and the new leader acknowledges them."}

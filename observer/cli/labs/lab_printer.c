@@ -242,6 +242,8 @@ static void print_summary(struct lab_printer *t)
     }
     print_terms(t);
     for (size_t i = 0; i < t->lab->n_chapters; i++) {
+        if (chapter_is_unlisted(t->lab, t->lab->chapters[i]))
+            continue;
         buf_printf(&text, "Go deeper: orrery run %s --chapter %s", labs_run_argument(t->lab->name),
                    t->lab->chapters[i]);
         put_line(t, &text);

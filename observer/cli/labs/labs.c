@@ -84,20 +84,18 @@ static void print_chapter_json(void *ctx, const Orrery__Lab *chapter)
     *first = false;
 }
 
-static void print_chapter(void *ctx, const Orrery__Lab *chapter)
-{
-    (void)ctx;
-    printf("%*s   %s: %s\n", NAME_COLUMN, "", strchr(chapter->name, '/') + 1,
-           cli_clean(chapter->title));
-}
-
-static void print_lab(const char *path, const Orrery__Lab *lab, const Orrery__Checklist *checklist)
+static void print_lab(const Orrery__Lab *lab, const Orrery__Checklist *checklist)
 {
     printf("%-*s %s\n", NAME_COLUMN, lab->name, cli_clean(lab->title));
     printf("%*s %s\n", NAME_COLUMN, "", cli_clean(lab->promise));
     printf("%*s ", NAME_COLUMN, "");
     progress_print_summary(checklist);
-    chapters_each(path, lab, print_chapter, NULL);
+    for (size_t i = 0; i < checklist->n_items; i++) {
+        const Orrery__ChecklistItem *item = checklist->items[i];
+        if (item->kind == ITEM_KIND(CHAPTER) && !item->unlisted)
+            printf("%*s   %s: %s\n", NAME_COLUMN, "", strchr(item->name, '/') + 1,
+                   cli_clean(item->title));
+    }
 }
 
 static void print_json(const char *path, const Orrery__Lab *lab, const Orrery__Checklist *checklist,
@@ -152,7 +150,7 @@ static int list(void)
         if (json)
             print_json(labs.labs[i].path, catalog->labs[k], catalog->checklists[k], k == 0);
         else
-            print_lab(labs.labs[i].path, catalog->labs[k], catalog->checklists[k]);
+            print_lab(catalog->labs[k], catalog->checklists[k]);
         k++;
     }
     orrery__labs__free_unpacked(catalog, NULL);

@@ -45,6 +45,8 @@ void progress_print_items(const Orrery__Checklist *list)
         const char *slash = strchr(item->name, '/');
         if (i == 0 || item->kind != list->items[i - 1]->kind)
             printf("%s%s\n", headings[item->kind], item->core ? "" : " (optional)");
+        if (item->unlisted && item->state == ITEM_STATE(OPEN))
+            continue;
         printf("  [%c] %-*s %s%s\n", item->state == ITEM_STATE(DONE) ? 'x' : ' ', NAME_COLUMN,
                slash ? slash + 1 : item->name, cli_clean(item->title),
                item->state == ITEM_STATE(SHOWN) ? " (shown)" : "");

@@ -34,6 +34,7 @@ bool chapter_read(const char *core_path, const Orrery__Lab *core, const char *ch
  * Returns false if there is none. */
 bool chapter_read_earlier(const char *core_path, const Orrery__Lab *core, const char *chapter,
                           uint32_t revision, struct lab_file *into);
+bool chapter_is_unlisted(const Orrery__Lab *core, const char *chapter);
 /* Calls `each` for every chapter that can be read. */
 void chapters_each(const char *core_path, const Orrery__Lab *core,
                    void (*each)(void *ctx, const Orrery__Lab *chapter), void *ctx);

@@ -3,6 +3,7 @@
 #include "base/must.h"
 #include "cluster/installed.h"
 #include "lab/catalog/assignment_list.h"
+#include "lab/catalog/chapter.h"
 #include "lab/file/message.h"
 #include "storage/completions.h"
 
@@ -74,16 +75,25 @@ static void add_walkthrough(const struct builder *b, Orrery__ChecklistItem__Kind
                             const Orrery__Lab *lab)
 {
     Orrery__ChecklistItem *item = add_item(b, kind, lab->name, lab->title);
-    size_t answered = 0;
+    size_t answered = 0, required = 0;
     for (size_t i = 0; i < lab->n_exercises; i++) {
         const Orrery__NotebookEntry *answer = find_latest(b, lab->name, lab->exercises[i]->name);
-        answered += answer != NULL;
+        required += !lab->exercises[i]->optional;
+        answered += answer && !lab->exercises[i]->optional;
         note_work(item, answer);
     }
-    if (answered > 0 && answered == lab->n_exercises)
+    if (answered > 0 && answered == required)
         item->state = ITEM_STATE(DONE);
-    else if (answered < lab->n_exercises && item->state == ITEM_STATE(DONE))
+    else if (answered < required && item->state == ITEM_STATE(DONE))
         item->state = ITEM_STATE(SHOWN);
+}
+
+static void add_chapter(const struct builder *b, const Orrery__Lab *core,
+                        const Orrery__Lab *chapter)
+{
+    add_walkthrough(b, ITEM_KIND(CHAPTER), chapter);
+    b->list->items[b->list->n_items - 1]->unlisted =
+        chapter_is_unlisted(core, strchr(chapter->name, '/') + 1);
 }
 
 static void add_puzzles(const struct builder *b, const Orrery__Sandbox *board)
@@ -167,7 +177,7 @@ Orrery__Checklist *checklist_make(const Orrery__Lab *lab, const Orrery__Labs *ca
     add_experiments(&b, lab);
     for (size_t i = 0; i < catalog->n_chapters; i++)
         if (is_part_of(lab, catalog->chapters[i]->name))
-            add_walkthrough(&b, ITEM_KIND(CHAPTER), catalog->chapters[i]);
+            add_chapter(&b, lab, catalog->chapters[i]);
     for (size_t i = 0; i < catalog->n_tasks; i++)
         if (is_part_of(lab, catalog->tasks[i]->name))
             add_task(&b, catalog->tasks[i]);

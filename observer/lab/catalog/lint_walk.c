@@ -86,6 +86,7 @@ static void lint_exercise(struct lint *l, const Orrery__Exercise *x)
     if (x->after_beat < 1 || x->after_beat > l->lab->n_beats)
         lab_fault(l->file, &x->after_beat, "after_beat is %u: expected 1 to %zu", x->after_beat,
                   l->lab->n_beats);
+    lint_event_name(l, x->at);
     lint_caption(l, x->situation);
     lint_caption(l, x->ask);
     for (size_t i = 0; i < x->n_choices; i++)

@@ -209,12 +209,34 @@ static size_t next_exercise(const struct lab_engine *e)
     return i;
 }
 
+/* Returns the moment to draw beside the next question, or 0 if no event defines one. The cluster
+ * keeps running while the reader thinks, so the present may already show the outcome. */
+static uint64_t find_premise_ns(struct lab_engine *e, const Orrery__Exercise *x)
+{
+    const struct binding *named = *x->at ? bindings_find(&e->bindings, x->at) : NULL;
+    if (named)
+        return named->mono_ns;
+    if (hands_on_is_active(e))
+        return e->began_ns; /* The cluster was restored at this time. */
+    const struct expected_events *awaited = engine_clues(e);
+    uint64_t latest_ns = 0;
+    struct entry entry;
+    for (size_t i = 0; i < awaited->n; i++)
+        if (awaited->came[i] && timeline_get(e->options.timeline, awaited->events[i], &entry) &&
+            entry.head.mono_ns > latest_ns)
+            latest_ns = entry.head.mono_ns;
+    return latest_ns;
+}
+
 void engine_go_on(struct lab_engine *e)
 {
     Orrery__HandsOnState *hands_on = e->beats[e->beat]->hands_on;
     if (hands_on)
         hands_on->open = hands_on->busy = false;
-    e->exercise = next_exercise(e);
+    size_t next = next_exercise(e);
+    if (next < e->lab->n_exercises)
+        e->exercises[next].said->premise_ns = (double)find_premise_ns(e, e->lab->exercises[next]);
+    e->exercise = next;
     if (e->exercise < e->lab->n_exercises) {
         bool ask =
             (e->options.headless || e->beat >= e->rush_to) && render_question(e, e->exercise);
