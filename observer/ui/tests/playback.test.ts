@@ -109,6 +109,17 @@ describe('an attempt in a hands-on step', () => {
     });
 });
 
+describe('the next scene', () => {
+    it.each([
+        [1.9 * second, false],
+        [3 * second, true],
+    ])('after one that ended at %i ns either moves forward or says that it rewinds', (toNs, rewinds) => {
+        const walker = openRecording({ beats: [{ say: 'x' }, { say: 'y' }] }, { beats: [{ shown: { toNs } }, { shown }] });
+        play(walker, () => walker.scene?.key === '2' && walker.phase === 'again');
+        expect([walker.at < toNs, walker.isRewound]).toEqual([rewinds, rewinds]);
+    });
+});
+
 describe('a caption', () => {
     it('is on the screen throughout the action that leads to its event', () => {
         const walker = openStep();
@@ -150,6 +161,21 @@ describe('the result of a question', () => {
         const walker = answer(0, evidence);
         play(walker, () => walker.showsResult);
         expect([walker.phase, walker.captionCount]).toEqual(['again', caption]);
+    });
+    it('waits for the reader only after a wrong prediction', () => {
+        const [wrong, correct] = [answer(0, [2n]), answer(1, [2n])];
+        for (const walker of [wrong, correct]) play(walker);
+        expect([wrong.phase, wrong.isPaused, correct.phase]).toEqual(['held', true, 'end']);
+    });
+    it('is not drawn however long the reader thinks', () => {
+        const exercises = [{ state: AnswerState.ANSWER_OPEN, premiseNs: second }];
+        const walker = new Walker({
+            lab: create(LabSchema, { beats: [{}], exercises: [{ afterBeat: 1 }] }),
+            labState: create(LabStateSchema, { beat: 1, exercises }),
+            labDo: () => undefined,
+        } as unknown as Session);
+        for (let now = 2 * second; now < 60 * second; now += second) walker.tick(now, frameMs);
+        expect([walker.phase, walker.at]).toEqual(['asking', second]);
     });
     it('stays in the picture while the feedback is read', () => {
         const [wrong = 0, correct = 0] = [answer(0, [2n]), answer(1, [2n])].map((walker) =>
@@ -196,6 +222,18 @@ describe('pausing', () => {
             walker.togglePlayback();
         }
         expect(walker.phase).toBe('end');
+    });
+    it('happens after every caption of a hands-on step too, where Space is not Show me', () => {
+        const walker = openRecording({ beats: [{ say: 'x', handsOn: {} }] }, { beats: [{ shown, handsOn: {} }] });
+        walker.autoplay = false;
+        walker.togglePlayback();
+        expect(walker.phase).toBe('choosing');
+        walker.showMe();
+        for (const [i, { atNs }] of told.entries()) {
+            play(walker);
+            expect([walker.isPaused, walker.textCount, walker.at]).toEqual([true, i + 1, atNs]);
+            walker.togglePlayback();
+        }
     });
     it('does not hold back a fast reader if autoplay is off', () => {
         const walker = openStep();

@@ -23,6 +23,8 @@ it('runs the values of a slider on real processes, with the keyboard on a small 
     await page.keyboard.press('i');
     await page.getByRole('button', { name: 'Back to the walkthrough' }).click();
     await page.locator('.say[data-phase="choosing"]').waitFor();
+    await page.locator('.hands-on-goal :focus').waitFor();
+    expect(await page.locator('.dock .main').isDisabled()).toBe(true);
 
     await page.setViewportSize(hand);
     for (const size of [5, 6]) {

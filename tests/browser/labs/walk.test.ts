@@ -31,13 +31,15 @@ describe('a walkthrough', () => {
         });
     }
 
-    it('skips from its last step to the ending', async () => {
+    it('skips from its last step to the ending, which leads back to the skipped question', async () => {
         const { page } = await open(browser, desk, 'dark');
         await visit(page, own.address, '#/lab/quorum/sim?step=5');
         await page.getByText('What does the read return?').first().waitFor();
         await page.keyboard.press(']');
         await page.waitForURL(/summary/);
         expect(await page.locator('.toast.bad').count()).toBe(0);
+        await page.getByRole('button', { name: 'Answer the question in step 5' }).click();
+        await page.getByText('What does the read return?').first().waitFor();
         own.orrery('end', '--run', await runOf(page));
     });
 
@@ -78,21 +80,24 @@ describe('a walkthrough', () => {
         expect(complaints).toEqual([]);
     });
 
-    it('explains a wrong answer inside that option on a phone, and waits if autoplay is off', async () => {
+    it('explains a wrong answer inside that option on a phone, waits after it, and remembers autoplay', async () => {
         const { page } = await open(browser, hand, 'light', 'no-preference');
         await openRecording(own, page, labNamed('wal'));
         await readUntil(page, 'asking');
         await page.locator('.answer').first().click();
         await readUntil(page, 'held');
         const wrong = await page.locator('.answer').evaluateAll((all) => all.findIndex((one) => !one.matches('.true')));
-        expect(await page.locator('.pic > .badge').innerText()).not.toContain('paused');
 
         await page.reload();
+        await readUntil(page, 'held');
+        expect(await page.locator('.pic > .badge').innerText()).not.toContain('paused');
         await readUntil(page, 'asking');
+        const question = await page.locator('.ask h1:focus').innerText();
         await page.locator('.answer').nth(wrong).click();
         await readUntil(page, 'held');
-        await page.getByRole('button', { name: 'Autoplay', pressed: true }).click();
+        expect(await page.locator('.ask h1:focus').innerText()).toBe(question);
         expect(await page.locator('.pic > .badge').innerText()).toContain('paused');
+        await page.getByRole('button', { name: 'Autoplay', pressed: true }).click();
         expect(await page.locator('.answer.mine .reason').innerText()).not.toBe('');
         await expectDrawn(page, 'walk-wrong-answer');
         expect(await axe(page)).toEqual([]);
@@ -115,9 +120,11 @@ describe('a walkthrough', () => {
             await page.keyboard.press(key);
             await current.and(page.locator(`[data-sentence="${sentence}"]`)).waitFor();
         }
+        await page.locator('.dock .main').focus();
         await page.keyboard.press('PageDown'); // The step's final frame.
         await page.keyboard.press('PageDown');
         await page.locator('.say[data-scene="2"]').waitFor();
+        expect(await page.locator('.words :focus').count()).toBe(1);
     });
 
     it('draws a sequence diagram for a lab without a stage', async () => {

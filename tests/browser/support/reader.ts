@@ -7,7 +7,7 @@ export interface Scene {
     key: string; // "3" is the third beat, and "3?0" is the first question, asked after that beat
     ms: number; // how long it lasts for a reader who does not interrupt it
     caption: string;
-    headline: string;
+    headline: string; // the result of a question
     unseen: string[]; // what was not on the screen for long enough
 }
 export interface Walked {
@@ -63,7 +63,7 @@ async function readOn({ until, left, deadline }: { until: string[]; left: string
             // An attempt's sentences appear in quick succession, so only its last marker stays.
             const marker = find(`.drawn [data-bead="${find('.hands-on') ? all.length : i + 1}"]`);
             const hasMarker = isOnScreen(marker, find('.drawn'));
-            const hasHeading = isOnScreen(find('.say :is(h1, h2):not(.unsaid)'), find('.say'));
+            const hasHeading = isOnScreen(find('.say h1'), find('.say'));
             return [
                 [`the heading above sentence ${i + 1}`, hasHeading],
                 [`sentence ${i + 1}`, isVisible && fits],
@@ -76,7 +76,7 @@ async function readOn({ until, left, deadline }: { until: string[]; left: string
         if (find('.say .answer.true')?.checkVisibility() === false) unseen.push('the correct answer');
         if (find('.hands-on') && !find('.hands-on-goal.reached')) unseen.push('the success of Show me');
         if (find('.hands-on') && !isOnScreen(find('.hands-on'), find('.pic'))) unseen.push('the control');
-        const [caption = '', headline = ''] = ['.told', '.say h1'].map((selector) => find(selector)?.innerText);
+        const [caption = '', headline = ''] = ['.told', '.ask .outcome b'].map((selector) => find(selector)?.innerText);
         return { key, ms: Number(find('.say')?.dataset.ms), caption, headline, unseen };
     }
 
@@ -89,7 +89,7 @@ async function readOn({ until, left, deadline }: { until: string[]; left: string
         if (until.includes(phase) && `${key} ${phase}` !== left) return { key, phase, scenes };
         if (phase === 'choosing' && !hasPressedShowMe) {
             hasPressedShowMe = true;
-            find('.dock .main')?.click();
+            find('.hands-on-goal button')?.click();
         }
         const isPlaying = phase === 'again' || (phase === 'held' && scenes.at(-1)?.key !== key);
         if (!isPlaying) {

@@ -19,7 +19,6 @@
         onterm: (name: string) => void;
         ongo: (n: number) => void;
     } = $props();
-    const spoken = $derived(told[count - 1]?.parts.map((p) => p.text).join('') ?? '');
 </script>
 
 <ol class="told" class:all>
@@ -37,4 +36,3 @@
         </li>
     {/each}
 </ol>
-<p class="sr" aria-live="polite">{spoken}</p>

@@ -1,10 +1,13 @@
 <!-- Asks for a prediction, and later shows the result. Feedback on a wrong answer appears inside the chosen option. -->
 <script lang="ts">
+    import type { Snippet } from 'svelte';
     import type { Action } from 'svelte/action';
     import { AnswerState, type Exercise, type ExerciseState } from '../wire/gen/lab_pb';
     import { choiceOrder, letters, measuredWords, questionOf, type Prediction } from '../model/answer';
     import { unbroken } from '../model/format';
     import Icon from '../shell/Icon.svelte';
+    import { takeFocus } from './focus';
+    import Recap from './Recap.svelte';
 
     let {
         exercise,
@@ -14,6 +17,8 @@
         playing,
         measured,
         feedback,
+        recap,
+        children,
         covers,
         onanswer,
     }: {
@@ -24,6 +29,8 @@
         playing: boolean;
         measured: boolean; // True once the replay has reached the result.
         feedback: string; // Why the user's answer is wrong, or '' if it is correct.
+        recap: readonly string[];
+        children: Snippet; // The captions of the experiment.
         covers: Action<HTMLElement>; // Measures how much of the picture the question covers on a phone.
         onanswer: (choice: number, number: number) => void;
     } = $props();
@@ -34,6 +41,10 @@
     const range = $derived(exercise.number);
     let guess = $state<number | undefined>();
     const value = $derived(guess ?? (range ? (range.min + range.max) / 2 : 0));
+    let heading = $state<HTMLElement>();
+    $effect(() => {
+        if (asking && heading) takeFocus(heading);
+    });
 </script>
 
 {#snippet reason()}
@@ -41,10 +52,17 @@
 {/snippet}
 
 <div class="ask" class:sheet={asking} class:locked={!asking} use:covers>
-    {#if !hasResult && words.situation}<p class="situation">{unbroken(words.situation)}</p>{/if}
-    <div class="heads">
-        <h2 class:unsaid={measured}>{unbroken(words.ask)}</h2>
-        {#if hasResult}<h1 class:unsaid={!measured}>{unbroken(resultText)}</h1>{/if}
+    <Recap sentences={recap} />
+    <p class="situation" id="question-situation">{unbroken(words.situation)}</p>
+    <h1 tabindex="-1" aria-describedby="question-situation" bind:this={heading}>{unbroken(words.ask)}</h1>
+    {@render children()}
+    <div role="status">
+        {#if measured}
+            <p class="outcome" class:sr={resultText === words.choices[correctChoice]}>
+                <span>Result:</span> <b>{unbroken(resultText)}</b>
+            </p>
+            {#if feedback}<p class="sr">Your prediction was incorrect. {feedback}</p>{/if}
+        {/if}
     </div>
     {#if range}
         {#if asking}

@@ -1,7 +1,7 @@
 // Reads the text of a rendered picture, for its text alternative and to estimate how long it takes to read.
 const msPerNumber = 400;
 
-function isHidden(shape: Element | null): boolean {
+export function isHidden(shape: Element | null): boolean {
     if (!(shape instanceof SVGElement)) return false;
     const { display, opacity, visibility } = getComputedStyle(shape);
     return display === 'none' || opacity === '0' || visibility === 'hidden' || isHidden(shape.parentElement);

@@ -78,6 +78,20 @@ export function listScenes(lab: Lab, labState: LabState, recorded: boolean): Sce
     return scenes;
 }
 
+/** The sentences that introduce a step. They include those of the captionless steps before it, which pass by
+ * themselves. */
+export function introduction(lab: Lab, beat: number): string {
+    const continues = isSetupOnly(lab, beat - 1) && !lab.exercises.some(({ afterBeat }) => afterBeat === beat - 1);
+    return `${continues ? introduction(lab, beat - 1) : ''} ${findBeat(lab, beat)?.watch ?? ''}`.trim();
+}
+
+/** The sentences that led up to a question in its step. */
+export function recap(lab: Lab, question: Scene, previous: Scene | undefined): string[] {
+    const captions = previous?.beat === question.beat ? (previous.shown?.told ?? []) : [];
+    const sentences = captions.map(({ parts }) => parts.map(({ text }) => text).join(''));
+    return [introduction(lab, question.beat), ...sentences].filter(Boolean);
+}
+
 /** Returns false for recordings from older versions, which did not store the scenes to replay. */
 export function hasWalkthrough(labState: LabState | undefined): boolean {
     return labState?.beats.some((b) => b.shown) ?? false;

@@ -36,14 +36,16 @@ export class Shot {
     readonly holdMs: number; // How long the final frame stays, so that the reader can finish the last caption.
 
     /** `limitNs` is the start of the next scene. The replay never runs past it. `attempt` is set in a hands-on step,
-     * with a pace of 0 if the step sets none. Its `gapMs` is the minimum time between sentences. */
+     * with a pace of 0 if the step sets none. Its `gapMs` is the minimum time between sentences, and `stepwise` is true if the
+     * reader advances them by hand. */
     constructor(
         readonly shown: Shown,
         limitNs = Infinity,
-        attempt?: { pace: number; gapMs?: number },
+        attempt?: { pace: number; gapMs?: number; stepwise?: boolean },
     ) {
         if (attempt) {
             this.scheduleAttempt(attempt.pace, attempt.gapMs ?? attemptGapMs);
+            if (attempt.stepwise) this.showTextsAhead();
             this.lengthMs = this.lastPoint.ms;
             this.holdMs = shown.told.reduce((ms, { parts }) => ms + partsReadingMs(parts), lookMs);
             return;
@@ -91,6 +93,15 @@ export class Shot {
             this.textTimes.push(this.lastPoint.ms);
         }
         advanceTo(told.at(-1)?.pause ? 0 : toNs);
+    }
+
+    /* Without autoplay, a replay stops just before the next text. That must be well before the next event. */
+    private showTextsAhead(): void {
+        for (const [i, ms] of this.captionTimes.entries()) {
+            const previousMs = this.captionTimes[i - 1];
+            if (previousMs === undefined) this.textTimes[i] = 0;
+            else this.textTimes[i] = this.shown.told[i - 1]?.pause ? previousMs + 1 : (previousMs + ms) / 2;
+        }
     }
 
     /* Schedules a caption at its event, but no sooner than the previous caption can be read. If the caption has no

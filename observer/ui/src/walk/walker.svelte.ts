@@ -10,7 +10,7 @@ import {
     type LabState,
     type Shown,
 } from '../wire/gen/lab_pb';
-import { whyWrong, type Prediction } from '../model/answer';
+import { isMet, whyWrong, type Prediction } from '../model/answer';
 import type { Session } from '../model/session.svelte';
 import { localStore } from '../model/web-storage';
 import { pictureReadingMs } from './picture-reading';
@@ -34,7 +34,7 @@ export const attemptDelayNs = 0.2e9;
 const resultMs = 700; // The picture reaches the result this long after the reader's action, if the cluster is done.
 const catchUpMs = 50; // Otherwise, the picture takes this long to catch up once the cluster is done.
 const maxDenseMs = 3000; // The most time that dense pictures add to one scene.
-const settledMs = 600; // The picture keeps updating this long after a question opens, to show the setup.
+const settledMs = 600; // If a step awaits no event, its commands get this long to take effect before its question.
 const watchMs = 2000; // The time to read a step's hint before its replay or its question.
 const titleMs = 1200; // A step's title is shown at least this long before its replay.
 const maxLoadingMs = 3000; // The longest that playback waits for the picture to load.
@@ -114,6 +114,28 @@ export class Walker {
             : '';
     }
 
+    private get isPredictionWrong(): boolean {
+        const exercise = this.lab?.exercises[this.scene?.exercise ?? -1];
+        const state = this.labState?.exercises[this.scene?.exercise ?? -1];
+        return !!exercise && !!state && !!this.prediction && !isMet(exercise, state, this.prediction);
+    }
+
+    get sceneBefore(): Scene | undefined {
+        return this.scenes[this.scenes.findIndex((s) => s.key === this.scene?.key) - 1];
+    }
+
+    /** True while the replay shows a time that the previous scene had already passed. */
+    get isRewound(): boolean {
+        return this.shot?.shown.still === false && this.at < (this.sceneBefore?.shown?.toNs ?? 0);
+    }
+
+    /* A replay's lead-in must not undo the end of the previous scene, unless the replay is about that earlier time. */
+    private withoutRewind(shown: Shown, ns: number): number {
+        const previousNs = this.sceneBefore?.shown?.toNs ?? 0;
+        const firstNs = Math.min(shown.fromNs, ...shown.told.map(({ atNs }) => atNs));
+        return previousNs <= firstNs ? Math.max(previousNs, ns) : ns;
+    }
+
     /* The number of the caption that shows the result of the current question, or Infinity if there is no result. */
     private get resultCaption(): number {
         const exercise = this.lab?.exercises[this.scene?.exercise ?? -1];
@@ -138,7 +160,8 @@ export class Walker {
 
     /** True if the final frame is shown and the next scene will start by itself. */
     get isCountingDown(): boolean {
-        return this.phase === 'held' && this.autoplay && this.autoAdvance && !this.stopped && !this.scene?.handsOn;
+        const awaitsReader = this.scene?.handsOn !== undefined || this.isPredictionWrong;
+        return this.phase === 'held' && this.autoplay && this.autoAdvance && !this.stopped && !awaitsReader;
     }
 
     /** True if nothing will move until the reader continues. */
@@ -149,7 +172,7 @@ export class Walker {
 
     /* Without autoplay, the replay stops just before the next caption appears. */
     private get manualStopMs(): number {
-        return this.autoplay || this.scene?.handsOn ? Infinity : (this.shot?.textTimes[this.textCount] ?? Infinity) - 1;
+        return this.autoplay ? Infinity : (this.shot?.textTimes[this.textCount] ?? Infinity) - 1;
     }
 
     /** The duration of the scene's replay and final frame, plus the time to read a goal or an answer's feedback. */
@@ -251,7 +274,7 @@ export class Walker {
         const locked = this.phase === 'asking' && scene.state !== AnswerState.ANSWER_OPEN;
         const attempted = scene.handsOn?.attempts !== before?.handsOn?.attempts;
         const isAwaited = attempted && (this.followsAttempt || this.attemptAgeMs !== undefined);
-        if (isAwaited && scene.shown) this.playToResult(scene.shown);
+        if (isAwaited && scene.shown && (this.autoplay || scene.shown.told.length < 2)) this.playToResult(scene.shown);
         else if (opened || locked || attempted) this.startScene(scene);
         else if (scene.state === AnswerState.ANSWER_FAILED) this.phase = 'lost';
         if (scene.key !== this.newestKey) return;
@@ -308,16 +331,22 @@ export class Walker {
         this.play(shot, shot.msAt(fromNs));
     }
 
+    /* The moment to draw beside the question. It is 0 if the step awaited no event, or in a recording before 1.5.0. */
+    private get premiseNs(): number {
+        return this.labState?.exercises[this.scene?.exercise ?? -1]?.premiseNs ?? 0;
+    }
+
     /* Opens a question with the picture stopped just before the experiment. */
     private openQuestion(scene: Scene): void {
         this.phase = 'asking';
-        if (this.session.recorded && scene.shown)
+        if (this.premiseNs) this.at = this.premiseNs;
+        else if (this.session.recorded && scene.shown)
             this.at =
                 !this.onlyReviewsPast && scene.shown.beganNs ? scene.shown.beganNs - 1 : new Shot(scene.shown).from;
     }
     private tickQuestion(now: number, ms: number): void {
         this.sceneAgeMs += ms;
-        if (!this.session.recorded && this.sceneAgeMs < settledMs) this.at = now;
+        if (!this.session.recorded && !this.premiseNs && this.sceneAgeMs < settledMs) this.at = now;
     }
 
     /* The step or question in the lab file that defines the current scene. */
@@ -359,14 +388,20 @@ export class Walker {
         return this.isWatchedLive && this.isReadersTurn && !this.stopped;
     }
 
+    /* A step that is watched live stays on the screen for a moment after its question has opened. */
+    private get nextPremiseNs(): number {
+        const open = this.labState?.exercises.find(({ state }) => state === AnswerState.ANSWER_OPEN);
+        return open?.premiseNs || Infinity;
+    }
+
     private tickLive(now: number, ms: number): void {
         const { lab, scene } = this;
         if (!lab || !scene) return;
         const isStarting = scene.key === '1' && !this.labState?.beats[0]?.first;
-        if (scene.shown) this.at = new Shot(scene.shown).from;
+        if (scene.shown) this.at = this.withoutRewind(scene.shown, new Shot(scene.shown).from);
         else if (this.stopped) return;
         else if (this.showsPresent || isStarting || this.at === 0) this.at = now;
-        else if (this.isWatchedLive) this.at = Math.max(this.at, now - liveDelayNs);
+        else if (this.isWatchedLive) this.at = Math.min(Math.max(this.at, now - liveDelayNs), this.nextPremiseNs);
         if (this.stopped) return;
         this.sceneAgeMs += ms;
         if (scene.exercise >= 0 || this.sceneAgeMs > (findBeat(lab, scene.beat)?.watch ? watchMs : titleMs))
@@ -388,7 +423,7 @@ export class Walker {
     replay(): void {
         const shown = this.scene?.shown;
         if (!shown || this.followsAttempt) return;
-        const attempt = this.scene?.handsOn && { pace: this.sceneDefinition?.shot?.pace ?? 0 };
+        const attempt = this.scene?.handsOn && { pace: this.sceneDefinition?.shot?.pace ?? 0, stepwise: !this.autoplay };
         this.play(new Shot(shown, this.session.recorded ? this.nextActionNs(shown.toNs) : Infinity, attempt), 0);
     }
 
@@ -416,7 +451,7 @@ export class Walker {
     private seekPlayback(ms: number): void {
         if (!this.shot) return;
         this.ms = Math.min(ms, this.shot.lengthMs);
-        this.at = this.shot.nsAt(this.ms);
+        this.at = this.withoutRewind(this.shot.shown, this.shot.nsAt(this.ms));
         this.captionCount = this.shot.captionsShownAt(this.ms);
     }
 
@@ -509,9 +544,8 @@ export class Walker {
 
     /** Pauses or resumes playback. If it is paused on the final frame, continues to the next scene. */
     togglePlayback(): void {
-        if (this.phase === 'asking') return;
-        if (this.phase === 'choosing') this.showMe();
-        else if (!this.canContinue) this.pause();
+        if (this.phase === 'asking' || this.phase === 'choosing') return;
+        if (!this.canContinue) this.pause();
         else if (this.phase === 'held') this.nextScene();
         else if (this.phase === 'again' && this.prefersReducedMotion()) this.showNextStill();
         else if (this.phase === 'again' && !this.autoplay && this.textCount === this.captionCount) this.nextCaption();

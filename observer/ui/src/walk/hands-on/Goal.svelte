@@ -2,6 +2,7 @@
 <script lang="ts">
     import Icon from '../../shell/Icon.svelte';
     import type { HandsOnState } from '../../wire/gen/lab_pb';
+    import { takeFocus } from '../focus';
     import Sentence from '../Sentence.svelte';
 
     interface Props {
@@ -9,8 +10,9 @@
         showsResult: boolean; // True once the replay has reached the attempt's result.
         term: string;
         onterm: (name: string) => void;
+        onshow: (() => void) | undefined; // Runs Show me, if that is possible.
     }
-    let { progress, showsResult, term, onterm }: Props = $props();
+    let { progress, showsResult, term, onterm, onshow }: Props = $props();
 
     const reached = $derived(showsResult && !progress.busy && progress.reached);
     const status = $derived.by(() => {
@@ -25,16 +27,30 @@
     <p role="status">
         {#if reached}<Icon name="check" />{/if}{status}
     </p>
-    <p><Sentence parts={progress.goal} {term} {onterm} /></p>
+    <p class="wanted" tabindex="-1" use:takeFocus><Sentence parts={progress.goal} {term} {onterm} /></p>
+    {#if onshow}
+        <!-- A click does not take the focus, so that Space continues instead of pressing this button again. -->
+        <button class="b" type="button" onmousedown={(event) => event.preventDefault()} onclick={onshow}>Show me</button>
+    {/if}
 </div>
 
 <style>
     .hands-on-goal {
+        display: grid;
+        grid-template-columns: 1fr auto;
+        gap: 2px 8px;
         margin-bottom: 10px;
         padding: 8px 14px 10px;
         border-left: 3px solid var(--brass-g);
         background: var(--bg-2);
         font: 400 21px/1.3 var(--serif);
+    }
+    .wanted {
+        grid-column: 1 / -1;
+    }
+    button {
+        grid-area: 1 / 2;
+        height: 30px;
     }
     [role='status'] {
         display: flex;

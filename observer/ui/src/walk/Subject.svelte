@@ -1,0 +1,94 @@
+<!-- Outlines the current caption's subject in the picture that shares its parent element, and fades earlier replies. -->
+<script lang="ts">
+    import Numeral from './Numeral.svelte';
+    import type { Bead } from './picture';
+    import { isHidden } from './picture-reading';
+    import { outlineShapes, placeNumber, subjectMarks, type Bounds, type NumberPlace } from './subjects';
+
+    interface Props {
+        bead: Bead | undefined;
+        fadedUntilNs: number;
+        onbead: (n: number) => void;
+    }
+    let { bead, fadedUntilNs, onbead }: Props = $props();
+
+    let layer = $state<HTMLElement>();
+    let outlines = $state.raw<Bounds[]>([]);
+    let place = $state.raw<NumberPlace>();
+
+    function isDrawn(shape: Element): boolean {
+        const { width, height } = shape.getBoundingClientRect();
+        return width + height > 0 && !isHidden(shape);
+    }
+
+    function findSubject(frame: Element): Element[] {
+        const candidates = (bead ? subjectMarks(bead) : []).map(({ attribute, word }) =>
+            [...frame.querySelectorAll(`[${attribute}~="${CSS.escape(word)}"]`)].filter(isDrawn),
+        );
+        return candidates.find((shapes) => shapes.length > 0) ?? [];
+    }
+
+    function outline(frame: Element, subject: Element[]): [Bounds[], NumberPlace | undefined] {
+        if (subject.length === 0) return [[], undefined];
+        const { x, y, width, height } = frame.getBoundingClientRect();
+        const measure = (shape: Element): Bounds => {
+            const { left, top, right, bottom } = shape.getBoundingClientRect();
+            return { left: left - x, top: top - y, right: right - x, bottom: bottom - y };
+        };
+        const boxes = outlineShapes(subject.map(measure), width, height);
+        const obstacles = [...frame.querySelectorAll('text:not(.bead text), [data-anchor]')].map(measure);
+        return [boxes, placeNumber(boxes, obstacles, width, height)];
+    }
+
+    function update(frame: Element): void {
+        const subject = findSubject(frame);
+        [outlines, place] = outline(frame, subject);
+        for (const reply of frame.querySelectorAll('[data-arrived], [data-earlier]')) {
+            const ns = Number(reply.getAttribute('data-arrived'));
+            const isSubject = subject.some((shape) => shape.contains(reply) || reply.contains(shape));
+            reply.toggleAttribute('data-earlier', ns > 0 && ns <= fadedUntilNs && !isSubject);
+        }
+    }
+
+    $effect(() => {
+        const frame = layer?.parentElement;
+        if (!frame) return;
+        const refresh = (): void => update(frame);
+        const observer = new MutationObserver((changes) => {
+            if (changes.some(({ target }) => !layer?.contains(target))) refresh();
+        });
+        refresh();
+        observer.observe(frame, { subtree: true, childList: true, attributes: true, characterData: true });
+        const settledEvents = ['transitionend', 'animationend'];
+        for (const type of settledEvents) frame.addEventListener(type, refresh);
+        return () => {
+            observer.disconnect();
+            for (const type of settledEvents) frame.removeEventListener(type, refresh);
+        };
+    });
+</script>
+
+<div class="caption-subject" class:found={place} aria-hidden="true" bind:this={layer}>
+    {#if bead && place}
+        <svg width="100%" height="100%">
+            {#each outlines as { left, top, right, bottom }, i (i)}
+                <rect x={left} y={top} width={right - left} height={bottom - top} rx="8" />
+            {/each}
+            <Numeral {...place} {bead} {onbead} />
+        </svg>
+    {/if}
+</div>
+
+<style>
+    .caption-subject {
+        position: absolute;
+        inset: 0;
+        z-index: 1;
+        pointer-events: none;
+    }
+    rect {
+        fill: none;
+        stroke: var(--brass-g);
+        stroke-width: 2;
+    }
+</style>
