@@ -43,7 +43,7 @@ describe('actions', () => {
             ['restart n5'],
         ]);
         const isolated = after({ case: 'link', value: { from: 1, cut: true } });
-        expect(nodeActions(isolated, 1).map(({ label }) => label)).toEqual(['Kill', 'Pause', 'Reconnect']);
+        expect(nodeActions(isolated, 1).map(({ label }) => label)).toEqual(['Kill', 'Pause', 'Heal']);
     });
 
     it('repair a link without removing the delay that every link has', () => {

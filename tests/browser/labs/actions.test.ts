@@ -50,7 +50,7 @@ describe('the picture', () => {
 
         for (const [fault, label, repair] of [
             ['Pause', 'paused', 'Resume'],
-            ['Isolate', 'isolated', 'Reconnect'],
+            ['Isolate', 'isolated', 'Heal'],
         ] as const) {
             await choose(page, 'n3', fault);
             await nodeButton(page, 'n3', label).waitFor();
@@ -61,8 +61,8 @@ describe('the picture', () => {
         const link = (await page.locator('[data-link-target="n1 n2"]').boundingBox())!;
         for (const [action, looks] of [
             ['Slow down', '.slow'],
-            ['Cut', '.cut'],
-            ['Repair', ':not(.slow, .cut)'],
+            ['Cut link', '.cut'],
+            ['Heal', ':not(.slow, .cut)'],
         ] as const) {
             await page.mouse.click(link.x + link.width / 2, link.y + link.height / 2);
             await item(page, action).click();
@@ -106,7 +106,7 @@ describe('the picture', () => {
         await visitLive(page, own.address, '#/task/heartbeat/mutual-suspicion');
         await choose(page, 'server A', 'Links…');
         await item(page, 'server B').click();
-        expect((await page.getByRole('menuitem').allInnerTexts()).map((label) => label.trim())).toEqual(['Cut']);
+        expect((await page.getByRole('menuitem').allInnerTexts()).map((label) => label.trim())).toEqual(['Cut link']);
 
         const run = await paused(own, page);
         const { page: spectator } = await open(browser, desk, 'dark');

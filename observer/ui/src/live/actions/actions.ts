@@ -94,7 +94,7 @@ export function nodeActions(scope: Scope, node: number): Action[] {
     const life = cluster.processes[node]?.life;
     const reconnect =
         disconnectedPeers(cluster, node).length > 0
-            ? actionIfAllowed(scope, ['cut', 'link', 'heal'], 'Reconnect', `link ${name} all --no-cut`)
+            ? actionIfAllowed(scope, ['cut', 'link', 'heal'], 'Heal', `link ${name} all --no-cut`)
             : [];
     const restart = restartAction(scope, node);
     if (isDead(life)) return restart ? [restart, ...reconnect] : reconnect;
@@ -137,9 +137,9 @@ export function linkActions(scope: Scope, a: number, b: number): Action[] {
     const usualMs = scope.ownRepairs ? 0 : linkFault(scope.cluster, 'delayNs', 0, 0) / 1e6;
     const repairs = [cut && '--no-cut', delayNs && `--delay ${usualMs}ms`, loss && '--loss 0%'].filter(Boolean);
     return [
-        ...(cut ? [] : actionInEitherOrder(['cut'], 'Cut', '--cut', true)),
+        ...(cut ? [] : actionInEitherOrder(['cut'], 'Cut link', '--cut', true)),
         ...(cut || delayNs ? [] : actionInEitherOrder([], 'Slow down', `--delay ${usualMs + slowDownMs}ms`)),
-        ...(repairs.length > 0 ? actionInEitherOrder(['cut', 'link', 'heal'], 'Repair', repairs.join(' ')) : []),
+        ...(repairs.length > 0 ? actionInEitherOrder(['cut', 'link', 'heal'], 'Heal', repairs.join(' ')) : []),
     ];
 }
 

@@ -5,6 +5,9 @@
     import type { OwnFault } from '../../wire/gen/sandbox_report_pb';
 
     let { faults, onact }: { faults: readonly OwnFault[]; onact: (line: string) => void } = $props();
+
+    const labels: Record<string, string> = { restart: 'Restart', resume: 'Resume', link: 'Heal', heal: 'Heal' };
+    const labelOf = (command: string): string => labels[command.split(' ')[0] ?? ''] ?? 'Repair';
 </script>
 
 <section class:own-faults={faults.length > 0} aria-label="Your faults">
@@ -13,7 +16,7 @@
         <span>
             {text}
             {#if repair}
-                <button type="button" title={typed.line(repair)} onclick={() => onact(repair)}>Repair</button>
+                <button type="button" title={typed.line(repair)} onclick={() => onact(repair)}>{labelOf(repair)}</button>
             {:else}(Reset undoes this){/if}
         </span>
     {/each}
