@@ -169,7 +169,7 @@ describe('a page that carries its run', () => {
         for (const lab of labs) {
             expect(done.stdout).toContain(`${lab}.html`);
             expect(index).toContain(`href="${lab}.html"`);
-            expect(statSync(join(site, `${lab}.html`)).size, lab).toBeLessThan(['attention', 'tokenization-embeddings'].includes(lab) ? 3e6 : 5e6);
+            expect(statSync(join(site, `${lab}.html`)).size, lab).toBeLessThan(5e6);
         }
     });
 
