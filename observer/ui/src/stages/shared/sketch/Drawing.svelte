@@ -44,6 +44,7 @@
                         y={shape.y + 0.35 * shape.px}
                         text-anchor={shape.align ?? 'middle'}
                         transform={shape.upright ? `rotate(-90 ${shape.x} ${shape.y})` : undefined}
+                        data-subject={sketch.subjects.has(shape.part ?? '') ? undefined : shape.part}
                         class:code={shape.mono}
                         class:bold={shape.bold}
                         class:halo={shape.halo}
@@ -66,6 +67,11 @@
                 {/if}
             {/each}
         </g>
+    {/each}
+    {#each sketch.subjects as [part, boxes] (part)}
+        {#each boxes as { x, y, width, height }, i (i)}
+            <path d="M{x} {y}h{width}v{height}" fill="none" data-subject={part} />
+        {/each}
     {/each}
     {#each markers as { x, y, bead } (bead.n)}
         <Numeral {x} {y} {bead} r={sketch.small ? 10.5 : 12} {onbead} />
