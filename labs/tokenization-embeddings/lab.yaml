@@ -109,7 +109,7 @@ beats:
     shot: {from: random, to: random, still: true}
 
   - title: Train the embeddings
-    watch: The embeddings are being trained on the book.
+    watch: We train the embeddings on the book.
     show: [contexts]
     until:
       - event: tokenization.Near read>=1000000

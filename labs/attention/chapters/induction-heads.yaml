@@ -1,12 +1,12 @@
 title: Induction heads
-promise: See how two layers work together to continue repeated text.
+promise: Look inside a model that has learned to continue repeated text.
 revision: 3
 seconds: 53
 
 terms:
   - {name: residual stream, say: "The vector that each word carries through the model. Every layer adds its output to this vector instead of replacing it."}
   - {name: induction head, say: "An attention head that finds an earlier occurrence of the current word and copies the word that followed it."}
-  - {name: positional encoding, say: "Information about word order that is added to a transformer's vectors. This model uses rotary positional encoding (RoPE)."}
+  - {name: positional encoding, say: "A way to give a transformer the order of the words. This model uses rotary positional encoding (RoPE), which rotates each query and key."}
 
 ending:
   what: The first layer uses positions to label each word with the word before it. The second layer searches that information and copies the word that followed last time. This circuit emerges from training alone, and large language models develop it too.
@@ -25,7 +25,7 @@ groups:
 
 beats:
   - title: Two layers
-    watch: A model with two layers is being trained to continue repeated text.
+    watch: A model with two layers trains to continue repeated text.
     show: [layers]
     until:
       - {event: attention.Guess node=n1 step=420, as: trained, after: run}
@@ -68,7 +68,7 @@ exercises:
     after_beat: 3
     situation: We train a new model with only one layer, for just as long.
     ask: How accurate will it be on repeated words?
-    choices: [Far less accurate, About as accurate, "More accurate, because it has fewer weights to learn"]
+    choices: [Far less accurate, About as accurate, More accurate]
     show: [accuracy, rival]
     hide: [rival]
     do: [set n1 cut=0, do n1 test, do n2 learn 420]
@@ -86,7 +86,7 @@ exercises:
     wrong:
       - ""
       - In a single layer, a key cannot yet say which word came before it.
-      - More training would not help, because the keys lack the information.
+      - It has fewer weights to learn, but no weights can tell its keys about the previous word.
     tell:
       - {of: one, at: rival, say: "In a single layer, a key describes only its own word and position. No query can ask what came after “aunt”."}
     shot: {from: one, to: one, still: true}

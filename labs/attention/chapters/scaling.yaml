@@ -1,7 +1,7 @@
 title: Why divide by √d?
-promise: See how unscaled scores saturate the softmax and stall training.
+promise: Remove the division from the attention formula, and compare the two models.
 revision: 3
-seconds: 41
+seconds: 47
 
 terms:
   - {name: scaled dot-product attention, say: "Attention whose scores are dot products divided by √d, where d is the number of entries in a query or key."}
@@ -24,7 +24,7 @@ groups:
 
 beats:
   - title: Before training
-    show: [scaling]
+    show: [scaling, terms]
     do: do n1 look
     until:
       - event: attention.Look node=n1
@@ -36,8 +36,9 @@ beats:
       - {event: attention.Look node=n1}
     within_ms: 20000
     tell:
-      - {of: unscaled, at: scaling, say: "In an untrained model, queries and keys are random. Each has d = 32 entries, so their dot product adds up 32 random terms."}
-      - {at: unscaled, show: [unscaled], say: "Such sums grow like √d. [Scaled dot-product attention] divides by √d, but the model on the right does not, so its scores are much farther apart."}
+      - {of: unscaled, at: terms, say: "In an untrained model, queries and keys are random. Each has d = 32 entries, so their dot product adds up 32 random terms."}
+      - {at: growth, show: [growth], say: "The terms partly cancel, so the typical size of such a sum grows like √d."}
+      - {at: scaling, show: [divided, unscaled], say: "[Scaled dot-product attention] divides each sum by √d before the softmax turns the scores into weights."}
     shot: {from: unscaled, to: unscaled, still: true}
 
   - title: After training
@@ -61,9 +62,9 @@ beats:
 exercises:
   - name: unscaled-softmax
     after_beat: 1
-    situation: "With scaling, the largest attention weight is about a quarter."
+    situation: "On the right, the same sums go into the softmax without the division."
     ask: What is the largest weight without scaling?
-    choices: ["About the same, because softmax normalizes", Over 90%, About 60%]
+    choices: [The same as with scaling, Over 90%, About 60%]
     show: [scaling, unscaled, unscaled-weights]
     hide: [unscaled-weights]
     do: do n2 guess

@@ -1,5 +1,5 @@
 title: Choosing the learning rate
-promise: See why small steps are slow and large steps overshoot.
+promise: Train the same network with three step sizes, and compare the results.
 revision: 3
 seconds: 53
 

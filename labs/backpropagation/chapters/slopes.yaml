@@ -1,5 +1,5 @@
 title: Where the slopes come from
-promise: Derive each slope on the path, and follow the gradient into a hidden neuron.
+promise: See the formula for each slope on the path, and follow the gradient into a hidden neuron.
 revision: 3
 seconds: 47
 
@@ -26,7 +26,7 @@ beats:
       - {event: backpropagation.Loss, as: wrong}
     within_ms: 20000
     tell:
-      - {of: wrong, at: third-slope, say: "The network gives the correct class a probability p of {answer.values.0}. The [cross-entropy] loss, −ln p, has the slope −1/p."}
+      - {of: wrong, at: third-slope, say: "This example has the label 1, to which the network gives a probability p of {answer.values.0}. The [cross-entropy] loss, −ln p, has the slope −1/p."}
       - {at: second-slope, show: [second-slope], say: "That probability comes from a [sigmoid], whose slope is p(1 − p)."}
       - {at: shared, show: [shared], say: "Their product is p − 1, the prediction minus the label. This shortcut comes from pairing a sigmoid with cross-entropy."}
     shot: {from: wrong, to: wrong, still: true}
@@ -40,7 +40,7 @@ beats:
     tell:
       - {of: back, at: second-slope, say: "A hidden neuron's output, h, is multiplied by a weight on its way into the sum. The slope of that link is the weight itself."}
       - {at: first-slope, show: [first-slope], say: "The hidden neuron's activation function is [tanh], whose slope is 1 − h²."}
-      - {at: product, show: [product], say: "Multiplying the three slopes gives the hidden neuron's [error signal], which is the gradient of its sum."}
+      - {at: product, show: [product], say: "Multiplying the three slopes gives the hidden neuron's [error signal], the derivative of the loss with respect to its sum."}
     shot: {from: back, to: back, still: true}
 
 exercises:

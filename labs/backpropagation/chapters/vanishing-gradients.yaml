@@ -1,5 +1,5 @@
 title: Vanishing gradients
-promise: See why the early layers of a deep network can stop learning, and how ReLU helps.
+promise: Follow a gradient backward through six layers, with three activation functions.
 revision: 3
 seconds: 59
 
@@ -61,7 +61,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: compared, at: others, say: "With the same weights, ReLU and tanh pass hundreds of times as much gradient back to layer 1.", check: "{relu.fade} > 0.1 and {tanh.fade} > 0.1 and {sigmoid.fade} < 0.0005"}
-      - {at: tanh, say: "But tanh also saturates when its sums grow, so most deep networks use ReLU or a variant of it."}
+      - {at: tanh, show: [larger-sums], say: "But if the sums grow, tanh saturates while ReLU keeps its slope. Most deep networks therefore use ReLU or a variant."}
     shot: {from: compared, to: compared, still: true}
 
 exercises:

@@ -1,5 +1,5 @@
 title: How word2vec learns
-promise: Follow the updates that give similar vectors to words with similar contexts.
+promise: Follow two embeddings through their training, one update at a time.
 revision: 3
 seconds: 53
 
@@ -63,7 +63,7 @@ exercises:
     after_beat: 2
     situation: In other sentences, “gold” appears near “vessels” too.
     ask: What do those updates do to the cosine similarity of “silver” and “gold”?
-    choices: ["Nothing, because the two are never compared", "It falls, because they compete", It rises]
+    choices: [It stays the same, It falls, It rises]
     show: [updates, first-word, second-word]
     hide: [second-word]
     do: do n1 learn 1 # This lets time pass, so that the next updates do not appear in this scene.

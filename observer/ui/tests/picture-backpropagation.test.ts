@@ -9,7 +9,7 @@ import {
     nudgeEffect,
     chainFromWeightToLoss,
 } from '../src/stages/backpropagation/picture/chain';
-import { formatRatio } from '../src/stages/backpropagation/picture/depth';
+import { formatRatio } from '../src/stages/backpropagation/chapters/depth';
 import { drawScene, parts } from '../src/stages/backpropagation/picture/choose-scene';
 import { motionProgress } from '../src/stages/backpropagation/picture/flow';
 import { firstNeuronErrorTerms } from '../src/stages/backpropagation/picture/signals';

@@ -88,7 +88,7 @@ export const puzzles: readonly (Puzzle<Model> & Opening)[] = [
         selectedToken: 'france',
         start: languages,
         goal: 'Change an arc by at least 5 points without changing any guess.',
-        hint: 'Swap the keys of “spain” and “france”. Then make each weight meet its old value again.',
+        hint: 'Swap the keys of “spain” and “france”. Then swap something else, so that each weight multiplies the same value as before.',
         lesson: 'When each key moves together with its value, the weighted sum stays the same. A head sees only a set of key-value pairs, and it does not care which word holds each pair.',
         isSolved: (reading) => swapsBoth(reading.prediction) && !isMasked(reading.prediction) && swapMovesArcs(reading),
         missed: ({ prediction: p }) =>
@@ -96,7 +96,7 @@ export const puzzles: readonly (Puzzle<Model> & Opening)[] = [
                 ? maskMovesArcs
                 : swapsBoth(p)
                   ? 'These two arcs were almost equal, so choose other words.'
-                  : isSwapped(p) && 'Two weights now meet different values, which changes the weighted sum.',
+                  : isSwapped(p) && 'Two weights now multiply different values, which changes the weighted sum.',
         solution: [toggleSwap('keys', [SPAIN, FRANCE]), toggleSwap('values', [SPAIN, FRANCE])],
     }),
     onSentence({
@@ -127,7 +127,7 @@ export const puzzles: readonly (Puzzle<Model> & Opening)[] = [
         start: { text: 'The key to the cabinets _ missing.', head: 0 },
         goal: 'A sliding window saves work by limiting how far each token sees. Use one to make the model guess the wrong verb, “are”.',
         hint: 'Narrow the sliding window until the blank can see “cabinets” but not “key”.',
-        lesson: 'When the subject is outside the sliding window, the verb may agree with a nearer noun instead. Full attention needs n × n scores for n tokens. A window needs fewer, but it weakens distant clues.',
+        lesson: 'When the subject is outside the sliding window, the verb may agree with a nearer noun instead. Full attention needs n × n scores for n tokens. A window needs fewer, but distant words then have less influence.',
         isSolved: ({ prediction: p }) =>
             clearGuess(p) === 'are' && p.window > 0 && p.window < 4 && p.hidden.length === 0 && !isSwapped(p),
         missed: ({ prediction: p }) =>

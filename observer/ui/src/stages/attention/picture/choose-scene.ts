@@ -1,8 +1,8 @@
 // Chooses which scene to draw for the current step of the walkthrough.
 import type { Sketch } from '../../shared/sketch/sketch';
 import type { Attention } from '../attention';
-import { drawScoreCountMatrix, drawMasks } from './weight-matrix';
-import { drawAccuracy, drawUnmaskedModel, drawLayers, drawRotation, drawScaling } from './models';
+import { drawScoreCountMatrix } from './weight-matrix';
+import { drawAccuracy, drawLayers, drawRotation, drawModelMap } from './models';
 import { drawNextWordTask, drawAttentionBars, drawLastWordChoice } from './sentence';
 import { drawDotProducts, drawFormula, drawProjections, drawFirstLayerVectors, drawWeightedSum } from './steps';
 import { drawSandbox, type CellSelection } from './sandbox';
@@ -24,9 +24,6 @@ export const parts = [
     ['layers', 'stream', 'second-layer'],
     ['rotation', 'query'],
     ['accuracy', 'rival'],
-    ['masks', 'unmasked'],
-    ['cheating', 'last-word'],
-    ['scaling', 'unscaled', 'unscaled-weights'],
     ['sandbox', 'first-layer-cell'],
 ].flat();
 
@@ -34,6 +31,7 @@ export function drawScene(s: Sketch, state: Attention, selection: CellSelection 
     const nets = Object.values(state.nets).filter((net) => net.words.length > 0);
     const [net] = nets;
     if (!net) return s;
+    drawModelMap(s);
     if (s.has('sandbox')) drawSandbox(s, net, selection);
     else if (s.has('problem')) drawNextWordTask(s, net);
     else if (s.has('projections')) drawProjections(s, net);
@@ -47,8 +45,5 @@ export function drawScene(s: Sketch, state: Attention, selection: CellSelection 
     else if (s.has('layers')) drawLayers(s, net);
     else if (s.has('rotation')) drawRotation(s, net);
     else if (s.has('accuracy')) drawAccuracy(s, nets);
-    else if (s.has('masks')) drawMasks(s, nets);
-    else if (s.has('cheating')) drawUnmaskedModel(s, nets);
-    else if (s.has('scaling')) drawScaling(s, nets);
     return s;
 }

@@ -4,10 +4,9 @@ import {
     bottom,
     center,
     sliceColumns,
-    formatFixed,
+    centeredBox,
     inset,
     formatPercent,
-    right,
     sliceRows,
     type Sketch,
 } from '../../shared/sketch/sketch';
@@ -16,7 +15,6 @@ import {
     predictionWeights,
     currentPrediction,
     isHeadDisabled,
-    attentionRowKey,
     mostAttendedInFirstLayer,
     type Net,
 } from '../attention';
@@ -34,12 +32,12 @@ export function drawLayers(s: Sketch, net: Net): void {
     const first = drawWords(s, net.words, y(0.22));
     mostAttendedInFirstLayer(net).forEach((to, from) => {
         if (to >= 0)
-            drawArc(s, first, from, to, predictionWeights(net, 0, 0, from)[to] ?? 0, 0.07 * s.area.height, 'green');
+            drawArc(s, first, to, from, predictionWeights(net, 0, 0, from)[to] ?? 0, 0.07 * s.area.height, 'green');
     });
     const weights = s.has('second-layer') ? lastLayerWeights(net, last) : [];
     if (s.reveal('stream')) {
         drawPreviousWordLabels(s, net, first, argmax(weights));
-        s.marker('stream', first.x(0), first.foot + 1.5 * f);
+        s.subject('stream', { ...s.area, y: first.foot + 0.5 * f, height: 2.2 * f });
     }
     if (!s.reveal('second-layer')) return;
     s.text(s.width / 2, y(0.44), `Layer 2 looks for the word after “${net.words[last]}”`, {
@@ -82,7 +80,7 @@ export function drawRotation(s: Sketch, net: Net): void {
         );
         s.text(middle.x, middle.y + r + 0.9 * f, label, { tone: 'ink' });
         if (tone === 'green') s.text(middle.x, middle.y + r + 2.2 * f, `position ${position + 1}`, { size: 0.9 });
-        else s.marker('query', middle.x + r + 1.3 * f, middle.y);
+        else s.subject('query', centeredBox(middle, 2 * r, 2 * r - 4));
     };
     s.note('rotation', s.width / 2, s.area.y + f, 'keys in layer 1, rotated by position', {
         tone: 'green',
@@ -142,65 +140,17 @@ export function drawAccuracy(s: Sketch, nets: readonly Net[]): void {
     });
 }
 
-/** Draws the model that has no causal mask, with a middle word's attention weights and the last word's prediction. */
-export function drawUnmaskedModel(s: Sketch, nets: readonly Net[]): void {
-    const net = nets.find((candidate) => !candidate.mask);
-    if (!net) return;
-    const f = s.font;
-    const y = (share: number): number => sliceRows(s.area, share, 1).y;
-    const attention = s.has('arcs') ? net.rows[net.newest] : undefined;
-    const tones = attention ? ({ [attention.from]: 'blue', [argmax(attention.weights)]: 'accent' } as const) : {};
-    const row = drawWords(s, [...net.words, '?'], y(0.42), tones);
-    s.text(s.width / 2, s.area.y + f, 'the model without the mask', { tone: 'orange', bold: true, size: 1.1 });
-    if (attention && s.reveal('arcs'))
-        drawAttention(s, row, attention.from, attention.weights, 0.4 * s.area.height, 'arcs');
-    if (!s.reveal('last-word')) return;
-    s.note('last-word', s.width / 2, y(0.6), 'predicted next word');
-    nets.forEach((candidate, i) => {
-        const prediction = currentPrediction(candidate);
-        const cell = inset(sliceColumns(sliceRows(s.area, 0.66, 0.95), i / 2, (i + 1) / 2), 0, 0.5 * f);
-        s.text(center(cell).x, cell.y + f, candidate.mask ? 'with the mask' : 'without the mask', {
-            tone: i ? 'orange' : 'blue',
-        });
-        if (!prediction) return;
-        const correct = prediction.word === prediction.expected;
-        s.chip(
-            { ...cell, y: cell.y + 2.2 * f, height: 3 * f },
-            `“${prediction.word}” (${correct ? 'correct' : 'wrong'})`,
-            correct ? 'green' : 'fault',
-            { size: 1.2 },
-        );
-    });
-}
-
-/** Draws the attention scores and weights of two untrained models. Only the first model divides its scores by √d. */
-export function drawScaling(s: Sketch, nets: readonly Net[]): void {
-    const f = s.font;
-    nets.forEach((net, i) => {
-        const attention = net.rows[attentionRowKey(net.layers - 1, 0, net.words.length - 1)];
-        const part = i ? 'unscaled' : 'scaling';
-        if (!attention?.weights.length || !s.reveal(part)) return;
-        const tone = i ? 'orange' : 'blue';
-        const panel = sliceColumns(s.area, i * 0.52, 0.48 + i * 0.52);
-        const table = inset(panel, 4.2 * f, 0, 0);
-        const x = table.x + 0.42 * table.width;
-        s.note(part, center(panel).x, panel.y + f, i ? 'q·k' : `q·k/√d, d = ${attention.query.length}`, {
-            tone,
-            bold: true,
-            size: 1.15,
-        });
-        s.text(x, table.y - f, 'score', { align: 'end' });
-        s.text(x + f, table.y - f, 'weight', { align: 'start' });
-        if (i) s.marker('unscaled-weights', x + 5.5 * f, table.y - f);
-        net.words.forEach((word, to) => {
-            const line = sliceRows(table, to / net.words.length, (to + 1) / net.words.length);
-            const [weight, { y }] = [attention.weights[to] ?? 0, center(line)];
-            s.text(line.x, y, word, { align: 'start', tone: 'ink' });
-            s.text(x, y, formatFixed(attention.scores[to] ?? 0, 1), { align: 'end', tone: 'ink' });
-            if (i && !s.has('unscaled-weights')) return;
-            const bar = { x: x + f, y: y - 0.6 * f, width: 1 + weight * (right(table) - x - 3.4 * f), height: 1.2 * f };
-            s.rect(bar, { tone, fill: 1, stroke: 0 });
-            s.text(right(bar) + 0.3 * f, y, formatPercent(weight), { align: 'start' });
-        });
+/** Shows which part of the model the walkthrough's scene is about, if there is room. */
+export function drawModelMap(s: Sketch): void {
+    const isLayer2 = ['projections', 'dot-product', 'weighted-sum'].some((part) => s.has(part));
+    if (s.small || !(isLayer2 || s.has('vectors'))) return;
+    const current = s.has('prediction') ? 3 : isLayer2 ? 2 : 1;
+    const strip = inset(s.reserveTop(2.4 * s.font), 0, 0, 0.9 * s.font);
+    ['embeddings', 'attention layer 1', 'attention layer 2', 'prediction'].forEach((name, i) => {
+        const box = inset(sliceColumns(strip, i / 4, (i + 1) / 4), 0, s.font);
+        const { x, y } = center(box);
+        s.rect(box, { tone: i === current ? 'ink' : 'faint', stroke: i === current ? 1.8 : 0.6 });
+        s.text(x, y, name, { size: 0.85, tone: i === current ? 'ink' : 'soft', bold: i === current });
+        if (i > 0) s.arrow({ x: box.x - 2 * s.font, y }, { x: box.x, y }, { tone: 'faint' });
     });
 }

@@ -1,4 +1,4 @@
-// Draws the text as a row of words, with an arc from one word to each word that it attends to.
+// Draws the text as a row of words, with arcs that carry information to the word that attends.
 import {
     centeredBox,
     bottom,
@@ -56,7 +56,7 @@ export function drawArc(
     tone: Tone,
 ): number {
     const stroke = 0.8 + weight * (s.small ? 6 : 11) * Math.min(1, rise / (4 * s.font));
-    const head = weight > 0.3 ? 5 + stroke : 0;
+    const head = weight > 0.3 || tone === 'fault' ? 5 + stroke : 0;
     const [x0, x1, y] = [row.x(from), row.x(to), row.top - 2];
     const control = y - (rise * 4) / 3;
     s.path(`M${x0} ${y}C${x0} ${control} ${x1} ${control} ${x1} ${y - head}`, {
@@ -84,15 +84,15 @@ export function drawAttention(
             drawArc(
                 s,
                 row,
-                from,
                 to,
+                from,
                 weight,
                 Math.min(rise(to), rise(best) + 0.02 * room * Math.abs(to - best)) * 0.85,
                 'faint',
             );
     });
     if (best < 0) return;
-    const crown = best === from ? row.top : drawArc(s, row, from, best, weights[best] ?? 0, rise(best), 'accent');
+    const crown = best === from ? row.top : drawArc(s, row, best, from, weights[best] ?? 0, rise(best), 'accent');
     const label = `${best === from ? 'attends to itself' : 'attention weight'}: ${formatPercent(weights[best] ?? 0)}`;
     const x = Math.max(7.5 * s.font, Math.min(s.width - 6.5 * s.font, (row.x(from) + row.x(best)) / 2));
     s.note(part, x, crown - 1.5 * s.font, label, { tone: 'accent', bold: true, size: 1.1, halo: true });
@@ -113,7 +113,7 @@ export function drawNextWordTask(s: Sketch, net: Net): void {
         [last + 1]: 'ink',
     });
     const name = row.x(previousOccurrence(net.words, last) + 1);
-    s.marker('blank', row.x(last + 1), row.foot + 1.3 * f);
+    s.subject('blank', row.boxes[last + 1] ?? s.area);
     s.text(name, row.foot + 1.3 * f, 'the name it needs', { tone: 'accent', size: 1.1 });
     s.text(s.width / 2, bottom(s.area) - 0.6 * f, 'This toy model is trained to continue repeated text.');
     if (!s.reveal('arcs')) return;
@@ -203,6 +203,6 @@ export function drawLastWordChoice(s: Sketch, net: Net): void {
     const card = (i: number): Box => centeredBox({ x: s.width / 2, y: row.foot + (4.4 + 2.5 * i) * f }, 21 * f, 2 * f);
     s.chip(card(0), `query: What came after “${net.words[last] ?? ''}”?`, 'blue');
     s.chip(card(1), `most likely next word: “${currentPrediction(net)?.word ?? '?'}”`, 'accent', { bold: true });
-    s.marker('last-word-choice', card(1).x - 1.3 * f, center(card(1)).y);
+    s.subject('last-word-choice', card(1));
     drawInterpretationNote(s);
 }

@@ -44,7 +44,7 @@ export function drawFirstLayerVectors(s: Sketch, net: Net): void {
     const x = row.x(position);
     s.arrow({ x, y: row.foot }, { x, y: first.y - 2 });
     s.vector(first, before);
-    s.marker('vectors', x - 1.4 * f, first.y - 1.2 * f);
+    s.subject('vectors', first);
     s.text(x + 0.8 * f, first.y - f, `embedding of “${word}”`, { align: 'start', tone: 'ink', bold: true, size: 1.1 });
     s.text(s.width / 2, bottom(s.area) - 0.5 * f, 'Blue cells are positive numbers. The others are negative.', {
         size: 0.9,
@@ -68,7 +68,7 @@ export function drawFirstLayerVectors(s: Sketch, net: Net): void {
         bold: true,
         size: 1.1,
     });
-    s.marker('previous', layer.x - 1.3 * f, center(layer).y);
+    s.subject('previous', layer);
     s.vector(second, after);
     s.text(s.width / 2, bottom(second) + 1.2 * f, `We can read this vector as “${word}, after ${previous}”.`, {
         tone: 'ink',
@@ -119,9 +119,8 @@ function drawQueryKeyValue(
         s.vector(to, values ?? []);
         const meaning = meanings[i];
         if (!meaning || !s.has(part)) return;
-        s.rect(inset(to, -2), { tone: 'accent', stroke: 2.5 });
         s.text(right(to), bottom(to) + 0.95 * f, meaning, { align: 'end', tone: 'accent', bold: true });
-        s.marker(part, right(to) - f, to.y - 1.2 * f);
+        s.subject(part, inset(to, -1.4 * f, 0, -1.5 * f));
     });
 }
 
@@ -144,13 +143,13 @@ export function drawProjections(s: Sketch, net: Net): void {
         `I am “${word(source.from)}”.`,
     ]);
     drawQueryKeyValue(s, attention, last, 'vector of the last word', [`What came after “${word(attention.from)}”?`]);
-    s.marker('projections', right(left) - f, left.y + 0.3 * f);
+    s.subject('projections', left);
     if (s.has('asks')) drawInterpretationNote(s);
     s.text(s.width / 2, bottom(s.area) - 2 * f, 'All words share these three learned matrices in layer 2.');
 }
 
 /** Draws numbers as bars above and below an axis. The value `full` gives a bar half as tall as the box. */
-function drawBars(s: Sketch, box: Box, values: readonly number[], full: number): void {
+export function drawBars(s: Sketch, box: Box, values: readonly number[], full: number): void {
     const { y } = center(box);
     s.line(
         [
@@ -251,7 +250,7 @@ function drawPrediction(s: Sketch, attention: AttentionRow, source: string, pred
     s.chip(updated, `The updated vector now carries “${source}”.`, 'blue');
     s.arrow({ x: plus.x, y: bottom(updated) }, { x: plus.x, y: card.y - 2 }, { stroke: 2 });
     s.chip(card, `most likely next word: “${predicted}”`, 'accent', { size: 1.15, bold: true });
-    s.marker('prediction', card.x - 1.3 * f, center(card).y);
+    s.subject('prediction', card);
 }
 
 export function drawWeightedSum(s: Sketch, net: Net): void {
@@ -263,21 +262,23 @@ export function drawWeightedSum(s: Sketch, net: Net): void {
     const table = sliceRows(s.area, 0.12, 0.8);
     const x = (share: number): number => table.x + share * table.width;
     const lines = net.words.map((_, i) => sliceRows(table, i / net.words.length, (i + 1) / net.words.length));
-    const drawColumn = (part: string, share: number, name: string, text: (to: number) => string): void => {
+    const drawColumn = (share: number, name: string, text: (to: number) => string): void => {
         s.text(x(share), table.y - 0.8 * f, name, { align: 'end', tone: 'ink', bold: true });
-        s.marker(part, x(share) - f, table.y - 2.4 * f);
         lines.forEach((line, to) =>
             s.text(x(share), center(line).y, text(to), { align: 'end', tone: to === best ? 'accent' : 'soft' }),
         );
     };
+    const columns = inset(table, -1.5 * f, 0, -2.2 * f);
+    s.subject('score', sliceColumns(columns, 0.12, 0.22));
+    s.subject('softmax', sliceColumns(columns, 0.26, 0.525));
     const formatPower = (value: number): string => (value < 10 ? formatFixed(value, 1) : grouped(Math.round(value)));
     const powers = attention.scores.map(Math.exp);
     const output = { ...sliceColumns(table, 0.58, 1), y: bottom(table) + 0.7 * f, height: 1.5 * f };
     s.rect(inset(lines[best] ?? table, 0, s.small ? -5 : -10), { tone: 'accent', fill: 0.1 });
     lines.forEach((line, to) => s.text(line.x, center(line).y, net.words[to] ?? '', { align: 'start', tone: 'ink' }));
-    drawColumn('score', 0.22, 'score', (to) => formatFixed(attention.scores[to] ?? 0, 1));
-    drawColumn('softmax', 0.38, s.small ? 'exp' : 'exp(score)', (to) => formatPower(powers[to] ?? 0));
-    drawColumn('weights', 0.52, 'weight', (to) => formatPercent(attention.weights[to] ?? 0));
+    drawColumn(0.22, 'score', (to) => formatFixed(attention.scores[to] ?? 0, 1));
+    drawColumn(0.38, s.small ? 'exp' : 'exp(score)', (to) => formatPower(powers[to] ?? 0));
+    drawColumn(0.52, 'weight', (to) => formatPercent(attention.weights[to] ?? 0));
     s.line(
         [
             { x: table.x, y: bottom(table) + 0.2 * f },

@@ -17,7 +17,7 @@ interface Matrix {
 }
 
 /** Draws a square matrix. `shade` returns a cell's brightness from 0 to 1, or undefined to leave the cell empty. */
-function drawMatrix(
+export function drawMatrix(
     s: Sketch,
     size: number,
     box: Box,
@@ -41,7 +41,7 @@ function drawMatrix(
     return { square, cell };
 }
 
-function labelAxes(s: Sketch, { square }: Matrix, left = 0, below = 0): void {
+function labelAxes(s: Sketch, { square }: Matrix, left: number, below: number): void {
     s.text(square.x - left - 0.85 * s.font, center(square).y, 'query', { tone: 'blue', upright: true });
     s.text(center(square).x, bottom(square) + below + 0.8 * s.font, 'key', { tone: 'green' });
 }
@@ -112,30 +112,4 @@ export function drawScoreCountMatrix(s: Sketch, net: Net): void {
     } else {
         drawRemark(0.25, ['Later words', 'are masked.'], 'ink');
     }
-}
-
-/** Draws each model's attention mask, which shows the scores that the model computes. */
-export function drawMasks(s: Sketch, nets: readonly Net[]): void {
-    const f = s.font;
-    nets.forEach((net, i) => {
-        const part = net.mask ? 'masks' : 'unmasked';
-        if (!s.reveal(part)) return;
-        const width = Math.min(s.area.width / 2 - 1.8 * f, s.area.height - 9 * f);
-        const box = {
-            x: s.area.x + 1.4 * f + (i * s.area.width) / 2,
-            y: center(s.area).y - width / 2,
-            width,
-            height: width,
-        };
-        const matrix = drawMatrix(s, net.words.length, box, (query, key) =>
-            key <= query || !net.mask ? 0.2 : undefined,
-        );
-        labelAxes(s, matrix);
-        s.note(part, center(box).x, box.y - 1.4 * f, net.mask ? 'causal' : 'bidirectional', {
-            tone: 'ink',
-            size: 1.25,
-            bold: true,
-        });
-        s.text(center(box).x, bottom(box) + 2.6 * f, net.mask ? 'Later words are hidden.' : 'Every word is visible.');
-    });
 }

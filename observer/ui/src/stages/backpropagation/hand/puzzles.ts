@@ -92,7 +92,7 @@ export const puzzles: Puzzle<Workbench>[] = [
             if (r.edits > 1) return `You have edited ${r.edits} weights. Pick a point again, and edit only one.`;
             if (r.from === 0) return 'No error reached layer 1 from this point, so pick another one.';
             return r.othersKept
-                ? `The δ of neuron ${r.neuron + 1} went from ${short(r.from)} to ${short(r.to)}. A slope is never negative, so the incoming sum has to change its sign.`
+                ? `The δ of neuron ${r.neuron + 1} went from ${short(r.from)} to ${short(r.to)}. This activation function never has a negative slope, so the incoming sum has to change its sign.`
                 : 'Another neuron’s δ changed its sign, because this edit also affects its paths to the output.';
         },
         solution: [

@@ -59,7 +59,7 @@ export function chainFromWeightToLoss(net: Net, neuron: number, formulas = false
                 part: 'second-slope',
                 name: 'p = sigmoid(z)',
                 f: sigmoid,
-                xs: [-4, 4],
+                xs: [-2.5, 2.5],
                 ys: [-0.6, 1.6],
                 slope: p * (1 - p),
                 formula: formulas ? 'p(1 − p)' : '∂p/∂z',
@@ -145,14 +145,26 @@ function drawValues(s: Sketch, chain: Chain, row: Box): (i: number) => number {
     return x;
 }
 
+/** Plots a function with its tangent. Both axes have the same scale, so a larger slope always looks steeper. */
 export function drawFunction(s: Sketch, link: Link, value: number, box: Box): void {
     s.text(center(box).x, box.y + 0.5 * s.font, link.name, { size: 0.9 });
-    const plot = new Plot(s, inset(box, 1.3 * s.font, 0, 0), link.xs, link.ys);
-    const reach = (link.xs[1] - link.xs[0]) / 4;
+    const frame = inset(box, 1.3 * s.font, 0, 0);
+    const unit = Math.min(frame.width / (link.xs[1] - link.xs[0]), frame.height / (link.ys[1] - link.ys[0]));
+    const widen = ([low, high]: Range, pixels: number): Range => [
+        (low + high - pixels / unit) / 2,
+        (low + high + pixels / unit) / 2,
+    ];
+    const plot = new Plot(s, frame, widen(link.xs, frame.width), widen(link.ys, frame.height));
+    const reach = (0.36 * Math.min(frame.width, frame.height)) / unit / Math.hypot(1, link.slope);
     s.rect(plot.box, { tone: 'faint', stroke: 0.8 });
     plot.curve(link.f, { tone: 'soft', stroke: 1.6 });
     const tangent = (x: number): number => link.f(value) + link.slope * (x - value);
     plot.curve(tangent, { tone: 'accent', stroke: 3 }, [value - reach, value + reach]);
+    const [start, end] = [
+        plot.at(value - reach, tangent(value - reach)),
+        plot.at(value + reach, tangent(value + reach)),
+    ];
+    s.line([start, { x: end.x, y: start.y }, end], { tone: 'accent', stroke: 0.8, fill: 0.15 });
     s.circle(plot.at(value, link.f(value)), 0.28 * s.font, { tone: 'ink', fill: 1 });
 }
 
@@ -171,11 +183,9 @@ function drawSlopes(s: Sketch, net: Net, chain: Chain, neuron: number, label: st
     );
     const [from, to] = [at(last - 1, neuron), at(last, 0)];
     s.circle(from, r, { tone: 'accent', fill: 1 });
-    s.text(from.x + r + 1.6 * f, from.y + (from.y < to.y ? -0.3 : 0.3) * f, label, {
-        tone: 'accent',
-        align: 'start',
-        halo: true,
-    });
+    const labelAt = { x: to.x + r + 0.4 * f, y: at(last - 1, 0).y };
+    s.line([from, { ...labelAt, x: labelAt.x - 4 }], { tone: 'accent', stroke: 1, dashed: true });
+    s.text(labelAt.x, labelAt.y, label, { tone: 'accent', align: 'start', size: 0.9 });
     s.text(to.x + r + 0.4 * f, to.y, 'output neuron', { align: 'start', size: 0.9 });
 
     const x = drawValues(s, chain, sliceRows(s.area, 0.28, 0.4));
@@ -188,7 +198,7 @@ function drawSlopes(s: Sketch, net: Net, chain: Chain, neuron: number, label: st
         drawFunction(s, link, chain.values[i]?.[1] ?? 0, box);
         s.text(x(i + 0.5), y, formatFixed(link.slope), { tone: 'accent', size: 1.45, bold: true });
         s.text(x(i + 0.5), y + 1.5 * f, link.formula, { size: 0.9 });
-        s.marker(link.part, box.x + (link.slope > 0 ? f : width - f), box.y + 2.3 * f);
+        s.subject(link.part, inset(box, 0, 0, -3.4 * f));
     });
     if (chain.links.some((link) => s.has(link.part))) s.text(s.area.x, y, 'slope', { align: 'start' });
     if (s.reveal('product')) for (const i of [1, 2]) s.text(x(i), y, '×', { size: 1.45 });
@@ -199,11 +209,10 @@ function drawSlopes(s: Sketch, net: Net, chain: Chain, neuron: number, label: st
     }
     if (s.reveal('shared')) {
         const frame = { x: x(1.5) - width / 2, y: y - f, width: x(1) - x(0) + width, height: 3.3 * f };
-        s.rect(frame, { tone: 'accent', dashed: true });
-        s.marker('shared', frame.x + frame.width + 1.2 * f, y);
+        s.subject('shared', inset(frame, 5));
         const shared = chain.links.slice(1);
         const product = formatFixed(multiplySlopes(shared));
-        const sum = `${product} = p − 1 = prediction − label`;
+        const sum = `p(1 − p) × (−1/p) = p − 1 = ${product}`;
         s.text(s.width / 2, bottom(s.area) - f, sum, { tone: 'ink', size: 1.25, bold: true });
     }
 }

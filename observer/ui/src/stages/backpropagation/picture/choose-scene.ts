@@ -2,7 +2,6 @@
 import type { Sketch } from '../../shared/sketch/sketch';
 import type { Backpropagation } from '../backpropagation';
 import { drawChain, drawHiddenChain, drawBackpropSummary } from './chain';
-import { drawActivations, drawGradientByLayer } from './depth';
 import type { Cue } from './flow';
 import { drawForward, drawFiniteDifference, drawNudgePropagation } from './passes';
 import { drawBackward, drawCandidates, drawSignal } from './signals';
@@ -27,8 +26,6 @@ export const parts = [
     ['mini-batch', 'average'],
     ['valley', 'tangent', 'small-step', 'large-step'],
     ['rates', 'slow', 'fast'],
-    ['activations', 'steepest', 'flat', 'relu'],
-    ['depth', 'bars', 'others', 'tanh'],
     ['sandbox', 'peak', 'curve', 'jump', 'gradients', 'average-gradients', 'neurons'],
 ].flat();
 
@@ -50,7 +47,5 @@ export function drawScene(s: Sketch, state: Backpropagation, cue: Cue, training 
     else if (s.has('mini-batch')) drawBatch(s, net);
     else if (s.has('valley')) drawLossAlongGradient(s, nets);
     else if (s.has('rates')) drawLearningRateComparison(s, nets);
-    else if (s.has('activations')) drawActivations(s, net);
-    else if (s.has('depth')) drawGradientByLayer(s, nets);
     return s;
 }

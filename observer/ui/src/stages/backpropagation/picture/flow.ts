@@ -19,8 +19,14 @@ export const motionProgress = (read: number): number => (read % 1 === 0 ? 1 : Ma
 
 export const formatSigned = (value: number, places = 2): string => (value > 0 ? '+' : '') + formatFixed(value, places);
 
+/** The share of the height that the network gets. It makes room while the panel plots the chain's functions. */
+function networkShare(s: Sketch): number {
+    const plotsChain = s.has('ripple') || (s.has('signal') && !s.has('weights') && !s.has('reused'));
+    return plotsChain && !s.small ? 0.4 : 0.59;
+}
+
 export const panelBox = (s: Sketch): Box =>
-    sliceColumns(sliceRows(s.area, 0.61, 1), s.small ? 0 : 0.1, s.small ? 1 : 0.9);
+    sliceColumns(sliceRows(s.area, networkShare(s) + 0.02, 1), s.small ? 0 : 0.1, s.small ? 1 : 0.9);
 
 export type Connection = Omit<Edge, 'at'>;
 
@@ -44,7 +50,7 @@ export function drawFlow(s: Sketch, net: Net, flow: Flow): Layout {
     const signals = net.sizes.map((_, layer) =>
         net.blame[layer]?.map((signal, i) => (flow.hasSignal?.(layer, i) ? signal : undefined)),
     );
-    const box = inset(sliceRows(s.area, 0, 0.59), 1.6 * s.font, 1.2 * s.font, 0);
+    const box = inset(sliceRows(s.area, 0, networkShare(s)), 1.6 * s.font, 1.2 * s.font, 0);
     const { r, at } = drawNetwork(s, net, box, { signals, hasNumber, fill: 0.92 });
     s.text(s.width / 2, s.area.y + 0.5 * s.font, flow.heading, { size: 0.9 });
     for (const edge of edgesOf(net.sizes)) {
@@ -80,7 +86,7 @@ export function drawProduct(s: Sketch, terms: readonly Term[], box = sliceRows(p
     });
 }
 
-/** Draws the panel's last line, with room for the marker of a caption that points at `part`. */
+/** Draws the panel's last line, which is the default subject of `part`. */
 export function drawConclusion(s: Sketch, part: string, text: string): void {
     s.note(part, s.width / 2, bottom(s.area) - s.font, text, { tone: 'ink', size: s.small ? 1 : 1.15, bold: true });
 }

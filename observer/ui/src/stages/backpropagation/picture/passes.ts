@@ -41,7 +41,8 @@ export function drawForward(s: Sketch, net: Net, cue: Cue): void {
     const lower = sliceRows(s.area, 0.61, 1);
     const plane = inset(sliceColumns(lower, 0, 0.46), 0.4 * f, 0, 1.6 * f);
     const plot = drawPoints(s, net, plane, false);
-    s.note('point', center(plane).x, bottom(plane) + f, 'two classes of points', { size: 0.9 });
+    s.subject('point', plane);
+    s.text(center(plane).x, bottom(plane) + f, 'two classes of points', { size: 0.9 });
     if (net.index >= 0) {
         const point = examplePosition(plot, net, net.index);
         const input = at(0, 1);
@@ -63,7 +64,7 @@ export function drawForward(s: Sketch, net: Net, cue: Cue): void {
     s.text(output.x, output.y - r - 0.8 * f, 'p(green)');
     if (front === last)
         s.text(output.x, output.y + r + 1.1 * f, formatPercent(p), { tone: 'ink', size: 1.4, bold: true });
-    s.marker('output', output.x, output.y - r - 2.4 * f);
+    s.subject('output', centeredBox(output, 4.2 * f, 2 * r + 3.6 * f));
     if (!s.reveal('loss')) return;
     const curve = drawAxes(
         s,
@@ -76,8 +77,7 @@ export function drawForward(s: Sketch, net: Net, cue: Cue): void {
     s.line([curve.at(p, 0), spot], { tone: 'accent', dashed: true });
     s.circle(spot, 0.35 * f, { tone: 'accent', fill: 1 });
     const label = `loss ${formatFixed(-Math.log(p))}`;
-    s.text(spot.x + 0.6 * f, spot.y - 0.8 * f, label, { tone: 'accent', size: 1.2, align: 'start', bold: true });
-    s.marker('loss', spot.x + 6.6 * f, spot.y - 0.8 * f);
+    s.note('loss', spot.x + f, spot.y - 1.1 * f, label, { tone: 'accent', size: 1.2, align: 'start', bold: true });
 }
 
 /** Plots the example's loss as a function of the output neuron's first weight. `weight` is the value that the forward
@@ -177,6 +177,7 @@ export function drawNudgePropagation(s: Sketch, net: Net, progress: number): voi
             'product',
             `gradient = product of the slopes = ${formatFixed(multiplySlopes(chain.links))}`,
         );
+    s.subject('second-slope', inset(panelBox(s), 0, 0, 2.1 * s.font));
     for (let i = 0; i <= front; i++)
         s.text(spot(i).x, spot(i).y + 1.6 * s.font, formatSigned(nudgeEffect(chain, i, nudgeSize), 4), { tone: 'ink' });
     drawConclusion(

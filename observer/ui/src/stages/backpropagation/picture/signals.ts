@@ -1,6 +1,14 @@
 // Draws the backward pass. The scenes show a neuron's error signal, how it reaches earlier neurons, and what the whole
 // pass costs.
-import { center, formatFixed, inset, sliceColumns, sliceRows, type Sketch } from '../../shared/sketch/sketch';
+import {
+    boxAround,
+    center,
+    formatFixed,
+    inset,
+    sliceColumns,
+    sliceRows,
+    type Sketch,
+} from '../../shared/sketch/sketch';
 import type { Net } from '../backpropagation';
 import { activations, edgesOf, offsetOf, steepness } from '../network';
 import { outputLayer } from './diagrams';
@@ -49,19 +57,15 @@ function drawOutputSignal(s: Sketch, net: Net): void {
     if (s.reveal('weights')) {
         drawProduct(s, gradientTerms(net, { layer: last, from: 0, to: 0 }, 'gradient'));
         net.values[last - 1]?.forEach((input, from) =>
-            labelEdge(
-                s,
-                layout,
-                { layer: last, from, to: 0 },
-                `${s.small ? 'grad.' : 'gradient'} ${formatSigned(input * signal)}`,
-                'ink',
-            ),
+            labelEdge(s, layout, { layer: last, from, to: 0 }, formatSigned(input * signal), 'ink'),
         );
+        const ends = [layout.at(last - 1, 0), layout.at(last - 1, (net.sizes[last - 1] ?? 1) - 1), layout.at(last, 0)];
+        s.subject('weights', boxAround(ends, layout.r));
         return drawConclusion(s, 'weights', 'One error signal gives all four gradients.');
     }
     const spot = drawChainPanel(s, net, 3);
     const { x, y } = spot(1);
-    s.rect({ x, y: y - 4.1 * f, width: spot(3).x - x, height: 3.05 * f }, { tone: 'accent', dashed: true });
+    s.subject('signal', { x, y: y - 3.8 * f, width: spot(3).x - x, height: 2.45 * f });
     drawConclusion(s, 'signal', `error signal = product of these two = ${formatFixed(signal)}`);
 }
 
@@ -94,6 +98,7 @@ function drawHiddenSignal(s: Sketch, net: Net, progress: number): void {
         ['new signal', known ? formatFixed(own) : '?', 'accent'],
     ];
     drawProduct(s, terms);
+    s.subject('reused', boxAround([layout.at(last - 1, neuron), layout.at(last, 0)], layout.r));
     if (!incoming) return drawConclusion(s, 'reused', 'The earlier neuron gets its own error signal.');
     labelEdge(s, layout, incoming, 'v');
     const [input, signal, gradient] = gradientTerms(net, incoming, '').map(([, value]) => value);
@@ -124,7 +129,7 @@ export function firstNeuronErrorTerms(net: Net, layer: number): { terms: number[
 }
 
 function drawErrorSignalSum(s: Sketch, net: Net, progress: number): void {
-    drawFlow(s, net, {
+    const { r, at } = drawFlow(s, net, {
         heading: 'One neuron can affect the loss along several paths.',
         tone: 'accent',
         backward: true,
@@ -142,6 +147,7 @@ function drawErrorSignalSum(s: Sketch, net: Net, progress: number): void {
         [slopeName(net), formatFixed(slope), 'ink'],
         ['error signal', formatFixed(own), 'accent'],
     ]);
+    s.subject('paths', boxAround([at(1, 0)], r));
     drawConclusion(s, 'paths', 'Each path carries an error signal times a weight.');
 }
 

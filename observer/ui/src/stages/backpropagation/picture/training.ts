@@ -2,6 +2,7 @@
 import { drawAxes, type Plot } from '../../shared/sketch/plot';
 import {
     bottom,
+    boxAround,
     center,
     sliceColumns,
     formatFixed,
@@ -36,7 +37,7 @@ export function lossAtRate(net: Net, { before, gradient }: Update, rate: number)
 function drawLossCurve(s: Sketch, plot: Plot, net: Net, tone: Tone): void {
     const measured = net.curve.filter((point) => !Number.isNaN(point.set));
     s.line(
-        measured.map((point) => plot.at(point.made, point.set)),
+        measured.map((point) => plot.at(point.made, Math.log10(point.set))),
         { tone, stroke: 2.5 },
     );
 }
@@ -58,7 +59,7 @@ function drawUpdateRule(s: Sketch, net: Net, box: Box): void {
         s.text(x, y + 0.7 * s.font, value, { tone: i === 2 ? 'accent' : 'ink', size: 1.4, bold: true });
         s.text(right(cell), y + 0.7 * s.font, operator, { size: 1.4 });
     });
-    s.marker('update', box.x - 0.3 * s.font, center(box).y + 0.7 * s.font);
+    s.subject('update', box);
 }
 
 export function drawDescent(s: Sketch, net: Net): void {
@@ -125,11 +126,11 @@ export function drawLossAlongGradient(s: Sketch, [net, highRateNet]: readonly Ne
         const align = dx < 0 ? 'end' : 'start';
         const label = `${text}: ${formatFixed(loss(rate))}`;
         s.circle(spot, 0.35 * f, { tone, fill: 1 });
-        s.text(spot.x + dx * f, spot.y + dy * f, label, { tone, align, bold: true, halo: true });
-        s.marker(part, spot.x + dx * f + Math.sign(dx) * (s.textWidth(label) + 1.3 * f), spot.y + dy * f);
+        s.note(part, spot.x + dx * f, spot.y + dy * f, label, { tone, align, bold: true, halo: true });
     };
     const slope = (loss(1e-3) - loss(0)) / 1e-3;
     plot.curve((rate) => loss(0) + slope * rate, { tone: 'accent', dashed: true, stroke: 2 });
+    s.subject('tangent', boxAround([plot.at(0, loss(0)), plot.at(Math.min(21, Math.abs(loss(0) / slope)), 0)]));
     markStep('tangent', 0, 'ink', 'start', 0.6, -1.1);
     if (s.reveal('small-step')) markStep('small-step', net.rate, 'green', `rate ${net.rate}`, 0.9, -0.5);
     if (!highRateNet || highRateNet.step !== net.step || !s.reveal('large-step')) return;
@@ -143,8 +144,9 @@ export function drawLearningRateComparison(s: Sketch, nets: readonly Net[]): voi
         s,
         sliceRows(s.area, 0.42, 1),
         { name: 'step', range: [0, 300], ticks: [0, 100, 200, 300] },
-        { name: 'loss (clipped at 2)', range: [0, 2], ticks: [0, 1, 2] },
+        { name: 'loss (log scale)', range: [-3, 2], ticks: [-3, -2, -1, 0, 1, 2], format: (power) => `${10 ** power}` },
     );
+    s.subject('rates', sliceRows(s.area, 0, 0.4));
     const tones = ['blue', 'green', 'fault'] as const;
     [...nets]
         .sort((a, b) => a.rate - b.rate)
@@ -156,7 +158,8 @@ export function drawLearningRateComparison(s: Sketch, nets: readonly Net[]): voi
             );
             const tone = tones[i] ?? 'ink';
             const { x } = center(cell);
-            s.note(['slow', 'rates', 'fast'][i] ?? '', x, cell.y + 0.8 * f, `rate ${net.rate}`, {
+            if (i !== 1) s.subject(i ? 'fast' : 'slow', cell);
+            s.text(x, cell.y + 0.8 * f, `rate ${net.rate}`, {
                 tone,
                 bold: true,
                 size: 1.1,

@@ -23,7 +23,7 @@ const heading = { tone: 'ink', bold: true, size: 1.1 } as const;
 
 interface Dial {
     /** Draws a word's vector at its true angle to the reference vector, which points to the right. */
-    arrow: (word: string, cosine: number, tone: Tone, dashed?: boolean) => Point;
+    arrow: (word: string, cosine: number, tone: Tone, dashed?: boolean, part?: string) => void;
 }
 
 export function drawSimilarityDial(s: Sketch, box: Box, word: string): Dial {
@@ -45,7 +45,7 @@ export function drawSimilarityDial(s: Sketch, box: Box, word: string): Dial {
     s.arrow(origin, tip(1, r), { tone: 'blue', stroke: 3 });
     s.text(origin.x + 0.6 * r, origin.y + 0.95 * f, word, { tone: 'blue', bold: true, size: 1.1 });
     return {
-        arrow(name, cosine, tone, dashed = false) {
+        arrow(name, cosine, tone, dashed = false, part = '') {
             const end = tip(cosine, r);
             const label = dashed ? name : `${name}: ${formatFixed(cosine)}`;
             // Shift labels near the top sideways, so that they do not cover the tick for a cosine of 0.
@@ -58,8 +58,14 @@ export function drawSimilarityDial(s: Sketch, box: Box, word: string): Dial {
                 y: end.y - 0.8 * f,
             };
             s.arrow(origin, end, { tone, stroke: dashed ? 1.5 : 3, dashed });
-            s.text(at.x, at.y, label, { tone, bold: true, size: 1.1, align: side < 0 ? 'end' : 'start', halo: true });
-            return at;
+            s.text(at.x, at.y, label, {
+                part,
+                tone,
+                bold: true,
+                size: 1.1,
+                align: side < 0 ? 'end' : 'start',
+                halo: true,
+            });
         },
     };
 }
@@ -90,9 +96,24 @@ function drawTable(s: Sketch, phrase: Encoding, vectors: SimilarTokens['rows']):
     const f = s.font;
     const chips = drawTokens(s, { ...s.area, height: 2.4 * f }, phrase.tokens, () => 'green');
     drawIds(s, chips, phrase.ids, s.area.y + 4.8 * f);
-    const title = `Each ID selects a row of ${vectors[0]?.values.length ?? 0} numbers.`;
-    s.note('table', s.width / 2, s.area.y + 8 * f, title, heading);
-    drawTokenRows(s, inset(s.area, 10 * f, 0, 2 * f), phrase, vectors);
+    const table = inset(s.area, 9.4 * f, 0, 1.8 * f, 3 * f);
+    const sorted = [...new Set(phrase.ids)].sort((a, b) => a - b);
+    const pitch = (table.height - 1.8 * f) / (sorted.length + 0.4);
+    s.rect(table, { tone: 'faint' });
+    s.subject('table', inset(table, 4));
+    s.text(center(table).x, table.y + f, 'The embedding table has a row for each ID.', { tone: 'ink', bold: true });
+    for (let gap = 0; gap <= sorted.length; gap++)
+        s.text(table.x + 2 * f, table.y + 1.5 * f + (gap + 0.2) * pitch, '…');
+    phrase.ids.forEach((id, i) => {
+        const row = { ...table, y: table.y + 1.8 * f + (sorted.indexOf(id) + 0.4) * pitch, height: 0.6 * pitch };
+        const [{ x }, { y }] = [center(chips[i] ?? table), center(row)];
+        const turn = { x: s.area.x + 0.55 * f * i, y: s.area.y + (6.3 + 0.55 * i) * f };
+        s.line([{ x, y: s.area.y + 5.7 * f }, { x, y: turn.y }, turn, { x: turn.x, y }], { tone: 'accent' });
+        s.arrow({ x: turn.x, y }, { x: table.x + 0.3 * f, y }, { tone: 'accent' });
+        s.text(table.x + 3.7 * f, y, String(id), { align: 'end', mono: true, tone: 'accent' });
+        const values = (phrase.embeddings?.[i] ?? vectors.find(({ number }) => number === id))?.values;
+        if (values) s.vector(inset(row, 0, 0.5 * f, 0, 4.3 * f), values);
+    });
     s.text(s.width / 2, bottom(s.area) - 0.5 * f, colorLegend);
 }
 
@@ -104,8 +125,14 @@ export function drawEmbeddings(s: Sketch, { near, encodings: [phrase] }: Tokeniz
     drawRow(s, sliceRows(s.area, 0.01, 0.09), first, 'blue');
     drawRow(s, sliceRows(s.area, 0.12, 0.2), second, 'green');
     s.text(s.width / 2, sliceRows(s.area, 0.24, 1).y, colorLegend, { size: 0.9 });
-    s.note('dial', s.width / 2, sliceRows(s.area, 0.33, 1).y, 'Cosine similarity before training', heading);
-    drawSimilarityDial(s, sliceRows(s.area, 0.38, 1), first.word).arrow(second.word, second.alike, 'green');
+    s.text(s.width / 2, sliceRows(s.area, 0.33, 1).y, 'Cosine similarity before training', heading);
+    drawSimilarityDial(s, sliceRows(s.area, 0.38, 1), first.word).arrow(
+        second.word,
+        second.alike,
+        'green',
+        false,
+        'dial',
+    );
 }
 
 /** Lists the typical neighbors of each word, and highlights those that are on several lists. */
@@ -152,8 +179,8 @@ function drawTrainingTask(s: Sketch, state: Tokenization, vector: SimilarTokens[
     s.text(x, strip.y - f, `embedding of “${vector.word}”`, { tone: 'blue', bold: true, size: 1.1 });
     s.vector(strip, vector.values);
     s.arrow({ x, y: bottom(strip) + 2 }, { x, y: model.y - 2 }, { stroke: 2 });
-    s.chip(model, 'word2vec', 'ink', { size: 1.3 });
-    s.marker('contexts', model.x - 1.3 * f, center(model).y);
+    s.chip(model, 'predict neighbors', 'ink');
+    s.subject('contexts', targets);
     state.contexts[vector.word]?.slice(0, 4).forEach((word, i, { length }) => {
         const chip = inset(sliceColumns(targets, i / length, (i + 1) / length), 0, 0.3 * f);
         s.arrow({ x, y: bottom(model) }, { x: center(chip).x, y: chip.y - 2 });
@@ -190,30 +217,27 @@ export function drawTraining(s: Sketch, state: Tokenization): void {
     if (!near || !first || !second || !state.encodings[0]?.text.includes(first.word)) return;
     if (!s.reveal('similarity')) return drawTrainingTask(s, state, first);
     drawNeighbors(s, state, [first.word, second.word]);
-    s.note('similarity', s.width / 2, sliceRows(s.area, 0.33, 1).y, 'Cosine similarity after training', heading);
+    s.text(s.width / 2, sliceRows(s.area, 0.33, 1).y, 'Cosine similarity after training', heading);
     const dial = drawSimilarityDial(s, sliceRows(s.area, 0.38, 1), first.word);
     const start = near.untrained[1]?.alike;
     if (start !== undefined) dial.arrow(`before: ${formatFixed(start)}`, start, 'soft', true);
-    dial.arrow(second.word, second.alike, 'green');
+    dial.arrow(second.word, second.alike, 'green', false, 'similarity');
 }
 
 export function drawAntonymSimilarity(s: Sketch, state: Tokenization): void {
     const [first, second, third] = state.near?.rows ?? [];
     if (!first || !second || !third) return;
-    const f = s.font;
     s.text(s.width / 2, sliceRows(s.area, 0.35, 1).y, `Cosine similarity to “${first.word}”`, heading);
     const dial = drawSimilarityDial(s, sliceRows(s.area, 0.38, 1), first.word);
     if (!s.reveal('result')) {
         for (const cosine of [0.7, 0, -0.7]) dial.arrow(`${second.word}?`, cosine, 'green', true);
         return;
     }
-    const opposite = dial.arrow(second.word, second.alike, 'green');
-    s.marker('result', opposite.x + f, opposite.y - 1.6 * f);
+    dial.arrow(second.word, second.alike, 'green', false, 'result');
     const words = (s.has('spelling') ? [first, second, third] : [first, second]).map(({ word }) => word);
     drawNeighbors(s, state, words);
     if (!s.reveal('spelling')) return;
-    const rhyme = dial.arrow(third.word, third.alike, 'orange');
-    s.marker('spelling', third.alike < 0 ? rhyme.x - 7.4 * f : rhyme.x + 7.4 * f, rhyme.y);
+    dial.arrow(third.word, third.alike, 'orange', false, 'spelling');
 }
 
 /** Draws the summary scene, which leads from text to tokens, token IDs and embeddings. */

@@ -55,8 +55,8 @@ export function drawIds(s: Sketch, chips: readonly Box[], ids: readonly number[]
 function drawSectionHeading(s: Sketch, top: number, part: string, name: string): Box {
     const f = s.font;
     const box = sliceRows(s.area, top, 1);
-    s.marker(part, box.x + 0.8 * f, box.y + 0.6 * f);
-    s.text(box.x + 2 * f, box.y + 0.6 * f, name, { align: 'start', tone: 'ink', bold: true, size: 1.1 });
+    s.subject(part, { ...box, height: 4.5 * f });
+    s.text(box.x + 3, box.y + 0.6 * f, name, { align: 'start', tone: 'ink', bold: true, size: 1.1 });
     return { ...box, y: box.y + 1.7 * f, height: 2.8 * f };
 }
 
@@ -165,15 +165,15 @@ export function drawMerges(s: Sketch, state: Tokenization): void {
     const lower = sliceRows(s.area, 0.42, 0.9);
     const [pairs, learned] = [sliceColumns(lower, 0, 0.58), sliceColumns(lower, 0.62, 1)];
     const y = (i: number): number => lower.y + ((i + 1.6) * lower.height) / 6.3;
-    s.marker('vocabulary', learned.x - 1.1 * f, lower.y + 0.6 * f);
+    s.subject('vocabulary', learned);
     s.text(learned.x, lower.y + 0.6 * f, `Vocabulary: ${256 + merges.length} tokens`, heading);
     s.chip({ x: learned.x, y: y(0) - 0.8 * f, width: 10.4 * f, height: 1.6 * f }, '256 single bytes', 'faint');
     const notes = ['Each character here is one byte.', 'Pairs never cross from one word into the next.'];
     notes.forEach((note, i) => s.text(s.width / 2, bottom(s.area) - (1.9 - 1.4 * i) * f, note, { size: 0.9 }));
     // Skip the pair counts if they are missing or newer than the text that is shown.
     if (state.mergeCount === 0 || (state.mergeCount > 1 && !newest)) return;
-    s.marker('pairs', pairs.x + 0.8 * f, lower.y + 0.6 * f);
-    s.text(pairs.x + 2 * f, lower.y + 0.6 * f, s.small ? 'Pairs in the book' : 'Pairs in the whole book', heading);
+    s.subject('pairs', pairs);
+    s.text(pairs.x, lower.y + 0.6 * f, s.small ? 'Pairs in the book' : 'Pairs in the whole book', heading);
     state.topPairs.forEach((pair, i) => {
         const tone = i || !newest ? 'soft' : 'accent';
         const width = (pair.count / (state.merges[0]?.count ?? pair.count)) * (pairs.width - (s.small ? 10 : 16) * f);
@@ -186,7 +186,7 @@ export function drawMerges(s: Sketch, state: Tokenization): void {
         s.rect({ x: pairs.x + 5.6 * f, y: y(i) - 0.5 * f, width, height: f }, { tone, fill: 0.7, stroke: 0 });
         s.text(pairs.x + 6 * f + width, y(i), count, { align: 'start', tone, size: 0.9 });
     });
-    s.marker('merged', learned.x + 9.8 * f, y(1));
+    s.subject('merged', { x: learned.x, y: y(1) - 0.7 * f, width: 8.6 * f, height: 1.4 * f });
     merges.slice(-4).forEach((merge, i) => {
         const token = displayToken(merge.left + merge.right);
         s.text(learned.x, y(i + 1), `merge ${merge.number}`, { align: 'start', size: 0.9 });
@@ -219,7 +219,7 @@ export function drawWordMerges(s: Sketch, state: Tokenization): void {
             tone: whole ? 'accent' : 'ink',
             size: 1.1,
         });
-        if (whole) s.marker('word-merges', right(row) - f, row.y + 0.9 * f);
+        if (whole) s.subject('word-merges', { ...row, height: 4.7 * f });
     });
 }
 
@@ -233,7 +233,8 @@ function drawTree(
     const f = s.font;
     const step = tree.height / (Math.max(5, ...row.merges.map((node) => node.level)) + 1);
     const done = row.ids.length > 0;
-    s.note('merge-tree', s.width / 2, s.area.y + 0.8 * f, title, {
+    s.subject('merge-tree', { ...tree, height: 0.74 * step });
+    s.text(s.width / 2, s.area.y + 0.8 * f, title, {
         size: 0.95,
     });
     const drawSubtree = (node: MergeNode, final: boolean): Box => {
@@ -299,7 +300,8 @@ export function drawMergeTree(s: Sketch, state: Tokenization): void {
     drawIds(s, tokens, row.ids, bottom(tree) + 2 * f);
     const { former } = state;
     const note = former?.ids.length ? `token IDs (“${former.text.trim()}” was ${former.ids.join(', ')})` : 'token ID';
-    s.note('ids', s.width / 2, bottom(s.area) - 1.4 * f, note, { tone: 'accent' });
+    s.subject('ids', { ...tree, y: bottom(tree) + 1.2 * f, height: 1.6 * f });
+    s.text(s.width / 2, bottom(s.area) - 1.4 * f, note, { tone: 'accent' });
 }
 
 export function drawTokenCountsByLanguage(s: Sketch, state: Tokenization): void {
@@ -308,13 +310,15 @@ export function drawTokenCountsByLanguage(s: Sketch, state: Tokenization): void 
     const list = inset(s.area, 4 * f, 0, 0);
     const english = decodeBytes(state.encodings[0]?.text ?? '');
     s.text(s.width / 2, s.area.y + 0.7 * f, `“${english}”`, { tone: 'ink', size: s.small ? 0.9 : 1.1 });
-    s.note('languages', s.width / 2, s.area.y + 2.5 * f, 'Each block is one of GPT-4’s tokens.', { size: 0.9 });
+    s.text(s.width / 2, s.area.y + 2.5 * f, 'Each block is one of GPT-4’s tokens.', { size: 0.9 });
     state.encodings.forEach((row, i) => {
         const box = sliceRows(list, i / state.encodings.length, (i + 1) / state.encodings.length);
         const longest = row.roots.length === most;
         const label = `${row.name}: ${row.roots.length} tokens`;
         s.text(box.x, box.y + 0.7 * f, label, { align: 'start', tone: longest ? 'accent' : 'ink', size: 1.1 });
-        if (longest) s.marker('longest', box.x + s.textWidth(label, { size: 1.1 }) + 1.2 * f, box.y + 0.6 * f);
+        if (longest || i === 0) s.subject(i ? 'longest' : 'languages', { ...box, height: 1.7 * f + 0.42 * box.height });
+        const size = `${Array.from(decodeBytes(row.text)).length} characters in ${row.text.length} bytes`;
+        s.text(right(box), box.y + 0.7 * f, size, { align: 'end', size: 0.9 });
         row.roots.forEach((_, k) => {
             const block = {
                 x: box.x + (k * box.width) / most,

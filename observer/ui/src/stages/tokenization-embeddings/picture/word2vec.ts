@@ -1,6 +1,15 @@
 // Draws the scenes that explain word2vec: the training goal, a single update, and the effect of many updates.
 import { drawAxes } from '../../shared/sketch/plot';
-import { bottom, center, sliceColumns, formatFixed, inset, sliceRows, type Sketch } from '../../shared/sketch/sketch';
+import {
+    bottom,
+    center,
+    sliceColumns,
+    formatFixed,
+    inset,
+    sliceRows,
+    type Box,
+    type Sketch,
+} from '../../shared/sketch/sketch';
 import type { Tokenization } from '../tokenization';
 import { drawSimilarityDial } from './embeddings';
 import { drawTokens } from './tokens';
@@ -23,34 +32,39 @@ export function createProjection(
     return (vector) => [dot(vector, x), dot(vector, y)];
 }
 
+/** Draws an arrow from a phrase's last token to each of the others, and returns the last token's box. */
+function drawPhrase(s: Sketch, box: Box, tokens: readonly string[]): Box {
+    const chips = drawTokens(
+        s,
+        box,
+        tokens,
+        (i) => (i === tokens.length - 1 ? 'blue' : 'green'),
+        (token) => token.trim(),
+    );
+    const word = chips.pop() ?? box;
+    chips.forEach((chip, i) => {
+        const [from, to] = [center(word).x, center(chip).x];
+        const top = word.y - (0.09 + 0.05 * (chips.length - i)) * s.area.height;
+        s.path(`M${from} ${word.y}C${from} ${top} ${to} ${top} ${to} ${word.y - 8}`, { tone: 'green' });
+        s.arrow({ x: to, y: word.y - 9 }, { x: to, y: word.y - 1 }, { tone: 'green' });
+    });
+    return word;
+}
+
 export function drawSkipGram(s: Sketch, { encodings: [row], near }: Tokenization): void {
     if (!row?.tokens.length || !near) return;
     const f = s.font;
     const y = (share: number): number => sliceRows(s.area, share, 1).y;
     const own = row.tokens.findIndex((token) => token.trim() === near.word);
-    const chips = drawTokens(
-        s,
-        { ...s.area, y: y(0.27), height: 2.6 * f },
-        row.tokens,
-        (i) => (i === own ? 'blue' : 'green'),
-        (token) => token.trim(),
+    // The text names two words that share the neighbors before the first one. Each word gets a phrase of its own.
+    const neighbors = row.tokens.slice(0, own);
+    const phrases = { ...s.area, y: y(0.27), height: 2.6 * f };
+    const words = [row.tokens[own], row.tokens.at(-1)].map((token = '', i) =>
+        drawPhrase(s, sliceColumns(phrases, 0.54 * i, 0.46 + 0.54 * i), [...neighbors, token]),
     );
-    const word = chips[own] ?? s.area;
-    s.note('skip-gram', s.width / 2, y(0.04), 'real neighbors: raise their scores', {
-        tone: 'green',
-        bold: true,
-        size: 1.15,
-    });
-    chips.forEach((chip, i) => {
-        if (i === own) return;
-        const [from, to, top] = [
-            center(word).x,
-            center(chip).x,
-            word.y - (0.09 + 0.05 * Math.abs(i - own)) * s.area.height,
-        ];
-        s.path(`M${from} ${word.y}C${from} ${top} ${to} ${top} ${to} ${word.y - 8}`, { tone: 'green' });
-        s.arrow({ x: to, y: word.y - 9 }, { x: to, y: word.y - 1 }, { tone: 'green' });
-    });
+    const word = words[0] ?? s.area;
+    s.text(s.width / 2, y(0.04), 'real neighbors: raise their scores', { tone: 'green', bold: true, size: 1.15 });
+    s.subject('skip-gram', inset(phrases, -0.16 * s.area.height, 0, 0));
     if (s.reveal('score'))
         s.note('score', s.width / 2, y(0.92), `score = embedding of “${near.word}” · context vector`, {
             tone: 'ink',
@@ -91,11 +105,16 @@ export function drawUpdates(s: Sketch, state: Tokenization): void {
     const plot = drawAxes(
         s,
         inset(s.area, 0, 0, 2 * f),
-        { name: `direction of the context vector of “${first.contexts[0]}” →`, range: [-1, 2.5], ticks: [-1, 0, 1, 2] },
+        { name: 'distance along the context vector', range: [-1, 2.5], ticks: [-1, 0, 1, 2] },
         { name: `2-D projection of ${first.values.length} dimensions`, range: [-2.5, 2.5], ticks: [0] },
     );
     const origin = plot.at(0, 0);
-    s.note('updates', center(plot.box).x, plot.box.y + 1.2 * f, 'enlarged updates', { tone: 'accent' });
+    s.note('updates', plot.at(2.5, 0).x, s.area.y + 0.7 * f, 'enlarged updates', { tone: 'accent', align: 'end' });
+    const context = plot.at(2.4, 0);
+    s.arrow(origin, context, { tone: 'orange', stroke: 3 });
+    ['direction of the context', `vector of “${first.contexts[0]}”`].forEach((line, i) =>
+        s.text(context.x, context.y + (2 * i - 1) * f, line, { tone: 'orange', align: 'end', bold: true, halo: true }),
+    );
     words.forEach(([word, vector], i) => {
         const part = i ? 'second-word' : 'first-word';
         const moved = s.reveal(part);
@@ -109,8 +128,12 @@ export function drawUpdates(s: Sketch, state: Tokenization): void {
             s.arrow(start, end, { tone: 'accent', stroke: 2 });
         }
         s.arrow(origin, end, { tone, stroke: 3 });
-        s.text(end.x + 0.6 * f, end.y, word, { tone, align: 'start', bold: true, size: 1.15 });
-        s.marker(part, end.x + 4.8 * f, end.y);
+        s.line([end, { x: end.x, y: origin.y }], { tone, stroke: 1, dashed: true });
+        const scores = [vector.initialValues, ...(moved ? [vector.values] : [])].map((values) =>
+            formatFixed(dot(values, first.contextVector), 1),
+        );
+        const label = `${word}: score ${scores.join(' → ')}`;
+        s.note(part, end.x, end.y + (i ? 1.4 : -1.4) * f, label, { tone, bold: true, size: 1.1, halo: true });
     });
     if (!s.has('second-word') || second.times === 0) return;
     const change = `mean-centered cosine similarity: from ${formatFixed(second.initialSimilarity)} to ${formatFixed(second.similarity)}`;
@@ -122,7 +145,7 @@ export function drawSimilarityAfterUpdates(s: Sketch, state: Tokenization): void
     if (!first || !second) return;
     const f = s.font;
     const { contexts, similarity } = first[1].event > second[1].event ? first[1] : second[1];
-    s.note('angle', s.width / 2, s.area.y + 0.8 * f, 'more shared neighbors, picked by hand', {
+    s.text(s.width / 2, s.area.y + 0.8 * f, 'more shared neighbors, picked by hand', {
         tone: 'ink',
         bold: true,
     });
@@ -134,7 +157,7 @@ export function drawSimilarityAfterUpdates(s: Sketch, state: Tokenization): void
         );
         s.chip(inset(cell, 0, 0.3 * f), word, 'accent');
     });
-    drawSimilarityDial(s, sliceRows(s.area, 0.3, 0.88), first[0]).arrow(second[0], similarity, 'green');
+    drawSimilarityDial(s, sliceRows(s.area, 0.3, 0.88), first[0]).arrow(second[0], similarity, 'green', false, 'angle');
     if (s.reveal('formula'))
         s.note(
             'formula',
