@@ -4,7 +4,8 @@ import { chapterStyles } from './scripts/chapter-styles';
 
 // ORRERY_SUITE selects the default or the extended tests. Both run if it is not set.
 const all = 'tests/**/*.test.ts';
-const extended = ['tests/labs-alone.test.ts', 'tests/hand-real-model.test.ts']; // They need the site or the model.
+// These need the site or the model, or play every lab.
+const extended = ['tests/labs-alone.test.ts', 'tests/hand-real-model.test.ts', 'tests/explainers.test.ts'];
 const suite = process.env.ORRERY_SUITE;
 
 export default {

@@ -218,6 +218,10 @@ static uint64_t find_premise_ns(struct lab_engine *e, const Orrery__Exercise *x)
         return named->mono_ns;
     if (hands_on_is_active(e))
         return e->began_ns; /* The cluster was restored at this time. */
+    const Orrery__Beat *beat = lab_beat(e->lab, e->beat);
+    const Orrery__Shown *shown = e->beats[e->beat]->shown;
+    if (e->step == WALK_BEAT && shown && beat->n_do_ == 0 && beat->n_until == 0)
+        return (uint64_t)shown->to_ns; /* The step only described earlier events. */
     const struct expected_events *awaited = engine_clues(e);
     uint64_t latest_ns = 0;
     struct entry entry;

@@ -114,7 +114,10 @@ describe('the next scene', () => {
         [1.9 * second, false],
         [3 * second, true],
     ])('after one that ended at %i ns either moves forward or says that it rewinds', (toNs, rewinds) => {
-        const walker = openRecording({ beats: [{ say: 'x' }, { say: 'y' }] }, { beats: [{ shown: { toNs } }, { shown }] });
+        const walker = openRecording(
+            { beats: [{ say: 'x' }, { say: 'y' }] },
+            { beats: [{ shown: { toNs } }, { shown }] },
+        );
         play(walker, () => walker.scene?.key === '2' && walker.phase === 'again');
         expect([walker.at < toNs, walker.isRewound]).toEqual([rewinds, rewinds]);
     });

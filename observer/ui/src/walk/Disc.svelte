@@ -36,7 +36,13 @@
     );
 </script>
 
-<g class={`pdisc ${life} ${dead ? '' : role}`} class:dead data-node={name} data-description={condition} data-subject={subject}>
+<g
+    class={`pdisc ${life} ${dead ? '' : role}`}
+    class:dead
+    data-node={name}
+    data-description={condition}
+    data-subject={subject}
+>
     {#if role === 'leads' && !dead}<circle class="crown" cx={x} cy={y} r={r + 7} />{/if}
     <circle class="body" data-anchor={node} cx={x} cy={y} {r} />
     {#if dead}<path class="cross" d={cross} />{/if}

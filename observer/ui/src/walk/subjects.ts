@@ -77,7 +77,12 @@ export function placeNumber(
     const avoided = [...outlines, ...obstacles];
     const rated = outlines.flatMap(placesAround).map((wanted) => {
         const [x, y] = [within(wanted.x, width), within(wanted.y, height)];
-        const box = { left: x - numberRadius, top: y - numberRadius, right: x + numberRadius, bottom: y + numberRadius };
+        const box = {
+            left: x - numberRadius,
+            top: y - numberRadius,
+            right: x + numberRadius,
+            bottom: y + numberRadius,
+        };
         const covered = avoided.reduce((sum, other) => sum + overlapArea(box, other), 0);
         return { place: { ...wanted, x, y }, covered: Math.round(covered) };
     });

@@ -339,7 +339,9 @@ export class Walker {
     /* Opens a question with the picture stopped just before the experiment. */
     private openQuestion(scene: Scene): void {
         this.phase = 'asking';
-        if (this.premiseNs) this.at = this.premiseNs;
+        // In a recording that nobody watched, the question's commands may have run in the same instant as its premise.
+        const commandsNs = scene.shown && this.sceneDefinition?.do.length ? scene.shown.beganNs : Infinity;
+        if (this.premiseNs) this.at = Math.min(this.premiseNs, commandsNs - 1);
         else if (this.session.recorded && scene.shown)
             this.at =
                 !this.onlyReviewsPast && scene.shown.beganNs ? scene.shown.beganNs - 1 : new Shot(scene.shown).from;
@@ -423,7 +425,10 @@ export class Walker {
     replay(): void {
         const shown = this.scene?.shown;
         if (!shown || this.followsAttempt) return;
-        const attempt = this.scene?.handsOn && { pace: this.sceneDefinition?.shot?.pace ?? 0, stepwise: !this.autoplay };
+        const attempt = this.scene?.handsOn && {
+            pace: this.sceneDefinition?.shot?.pace ?? 0,
+            stepwise: !this.autoplay,
+        };
         this.play(new Shot(shown, this.session.recorded ? this.nextActionNs(shown.toNs) : Infinity, attempt), 0);
     }
 

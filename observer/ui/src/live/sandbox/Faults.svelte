@@ -16,7 +16,8 @@
         <span>
             {text}
             {#if repair}
-                <button type="button" title={typed.line(repair)} onclick={() => onact(repair)}>{labelOf(repair)}</button>
+                <button type="button" title={typed.line(repair)} onclick={() => onact(repair)}>{labelOf(repair)}</button
+                >
             {:else}(Reset undoes this){/if}
         </span>
     {/each}

@@ -47,7 +47,15 @@
     const center = $derived(pointBetween(from, to, Math.min(labelAt, Math.max(reach, behindTip))));
 </script>
 
-<g class="message" class:filled style:--hue={color} data-message={label} data-subject={subject} data-arrived={arrivedNs} data-description={route && `Message ${route}`}>
+<g
+    class="message"
+    class:filled
+    style:--hue={color}
+    data-message={label}
+    data-subject={subject}
+    data-arrived={arrivedNs}
+    data-description={route && `Message ${route}`}
+>
     <path class="trail" class:dashed d={`M${from.x} ${from.y}L${tip.x} ${tip.y}`} />
     {#if lost && progress >= 0.5}
         <path class="cross" d={`M${tip.x - 7} ${tip.y - 7}l14 14m0 -14l-14 14`} />
