@@ -1,0 +1,42 @@
+// Rewinds a task's run to an event. A task stays in its current view, so that the lab's picture shows the event.
+import { untrack } from 'svelte';
+import type { Session } from '../model/session.svelte';
+import type { Looking } from '../timeline/view.svelte';
+import type { Incident } from '../wire/gen/incident_pb';
+import type { RunInfo } from '../wire/gen/recording_pb';
+import { incidentOfEvent } from './incidents';
+
+interface View {
+    live: () => { goLive: () => void; show: (incident: Incident) => void } | undefined;
+    showsDetails: () => boolean;
+    failingEvent: () => number; // The event at which to open the run, or 0 if there is none or the stage is loading.
+}
+
+export class TaskRewinder {
+    private rewound: RunInfo | undefined;
+
+    /** Call this while a component is being initialized, because it creates an effect. */
+    constructor(
+        private readonly session: Session,
+        private readonly looking: Looking,
+        private readonly view: View,
+    ) {
+        $effect(() => {
+            const event = view.failingEvent();
+            const isNarrated = view.showsDetails() || (view.live() && (session.incidents || session.unexplained));
+            if (!event || !isNarrated || this.rewound === session.run) return;
+            this.rewound = session.run;
+            untrack(() => void this.rewindTo(event));
+        });
+    }
+
+    async rewindTo(ordinal: number): Promise<void> {
+        const { session } = this;
+        const [event] = await Promise.all([session.peek(ordinal), session.select(ordinal), session.refresh()]);
+        if (!event) return;
+        const incident = incidentOfEvent(session.incidents?.incidents ?? [], event);
+        if (incident) this.view.live()?.show(incident);
+        else this.view.live()?.goLive(); // Closes the incident that was open.
+        this.looking.goTo(event.ns);
+    }
+}
