@@ -7,6 +7,7 @@
 #include "lab/catalog/labs.h"
 #include "lab/file/groups.h"
 #include "lab/play.h"
+#include "lab/tasks/design_play.h"
 #include "storage/notebook.h"
 
 #include <stdio.h>
@@ -185,6 +186,7 @@ void lab_serve(struct runs *runs)
 {
     struct lab_service table = {.labs = catalog_read,
                                 .complete = catalog_complete,
+                                .design = design_play,
                                 .begin = begin,
                                 .up = up,
                                 .told = told,

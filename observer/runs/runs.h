@@ -15,6 +15,9 @@ struct lab_service {
     Orrery__Labs *(*labs)(const char *notebook_path, const char *only_lab, bool with_guides);
     Orrery__Notebook *(*complete)(const char *notebook_path, Orrery__Completion *const *completed,
                                   size_t n, char *why, size_t why_size);
+    /* This is design_play(). The caller frees its result. */
+    Orrery__DesignState *(*design)(const char *notebook_path, const Orrery__DesignAsk *ask,
+                                   const char *recording, char *why, size_t why_size);
     /* Starts a play and describes its cluster in `options`, whose pointers stay valid until end().
      * The pace and the recording may already be set. On failure, returns NULL and explains in
      * `why`. */

@@ -118,7 +118,7 @@ void entry_add_wording(struct timeline *t, const struct entry *e, Orrery__Entry 
     entry->title = must_copy(style.label);
 }
 
-void batch_put(struct viewer *v, struct batch *batch, const struct entry *e)
+Orrery__Entry entry_as_message(const struct entry *e)
 {
     Orrery__Entry entry = ORRERY__ENTRY__INIT;
     entry.ordinal = e->ordinal;
@@ -126,6 +126,12 @@ void batch_put(struct viewer *v, struct batch *batch, const struct entry *e)
     entry.boot = e->boot;
     entry.cause = e->cause;
     entry.event = (ProtobufCBinaryData){e->event.len, (uint8_t *)(uintptr_t)e->event.base};
+    return entry;
+}
+
+void batch_put(struct viewer *v, struct batch *batch, const struct entry *e)
+{
+    Orrery__Entry entry = entry_as_message(e);
     if (batch->sentences)
         entry_add_wording(v->of->timeline, e, &entry);
     put_entry(&batch->fields, FIELD_ENTRIES, &entry);

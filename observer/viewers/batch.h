@@ -12,6 +12,7 @@ struct batch { /* Starts as zeroes. */
     bool sentences; /* Fill in Entry.sentence and Entry.title. */
 };
 
+Orrery__Entry entry_as_message(const struct entry *e); /* It borrows the event's bytes. */
 /* Sets the sentence and the title, which the caller must free. */
 void entry_add_wording(struct timeline *t, const struct entry *e, Orrery__Entry *entry);
 void batch_put(struct viewer *v, struct batch *batch, const struct entry *e);

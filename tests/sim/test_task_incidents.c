@@ -111,6 +111,8 @@ static void incidents_keep_setups_and_bugs_hidden(void **state)
     for (size_t i = 0; i < labs.n; i++)
         tasks_list(labs.labs[i].path, labs.labs[i].name, &notebook, found);
     for (size_t i = 0; i < found->n_tasks; i++) {
+        if (found->tasks[i]->design) /* Its page has no narration. */
+            continue;
         check_setup_is_hidden(&labs, found->tasks[i]->name);
         if (strcmp(found->tasks[i]->kind, "diagnose") != 0)
             continue;

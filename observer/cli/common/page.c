@@ -118,9 +118,9 @@ static void suggest_alternatives(const struct observer *o, const struct page_wis
     printf("This machine has no display. To open the URL on your own computer, first run\n"
            "'ssh -L %u:127.0.0.1:%u THIS_MACHINE' there.\n",
            web_port(o->web), web_port(o->web));
-    if (!wish->open)
+    if (!wish->open && !wish->design)
         printf("To stay in this terminal, try 'orrery run heartbeat --terminal'.\n");
-    else if (*wish->open->lab)
+    else if (wish->design || *wish->open->lab)
         printf("To stay in this terminal, run the same command with --terminal.\n");
 }
 
@@ -133,6 +133,8 @@ static void say_where(const struct observer *o, const struct page_wish *wish, co
     if (*run && wish->event)
         snprintf(url + strlen(url), sizeof url - strlen(url), "?event=%llu",
                  (unsigned long long)wish->event);
+    if (wish->design)
+        snprintf(url + strlen(url), sizeof url - strlen(url), "&task=%s", wish->design);
     char watch[400] = "";
     if (wish->watch)
         snprintf(watch, sizeof watch, "%s%s%s", web_looking_url(o->web), *run ? "&run=" : "", run);

@@ -14,6 +14,7 @@ struct page_wish {
     bool json;
     bool watch; /* Says a second address, too: of those who may look, and touch nothing. */
     const Orrery__Open *open;          /* A run to begin with; NULL: the catalogue. */
+    const char *design;                /* A design problem to open instead of a run, or NULL. */
     struct run_options own;            /* Of that run. */
     uint64_t event;                    /* The page opens at this event of the run; 0 for none. */
     const struct agents_given *agents; /* Of other hosts, that run its nodes; NULL: none do. */

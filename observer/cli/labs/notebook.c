@@ -78,6 +78,9 @@ static int print_notebook(const Orrery__Notebook *book)
             printf("%s (%s): %s\n", cli_clean(e->lab), cli_clean(e->ask), cli_clean(e->measured));
         else if (is_completion(e))
             print_completion(book, e);
+        else if (e->attempt->design && e->attempt->passed)
+            printf("passed situation %u of %s (%s)\n", e->attempt->design->situation,
+                   cli_clean(e->lab), cli_clean(e->mine));
         else if (!is_programming_result(e) && e->attempt->passed)
             printf("solved %s with %u hint%s: %s\n", cli_clean(e->lab), e->attempt->hints,
                    e->attempt->hints == 1 ? "" : "s", cli_clean(e->ask));

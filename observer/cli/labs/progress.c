@@ -10,8 +10,8 @@
 
 enum { NAME_COLUMN = 24 };
 
-static const char *const headings[] = {"Walkthrough", "Puzzles", "Experiments",
-                                       "Chapters",    "Tasks",   "Programming"};
+static const char *const headings[] = {"Walkthrough", "Puzzles",     "Experiments", "Chapters",
+                                       "Tasks",       "Programming", "Design"};
 
 static void print_count(const Orrery__Checklist *list, Orrery__ChecklistItem__Kind kind)
 {
@@ -35,6 +35,7 @@ void progress_print_summary(const Orrery__Checklist *list)
     printf("Walkthrough %s", list->items[0]->state == ITEM_STATE(DONE) ? "done" : "not done");
     print_count(list, ITEM_KIND(PUZZLE));
     print_count(list, ITEM_KIND(EXPERIMENT));
+    print_count(list, ITEM_KIND(DESIGN));
     puts(complete ? " (complete)" : "");
 }
 
@@ -43,7 +44,8 @@ void progress_print_items(const Orrery__Checklist *list)
     for (size_t i = 0; i < list->n_items; i++) {
         const Orrery__ChecklistItem *item = list->items[i];
         const char *slash = strchr(item->name, '/');
-        if (i == 0 || item->kind != list->items[i - 1]->kind)
+        if (i == 0 || item->kind != list->items[i - 1]->kind ||
+            item->core != list->items[i - 1]->core)
             printf("%s%s\n", headings[item->kind], item->core ? "" : " (optional)");
         if (item->unlisted && item->state == ITEM_STATE(OPEN))
             continue;

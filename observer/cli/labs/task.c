@@ -21,11 +21,15 @@
 enum { NAME_COLUMN = 48 };
 
 static struct {
-    bool json, headless, solution, terminal, no_open, ascii, sim;
+    bool json, headless, solution, terminal, no_open, ascii, sim, hint, next, check;
     const char *student, *record, *problem_set, *site;
     struct opt_list settings;
     uint64_t port, variant, variants;
-} given = {.port = PAGE_NO_PORT, .variants = TASK_VARIANTS, .site = PAGE_USUAL_URL};
+    struct design_sampling sampling;
+} given = {.port = PAGE_NO_PORT,
+           .variants = TASK_VARIANTS,
+           .site = PAGE_USUAL_URL,
+           .sampling = {.count = 10, .seed = 1}};
 
 const struct opt tasks_opts[] = {
     {"--json", OPT_FLAG, &given.json, NULL, "Print the list as JSON"},
@@ -35,6 +39,9 @@ const struct opt tasks_opts[] = {
      "Base URL for the student link that --problem-set prints (default: http://127.0.0.1:7400/)"},
     {"--variants", OPT_WHOLE, &given.variants, "N",
      "With 'check', test only the first N variants of each task (default: all 20)"},
+    {"--samples", OPT_WHOLE, &given.sampling.count, "N",
+     "With 'check', test N random designs in each situation of a design problem (default: 10)"},
+    {"--seed", OPT_WHOLE, &given.sampling.seed, "NUMBER", "Seed for those designs (default: 1)"},
     {NULL, 0, NULL, NULL, NULL}};
 
 const struct opt task_opts[] = {
@@ -46,7 +53,14 @@ const struct opt task_opts[] = {
      "Work on the task in this terminal instead of the browser"},
     {"--headless", OPT_FLAG, &given.headless, NULL,
      "Run the task unattended; exit with code 0 only if it is solved"},
-    {"--solution", OPT_FLAG, &given.solution, NULL, "With --headless, run the reference solution"},
+    {"--solution", OPT_FLAG, &given.solution, NULL,
+     "With --headless, run the reference solution; in a design problem, this forfeits your "
+     "situation"},
+    {"--hint", OPT_FLAG, &given.hint, NULL,
+     "In a design problem, explain why your latest test failed"},
+    {"--next", OPT_FLAG, &given.next, NULL, "In a design problem, move to another situation"},
+    {"--check", OPT_FLAG, &given.check, NULL,
+     "After a design problem, open an unseen situation for a single try"},
     {"--variant", OPT_WHOLE, &given.variant, "N",
      "With --headless, run this variant (1 to 20) instead of your own"},
     {"--sim", OPT_FLAG, &given.sim, NULL, "Ignored, because tasks always run in the simulator"},
@@ -98,21 +112,6 @@ Orrery__Labs *tasks_find(const struct labs *labs, const char *which)
     return NULL;
 }
 
-bool task_load(const struct labs *labs, const char *name, const struct task_selection *wish,
-               struct lab_file *file, char *why, size_t why_size)
-{
-    if (!labs_read_to_play(labs, name, wish, file, why, why_size))
-        return false;
-    if (file->n_faults)
-        (void)snprintf(why, why_size, "%.*s",
-                       (int)((const uint8_t *)memchr(file->faults.base, '\n', file->faults.len) -
-                             file->faults.base),
-                       (const char *)file->faults.base);
-    else if (!file->lab->task)
-        (void)snprintf(why, why_size, "%.80s is not a task", name);
-    return file->n_faults == 0 && file->lab->task;
-}
-
 bool task_load_with_script_settings(const struct labs *labs, const char *name,
                                     const struct task_selection *wish,
                                     const Orrery__TaskScript *script, struct lab_file *file,
@@ -138,23 +137,41 @@ static void print_json(const Orrery__Labs *found)
         text_json_print(task->title);
         printf(",\"promise\":");
         text_json_print(task->promise);
+        printf(",\"design\":%s", task->design ? "true" : "false");
         printf(",\"solved\":%s,\"hints\":%u}", task->solved ? "true" : "false", task->hints);
     }
     puts("]");
 }
 
-static void print_list(const Orrery__Labs *found)
+static void mark_unlisted(const struct labs *labs, Orrery__Labs *found)
 {
-    size_t solved = 0;
+    struct lab_file file;
+    char why[200];
+    for (size_t i = 0; i < labs->n; i++) {
+        if (lab_read_file(&file, labs->labs[i].path, why, sizeof why))
+            tasks_mark_unlisted(file.lab, found);
+        lab_file_free(&file);
+    }
+}
+
+static void print_list(const struct labs *labs, Orrery__Labs *found)
+{
+    size_t listed = 0, solved = 0;
+    if (!given.problem_set && found->n_tasks > 1)
+        mark_unlisted(labs, found);
     for (size_t i = 0; i < found->n_tasks; i++) {
         const Orrery__TaskSummary *task = found->tasks[i];
-        printf("%-*s %-9s %s%s\n", NAME_COLUMN, task->name, cli_clean(task->kind),
-               cli_clean(task->title), task->solved ? " (solved)" : "");
+        if (task->unlisted && !task->solved)
+            continue;
+        listed++;
+        printf("%-*s %-9s %s%s\n", NAME_COLUMN, task->name,
+               task->design ? "design" : cli_clean(task->kind), cli_clean(task->title),
+               task->solved ? " (solved)" : "");
         solved += task->solved != 0;
     }
     if (found->n_tasks > 0 || !given.problem_set)
         printf("%sYou have solved %zu of %zu tasks. Start one with 'orrery task LAB/NAME'.\n",
-               found->n_tasks ? "\n" : "", solved, found->n_tasks);
+               found->n_tasks ? "\n" : "", solved, listed);
 }
 
 /* Keeps only the problem set's tasks in `found`, and prints the problem set's other items. */
@@ -206,11 +223,11 @@ int tasks_main(const struct cli_command *c, int argc, char **argv)
     if (!found || (given.problem_set && !filter_and_print_problem_set(&labs, found)))
         code = EXIT_BAD_USAGE;
     else if (checks)
-        code = tasks_check(&labs, found, (uint32_t)given.variants);
+        code = tasks_check(&labs, found, (uint32_t)given.variants, given.sampling);
     else if (given.json)
         print_json(found);
     else
-        print_list(found);
+        print_list(&labs, found);
     orrery__labs__free_unpacked(found, NULL);
     return code;
 }
@@ -223,17 +240,23 @@ static void print_line(void *ctx, const char *line)
     puts(cli_clean(line));
 }
 
+void task_print_list_field(const char *key, char *const *texts, size_t n)
+{
+    printf(",\"%s\":[", key);
+    for (size_t i = 0; i < n; i++) {
+        printf("%s", i ? "," : "");
+        text_json_print(texts[i]);
+    }
+    putchar(']');
+}
+
 static void print_attempt_json(const Orrery__TaskAttempt *attempt)
 {
     printf(",\"revision\":%u,\"edition\":%u", attempt->revision, task_edition(attempt));
     printf(",\"end_ns\":%llu,\"cause\":", (unsigned long long)attempt->end_ns);
     text_json_print(attempt->cause);
-    printf(",\"settings\":[");
-    for (size_t i = 0; i < attempt->n_settings; i++) {
-        printf("%s", i ? "," : "");
-        text_json_print(attempt->settings[i]);
-    }
-    printf("],\"commands\":[");
+    task_print_list_field("settings", attempt->settings, attempt->n_settings);
+    printf(",\"commands\":[");
     for (size_t i = 0; i < attempt->n_commands; i++) {
         printf("%s{\"at_ns\":%llu,\"line\":", i ? "," : "",
                (unsigned long long)attempt->commands[i]->at_ns);
@@ -243,12 +266,12 @@ static void print_attempt_json(const Orrery__TaskAttempt *attempt)
     putchar(']');
 }
 
-static void print_result_json(const struct task_run *run, const Orrery__TaskState *state)
+void task_print_result_fields(const char *name, const Orrery__TaskAttempt *attempt,
+                              const Orrery__TaskState *state)
 {
-    printf("{\"task\":\"%s\",\"passed\":%s,\"message\":", run->lab->name,
-           run->attempt->passed ? "true" : "false");
+    printf("\"task\":\"%s\",\"passed\":%s,\"message\":", name, attempt->passed ? "true" : "false");
     text_json_print(state->message);
-    print_attempt_json(run->attempt);
+    print_attempt_json(attempt);
     printf(",\"conditions\":[");
     for (size_t i = 0; i < state->n_conditions; i++) {
         const Orrery__CheckState *condition = state->conditions[i];
@@ -259,7 +282,7 @@ static void print_result_json(const struct task_run *run, const Orrery__TaskStat
         text_json_print(condition->sentence);
         putchar('}');
     }
-    puts("]}");
+    putchar(']');
 }
 
 static int report_trial(const Orrery__Lab *lab, const struct task_trial *trial)
@@ -269,7 +292,9 @@ static int report_trial(const Orrery__Lab *lab, const struct task_trial *trial)
     Orrery__TaskState *state = task_run_state(task_trial_run(trial));
     bool passed = task_trial_passed(trial);
     if (given.json) {
-        print_result_json(task_trial_run(trial), state);
+        putchar('{');
+        task_print_result_fields(lab->name, task_trial_run(trial)->attempt, state);
+        puts("}");
     } else {
         struct lab_printer printer;
         lab_printer_init(&printer, lab, print_line, NULL);
@@ -355,6 +380,57 @@ static int start_task(const struct labs *labs, const char *name)
     return code;
 }
 
+static Orrery__DesignAsk__Action design_action(void)
+{
+    if (given.next || given.check)
+        return given.next ? DESIGN_ACTION(NEXT) : DESIGN_ACTION(CHECK);
+    if (given.solution || given.hint)
+        return given.hint ? DESIGN_ACTION(HINT) : DESIGN_ACTION(REVEAL);
+    return given.settings.n || given.variant ? DESIGN_ACTION(TEST) : DESIGN_ACTION(OPEN);
+}
+
+static int start_design(char *name)
+{
+    char why[1600];
+    Orrery__TaskAttempt unrecorded = ORRERY__TASK_ATTEMPT__INIT;
+    Orrery__DesignAsk ask = ORRERY__DESIGN_ASK__INIT;
+    ask.task = name;
+    ask.action = design_action();
+    ask.situation = (uint32_t)given.variant;
+    ask.review = given.variant ? &unrecorded : NULL;
+    ask.settings = (char **)(uintptr_t)given.settings.items;
+    ask.n_settings = given.settings.n;
+    if (given.student && *given.student && !given.variant &&
+        !student_rename(cli_notebook_path(), given.student, why, sizeof why))
+        return cli_fail(EXIT_RUN_FAILED, "%s", why);
+    if (given.headless)
+        return design_run_once(&ask, given.record, given.json);
+    if (given.terminal)
+        return design_run_in_terminal(&ask, given.record);
+    /* The page finds the outcome of this action in the notebook. */
+    Orrery__DesignState *state =
+        design_play(cli_notebook_path(), &ask, given.record, why, sizeof why);
+    if (!state)
+        return cli_fail(EXIT_BAD_USAGE, "%s", why);
+    orrery__design_state__free_unpacked(state, NULL);
+    return page_serve(&(struct page_wish){
+        .port = given.port, .no_open = given.no_open, .json = given.json, .design = name});
+}
+
+static int start(const struct cli_command *c, const struct labs *labs,
+                 const Orrery__TaskSummary *task)
+{
+    int actions = given.hint + given.next + given.check;
+    if (actions && (!task->design || given.variant))
+        return cli_bad_usage(c, "--hint, --next and --check need a design problem, and cannot be "
+                                "combined with --variant");
+    if (actions + given.solution + (given.settings.n > 0) > 1)
+        return cli_bad_usage(c, "give only one of --set, --hint, --solution, --next and --check");
+    if (given.hint && !given.headless && !given.terminal)
+        return cli_bad_usage(c, "--hint needs --headless or --terminal");
+    return task->design ? start_design(task->name) : start_task(labs, task->name);
+}
+
 int task_main(const struct cli_command *c, int argc, char **argv)
 {
     struct opt_words words;
@@ -373,7 +449,7 @@ int task_main(const struct cli_command *c, int argc, char **argv)
     if (!labs_open(&labs, why, sizeof why))
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
     Orrery__Labs *found = tasks_find(&labs, words.words[0]);
-    int code = found ? start_task(&labs, words.words[0]) : EXIT_BAD_USAGE;
+    int code = found ? start(c, &labs, found->tasks[0]) : EXIT_BAD_USAGE;
     orrery__labs__free_unpacked(found, NULL);
     return code;
 }

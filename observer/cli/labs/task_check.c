@@ -16,7 +16,9 @@ struct checking {
     const struct labs *labs;
     const char *name;
     struct task_selection selection;
-    bool warned; /* True once check_midpoint() has printed its warning. */
+    struct design_sampling sampling;
+    uint32_t variants; /* How many to check. */
+    bool warned;       /* True once check_midpoint() has printed its warning. */
     char why[1600];
 };
 
@@ -83,6 +85,15 @@ static bool check_script(struct checking *c, const Orrery__TaskScript *script, c
     return fine;
 }
 
+static bool is_refused(struct checking *c, const Orrery__TaskScript *script)
+{
+    struct lab_file file;
+    bool loaded = task_load_with_script_settings(c->labs, c->name, &c->selection, script, &file,
+                                                 c->why, sizeof c->why);
+    lab_file_free(&file);
+    return !loaded;
+}
+
 /* Checks that the task fails with every slider at its midpoint and the menus set as in the
  * solution. */
 static bool midpoint_fails(struct checking *c, const Orrery__Task *task, double (*to_step)(double))
@@ -108,7 +119,8 @@ static bool midpoint_fails(struct checking *c, const Orrery__Task *task, double 
     }
     buf_append(&title, bytes_of("", 1));
     bool has_sliders = script.n_settings > task->solution->n_settings;
-    bool fine = !has_sliders || check_script(c, &script, (const char *)title.base);
+    bool fine = !has_sliders || (task->design && is_refused(c, &script)) ||
+                check_script(c, &script, (const char *)title.base);
     while (script.n_settings > 0)
         free(settings[--script.n_settings]);
     free(settings);
@@ -150,30 +162,43 @@ static bool check_variant(struct checking *c)
     for (size_t i = 0; fine && i < file.lab->task->n_mistakes; i++)
         fine = check_script(c, file.lab->task->mistakes[i], file.lab->task->mistakes[i]->title);
     fine = fine && check_midpoint(c, file.lab->task);
+    if (fine && file.lab->task->design) {
+        uint32_t situations = (uint32_t)file.lab->task->design->n_situations;
+        c->variants = situations < c->variants ? situations : c->variants;
+        fine = design_check(c->labs, file.lab, c->selection.variant, c->sampling, c->why,
+                            sizeof c->why);
+    }
     lab_file_free(&file);
     return fine;
 }
 
-static bool check_task(const struct labs *labs, const char *name, uint32_t variants)
+static bool check_task(const struct labs *labs, const Orrery__TaskSummary *task, uint32_t variants,
+                       struct design_sampling sampling)
 {
-    struct checking c = {.labs = labs, .name = name};
-    for (uint32_t i = 1; i <= variants; i++) {
+    struct checking c = {
+        .labs = labs, .name = task->name, .sampling = sampling, .variants = variants};
+    for (uint32_t i = 1; i <= c.variants; i++) {
         c.selection.variant = i;
         if (check_variant(&c))
             continue;
-        cli_fail(0, "%s --variant %u: %s", name, i, c.why);
+        cli_fail(0, "%s --variant %u: %s", c.name, i, c.why);
         return false;
     }
-    printf("%s passed on %u variant%s\n", name, variants, variants == 1 ? "" : "s");
+    printf("%s passed on %u %s%s", c.name, c.variants, task->design ? "situation" : "variant",
+           c.variants == 1 ? "" : "s");
+    if (task->design)
+        printf(", with samples from seed %llu", (unsigned long long)sampling.seed);
+    putchar('\n');
     (void)fflush(stdout);
     return true;
 }
 
-int tasks_check(const struct labs *labs, const Orrery__Labs *tasks, uint32_t variants)
+int tasks_check(const struct labs *labs, const Orrery__Labs *tasks, uint32_t variants,
+                struct design_sampling sampling)
 {
     size_t failed = 0;
     for (size_t i = 0; i < tasks->n_tasks; i++)
-        failed += !check_task(labs, tasks->tasks[i]->name, variants);
+        failed += !check_task(labs, tasks->tasks[i], variants, sampling);
     printf("%zu tasks, %zu failed\n", tasks->n_tasks, failed);
     return failed ? EXIT_RUN_FAILED : EXIT_DONE;
 }

@@ -35,12 +35,17 @@ void task_text_intro(const Orrery__Lab *lab, task_line_fn *print_line, void *ctx
     }
 }
 
+const char *task_text_mark(const Orrery__CheckState *c)
+{
+    return c->result == ORRERY__CHECK_RESULT__CHECK_PROVEN    ? "[x] "
+           : c->result == ORRERY__CHECK_RESULT__CHECK_REFUTED ? "[!] "
+                                                              : "[ ] ";
+}
+
 static void print_condition(struct writer *w, const Orrery__CheckState *c)
 {
-    const char *mark = c->result == ORRERY__CHECK_RESULT__CHECK_PROVEN    ? "[x]"
-                       : c->result == ORRERY__CHECK_RESULT__CHECK_REFUTED ? "[!]"
-                                                                          : "[ ]";
-    buf_printf(&w->line, "%s %s%s%s", mark, c->text, *c->sentence ? ". " : "", c->sentence);
+    buf_printf(&w->line, "%s%s%s%s", task_text_mark(c), c->text, *c->sentence ? ". " : "",
+               c->sentence);
     for (size_t i = 0; i < c->n_events; i++)
         buf_printf(&w->line, " e%llu", (unsigned long long)c->events[i]);
     end_line(w);

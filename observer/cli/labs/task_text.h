@@ -14,6 +14,8 @@ void task_text_changes(const Orrery__TaskState *before, const Orrery__TaskState 
 /* Prints the possible causes, if the learner can pick one now. */
 void task_text_causes(const Orrery__Lab *lab, const Orrery__TaskState *state,
                       task_line_fn *print_line, void *ctx);
+/* Returns the check box that precedes a condition. */
+const char *task_text_mark(const Orrery__CheckState *c);
 /* Returns what the learner can do next. */
 const char *task_text_prompt(const Orrery__TaskState *state);
 

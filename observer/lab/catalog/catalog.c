@@ -48,6 +48,7 @@ static void add_lab(Orrery__Labs *all, const char *path, const Orrery__Lab *lab,
     MESSAGE_APPEND(all, progress, progress_of(lab, notebook));
     chapters_each(path, lab, add_chapter, all);
     tasks_list(path, lab->name, notebook, all);
+    tasks_mark_unlisted(lab, all);
     MESSAGE_APPEND(all, checklists, checklist_make(lab, all, notebook));
 }
 

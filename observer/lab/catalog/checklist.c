@@ -8,6 +8,7 @@
 #include "storage/completions.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 struct builder {
@@ -18,8 +19,8 @@ struct builder {
 
 const char *checklist_kind_name(Orrery__ChecklistItem__Kind kind)
 {
-    static const char *const names[] = {"walkthrough", "puzzle", "experiment",
-                                        "chapter",     "task",   "assignment"};
+    static const char *const names[] = {"walkthrough", "puzzle",     "experiment", "chapter",
+                                        "task",        "assignment", "design"};
     return names[kind];
 }
 
@@ -29,11 +30,20 @@ const char *checklist_state_name(Orrery__ChecklistItem__State state)
     return names[state];
 }
 
+static Orrery__Checklist *new_checklist(const Orrery__Lab *lab)
+{
+    Orrery__Checklist *list = must_alloc(1, sizeof *list);
+    orrery__checklist__init(list);
+    list->lab = must_copy(lab->name);
+    return list;
+}
+
 static Orrery__ChecklistItem *add_item(const struct builder *b, Orrery__ChecklistItem__Kind kind,
                                        const char *name, const char *title)
 {
     char id[3 * LAB_NAME_MAX];
-    (void)snprintf(id, sizeof id, "%s:%s", checklist_kind_name(kind), name);
+    (void)snprintf(id, sizeof id, "%s:%s",
+                   checklist_kind_name(kind == ITEM_KIND(DESIGN) ? ITEM_KIND(TASK) : kind), name);
     Orrery__ChecklistItem *item = must_alloc(1, sizeof *item);
     orrery__checklist_item__init(item);
     item->id = must_copy(id);
@@ -137,14 +147,53 @@ static void add_experiments(const struct builder *b, const Orrery__Lab *lab)
         const char *title = *experiment->title ? experiment->title : experiment->goal;
         (void)snprintf(name, sizeof name, "%s/%s", b->list->lab,
                        experiment_name(sandbox, i, number));
-        if (!*experiment->repeats || !lab->by_hand)
-            add_item(b, ITEM_KIND(EXPERIMENT), name, title)->index = (uint32_t)i;
+        if (*experiment->repeats && lab->by_hand)
+            continue;
+        Orrery__ChecklistItem *item = add_item(b, ITEM_KIND(EXPERIMENT), name, title);
+        item->index = (uint32_t)i;
+        item->core = !experiment->optional;
     }
 }
 
-static void add_task(const struct builder *b, const Orrery__TaskSummary *task)
+static void add_lessons(const struct builder *b, const Orrery__Lab *lab)
 {
-    Orrery__ChecklistItem *item = add_item(b, ITEM_KIND(TASK), task->name, task->title);
+    add_walkthrough(b, ITEM_KIND(WALKTHROUGH), lab);
+    if (lab->by_hand && lab->by_hand->n_puzzles == 0)
+        add_puzzles_of_stage(b, *lab->stage ? lab->stage : lab->name);
+    else
+        add_puzzles(b, lab->by_hand);
+    add_experiments(b, lab);
+}
+
+/* Design problems came with version 1.5, and a lab that was complete before then stays so. */
+static bool was_complete_without_design(const struct builder *b, const Orrery__Lab *lab)
+{
+    Orrery__Notebook earlier = ORRERY__NOTEBOOK__INIT;
+    earlier.entries = must_alloc(1, sizeof(void *));
+    earlier.attempts = must_alloc(1, sizeof(void *));
+    for (size_t i = 0; i < b->notebook->n_entries + b->notebook->n_attempts; i++) {
+        const Orrery__NotebookEntry *entry = notebook_at(b->notebook, i);
+        if (strverscmp(entry->version, "1.5") < 0)
+            notebook_keep(&earlier, (Orrery__NotebookEntry *)(uintptr_t)entry);
+    }
+    Orrery__Checklist *list = new_checklist(lab);
+    add_lessons(&(struct builder){list, &earlier, b->student}, lab);
+    bool complete = true;
+    for (size_t i = 0; i < list->n_items; i++)
+        complete &= list->items[i]->needs_model || list->items[i]->state == ITEM_STATE(DONE);
+    orrery__checklist__free_unpacked(list, NULL);
+    free(earlier.entries);
+    free(earlier.attempts);
+    return complete;
+}
+
+static void add_task(const struct builder *b, const Orrery__Lab *lab,
+                     const Orrery__TaskSummary *task)
+{
+    Orrery__ChecklistItem *item =
+        add_item(b, task->design ? ITEM_KIND(DESIGN) : ITEM_KIND(TASK), task->name, task->title);
+    item->core = task->design && !task->unlisted && !was_complete_without_design(b, lab);
+    item->unlisted = task->unlisted;
     item->state = task->solved ? ITEM_STATE(DONE) : ITEM_STATE(OPEN);
     note_work(item, find_latest(b, task->name, ""));
 }
@@ -166,21 +215,17 @@ static bool is_part_of(const Orrery__Lab *lab, const char *name)
 Orrery__Checklist *checklist_make(const Orrery__Lab *lab, const Orrery__Labs *catalog,
                                   const Orrery__Notebook *notebook)
 {
-    const struct builder b = {must_alloc(1, sizeof *b.list), notebook, student_of(notebook)};
-    orrery__checklist__init(b.list);
-    b.list->lab = must_copy(lab->name);
-    add_walkthrough(&b, ITEM_KIND(WALKTHROUGH), lab);
-    if (lab->by_hand && lab->by_hand->n_puzzles == 0)
-        add_puzzles_of_stage(&b, *lab->stage ? lab->stage : lab->name);
-    else
-        add_puzzles(&b, lab->by_hand);
-    add_experiments(&b, lab);
+    const struct builder b = {new_checklist(lab), notebook, student_of(notebook)};
+    add_lessons(&b, lab);
+    for (size_t i = 0; i < catalog->n_tasks; i++)
+        if (is_part_of(lab, catalog->tasks[i]->name) && catalog->tasks[i]->design)
+            add_task(&b, lab, catalog->tasks[i]);
     for (size_t i = 0; i < catalog->n_chapters; i++)
         if (is_part_of(lab, catalog->chapters[i]->name))
             add_chapter(&b, lab, catalog->chapters[i]);
     for (size_t i = 0; i < catalog->n_tasks; i++)
-        if (is_part_of(lab, catalog->tasks[i]->name))
-            add_task(&b, catalog->tasks[i]);
+        if (is_part_of(lab, catalog->tasks[i]->name) && !catalog->tasks[i]->design)
+            add_task(&b, lab, catalog->tasks[i]);
     for (size_t i = 0; i < catalog->n_assignments; i++)
         if (strcmp(catalog->assignments[i]->explainer, lab->name) == 0)
             add_assignment(&b, catalog->assignments[i]);

@@ -285,3 +285,18 @@ bool labs_read_to_play(const struct labs *s, const char *name, const struct task
         load_guide(core, file->lab);
     return core != NULL;
 }
+
+bool task_load(const struct labs *labs, const char *name, const struct task_selection *wish,
+               struct lab_file *file, char *why, size_t why_size)
+{
+    if (!labs_read_to_play(labs, name, wish, file, why, why_size))
+        return false;
+    if (file->n_faults)
+        (void)snprintf(why, why_size, "%.*s",
+                       (int)((const uint8_t *)memchr(file->faults.base, '\n', file->faults.len) -
+                             file->faults.base),
+                       (const char *)file->faults.base);
+    else if (!file->lab->task)
+        (void)snprintf(why, why_size, "%.80s is not a task", name);
+    return file->n_faults == 0 && file->lab->task;
+}

@@ -35,6 +35,9 @@ bool labs_read(const struct labs *s, const char *name, struct lab_file *file, ch
  * settings. It may be NULL. */
 bool labs_read_to_play(const struct labs *s, const char *name, const struct task_selection *wish,
                        struct lab_file *file, char *why, size_t why_size);
+/* Reads a task. On failure, returns false and puts the first error in `why`. */
+bool task_load(const struct labs *labs, const char *name, const struct task_selection *wish,
+               struct lab_file *file, char *why, size_t why_size);
 /* Like labs_read(), but takes the path of a file or folder. `chapter` may be NULL. */
 bool lab_file_load(const char *path, const char *chapter, struct lab_file *file, char *why,
                    size_t why_size);

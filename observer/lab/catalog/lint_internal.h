@@ -80,6 +80,10 @@ void lint_sample_value(const struct lint *l, struct bytes name, struct buf *into
 /* The functions below are defined in lint_task.c. */
 void lint_task(struct lint *l);
 
+/* The functions below are defined in lint_design.c. The first defines names that conditions use. */
+void lint_design_plots(struct lint *l);
+void lint_design(struct lint *l);
+
 /* The function below is defined in lint_sandbox.c. */
 void lint_sandbox(struct lint *l);
 

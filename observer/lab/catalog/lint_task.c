@@ -22,11 +22,18 @@ static void lint_cause_name(struct lint *l, const char *name)
         lab_fault(l->file, name, "'%.40s' is not the name of one of the causes", name);
 }
 
+static void lint_if(struct lint *l, const char *formula)
+{
+    if (*formula && !l->lab->task->design)
+        lab_fault(l->file, formula, "if works only in a design problem: remove it");
+}
+
 static void lint_steps(struct lint *l, Orrery__TaskStep *const *steps, size_t n)
 {
     for (size_t i = 0; i < n; i++) {
         const Orrery__TaskStep *step = steps[i];
         lint_cause_name(l, step->only);
+        lint_if(l, step->if_);
         lint_lines(l, step->do_, step->n_do_);
         lint_caption(l, step->failed);
         lint_expected_events(l, step, step->until, step->n_until);
@@ -73,6 +80,7 @@ static void lint_patterns(struct lint *l, char *const *patterns, size_t n)
 static void lint_condition(struct lint *l, const Orrery__TaskCondition *c)
 {
     lint_require(l, c, c->text, "text");
+    lint_if(l, c->if_);
     lint_condition_shape(l, c);
     lint_patterns(l, c->unless, c->n_unless);
     lint_patterns(l, c->any_of, c->n_any_of);
@@ -151,15 +159,19 @@ void lint_task(struct lint *l)
         lab_fault(l->file, task, "kind is '%.40s': expected cause, tune or diagnose", task->kind);
     lint_require(l, task, task->goal, "goal");
     lint_require(l, task, task->lesson, "lesson");
-    if (!task->n_conditions || !task->n_hints || !task->solution || !task->n_mistakes)
+    if (!task->n_conditions || (!task->n_hints && !task->design) || !task->solution ||
+        !task->n_mistakes)
         lab_fault(l->file, task,
                   "a task needs conditions, hints, a solution and at least one entry in mistakes");
     lint_dials(l, task);
     lint_causes(l, task);
     lint_steps(l, task->prepare, task->n_prepare);
     lint_steps(l, task->workload, task->n_workload);
+    lint_design_plots(l);
     for (size_t i = 0; i < task->n_conditions; i++)
         lint_condition(l, task->conditions[i]);
+    if (task->design)
+        lint_design(l);
     if (task->n_conditions && task->conditions[0]->needs_previous)
         lab_fault(l->file, task->conditions[0], "the first condition has no previous one");
     if (task->solution)

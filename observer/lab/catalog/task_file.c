@@ -4,11 +4,14 @@
 #include "base/must.h"
 #include "cluster/units.h"
 #include "lab/catalog/chapter.h"
+#include "lab/catalog/design_file.h"
+#include "lab/catalog/design_progress.h"
 #include "lab/catalog/lint.h"
 #include "lab/file/groups.h"
 #include "lab/file/message.h"
 #include "lab/file/saved_text.h"
 #include "lab/text/bindings.h"
+#include "lab/text/formula.h"
 #include "storage/files.h"
 #include "storage/notebook.h"
 
@@ -61,6 +64,12 @@ static void add_solver(Orrery__TaskSummary *summary, const char *name)
 void task_progress(const Orrery__Notebook *notebook, Orrery__TaskSummary *summary)
 {
     const char *student = student_of(notebook);
+    if (summary->design) {
+        const struct design_progress progress = design_progress_read(notebook, summary->name);
+        summary->solved = design_is_complete(&progress);
+        summary->hints = progress.hints;
+        return;
+    }
     for (size_t i = 0; i < notebook->n_attempts; i++) {
         const Orrery__TaskAttempt *attempt = notebook->attempts[i]->attempt;
         if (strcmp(notebook->attempts[i]->lab, summary->name) != 0)
@@ -101,8 +110,9 @@ static void substitute_variable(struct buf *text, struct bytes name, struct byte
     for (const char *at = (const char *)text->base; *at && filled.len <= LAB_FILE_MAX;) {
         bool named = *at == '$' && binding_name_length(at + 1) == name.len &&
                      memcmp(at + 1, name.base, name.len) == 0;
-        buf_append(&filled, named ? value : bytes_of(at, 1));
-        at += named ? name.len + 1 : 1;
+        size_t length = 1 + (named ? name.len : strcspn(at + 1, "$"));
+        buf_append(&filled, named ? value : bytes_of(at, length));
+        at += length;
     }
     buf_append(&filled, bytes_of("", 1));
     buf_free(text);
@@ -119,6 +129,30 @@ static void substitute_variant(struct buf *text, const char *variant)
                                 bytes_of(at + name + 1, length - name - 1));
         at += length + (next ? 2 : 0);
     }
+}
+
+/* Goes backward, so that a value can use the names that are defined before it. */
+static void substitute_values(struct buf *text, char *const *values, size_t n)
+{
+    while (n-- > 0) {
+        size_t name = binding_name_length(values[n]);
+        if (name > 0 && values[n][name] == '=')
+            substitute_variable(text, bytes_of(values[n], name), bytes_str(values[n] + name + 1));
+    }
+}
+
+/* A situation's values override the shared values, and each shared value may use them. */
+static void substitute_situation(struct buf *text, const Orrery__Design *design, uint32_t variant)
+{
+    const Orrery__Situation *s = design->situations[design_situation_of(design, variant) - 1];
+    substitute_values(text, s->values, s->n_values);
+    for (size_t i = design->n_values; i-- > 0;) {
+        substitute_values(text, &design->values[i], 1);
+        if (strchr(design->values[i], '$'))
+            substitute_values(text, s->values, s->n_values);
+    }
+    substitute_variable(text, bytes_str("answer"), bytes_str(s->answer));
+    formula_expand(text);
 }
 
 bool task_dial_accepts(const Orrery__TaskDial *dial, const char *value, char *why, size_t why_size)
@@ -217,7 +251,10 @@ static bool parse_with_values(struct lab_file *file, const char *path, struct bu
                               size_t why_size)
 {
     Orrery__Task *task = parse_task(file, path, text);
-    if (task && task->n_variants) {
+    if (task && task->design && task->design->n_situations) {
+        substitute_situation(text, task->design, selection->variant);
+        task = parse_task(file, path, text);
+    } else if (task && task->n_variants) {
         substitute_variant(text, pick_variant(task, draw, selection->replay));
         task = parse_task(file, path, text);
     }
@@ -228,6 +265,8 @@ static bool parse_with_values(struct lab_file *file, const char *path, struct bu
     for (size_t i = 0; i < task->n_dials; i++)
         substitute_variable(text, bytes_str(task->dials[i]->name),
                             bytes_str(task->dials[i]->start));
+    if (task->design)
+        formula_expand(text);
     return apply_settings(parse_task(file, path, text), selection, why, why_size);
 }
 
@@ -280,6 +319,13 @@ bool task_read(const char *core_path, const Orrery__Lab *core, const char *task,
     buf_free(&text);
     if (!read)
         return false;
+    if (into->lab->task && into->lab->task->design) {
+        /* A situation has the same seed for every student. */
+        uint32_t situation = design_situation_of(into->lab->task->design, selection->variant);
+        draw = hash_variant(core->name, task, &(struct task_selection){.variant = situation});
+        if (!design_apply_formulas(into, why, why_size))
+            return false;
+    }
     if (!into->lab->seed)
         into->lab->seed = 1 + draw % 1000000;
     if (into->lab->task && selection->replay &&
@@ -347,6 +393,7 @@ static void add_task_summary(void *ctx, const char *file_name)
     summary.promise = file.lab->promise;
     if (file.lab->task)
         summary.kind = file.lab->task->kind;
+    summary.design = file.lab->task && file.lab->task->design;
     size_t n = l->into->n_tasks++;
     l->into->tasks = must_grow(l->into->tasks, n, n + 1, sizeof(void *));
     l->into->tasks[n] = message_copy(&summary.base);
@@ -356,6 +403,8 @@ static void add_task_summary(void *ctx, const char *file_name)
 
 static int kind_sort_rank(const Orrery__TaskSummary *task)
 {
+    if (task->design)
+        return 3;
     return strcmp(task->kind, "cause") == 0 ? 0 : strcmp(task->kind, "tune") == 0 ? 1 : 2;
 }
 
@@ -376,4 +425,14 @@ void tasks_list(const char *core_path, const char *lab, const Orrery__Notebook *
     *strrchr(folder, '/') = 0;
     if (folder_each(folder, add_task_summary, &listing) && into->n_tasks > before)
         qsort(into->tasks + before, into->n_tasks - before, sizeof(void *), compare_kind_and_name);
+}
+
+void tasks_mark_unlisted(const Orrery__Lab *core, Orrery__Labs *tasks)
+{
+    char lab[LAB_NAME_MAX];
+    for (size_t i = 0; i < tasks->n_tasks; i++) {
+        const char *task = chapter_split(tasks->tasks[i]->name, lab);
+        if (strcmp(lab, core->name) == 0)
+            tasks->tasks[i]->unlisted = chapter_is_unlisted(core, task);
+    }
 }

@@ -15,7 +15,8 @@ enum { TASK_VARIANTS = 20, TASK_RUNS_MAX = 20 };
 
 struct task_selection {
     const char *student; /* The student's name, which determines the task's variant. May be NULL. */
-    /* If nonzero, overrides the student's variant. Variants are numbered from 1. */
+    /* If nonzero, overrides the student's variant. Variants are numbered from 1. In a design
+     * problem, this selects the situation. */
     uint32_t variant;
     /* Values for the task's adjustable settings (dials), each as DIAL=VALUE. Dials that are not
      * listed keep their starting values. */
@@ -63,5 +64,7 @@ void task_learner_read(struct task_learner *into, const char *notebook_path, con
 /* Appends a lab's tasks to `into->tasks`, ordered by kind and name. */
 void tasks_list(const char *core_path, const char *lab, const Orrery__Notebook *notebook,
                 Orrery__Labs *into);
+/* Marks those of `tasks->tasks` that the lab does not offer to learners. */
+void tasks_mark_unlisted(const Orrery__Lab *core, Orrery__Labs *tasks);
 
 #endif

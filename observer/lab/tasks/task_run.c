@@ -4,6 +4,7 @@
 #include "base/wire.h"
 #include "lab/catalog/task_file.h"
 #include "lab/file/message.h"
+#include "lab/tasks/design_evidence.h"
 #include "lab/text/caption.h"
 #include "session/session.h"
 
@@ -155,6 +156,8 @@ static void finish_preparation(struct task_run *r)
     r->turn++;
     if (task_is(r->lab, "tune")) {
         r->phase = ORRERY__TASK_PHASE__TASK_TESTING;
+        r->workload_ordinal = r->next_ordinal;
+        r->workload_ns = current_time_ns(r);
         task_steps_begin(&r->steps, task->workload, task->n_workload);
         return;
     }
@@ -193,6 +196,7 @@ static void advance_steps(struct task_run *r)
     } else if (status == STEPS_DONE && r->phase == ORRERY__TASK_PHASE__TASK_PREPARING) {
         finish_preparation(r);
     } else if (status == STEPS_DONE && r->phase == ORRERY__TASK_PHASE__TASK_TESTING) {
+        evidence_bind_peaks(r);
         checklist_conclude(r->checklist, current_time_ns(r));
         finish_attempt(r, checklist_is_met(r->checklist), "");
     } else if (status == STEPS_DONE && !r->idle_ns) {
@@ -249,6 +253,13 @@ bool task_run_diagnose(struct task_run *r, const char *cause, char *why, size_t 
                    task->causes[i]->symptom);
     r->turn++;
     return true;
+}
+
+char *task_run_caption(const struct task_run *r, const char *text)
+{
+    char *filled =
+        caption_plain(&(struct caption){&r->bindings, r->readings.timeline, r->lab}, text);
+    return filled ? filled : must_copy("");
 }
 
 Orrery__TaskState *task_run_state(const struct task_run *r)

@@ -27,6 +27,7 @@ struct task_run {
     uint64_t met_ns; /* The time since which all conditions have held, or 0. */
     uint64_t next_ordinal;
     uint64_t stepped_ns;
+    uint64_t workload_ordinal, workload_ns; /* Where the workload began, or 0 if it has not. */
 };
 
 /* Starts an attempt at the task. The session's cluster must already be running. */
@@ -38,6 +39,8 @@ void task_run_tick(struct task_run *r);
 bool task_run_is_over(const struct task_run *r);
 /* Submits a diagnosis. Returns false and sets `why` if the task cannot accept one now. */
 bool task_run_diagnose(struct task_run *r, const char *cause, char *why, size_t why_size);
+/* Fills in a text's placeholders, or returns "" if one has no value. The caller frees it. */
+char *task_run_caption(const struct task_run *r, const char *text);
 /* Returns the state without hints. Free it with orrery__task_state__free_unpacked(). */
 Orrery__TaskState *task_run_state(const struct task_run *r);
 

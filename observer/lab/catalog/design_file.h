@@ -1,0 +1,17 @@
+/* Reduces a design problem's file to the parts that apply to one situation and one design. */
+#ifndef ORRERY_LAB_DESIGN_FILE_H
+#define ORRERY_LAB_DESIGN_FILE_H
+
+#include "lab/file/read.h"
+
+/* Removes every entry whose `if` is false, and reports malformed formulas as errors in `file`.
+ * Returns false and sets `why` if the problem refuses the chosen combination of settings. */
+bool design_apply_formulas(struct lab_file *file, char *why, size_t why_size);
+
+/* Returns the situation that a variant selects. Both count from 1, and variant 0 gives 1. */
+static inline uint32_t design_situation_of(const Orrery__Design *design, uint32_t variant)
+{
+    return variant && design->n_situations ? 1 + (variant - 1) % (uint32_t)design->n_situations : 1;
+}
+
+#endif
