@@ -1,9 +1,9 @@
 // The page has one style sheet, which every visitor downloads. This Vite plugin keeps the styles of the components in
-// stages/*/chapters out of it, and puts them in the script that loads on demand. They become constructed style sheets,
-// because the content security policy forbids inline styles.
+// stages/*/chapters and design out of it, and puts them in the script that loads on demand. They become constructed
+// style sheets, because the content security policy forbids inline styles.
 import type { Plugin } from 'vite';
 
-const chapterComponent = /\/stages\/[^/]+\/chapters\/.+\.svelte$/;
+const chapterComponent = /\/(stages\/[^/]+\/chapters|src\/design)\/.+\.svelte$/;
 const styleImport = /import "([^"]+)\?svelte&type=style&lang\.css";/;
 const adoptStyles = `
 import chapterStyles from "$1?svelte&type=style&inline&lang.css";

@@ -10,9 +10,12 @@ import { ControlSchema, LabSchema, type Control } from '../src/wire/gen/lab_pb';
 import { NodeStatusSchema } from '../src/wire/gen/session_pb';
 
 const labs = join(process.env.ORRERY_ROOT ?? '', 'labs');
+// A design problem spells out its own labels.
 const files = readdirSync(labs).flatMap((lab) => [
     join(lab, 'lab.yaml'),
-    ...readdirSync(join(labs, lab, 'tasks')).map((task) => join(lab, 'tasks', task)),
+    ...readdirSync(join(labs, lab, 'tasks'))
+        .filter((task) => task !== 'design.yaml')
+        .map((task) => join(lab, 'tasks', task)),
 ]);
 
 /** The controls and dials of a lab or task file. A dial is read as a setting. */

@@ -7,6 +7,7 @@ const kindTitles: Record<string, string> = {
     cause: 'Cause it',
     tune: 'Tune it',
     diagnose: 'Diagnose it',
+    design: 'Design it',
     puzzle: 'Puzzle',
     program: 'Build it',
 };

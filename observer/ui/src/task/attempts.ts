@@ -33,7 +33,7 @@ function storeAttempt(task: string, saved: Saved): void {
     }
 }
 
-function decodeAttempt(packed: string): TaskAttempt[] {
+export function decodeAttempt(packed: string): TaskAttempt[] {
     try {
         return packed ? [fromBinary(TaskAttemptSchema, base64Decode(packed))] : [];
     } catch {

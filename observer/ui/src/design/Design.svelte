@@ -1,0 +1,103 @@
+<!-- The page of a design problem: the learner reads a situation, chooses a design and sees where it breaks. -->
+<script lang="ts">
+    import { onMount, untrack } from 'svelte';
+    import type { Session } from '../model/session.svelte';
+    import { place } from '../path/place.svelte';
+    import { decodeAttempt } from '../task/attempts';
+    import NextSteps from './NextSteps.svelte';
+    import Outcome from './Outcome.svelte';
+    import { Action, Problem } from './problem.svelte';
+    import Settings from './Settings.svelte';
+    import Statement from './Statement.svelte';
+
+    let { session, name, review }: { session: Session; name: string; review: string } = $props();
+
+    const problem = untrack(() => new Problem(session, name, decodeAttempt(review)[0]));
+    const current = $derived(problem.state);
+    onMount(() => {
+        session.leave();
+        if (review && !problem.review?.design)
+            problem.refuse('This link is incomplete. Open it from the grades again.');
+        else problem.act(Action.OPEN);
+        return () => problem.close();
+    });
+    onMount(() => place.visit({ id: `task:${name}` }, !review));
+
+    // The button that led to a new situation is gone, so the keyboard continues at the statement.
+    let statement = $state<HTMLElement>();
+    let announced = 0;
+    $effect(() => {
+        if (announced && announced !== current?.situation) {
+            statement?.focus();
+            statement?.scrollTo(0, 0);
+        }
+        announced = current?.situation ?? 0;
+    });
+</script>
+
+{#if current}
+    <main id="main" class="design" aria-busy={problem.isBusy} data-situation={current.situation}>
+        <!-- svelte-ignore a11y_no_noninteractive_tabindex -- the keyboard must be able to scroll it -->
+        <section class="design-statement" aria-label="Situation" tabindex="0" bind:this={statement}>
+            <Statement {problem} state={current} />
+        </section>
+        <Settings {problem} state={current} />
+        <section class="design-outcome" aria-label="Test"><Outcome {problem} state={current} /></section>
+        {#if current.progress && !review}
+            <footer><NextSteps {session} {problem} state={current} progress={current.progress} /></footer>
+        {/if}
+    </main>
+{:else}
+    <main class="alone" id="main">
+        {#if problem.refusal}<h1>This design problem could not be opened.</h1>{/if}
+        <p role="status">{problem.refusal || 'Loading the situation…'}</p>
+    </main>
+{/if}
+
+<style>
+    .design {
+        display: grid;
+        grid-template:
+            'statement outcome' minmax(0, 1fr)
+            'next outcome' auto
+            'next settings' min-content
+            / clamp(340px, 33vw, 520px) minmax(0, 1fr);
+        height: calc(100dvh - var(--topbar));
+        background: var(--bg-1);
+        font-size: 15px;
+        line-height: 1.35;
+        overflow-wrap: anywhere;
+    }
+    .design-statement {
+        grid-area: statement;
+        padding: 12px 20px 4px;
+        overflow-y: auto;
+        border-right: 1px solid var(--line);
+        outline-offset: -2px;
+    }
+    .design-outcome {
+        display: flex;
+        flex-direction: column;
+        grid-area: outcome;
+        padding: 0 20px 10px;
+        overflow-y: auto;
+    }
+    footer {
+        grid-area: next;
+        align-content: center;
+        padding: 8px 20px 12px;
+        border: solid var(--line);
+        border-width: 1px 1px 0 0;
+        color: var(--ink-2);
+        font-size: 14px;
+    }
+    @media (max-width: 899px), (max-height: 520px) {
+        .design {
+            display: block;
+            height: auto;
+        }
+        .design-outcome {
+            padding-inline: 12px;
+        }
+    }
+</style>

@@ -1,0 +1,76 @@
+<!-- Arranges a test's evidence panels. Pictures stand side by side, above the strips and charts. -->
+<script lang="ts">
+    import type { DesignState } from '../wire/gen/design_pb';
+    import Bars from './Bars.svelte';
+    import Chart from './Chart.svelte';
+    import { stripRange, type PlotProps } from './layout';
+    import Panel from './Panel.svelte';
+    import type { Problem } from './problem.svelte';
+    import Snapshot from './Snapshot.svelte';
+    import { foldEvents, needsStage } from './stage';
+    import Strip from './Strip.svelte';
+
+    let { problem, state }: { problem: Problem; state: DesignState } = $props();
+
+    const all = $derived([...state.given, ...state.evidence]);
+    const stage = $derived(problem.stage?.pictureFor([]) && problem.stage);
+    const history = $derived(stage && state.entries.length > 0 && foldEvents(stage, state));
+    function explainEmptyPicture({ data, share }: PlotProps): string {
+        if (!stage) return 'This lab has no picture.';
+        if (!state.tested || share === 0) return 'This case has not been tested yet.';
+        return data.measured ? 'There are too many events to draw.' : 'The test did not get this far.';
+    }
+</script>
+
+{#snippet plot(props: PlotProps)}
+    {#if props.panel.kind === 'strip'}<Strip {...props} range={stripRange(props.data, all)} />
+    {:else if props.panel.bars.length > 0}<Bars {...props} />
+    {:else if props.panel.kind === 'chart'}<Chart {...props} />
+    {:else if stage && history && props.data.measured && props.share > 0}
+        <Snapshot {...props} {stage} {history} lab={state.lab} />
+    {:else}
+        <text x="50%" y="50%" text-anchor="middle">{explainEmptyPicture(props)}</text>
+    {/if}
+{/snippet}
+
+{#snippet panels(pictures: boolean)}
+    {#each all as data, i (i)}
+        {@const index = i - state.given.length}
+        {#if data.panel && (data.panel.kind === 'picture') === pictures}
+            <Panel
+                {data}
+                {plot}
+                panel={data.panel}
+                share={index < 0 ? 1 : problem.shareOf(index)}
+                verdict={index < 0 ? undefined : problem.verdictOf(data.requirement)}
+            />
+        {/if}
+    {/each}
+{/snippet}
+
+<div class="evidence-panels" class:outdated={state.tested && problem.isEdited}>
+    {#if needsStage(state)}<div class="pictures">{@render panels(true)}</div>{/if}
+    {@render panels(false)}
+</div>
+
+<style>
+    div {
+        display: flex;
+        gap: 6px;
+    }
+    .evidence-panels {
+        flex: 1 0 auto;
+        flex-direction: column;
+    }
+    .pictures {
+        flex: 8 0 auto;
+        flex-wrap: wrap;
+    }
+    .outdated {
+        filter: grayscale(1);
+    }
+    text {
+        fill: var(--ink-3);
+        font-size: 14px;
+    }
+</style>

@@ -1,0 +1,105 @@
+<!-- The headline of a test and its evidence, followed by the worked solution or the earlier tests. -->
+<script lang="ts">
+    import { routeText } from '../model/route';
+    import Icon from '../shell/Icon.svelte';
+    import type { DesignState } from '../wire/gen/design_pb';
+    import Bold from './Bold.svelte';
+    import Evidence from './Evidence.svelte';
+    import type { Problem } from './problem.svelte';
+
+    let { problem, state }: { problem: Problem; state: DesignState } = $props();
+
+    const testsShown = 3;
+    const tests = $derived([...(state.progress?.tests ?? []).entries()].slice(0, -1).slice(-testsShown).reverse());
+    const headline = $derived.by(() => {
+        if (problem.refusal) return problem.refusal;
+        if (!state.tested) return state.lab?.task?.goal;
+        if (problem.isEdited) return 'These settings have not been tested yet.';
+        return problem.isPlaying ? 'Testing your design…' : state.headline;
+    });
+</script>
+
+<header>
+    <p role="status" class:unmet={problem.hasFailed || problem.refusal}>{headline}</p>
+    {#if state.link}<a class="b" href={routeText({ page: 'link', link: state.link })}>Timeline</a>{/if}
+    {#if state.tested}
+        <button class="b" type="button" onclick={() => (problem.isPlaying ? problem.skip() : problem.play())}>
+            <Icon name={problem.isPlaying ? 'next' : 'again'} />
+            {problem.isPlaying ? 'Skip' : 'Replay'}
+        </button>
+    {/if}
+</header>
+<Evidence {problem} {state} />
+{#if state.workedSolution.length > 0 && !problem.isPlaying}
+    <section aria-label="Worked solution">
+        <h2>Worked solution</h2>
+        <ol>
+            {#each state.workedSolution as text, i (i)}<li><Bold {text} /></li>{/each}
+        </ol>
+    </section>
+{:else if tests.length > 0}
+    <table aria-label="Earlier tests">
+        <tbody>
+            {#each tests as [i, { mine, measured }] (i)}
+                <tr><th scope="row">Test {i + 1}</th><td>{mine}</td><td>{measured}</td></tr>
+            {/each}
+        </tbody>
+    </table>
+{/if}
+
+<style>
+    header {
+        display: flex;
+        flex: none;
+        flex-wrap: wrap;
+        gap: 8px;
+        align-items: center;
+        min-height: 50px;
+        padding: 8px 0;
+    }
+    header p {
+        flex: 1 1 300px;
+        font: 400 21px/1.2 var(--serif);
+    }
+    .unmet {
+        color: var(--fault);
+    }
+    .b {
+        height: 34px;
+        font-size: 14px;
+    }
+    section {
+        margin-top: 8px;
+        padding: 7px 14px 8px;
+        border-left: 3px solid var(--brass);
+        background: var(--brass-bg);
+    }
+    h2 {
+        color: var(--brass);
+        font: 500 13px/1.4 var(--sans);
+    }
+    ol {
+        display: grid;
+        gap: 2px;
+        padding-left: 18px;
+        list-style: decimal;
+    }
+    table {
+        margin-top: 6px;
+        border-collapse: collapse;
+        color: var(--ink-2);
+        font-size: 13px;
+    }
+    tr + tr {
+        border-top: 1px solid var(--line);
+    }
+    tr > * {
+        padding: 3px 12px 3px 0;
+        vertical-align: top;
+    }
+    th {
+        font-weight: 500;
+        text-align: left;
+        white-space: nowrap;
+    }
+</style>

@@ -1,0 +1,77 @@
+<!-- The situation, and its requirements with their verdicts. -->
+<script lang="ts">
+    import type { DesignState } from '../wire/gen/design_pb';
+    import Bold from './Bold.svelte';
+    import type { Problem } from './problem.svelte';
+    import VerdictIcon from './VerdictIcon.svelte';
+
+    let { problem, state }: { problem: Problem; state: DesignState } = $props();
+
+    const standing = $derived.by(() => {
+        if (problem.review) return `Handed in by ${problem.review.student || 'a student without a name'}`;
+        if (state.progress?.checking) return 'Check yourself';
+        return problem.isPlaying ? 'Design' : `Design: ${state.progress?.answers} of 2 situations solved`;
+    });
+</script>
+
+<p class="standing">{standing}</p>
+<h1>{state.lab?.title}</h1>
+<p class="situation">{state.story}</p>
+<ul class="given">
+    {#each state.facts as text, i (i)}<li><Bold {text} /></li>{/each}
+</ul>
+<h2>Requirements</h2>
+<ul class="requirements" aria-label="Requirements">
+    {#each state.result?.conditions ?? [] as { text, sentence }, i (i)}
+        {@const verdict = problem.verdictOf(i)}
+        <li>
+            <VerdictIcon {verdict} />
+            <span
+                >{text}.
+                <small class:unmet={verdict === 'not met'}>{verdict === 'not tested' ? '' : sentence}</small></span
+            >
+        </li>
+    {/each}
+</ul>
+
+<style>
+    h1 {
+        margin-top: 3px;
+        font: 400 26px/1.15 var(--serif);
+    }
+    h2,
+    .standing {
+        color: var(--brass);
+        font: 500 13px/1.4 var(--sans);
+    }
+    .situation {
+        margin: 6px 0;
+        font: 400 18px/1.25 var(--serif);
+    }
+    .given {
+        display: grid;
+        gap: 3px;
+        margin: 0 0 10px;
+        padding-left: 18px;
+        list-style: disc;
+    }
+    .requirements li {
+        display: flex;
+        gap: 10px;
+        padding: 4px 0;
+        font-weight: 500;
+    }
+    .requirements li + li {
+        border-top: 1px solid var(--line);
+    }
+    small {
+        display: block;
+        min-height: 19px;
+        color: var(--ink-2);
+        font-size: 14px;
+        font-weight: 400;
+    }
+    .unmet {
+        color: var(--fault);
+    }
+</style>
