@@ -329,6 +329,8 @@ class Catalog:
             yield Test("labs/trials/all-seeds", [sys.executable, "-B", script], Suite.EXHAUSTIVE)
         for script in self.find("tests/labs/task_rules.py"):
             yield Test("labs/task-rules", [sys.executable, "-B", script], Suite.DEFAULT)
+        for script in self.find("tests/labs/designs.py"):
+            yield Test("labs/design-rules", [sys.executable, "-B", script], Suite.EXTENDED)
         for script in self.find("tests/labs/random_play.py"):
             yield Test("labs/random-play", ["/usr/bin/python3", "-B", script], Suite.EXTENDED, needs=("yaml",))
         for script in self.find("tests/labs/checklist.py"):

@@ -1,4 +1,4 @@
-// Measures how soon Continue reaches a usable item, and how soon the home page appears with a full notebook.
+// Measures how soon Continue reaches a usable item, how soon a design is retested, and how soon the home page appears with a full notebook.
 // The argument is "installed" or "site".
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -19,6 +19,7 @@ const usable = {
     walkthrough: '.say[data-scene]',
     puzzle: '.handview[aria-busy=false]',
     experiment: '.liveview:not(:has(.attempt-progress .waiting)) .picture-frame > svg',
+    design: 'main.design[aria-busy=false]',
 };
 
 function crc32c(bytes) {
@@ -34,6 +35,7 @@ function crc32c(bytes) {
 function entriesFor({ kind, name, title }) {
     const [id, measured, attempt] = [`${kind}:${name}`, 'x'.repeat(200), { passed: true, link: 'x'.repeat(400) }];
     if (kind === 'task' || kind === 'assignment') return [{ lab: name, attempt }];
+    if (kind === 'design') return [1, 2].map(situation => ({ lab: name, attempt: { passed: true, design: { situation, answer: String(situation) } } }));
     const completion = { lab: id, exercise: id, ask: title, measured, attempt };
     if (kind === 'puzzle' || kind === 'experiment') return [completion];
     const file = kind === 'chapter' ? name.replace('/', '/chapters/') : `${name}/lab`;
@@ -45,7 +47,7 @@ let written = 0n;
 async function complete(page, items) {
     const lines = items.flatMap(entriesFor).map(entry => {
         const wallNs = BigInt(Date.now()) * 1_000_000n + written++;
-        const bytes = Buffer.from(toBinary(NotebookEntrySchema, create(NotebookEntrySchema, { ...entry, wallNs })));
+        const bytes = Buffer.from(toBinary(NotebookEntrySchema, create(NotebookEntrySchema, { ...entry, wallNs, version: '1.5.0' })));
         return `${crc32c(bytes).toString(16).padStart(8, '0')} ${bytes.toString('base64')}\n`;
     });
     const file = join(folder, 'added.notebook');
@@ -67,7 +69,18 @@ async function timeContinue(selector) {
     return performance.now() - began;
 }
 
+/** Times a design's second test, from the key that changes a setting to the verdict. */
+async function timeRetest(page) {
+    await page.getByRole('button', { name: 'Test my design' }).click();
+    await page.getByRole('button', { name: 'Skip' }).click();
+    const began = performance.now();
+    await page.locator('form :is([type=range], :checked)').first().press('ArrowRight');
+    await page.locator(usable.design).waitFor();
+    return performance.now() - began;
+}
+
 async function measureContinue(page) {
+    const retests = [];
     for (const [kind, selector] of Object.entries(usable)) {
         const times = [];
         for (const { name, checklist } of labs.filter(lab => !chosen || chosen.split(' ').includes(lab.name))) {
@@ -76,11 +89,13 @@ async function measureContinue(page) {
             await page.evaluate(hash => void (location.hash = hash), `#/lab/${name}?overview`);
             await page.locator('.path-continue b', { hasText: kind }).waitFor();
             times.push(await page.evaluate(timeContinue, selector));
-            if (!onSite) orrery('end');
+            if (kind === 'design') retests.push(await timeRetest(page));
+            else if (!onSite) orrery('end');
             await complete(page, items);
         }
         if (times.length > 0) say(`Continue: slowest ${kind} to become usable`, Math.max(...times), 'ms', 2000);
     }
+    if (retests.length > 0) say('design: slowest result of a changed setting', Math.max(...retests), 'ms', onSite ? 2000 : 1000);
 }
 
 async function measureHome(page, what) {

@@ -1,0 +1,154 @@
+"""Works through design problems on the command line, grades them, and checks faulty ones."""
+
+import csv
+import json
+import os
+import re
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+from notebooks import field, line, name_line
+
+ORRERY = f"{os.environ['ORRERY_BIN']}/orrery"
+LABS = Path(__file__).resolve().parents[2] / "labs"
+TASK = "quorum/design"
+
+
+def orrery(*words, typed=None):
+    return subprocess.run([ORRERY, *words], input=typed, capture_output=True, text=True, check=False)
+
+
+def run(*flags):
+    return orrery("task", TASK, "--headless", "--json", *flags)
+
+
+def act(*flags):
+    return json.loads(run(*flags).stdout)
+
+
+def solution(situation):
+    return act("--solution", f"--variant={situation}")["settings"]
+
+
+def solve(state):
+    return act(*(f"--set={setting}" for setting in solution(state["situation"])))
+
+
+def checklist(lab):
+    return json.loads(orrery("labs", lab, "--json").stdout)
+
+
+def claimed_pass(situation, settings, answer):
+    work = field(1, situation) + field(2, answer)
+    attempt = field(1, "Ada") + b"".join(field(2, one) for one in settings) + field(6, 1) + field(11, 8) + field(20, work)
+    return line(field(1, TASK) + field(12, attempt) + field(13, "Ada"), wall_ns=situation)
+
+
+class OnNewMachine(unittest.TestCase):
+    def setUp(self):
+        folder = self.enterContext(tempfile.TemporaryDirectory())
+        os.chdir(folder)
+        os.environ.update(XDG_STATE_HOME=folder, XDG_RUNTIME_DIR=folder, ORRERY_LABS="")
+        self.notebook = Path(folder, "orrery/notebook")
+        self.notebook.parent.mkdir(mode=0o700)
+
+
+class Learner(OnNewMachine):
+    def grade(self):
+        return next(csv.DictReader(orrery("grade", self.notebook, "--csv").stdout.splitlines()))
+
+    def test_two_answers_complete_it_and_a_forfeit_does_not_count(self):
+        first = act("--set=w=2")
+        self.assertEqual((first["passed"], first["hint"], first["worked_solution"]), (False, "", []))
+        self.assertIn("skip 1 of the replicas", act("--hint")["hint"])
+        self.assertTrue(act("--solution")["worked_solution"])
+        self.assertTrue(solve(first)["passed"])
+        self.assertFalse(solve(act("--next"))["complete"])
+        self.assertIn("needs a second situation", self.grade()["notes"])
+        self.assertEqual(run("--check").returncode, 2)
+        self.assertTrue(solve(act("--next", "--student=Ada"))["complete"])
+        row = self.grade()
+        self.assertEqual((row["total"], row["hints (self-reported)"]), ("1", "1"))
+        self.assertFalse(act("--student=Ben")["complete"])
+
+    def test_a_check_has_one_try_which_invalid_settings_do_not_use(self):
+        solve(act())
+        solve(act("--next"))
+        check = act("--check")
+        for flag, message in ("--set=w=7", "larger than N"), ("--set=w=x", "from 1 to 7"), ("--hint", "test a design first"):
+            refused = run(flag)
+            self.assertEqual(refused.returncode, 2)
+            self.assertIn(message, refused.stderr)
+        solve(check)
+        check = act("--check")
+        act("--set=n=1")
+        solve(check)
+        self.assertIn("1 of 2 right on the first try (self-reported)", self.grade()["notes"])
+
+    def test_a_learner_who_asks_for_every_solution_can_still_finish(self):
+        seen = set()
+        for _ in range(8):
+            run("--solution")
+            seen.add(act()["situation"])
+            act("--next")
+        self.assertEqual(len(seen), 8)
+        solve(act())
+        self.assertTrue(solve(act("--next"))["complete"])
+
+    def test_grading_trusts_neither_a_verdict_nor_an_answer(self):
+        for situation, settings, total in (3, solution(3), "1"), (3, solution(2), "0"), (6, solution(6), "0"), (99, solution(3), "0"):
+            with self.subTest(situation=situation, settings=settings):
+                self.notebook.write_text(name_line("Ada") + claimed_pass(2, solution(2), "a") + claimed_pass(situation, settings, "b"))
+                self.assertEqual(self.grade()["total"], total)
+
+    def test_the_terminal_keeps_unnamed_settings(self):
+        played = orrery("task", TASK, "--terminal", typed="what\nn=5 w=4\nhint\nr=9\nr=2\nnext\n")
+        self.assertRegex(played.stdout, r"(?s)A read missed.*Hint: .*meets every requirement.*1 of 2.*photo site")
+        self.assertIn("r cannot be '9'", played.stderr)
+
+    def test_a_lab_that_was_completed_in_version_1_4_stays_complete(self):
+        for lab in (path.parents[1].name for path in LABS.glob("*/tasks/design.yaml")):
+            exercises = re.search(r"^exercises:\n(.*?)^\w", (LABS / lab / "lab.yaml").read_text(), re.M | re.S)[1]
+            work = [field(1, lab) + field(2, name) for name in re.findall(r"- name: (\S+)", exercises)]
+            ids = [f"{item['kind']}:{item['name']}" for item in checklist(lab) if item["kind"] in ("walkthrough", "puzzle", "experiment")]
+            work += [field(1, item) + field(2, item) + field(12, field(6, 1)) for item in ids]
+            for version, entries, complete in ("1.4.0", work, True), ("1.4.0", work[1:], False), ("1.5.0", work, False):
+                with self.subTest(lab=lab, version=version, complete=complete):
+                    self.notebook.write_text("".join(line(entry, version=version) for entry in entries))
+                    items = checklist(lab)
+                    self.assertEqual(all(item["state"] == "done" for item in items if item["core"]), complete)
+                    self.assertEqual([(item["core"], item["state"]) for item in items if item["kind"] == "design"], [(not complete, "open")])
+
+    def test_a_replaced_task_is_listed_only_for_scripts(self):
+        self.assertNotIn("quorum-sizes", orrery("tasks", "quorum").stdout + orrery("labs", "quorum").stdout)
+        self.assertIn("quorum-sizes", orrery("tasks", "quorum", "--json").stdout)
+
+
+class Teacher(OnNewMachine):
+    def test_the_check_finds_each_kind_of_mistake(self):
+        shutil.copytree(LABS / "quorum", "labs/quorum")
+        os.environ["ORRERY_LABS"] = "labs"
+        path = Path("labs/quorum/tasks/design.yaml")
+        original = path.read_text()
+        for right, wrong, message in (
+            ("rule: $r + $w > $n", "rule: $r + $w >= $n", "although its rule"),
+            ("rule: $r + $w > $n", "rule: r + $w > $n", "cannot evaluate"),
+            ("lost=1, write_down=2, read_down=2, read_ms=30", "lost=1, read_down=2", "also passes situation 2"),
+            ("puzzle two-crashes", "puzzle none", "taught_by is"),
+            ("can be slow or down", "can be $typo", "has no value"),
+            ("kind: strip", "kind: pie", "strip, chart or picture"),
+            ("to: last_ack", "to: never", "no earlier event"),
+            ("receive Done, label", "receive Nothing, label", "Nothing"),
+            ("    situations:", "    unknown:", "no key 'unknown'"),
+        ):
+            with self.subTest(wrong):
+                path.write_text(original.replace(right, wrong))
+                checked = orrery("tasks", "check", TASK, "--variants=1", "--samples=100")
+                self.assertEqual(checked.returncode, 1)
+                self.assertIn(message, checked.stderr)
+
+
+unittest.main()
