@@ -161,6 +161,11 @@ static void add_turn(Orrery__Why *why, struct event_ref event, const char *head,
 
 static void add_turns(Orrery__Why *why, const struct why *chain)
 {
+    if (*chain->invalid_rule)
+        add_note(why,
+                 must_copy(CLAUSE(
+                     "The protocol's rule '%s' is not a valid pattern, so a cause may be missing.",
+                     chain->invalid_rule)));
     for (const struct why_turn *turn = chain->turns; turn < chain->turns + chain->n; turn++)
         add_turn(why, (struct event_ref){turn->event, turn->ns, turn->node}, turn->head,
                  turn->detail, turn->mark);

@@ -199,8 +199,8 @@ struct incident_step *request_resolve(struct tracker *t, struct incident *x, boo
     return s;
 }
 
-void request_report_rejection(struct tracker *t, struct wait wait, bool writes, bool in_doubt,
-                              const char *because)
+void(request_report_rejection)(struct tracker *t, struct wait wait, bool writes, bool in_doubt,
+                               const char *because)
 {
     uint32_t node = t->now.node;
     struct causes causes = causes_of_wait(t, wait);

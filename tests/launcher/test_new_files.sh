@@ -63,7 +63,12 @@ crash_leader() {
         "$orrery" incidents "$scratch/crash.orr"
 }
 expect_result "the new narrator names the next leader" 0 'n. won the election for term 2' crash_leader
-expect_result "the new rules trace the election to the crash" 0 'killed' "$orrery" why "$scratch/crash.orr"
+explain_election() {
+    local event
+    event=$("$orrery" replay "$scratch/crash.orr" --all | grep 'Elected\|won the election' | tail -n 1 | grep -oE '\be[0-9]+' | head -n 1)
+    [ -n "$event" ] && "$orrery" why "$event" "$scratch/crash.orr"
+}
+expect_result "the new rules trace the election to the crash" 0 'killed' explain_election
 expect_result "the new lab is listed" 0 'election' "$orrery" labs
 expect_result "the new lab passes with real processes" 0 'at most one leader' "$orrery" run election --headless
 expect_result "the new lab shows the injected bug" 1 'both won term' "$orrery" run election --headless --sim --seed 1 --bug no-majority
@@ -78,3 +83,16 @@ draws() {
         cd "$page" && node scripts/wire.mjs && node_modules/.bin/vitest run tests/election.test.ts
 }
 expect_result "the page finds and draws the new stage" 0 '1 passed' draws
+
+# Users have copied earlier versions of the example. The archive is examples/election at commit 97b7f490.
+builds_released_example() {
+    tar -xzmf "$root/tests/launcher/election-1.3.tar.gz" -C "$copy" && builds
+}
+rm "$scratch"/*.orr
+expect_result "the example of version 1.3 builds unchanged" 0 '' builds_released_example
+expect_result "its narrator names the next leader" 0 'n. won the election for term 2' crash_leader
+expect_result "its rules trace the election to the crash" 0 'killed' explain_election
+explain_with_misspelled_rule() {
+    sed -i 's/silence of/slience of/' "$copy/observer/subjects/election/subject.c" && builds && explain_election
+}
+expect_result "a rule that is not understood is reported" 0 "rule 'slience of" explain_with_misspelled_rule

@@ -71,6 +71,9 @@ static void explain_scene(struct answers *a, const char *scene, const Orrery__Sh
     }
     for (size_t i = 0; i < why->n_turns; i++)
         expect_readable(a->lab, why->turns[i]);
+    for (size_t i = 0; i < why->n_notes; i++)
+        if (strstr(why->notes[i], "not a valid pattern"))
+            fail_msg("%s: %s", a->lab, why->notes[i]);
     orrery__why__free_unpacked(why, NULL);
 }
 

@@ -395,5 +395,6 @@ bool timeline_why(struct timeline *t, const struct why_source *source, uint64_t 
     if (!w.faults.n && (w.has_outcome || (w.unknown && w.n)) && !found_root_cause(&w))
         admit_unknown_cause(&w, &why->turns[0]);
     capitalize_sentences(&w, why);
+    memcpy(why->invalid_rule, w.invalid_rule, sizeof why->invalid_rule);
     return true;
 }

@@ -38,6 +38,7 @@ struct why_turn {
 struct why { /* The turning points, oldest first. The last one is the event being explained. */
     struct why_turn turns[WHY_TURNS_MAX];
     size_t n;
+    char invalid_rule[WHY_DETAIL_MAX]; /* A `because` that could not be understood, or "". */
 };
 
 struct why_faults {

@@ -120,6 +120,21 @@ static size_t read_field_name(const char *at, char *name, size_t size)
     return n;
 }
 
+bool why_has_fields(struct timeline *t, const struct entry *e, struct bytes pattern)
+{
+    const struct fields fields = event_fields(t, e);
+    for (size_t i = 0; i < pattern.len; i++) {
+        char name[64];
+        struct schema_field f;
+        if (pattern.base[i] != '$')
+            continue;
+        i += read_field_name((const char *)pattern.base + i + 1, name, sizeof name);
+        if (strcmp(name, "node") != 0 && !find_field(&fields, name, &f))
+            return false;
+    }
+    return true;
+}
+
 bool why_expand_pattern(struct timeline *t, const struct entry *e, struct bytes pattern,
                         struct buf *into)
 {

@@ -131,6 +131,7 @@ struct why_search {
     struct why_found found[WHY_FOUND_MAX];
     size_t n;
     struct why_turn discarded; /* Scratch space for a turning point that will not be shown. */
+    char invalid_rule[WHY_DETAIL_MAX]; /* As in struct why. */
     /* Each node's display name, such as "database", or "" if it has none. */
     char labels[WHY_LABELS_MAX][24];
 };
@@ -265,5 +266,16 @@ void why_describe_renewed_contact(struct why_search *w, const struct why_step *s
 bool why_is_candidate(const struct why_step *s);
 void why_describe_role(struct why_search *w, const struct why_step *s, struct why_turn *turn);
 void why_describe_quorum(struct why_search *w, const struct why_step *s, struct why_turn *turn);
+
+/* Returns whether the event has every $field that the pattern names. */
+bool why_has_fields(struct timeline *t, const struct entry *e, struct bytes pattern);
+/* Returns how long the wait that ends in `e` lasted, or 0 if the event does not say. */
+uint64_t why_waited_ns(struct why_search *w, const struct entry *e);
+/* Returns the latest match before the event `ordinal`, whose fields fill in the pattern, or 0. */
+uint64_t why_find_pattern(struct why_search *w, struct bytes pattern, uint64_t ordinal);
+/* Applies a clause such as "silence of $leader", which adds faults or sets `cause`. Returns false
+ * if the text is not such a clause. */
+bool why_apply_clause(struct why_search *w, struct bytes clause, const struct entry *e,
+                      uint64_t *cause);
 
 #endif

@@ -156,16 +156,63 @@ static uint64_t find_latest_match(struct why_search *w, struct pattern_cache *s,
     return 0;
 }
 
-/* Returns whether any fault explains the wait that the rule describes. */
-static bool explain_awaited(struct why_search *w, const struct reason *r, const struct entry *e)
+uint64_t why_waited_ns(struct why_search *w, const struct entry *e)
 {
     static const char *const durations[] = {"silent_ns", "waited_ns", "took_ns", "gap_ns",
                                             "kept_ns"};
     uint64_t ns = 0;
     for (size_t i = 0; i < sizeof durations / sizeof *durations && !ns; i++)
         ns = why_number_field(w->t, e, durations[i]);
+    return ns;
+}
+
+/* Returns whether any fault explains the wait that the rule describes. */
+static bool explain_awaited(struct why_search *w, const struct reason *r, const struct entry *e)
+{
+    uint64_t ns = why_waited_ns(w, e);
     uint32_t peer = *r->awaited ? why_node_field(w, e, r->awaited) : 0;
     return (peer || !*r->awaited) && why_explain_wait(w, why_wait_until(e, peer, ns));
+}
+
+/* A rule may name the events of a protocol that this run does not include. */
+static bool names_other_protocol(struct why_search *w, const char *pattern, const struct entry *e)
+{
+    char name[64];
+    why_format(name, sizeof name, "%.*s", (int)strcspn(pattern, ". "), pattern);
+    const Orrery__Instance *own = timeline_instance(w->t, e);
+    return own && subject_find(name) && strcmp(own->protocol, name) != 0;
+}
+
+static bool is_valid_pattern(struct why_search *w, struct pattern_cache *s, const struct entry *e)
+{
+    (void)matches_pattern(w, s, e); /* This compiles the pattern for the event's own node. */
+    for (size_t i = 0; i < s->n; i++)
+        if (s->all[i].pattern)
+            return true;
+    /* A field that holds no node expands to 0, which is no mistake in the rule. */
+    return strstr(s->text, " node=0") || names_other_protocol(w, s->text, e);
+}
+
+static void report_invalid_rule(struct why_search *w, struct bytes rule)
+{
+    why_format(w->invalid_rule, sizeof w->invalid_rule, "%.*s", (int)rule.len,
+               (const char *)rule.base);
+}
+
+uint64_t why_find_pattern(struct why_search *w, struct bytes pattern, uint64_t ordinal)
+{
+    uint64_t found = 0;
+    struct buf text = {0};
+    struct entry e;
+    if (why_read_event(w, ordinal, &e) && why_expand_pattern(w->t, &e, pattern, &text)) {
+        struct pattern_cache s = {.text = (const char *)text.base};
+        found = find_latest_match(w, &s, ordinal);
+        if (!found && timeline_get(w->t, ordinal, &e) && !is_valid_pattern(w, &s, &e))
+            report_invalid_rule(w, pattern);
+        pattern_cache_free(&s);
+    }
+    buf_free(&text);
+    return found;
 }
 
 /* Returns the event that the rule's `because` pattern selects, or 0. */
@@ -175,13 +222,15 @@ static uint64_t find_rule_cause(struct why_search *w, const struct reason *r, ui
     struct entry e;
     struct bytes words;
     for (const char *at = r->because; !found && next_alternative(&at, &words);) {
-        struct buf text = {0};
-        if (why_read_event(w, ordinal, &e) && why_expand_pattern(w->t, &e, words, &text)) {
-            struct pattern_cache s = {.text = (const char *)text.base};
-            found = find_latest_match(w, &s, ordinal);
-            pattern_cache_free(&s);
-        }
-        buf_free(&text);
+        if (!timeline_get(w->t, ordinal, &e))
+            break;
+        /* In a rule for several kinds of event, a field may belong to one of the others. */
+        if (!strchr(r->of, '|') && !why_has_fields(w->t, &e, words))
+            report_invalid_rule(w, words);
+        else if (!why_apply_clause(w, words, &e, &found))
+            found = why_find_pattern(w, words, ordinal);
+        else if (w->faults.n)
+            break;
     }
     if (!found && r->server && why_read_event(w, ordinal, &e)) {
         struct why_wait wait = why_wait_until(&e, 0, 0);

@@ -124,6 +124,7 @@ static inline struct why explain_event(struct scene *s, uint64_t event)
 {
     struct why why;
     assert_true(find_chain(s->timeline, event, &why));
+    assert_string_equal(why.invalid_rule, "");
     assert_in_range(why.n, 1, WHY_TURNS_MAX);
     assert_int_equal(why.turns[why.n - 1].event, event);
     for (size_t i = 1; i < why.n; i++) /* Each is an event of its own, and before the next. */
