@@ -256,7 +256,7 @@ by_hand:
   revision: 5
   puzzles:
     - {name: spread, title: Spread an update}
-    - {name: fanout, title: Spread an update quickly and cheaply}
+    - {name: fanout, title: Spread an update quickly and cheaply, min_nodes: 24, max_nodes: 32}
     - {name: die-out, title: Let an update die out}
     - {name: anti-entropy, title: Reach the nodes that gossip missed}
   intro: In each round, every node that knows an update tells random peers. A node stops when it reaches its message limit.

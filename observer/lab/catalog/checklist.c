@@ -1,9 +1,9 @@
 #include "lab/catalog/checklist.h"
 
 #include "base/must.h"
-#include "cluster/installed.h"
 #include "lab/catalog/assignment_list.h"
 #include "lab/catalog/chapter.h"
+#include "lab/catalog/puzzles.h"
 #include "lab/file/message.h"
 #include "storage/completions.h"
 
@@ -79,20 +79,33 @@ static const Orrery__NotebookEntry *find_latest(const struct builder *b, const c
     return NULL;
 }
 
-/* As in grading, a walkthrough is done once all of its questions are answered. Reaching the end is
- * enough only if it has none. */
+static bool has_old_answer(const struct builder *b, const char *lab, const char *exercise)
+{
+    for (size_t i = 0; i < b->notebook->n_entries; i++) {
+        const Orrery__NotebookEntry *e = b->notebook->entries[i];
+        if (strcmp(e->lab, lab) == 0 && strcmp(e->exercise, exercise) == 0 &&
+            strverscmp(e->version, "1.5") < 0 && student_owns(b->student, e))
+            return true;
+    }
+    return false;
+}
+
+/* A walkthrough is done once the learner has answered its questions and reached its end. Grading
+ * needs only the answers, and so did the check mark before version 1.5. */
 static void add_walkthrough(const struct builder *b, Orrery__ChecklistItem__Kind kind,
                             const Orrery__Lab *lab)
 {
     Orrery__ChecklistItem *item = add_item(b, kind, lab->name, lab->title);
-    size_t answered = 0, required = 0;
+    size_t answered = 0, required = 0, old = 0;
     for (size_t i = 0; i < lab->n_exercises; i++) {
         const Orrery__NotebookEntry *answer = find_latest(b, lab->name, lab->exercises[i]->name);
         required += !lab->exercises[i]->optional;
         answered += answer && !lab->exercises[i]->optional;
+        old +=
+            !lab->exercises[i]->optional && has_old_answer(b, lab->name, lab->exercises[i]->name);
         note_work(item, answer);
     }
-    if (answered > 0 && answered == required)
+    if (old > 0 && old == required)
         item->state = ITEM_STATE(DONE);
     else if (answered < required && item->state == ITEM_STATE(DONE))
         item->state = ITEM_STATE(SHOWN);
@@ -116,19 +129,6 @@ static void add_puzzles(const struct builder *b, const Orrery__Sandbox *board)
         item->needs_model = board->needs_model;
         item->core = !board->needs_model;
     }
-}
-
-/* Puzzles come with a stage, so a lab that borrows a built-in lab's stage need not list them. */
-static void add_puzzles_of_stage(const struct builder *b, const char *stage)
-{
-    char folder[LAB_PATH_MAX], path[2 * LAB_PATH_MAX], why[200];
-    struct lab_file file;
-    installed_folder("labs", folder, sizeof folder);
-    (void)snprintf(path, sizeof path, "%s/%s/lab.yaml", folder, stage);
-    if (!lab_name_ok(stage) || !lab_read_file(&file, path, why, sizeof why))
-        return;
-    add_puzzles(b, file.lab->by_hand);
-    lab_file_free(&file);
 }
 
 static const char *experiment_name(const Orrery__Sandbox *sandbox, size_t i,
@@ -158,10 +158,7 @@ static void add_experiments(const struct builder *b, const Orrery__Lab *lab)
 static void add_lessons(const struct builder *b, const Orrery__Lab *lab)
 {
     add_walkthrough(b, ITEM_KIND(WALKTHROUGH), lab);
-    if (lab->by_hand && lab->by_hand->n_puzzles == 0)
-        add_puzzles_of_stage(b, *lab->stage ? lab->stage : lab->name);
-    else
-        add_puzzles(b, lab->by_hand);
+    add_puzzles(b, lab->by_hand);
     add_experiments(b, lab);
 }
 
@@ -234,14 +231,6 @@ Orrery__Checklist *checklist_make(const Orrery__Lab *lab, const Orrery__Labs *ca
 
 /* --- linting --- */
 
-static const Orrery__PuzzleTitle *find_puzzle(const Orrery__Sandbox *board, const char *name)
-{
-    for (size_t i = 0; board && i < board->n_puzzles; i++)
-        if (strcmp(board->puzzles[i]->name, name) == 0)
-            return board->puzzles[i];
-    return NULL;
-}
-
 static void lint_name(struct lab_file *file, const void *item, const char *name, bool is_taken)
 {
     if (!lab_name_ok(name))
@@ -260,7 +249,7 @@ static void lint_experiment(struct lab_file *file, const Orrery__Sandbox *sandbo
     for (size_t k = 0; k < i; k++)
         is_taken |= strcmp(experiment_name(sandbox, k, other), name) == 0;
     lint_name(file, sandbox->experiments[i], name, is_taken);
-    if (*repeats && file->lab->by_hand && !find_puzzle(file->lab->by_hand, repeats))
+    if (*repeats && file->lab->by_hand && !puzzle_find(file->lab->by_hand, repeats))
         lab_fault(file, repeats, "repeats is '%.40s': name a puzzle in by_hand, or remove this key",
                   repeats);
 }
@@ -270,7 +259,7 @@ void checklist_lint(struct lab_file *file)
     const Orrery__Sandbox *board = file->lab->by_hand, *sandbox = file->lab->sandbox;
     for (size_t i = 0; board && i < board->n_puzzles; i++) {
         const Orrery__PuzzleTitle *puzzle = board->puzzles[i];
-        lint_name(file, puzzle, puzzle->name, find_puzzle(board, puzzle->name) != puzzle);
+        lint_name(file, puzzle, puzzle->name, puzzle_find(board, puzzle->name) != puzzle);
         if (!*puzzle->title)
             lab_fault(file, puzzle, "title is missing");
     }

@@ -6,6 +6,7 @@
 #include "lab/catalog/chapter.h"
 #include "lab/catalog/checklist.h"
 #include "lab/catalog/lint.h"
+#include "lab/catalog/puzzles.h"
 #include "lab/file/message.h"
 #include "storage/files.h"
 #include "timeline/schema/text.h"
@@ -176,6 +177,8 @@ static bool read_and_lint(const char *path, const char *chapter, const struct ta
         chapters_lint(path, file);
     if (file->n_faults == 0 && !chapter)
         checklist_lint(file);
+    if (file->n_faults == 0 && !chapter)
+        puzzles_select(path, file);
     return true;
 }
 
