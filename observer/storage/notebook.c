@@ -55,6 +55,17 @@ void notebook_keep(Orrery__Notebook *book, Orrery__NotebookEntry *entry)
     (*list)[(*n)++] = entry;
 }
 
+void notebook_keep_copy(Orrery__Notebook *book, const Orrery__NotebookEntry *entry)
+{
+    struct buf packed = {0};
+    size_t size = orrery__notebook_entry__get_packed_size(entry);
+    orrery__notebook_entry__pack(entry, buf_extend(&packed, size + 1));
+    Orrery__NotebookEntry *copy = orrery__notebook_entry__unpack(NULL, size, packed.base);
+    if (copy)
+        notebook_keep(book, copy);
+    buf_free(&packed);
+}
+
 Orrery__Notebook *notebook_read(const char *path)
 {
     Orrery__Notebook *book = must_alloc(1, sizeof *book);
@@ -101,6 +112,7 @@ static bool append(int fd, struct buf *line)
         from++;
         n--;
     }
+    errno = ENOSPC; /* A short write means that there is no room, but it sets no error. */
     return write(fd, from, n) == (ssize_t)n && fdatasync(fd) == 0;
 }
 
@@ -116,12 +128,19 @@ static void put_line(const Orrery__NotebookEntry *entry, struct buf *into)
     buf_free(&packed);
 }
 
+bool notebook_accepts(const Orrery__NotebookEntry *entry)
+{
+    size_t size = orrery__notebook_entry__get_packed_size(entry);
+    return strlen("\n ") + CRC_DIGITS + sodium_base64_encoded_len(size, BASE64) <=
+           NOTEBOOK_LINE_MAX;
+}
+
 bool notebook_add(const char *path, const Orrery__NotebookEntry *entry, char *why, size_t why_size)
 {
     struct buf line = {0};
     buf_printf(&line, "\n");
     put_line(entry, &line);
-    bool fits = line.len <= NOTEBOOK_LINE_MAX;
+    bool fits = notebook_accepts(entry);
     int fd = fits ? open(path, O_RDWR | O_APPEND | O_CREAT | O_CLOEXEC, 0600) : -1;
     bool done = fd >= 0 && append(fd, &line);
     if (!fits)
@@ -161,8 +180,16 @@ static int compare(const void *one, const void *other)
     const Orrery__NotebookEntry *a = *(void *const *)one, *b = *(void *const *)other;
     if (a->wall_ns != b->wall_ns)
         return a->wall_ns < b->wall_ns ? -1 : 1;
-    int run = strcmp(a->run, b->run);
-    return run ? run : strcmp(a->exercise, b->exercise);
+    /* All drafts in a file have the same time. */
+    const char *const fields[][2] = {{a->run, b->run},
+                                     {a->exercise, b->exercise},
+                                     {a->lab, b->lab},
+                                     {a->owner, b->owner},
+                                     {a->program, b->program}};
+    int order = 0;
+    for (size_t i = 0; i < sizeof fields / sizeof *fields && order == 0; i++)
+        order = strcmp(fields[i][0], fields[i][1]);
+    return order;
 }
 
 /* `known` is sorted on the way. */

@@ -19,11 +19,14 @@ Orrery__Notebook *notebook_read(const char *path);
  * NULL. The second takes ownership of the entry. */
 void notebook_read_stream(Orrery__Notebook *book, FILE *in);
 void notebook_keep(Orrery__Notebook *book, Orrery__NotebookEntry *entry);
+void notebook_keep_copy(Orrery__Notebook *book, const Orrery__NotebookEntry *entry);
 /* Counts through the predictions and then through the attempts. */
 static inline const Orrery__NotebookEntry *notebook_at(const Orrery__Notebook *book, size_t i)
 {
     return i < book->n_entries ? book->entries[i] : book->attempts[i - book->n_entries];
 }
+/* Returns whether the entry fits on a line. */
+bool notebook_accepts(const Orrery__NotebookEntry *entry);
 /* False and a sentence when it cannot be written. */
 bool notebook_add(const char *path, const Orrery__NotebookEntry *entry, char *why, size_t why_size);
 /* The notebook as a file for somebody else, without this machine's paths. To be freed. */

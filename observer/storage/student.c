@@ -4,6 +4,7 @@
 #include "base/now.h"
 #include "cluster/units.h"
 #include "registry/version.h"
+#include "storage/unsaved.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -120,6 +121,20 @@ bool student_rename(const char *path, const char *student, char *why, size_t why
     return unchanged || notebook_add(path, &entry, why, why_size);
 }
 
+bool student_import(const char *path, const Orrery__Notebook *file, size_t *added, char *why,
+                    size_t why_size)
+{
+    Orrery__Notebook *before = notebook_read(path);
+    bool done = notebook_join(path, file, added, why, why_size);
+    Orrery__Notebook *after = notebook_read(path);
+    /* The merge skips known entries, so the last name that it added may be an outdated one. */
+    if (done && strcmp(student_of(before), student_of(after)) != 0)
+        done = student_rename(path, student_of(*student_of(file) ? file : before), why, why_size);
+    orrery__notebook__free_unpacked(before, NULL);
+    orrery__notebook__free_unpacked(after, NULL);
+    return done;
+}
+
 bool student_follow(const char *path, const char *course, char *why, size_t why_size)
 {
     Orrery__Notebook *notebook = notebook_read(path);
@@ -145,7 +160,7 @@ bool student_record(const char *path, const Orrery__NotebookEntry *entry, char *
         entry->attempt ? entry->attempt->student : (char *)(uintptr_t)student_of(notebook);
     owned.version = version_number;
     owned.commit = version_commit();
-    bool added = notebook_add(path, &owned, why, why_size);
+    bool added = unsaved_write_or_keep(path, &owned, why, why_size);
     orrery__notebook__free_unpacked(notebook, NULL);
     return added;
 }

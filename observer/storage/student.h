@@ -28,8 +28,12 @@ void student_drop_others(Orrery__Notebook *notebook);
 /* The functions below write to the notebook file. On failure, they return false and set
  * `why`. */
 bool student_rename(const char *path, const char *student, char *why, size_t why_size);
+/* Like notebook_join(). Afterward, the current student is the same as before, or the file's. */
+bool student_import(const char *path, const Orrery__Notebook *file, size_t *added, char *why,
+                    size_t why_size);
 bool student_follow(const char *path, const char *course, char *why, size_t why_size);
-/* Adds an entry. Its owner is the student named in its attempt, or else the current student. */
+/* Adds a result. Its owner is the student named in its attempt, or else the current student. A
+ * failed write can be retried (storage/unsaved.h). */
 bool student_record(const char *path, const Orrery__NotebookEntry *entry, char *why,
                     size_t why_size);
 

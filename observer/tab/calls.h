@@ -22,8 +22,8 @@ TO_PAGE("gone") void tab_disconnect_page(uint32_t page);
 TO_PAGE("turn")
 /* Runs the due timers and returns the milliseconds until the next one. */
 double tab_run_timers(void);
-/* Merges a notebook file into the tab's notebook. Returns two counts: the entries in the file, and
- * the entries that were added. */
+/* Merges a notebook file into the tab's notebook. Returns three counts: the entries in the file,
+ * the entries that were added, and the damaged lines. */
 TO_PAGE("join") const size_t *tab_merge_notebook(char *path);
 enum { JOB_OUTPUT, JOB_SUCCEEDED, JOB_FAILED };
 TO_PAGE("done") void tab_handle_job_output(uint32_t job, uint8_t *at, size_t n, int how);

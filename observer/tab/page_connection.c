@@ -2,7 +2,7 @@
  * come from tab_alloc() and are freed here. */
 #include "base/must.h"
 #include "lab/serve.h"
-#include "storage/notebook.h"
+#include "storage/student.h"
 #include "tab/calls.h"
 #include "tab/loop.h"
 
@@ -91,11 +91,12 @@ void tab_acknowledge_bytes(uint32_t page, size_t n)
 
 const size_t *tab_merge_notebook(char *path)
 {
-    static size_t counts[2];
+    static size_t counts[3];
     char why[200]; /* The error is ignored, because the files are in memory. */
     Orrery__Notebook *other = notebook_read(path);
     counts[0] = other->n_entries + other->n_attempts;
-    (void)notebook_join(runs_notebook(runs), other, &counts[1], why, sizeof why);
+    counts[2] = other->damaged;
+    (void)student_import(runs_notebook(runs), other, &counts[1], why, sizeof why);
     orrery__notebook__free_unpacked(other, NULL);
     free(path);
     return counts;

@@ -102,12 +102,40 @@ class Progress(OnNewMachine):
         self.notebook.write_text("".join(line(field(1, "raft") + field(2, name)) for name in re.findall(r"- name: (\S+)", exercises)))
         self.assertEqual(progress("raft"), {"walkthrough:raft": "done"})
 
+    def test_a_walkthrough_needs_its_end_unless_an_earlier_release_completed_it(self):
+        self.start_observer()
+        exercises = re.search(r"^exercises:\n(.*?)^\w", (ROOT / "labs/raft/lab.yaml").read_text(), re.M | re.S)[1]
+        answers = [field(1, "raft") + field(2, name) for name in re.findall(r"- name: (\S+)", exercises)]
+        old, new = ("".join(line(answer, version=version) for answer in answers) for version in ("1.4.0", "1.5.0"))
+        self.notebook.write_text(old + new)
+        self.assertEqual(progress("raft"), {"walkthrough:raft": "done"})
+        self.notebook.write_text(name_line("Ada") + new)
+        self.assertEqual(progress("raft"), {})
+        Path("set.yaml").write_text("items: [walkthrough: raft]")
+        self.assertIn("1 of 1", orrery("grade", self.notebook, "--problem-set=set.yaml").stdout)
+        self.ask(completed("walkthrough:raft"))
+        self.assertEqual(progress("raft"), {"walkthrough:raft": "done"})
+
+    def test_a_saved_file_never_mixes_students_and_an_import_reports_damage(self):
+        self.assertEqual(orrery("notebook", "--student", "Ada", "--save", "week").returncode, 0)
+        saved = Path("week").read_text()
+        self.assertIn("under another name", orrery("notebook", "--student", "Ben", "--save", "week").stderr)
+        self.assertEqual(Path("week").read_text(), saved)
+        Path("week").write_text(saved + saved[:20])
+        self.assertIn("is damaged", orrery("notebook", "--add", "week").stderr)
+
     def test_a_refusal_says_why_and_loses_nothing_else(self):
         self.start_observer()
         self.assertIn(b"read-only", self.ask(completed(SPLIT), self.spectator_address))
         self.notebook.mkdir()
         self.assertIn(b"cannot write the notebook", self.ask(completed(ELECT)))
+        as_file, retry = field(1, 1), field(9, 1)
+        self.assertIn(ELECT.encode(), self.ask(as_file))
+        self.assertIn(b"cannot write the notebook", self.ask(retry))
         self.notebook.rmdir()
+        self.ask(retry)
+        self.assertEqual(progress("raft"), {ELECT: "done"})
+        self.notebook.unlink()
         for item in "task:raft/split-vote", "puzzle:raft/none", "puzzle:none/elect", "raft", "":
             self.assertIn(b"there is no walkthrough, puzzle", self.ask(completed(item) + completed(ELECT)))
         self.assertEqual(progress("raft"), {ELECT: "done"})
@@ -131,9 +159,9 @@ class Progress(OnNewMachine):
 
 
 class LabFiles(OnNewMachine):
-    def write_own_lab(self, edit):
+    def write_own_lab(self, edit, stage="raft"):
         Path("mine").mkdir(exist_ok=True)
-        text = (ROOT / "labs/raft/lab.yaml").read_text().replace("name: raft\n", "name: mine\nstage: raft\n", 1)
+        text = (ROOT / f"labs/{stage}/lab.yaml").read_text().replace(f"name: {stage}\n", f"name: mine\nstage: {stage}\n", 1)
         Path("mine/lab.yaml").write_text(edit(text))
         os.environ["ORRERY_LABS"] = os.getcwd()
 
@@ -143,6 +171,16 @@ class LabFiles(OnNewMachine):
         items = checklist("mine")
         self.assertEqual(items["puzzle:mine/elect"]["title"], "Elect a leader")
         self.assertEqual(items["experiment:mine/1"]["title"], "Kill the leader, and watch the election.")
+
+    def test_a_puzzle_that_nobody_can_solve_is_reported_and_left_out(self):
+        for old, new, missing, warning in (
+            ("{name: fanout, title", "{name: renamed, title", "renamed", "the stage has no puzzle 'renamed'"),
+            ("count: 32\n      settings: [manual", "count: 8\n      settings: [manual", "fanout", "fanout is left out.*by_hand has 8"),
+        ):
+            self.write_own_lab(lambda text: re.sub(r" +repeats: .*\n", "", text).replace(old, new), "gossip")
+            self.assertRegex(orrery("labs", "check", "mine/lab.yaml").stderr, rf"lab.yaml:\d\d+.*{warning}")
+            self.assertIn("puzzle:mine/spread", checklist("mine"))
+            self.assertNotIn(f"puzzle:mine/{missing}", checklist("mine"))
 
     def test_bad_names_are_reported_with_their_line(self):
         for old, new, error in (

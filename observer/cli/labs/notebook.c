@@ -210,11 +210,14 @@ static int merge_notebook_file(const char *path)
             cli_fail(EXIT_BAD_USAGE,
                      "%s contains no predictions; --add needs a file that was written with --save",
                      given.add);
-    else if (!notebook_join(path, other, &added, why, sizeof why))
+    else if (!student_import(path, other, &added, why, sizeof why))
         code = cli_fail(EXIT_RUN_FAILED, "%s", why);
     else
         printf("Added %zu of %zu %s to your notebook\n", added, count_entries(other),
                other->n_attempts ? "entries" : "predictions");
+    if (code == EXIT_DONE && other->damaged)
+        cli_fail(0, "part of %s is damaged, so some work may be missing; save the file again",
+                 given.add);
     orrery__notebook__free_unpacked(other, NULL);
     return code;
 }
@@ -228,7 +231,12 @@ static int save_notebook_file(const Orrery__Notebook *book)
     struct stat s;
     Orrery__Notebook *there = notebook_read(given.save);
     bool foreign = count_entries(there) == 0 && stat(given.save, &s) == 0 && s.st_size > 0;
+    bool mixes =
+        given.student && *student_of(there) && !student_same(student_of(there), student_of(book));
     orrery__notebook__free_unpacked(there, NULL);
+    if (mixes)
+        return cli_fail(EXIT_BAD_USAGE, "%s was saved under another name; choose another file name",
+                        given.save);
     if (foreign)
         return cli_fail(EXIT_BAD_USAGE,
                         "%s already exists and is not a notebook; choose another file name",
