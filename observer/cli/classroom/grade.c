@@ -275,6 +275,7 @@ static int grade_paths(const char *const *paths, size_t n)
                        .site = given.site,
                        .set = given.problem_set ? problem_set_read(&labs, given.problem_set)
                                                 : make_default_problem_set(&labs),
+                       .has_default_set = !given.problem_set,
                        .programs_tested = given.results != NULL,
                        .accept_other_names = given.accept_other_names,
                        .for_student = given.gradescope != NULL};

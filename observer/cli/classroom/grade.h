@@ -18,6 +18,7 @@ struct grades {
      * rest submitted nothing. */
     struct class_list everyone;
     bool programs_tested; /* If false, the results of programming assignments are self-reported. */
+    bool has_default_set; /* The teacher gave no problem set. */
     bool accept_other_names;
     bool for_student; /* The student reads the notes, so they do not mention the teacher's flags. */
 };

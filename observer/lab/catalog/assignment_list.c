@@ -109,6 +109,26 @@ static void add_scenarios(const Orrery__Notebook *notebook, const Orrery__Progra
     }
 }
 
+/* Considers only the programs under the student's own name, because one without a name may be a
+ * classmate's. */
+static uint32_t stored_program_passes(const Orrery__Notebook *notebook, const char *id,
+                                      const Orrery__ProgrammingAssignment *a)
+{
+    const char *student = student_of(notebook);
+    uint32_t most = 0;
+    for (size_t i = 0; i < notebook->n_attempts; i++) {
+        const Orrery__NotebookEntry *e = notebook->attempts[i];
+        if (!*e->program || !results_same_tests(e->lab, id) || !student_same(e->owner, student))
+            continue;
+        if (e->attempt->passed)
+            return (uint32_t)a->n_scenarios;
+        for (uint32_t k = most; k < a->n_scenarios; k++)
+            if (strcmp(a->scenarios[k]->name, results_failed_scenario(e)) == 0)
+                most = k;
+    }
+    return most;
+}
+
 static void add_summary(const struct listing *l, const char *name,
                         const Orrery__ProgrammingAssignment *a)
 {
@@ -124,6 +144,7 @@ static void add_summary(const struct listing *l, const char *name,
     summary.series = a->series;
     summary.explainer = a->explainer;
     summary.passed = results_passed(l->notebook, name);
+    summary.stored_program_passes = stored_program_passes(l->notebook, name, a);
     summary.statement = (char *)statement.base;
     size_t n = l->into->n_assignments++;
     l->into->assignments = must_grow(l->into->assignments, n, n + 1, sizeof(void *));

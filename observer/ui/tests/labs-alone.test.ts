@@ -7,7 +7,6 @@ import { describe, expect, it } from 'vitest';
 import { NotebookAskSchema } from '../src/wire/gen/session_pb';
 import { AnswerState, BeatPhase } from '../src/wire/gen/lab_pb';
 import { OpenSchema } from '../src/wire/gen/session_pb';
-import type { Answer, Question } from '../src/wire/socket';
 import { HeadlessObserver, playLab } from '../scripts/headless';
 import type { SiteAssets } from '../src/tab/assets';
 
@@ -15,15 +14,6 @@ const site = process.env.ORRERY_SITE ?? '';
 const labs = site === '' ? [] : readdirSync(join(process.env.ORRERY_ROOT ?? '', 'labs'));
 const seed = BigInt(process.env.ORRERY_SEED ?? 7);
 const maxMemoryBytes = 256 << 20;
-
-function requestAndWait(headless: HeadlessObserver, question: Question): Answer | undefined {
-    const id = headless.sendRequest(question);
-    for (const until = headless.ms + 10_000; headless.ms < until; headless.runTurn()) {
-        const reply = headless.drainMessages().find((one) => one.id === id);
-        if (reply) return reply.kind;
-    }
-    return undefined;
-}
 
 describe.runIf(site !== '')('the WebAssembly observer', () => {
     const read = (name: string): Uint8Array<ArrayBuffer> => new Uint8Array(readFileSync(join(site, name)));
@@ -41,7 +31,7 @@ describe.runIf(site !== '')('the WebAssembly observer', () => {
         expect(state?.phase).toBe(BeatPhase.BEAT_ENDED);
         expect(state?.exercises.map((e) => e.state)).toEqual(state?.exercises.map(() => AnswerState.ANSWER_MEASURED));
         expect(headless.memoryBytes).toBeLessThan(maxMemoryBytes);
-        const notebook = requestAndWait(headless, {
+        const notebook = headless.request({
             case: 'notebook',
             value: create(NotebookAskSchema),
         });
@@ -56,7 +46,7 @@ describe.runIf(site !== '')('the WebAssembly observer', () => {
             downloads.push(name);
             return read(name);
         });
-        const answer = requestAndWait(headless, {
+        const answer = headless.request({
             case: 'open',
             value: create(OpenSchema, { lab: 'heartbeat', simulated: true }),
         });
@@ -76,17 +66,17 @@ describe.runIf(site !== '')('the WebAssembly observer', () => {
 
     it(`runs every protocol in a sandbox with seed ${seed}, and accepts a command`, async () => {
         const headless = await HeadlessObserver.start(loadAssets(), read);
-        const all = requestAndWait(headless, { case: 'protocols', value: { $typeName: 'orrery.ProtocolsAsk' } });
+        const all = headless.request({ case: 'protocols', value: { $typeName: 'orrery.ProtocolsAsk' } });
         const protocols = all?.case === 'protocols' ? all.value.protocols : [];
         expect(protocols.map((p) => p.name)).toContain('raft');
         for (const { name: sandbox, module } of protocols) {
             expect(
-                requestAndWait(headless, { case: 'open', value: create(OpenSchema, { sandbox, seed }) }),
+                headless.request({ case: 'open', value: create(OpenSchema, { sandbox, seed }) }),
                 sandbox,
             ).toMatchObject({ case: 'opened', value: { run: { simulated: true } } });
             for (const until = headless.ms + 500; headless.ms < until;) headless.runTurn();
             expect(
-                requestAndWait(headless, {
+                headless.request({
                     case: 'act',
                     value: { $typeName: 'orrery.Act', line: module ? 'pace 2' : 'kill n1', skipMs: 0, report: false },
                 }),

@@ -4,7 +4,7 @@ import { File, Files, normalizePath, type Source } from '../src/tab/files';
 import type { SiteAssets } from '../src/tab/assets';
 import { JobQueue, type JobReply, type JobRequest } from '../src/tab/jobs';
 import { storageFullMessage, StorageSync, storageBlockedMessage } from '../src/tab/storage-sync';
-import { requestPersistentStorage } from '../src/tab/persist';
+import { requestPersistentStorage } from '../src/tab/persist.svelte';
 import { numberedPath, type StoredFile, type Store } from '../src/tab/store';
 import { ActiveClock, TurnStats } from '../src/tab/turns';
 import { ProcessExit, errors, createWasi } from '../src/tab/wasi';

@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { parseRoute, routeText } from '../src/model/route';
 import { Origins } from '../src/workbench/origins';
 import { Sandbox } from '../src/workbench/sandbox';
-import { SavedProgram } from '../src/workbench/saved';
+import { Drafts } from '../src/workbench/drafts';
 import { runSeeds } from '../src/workbench/seeds';
 import type { Step } from '../src/workbench/step';
 
@@ -165,35 +165,56 @@ describe('the sandbox', () => {
 });
 
 describe('a saved program', () => {
-    function twoTabs(room: number): [SavedProgram, SavedProgram] {
-        const items = new Map([['orrery-code-raft', 'start']]);
-        const shelf = {
-            getItem: (key: string) => items.get(key) ?? null,
-            setItem: (key: string, value: string) => void (value.length <= room && items.set(key, value)),
+    function twoTabs(stored: Record<string, string> = {}, refusedKey = ''): [Drafts, Drafts] {
+        const storage = {
+            getItem: (key: string) => stored[key] ?? null,
+            setItem: (key: string, value: string) => void (key !== refusedKey && (stored[key] = value)),
         };
-        const tab = (name: string): SavedProgram => new SavedProgram({ name, series: 'raft' }, 'javascript', shelf);
-        return [tab('raft-election'), tab('raft-replication')];
+        return [new Drafts(storage), new Drafts(storage)];
     }
+    const codeOf = (tab: Drafts, owner = '') => tab.current('raft', owner)?.source;
+    const versionsOf = (tab: Drafts, owner = '') => tab.versions('raft', owner).map(({ source }) => source);
+    const edit = (tab: Drafts, source: string, owner = '', base = codeOf(tab, owner)) =>
+        tab.save('raft', { owner, source, time: 1 }, base);
 
     it('keeps the code that a tab overwrites without having seen it', () => {
-        const [newer, older] = twoTabs(Infinity);
-        newer.save('finished', '');
-        older.save('start ', '');
-        expect([newer.takeNewer(), newer.versions.map(({ source }) => source)]).toEqual(['start ', ['finished']]);
+        const [newer, older] = twoTabs();
+        edit(newer, 'finished');
+        edit(older, 'start ', '', 'start');
+        expect([codeOf(newer), versionsOf(newer)]).toEqual(['start ', ['finished']]);
     });
 
     it('refuses to overwrite that code if the storage has no room for a copy', () => {
-        const [newer, older] = twoTabs(10);
-        expect([newer.save('finished', ''), older.save('start ', ''), older.source]).toEqual([true, false, 'finished']);
+        const [newer, older] = twoTabs({}, 'orrery-versions-raft');
+        edit(newer, 'finished');
+        edit(older, 'start ', '', 'start');
+        expect([codeOf(newer), codeOf(older), older.hasUnsaved]).toEqual(['finished', 'start ', true]);
     });
 
     it('keeps a program that one edit replaces, however many smaller ones follow', () => {
-        const [program] = twoTabs(Infinity);
+        const [tab] = twoTabs();
         const work = 'const line = 1;\n'.repeat(20);
-        for (const source of [work, `${work}more`, work]) program.save(source, '');
-        expect(program.versions).toEqual([]);
-        for (let i = 0; i < 26; i++) program.save(String.fromCharCode(65 + i).repeat(30), '');
-        expect([program.versions.length, program.versions.at(-1)?.source]).toEqual([10, work]);
+        for (const source of [work, `${work}more`, work]) edit(tab, source);
+        expect(versionsOf(tab)).toEqual([]);
+        for (let i = 0; i < 26; i++) edit(tab, String.fromCharCode(65 + i).repeat(30));
+        expect([versionsOf(tab).length, versionsOf(tab).at(-1)]).toEqual([10, work]);
+    });
+
+    it('keeps the code, the versions and the language that version 1.4 stored, whatever a classmate does', () => {
+        const assignment = { name: 'raft-election', series: 'raft' };
+        const [tab, later] = twoTabs({
+            'orrery-code-raft': 'in JavaScript',
+            'orrery-code-raft.py': 'in Python',
+            'orrery-author-raft': 'Ada',
+            'orrery-author-raft.py': 'Ada',
+            'orrery-language-raft': 'python',
+            'orrery-versions-raft': '[{"label":"Before a reset","time":1,"source":"older"}]',
+        });
+        expect([codeOf(tab, 'Ben'), tab.otherOwners([assignment], 'Ben')]).toEqual([undefined, ['Ada']]);
+        tab.chooseLanguage(assignment, 'Ben', 'javascript');
+        for (let i = 0; i < 26; i++) edit(tab, String.fromCharCode(65 + i).repeat(30), 'Ben');
+        expect([codeOf(later, 'ada'), later.current('raft.py', 'ada')?.source]).toEqual(['in JavaScript', 'in Python']);
+        expect([versionsOf(later, 'Ada'), later.language(assignment, 'Ada')]).toEqual([['older'], 'python']);
     });
 });
 

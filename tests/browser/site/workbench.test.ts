@@ -103,7 +103,7 @@ describe.runIf(site !== '')('the workbench', () => {
         await write(page, '// broken again');
         const versions = page.getByLabel('Earlier versions');
         await versions.selectOption({ label: await versions.getByText(/^Passed/).innerText() });
-        expect(await page.evaluate(() => localStorage.getItem('orrery-code-failure-detector'))).toBe(solution);
+        expect(await download(page, 'Download')).toEqual(['node.js', solution]);
         expect(complaints).toEqual([]);
     });
 
@@ -148,6 +148,37 @@ describe.runIf(site !== '')('the workbench', () => {
         expect(await editor(page).innerText()).toBe('// an hour of work!');
     });
 
+    it('offers a backup once, which restores each student’s editor in another browser', async () => {
+        async function openEditorAs(page: Page, student: string): Promise<void> {
+            await go(page, '#/tasks');
+            await page.getByLabel('Your name or student ID').fill(student);
+            await go(page, '#/assignment/id-generator');
+            await page.getByText(`Saved in this browser for ${student}`).waitFor();
+        }
+        const { page, complaints } = await visit('#/tasks');
+        await page.evaluate(() => void (navigator.storage.persist = () => Promise.resolve(false)));
+        for (const student of ['Ada', 'Ben']) {
+            await openEditorAs(page, student);
+            await editor(page).getByText('require').waitFor();
+            await write(page, `// by ${student}`);
+        }
+        const [name, text] = await download(page, 'Save a backup');
+        await page.reload();
+        await editor(page).getByText('by Ben').waitFor();
+        expect(await page.getByText('may delete your work').count()).toBe(0);
+
+        const { page: other } = await visit('#/notebook');
+        await other
+            .locator('input[type=file]:enabled')
+            .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
+        await other.getByText(/^Added/).waitFor();
+        for (const student of ['Ada', 'Ben']) {
+            await openEditorAs(other, student);
+            await editor(other).getByText(`by ${student}`).waitFor();
+        }
+        expect(complaints).toEqual([]);
+    });
+
     it('leads from a wrong Python broadcast to a verified hand-in', async () => {
         const { page, complaints } = await visit('#/assignment/gossip-broadcast');
         await page.getByLabel('Language').selectOption('Python');
@@ -176,13 +207,15 @@ describe.runIf(site !== '')('the workbench', () => {
         const { page, complaints } = await visit('#/assignment/shard-moves');
         const wrong = readSolution('shard-moves/solution.js').replace('data: mine', 'data: { ...mine, seen: {} }');
         expect(await test(page, wrong)).toMatch(/The moves scenario failed.*The table must move with the shard/s);
+        await write(page, '// unfinished');
 
         await go(page, '#/tasks');
         await page.getByLabel('Your name or student ID').fill('Ben');
         writeFileSync(join(cwd, 'ben.notebook'), (await download(page, 'Save a file to hand in'))[1]);
         const partial = '[{through: fixed, points: 2}, {through: moves, points: 4}]';
         writeFileSync(join(cwd, 'shards.yaml'), `items: [{programming: shard-moves, points: 5, partial: ${partial}}]`);
-        expect((await orrery('grade ben.notebook --problem-set shards.yaml')).stdout).toContain('2 of 5');
+        expect((await orrery('grade ben.notebook --problem-set shards.yaml --programs .')).stdout).toContain('2 of 5');
+        expect(readFileSync(join(cwd, 'ben/shard-moves.js'), 'utf8')).toBe(wrong);
 
         const listing = (await orrery('tasks --problem-set shards.yaml')).stdout;
         await go(page, /#\/exercises\S+/.exec(listing)![0]);

@@ -12,9 +12,10 @@
     import NotebookFile from './NotebookFile.svelte';
 
     let { session }: { session: Session } = $props();
+    let loaded = $state(false);
     onMount(() => session.leave());
     $effect(() => {
-        if (session.line === 'open') void Promise.all([session.loadNotebook(), session.loadLabs()]);
+        if (session.line === 'open') void Promise.all([session.loadNotebook(), session.loadLabs()]).then(() => (loaded = true));
     });
     const entries = $derived([...session.notebook].sort((a, b) => Number(b.wallNs - a.wallNs)));
     const worked = $derived(session.tasks.filter(task => task.solved || task.hints > 0));
@@ -28,7 +29,7 @@
     <h1>{session.author ? `${session.author}’s notebook` : 'Notebook'}</h1>
     <p class="say">The notebook {session.carried ? 'compares each prediction' : 'keeps your progress, and compares your predictions'} with what actually happened. {#if entries.length > 0}{met} of {many(entries.length, 'prediction')} {met === 1 ? 'was' : 'were'} correct.{/if}</p>
     {#if session.carried}<p class="say"><a class="b pri" href={routeText({ page: 'run', name: session.runs[0]?.name ?? '' })}>Open the run {session.runs[0]?.name}</a></p>{/if}
-    {#if inTab && session.notebookFile}<NotebookFile {session} file={session.notebookFile} />{/if}
+    {#if inTab && session.notebookFile}<NotebookFile {session} />{/if}
     {#each started as { name, title } (name)}<a class="path-row" href={overviewHref(name)}>{title} <Meter items={itemsOf(session, name)} /></a>{/each}
     {#if passed.length > 0}<TaskList title="Programming assignments" tasks={passed} />{/if}
     {#if worked.length > 0}<TaskList title="Tasks" tasks={worked} />{/if}
@@ -42,6 +43,6 @@
                 {#if e.recording && !session.simulatesOnly}<dt>replay</dt><dd class="mono">orrery replay {e.recording}</dd>{/if}</dl>
         </article>
     {:else}
-        <p class="none qq">There are no predictions yet. Each lab asks you to predict what will happen, and your answers are saved {session.simulatesOnly ? 'in this browser' : 'on this machine'}.</p>
+        <p class="none qq">{#if !loaded}Loading your notebook…{:else}There are no predictions yet. Each lab asks you to predict what will happen, and your answers are saved {session.simulatesOnly ? 'in this browser' : 'on this machine'}.{/if}</p>
     {/each}
 </main>

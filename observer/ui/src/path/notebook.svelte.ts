@@ -10,8 +10,8 @@ import { State } from './path';
 
 type Report = Pick<Completion, 'id'> & Partial<Pick<Completion, 'shown' | 'link' | 'moves' | 'lesson'>>;
 
-/** What the notebook did not accept. It is sent again with the next report. */
-export const unsaved = $state({ reports: [] as Report[], why: '' });
+/** Reports that a lost connection kept from the observer. The observer itself keeps those that it cannot write. */
+const unsent: Report[] = [];
 
 const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
@@ -22,26 +22,31 @@ function updateChecklists(session: Session, changed: readonly Checklist[]): void
 /** Refreshes one lab's progress, which is much cheaper than loading all labs. */
 export async function loadChecklist(session: Session, lab: string): Promise<void> {
     const answer = await session.ask({ case: 'labs', value: create(LabsAskSchema, { lab }) }).catch(() => undefined);
-    if (answer?.case === 'labs') updateChecklists(session, answer.value.checklists);
+    if (answer?.case !== 'labs') return;
+    updateChecklists(session, answer.value.checklists);
+    session.progress = [...session.progress.filter((old) => old.lab !== lab), ...answer.value.progress];
 }
 
-/** Returns whether the reports were saved. They are saved at once, but their check marks wait for `untilDrawn`. */
+/** Saves the reports and whatever failed earlier, and returns whether that worked. Check marks wait for `untilDrawn`. */
 export async function save(
     session: Session,
     reports: readonly Report[] = [],
     untilDrawn?: () => Promise<unknown>,
 ): Promise<boolean> {
-    const completed = [...unsaved.reports.splice(0), ...reports];
-    if (completed.length === 0) return true;
+    const completed = [...unsent.splice(0), ...reports];
     try {
-        const answer = await session.ask({ case: 'notebook', value: create(NotebookAskSchema, { completed }) });
-        await session.notebookFile?.(''); // On the static site, a check mark appears only once it has been stored.
+        const answer = await session.ask({
+            case: 'notebook',
+            value: create(NotebookAskSchema, { completed, retry: true }),
+        });
+        session.unsaved = '';
+        await session.notebookFile?.(''); // The static site stores the notebook now, or warns that it cannot.
         await untilDrawn?.();
         if (answer.case === 'notebook') updateChecklists(session, answer.value.checklists);
         return true;
     } catch (error) {
-        unsaved.reports.push(...completed);
-        unsaved.why = reasonOf(error);
+        if (session.line !== 'open') unsent.push(...completed);
+        session.unsaved = reasonOf(error);
         return false;
     }
 }

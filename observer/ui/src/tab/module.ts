@@ -1,4 +1,5 @@
 // Loads the observer's WebAssembly module, and wraps its imports and exports.
+import { foldName } from '../model/student-name';
 import { buildImports, createWasi, type WasiHost } from './wasi';
 
 /** Runs one step of a node's program: see workbench_step() in observer/workbench/program.c. */
@@ -36,7 +37,7 @@ export interface Observer {
     taken: (page: number, n: number) => void;
     turn: () => number;
     // Imports the entries of the notebook file at this path. A notebook stores a student's answers and progress.
-    join: (notebook: string) => { offered: number; added: number };
+    join: (notebook: string) => { offered: number; added: number; damaged: number };
     done: (job: number, bytes: Uint8Array, jobStatus: number) => void;
     work: (words: Uint8Array) => number;
     // Copies a string into the module's memory and returns its address. The C function that receives the address frees
@@ -70,16 +71,6 @@ function createLazyImports(
                 ((table ??= loadSecondaryModule()).get(Number(name)) as (...args: unknown[]) => unknown)(...args);
     return calls;
 }
-
-/** Normalizes a student's name for comparison. This must match observer/storage/student_name.c. */
-const foldName = (name: string): string =>
-    name
-        .normalize('NFKC')
-        .toLowerCase()
-        .replaceAll('i\u0307', 'i')
-        .toUpperCase()
-        .normalize('NFKC')
-        .replace(/[^\p{L}\p{M}\p{N}\p{So}]|\p{Default_Ignorable_Code_Point}|\u02bc/gu, '');
 
 export async function instantiateObserver(
     module: WebAssembly.Module,
@@ -124,8 +115,10 @@ export async function instantiateObserver(
         turn: wasm.turn,
         ask: (page, bytes) => wasm.ask(page, copyToModule(bytes), bytes.length),
         join(path) {
-            const [offered = 0, added = 0] = new Uint32Array(copyFromModule(wasm.join(copyString(path)), 8).buffer);
-            return { offered, added };
+            const [offered = 0, added = 0, damaged = 0] = new Uint32Array(
+                copyFromModule(wasm.join(copyString(path)), 12).buffer,
+            );
+            return { offered, added, damaged };
         },
         done: (job, bytes, status) => wasm.done(job, copyToModule(bytes), bytes.length, status),
         work: (words) => wasm.work(copyToModule(words), words.length),

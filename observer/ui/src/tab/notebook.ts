@@ -1,14 +1,14 @@
-// Imports and exports the notebook, which stores a student's answers and progress, in the browser version of Orrery.
+// Adds entries to the notebook, which stores a student's answers and progress, in the browser version of Orrery.
 import { File, type Files } from './files';
 import type { Observer } from './module';
 
 export interface MergedNotebook {
-    text: string; // The whole notebook after the merge.
     offered: number; // The number of entries in the imported file.
     added: number; // The number of imported entries that were new.
+    damaged: number; // The number of lines that could not be read.
 }
 
-const [notebookPath, importPath] = ['state/notebook', 'state/joining'];
+const importPath = 'state/joining';
 
 export function mergeNotebook(files: Files, observer: Observer, imported: string): MergedNotebook {
     const file = new File();
@@ -16,5 +16,5 @@ export function mergeNotebook(files: Files, observer: Observer, imported: string
     files.addFile(importPath, file);
     const counts = observer.join(`/${importPath}`);
     files.remove(importPath);
-    return { text: new TextDecoder().decode(files.file(notebookPath)?.slice()), ...counts };
+    return counts;
 }

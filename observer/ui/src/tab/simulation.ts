@@ -153,7 +153,7 @@ export async function startSimulation(
         async notebook(joining) {
             await storage.refresh();
             const joined = mergeNotebook(files, observer, joining);
-            await storage.save();
+            await storage.saveNow();
             return joined;
         },
     };

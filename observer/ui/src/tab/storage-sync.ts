@@ -13,7 +13,7 @@ const compactAfterMs = 10_000; // A recording that has not changed for this long
 export const storageBlockedMessage =
     'This browser does not let this page store data, as in a private window. Recordings and the notebook will be lost when you close the tab, so save what you want to keep.';
 export const storageFullMessage =
-    'The browser’s storage for this page is full. New data will be lost when you close the tab. Export it, or delete older recordings.';
+    'The browser’s storage for this page is full. New data will be lost when you close the tab. Save a backup, or delete older recordings.';
 
 interface SavedFile {
     file: File;
@@ -72,6 +72,12 @@ export class StorageSync {
                     await this.compactRecording(store, saved);
             this.reportError('');
         });
+    }
+
+    /** Saves without waiting for the delay that follows an error. */
+    saveNow(): Promise<void> {
+        this.retryAt = 0;
+        return this.save();
     }
 
     /** Runs storage operations one at a time. A failure is reported, and a later save retries the unsaved changes. */

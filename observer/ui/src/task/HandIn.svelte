@@ -1,11 +1,10 @@
 <!-- Lets a student enter their name and download their work as a file to hand in. -->
 <script lang="ts">
-    import { create } from '@bufbuild/protobuf';
-    import { download } from '../model/copy';
     import type { Session } from '../model/session.svelte';
     import Icon from '../shell/Icon.svelte';
-    import { NotebookAskSchema } from '../wire/gen/session_pb';
-    import { draftEntries } from '../workbench/drafts';
+    import BackupOffer from '../workbench/BackupOffer.svelte';
+    import { browserDrafts } from '../workbench/drafts';
+    import { downloadWork } from '../workbench/work-file';
     import { saveStudentName } from './student';
 
     let { session }: { session: Session } = $props();
@@ -17,6 +16,9 @@
     let warned = $state(false);
     let allNames = $state(false);
     let editing = $state(false);
+    const otherNames = $derived([
+        ...new Set([...session.otherStudents, ...browserDrafts.otherOwners(session.assignments, session.student)]),
+    ]);
 
     $effect(() => {
         if (!editing && typed?.trim() === session.student) typed = undefined;
@@ -35,17 +37,11 @@
             warned = true;
             return field.focus();
         }
-        await session.notebookFile?.(''); // Reload the notebook to include entries from other tabs.
+        await session.notebookFile?.(''); // Another tab may have changed the name.
         await saveStudentName(session, student);
-        const value = create(NotebookAskSchema, { asFile: true, allNames, drafts: draftEntries(session.assignments) });
-        const answer = await session.ask({ case: 'notebook', value });
-        if (answer.case !== 'notebook') return;
-        if (!answer.value.file) return session.say('There is no work to hand in yet.', true);
         const name = `${student.replace(/[^\p{L}\p{M}\p{N}]+/gu, '-').replace(/^-|-$/g, '') || 'orrery'}.notebook`;
-        download(new Blob([answer.value.file]), name);
-        session.say(`Saved ${name}. Send this file to your teacher.`);
+        await downloadWork(session, name, allNames, 'Send this file to your teacher.');
     }
-    const showError = (error: Error): void => session.say(`The file was not saved: ${error.message}`, true);
 </script>
 
 <div class="hand-in">
@@ -66,7 +62,7 @@
         class="b"
         type="button"
         disabled={session.looksOnly || !session.labsKnown}
-        onclick={() => void downloadSubmission().catch(showError)}
+        onclick={() => void downloadSubmission()}
     >
         <Icon name="book" />
         {warned ? 'Save without a name' : 'Save a file to hand in'}
@@ -80,15 +76,15 @@
         If your work will be graded, enter your name before you start. It selects your variant of each task, so a task
         that you solved under another name counts only if your teacher accepts it.
     </p>
-    {#if session.otherStudents.length > 0}
+    {#if otherNames.length > 0}
         <p>
             <label
-                ><input type="checkbox" bind:checked={allNames} /> The work that was done as {session.otherStudents.join(
-                    ', ',
-                )} is mine too, so include it in the file.</label
+                ><input type="checkbox" bind:checked={allNames} /> The work that was done as {otherNames.join(', ')} is mine
+                too, so include it in the file.</label
             >
         </p>
     {/if}
+    <BackupOffer {session} />
 </div>
 
 <style>

@@ -14,7 +14,7 @@
     <main class="alone" id="main"><p role="status">Loading the assignment…</p></main>
 {:then { assignments, libraries }}
     {@const files = assignments[assignment.name]}
-    {#if files}<Bench {session} {assignment} {files} {libraries} {timeline} />{/if}
+    {#if files}{#key session.student}<Bench {session} {assignment} {files} {libraries} {timeline} />{/key}{/if}
 {:catch error}
     <main class="alone" id="main"><p role="alert">{(error as Error).message}</p></main>
 {/await}

@@ -1,48 +1,189 @@
-// Finds a learner's programs and chosen language in browser storage. Pages without the editor also need these.
-import { create } from '@bufbuild/protobuf';
-import { localStore } from '../model/web-storage';
-import { NotebookEntrySchema, type NotebookEntry } from '../wire/gen/lab_pb';
-import { languages, type Language } from './languages';
+// Stores each student's drafts in the browser. A draft without a name counts for every student who has none of their
+// own. When most of a draft is replaced, for example by a reset, the old code is kept as an earlier version.
+import { SvelteMap } from 'svelte/reactivity';
+import { foldName, isSameStudent } from '../model/student-name';
+import { localStore, readStoredList, type SafeStorage } from '../model/web-storage';
+import { languageNames, toLanguage, type Language } from './languages';
 
 export interface Named {
     name: string;
     series: string;
 }
 
-/** Returns the end of a program's storage keys. Assignments in the same series share one program in each language. */
+export interface Draft {
+    owner: string;
+    source: string;
+    time: number; // The Unix time of the last edit in milliseconds, or 0 if it is not known.
+}
+
+export interface Version {
+    label: string;
+    time: number;
+    source: string;
+    owner?: string; // Up to version 1.4, earlier versions had no owner.
+}
+
+interface Edit {
+    id: string;
+    draft: Draft;
+    base: string | undefined; // The code that the edit started from.
+}
+
+interface Choice {
+    owner: string;
+    language: Language;
+}
+
+const versionsMax = 10;
+const largeEditMin = 20; // In characters.
+
+/** Identifies a program. Assignments in the same series share one program in each language. */
 export const programId = ({ name, series }: Named, language?: Language): string =>
     (series || name) + (language === 'python' ? '.py' : '');
 
-/** Returns the language that was chosen for an assignment. A new assignment follows the latest choice. */
-export function savedLanguage(assignment: Named): Language {
-    const hasJavaScript = localStore.getItem(`orrery-code-${programId(assignment, 'javascript')}`) !== null;
-    const fallback = hasJavaScript ? 'javascript' : localStore.getItem('orrery-language');
-    return (localStore.getItem(`orrery-language-${programId(assignment)}`) ?? fallback) === 'python'
-        ? 'python'
-        : 'javascript';
+const ownedBy =
+    (student: string) =>
+    ({ owner }: { owner?: string }): boolean =>
+        owner !== undefined && isSameStudent(owner, student);
+
+const ownOrNameless = <T extends { owner: string }>(all: T[], student: string): T | undefined =>
+    all.find(ownedBy(student)) ?? all.find(ownedBy(''));
+
+function replacesMost(before: string, after: string): boolean {
+    const shorter = Math.min(before.length, after.length);
+    let [start, end] = [0, 0];
+    while (start < shorter && before[start] === after[start]) start++;
+    while (start + end < shorter && before.at(-1 - end) === after.at(-1 - end)) end++;
+    return before.length - start - end >= Math.max(largeEditMin, before.length / 2);
 }
 
-export function saveLanguage(assignment: Named, language: Language): void {
-    for (const key of ['orrery-language', `orrery-language-${programId(assignment)}`])
-        localStore.setItem(key, language);
+export class Drafts {
+    // What the browser refused to store stays in memory, so the editor and the saved files still have it.
+    private readonly unsaved = new SvelteMap<string, Edit>();
+    private readonly unsavedChoices = new Map<string, Choice[]>();
+
+    constructor(private readonly storage: SafeStorage) {}
+
+    get hasUnsaved(): boolean {
+        return this.unsaved.size > 0;
+    }
+
+    /** Returns one draft for each student. */
+    all(id: string): Draft[] {
+        const edits = [...this.unsaved.values()].filter((edit) => edit.id === id);
+        const drafts = [...edits.map(({ draft }) => draft), ...this.stored(id)];
+        return drafts.filter((draft) => draft === drafts.find(ownedBy(draft.owner)));
+    }
+
+    own(id: string, student: string): Draft | undefined {
+        return this.all(id).find(ownedBy(student));
+    }
+
+    /** Returns the draft that the student's editor shows. */
+    current(id: string, student: string): Draft | undefined {
+        return ownOrNameless(this.all(id), student);
+    }
+
+    /** The other names under which any of these assignments has a draft. */
+    otherOwners(assignments: readonly Named[], student: string): string[] {
+        const drafts = assignments.flatMap((one) =>
+            languageNames.flatMap((language) => this.all(programId(one, language))),
+        );
+        return [...new Set(drafts.map(({ owner }) => owner))].filter(
+            (owner) => owner && !isSameStudent(owner, student),
+        );
+    }
+
+    /** `base` is the code that the edit started from. If the stored code differs from it, that code is archived. */
+    save(id: string, draft: Draft, base: string | undefined): void {
+        const key = `${id} ${foldName(draft.owner)}`;
+        this.unsaved.set(key, { id, base, ...this.unsaved.get(key), draft });
+        this.retry();
+    }
+
+    retry(): void {
+        for (const [key, edit] of this.unsaved) if (this.store(edit)) this.unsaved.delete(key);
+        for (const [key, choices] of this.unsavedChoices) if (this.write(key, choices)) this.unsavedChoices.delete(key);
+    }
+
+    versions(id: string, student: string): Version[] {
+        const archived = this.archived(id).filter(({ owner }) => !owner || isSameStudent(owner, student));
+        const nameless = this.own(id, '');
+        const isHidden = nameless && nameless.source !== this.current(id, student)?.source;
+        return isHidden ? [...archived, { ...nameless, label: 'Without a name' }] : archived;
+    }
+
+    /** Returns false if the browser could not store the version. */
+    archive(id: string, owner: string, source: string, label: string): boolean {
+        const all = this.archived(id);
+        const own = all.filter(ownedBy(owner));
+        if (own[0]?.source === source) return true;
+        const older = own.filter((version) => version.source !== source);
+        if (older.length >= versionsMax) {
+            // The oldest version makes room, unless it is the longest, so that scraps cannot push out a whole program.
+            const oldest = older.pop() as Version;
+            if (older.every((version) => version.source.length < oldest.source.length)) older.splice(-1, 1, oldest);
+        }
+        const others = all.filter((version) => !own.includes(version));
+        return this.write(`orrery-versions-${id}`, [{ label, time: Date.now(), source, owner }, ...older, ...others]);
+    }
+
+    /** Returns the student's choice, or else the language of their code, or else the latest choice in this browser. */
+    language(assignment: Named, student: string): Language {
+        const choices = this.choices(assignment);
+        const inherited =
+            choices.find(ownedBy(''))?.language ?? this.storage.getItem(`orrery-language-${programId(assignment)}`);
+        const preferred = [toLanguage(inherited), ...languageNames];
+        return (
+            choices.find(ownedBy(student))?.language ??
+            preferred.find((language) => this.own(programId(assignment, language), student)) ??
+            preferred.find((language) => this.own(programId(assignment, language), '')) ??
+            toLanguage(inherited ?? this.storage.getItem('orrery-language'))
+        );
+    }
+
+    chooseLanguage(assignment: Named, owner: string, language: Language): void {
+        const others = this.choices(assignment).filter((choice) => !isSameStudent(choice.owner, owner));
+        this.unsavedChoices.set(`orrery-languages-${programId(assignment)}`, [{ owner, language }, ...others]);
+        this.storage.setItem('orrery-language', language);
+        this.retry();
+    }
+
+    private choices(assignment: Named): Choice[] {
+        const key = `orrery-languages-${programId(assignment)}`;
+        return this.unsavedChoices.get(key) ?? readStoredList<Choice>(this.storage, key);
+    }
+
+    private archived(id: string): Version[] {
+        return readStoredList<Version>(this.storage, `orrery-versions-${id}`);
+    }
+
+    /** Up to version 1.4, a program had one draft with its author's name. The next save moves it into the list. */
+    private stored(id: string): Draft[] {
+        const source = this.storage.getItem(`orrery-code-${id}`);
+        const old = source ? [{ source, owner: this.storage.getItem(`orrery-author-${id}`) ?? '', time: 0 }] : [];
+        return [...old, ...readStoredList<Draft>(this.storage, `orrery-drafts-${id}`)];
+    }
+
+    private store({ id, draft, base }: Edit): boolean {
+        const stored = this.stored(id);
+        const replaced = stored.filter(ownedBy(draft.owner));
+        for (const { source } of replaced) {
+            const label =
+                source === base ? replacesMost(source, draft.source) && 'Before a large edit' : 'From another tab';
+            if (label && !this.archive(id, draft.owner, source, label)) return false;
+        }
+        if (!this.write(`orrery-drafts-${id}`, [draft, ...stored.filter((one) => !replaced.includes(one))]))
+            return false;
+        this.storage.setItem(`orrery-code-${id}`, '');
+        return true;
+    }
+
+    private write(key: string, list: readonly object[]): boolean {
+        const text = JSON.stringify(list);
+        this.storage.setItem(key, text);
+        return this.storage.getItem(key) === text;
+    }
 }
 
-/** The current code of each programming assignment, for the file that a student hands in. */
-export function draftEntries(assignments: readonly Named[]): NotebookEntry[] {
-    const now = BigInt(Date.now()) * 1_000_000n;
-    return assignments.flatMap((assignment) => {
-        // Grading takes the last draft.
-        const order: Language[] =
-            savedLanguage(assignment) === 'python' ? ['javascript', 'python'] : ['python', 'javascript'];
-        return order.flatMap((language) => {
-            const id = programId(assignment, language);
-            const source = localStore.getItem(`orrery-code-${id}`);
-            const owner = localStore.getItem(`orrery-author-${id}`) ?? '';
-            const entry = { lab: assignment.name, exercise: 'draft', attempt: {}, owner, wallNs: now };
-            const languageVersion = languages[language].version;
-            return source
-                ? [create(NotebookEntrySchema, { ...entry, program: source, language, languageVersion })]
-                : [];
-        });
-    });
-}
+export const browserDrafts = new Drafts(localStore);

@@ -7,6 +7,11 @@ export const languages = {
 
 export type Language = keyof typeof languages;
 
+export const languageNames = Object.keys(languages) as Language[];
+
+/** A stored program without a language is JavaScript. */
+export const toLanguage = (stored: string | null): Language => (stored === 'python' ? 'python' : 'javascript');
+
 export interface Code {
     language: Language;
     source: string;

@@ -47,8 +47,9 @@ export interface Commands {
     enough: { args: [passed: number, inconclusive: number]; result: boolean };
     /** Returns a notebook file that records that the assignment was passed. */
     pass: { args: []; result: string };
-    /** Returns a notebook file that records that a test of all scenarios failed in this one. */
-    fail: { args: [scenario: number]; result: string };
+    /** Returns a notebook file that records that a test of all scenarios failed in this one. It has the code only
+     * if the program passed more scenarios than the one that is already stored. */
+    fail: { args: [scenario: number, storedProgramPasses: number]; result: string };
 }
 
 export interface Setup {

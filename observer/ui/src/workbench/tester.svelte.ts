@@ -150,7 +150,9 @@ export class Tester {
         if (failed && report.verdict === 'proven') throw new Error(slowComputer);
         const { generation } = this;
         // The scenarios before this one have passed, which may earn partial credit.
-        if (index > 0 && report.verdict === 'refuted') await this.page.notebookFile?.(await first.call('fail', index));
+        const stored = this.page.assignments.find((one) => one.name === this.assignment)?.storedProgramPasses ?? 0;
+        if (index > 0 && report.verdict === 'refuted')
+            await this.page.notebookFile?.(await first.call('fail', index, stored));
         if (generation !== this.generation) return false;
         const intro = failed ? '' : `Too many seeds were inconclusive (${inconclusive.length} of ${seeds}).`;
         this.showReport(first, { kind: 'report', scenario: name, seed, report, intro });
