@@ -13,11 +13,14 @@
         hueOf?: (node: number) => string;
         // The lanes hang below their nodes, so they need no headings, and the held messages are delivered here.
         attached?: boolean;
+        duplicates?: boolean; // Whether a held message can be delivered twice.
     }
-    let { nodes, rows, hueOf = () => 'var(--ink-2)', attached = false }: Props = $props();
+    let { nodes, rows, hueOf = () => 'var(--ink-2)', attached = false, duplicates = attached }: Props = $props();
 
     const id = $props.id();
     const { play, shown, motion } = usePlay();
+    // A board for version 1.3, which has `describe`, always delivers its messages here.
+    const delivers = $derived(attached || play.hand.describe !== undefined);
     let scroller = $state<HTMLElement>();
     let width = $state(600);
     // A delivered message keeps its place until it has a row, and its reply appears only after that.
@@ -125,17 +128,19 @@
     {/each}
     {#each held as message, i (message.event)}
         {@const top = `${y(rows.length + i)}px`}
-        {#if attached && shown().held.some(({ event }) => event === message.event)}
+        {#if delivers && shown().held.some(({ event }) => event === message.event)}
             <div
                 class="held"
                 style:left="min({x(message.to) - (narrow ? 56 : 10)}px, 100% - {narrow ? 145 : 260}px)"
                 style:top
                 style:--hue={hueOf(message.from)}
             >
-                <Envelope {message} duplicates />
-                {#if !narrow}<MoveButton move={deliverShown(message, '--duplicate')}>Deliver twice</MoveButton>{/if}
+                <Envelope {message} {duplicates} />
+                {#if duplicates && !narrow}<MoveButton move={deliverShown(message, '--duplicate')}
+                        >Deliver twice</MoveButton
+                    >{/if}
             </div>
-        {:else if !attached}
+        {:else if !delivers}
             <p class="below awaited" style:left="{x(message.to) + 10}px" style:top>
                 {play.hand.message?.(message, shown()).label}
             </p>

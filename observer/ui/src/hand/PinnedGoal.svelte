@@ -24,4 +24,9 @@
         font-size: 14px;
         line-height: 1.25;
     }
+    @media (max-height: 559px) {
+        p {
+            display: none;
+        }
+    }
 </style>

@@ -15,6 +15,10 @@ export function lostRow({ event, from, to, send }: Message, title: string): Row 
     return { event, node: to, title, tone: 'bad', message: { from, send, lost: true } };
 }
 
+/** A color for each node. Users' own boards import this. */
+export const laneHue = (node: number): string =>
+    ['var(--k-request)', 'var(--k-control)', 'var(--k-data)'][node - 1] ?? 'var(--k-vote)';
+
 const faultTitles: Record<string, string> = { kill: 'crashes', power: 'loses power', restart: 'restarts' };
 
 /** A crash is drawn at its command, because the other nodes can notice it before the process's exit is reported. */
