@@ -6,7 +6,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { parseRoute } from '../src/model/route';
 import { Session } from '../src/model/session.svelte';
 import { courses } from '../src/pages/courses';
-import { pathThrough, resumeItem } from '../src/path/following';
+import { pathThrough, resumeCourse, resumeItem, suggestedLabs } from '../src/path/following';
 import { findItem, itemsOf } from '../src/path/items';
 import { isCore, Kind, nextItem, State, type Item } from '../src/path/path';
 import { currentSet } from '../src/task/problem-set.svelte';
@@ -64,6 +64,25 @@ describe('Continue', () => {
         expect(follow(session, core.at(-1)!, State.SHOWN).sort()).toEqual(core.sort());
     });
 
+    it('returns to an item that was only shown before it leaves the lab', () => {
+        const session = newLearner();
+        const core = idsOf(coreOf(session, ['raft']));
+        stored(session, core[1]!).state = State.SHOWN;
+        expect(follow(session, core[2]!).slice(0, core.length).sort()).toEqual(core.sort());
+    });
+
+    it('leads from a teacher’s lab to the one that its ending names', () => {
+        const session = newLearner();
+        const mine = create(LabSchema, { name: 'mine', ending: { next: [{ lab: 'gone' }, { lab: 'raft' }] } });
+        session.labs = [...session.labs, mine];
+        session.checklists = [
+            ...session.checklists,
+            create(ChecklistSchema, { lab: 'mine', items: [{ id: 'walkthrough:mine', core: true }] }),
+        ];
+        expect(suggestedLabs(session, mine)).toMatchObject([{ lab: 'raft' }]);
+        expect(follow(session, 'walkthrough:mine')[1]).toBe('walkthrough:raft');
+    });
+
     it('never requires the pretrained model', () => {
         const reached = follow(newLearner('model'), 'walkthrough:attention');
         expect(reached.filter((id) => /^puzzle:(attention|tokenization)/.test(id))).toEqual([]);
@@ -97,6 +116,13 @@ describe('Continue', () => {
         Object.assign(stored(session, 'walkthrough:wal'), { state: State.DONE, wallNs: 1n });
         Object.assign(stored(session, 'puzzle:raft/elect'), { state: State.DONE, wallNs: 2n });
         expect(resumed()).toBe('puzzle:raft/split-vote');
+        session.course = 'class';
+        expect(
+            resumeCourse(
+                session,
+                courses.find(({ id }) => id === 'class')!,
+            )?.id,
+        ).toBe(resumed());
     });
 });
 

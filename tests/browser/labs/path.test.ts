@@ -168,10 +168,81 @@ it('reports a failed save, records nothing for a spectator, and imports old prog
     expect(await spectator.page.getByRole('alert').count()).toBe(0);
     rmSync(notebook, { recursive: true });
 
+    await button(page, 'Try again').click();
+    await link(page, 'Puzzles 1/').waitFor();
+
     const other = await context.newPage();
     await other.addInitScript(storeAsVersion13, 'wall-clock');
     await visitLive(other, address, '#/lab/lamport-clock?summary');
-    await link(other, 'Puzzles 1/').waitFor();
+    await link(other, 'Puzzles 2/').waitFor();
+});
+
+it('reports and retries a failed save of what the observer records by itself', async () => {
+    const { address, folder } = await observerForTest();
+    const { page } = await openPrivate(browser, desk, 'light');
+    const notebook = join(folder, 'orrery/notebook');
+    mkdirSync(notebook, { recursive: true });
+    await visitLive(page, address, '#/task/heartbeat/mutual-suspicion');
+    await button(page, /hint/i).click();
+    const warning = page.getByText('Your progress was not saved');
+    await warning.waitFor();
+    await expectDrawn(page, 'path-unsaved');
+    rmSync(notebook, { recursive: true });
     await button(page, 'Try again').click();
-    await link(page, 'Puzzles 2/').waitFor();
+    await warning.waitFor({ state: 'detached' });
+    await go(page, '#/notebook');
+    await link(page, /Two servers suspect/).waitFor();
+});
+
+it('gives no credit for Show me in another browser, even after Undo', async () => {
+    const { address } = await observerForTest();
+    const [{ page }, { page: other }] = [
+        await openPrivate(browser, desk, 'light'),
+        await openPrivate(browser, desk, 'light'),
+    ];
+    await visitLive(page, address, puzzles);
+    await button(page, 'Show me').click();
+    await button(page, 'Puzzle 1, shown').waitFor();
+    await button(page, 'Undo').click();
+    await hasMoves(page, 1);
+    await visitLive(other, address, new URL(page.url()).hash);
+    await button(other, /^Deliver/).click();
+    await other.getByText('That is one way.').waitFor();
+    expect(await button(other, /solved$/).count()).toBe(0);
+});
+
+it.each([{ width: 720, height: 450 }, hand])('keeps the focus in view in a puzzle at $width px', async (size) => {
+    const { page } = await openPrivate(browser, size, 'light');
+    await visitLive(page, (await observerForTest()).address, puzzles);
+    await page.getByRole('heading', { level: 1, name: /^Lamport Clocks.*: \w/ }).waitFor();
+    await idle(page);
+    await button(page, 'Send to Billing').first().press('Enter');
+    await hasMoves(page, 1);
+    const coveredFocus = (): string => {
+        const focused = document.querySelector('.board button:focus');
+        if (!focused) return '';
+        const { x, y, width, height } = focused.getBoundingClientRect();
+        return focused.contains(document.elementFromPoint(x + width / 2, y + height / 2)) ? '' : focused.outerHTML;
+    };
+    for (const key of ['Tab', 'Shift+Tab'])
+        for (let i = 0; i < 20; i++) {
+            await page.keyboard.press(key);
+            expect(await page.evaluate(coveredFocus)).toBe('');
+        }
+    await button(page, /^Deliver/).press('Enter');
+    await button(page, 'Puzzle 1, solved').waitFor();
+    await page.locator('.board:focus-within').waitFor();
+    await continueLink(page).press('Enter');
+    await hasMoves(page, 0);
+    await page.locator('.puzzle [aria-live]:focus').waitFor();
+});
+
+it('credits the next experiment if the learner does it without pressing Continue', async () => {
+    const { page } = await openPrivate(browser, desk, 'light');
+    await visitLive(page, (await observerForTest()).address, '#/lab/circuit-breaker/chapter/sandbox/sim');
+    await button(page, 'Hung').click();
+    await button(page, 'Experiment 1, solved').waitFor();
+    await button(page, /^On\b/).first().click();
+    await button(page, 'Experiment 2, solved').waitFor();
+    await page.getByText('Experiment 1 of').waitFor();
 });

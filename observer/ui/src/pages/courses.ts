@@ -73,13 +73,13 @@ export const courses: readonly Course[] = [
     {
         id: 'interview',
         title: 'Interview preparation',
-        text: 'The six walkthroughs take ten minutes. After each lab, explain its summary aloud, including the trade-off that interviewers ask about.',
+        text: 'The six walkthroughs take ten minutes, but allow about two hours to complete the labs. After each lab, explain its summary aloud, including the trade-off that interviewers ask about.',
         labs: ['rate-limiting', 'circuit-breaker', 'consistent-hashing', 'quorum', 'cap', 'two-phase-commit'],
     },
     {
         id: 'kafka',
         title: 'Kafka in practice',
-        text: 'The six walkthroughs take ten minutes, and some of their chapters let you connect your own client. If you operate a cluster, also take Heartbeat and Raft.',
+        text: 'The six walkthroughs take ten minutes, but allow about two hours to complete the labs. Some chapters let you connect your own client. If you operate a cluster, also take Heartbeat and Raft.',
         labs: ['wal', 'kafka-partitioning', 'consumer-groups', 'producer-acks', 'log-compaction', 'exactly-once'],
     },
     {

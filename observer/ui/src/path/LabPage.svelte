@@ -10,7 +10,7 @@
     import { itemsOf } from './items';
     import Meter from './Meter.svelte';
     import { loadChecklist } from './notebook.svelte';
-    import { firstUnfinished, isCore, isOpen, nextItem } from './path';
+    import { countDone, firstUnfinished, isCore, isOpen, nextItem } from './path';
 
     interface Props {
         session: Session;
@@ -70,7 +70,13 @@
         </section>
         {#if further.length > 0}
             <section>
-                <h2>Go further <small>Optional</small></h2>
+                <h2>
+                    Go further <small
+                        >Optional{countDone(further) > 0
+                            ? `, ${countDone(further)} of ${further.length} done`
+                            : ''}</small
+                    >
+                </h2>
                 <Checklist items={further} />
             </section>
         {/if}

@@ -33,21 +33,22 @@ const around = <T>(list: readonly T[], index: number): T[] => [
     ...list.slice(0, Math.max(0, index)),
 ];
 
-/** Returns the item that Continue leads to, or undefined at the end of the path. It skips items that have been shown,
- * so that a learner who is stuck can move on. */
+/** Returns the item that Continue leads to, or undefined at the end of the path. It returns to an item that was
+ * only shown, unless `from` is unsolved too, so that a learner who is stuck can move on. */
 export function nextItem(from: Item, { labs, problemSet = [], assignments = [] }: Path): Item | undefined {
     const indexIn = (items: readonly Item[]): number => items.findIndex(({ id }) => id === from.id);
+    const remains = (item: Item): boolean => (isDone(from) ? !isDone(item) : isOpen(item));
     const sequence = [problemSet, assignments].find((items) => indexIn(items) >= 0);
-    if (sequence) return around(sequence, indexIn(sequence)).find(isOpen);
+    if (sequence) return around(sequence, indexIn(sequence)).find(remains);
 
     const labIndex = labs.findIndex((items) => indexIn(items) >= 0);
     const lab = labs[labIndex] ?? [];
     // Continue leads to an optional item only from another optional item.
     const further = from.core ? [] : lab.slice(indexIn(lab) + 1);
-    return [
-        ...further.filter(({ kind }) => kind === from.kind),
-        ...around(lab, indexIn(lab)).filter(isCore),
-        ...further,
-        ...around(labs, labIndex).flat().filter(isCore),
-    ].find(isOpen);
+    const core = around(lab, indexIn(lab)).filter(isCore);
+    return (
+        further.filter(({ kind }) => kind === from.kind).find(isOpen) ??
+        core.find(from.core ? remains : isOpen) ??
+        [...further, ...around(labs, labIndex).flat().filter(isCore)].find(isOpen)
+    );
 }
