@@ -65,7 +65,7 @@ crash_leader() {
 expect_result "the new narrator names the next leader" 0 'n. won the election for term 2' crash_leader
 explain_election() {
     local event
-    event=$("$orrery" replay "$scratch/crash.orr" --all | grep 'Elected\|won the election' | tail -n 1 | grep -oE '\be[0-9]+' | head -n 1)
+    event=$("$orrery" replay "$scratch/crash.orr" --all | awk '/won the election for term 2/ { print $1 }')
     [ -n "$event" ] && "$orrery" why "$event" "$scratch/crash.orr"
 }
 expect_result "the new rules trace the election to the crash" 0 'killed' explain_election

@@ -205,7 +205,7 @@ it('gives no credit for Show me in another browser, even after Undo', async () =
     await button(page, 'Puzzle 1, shown').waitFor();
     await button(page, 'Undo').click();
     await hasMoves(page, 1);
-    await visitLive(other, address, new URL(page.url()).hash);
+    await visitLive(other, address, `#/run/${await runOf(page)}?puzzle=skip`);
     await button(other, /^Deliver/).click();
     await other.getByText('That is one way.').waitFor();
     expect(await button(other, /solved$/).count()).toBe(0);
