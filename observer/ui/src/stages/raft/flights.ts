@@ -19,6 +19,8 @@ export interface Flight {
     words: string; // at the stroke; empty for what comes by the dozen
     write: string; // the newest client write that it carries, if any
     lastIndex: number; // the index of the last entry that it carries
+    content?: Message['kind'];
+    request?: Flight | undefined; // The message that a refusal answers.
 }
 
 type Manner = Pick<Flight, 'kind' | 'reply' | 'refusal' | 'words' | 'write' | 'lastIndex'>;
@@ -72,6 +74,18 @@ export function depart(flights: readonly Flight[], more: readonly Flight[], at: 
 export function end(flights: readonly Flight[], send: number, to: number, how: Partial<Flight>): Flight[] | undefined {
     const i = flights.findLastIndex(f => f.send === send && f.to === to);
     return i < 0 ? undefined : flights.map((f, k) => (k === i ? { ...f, ...how } : f));
+}
+
+/** Returns the message from `from` that `to` received last. */
+export function lastReceived(flights: readonly Flight[], from: number, to: number): Flight | undefined {
+    return flights.filter(f => f.from === from && f.to === to && f.receive > 0).sort((a, b) => a.receive - b.receive).at(-1);
+}
+
+/** Keeps the newest vote message and the newest data message in each direction of each link. */
+export function keepNewest(kept: readonly Flight[], sent: readonly Flight[]): readonly Flight[] {
+    const added = sent.filter(f => f.kind === 'vote' || f.kind === 'data');
+    const isReplaced = (old: Flight): boolean => added.some(f => f.from === old.from && f.to === old.to && f.kind === old.kind);
+    return added.length > 0 ? [...kept.filter(old => !isReplaced(old)), ...added].slice(-flightsMax) : kept;
 }
 
 export const latest = 0.93; // of its way, where nobody has told yet that it arrived

@@ -25,7 +25,8 @@ export interface Member extends Process {
     votedFor: number; // 0 if it has not voted
     leader: number; // 0 if it knows no leader
     led: number; // the last term that it led
-    deposedBy: number; // the node whose higher term made it step down, or 0
+    // The message that made this server step down or truncate its log. It is forgotten when the server campaigns.
+    overruledBy: Flight | undefined;
     wait: Wait | undefined;
     log: Log;
     logs: { vote: number; log: number }; // their indices among the instance's logs
@@ -56,6 +57,7 @@ export interface Raft {
     won: Won[]; // the newest last
     asks: ClientRequest[];
     flights: Flight[];
+    newest: readonly Flight[]; // The messages that a walkthrough may still draw long after they have arrived.
     replications: Replication[];
     cuts: Cuts;
     delays: Record<string, number>; // the delay that has been set for each link "a>b"
@@ -71,6 +73,7 @@ export const initial: Raft = {
     won: [],
     asks: [],
     flights: [],
+    newest: [],
     replications: [],
     cuts: new Set(),
     delays: {},
@@ -87,7 +90,7 @@ export function fresh(node: number): Member {
         votedFor: 0,
         leader: 0,
         led: 0,
-        deposedBy: 0,
+        overruledBy: undefined,
         wait: undefined,
         log: emptyLog,
         logs: { vote: 0, log: 1 },

@@ -13,7 +13,7 @@ import type { Reducer } from '../../model/fold';
 import { updateProcesses, processKinds } from '../../model/processes';
 import { recordCompletion, recordInvocation } from './client-requests';
 import { counts, elects, ends, opens, votes } from './campaign';
-import { depart, end, mannerOf, type Flight } from './flights';
+import { depart, end, keepNewest, lastReceived, mannerOf, type Flight } from './flights';
 import { afterCommand } from '../shared/links';
 import { append, cutBefore, cutFrom, emptyLog, fromView, snapshotTo } from './log';
 import { recordReplicationArrival, recordReplicationSend } from './replication';
@@ -46,28 +46,28 @@ function onSend(s: Raft, h: Happening, send: BodyOf<'send'>): Raft {
     const me = s.nodes[h.node];
     if (!m || !me) return s;
     const manner = mannerOf(m, me.carries);
-    const flights = send.to.map((to): Flight => ({ send: h.ordinal, from: h.node, to, sent: h.ns, arrived: 0, receive: 0, lost: false, held: false, ...manner }));
+    const request = manner.refusal ? lastReceived(s.flights, send.to[0] ?? 0, h.node) : undefined;
+    const flights = send.to.map((to): Flight => ({ send: h.ordinal, from: h.node, to, sent: h.ns, arrived: 0, receive: 0, lost: false, held: false, content: m.kind, request, ...manner }));
     const match = m.kind.case === 'appended' && !m.kind.value.refused ? Number(m.kind.value.match) : 0;
-    const next = { ...s, flights: depart(s.flights, flights, h.ns, Math.max(s.usual, ...Object.values(s.delays))), replications: recordReplicationSend(s.replications, flights, match) };
+    const next = { ...s, newest: keepNewest(s.newest, flights), flights: depart(s.flights, flights, h.ns, Math.max(s.usual, ...Object.values(s.delays))), replications: recordReplicationSend(s.replications, flights, match) };
     return manner.kind === 'data' && m.kind.case === 'appended' ? put(next, h.node, { carries: false }) : next;
 }
 
+function updateFlight(s: Raft, send: number, to: number, change: Partial<Flight>): Raft {
+    return { ...s, flights: end(s.flights, send, to, change) ?? s.flights, newest: end(s.newest, send, to, change) ?? s.newest };
+}
+
 function onReceive(before: Raft, h: Happening, from: number): Raft {
-    const s = { ...before, replications: recordReplicationArrival(before.replications, h.cause, h.node, h.ns) };
-    const flights = end(s.flights, h.cause, h.node, { arrived: h.ns, receive: h.ordinal, held: false });
-    const sent = flights?.findLast(f => f.send === h.cause && f.to === h.node)?.sent ?? 0;
-    const next: Raft = flights ? { ...s, flights, usual: s.usual + (Math.max(1e5, h.ns - sent) - s.usual) / 8 } : s;
+    const replications = recordReplicationArrival(before.replications, h.cause, h.node, h.ns);
+    const s = updateFlight({ ...before, replications }, h.cause, h.node, { arrived: h.ns, receive: h.ordinal, held: false });
+    const flight = s.flights.findLast(f => f.send === h.cause && f.to === h.node);
+    const next: Raft = flight ? { ...s, usual: s.usual + (Math.max(1e5, h.ns - flight.sent) - s.usual) / 8 } : s;
     const kind = (h.message as Message | undefined)?.kind;
     const me = next.nodes[h.node];
     if (kind?.case !== 'appendEntries' || !me || Number(kind.value.term) < me.term) return next;
     // A leader was heard: the wait begins anew.
     const wait = me.wait && { ...me.wait, began: h.ns };
     return put(next, h.node, { leader: from, wait, carries: me.carries || kind.value.entries.length > 0 });
-}
-
-function onLost(s: Raft, h: Happening, to: number): Raft {
-    const flights = end(s.flights, h.cause, to, { lost: true, arrived: h.ns, held: false });
-    return flights ? { ...s, flights } : s;
 }
 
 function onCommand(s: Raft, command: Command | undefined): Raft {
@@ -118,7 +118,8 @@ function onDisk(s: Raft, h: Happening, m: Member): Raft {
         case 'truncate': {
             if (body.value.log !== m.logs.log) return s;
             const index = Number(body.value.lsn);
-            return put(s, h.node, { log: body.value.suffix ? cutFrom(m.log, index, h.ns, h.ordinal) : cutBefore(m.log, index) });
+            if (!body.value.suffix) return put(s, h.node, { log: cutBefore(m.log, index) });
+            return put(s, h.node, { log: cutFrom(m.log, index, h.ns, h.ordinal), overruledBy: lastReceived(s.flights, m.leader, h.node) });
         }
         default: return s;
     }
@@ -148,7 +149,7 @@ function onBallot(s: Raft, h: Happening, m: Member, b: Ballot): Raft {
 }
 
 function onCandidacy(s: Raft, h: Happening, m: Member, c: Candidacy): Raft {
-    return { ...s, campaigns: opens(s.campaigns, c, h.node, m.members, h.ns, h.ordinal) };
+    return { ...put(s, h.node, { overruledBy: undefined }), campaigns: opens(s.campaigns, c, h.node, m.members, h.ns, h.ordinal) };
 }
 
 function onElected(s: Raft, h: Happening, e: Elected): Raft {
@@ -166,7 +167,7 @@ function onTrace(s: Raft, h: Happening, m: Member): Raft {
         case 'raft.Ballot': return onBallot(s, h, m, told as Ballot);
         case 'raft.Tally': return { ...s, campaigns: counts(s.campaigns, told as Tally, h.node, h.ordinal) };
         case 'raft.Elected': return onElected(s, h, told as Elected);
-        case 'raft.SteppedDown': return put(s, h.node, { deposedBy: (told as SteppedDown).from });
+        case 'raft.SteppedDown': return put(s, h.node, { overruledBy: lastReceived(s.flights, (told as SteppedDown).from, h.node) });
         case 'history.Invoke': return { ...s, asks: recordInvocation(s.asks, told as Invoke, h.node, h.ns, h.ordinal) };
         case 'history.Complete': return { ...s, asks: recordCompletion(s.asks, told as Complete, h.node, h.ns, h.ordinal) };
         case 'raft.Committed': {
@@ -184,11 +185,8 @@ function ofNode(s: Raft, h: Happening, m: Member): Raft {
     switch (body.case) {
         case 'send': return onSend(s, h, body.value);
         case 'receive': return onReceive(s, h, body.value.from);
-        case 'drop': return onLost(s, h, body.value.to);
-        case 'held': {
-            const flights = end(s.flights, h.cause, body.value.to, { held: true });
-            return flights ? { ...s, flights } : s;
-        }
+        case 'drop': return updateFlight(s, h.cause, body.value.to, { lost: true, arrived: h.ns, held: false });
+        case 'held': return updateFlight(s, h.cause, body.value.to, { held: true });
         case 'move': return onMove(s, h, body.value);
         case 'view': return h.message?.$typeName === 'raft.NodeView' ? onView(s, h, m, h.message as NodeView) : s;
         case 'trace': return onTrace(s, h, m);

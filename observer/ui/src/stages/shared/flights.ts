@@ -52,6 +52,11 @@ export function updateFlights<T extends object>(
     return flights.with(index, { ...flight, ended: Math.max(h.ns, flight.sent + 1), lost: body.case === 'drop' });
 }
 
+export type Route = Pick<Trip, 'send' | 'from' | 'to'>;
+
+/** Returns the `data-send` attribute of a message's arrow, by which a test compares the arrow with its send event. */
+export const sendMark = ({ send, from, to }: Route): string => `${send} ${from} ${to}`;
+
 export const hasArrived = (flight: Trip): boolean => flight.ended > 0 && !flight.lost;
 
 /** Returns the message's actual latency if it is known. Otherwise, uses the latest latency on the same link, or on any

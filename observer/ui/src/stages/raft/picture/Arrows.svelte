@@ -1,5 +1,6 @@
 <!-- Draws the messages between the servers. Each arrow grows as its message travels. -->
 <script lang="ts">
+    import { sendMark } from '../../shared/flights';
     import { pointBetween, textWidth, type Point } from '../../shared/geometry';
     import { shortenedLine, type Layout } from './layout';
     import type { Arrow } from './scene';
@@ -46,7 +47,7 @@
 </script>
 
 {#each drawn as { arrow, label, a, b, head, token, middle, angle, upright, offset }, i (i)}
-    <g class={arrow.kind} class:small>
+    <g class={arrow.kind} class:small class:surplus={arrow.surplus} data-message={arrow.label} data-send={sendMark(arrow)}>
         {#if arrow.kind === 'heartbeat'}
             <circle cx={head.x} cy={head.y} r={small ? 3 : 7} />
             {#if !small}
@@ -98,6 +99,10 @@
     }
     .refused {
         color: var(--fault);
+    }
+    .surplus {
+        color: var(--ink-3);
+        stroke-dasharray: 3 6;
     }
     circle,
     rect,

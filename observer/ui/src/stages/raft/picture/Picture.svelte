@@ -43,7 +43,7 @@
     import { windowOf } from '../matrix';
     import Traffic from './Traffic.svelte';
     import { rowCount } from '../../shared/oval';
-    import { needOf } from '../campaign';
+    import { isGranted, needOf } from '../campaign';
     import { isWrite } from '../entry';
     import { follower, leader, memberList, type Member, type Raft } from '../raft';
     import { reportedEntry } from '../reported';
@@ -58,7 +58,7 @@
         currentElection,
         visibleEntries,
         heartbeatArrows,
-        arrowsAfterPartitionHeals,
+        overrulingArrows,
         serversStoring,
         latestRequests,
         mergeRepeats,
@@ -104,7 +104,7 @@
     const arrows = $derived.by(() => {
         if (hidesMessages || show.has('overlap')) return [];
         if (election.length > 0) return voteArrows(s, election, at);
-        if (show.has('overwritten')) return arrowsAfterPartitionHeals(s);
+        if (show.has('overwritten')) return overrulingArrows(s, at);
         const writes = show.has('timers') || show.has('votes') ? [] : writeArrows(s, at);
         return writes.length > 0 ? writes : heartbeatArrows(s, at);
     });
@@ -171,7 +171,10 @@
         if (show.has('last-term')) return { text: `last entry: term ${m.log.cells.at(-1)?.term ?? 0}` };
         if (cluster || !isAlive(m)) return { text: '' };
         const own = election.find((c) => c.candidate === m.node);
-        if (own) return { text: `${countVotes(own)} of ${nodes.length} votes`, kind: 'vote' };
+        if (own) {
+            const others = own.voters.filter((voter) => voter !== m.node && isGranted(own.answers[voter])).length;
+            return { text: others > 0 ? `own vote + ${others}` : 'own vote', kind: 'vote' };
+        }
         if (m.votedFor && election.some((c) => c.term === m.term))
             return { text: `voted for ${nameOf(m.votedFor)}`, kind: 'vote' };
         if (m.role === leader) return { text: '' };

@@ -3,6 +3,7 @@ import { many } from '../../../model/format';
 import { isAlive } from '../../../model/processes';
 import { Refusal } from '../../../wire/gen/raft_pb';
 import { processLabel } from '../../shared/cluster';
+import type { Route } from '../../shared/flights';
 import { isCut } from '../../shared/links';
 import type { ClientRequest } from '../client-requests';
 import { isGranted, needOf, type Campaign } from '../campaign';
@@ -123,14 +124,13 @@ export function electionTimerProgress(m: Member, at: number, lingers = true): nu
     return Math.min(1, Math.max(0, (at - m.wait.began) / m.wait.lasts));
 }
 
-export interface Arrow {
-    from: number;
-    to: number;
+export interface Arrow extends Route {
     share: number; // how far the message has traveled, from 0 to 1
     kind: 'heartbeat' | 'entry' | 'ack' | 'request' | 'granted' | 'refused';
     label: string;
     token: string; // the write that the message carries
     paired?: boolean; // another arrow runs in the opposite direction
+    surplus?: boolean; // The candidate won without this vote.
 }
 
 const refusalLabels: Record<number, string> = {
@@ -144,7 +144,26 @@ function flightProgress(s: Raft, f: Flight, at: number): number {
     return Math.min(0.97, Math.max(0, at - f.sent) / (s.delays[`${f.from}>${f.to}`] || s.usual));
 }
 
-const isDeliverable = (s: Raft, f: Flight): boolean =>
+function describeMessage({ content }: Flight): Pick<Arrow, 'kind' | 'label'> {
+    switch (content?.case) {
+        case 'requestVote':
+            return { kind: 'request', label: 'RequestVote' };
+        case 'vote':
+            if (content.value.granted) return { kind: 'granted', label: 'vote' };
+            return { kind: 'refused', label: `no, ${refusalLabels[content.value.refusal] ?? 'refused'}` };
+        case 'appended':
+            return content.value.refused ? { kind: 'refused', label: 'rejected' } : { kind: 'ack', label: 'stored' };
+        default:
+            return { kind: 'entry', label: content?.case === 'appendEntries' ? 'AppendEntries' : '' };
+    }
+}
+
+/** Every arrow is made here, so that its direction and its label come from a message that was really sent. */
+export function arrowOf(s: Raft, f: Flight, at: number): Arrow {
+    return { send: f.send, from: f.from, to: f.to, share: flightProgress(s, f, at), token: f.write, ...describeMessage(f) };
+}
+
+export const isDeliverable = (s: Raft, f: Flight): boolean =>
     !f.lost && !f.held && isAlive(s.nodes[f.from]) && isAlive(s.nodes[f.to]) && !isCut(s.cuts, f.from, f.to);
 
 /** Returns one arrow between a candidate and each voter. It shows the vote request until the response replaces it. */
@@ -155,24 +174,15 @@ export function voteArrows(s: Raft, election: readonly Campaign[], at: number): 
             if (rivals.includes(voter) || !isAlive(s.nodes[voter])) return [];
             const answer = c.answers[voter];
             const [from, to] = answer ? [voter, c.candidate] : [c.candidate, voter];
-            const flight = s.flights.findLast(
-                (f) => f.kind === 'vote' && f.from === from && f.to === to && f.send > c.event,
-            );
-            if (!answer) {
-                const hasVoted = election.some((rival) => rival.answers[voter]);
-                if (hasVoted || isCut(s.cuts, from, to) || flight?.lost) return [];
-                // Start a vote request's arrow at 90% of its length, so that it is visible when the replay pauses at
-                // the moment of sending.
-                const share = Math.max(0.9, flight ? flightProgress(s, flight, at) : 0);
-                return [{ from, to, share, kind: 'request', label: 'RequestVote', token: '' }];
-            }
-            const counted = answer.says === 'granted' || answer.says === 'refused';
-            const share = counted ? 1 : flight ? flightProgress(s, flight, at) : 0;
-            if (answer.says === 'grants' || answer.says === 'granted')
-                return [{ from, to, share, kind: 'granted', label: 'vote', token: '' }];
-            return [
-                { from, to, share, kind: 'refused', label: `no, ${refusalLabels[answer.why] ?? 'refused'}`, token: '' },
-            ];
+            const flight = s.newest.find((f) => f.kind === 'vote' && f.from === from && f.to === to && f.send > c.event);
+            if (!flight || flight.lost) return [];
+            const arrow = arrowOf(s, flight, at);
+            if (c.outcome === 'won' && answer?.says === 'grants') return [{ ...arrow, label: 'extra vote', surplus: true }];
+            if (answer) return [arrow];
+            if (election.some((rival) => rival.answers[voter]) || isCut(s.cuts, from, to)) return [];
+            // Start a vote request's arrow at 90% of its length, so that it is visible when the replay pauses at the
+            // moment of sending.
+            return [{ ...arrow, share: Math.max(0.9, arrow.share) }];
         }),
     );
 }
@@ -186,28 +196,20 @@ export function writeArrows(s: Raft, at: number): Arrow[] {
         const newest = s.asks.findLast((a) => a.node === entry.from)?.event ?? since;
         const stale = entry.send < since || (f.arrived > 0 && entry.send < newest && at - f.arrived > 50e6);
         if (stale || s.nodes[entry.from]?.role !== leader || !isDeliverable(s, f) || f.refusal) return [];
-        const arrow = { from: f.from, to: f.to, share: flightProgress(s, f, at) };
-        if (ack) return [{ ...arrow, kind: 'ack', label: 'stored', token: '' }];
-        return [{ ...arrow, kind: 'entry', label: 'AppendEntries', token: entry.write }];
+        return [arrowOf(s, f, at)];
     });
 }
 
-/**
- * Returns the arrows shown after a partition heals: the messages that made the old leader step down, then those that
- * overwrote log entries.
- */
-export function arrowsAfterPartitionHeals(s: Raft): Arrow[] {
-    const arrived = { share: 1, token: '' };
+/** Returns the messages that made a leader step down or overwrote a server's entries. */
+export function overrulingArrows(s: Raft, at: number): Arrow[] {
     return memberList(s)
         .filter(isAlive)
-        .flatMap((m): Arrow[] => {
-            const request = { ...arrived, kind: 'entry', label: 'AppendEntries' } as const;
-            if (m.log.cut) return m.leader && m.leader !== m.node ? [{ ...request, from: m.leader, to: m.node }] : [];
-            if (m.deposedBy === 0) return [];
-            const label = `rejected: my term is ${m.term}`;
+        .flatMap(({ overruledBy: f }): Arrow[] => {
+            if (f?.content?.case === 'appendEntries') return [{ ...arrowOf(s, f, at), token: '' }];
+            if (f?.content?.case !== 'appended' || !f.request) return [];
             return [
-                { ...request, from: m.node, to: m.deposedBy, paired: true },
-                { ...arrived, from: m.deposedBy, to: m.node, kind: 'refused', label, paired: true },
+                { ...arrowOf(s, f.request, at), token: '', paired: true },
+                { ...arrowOf(s, f, at), label: `rejected: my term is ${f.content.value.term}`, paired: true },
             ];
         });
 }
@@ -219,13 +221,7 @@ export function heartbeatArrows(s: Raft, at: number): Arrow[] {
     );
     return recent.map((f): Arrow => {
         const isFirst = f === recent.find((other) => other.from === f.from && other.to === f.to);
-        return {
-            ...f,
-            share: flightProgress(s, f, at),
-            kind: 'heartbeat',
-            label: isFirst ? 'heartbeat' : '',
-            token: '',
-        };
+        return { ...arrowOf(s, f, at), kind: 'heartbeat', label: isFirst ? 'heartbeat' : '' };
     });
 }
 
