@@ -13,7 +13,7 @@ from selenium.webdriver.support import expected_conditions
 from selenium.webdriver.support.wait import WebDriverWait
 
 TIMEOUT_S = 180
-SOLUTION = """const node = new (require('./orrery').Node)();
+SOLUTION = """const node = require('./orrery');
 node.on('generate', (request) => node.reply(request, { id: `${request.src}-${request.body.msg_id}` }));
 node.run();"""
 
