@@ -446,9 +446,16 @@ static void stored_histories_get_their_known_verdicts(void **state)
     if (getenv("REWRITE"))
         rewrite(folder);
     assert_int_equal(agrees_with(folder), TALES);
-    const char *more = getenv("ORRERY_HISTORIES");
-    if (more)
-        assert_true(agrees_with(more) > 0);
+}
+
+static void public_histories_get_their_known_verdicts(void **state)
+{
+    const char *folder = getenv("ORRERY_HISTORIES");
+    (void)state;
+    if (folder)
+        assert_true(agrees_with(folder) > 0);
+    else
+        skip();
 }
 
 static void comments_do_not_say_what_it_is(void **state)
@@ -480,6 +487,7 @@ int main(void)
         cmocka_unit_test(answers_are_judged_one_by_one),
         cmocka_unit_test(sequential_is_not_local),
         cmocka_unit_test(models_are_found_and_held),
+        cmocka_unit_test(public_histories_get_their_known_verdicts),
         cmocka_unit_test(comments_do_not_say_what_it_is),
         cmocka_unit_test(what_is_written_is_read),
         cmocka_unit_test(any_bytes_come_back),
