@@ -94,7 +94,7 @@ task:
     - text: The monitor gets at most $budget heartbeats per second
       check: "{load} <= $budget"
       rule: $interval_ms >= $shortest
-      found: It got up to {load} per second.
+      found: The monitor got up to {load} per second.
       headline: The heartbeats overloaded the monitor.
       hint: The interval alone sets the load. How far apart must heartbeats be if only $budget fit in a second?
       taught_by: step 1

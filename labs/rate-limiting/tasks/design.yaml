@@ -68,8 +68,8 @@ task:
       - busiest_second=($token * ($capacity + $rate) + $leaky * $rate + $log * $limit)
       - flood_total=($bucket * ($capacity + 5 * $rate) + $log * $limit * ceil(5 / $window))
     facts:
-      - Its steady rate is **$steady per second**, and it adds a burst of **$size requests every $period seconds**.
-      - Sometimes a bug makes it flood you for **5 seconds**. You pay for every request that you accept.
+      - The client sends requests at a steady **$steady per second**, plus a burst of **$size requests every $period seconds**.
+      - Sometimes a bug makes the client flood you for **5 seconds**. You pay for every request that you accept.
     worked_solution:
       - if: $answer = token-bucket
         say: A burst must pass at once, but a flood must be held to a low rate. A **token bucket** does both.
@@ -96,7 +96,7 @@ task:
     - {if: $bucket, name: rate, title: Rate, start: 5, min: 1, max: 35, unit: per second}
     - {if: $bucket, name: capacity, title: Capacity, start: 5, min: 1, max: 40}
     - {if: $log, name: limit, title: Limit, start: 5, min: 1, max: 60, unit: per window}
-    - {if: $log, name: window, title: Window, start: 1, min: 1, max: 6, unit: s}
+    - {if: $log, name: window, title: Window, start: 1, min: 1, max: 8, unit: seconds}
   prepare:
     - {do: link all all --delay 1ms --jitter 0, wait_ms: 500}
   workload:
@@ -133,14 +133,14 @@ task:
           from: began
           to: ended
           marks:
-            - {event: limiter.Decision outcome=admitted, label: passed}
+            - {event: limiter.Decision outcome=admitted, label: accepted, style: request}
             - {event: limiter.Decision outcome=delayed, label: queued, style: waiting}
-            - {event: limiter.Decision outcome=refused, label: rejected, style: bad}
+            - {event: limiter.Decision outcome=refused, label: rejected, style: lost}
     - text: The server gets at most $peak requests in any second
       check: "{busiest} <= $peak"
       rule: $busiest_second <= $peak
       borderline: abs($busiest_second - $peak) <= 1
-      found: Its busiest second had {busiest|request|requests}.
+      found: The busiest second had {busiest|request|requests}.
       headline: The server was overloaded by {busiest} requests in one second.
       hint: In one second, a token bucket can pass its capacity plus its rate. A log passes its limit, and a leaky bucket only its rate.
       taught_by: step 6
@@ -166,7 +166,7 @@ task:
         - kind: chart
           title: Waiting time
           note: up to {longest as count} ms
-          marks: [{event: limiter.Release}, {event: limiter.Decision outcome=admitted}]
+          marks: [{event: limiter.Release, style: request}, {event: limiter.Decision outcome=admitted}]
           spans: [{from: flood, to: flood_ended, label: flood}]
           field: waited_ns
           as: longest

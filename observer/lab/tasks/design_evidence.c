@@ -155,9 +155,13 @@ static void bind_peak(struct task_run *run, const Orrery__EvidencePanel *p)
     if (!*p->as || !find_range(run, p->from, p->to, &range))
         return;
     Orrery__PanelData__Series *s = plot(run, range, p);
-    bindings_value(&run->bindings, p->as, s->n_values ? s->values[find_peak(s, 0, s->n_values)] : 0,
+    size_t peak = find_peak(s, 0, s->n_values);
+    struct entry moment = {0};
+    if (s->n_values)
+        moment.ordinal = timeline_at(run->readings.timeline, (uint64_t)s->at_ns[peak]);
+    bindings_value(&run->bindings, p->as, s->n_values ? s->values[peak] : 0,
                    number_unit_for_field(p->field) == NUMBER_NS ? NUMBER_MS : NUMBER_PLAIN,
-                   &(struct entry){0});
+                   &moment);
     protobuf_c_message_free_unpacked(&s->base, NULL);
 }
 

@@ -7,6 +7,7 @@
 #include "lab/catalog/labs.h"
 #include "lab/file/message.h"
 #include "lab/tasks/design_state.h"
+#include "storage/unsaved.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -139,7 +140,7 @@ static void record_action(struct play *p, Orrery__DesignState *state)
     entry.wall_ns = now_wall();
     if (*p->notebook_path && !student_record(p->notebook_path, &entry, p->why, sizeof p->why))
         state->why_unsaved = must_copy(p->why);
-    notebook_keep(p->notebook, message_copy(&entry.base));
+    notebook_keep_copy(p->notebook, &entry);
     p->progress = design_progress_read(p->notebook, lab->name);
     free(summary);
 }
@@ -190,6 +191,8 @@ Orrery__DesignState *design_play(const char *notebook_path, const Orrery__Design
     p->ask = ask;
     p->notebook_path = ask->review ? "" : notebook_path;
     p->notebook = notebook_read(p->notebook_path);
+    if (!ask->review)
+        unsaved_copy_into(p->notebook);
     p->student = student_of(p->notebook);
     p->progress = design_progress_read(p->notebook, ask->task);
     p->situation = ask->situation ? ask->situation : p->progress.latest;

@@ -33,7 +33,7 @@
             {x}
             y={yOf(value)}
             r={points.length > 30 ? 2.6 : 4.5}
-            style={breaksLimit(panel, value) ? 'bad' : 'good'}
+            style={breaksLimit(panel, value) ? 'bad' : (panel.marks[0]?.style ?? '')}
         />
     {/each}
 {:else}

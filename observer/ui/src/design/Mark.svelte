@@ -1,4 +1,4 @@
-<!-- One event in an evidence panel. Each style has its own shape, so that color is never the only signal. -->
+<!-- One event in an evidence panel. Each outcome has its own shape, so that color is never the only signal. -->
 <script lang="ts">
     let { x, y, r, style }: { x: number; y: number; r: number; style: string } = $props();
 </script>
@@ -10,11 +10,9 @@
         stroke-width={r / 2.4}
     />
 {:else if style === 'bad'}
-    <circle cx={x} cy={y} r={r * 0.85} fill="var(--fault-bg)" stroke="var(--fault)" stroke-width={r / 2.6} />
+    <path d="M{x} {y - r * 1.2}L{x + r * 1.2} {y}L{x} {y + r * 1.2}L{x - r * 1.2} {y}z" fill="var(--fault)" />
 {:else if style === 'waiting'}
-    <rect x={x - r * 0.9} y={y - r * 0.9} width={r * 1.8} height={r * 1.8} fill="var(--k-request)" />
-{:else if style === 'request'}
-    <path d="M{x} {y - r * 1.2}L{x + r * 1.2} {y}L{x} {y + r * 1.2}L{x - r * 1.2} {y}z" fill="var(--k-request)" />
+    <circle cx={x} cy={y} r={r * 0.85} fill="var(--bg-2)" stroke="var(--k-request)" stroke-width={r / 2.6} />
 {:else}
-    <circle cx={x} cy={y} {r} fill="var(--k-data)" />
+    <circle cx={x} cy={y} {r} fill={style === 'request' ? 'var(--k-request)' : 'var(--k-data)'} />
 {/if}

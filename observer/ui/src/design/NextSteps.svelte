@@ -79,7 +79,7 @@
         margin-top: 6px;
     }
     .b {
-        height: 36px;
+        height: 40px;
         padding: 0 12px;
         font-size: 14px;
     }

@@ -11,6 +11,7 @@
 
     const testsShown = 3;
     const tests = $derived([...(state.progress?.tests ?? []).entries()].slice(0, -1).slice(-testsShown).reverse());
+    const event = $derived(Number(state.result?.failingEvent) || 1);
     const headline = $derived.by(() => {
         if (problem.refusal) return problem.refusal;
         if (!state.tested) return state.lab?.task?.goal;
@@ -21,7 +22,7 @@
 
 <header>
     <p role="status" class:unmet={problem.hasFailed || problem.refusal}>{headline}</p>
-    {#if state.link}<a class="b" href={routeText({ page: 'link', link: state.link })}>Timeline</a>{/if}
+    {#if state.link}<a class="b" href={routeText({ page: 'link', link: state.link, event })}>Timeline</a>{/if}
     {#if state.tested}
         <button class="b" type="button" onclick={() => (problem.isPlaying ? problem.skip() : problem.play())}>
             <Icon name={problem.isPlaying ? 'next' : 'again'} />
@@ -55,7 +56,7 @@
         gap: 8px;
         align-items: center;
         min-height: 50px;
-        padding: 8px 0;
+        padding: 5px 0;
     }
     header p {
         flex: 1 1 300px;
@@ -65,7 +66,7 @@
         color: var(--fault);
     }
     .b {
-        height: 34px;
+        height: 40px;
         font-size: 14px;
     }
     section {

@@ -24,9 +24,10 @@
 
     function submit(event: SubmitEvent & { currentTarget: HTMLFormElement }): void {
         event.preventDefault();
+        // On a phone, the result appears below the form.
+        event.currentTarget.scrollIntoView();
         if (!event.currentTarget.checkValidity()) change(event);
         else if (problem.isEdited || !state.tested) problem.act(Action.TEST);
-        else problem.play();
     }
 </script>
 
@@ -64,6 +65,7 @@
         display: flex;
         flex-wrap: wrap;
         grid-area: settings;
+        scroll-margin-top: var(--topbar);
         gap: 10px 18px;
         align-items: end;
         padding: 10px 20px 12px;

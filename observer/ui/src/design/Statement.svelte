@@ -28,7 +28,7 @@
             <VerdictIcon {verdict} />
             <span
                 >{text}.
-                <small class:unmet={verdict === 'not met'}>{verdict === 'not tested' ? '' : sentence}</small></span
+                <small data-verdict={verdict}>{sentence}</small></span
             >
         </li>
     {/each}
@@ -71,7 +71,11 @@
         font-size: 14px;
         font-weight: 400;
     }
-    .unmet {
+    /* The sentence keeps its space, so that a slider below it does not move while it is dragged. */
+    [data-verdict='not tested'] {
+        visibility: hidden;
+    }
+    [data-verdict='not met'] {
         color: var(--fault);
     }
 </style>
