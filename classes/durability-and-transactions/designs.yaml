@@ -1,0 +1,3 @@
+title: "Durability and transactions: design problems"
+items:
+  - {task: wal/design, points: 3}

@@ -1,0 +1,3 @@
+title: "Failure detection: design problems"
+items:
+  - {task: heartbeat/design, points: 3}

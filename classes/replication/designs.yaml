@@ -1,0 +1,3 @@
+title: "Replication: design problems"
+items:
+  - {task: quorum/design, points: 3}
