@@ -70,6 +70,8 @@ export async function walkOnDesktop(observer: Observer, { page, complaints }: Op
     const recording = await openRecording(observer, page, lab);
     expectWholeWalk(lab, await walk(page));
     await expectDrawn(page, `walk-${lab.name}-end`);
+    const clipped = await page.locator('.say').evaluate((column) => column.scrollHeight - column.clientHeight);
+    expect(clipped, 'the pixels of the summary that are out of view').toBe(0);
     expect(await axe(page)).toEqual([]);
 
     const link = observer.orrery('share', recording).trim();

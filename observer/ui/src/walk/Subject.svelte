@@ -15,6 +15,10 @@
     let layer = $state<HTMLElement>();
     let outlines = $state.raw<Bounds[]>([]);
     let place = $state.raw<NumberPlace>();
+    let placedFor = '';
+
+    // A label counts twice, because covering it is worse than covering a shape.
+    const obstacleKinds = ['text', 'text, rect, circle, path[fill-opacity]'];
 
     function isDrawn(shape: Element): boolean {
         const { width, height } = shape.getBoundingClientRect();
@@ -28,21 +32,26 @@
         return candidates.find((shapes) => shapes.length > 0) ?? [];
     }
 
-    function outline(frame: Element, subject: Element[]): [Bounds[], NumberPlace | undefined] {
-        if (subject.length === 0) return [[], undefined];
+    function outline(frame: Element, subject: Element[]): void {
         const { x, y, width, height } = frame.getBoundingClientRect();
         const measure = (shape: Element): Bounds => {
             const { left, top, right, bottom } = shape.getBoundingClientRect();
             return { left: left - x, top: top - y, right: right - x, bottom: bottom - y };
         };
         const boxes = outlineShapes(subject.map(measure), width, height);
-        const obstacles = [...frame.querySelectorAll('text:not(.bead text), [data-anchor]')].map(measure);
-        return [boxes, placeNumber(boxes, obstacles, width, height)];
+        // The number stays in its place while its subject does, instead of dodging every message that passes.
+        const layout = JSON.stringify([bead?.n, width, height, boxes]);
+        if (layout === placedFor) return;
+        placedFor = layout;
+        const obstacles = (boxes.length > 0 ? obstacleKinds : [])
+            .flatMap((kind) => [...frame.querySelectorAll(kind)])
+            .filter((shape) => !shape.closest('.bead, .caption-subject'));
+        [outlines, place] = [boxes, placeNumber(boxes, obstacles.map(measure), width, height)];
     }
 
     function update(frame: Element): void {
         const subject = findSubject(frame);
-        [outlines, place] = outline(frame, subject);
+        outline(frame, subject);
         for (const reply of frame.querySelectorAll('[data-arrived], [data-earlier]')) {
             const ns = Number(reply.getAttribute('data-arrived'));
             const isSubject = subject.some((shape) => shape.contains(reply) || reply.contains(shape));

@@ -30,7 +30,12 @@
     <p class="wanted" tabindex="-1" use:takeFocus><Sentence parts={progress.goal} {term} {onterm} /></p>
     {#if onshow}
         <!-- A click does not take the focus, so that Space continues instead of pressing this button again. -->
-        <button class="b" type="button" onmousedown={(event) => event.preventDefault()} onclick={onshow}>Show me</button
+        <button
+            class="b"
+            type="button"
+            onmousedown={(event) => event.preventDefault()}
+            aria-disabled={progress.busy}
+            onclick={() => progress.busy || onshow()}>Show me</button
         >
     {/if}
 </div>

@@ -168,7 +168,8 @@ export function drawAttentionBars(s: Sketch, net: Net): void {
     // If several words match the query, hide the weights until a caption explains how attention is split between them.
     if (matching.length > 1 && !s.has('split')) return;
     const title = `Attention weights in the ${matching.length > 1 ? 'new' : 'original'} text`;
-    s.note('split', s.width / 2, s.area.y + f, title, { tone: 'ink', bold: true, size: 1.1 });
+    for (const position of matching) s.subject('split', row.boxes[position] ?? s.area);
+    s.text(s.width / 2, s.area.y + f, title, { tone: 'ink', bold: true, size: 1.1 });
     if (matching.length > 1)
         s.text(s.width / 2, s.area.y + 2.6 * f, 'The split is uneven because position also affects the scores.');
     drawWeightBars(s, row, lastLayerWeights(net, last), matching, 0.46 * s.area.height);

@@ -143,7 +143,7 @@ export function drawProjections(s: Sketch, net: Net): void {
         `I am “${word(source.from)}”.`,
     ]);
     drawQueryKeyValue(s, attention, last, 'vector of the last word', [`What came after “${word(attention.from)}”?`]);
-    s.subject('projections', left);
+    s.subject('projections', inset(left, 0, 0, 0.8 * f));
     if (s.has('asks')) drawInterpretationNote(s);
     s.text(s.width / 2, bottom(s.area) - 2 * f, 'All words share these three learned matrices in layer 2.');
 }
@@ -311,14 +311,13 @@ export function drawWeightedSum(s: Sketch, net: Net): void {
         s.vector(inset(sliceColumns(line, 0.58, 1), 0.17 * line.height, 0), valueVector(attention, to), opacity);
     });
     s.text(s.width / 2, bottom(s.area) - 0.4 * f, 'Values with small weights are faded.', { size: 0.9 });
+    s.subject('values', inset(output, 0, 0, -2 * f));
     s.vector(output, headOutput(attention));
-    s.note(
-        'values',
-        center(output).x - 2 * f,
-        bottom(output) + 1.3 * f,
-        `output ≈ value of “${net.words[best] ?? ''}”`,
-        { tone: 'accent', bold: true, size: 1.1 },
-    );
+    s.text(center(output).x, bottom(output) + 1.3 * f, `output ≈ value of “${net.words[best] ?? ''}”`, {
+        tone: 'accent',
+        bold: true,
+        size: 1.1,
+    });
 }
 
 /** Draws the summary scene, with the example sentence and the three steps of the attention formula. */

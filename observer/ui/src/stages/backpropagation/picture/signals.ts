@@ -60,6 +60,7 @@ function drawOutputSignal(s: Sketch, net: Net): void {
             labelEdge(s, layout, { layer: last, from, to: 0 }, formatSigned(input * signal), 'ink'),
         );
         const ends = [layout.at(last - 1, 0), layout.at(last - 1, (net.sizes[last - 1] ?? 1) - 1), layout.at(last, 0)];
+        s.text(center(boxAround(ends)).x, layout.at(last - 1, 0).y, 'gradients', { tone: 'ink', size: 0.9 });
         s.subject('weights', boxAround(ends, layout.r));
         return drawConclusion(s, 'weights', 'One error signal gives all four gradients.');
     }
@@ -98,7 +99,7 @@ function drawHiddenSignal(s: Sketch, net: Net, progress: number): void {
         ['new signal', known ? formatFixed(own) : '?', 'accent'],
     ];
     drawProduct(s, terms);
-    s.subject('reused', boxAround([layout.at(last - 1, neuron), layout.at(last, 0)], layout.r));
+    s.subject('reused', boxAround([layout.at(last - 1, neuron)], layout.r));
     if (!incoming) return drawConclusion(s, 'reused', 'The earlier neuron gets its own error signal.');
     labelEdge(s, layout, incoming, 'v');
     const [input, signal, gradient] = gradientTerms(net, incoming, '').map(([, value]) => value);
