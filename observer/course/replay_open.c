@@ -106,6 +106,7 @@ static void add_step(void *ctx, uint64_t now_us, const Orrery__ProgramStep *save
     uint64_t previous_seq = (first ? 0 : r->steps[r->n - 1].last_seq) + saved->events_before;
     r->steps[r->n++] = (struct replay_step){
         .input = {.now = now_us * 1000,
+                  .clock_offset_us = saved->clock_offset_us,
                   .wall_ns = (int64_t)((now_us + (uint64_t)saved->wall_offset_us) * 1000),
                   .seed = saved->seed,
                   .line = bytes_of(line, saved->message.len)},

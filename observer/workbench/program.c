@@ -20,7 +20,7 @@ struct reply {
  * first. The caller frees the reply. */
 FROM_PAGE("step")
 struct reply *workbench_step(uint32_t node, double seed, double now_us, double wall_us,
-                             const uint8_t *line, size_t len);
+                             const uint8_t *line, size_t len, double clock_offset_us);
 
 enum { LOG_MAX = 1 << 20 };
 
@@ -53,12 +53,12 @@ static struct sim_program *start_program(struct sim_programs *all, struct sim_pr
 static void step_program(struct sim_program *p, const struct program_input *in,
                          struct program_step *out)
 {
-    const uint64_t now_us = in->now / 1000;
+    const uint64_t now_us = program_clock_us(in);
     const int64_t wall_us = in->wall_ns / 1000;
     free(p->reply);
     const struct reply *r = p->reply =
         workbench_step(p->index, p->fresh ? (double)in->seed : -1, (double)now_us, (double)wall_us,
-                       in->line.base, in->line.len);
+                       in->line.base, in->line.len, (double)in->clock_offset_us);
     p->fresh = false;
 
     const uint8_t *log_end = r->bytes + r->lines_len + r->log_len;
@@ -67,7 +67,8 @@ static void step_program(struct sim_program *p, const struct program_input *in,
     answer_read(&answer, bytes_of(r->bytes, r->lines_len)); /* Enforces the limits on output. */
     out->lines = bytes_of(r->bytes, answer.line_start);
     out->log = bytes_of(log_end - log_len, log_len);
-    out->wake = r->wake_us > (double)now_us ? (nsec)r->wake_us * 1000 : NSEC_NEVER;
+    out->wake =
+        r->wake_us > (double)now_us ? program_wake_time(in, (nsec)r->wake_us * 1000) : NSEC_NEVER;
     if (r->stopped_len > 0) {
         /* If there is no exit code, report that the program reached a sandbox limit. */
         answer_give_up(&answer, r->exit_code < 0 ? STEP_LIMIT : STEP_STOPPED, "%.*s",

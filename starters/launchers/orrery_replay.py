@@ -231,7 +231,8 @@ class Session:
             return self.search
         self.searching = False
         if self.step > self.target:
-            self.debugger.message(f"Your code runs next at {world.now_us / 1e6:.3f} s.")
+            now_us = world.now_us - int(os.environ.get("ORRERY_DEBUG_CLOCK_OFFSET", 0))
+            self.debugger.message(f"Your code runs next at {now_us / 1e6:.3f} s.")
         self.attach(frame)
         return self.debugger.trace_dispatch(frame, event, argument)
 

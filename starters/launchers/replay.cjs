@@ -183,7 +183,7 @@ function debug(path, target) {
     const steps = readFileSync(path, 'utf8').split(/(?<=\n)/);
     let step = -1;
     const explainDelay = () => {
-        const seconds = (world.nowUs / 1e6).toFixed(3);
+        const seconds = ((world.nowUs - Number(process.env.ORRERY_DEBUG_CLOCK_OFFSET ?? 0)) / 1e6).toFixed(3);
         if (step > target) write(1, `That step ran none of your code. It runs next at ${seconds} s.\n`);
     };
     link.read = () => {

@@ -2,8 +2,15 @@
  * unlock requests count as one operation, so skipping an operation cannot leave the lock held. */
 #include "clients.h"
 
+enum { LONG_HOLD_EVERY = 10 };
+
+struct lock_clients {
+    uint64_t grants;
+};
+
 static const struct rpc lock = {.type = "lock"};
 static const struct rpc unlock = {.type = "unlock", .auxiliary = true, .delay_ms = 20};
+static const struct rpc late_unlock = {.type = "unlock", .auxiliary = true, .delay_ms = 4000};
 
 static const struct rpc *generate_request(struct clients *c, const struct worker *w,
                                           struct random *r, struct buf *fields)
@@ -20,13 +27,17 @@ static const struct rpc *unlock_request_if_acquired(struct clients *c, struct wo
                                                     const struct json *request,
                                                     const struct json *reply, struct buf *fields)
 {
-    (void)c;
+    struct lock_clients *s = c->state;
     (void)w;
     (void)request;
     (void)reply;
     (void)fields;
-    return rpc == &lock && type == WORKLOAD__TYPE__OK ? &unlock : NULL;
+    if (rpc != &lock || type != WORKLOAD__TYPE__OK)
+        return NULL;
+    bool long_hold = s->grants++ % LONG_HOLD_EVERY == 0;
+    return long_hold && c->settings.long_holds ? &late_unlock : &unlock;
 }
 
-const struct workload workload_lock = {.generate = generate_request,
+const struct workload workload_lock = {.size = sizeof(struct lock_clients),
+                                       .generate = generate_request,
                                        .completed = unlock_request_if_acquired};

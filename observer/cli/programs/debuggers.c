@@ -83,6 +83,8 @@ static int share_steps(const struct replay *r, size_t stop, size_t until)
     (void)setenv("ORRERY_DEBUG_STEPS", text, 1);
     (void)snprintf(text, sizeof text, "%zu", stop - r->incarnation);
     (void)setenv("ORRERY_DEBUG_STOP", text, 1);
+    (void)snprintf(text, sizeof text, "%" PRId64, r->steps[r->incarnation].input.clock_offset_us);
+    (void)setenv("ORRERY_DEBUG_CLOCK_OFFSET", text, 1);
     if (!written)
         close(fd);
     return written ? fd : -1;
@@ -275,7 +277,8 @@ struct sim_programs *debugger_replay_programs(char *const *argv, const struct re
 {
     char stuck_us[24] = "";
     if (r->stuck)
-        (void)snprintf(stuck_us, sizeof stuck_us, "%" PRIu64, r->steps[r->target].input.now / 1000);
+        (void)snprintf(stuck_us, sizeof stuck_us, "%" PRIu64,
+                       program_clock_us(&r->steps[r->target].input));
     (void)setenv("ORRERY_REPLAY_STUCK", stuck_us, 1);
     return program_pipes_for_replay((const char *const *)argv);
 }

@@ -28,7 +28,7 @@ static int run_test(struct try_workers *workers, const struct try_options *o, st
         printf("%s== %s, scenario %s ==\n", json->len ? "\n" : "", o->assignment->name, s->name);
         if (*s->summary)
             printf("%s\n", cli_clean(s->summary));
-        if (!o->simulated && (o->assignment->tests[o->scenario].nemesis.faults & NEMESIS_CLOCK))
+        if (!o->simulated && (o->assignment->tests[o->scenario].nemesis.faults & NEMESIS_CLOCKS))
             puts("The clock fault is left out, because it works only in the simulator.");
         if (!o->simulated && (o->assignment->tests[o->scenario].nemesis.faults & NEMESIS_AIMED))
             puts("The aimed faults are left out, because they work only in the simulator.");

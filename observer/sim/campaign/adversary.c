@@ -23,6 +23,7 @@ struct target {
     /* `log` identifies the on-disk log that the node wrote most recently. `appended` is the
      * sequence number of its last record, and `durable` is that of its last synced record. */
     uint64_t log, appended, durable;
+    uint64_t replacement; /* The record that replaces the disk's contents, until it is durable. */
     uint64_t down_until;
 };
 
@@ -41,6 +42,9 @@ struct queued_command {
 
 /* What an episode that is aimed at a snapshot transfer waits for. */
 enum transfer_step { AWAIT_NOTHING, AWAIT_LEADER, AWAIT_COMPACTION, AWAIT_INSTALLATION };
+
+/* The steps of an episode that is aimed at replaces, in order. */
+enum replace_step { REPLACE_IDLE, REPLACE_STARTING, REPLACE_COMPACTING, REPLACE_INSTALLING };
 
 struct adversary {
     const struct trial *plan;
@@ -65,6 +69,11 @@ struct adversary {
     enum transfer_step transfer_step;
     uint32_t follower;
     bool drops_replies;
+
+    struct episode replaces;
+    enum replace_step replace_step;
+    uint32_t laggard; /* The follower that is down while the others compact their logs. */
+    uint64_t replace_armed_at, laggard_due;
 };
 
 __attribute__((format(printf, 3, 4))) static void queue_command(struct adversary *a, uint64_t at,
@@ -352,6 +361,90 @@ static void end_transfer_faults(struct adversary *a)
     a->follower = 0;
 }
 
+/* --- faults that are aimed at replacing a disk's contents --- */
+
+enum { REPLACE_SYNC_MS = 20, REPLACE_DOWN_MS = 200, SILENCE_MS = 120, DUPLICATE_MS = 150 };
+
+/* Takes one follower down, so that a commit depends on the disks of the others. A slow disk at the
+ * leader delays the commits, which leaves acknowledged entries behind a follower's snapshot. */
+static void create_laggard(struct adversary *a)
+{
+    struct random *r = &a->replaces.random;
+    const uint32_t nodes = a->plan->nodes;
+    const uint64_t length = a->replaces.end - a->now;
+    a->laggard = 1 + (a->leader + (uint32_t)random_below(r, nodes - 1)) % nodes;
+    a->replace_armed_at = a->now + length / 3;
+    a->laggard_due = a->now + length * 3 / 4;
+    a->replace_step = REPLACE_COMPACTING;
+    queue_command(a, a->now, "power n%u", a->laggard);
+    queue_command(a, a->now, "disk n1-n%u --slow %dms", nodes, REPLACE_SYNC_MS);
+    if (random_chance(r, 0.7))
+        queue_command(a, a->now, "disk n%u --slow %dms", a->leader, TRANSFER_SYNC_MS);
+}
+
+static uint64_t within_replaces(const struct adversary *a, uint64_t delay_ms)
+{
+    return a->now + delay_ms < a->replaces.end ? a->now + delay_ms : a->replaces.end;
+}
+
+static void silence_laggard(struct adversary *a, uint64_t ms)
+{
+    queue_command(a, a->now, "link all n%u --one-way --cut", a->laggard);
+    queue_command(a, within_replaces(a, ms), "link all all --no-cut");
+}
+
+/* The laggard gets each message twice, so that the checker can compare its answers to a snapshot
+ * before and after the sync (see check_raft_early_reply.c). */
+static void restart_laggard(struct adversary *a)
+{
+    a->replace_step = REPLACE_INSTALLING;
+    queue_command(a, a->now, "restart n%u", a->laggard);
+    silence_laggard(a, RECOVERY_MS);
+    queue_command(a, a->now,
+                  "link all n%u --one-way --reorder 100%% --duplicate 100%% --delay %dms",
+                  a->laggard, DUPLICATE_MS);
+}
+
+static void handle_replace_started(struct adversary *a, uint32_t node)
+{
+    if (a->replace_step != REPLACE_INSTALLING || node != a->laggard ||
+        random_chance(&a->replaces.random, 0.2))
+        return;
+    silence_laggard(a, SILENCE_MS);
+    /* On a fast disk, the answer to the duplicate does not wait behind other answers. */
+    queue_command(a, within_replaces(a, SILENCE_MS), "disk n%u --slow 0", node);
+    a->replace_step = REPLACE_IDLE;
+}
+
+/* Cuts the power, so that the node restarts with nothing but the value of its replace. */
+static void handle_replace_durable(struct adversary *a, uint32_t node)
+{
+    if (a->replace_step == REPLACE_INSTALLING && node == a->laggard) {
+        a->replace_step = REPLACE_IDLE;
+    } else if (a->replace_step == REPLACE_COMPACTING && node != a->leader &&
+               a->now >= a->replace_armed_at) {
+        a->replace_armed_at = UINT64_MAX;
+        a->laggard_due = a->now + REPLACE_DOWN_MS;
+    } else {
+        return;
+    }
+    queue_command(a, a->now, "power n%u", node);
+    queue_command(a, within_replaces(a, REPLACE_DOWN_MS), "restart n%u", node);
+}
+
+static void end_replace_faults(struct adversary *a)
+{
+    if (a->replace_step == REPLACE_COMPACTING)
+        queue_command(a, a->now, "restart n%u", a->laggard);
+    if (a->laggard) {
+        queue_command(a, a->now, "disk n1-n%u --slow 0", a->plan->nodes);
+        queue_command(a, a->now, NEMESIS_END_DELAYS);
+    }
+    a->replaces.active = false;
+    a->replace_step = REPLACE_IDLE;
+    a->laggard = 0;
+}
+
 /* --- following the run --- */
 
 static void read_event_types(struct target *t, struct bytes payload)
@@ -392,12 +485,19 @@ void adversary_observe(struct adversary *a, uint32_t node, const struct event_he
         t->log = wire_number(event->payload, LOG);
         t->appended = wire_number(event->payload, LSN);
         t->durable = 0;
-        if (wire_number(event->payload, RECORD_TYPE) == DISK_RECORD_REPLACE)
+        if (wire_number(event->payload, RECORD_TYPE) == DISK_RECORD_REPLACE) {
+            t->replacement = t->appended;
             disrupt_transfer(a, node);
+            handle_replace_started(a, node);
+        }
         break;
     case ORRERY__EVENT__BODY_DURABLE:
         if (wire_number(event->payload, LOG) == t->log)
             t->durable = wire_number(event->payload, LSN);
+        if (t->replacement && t->durable >= t->replacement) {
+            t->replacement = 0;
+            handle_replace_durable(a, node);
+        }
         break;
     case ORRERY__EVENT__BODY_SEND:
     case ORRERY__EVENT__BODY_REPLY:
@@ -457,6 +557,15 @@ static void advance_fault_periods(struct adversary *a)
         a->transfer_step = AWAIT_LEADER;
     if (a->transfer_step == AWAIT_LEADER && a->leader)
         provoke_transfer(a);
+
+    if (a->replaces.active && a->now >= a->replaces.end)
+        end_replace_faults(a);
+    if (start_due_fault_period(a, &a->replaces, AIM_REPLACES))
+        a->replace_step = REPLACE_STARTING;
+    if (a->replace_step == REPLACE_STARTING && a->leader)
+        create_laggard(a);
+    if (a->replace_step == REPLACE_COMPACTING && a->now >= a->laggard_due)
+        restart_laggard(a);
 }
 
 const char *adversary_next_command(struct adversary *a, nsec now)
@@ -489,7 +598,9 @@ void adversary_finish(struct adversary *a)
     if (a->partitions.active)
         end_partitions(a);
     end_transfer_faults(a);
-    a->partitions = a->power = a->transfer = (struct episode){.next = a->plan->n_faults};
+    end_replace_faults(a);
+    a->partitions = a->power = a->transfer = a->replaces =
+        (struct episode){.next = a->plan->n_faults};
     for (size_t i = a->n_queued; i-- > 0;) {
         a->queue[i].at = 0;
         if (belongs_to_pending_failure(a, i))

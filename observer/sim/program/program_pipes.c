@@ -257,7 +257,8 @@ static void reset_or_start_process(struct sim_program *p, struct program_step *s
 
 void program_input_print(const struct program_input *in, bool first, struct buf *into)
 {
-    buf_printf(into, "{\"now\":%" PRIu64 ",\"wall\":%" PRId64, in->now / 1000, in->wall_ns / 1000);
+    buf_printf(into, "{\"now\":%" PRIu64 ",\"wall\":%" PRId64, program_clock_us(in),
+               in->wall_ns / 1000);
     if (first)
         buf_printf(into, ",\"seed\":%" PRIu64, in->seed);
     buf_append(into, bytes_str(in->line.len ? "," : "}"));
@@ -269,7 +270,6 @@ void program_input_print(const struct program_input *in, bool first, struct buf 
 static void run_program_step(struct sim_program *p, const struct program_input *in,
                              struct program_step *out)
 {
-    uint64_t now_us = in->now / 1000;
     buf_clear(&p->log);
     if (p->fresh) {
         reset_or_start_process(p, out);
@@ -280,8 +280,7 @@ static void run_program_step(struct sim_program *p, const struct program_input *
     p->untimed = in->untimed;
     send_input_and_await_reply(p, false, out);
     p->fresh = false;
-    if (out->wake <= in->now)
-        out->wake = (now_us + 1) * 1000;
+    out->wake = program_wake_time(in, out->wake);
 }
 
 static struct sim_program *acquire_program(struct sim_programs *interface, struct sim_program *p)

@@ -29,13 +29,18 @@ static void on_input(struct world *w, struct happening *h)
     w->handles_duplicate = false;
 }
 
-static bool is_assignment(const struct world *w)
+static bool has_setting(const struct world *w, const char *setting)
 {
     const struct cluster_instance *external = &w->groups.all[0].instances[0];
     for (size_t i = 0; i < external->n_settings; i++)
-        if (strcmp(external->settings[i], "assignment=true") == 0)
+        if (strcmp(external->settings[i], setting) == 0)
             return true;
     return false;
+}
+
+static bool is_assignment(const struct world *w)
+{
+    return has_setting(w, "assignment=true");
 }
 
 /* Finds the first occurrence of the character text[0] after the line's opening brace, and returns
@@ -189,6 +194,16 @@ static void end_program(struct sim_node *n, const struct program_step *s)
         sim_fail(n, exited ? "the program has exited" : "the simulator has stopped the program");
 }
 
+/* Half of the incarnations start at the same monotonic reading, like a clock that counts from the
+ * boot. A reading is therefore neither comparable between nodes nor unique across restarts. */
+static void choose_clock_origins(struct sim_node *n, struct random *r)
+{
+    enum { FIRST_READING_US = 1000000, UPTIME_MAX_US = 1000000000, SKEW_MAX_US = 10000000 };
+    const int64_t uptime_us = random_chance(r, 0.5) ? 0 : (int64_t)random_below(r, UPTIME_MAX_US);
+    n->program.clock_offset_us = FIRST_READING_US + uptime_us - (int64_t)(n->world->now / 1000);
+    n->program.wall_offset_us = 2 * (int64_t)random_below(r, SKEW_MAX_US) - SKEW_MAX_US;
+}
+
 static void start_program(struct sim_node *n, Orrery__ProgramStep *saved)
 {
     struct world *w = n->world;
@@ -202,6 +217,8 @@ static void start_program(struct sim_node *n, Orrery__ProgramStep *saved)
                               /* Use 53 bits, so that a double can hold the seed exactly. */
                               .seed = random_u64(&r) >> 11,
                               .wake = NSEC_NEVER};
+    if (has_setting(w, "clock_origins=true"))
+        choose_clock_origins(n, &r);
     saved->seed = n->program.seed;
     saved->empty_folder =
         w->saves_steps && !(programs->has_files && programs->has_files(n->program.running));
@@ -212,6 +229,7 @@ static void save_step(struct sim_node *n, const struct program_input *in,
 {
     saved->node = n->id;
     saved->boot = n->boot;
+    saved->clock_offset_us = in->clock_offset_us;
     saved->wall_offset_us = in->wall_ns / 1000 - (int64_t)(in->now / 1000);
     saved->events = n->emitted - n->program.saved_events - saved->events_before;
     saved->message = (ProtobufCBinaryData){in->line.len, (uint8_t *)(uintptr_t)in->line.base};
@@ -229,8 +247,11 @@ static void step_program(struct sim_node *n, struct bytes line)
         start_program(n, &saved);
     saved.events_before = n->emitted - n->program.saved_events;
     const struct moment at = sim_moment(n);
-    const struct program_input in = {
-        .now = at.now, .wall_ns = at.wall_ns, .seed = n->program.seed, .line = line};
+    const struct program_input in = {.now = at.now,
+                                     .clock_offset_us = n->program.clock_offset_us,
+                                     .wall_ns = at.wall_ns + n->program.wall_offset_us * 1000,
+                                     .seed = n->program.seed,
+                                     .line = line};
     struct program_step s = {.wake = NSEC_NEVER};
     w->options.programs->step(n->program.running, &in, &s);
     if (s.end == STEP_DONE)

@@ -9,7 +9,8 @@
 struct sim_program; /* The program of one node, with the files that survive its restarts. */
 
 struct program_input {
-    nsec now;
+    nsec now;                /* The simulator's time, which program_step.wake uses too. */
+    int64_t clock_offset_us; /* The program's monotonic clock minus `now`. */
     int64_t wall_ns;
     /* The seed for the program's random numbers. It changes only when the node restarts. */
     uint64_t seed;
@@ -17,6 +18,19 @@ struct program_input {
     struct bytes line;
     bool untimed; /* Wait for the program without a time limit. */
 };
+
+static inline uint64_t program_clock_us(const struct program_input *in)
+{
+    return in->now / 1000 + (uint64_t)in->clock_offset_us;
+}
+
+/* Converts a deadline on the program's clock to the simulator's time, at least 1 us from now. */
+static inline nsec program_wake_time(const struct program_input *in, nsec deadline)
+{
+    const nsec clock = program_clock_us(in) * 1000, now = in->now / 1000 * 1000;
+    const nsec delay = deadline > clock ? deadline - clock : 1000;
+    return deadline == NSEC_NEVER || delay > NSEC_NEVER - now ? NSEC_NEVER : now + delay;
+}
 
 enum step_end {
     STEP_DONE,

@@ -3,7 +3,14 @@ import { foldName } from '../model/student-name';
 import { buildImports, createWasi, type WasiHost } from './wasi';
 
 /** Runs one step of a node's program: see workbench_step() in observer/workbench/program.c. */
-export type StepProgram = (node: number, seed: number, nowUs: number, wallUs: number, line: Uint8Array) => Uint8Array;
+export type StepProgram = (
+    node: number,
+    seed: number,
+    nowUs: number,
+    wallUs: number,
+    line: Uint8Array,
+    clockOffsetUs?: number,
+) => Uint8Array;
 
 /** The functions that the module calls. Byte arrays are copies, so a callback may keep them. */
 export interface ObserverCallbacks {
@@ -86,8 +93,10 @@ export async function instantiateObserver(
         begin: (job: number, at: number, n: number) => callbacks.startJob(job, copyFromModule(at, n)),
         stop: callbacks.cancelJob,
         foldName: (at: number, n: number) => copyString(foldName(new TextDecoder().decode(copyFromModule(at, n)))),
-        step: (node: number, seed: number, nowUs: number, wallUs: number, at: number, n: number) =>
-            copyToModule(callbacks.step?.(node, seed, nowUs, wallUs, copyFromModule(at, n)) ?? new Uint8Array()),
+        step: (node: number, seed: number, nowUs: number, wallUs: number, at: number, n: number, offsetUs: number) =>
+            copyToModule(
+                callbacks.step?.(node, seed, nowUs, wallUs, copyFromModule(at, n), offsetUs) ?? new Uint8Array(),
+            ),
     };
     const placeholder = createLazyImports(
         module,

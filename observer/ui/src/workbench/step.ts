@@ -2,6 +2,7 @@
 
 export interface StepInput {
     nowUs: number;
+    clockOffsetUs?: number; // The program's clock, `nowUs`, minus the simulator's time.
     wallUs: number;
     line: string; // The input message, or '' if the step was triggered by a timer.
 }

@@ -99,7 +99,7 @@ class Incarnation {
         this.advance = python.entryPoint('orrery_step');
     }
 
-    step({ nowUs, wallUs, line }: StepInput): Step {
+    step({ nowUs, clockOffsetUs = 0, wallUs, line }: StepInput): Step {
         const header = JSON.stringify({ now: nowUs, wall: wallUs, seed: this.seed });
         this.queued += line ? `${header.slice(0, -1)},${line.slice(1)}\n` : `${header}\n`;
         this.seed = undefined;
@@ -107,7 +107,7 @@ class Incarnation {
         if (this.answers.length === 0) this.run();
         const { step, writes, asleep } = this.answers.shift() as Answer;
         this.asleepUntilUs = asleep ? (step.wakeUs ?? 0) : 0;
-        this.origins?.add(nowUs, writes);
+        this.origins?.add(nowUs - clockOffsetUs, writes);
         return step;
     }
 
