@@ -1,6 +1,6 @@
 /* The bank workload: transfers between accounts on different nodes must commit atomically. The
  * balances show that something went wrong, and the participants' events show where. */
-#include "subjects/workload/check_reports.h"
+#include "subjects/workload/check_bank.h"
 
 #include "base/must.h"
 #include "cluster/units.h"
@@ -9,18 +9,9 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-enum { OPENING_BALANCE = 100, FAILURES_ALLOWED = 2 };
+enum { FAILURES_ALLOWED = 2 };
 /* Transactions that start closer together than this may compete for a lock. */
 static const uint64_t contention_ns = 50 * NS_PER_MS;
-
-struct transaction {
-    const struct call *call;
-    int64_t id, amount;
-    uint32_t from, to; /* The source and destination nodes of a transfer. Both are 0 for a read. */
-    /* The first event in which any node reported committing this transaction, or NULL. */
-    const struct reported *commit;
-    uint64_t last_commit_ns;
-};
 
 /* What one node reported about one transaction. A duplicated request may be refused once and
  * accepted once, so an abort counts only if the node never commits. */
@@ -88,8 +79,7 @@ static struct transaction parse_transaction(struct run *r, const struct call *c)
     return t;
 }
 
-static void explain_transaction(const struct run *r, struct property *p,
-                                const struct transaction *t)
+void explain_transaction(const struct run *r, struct property *p, const struct transaction *t)
 {
     struct phrase coordinator = phrase_node(r, t->call->node);
     if (t->call->f == F_READ)
@@ -505,8 +495,8 @@ static void check_transactions(struct bank *b, struct selection events)
         size_t first = next;
         while (next < events.n && events.all[next].txn == t->id)
             next++;
-        collect_participant_events(
-            b, t, (struct selection){next > first ? events.all + first : NULL, next - first});
+        t->events = (struct selection){next > first ? events.all + first : NULL, next - first};
+        collect_participant_events(b, t, t->events);
         if (t->call->f == F_TRANSFER)
             check_transfer(b, t);
     }
@@ -541,6 +531,8 @@ void bank_check(struct run *r)
         }
     }
     check_liveness(&b);
+    if (r->causal_checks && !r->check->holes && !run_has_failed(r))
+        bank_check_order(r, b.transactions);
     if (!b.settled)
         (void)property_set_verdict(r, PROPERTY_ATOMICITY, VERDICT_UNKNOWN,
                                    "the run ended before all transactions had time to finish");

@@ -1,7 +1,8 @@
 /* Checks the lock workload. A client holds the lock from the reply to `lock` until it sends
- * `unlock`. The verdicts depend only on the clients' operations. To explain a failure, the checker
+ * `unlock`. The verdicts never depend on what messages contain. To explain a failure, the checker
  * assumes that a node's first message to a peer after `lock` requests the lock and has a timestamp
  * in the field "ts". */
+#include "subjects/workload/check_causality.h"
 #include "subjects/workload/check_traffic.h"
 
 #include "base/must.h"
@@ -167,13 +168,13 @@ static void diagnose_two_holders(struct run *r, struct property *p, struct timel
     traffic_free(&t);
 }
 
-/* Returns the event at which the client released the lock that it acquired in `lock`, or NEVER. */
-static uint64_t find_release_event(const struct run *r, const struct call *lock)
+/* Returns the operation that released the lock that was acquired in `lock`, or NULL. */
+static const struct call *find_release(const struct run *r, const struct call *lock)
 {
     for (const struct call *c = lock + 1; c < r->calls + r->n_calls; c++)
         if (c->process == lock->process)
-            return c->invoke_event;
-    return NEVER;
+            return c;
+    return NULL;
 }
 
 static void check_exclusion(struct run *r, uint64_t until)
@@ -185,8 +186,9 @@ static void check_exclusion(struct run *r, uint64_t until)
         const struct call *c = done[i];
         if (c->f != F_LOCK)
             continue;
+        const struct call *release = holder ? find_release(r, holder) : NULL;
         struct property *p =
-            holder && find_release_event(r, holder) > c->complete_event
+            holder && (!release || release->invoke_event > c->complete_event)
                 ? property_fail(r, PROPERTY_EXCLUSION, "two clients held the lock at the same time")
                 : NULL;
         if (p) {
@@ -205,6 +207,49 @@ static void check_exclusion(struct run *r, uint64_t until)
     }
     property_pass(r, PROPERTY_EXCLUSION, grants, "at most one client held the lock at a time (%s)",
                   counted(grants, "grant").text);
+    free(done);
+}
+
+static void report_lucky_grant(struct run *r, const struct call *holder, const struct call *release,
+                               const struct call *c)
+{
+    const struct phrase node = phrase_node(r, c->replier), previous = phrase_node(r, holder->node);
+    struct property *p = property_fail(
+        r, PROPERTY_CAUSALITY, "%s granted the lock without knowing that %s had released it",
+        node.text, previous.text);
+    if (!p)
+        return;
+    property_explain(
+        p,
+        "The client of %s released the lock at %s, and %s granted it at %s. No chain of messages "
+        "leads from that release to the grant, so a slower client would still have held the lock.",
+        previous.text, phrase_time(release->invoke_ns).text, node.text,
+        phrase_time(c->complete_ns).text);
+    property_cite_event(p, holder->complete_event);
+    property_cite_event(p, release->invoke_event);
+    property_set_tracer(p, diagnose_two_holders, c);
+    p->other = holder;
+}
+
+void lock_check_causality(struct run *r)
+{
+    uint32_t n, handovers = 0;
+    const struct call **done = run_successful_calls(r, &n), *holder = NULL;
+    for (uint32_t i = 0; i < n; i++) {
+        const struct call *c = done[i];
+        if (c->f != F_LOCK)
+            continue;
+        const struct call *release = holder ? find_release(r, holder) : NULL;
+        /* The lock is not required to tolerate crashes. */
+        if (release && (r->n_crashes == 0 || c->complete_event < r->crashes[0].event)) {
+            handovers++;
+            if (!took_part(&causality_of_reply(r, release, c)[release->node]))
+                report_lucky_grant(r, holder, release, c);
+        }
+        holder = c;
+    }
+    property_pass(r, PROPERTY_CAUSALITY, handovers,
+                  "every grant followed from the previous release");
     free(done);
 }
 

@@ -29,6 +29,7 @@ struct reported {
     uint32_t vote; /* The ID of the candidate that the node voted for, or 0 if it reported null. */
     uint32_t command; /* An index into reports.commands. */
     uint64_t event, ns;
+    uint64_t position; /* See causal_position(). */
     int64_t term, index, entry_term, txn;
 };
 
@@ -59,9 +60,6 @@ struct reports {
     struct selection events; /* All `@event` lines, in timeline order. */
     size_t events_cap;
     struct words commands;
-    /* The message deliveries, appends and syncs that check_raft_quorum.c examines. */
-    struct causal_step *steps;
-    size_t n_steps, steps_cap;
     struct installation *installations; /* See check_raft_snapshot.c. */
     size_t n_installations;
     /* The abort event that violated atomicity, saved for the explanation. */

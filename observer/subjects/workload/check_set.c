@@ -36,8 +36,8 @@ struct set_check {
     struct element *elements; /* The set's elements, in the order in which they were added. */
     uint32_t n, cap;
     struct words values; /* The interned values. A value's ID is its index in `elements` + 1. */
-    /* The result of each read, indexed by operation. Except for final reads, the ranges are freed
-     * once the read has been processed. */
+    /* The result of each read, indexed by operation. The ranges are freed once the read has been
+     * processed, except for final reads and with causal_checks. */
     struct read *reads;
     uint32_t reads_cap;
     uint32_t applied, last_read;
@@ -165,6 +165,40 @@ static uint32_t find_members(struct run *r, uint32_t call, const struct json *li
     return n;
 }
 
+static void report_forgotten(struct run *r, const struct call *before, const struct call *read,
+                             int64_t value)
+{
+    const struct phrase node = phrase_node(r, read->node);
+    struct property *p =
+        property_fail(r, PROPERTY_READS, "%s forgot the value %" PRId64, node.text, value);
+    property_explain(p,
+                     "A read on %s returned that value at %s, but the next one lacked it at %s. "
+                     "An old message can arrive after a newer one, so a node must add the values "
+                     "that it receives "
+                     "to those that it has.",
+                     node.text, phrase_time(before->complete_ns).text,
+                     phrase_time(read->complete_ns).text);
+    property_cite_event(p, before->complete_event);
+    property_cite_event(p, read->complete_event);
+}
+
+/* Checks that the read that was just parsed has all values of its node's previous read. */
+static void check_nothing_forgotten(struct run *r, uint32_t call)
+{
+    struct set_check *s = r->set;
+    const struct call *c = &r->calls[call];
+    const uint32_t previous = r->members[c->node].last_read;
+    r->members[c->node].last_read = call + 1;
+    if (!previous || !call_follows(c, &r->calls[previous - 1]))
+        return;
+    const struct read *read = &s->reads[previous - 1];
+    for (uint32_t i = 0; i < read->n; i++)
+        for (uint32_t k = read->ranges[i].first; k <= read->ranges[i].last; k++)
+            if (s->elements[k].seen_by != call + 1)
+                report_forgotten(r, &r->calls[previous - 1], c, s->elements[k].value);
+    property_pass(r, PROPERTY_READS, s->n_reads, "no node forgot a value that it had returned");
+}
+
 static void emit_read_and_update_session(struct run *r, uint32_t call, struct bytes reply)
 {
     struct set_check *s = r->set;
@@ -183,6 +217,8 @@ static void emit_read_and_update_session(struct run *r, uint32_t call, struct by
         read->ranges[i] = (struct range){s->members[i], last};
     }
     s->n_reads++;
+    if (r->causal_checks)
+        check_nothing_forgotten(r, call);
 }
 
 static void apply_reads(struct run *r, bool at_end)
@@ -202,7 +238,7 @@ static void apply_reads(struct run *r, bool at_end)
                 e->last_present = s->applied + 1;
             }
         s->last_read = s->applied + 1;
-        if (!c->final) {
+        if (!c->final && !r->causal_checks) {
             free(read->ranges);
             *read = (struct read){0};
         }

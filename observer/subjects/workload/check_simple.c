@@ -337,4 +337,6 @@ void counter_check(struct run *r)
                       first_value);
     }
     free(s.possible);
+    if (r->causal_checks && !run_has_failed(r))
+        counter_check_reads(r);
 }
