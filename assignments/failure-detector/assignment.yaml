@@ -36,3 +36,14 @@ scenarios:
     fault_interval: 3s
     availability: total
     settings: [max_detection_ms=1500, max_rejoin_ms=1000, max_msgs_per_second=50]
+  - name: clocks
+    since: 1.5.0
+    summary: Nodes crash, and the clocks of each process start at unrelated values.
+    seeds: 3
+    nodes: 3
+    duration: 10s
+    rate: 20
+    latency: 5ms
+    faults: [kill, clock-origins]
+    availability: total
+    settings: [max_detection_ms=1500, max_rejoin_ms=1000, max_msgs_per_second=50]

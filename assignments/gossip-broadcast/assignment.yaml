@@ -4,6 +4,7 @@ order: 30
 explainer: gossip
 workload: broadcast
 seeds: 20
+causal_checks: true
 scenarios:
   - name: lossy
     summary: The network loses and duplicates messages.
@@ -15,6 +16,19 @@ scenarios:
     faults: [loss, duplication]
     availability: total
     settings: [timeout_ms=1000, distinct_values=true]
+  - name: quiet
+    since: 1.5.0
+    summary: A partition lasts long after the last request, and some messages arrive seconds late.
+    seeds: 3
+    nodes: 5
+    duration: 70s
+    recovery: 20s
+    rate: 2
+    latency: 10ms
+    faults: [rotation, late, clock-origins]
+    fault_interval: 70s
+    availability: total
+    settings: [timeout_ms=1000, distinct_values=true, requests_until_ms=25000]
   - name: partitions
     milestone_percent: 70
     summary: In addition, the network is partitioned for up to 30 seconds at a time.

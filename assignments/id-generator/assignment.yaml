@@ -14,6 +14,17 @@ scenarios:
     fault_interval: 1s
     availability: total
     settings: timeout_ms=500
+  - name: reboots
+    since: 1.5.0
+    summary: A busy node reboots often, and its monotonic clock may start over.
+    seeds: 8
+    nodes: 1
+    duration: 8s
+    rate: 200
+    concurrency: 40
+    faults: [blackout, clock-origins]
+    fault_interval: 700ms
+    settings: timeout_ms=500
   - name: restarts
     milestone_percent: 70
     summary: Nodes crash and restart, and their wall clocks jump by up to 10 seconds.
@@ -31,4 +42,14 @@ scenarios:
     rate: 60
     faults: [aimed-power, clock]
     fault_interval: 1s
+    settings: timeout_ms=500
+  - name: stalls
+    since: 1.5.0
+    summary: Disks stall for seconds, and then the power fails.
+    seeds: 8
+    nodes: 3
+    duration: 22s
+    rate: 15
+    faults: [stall, clock-origins]
+    fault_interval: 8s
     settings: timeout_ms=500

@@ -4,6 +4,7 @@ order: 60
 explainer: lamport-clock
 workload: lock
 seeds: 50
+causal_checks: true
 scenarios:
   - name: contention
     summary: All clients compete for the lock, and the nodes must share the work evenly.
@@ -14,7 +15,18 @@ scenarios:
     latency: 20ms
     max_msgs_per_op: 13
     settings: [max_load_ratio=2, timeout_ms=10000]
+  - name: slow-clients
+    since: 1.5.0
+    summary: Some clients hold the lock for seconds.
+    seeds: 4
+    nodes: 5
+    duration: 12s
+    rate: 10
+    latency: 20ms
+    faults: clock-origins
+    settings: [timeout_ms=10000, long_holds=true]
   - name: clock-skew
+    since: 1.4.0
     milestone_percent: 60
     summary: The wall clocks disagree, but messages still arrive in order.
     seeds: 10

@@ -4,6 +4,7 @@ order: 70
 explainer: quorum
 workload: register
 seeds: 40
+causal_checks: true
 scenarios:
   - name: steady
     summary: Without faults, an operation may take two round trips.
@@ -14,6 +15,16 @@ scenarios:
     latency: 50ms
     max_msgs_per_op: 21
     settings: max_median_reply_ms=290
+  - name: clocks
+    since: 1.5.0
+    summary: The clocks of the nodes start at unrelated values.
+    seeds: 4
+    nodes: 3
+    duration: 3s
+    rate: 40
+    latency: 10ms
+    latency_distribution: exponential
+    faults: clock-origins
   - name: partitions
     milestone_percent: 40
     summary: The network is partitioned, and it delays and duplicates messages.
@@ -35,6 +46,17 @@ scenarios:
     latency_distribution: exponential
     faults: power
     fault_interval: 1s
+  - name: stalls
+    since: 1.5.0
+    summary: Disks stall for seconds, and then the power fails.
+    seeds: 8
+    nodes: 3
+    duration: 15s
+    rate: 20
+    latency: 10ms
+    latency_distribution: exponential
+    faults: [stall, clock-origins]
+    fault_interval: 4s
   - name: late
     summary: Four nodes are partitioned, and some messages arrive seconds late.
     seeds: 20

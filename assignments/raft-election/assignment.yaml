@@ -5,6 +5,7 @@ series: raft
 explainer: raft
 workload: leader-election
 seeds: 20
+causal_checks: true
 scenarios:
   - name: no-faults
     summary: Three nodes must elect a leader and keep it.
@@ -45,3 +46,14 @@ scenarios:
     latency_distribution: exponential
     faults: [aimed-partition, late]
     settings: liveness_ms=60000
+  - name: clocks
+    since: 1.5.0
+    summary: The leader fails over between nodes whose clocks start at unrelated values.
+    seeds: 3
+    nodes: 5
+    duration: 12s
+    recovery: 4s
+    rate: 5
+    latency: 5ms
+    faults: [partition, pause, clock-origins]
+    fault_interval: 3s

@@ -5,6 +5,7 @@ series: raft
 explainer: raft
 workload: raft-kv
 seeds: 20
+causal_checks: true
 scenarios:
   - name: restarts
     milestone_percent: 50
@@ -16,6 +17,18 @@ scenarios:
     latency: 5ms
     faults: [kill, power]
     fault_interval: 1s
+  - name: stalls
+    since: 1.5.0
+    summary: Disks stall for seconds, and then the power fails.
+    seeds: 6
+    nodes: 3
+    duration: 14s
+    recovery: 1s
+    rate: 15
+    latency: 5ms
+    faults: [stall, clock-origins]
+    fault_interval: 4s
+    settings: liveness_ms=60000
   - name: everything
     milestone_percent: 80
     summary: Five nodes suffer the faults of all three stages at once.

@@ -5,6 +5,7 @@ series: raft
 explainer: raft
 workload: raft-kv
 seeds: 20
+causal_checks: true
 scenarios:
   - name: no-faults
     summary: The leader of three nodes must serve every request that it receives.
@@ -24,6 +25,7 @@ scenarios:
     faults: [partition, pause]
     fault_interval: 1500ms
   - name: majority
+    since: 1.1.0
     milestone_percent: 50
     summary: Two of three nodes must keep serving requests during a long partition.
     seeds: 5
@@ -69,4 +71,18 @@ scenarios:
     latency: 10ms
     latency_distribution: exponential
     faults: [aimed-partition, late]
+    settings: [unique_values=true, liveness_ms=60000]
+  - name: clocks
+    since: 1.5.0
+    summary: New leaders are cut off, nodes pause, and wall clocks jump.
+    seeds: 8
+    nodes: 3
+    duration: 12s
+    recovery: 1s
+    rate: 30
+    concurrency: 8n
+    latency: 10ms
+    latency_distribution: exponential
+    faults: [aimed-partition, pause, clock, clock-origins]
+    fault_interval: 1s
     settings: [unique_values=true, liveness_ms=60000]

@@ -5,7 +5,21 @@ explainer: kafka-partitioning
 workload: kafka
 services: lin-kv
 seeds: 50
+causal_checks: true
 scenarios:
+  - name: blackout
+    since: 1.5.0
+    summary: All nodes lose power after the last request.
+    seeds: 3
+    nodes: 3
+    duration: 6s
+    recovery: 6s
+    rate: 20
+    latency: 5ms
+    key_count: 2
+    faults: [blackout, clock-origins]
+    fault_interval: 5s
+    settings: [timeout_ms=2000, requests_until_ms=3000]
   - name: steady
     milestone_percent: 50
     summary: Without faults, every request must succeed, and the nodes must send few messages.
@@ -30,4 +44,17 @@ scenarios:
     key_count: 2
     faults: [kill, partition, duplication]
     fault_interval: 1s
+    settings: timeout_ms=2000
+  - name: pauses
+    since: 1.5.0
+    summary: Nodes pause for seconds in the middle of their work.
+    seeds: 10
+    nodes: 3
+    duration: 14s
+    recovery: 3s
+    rate: 20
+    latency: 20ms
+    key_count: 2
+    faults: [pause, clock-origins]
+    fault_interval: 3s
     settings: timeout_ms=2000

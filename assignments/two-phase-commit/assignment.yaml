@@ -4,6 +4,7 @@ order: 90
 explainer: two-phase-commit
 workload: bank
 seeds: 20
+causal_checks: true
 scenarios:
   - name: no-faults
     summary: Concurrent transfers and reads must not interfere with each other.
@@ -43,6 +44,18 @@ scenarios:
     latency: 5ms
     faults: power
     fault_interval: 1s
+  - name: stalls
+    since: 1.5.0
+    summary: Disks stall for seconds, and then the power fails.
+    seeds: 8
+    nodes: 4
+    duration: 15s
+    recovery: 10s
+    rate: 8
+    latency: 5ms
+    faults: [stall, clock-origins]
+    fault_interval: 5s
+    settings: liveness_ms=9000
   - name: late
     summary: Some messages and their duplicates arrive seconds late.
     seeds: 15
@@ -73,3 +86,15 @@ scenarios:
     latency: 5ms
     faults: aimed-partition
     fault_interval: 5s
+  - name: long-doubt
+    since: 1.5.0
+    summary: A participant stays in doubt long after the last request.
+    seeds: 4
+    nodes: 4
+    duration: 48s
+    recovery: 21s
+    rate: 15
+    latency: 5ms
+    faults: [aimed-partition, clock-origins]
+    fault_interval: 40s
+    settings: [liveness_ms=20000, requests_until_ms=6000]

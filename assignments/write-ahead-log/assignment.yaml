@@ -4,6 +4,7 @@ order: 50
 explainer: wal
 workload: durable-kv
 seeds: 30
+causal_checks: true
 scenarios:
   - name: crashes
     summary: The process is killed and restarted.
@@ -17,6 +18,18 @@ scenarios:
     fault_interval: 1500ms
     availability: total
     settings: max_appends_per_write=1.25
+  - name: stalls
+    since: 1.5.0
+    summary: The disk stalls for seconds, and then the power fails.
+    seeds: 5
+    nodes: 1
+    duration: 22s
+    recovery: 9s
+    rate: 20
+    concurrency: 4
+    key_count: 4
+    faults: [stall, clock-origins]
+    fault_interval: 8s
   - name: power
     milestone_percent: 70
     summary: The disk becomes slow, and then the power fails.

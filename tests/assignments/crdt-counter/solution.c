@@ -5,6 +5,7 @@
 enum { INTERVAL_MS = 400 };
 
 static long long entries[2 * NODES_MAX]; /* The increments and the decrements of each node. */
+static long long last_add_ms;
 
 static void add(long long delta)
 {
@@ -21,6 +22,10 @@ static void send_state(void *context)
 {
     struct text list = {0};
     (void)context;
+    const long long idle_ms = node_now() - last_add_ms;
+    if ((mistake("waits-for-silence") && idle_ms < 1500) ||
+        (mistake("gives-up") && idle_ms > 15000))
+        return;
     for (int i = 0; i < 2 * node.count; i++)
         text_add(&list, "%s%lld", i ? "," : "", entries[i]);
     for (int i = 0; i < node.peer_count; i++)
@@ -31,8 +36,11 @@ static void send_state(void *context)
 static void handle_state(const struct message *request)
 {
     long long *own = entries;
-    for (struct json entry = {0}; json_next(json_get(request->body, "entries"), &entry); own++)
-        *own = json_int(entry) > *own ? json_int(entry) : *own;
+    for (struct json entry = {0}; json_next(json_get(request->body, "entries"), &entry); own++) {
+        const bool is_senders = strcmp(node.ids[(own - entries) / 2], request->src) == 0;
+        if (json_int(entry) > *own || (is_senders && mistake("last-message-wins")))
+            *own = json_int(entry);
+    }
 }
 
 /* The mistake "resent-deltas" sends each addition until it is acknowledged, instead of the state.
@@ -56,6 +64,7 @@ static void handle_add(const struct message *request)
     long long delta = json_int(json_get(request->body, "delta"));
     bool forward = mistake("resent-deltas") && strcmp(request->type, "add") == 0;
     add(delta);
+    last_add_ms = node_now();
     for (int i = 0; forward && i < node.peer_count; i++) {
         struct delivery *d = orrery_resize(NULL, sizeof *d);
         *d = (struct delivery){node.peers[i], delta};

@@ -12,23 +12,23 @@ static long long clock_ms(void)
     return mistake("wall-clock") ? node_wall() : node_now();
 }
 
-static void hear(const char *peer)
+static void hear(const struct message *m)
 {
     for (int i = 0; i < node.peer_count; i++)
-        if (strcmp(node.peers[i], peer) == 0)
-            heard_ms[i] = clock_ms();
+        if (strcmp(node.peers[i], m->src) == 0)
+            heard_ms[i] = mistake("senders-clock") ? json_int(json_get(m->body, "at")) : clock_ms();
 }
 
 static void handle_heartbeat(const struct message *request)
 {
-    hear(request->src);
+    hear(request);
     node_reply(request, "{}");
 }
 
 static void answered(const struct message *reply, void *context)
 {
     (void)context;
-    hear(reply->src);
+    hear(reply);
 }
 
 static void send_heartbeats(void *context)
@@ -37,7 +37,7 @@ static void send_heartbeats(void *context)
         if (mistake("ping"))
             node_rpc(node.peers[i], "heartbeat", 500, answered, context, "{}");
         else
-            node_send(node.peers[i], "heartbeat", "{}");
+            node_send(node.peers[i], "heartbeat", "{\"at\":%lld}", clock_ms());
 }
 
 static void handle_suspects(const struct message *request)

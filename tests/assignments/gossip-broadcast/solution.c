@@ -49,7 +49,8 @@ static void batch_ended(const struct message *reply, void *context)
 {
     struct neighbor *n = context;
     if (reply->error == ERROR_NONE || mistake("no-retry") ||
-        (mistake("limited-retries") && n->attempts == 10)) {
+        (mistake("limited-retries") && n->attempts == 10) ||
+        (mistake("many-retries") && n->attempts == 45)) {
         n->acknowledged = n->sent;
         n->attempts = 0;
     }
@@ -83,7 +84,9 @@ static void handle_gossip(const struct message *request)
 
 static void handle_read(const struct message *request)
 {
-    node_reply(request, "{\"messages\":[%s]}", list_values(0, value_count));
+    static int reads;
+    const bool forgets = mistake("forgets-briefly") && ++reads == 5;
+    node_reply(request, "{\"messages\":[%s]}", list_values(forgets, value_count));
 }
 
 static void handle_topology(const struct message *request)

@@ -15,7 +15,9 @@ static void loaded(const struct message *reply, void *init)
 {
     for (struct json value = {0}; json_next(json_get(reply->body, "values"), &value);)
         incarnation++;
-    disk_append("\"start\"", started, init);
+    disk_append("\"start\"", mistake("ready-before-sync") ? NULL : started, init);
+    if (mistake("ready-before-sync"))
+        started(NULL, init);
 }
 
 static void handle_init(const struct message *request)
@@ -40,6 +42,11 @@ static void handle_generate(const struct message *request)
         node_reply(request, "{\"id\":\"%s-%d\"}", node.id, counter++);
     else if (mistake("name-and-clock"))
         reply_with_time(request);
+    else if (mistake("uptime"))
+        node_reply(request, "{\"id\":\"%s-%lld-%d\"}", node.id, node_now(), counter++);
+    else if (mistake("from-request"))
+        node_reply(request, "{\"id\":\"%s-%lld\"}", request->src,
+                   json_int(json_get(request->body, "msg_id")));
     else if (mistake("service"))
         node_timestamp(started, message_copy(request));
     else if (mistake("random"))

@@ -1,4 +1,4 @@
-/* Two other locks, which replace some handlers of solution.c. */
+/* Other locks, which replace some handlers of solution.c. */
 
 /* --- A central server: the first node keeps a queue, in `deferred`. --- */
 
@@ -103,9 +103,45 @@ static void lamport_receive(const struct message *m)
     }
 }
 
+/* --- Two locks that rely on timing. --- */
+
+enum { SLOT_MS = 100, LEASE_MS = 1000 };
+
+static void grant_in_slot(void *unused)
+{
+    (void)unused;
+    node_reply(client, "{}");
+}
+
+static void wait_for_slot(const struct message *request)
+{
+    const long long round_ms = SLOT_MS * node.count;
+    client = message_copy(request);
+    node_after(round_ms - (node_now() + SLOT_MS * atoi(node.id + 1)) % round_ms, grant_in_slot,
+               NULL);
+}
+
+static void stop_waiting(void *ts)
+{
+    if (client && missing > 0 && my_ts == (long long)(size_t)ts) {
+        missing = 0;
+        node_reply(client, "{}");
+    }
+}
+
+static void lock_with_lease(const struct message *request)
+{
+    on_lock(request);
+    node_after(LEASE_MS, stop_waiting, (void *)(size_t)my_ts);
+}
+
 static void choose_alternative(void)
 {
-    if (mistake("central-server")) {
+    if (mistake("time-slots")) {
+        node_on("lock", wait_for_slot);
+    } else if (mistake("lease")) {
+        node_on("lock", lock_with_lease);
+    } else if (mistake("central-server")) {
         node_on("lock", central_lock);
         node_on("request", central_request);
         node_on("unlock", central_unlock);

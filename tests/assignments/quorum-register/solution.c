@@ -155,6 +155,8 @@ static void on_reply(const struct message *reply)
     bool writes = strcmp(op.client->type, "write") == 0;
     if (!op.storing && writes)
         op.newest = (struct version){op.newest.counter + 1, version_of(op.client->body).value};
+    if (!op.storing && writes && (mistake("wall-versions") || mistake("uptime-versions")))
+        op.newest.counter = mistake("wall-versions") ? node_wall() : node_now();
     if (!op.storing && (writes || !mistake("no-write-back"))) {
         start_round(true);
         return;

@@ -186,10 +186,35 @@ static void on_list(const struct message *request)
     finish(job);
 }
 
+/* --- a log in one node's memory --- */
+
+static void relay_reply(const struct message *reply, void *request)
+{
+    node_reply(request, "{\"offset\":%lld}", json_int(json_get(reply->body, "offset")));
+    free(request);
+}
+
+/* The first node assigns all offsets, and stores each record without waiting for the result. */
+static void write_behind(const struct message *request)
+{
+    const struct json key = json_get(request->body, "key"), msg = json_get(request->body, "msg");
+    if (strcmp(node.id, node.ids[0]) != 0) {
+        node_rpc(node.ids[0], "send", NO_TIMEOUT, relay_reply, message_copy(request),
+                 "{\"key\":%.*s,\"msg\":%.*s}", JSON_ARG(key), JSON_ARG(msg));
+        return;
+    }
+    struct part p = {.log = atoi(key.text + 1)};
+    p.offset = logs[p.log].end;
+    learn(&p, json_int(msg));
+    node_rpc("lin-kv", "write", NO_TIMEOUT, NULL, NULL, "{\"key\":%s,\"value\":%.*s}", slot_key(&p),
+             JSON_ARG(msg));
+    node_reply(request, "{\"offset\":%d}", p.offset);
+}
+
 int main(int argc, char **argv)
 {
     choose_mistake(argc, argv);
-    node_on("send", on_send);
+    node_on("send", mistake("write-behind") ? write_behind : on_send);
     node_on("poll", on_poll);
     node_on("commit_offsets", on_commit);
     node_on("list_committed_offsets", on_list);

@@ -112,7 +112,8 @@ static void ask_for_outcome(void *unused)
     (void)unused;
     if (!lock || lock->state != PREPARED || node_now() - lock->prepared_at < ASK_EVERY_MS)
         return;
-    if (mistake("abort-after-yes"))
+    if (mistake("abort-after-yes") ||
+        (mistake("gives-up-late") && node_now() - lock->prepared_at > 20000))
         finish(lock, false);
     else if (!mistake("never-asks"))
         node_send(lock->coordinator, "ask", "{\"txn\":%lld}", lock->id);

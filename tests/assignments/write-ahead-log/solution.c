@@ -31,6 +31,11 @@ static void appended(const struct message *reply, void *context)
     free(request);
 }
 
+static void slept(void *request)
+{
+    appended(NULL, request);
+}
+
 static void copy_file(const char *mode)
 {
     FILE *file = fopen("store", mode);
@@ -53,7 +58,9 @@ static void handle_write(const struct message *request)
         copy_file("w");
         return;
     }
-    disk_append(copy->body.text, appended, copy);
+    disk_append(copy->body.text, mistake("sleeps") ? NULL : appended, copy);
+    if (mistake("sleeps"))
+        node_after(950, slept, copy);
     if (mistake("two-records"))
         disk_append(copy->body.text, NULL, NULL);
     if (mistake("reply-before-sync") || mistake("read-unsynced"))
