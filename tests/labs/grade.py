@@ -11,7 +11,7 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-from notebooks import name_line, solved_line
+from notebooks import failed_line, name_line, solved_line
 
 ORRERY = f"{os.environ['ORRERY_BIN']}/orrery"
 CAUSE, TUNE, DIAGNOSE = (f"heartbeat/{name}" for name in ("mutual-suspicion", "fast-and-accurate", "false-suspicions"))
@@ -52,6 +52,19 @@ class Grading(unittest.TestCase):
         self.assertEqual((code, row[CAUSE], row[TUNE], row["total"], row["notes"]), (0, "1", "1", "2", ""))
         links = re.findall(r"#/link/([\w-]+)", Path("grades.html").read_text())
         self.assertEqual([orrery("open", link, "--headless").returncode for link in links], [0, 0])
+
+    def test_a_milestone_needs_a_test_that_ran_its_scenario(self):
+        Path("lock.yaml").write_text("items: [{programming: lamport-lock, points: 10, partial: recommended}]")
+        Path("tested/Ada").mkdir(parents=True)
+        for version, ran, total in (("1.3.0", "contention reordering", ""), ("1.4.0", "contention clock-skew reordering", "6")):
+            notebook = name_line("Ada") + failed_line("Ada", "lamport-lock", "reordering", version=version)
+            scenarios = [{"assignment": "lamport-lock", "scenario": name} for name in ran.split()]
+            result = {"verdict": "refuted", "complete": True, "assignments": [{"id": "lamport-lock"}], "scenarios": scenarios}
+            Path("tested/Ada/lock.json").write_text(json.dumps(result))
+            for flags in ((), ("--results", "tested")):
+                code, [row] = grade({"Ada.notebook": notebook}, "--problem-set", "lock.yaml", *flags)
+                self.assertEqual((row["total"], code), (total, int(not total)), row)
+                self.assertEqual("without the scenario clock-skew" in row["notes"], not total, row)
 
     def test_an_edited_verdict_gains_nothing(self):
         forgeries = {

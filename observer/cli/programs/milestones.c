@@ -42,7 +42,8 @@ void milestones_print_item(const Orrery__ProblemSetItem *item, int name_width)
     double earned = 0;
     for (size_t i = 0; i < item->n_partial; i++) {
         const Orrery__Milestone *m = item->partial[i];
-        const bool reached = passed || results_failed_in(notebook, item->programming, m->later);
+        const bool reached =
+            passed || results_failed_in(notebook, item->programming, m->later, m->since);
         earned = reached ? m->points : earned;
         buf_printf(&lines, "  %.10g point%s", m->points, m->points == 1 ? "" : "s");
         put_goal(m->through, reached, &lines);

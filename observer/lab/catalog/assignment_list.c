@@ -55,14 +55,22 @@ const char *results_failed_scenario(const Orrery__NotebookEntry *entry)
                : "";
 }
 
-bool results_failed_in(const Orrery__Notebook *notebook, const char *id, const char *scenarios)
+bool results_include_release(const Orrery__NotebookEntry *entry, const char *since)
+{
+    /* A checksum already identifies the scenarios. */
+    return strchr(entry->lab, '@') || strverscmp(entry->version, since) >= 0;
+}
+
+bool results_failed_in(const Orrery__Notebook *notebook, const char *id, const char *scenarios,
+                       const char *since)
 {
     const char *student = student_of(notebook);
     for (size_t i = 0; i < notebook->n_attempts; i++) {
         const Orrery__NotebookEntry *e = notebook->attempts[i];
         const char *failed = results_failed_scenario(e);
         if (lab_name_ok(failed) && comma_list_matches(scenarios, failed) &&
-            results_same_tests(e->lab, id) && student_owns(student, e))
+            results_same_tests(e->lab, id) && student_owns(student, e) &&
+            results_include_release(e, since))
             return true;
     }
     return false;
@@ -74,8 +82,9 @@ size_t results_scenarios_passed(const Orrery__Notebook *notebook, const char *id
     if (results_passed(notebook, id))
         return a->n_scenarios;
     for (size_t i = a->n_scenarios; i-- > 0;)
-        if (results_failed_in(notebook, id, a->scenarios[i]->name))
-            return i;
+        for (size_t later = i + 1; later < a->n_scenarios; later++)
+            if (results_failed_in(notebook, id, a->scenarios[later]->name, a->scenarios[i]->since))
+                return i + 1;
     return 0;
 }
 

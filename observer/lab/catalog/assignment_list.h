@@ -26,8 +26,12 @@ const Orrery__NotebookEntry *results_best(const Orrery__Notebook *notebook, cons
 bool results_passed(const Orrery__Notebook *notebook, const char *id);
 /* Returns the scenario in which the entry's test failed, or "" if it records no failed test. */
 const char *results_failed_scenario(const Orrery__NotebookEntry *entry);
-/* Returns whether a test by the current student failed in one of the comma-separated scenarios. */
-bool results_failed_in(const Orrery__Notebook *notebook, const char *id, const char *scenarios);
+/* Returns whether the entry's test included the scenarios that the release `since` added. */
+bool results_include_release(const Orrery__NotebookEntry *entry, const char *since);
+/* Returns whether a test by the current student failed in one of the comma-separated scenarios.
+ * Tests by a release before `since` do not count. */
+bool results_failed_in(const Orrery__Notebook *notebook, const char *id, const char *scenarios,
+                       const char *since);
 /* Returns how many scenarios the current student's best test passed. */
 size_t results_scenarios_passed(const Orrery__Notebook *notebook, const char *id,
                                 const Orrery__ProgrammingAssignment *a);
