@@ -220,10 +220,10 @@ class Replays(Case):
             subprocess.run(["cc", source, "-o", "solution"], check=True)
             with self.subTest(name):
                 self.replay_every_incarnation(f"{name} --scenario {scenario} --nodes 3 --for 3s --recovery 1s --rate 20 --fault-interval 400ms "
-                                              "--faults partition,power,pause,clock,duplication,late", "./solution")
+                                              "--faults partition,power,pause,clock,clock-origins,duplication,late", "./solution")
 
     def test_the_launchers(self):
-        test = "unique-ids --nodes 1 --for 3s --rate 20 --faults kill,pause,clock --fault-interval 1s"
+        test = "unique-ids --nodes 1 --for 3s --rate 20 --faults kill,pause,clock,clock-origins --fault-interval 1s"
         for runner, file in ((sys.executable, "threads.py"), ("node", "ids.js")):
             self.replay_every_incarnation(test, shlex.join([runner, str(ROOT / "tests/programs" / file)]))
 
