@@ -233,6 +233,8 @@ static void describe_delay_fault(const char *command, struct buf *into)
         buf_printf(into, "deliver all delayed messages");
     else if (text_equals(command, NEMESIS_HOLD_DUPLICATES))
         buf_printf(into, "duplicate some messages and delay the copies");
+    else if (strstr(command, "--duplicate 100%"))
+        buf_printf(into, "deliver each message to %.*s twice", (int)strcspn(nodes, " "), nodes);
     else if (!punctual)
         buf_printf(into, "deliver the delayed messages to %.*s", (int)strcspn(nodes, " "), nodes);
     else

@@ -1,7 +1,7 @@
 /* Recognizes an early acknowledgment of a snapshot, whatever the program calls its messages.
  *
  * A restarted follower receives a message, starts to replace its disk, and answers at once. That
- * answer could be a mere receipt. But if the follower sends nothing more after the sync, and then
+ * answer could be a mere receipt. But if the follower adds no message after the sync, and then
  * gives the same answer to a duplicate of the message, the leader cannot tell the two states apart.
  * The fault aimed-replace arranges for that duplicate. */
 #include "subjects/workload/check_reports.h"
@@ -13,6 +13,8 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
+
+enum { DISK_LSN = 2, RECORD_TYPE = 3 };
 
 enum reply_step {
     WATCHING,   /* No replace has been answered early. */
@@ -28,6 +30,7 @@ struct snapshot_reply {
     uint32_t boot, leader, inputs, answers;
     uint64_t ns, request_event, request_hash, answer_event;
     uint64_t lsn, durable_ns; /* `lsn` is 0 if the node started no replace. */
+    bool replaced_again;      /* A report at `durable_ns` may then belong to another message. */
     struct buf answer;
 };
 
@@ -54,7 +57,7 @@ static const struct reported *find_installation(const struct run *r, uint32_t no
 {
     const struct reported *x =
         reports_find_last(r, 1 << RAFT_INSTALLED, node, s->request_event, NEVER);
-    while (x && x->ns != s->ns && x->ns != s->durable_ns)
+    while (x && x->ns != s->ns && (x->ns != s->durable_ns || s->replaced_again))
         x = reports_find_last(r, 1 << RAFT_INSTALLED, node, s->request_event, x->event);
     const struct reported *recovery = reports_find_last(r, 1 << RAFT_RECOVERED, node, 0, NEVER);
     if (!x || !recovery || x->index <= recovery->index || x->index - 1 == recovery->index)
@@ -126,15 +129,16 @@ static void watch_instant(struct snapshot_reply *s, const struct entry *e, const
     }
 }
 
-enum { DISK_LSN = 2, RECORD_TYPE = 3 };
-
 static void follow_early_answer(struct run *r, struct snapshot_reply *s, const struct entry *e,
                                 const struct message *m, uint64_t replacement)
 {
     const bool answers = e->head.body == ORRERY__EVENT__BODY_SEND && m->to == s->leader;
     const bool receives = e->head.body == ORRERY__EVENT__BODY_RECEIVE && m->from == s->leader;
-    if (s->step <= DURABLE && (answers || replacement)) {
-        s->step = WATCHING; /* This may be the real acknowledgment, or the real installation. */
+    s->inputs += receives;
+    s->answers += answers;
+    s->replaced_again |= replacement && s->step <= DURABLE;
+    if (s->step <= DURABLE && s->answers > s->inputs) {
+        s->step = WATCHING; /* The extra message may be the real acknowledgment. */
     } else if (s->step == SYNCING) {
         if (e->head.body == ORRERY__EVENT__BODY_DURABLE &&
             wire_number(e->head.payload, DISK_LSN) >= s->lsn) {
