@@ -50,6 +50,10 @@ enum old_bug {
     BUG_SYNC_SKIPS_QUERIES = 7,
     /* distilbert: "___" was three blanks, and "user_name" contained one. */
     BUG_EVERY_UNDERSCORE_IS_BLANK = 7,
+    /* kafka: A broker that returned from a partition could fence a healthy one. */
+    BUG_FENCES_AFTER_OWN_ISOLATION = 8,
+    /* raft: A leader that could not commit a write answered that no leader was found. */
+    BUG_LEADER_FINDS_NO_LEADER = 8,
 };
 
 static inline bool replays_bug(uint32_t edition, enum old_bug bug)

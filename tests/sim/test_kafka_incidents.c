@@ -265,10 +265,36 @@ static void no_wait_is_reported_after_everything_is_repaired(void **state)
     }
 }
 
+/* An isolated broker believes that the others have failed, and must not act on that after its
+ * return. The partitions last from just under one session timeout to several. */
+static void healing_a_partition_fences_no_healthy_broker(void **state)
+{
+    (void)state;
+    for (uint64_t ms = 700; ms < 4000; ms += ms / 6)
+        for (uint32_t broker = 1; broker <= 3; broker++) {
+            struct scene s;
+            begin(&s, (struct cluster_instance){.protocol = "kafka"}, 0,
+                  (struct session_options){.watchable = true, .seed = ms});
+            simulate(&s, 4000);
+            assert_true(act(&s, PHRASE("isolate n%u", broker)));
+            simulate(&s, ms);
+            assert_true(act(&s, "heal"));
+            for (int i = 0; i < 300; i++) {
+                simulate(&s, 10);
+                (void)incidents_read(s.tracker, UINT64_MAX);
+                if (((const struct kafka_story *)s.tracker->state)->fenced & ~node_bit(broker))
+                    fail_msg("isolating n%u for %" PRIu64 " ms fenced another broker", broker, ms);
+            }
+            end_run(&s);
+            view_free(&s.view);
+        }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_accounts_hold_for_any_controller),
+        cmocka_unit_test(healing_a_partition_fences_no_healthy_broker),
         cmocka_unit_test(a_failover_is_explained_without_message_bodies),
         cmocka_unit_test(a_failover_finishes_although_commits_are_slow),
         cmocka_unit_test(a_busy_broker_does_not_starve_a_registration),

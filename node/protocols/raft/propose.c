@@ -2,6 +2,7 @@
  * for as long as that is not the case: its session sees to it that it happens once (dissertation,
  * 6.3). */
 #include "base/check.h"
+#include "core/old_bugs.h"
 #include "raft_impl.h"
 
 #include <stdio.h>
@@ -227,9 +228,10 @@ void proposals_due(struct raft *r, struct out *out)
             continue;
         }
         char text[ERROR_MAX];
+        bool leads = r->role == ROLE_LEADER && !replays_bug(r->edition, BUG_LEADER_FINDS_NO_LEADER);
         (void)snprintf(text, sizeof text,
-                       "-CLUSTERDOWN no leader was found within %u ms: this did not happen, ask "
-                       "again\r\n",
+                       "-CLUSTERDOWN %s within %u ms: this did not happen, ask again\r\n",
+                       leads ? "the leader could not commit" : "no leader was found",
                        (unsigned)r->settings->patience_ms);
         fail_request(p->client, p->request, bytes_of(p->command, p->len), text, out);
         take_out(r, &all->first);

@@ -196,11 +196,32 @@ static uint64_t propose_fence(struct broker *broker, const struct metadata_broke
     return metadata_log_propose(broker, &change, out);
 }
 
+/* A controller that hears from no majority is probably isolated, and a proposal to fence the others
+ * would commit after its return. It therefore gives them two sessions in which to replace it. */
+static void postpone_fencing_if_isolated(struct broker *broker)
+{
+    struct broker_liveness *liveness = &broker->liveness;
+    nsec grace = 2 * heartbeat_interval(broker);
+    uint32_t heard = 0;
+    bool needs_majority = broker->n_instances >= RAFT_INSTANCE;
+    if (!needs_majority || replays_bug(broker->edition, BUG_FENCES_AFTER_OWN_ISOLATION))
+        return;
+    for (uint32_t i = 0; i < broker->n_founders; i++)
+        heard +=
+            broker->members[i] == broker->self ||
+            broker->now <= find_or_add_session(broker, broker->members[i])->last_heartbeat + grace;
+    if (2 * heard > broker->n_founders)
+        liveness->majority_heard_at = broker->now;
+    else if (broker->now < liveness->majority_heard_at + 2 * session_timeout(broker))
+        liveness->fence_after = broker->now + grace;
+}
+
 static void fence_if_expired(struct broker *broker, const struct metadata_broker *registration,
                              struct out *out)
 {
     struct broker_session *session = find_or_add_session(broker, registration->node);
-    if (!session->fence_proposal && registration->alive && session_expired(broker, session))
+    if (!session->fence_proposal && registration->alive && session_expired(broker, session) &&
+        broker->now >= broker->liveness.fence_after)
         session->fence_proposal = propose_fence(broker, registration, out);
 }
 
@@ -248,17 +269,32 @@ static void try_become_controller(struct broker *broker, struct out *out)
     liveness->takeover_proposal = metadata_log_propose(broker, &change, out);
 }
 
+/* Returns whether most brokers have lost the controller. Otherwise, the silence may have been due
+ * to this broker's own isolation. */
+static bool majority_lost_controller(const struct broker *broker)
+{
+    const struct broker_liveness *liveness = &broker->liveness;
+    uint32_t witnesses = 1;
+    if (replays_bug(broker->edition, BUG_FENCES_AFTER_OWN_ISOLATION))
+        return true;
+    for (uint32_t i = 0; i < liveness->n; i++) {
+        const struct broker_session *s = &liveness->sessions[i];
+        witnesses += s->node != liveness->controller && s->unanswered_since &&
+                     broker->now < s->last_heartbeat + session_timeout(broker) / 2;
+    }
+    return 2 * witnesses > broker->metadata.n_brokers;
+}
+
 /* Restarts the session timers after a controller change, because the new controller has not been
- * receiving heartbeats. The old controller's timer keeps running, since it has already timed
- * out. */
+ * receiving heartbeats. The old controller's timer keeps running if its failure is confirmed. */
 static void reset_sessions(struct broker *broker)
 {
     struct broker_liveness *liveness = &broker->liveness;
+    node_id failed = majority_lost_controller(broker) ? liveness->controller : NODE_NONE;
     for (uint32_t i = 0; i < liveness->n; i++) {
         liveness->sessions[i].unanswered_since = 0;
-        liveness->sessions[i].last_heartbeat = liveness->sessions[i].node == liveness->controller
-                                                   ? liveness->controller_heard_at
-                                                   : broker->now;
+        liveness->sessions[i].last_heartbeat =
+            liveness->sessions[i].node == failed ? liveness->controller_heard_at : broker->now;
     }
     liveness->controller = broker->metadata.controller;
     liveness->controller_epoch = broker->metadata.controller_epoch;
@@ -306,6 +342,7 @@ void liveness_advance(struct broker *broker, struct out *out)
     liveness->next_heartbeat = broker->now + heartbeat_interval(broker);
     register_if_needed(broker, out);
     if (is_controller(broker)) {
+        postpone_fencing_if_isolated(broker);
         for (uint32_t i = 0; i < broker->metadata.n_brokers; i++)
             if (broker->metadata.brokers[i].node != broker->self)
                 fence_if_expired(broker, &broker->metadata.brokers[i], out);

@@ -106,6 +106,8 @@ struct broker_liveness {
     uint64_t takeover_proposal;
     bool registered; /* True if this broker has registered with the cluster since it started. */
     nsec registered_at;
+    nsec majority_heard_at; /* When this controller last had heartbeats from a majority. */
+    nsec fence_after;       /* Until then, this controller suspects that it is the isolated one. */
     nsec next_heartbeat;
     nsec balance_at; /* When the controller next tries to restore the preferred leaders. */
     nsec grow_at;    /* When the injected bug GROW_UNDER_KEYS next adds partitions to topics. */
