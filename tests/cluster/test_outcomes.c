@@ -73,6 +73,10 @@ static void a_command_reports_its_own_outcome(void **state)
         fail_msg("%s", text);
     assert_int_equal(LAB_RUN(l, text, "status"), 0);
     expect_contains(strstr(text, "\nn3"), "  learner (no vote)\nn4");
+    /* A transfer to a dead node ends when the leader gives up. */
+    LAB_DO(l, "kill", "n4");
+    assert_int_equal(LAB_RUN(l, text, "do", "n1", "transfer", "n4"), 1);
+    expect_contains(text, "gave up on the transfer, because n4");
     assert_int_equal(lab_end(l), 0);
 }
 

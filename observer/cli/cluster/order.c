@@ -16,6 +16,7 @@ enum { STEP_MS = 50, REFUSED_AT_ONCE_MS = 200, DEADLINE_MS = 30000, MEMBERS_MAX 
 
 /* Protobuf field numbers in the Order and OrderRefused messages. */
 enum { ORDER_NUMBER = 3, REFUSED_WHY = 1, REFUSED_NUMBER = 2 };
+enum { TRANSFER_TO = 1 }; /* A field number in Raft's Transfer message. */
 
 struct pending_command {
     struct client *client;
@@ -23,7 +24,9 @@ struct pending_command {
     /* The IDs of two event subscriptions: one for commands that nodes receive, and one for commands
      * that they reject. */
     uint64_t accepted_query, refused_query;
-    size_t accepted; /* The number of nodes that have received the command. */
+    uint64_t abandoned_query; /* The subscription to abandoned leadership transfers, or 0. */
+    uint32_t abandoned_by;    /* The leader that gave up on our transfer, or 0. */
+    size_t accepted;          /* The number of nodes that have received the command. */
     size_t status_queries;
     bool fulfilled, refused;
     char who[16], why[300];
@@ -109,6 +112,16 @@ static void record_command_responses(struct pending_command *w, const Orrery__En
     }
 }
 
+static void record_abandoned_transfer(struct pending_command *w, const Orrery__Entries *entries)
+{
+    struct entry e;
+    for (size_t i = 0; i < entries->n_entries; i++)
+        if (viewing_entry(entries, i, &e) &&
+            command_names_node(
+                w->order, (uint32_t)wire_number(trace_body(e.head.payload), TRANSFER_TO), false))
+            w->abandoned_by = e.node;
+}
+
 static void handle_reply(struct pending_command *w, const Orrery__Tell *reply)
 {
     if (reply->kind_case == ORRERY__TELL__KIND_STATUS)
@@ -116,6 +129,8 @@ static void handle_reply(struct pending_command *w, const Orrery__Tell *reply)
     else if (reply->kind_case == ORRERY__TELL__KIND_ENTRIES &&
              (reply->id == w->accepted_query || reply->id == w->refused_query))
         record_command_responses(w, reply->entries, reply->id == w->refused_query);
+    else if (reply->kind_case == ORRERY__TELL__KIND_ENTRIES && reply->id == w->abandoned_query)
+        record_abandoned_transfer(w, reply->entries);
 }
 
 /* Waits up to STEP_MS for replies and handles them. Returns false if the run has ended. */
@@ -146,6 +161,8 @@ int wait_for_command_effect(struct client *client, const Orrery__Do *order, uint
     /* Subscribe to rejections too. The subscription fails harmlessly if the protocol has no
      * OrderRefused event. */
     w.refused_query = subscribe_to_events(client, "OrderRefused", NULL, from);
+    if (strcmp(order->verb, "transfer") == 0)
+        w.abandoned_query = subscribe_to_events(client, "raft.Transfer begun=false", NULL, from);
     while (now_ms() - began < DEADLINE_MS) {
         bool running = poll_replies(&w);
         /* A test may end so soon after `finish` that the node's acceptance is never reported. */
@@ -159,6 +176,11 @@ int wait_for_command_effect(struct client *client, const Orrery__Do *order, uint
          * example, transferring leadership to the current leader counts as a success. */
         if (w.refused && !w.fulfilled && (!slow || !running || w.status_queries > 1))
             return cli_fail(EXIT_RUN_FAILED, "%s rejected the command: %s", w.who, w.why);
+        if (w.abandoned_by && !w.fulfilled)
+            return cli_fail(EXIT_RUN_FAILED,
+                            "n%u gave up on the transfer, because %s did not take over in time; "
+                            "run 'orrery why' for the cause",
+                            w.abandoned_by, order->words[0]);
         if (w.accepted < order->n_nodes)
             continue;
         accepted_at = accepted_at ? accepted_at : now_ms();
