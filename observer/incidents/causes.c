@@ -12,6 +12,10 @@ static const double significant_share = 0.25;
 static const double sufficient_share = 0.9;
 /* If a wait has no duration, delays are compared with this typical timeout. */
 static const double typical_wait_ns = 1e9;
+/* A timeout would have been safe if it exceeds the estimated wait by this factor. */
+static const double safety_factor = 1.25;
+/* On a lossy link, that estimate covers all but this share of the waits. */
+static const double unlucky_share = 0.05;
 
 /* The part that one period played in the silence of one peer. */
 struct charge {
@@ -36,6 +40,9 @@ static void add_cause(struct causes *set, struct cause cause)
         at++;
     struct cause *slot = set->all + at;
     if (at < set->n && slot->event == cause.event) {
+        slot->nodes |= cause.nodes;
+        if (cause.setting != slot->setting)
+            slot->other_setting = cause.setting;
         slot->widespread |= cause.widespread || slot->from != cause.from || slot->to != cause.to;
     } else if (set->n == CAUSES_MAX) {
         set->incomplete = true;
@@ -81,33 +88,84 @@ bool causes_contain(const struct causes *set, uint32_t incident)
 
 bool causes_cover(const struct causes *set, const struct causes *subset)
 {
-    for (uint32_t i = 0; i < subset->n; i++)
-        if (!causes_contain(set, subset->all[i].incident))
+    const struct cause *own = set->all, *end = set->all + set->n;
+    for (const struct cause *c = subset->all; c < subset->all + subset->n; c++) {
+        while (own < end && own->event != c->event)
+            own++;
+        if (own == end || (c->nodes & ~own->nodes))
             return false;
+    }
     return true;
+}
+
+const struct period *cause_period_at(const struct tracker *t, const struct cause *cause,
+                                     uint32_t from, uint32_t to)
+{
+    const struct periods *place = ledger_periods(t, from, to);
+    const struct period *found = NULL;
+    for (const struct period *p = place->all; p < place->all + place->n; p++)
+        if (p->fault == cause->event && (!found || found->repair || !p->repair))
+            found = p;
+    return found;
 }
 
 const struct period *cause_period(const struct tracker *t, const struct cause *cause)
 {
-    const struct periods *place = ledger_periods(t, cause->from, cause->to);
-    for (size_t i = place->n; i-- > 0;)
-        if (place->all[i].fault == cause->event && !place->all[i].repair)
-            return &place->all[i];
-    return NULL;
+    const struct period *p = cause_period_at(t, cause, cause->from, cause->to);
+    return p && !p->repair ? p : NULL;
+}
+
+static node_set unrepaired_nodes(const struct tracker *t, const struct cause *c)
+{
+    node_set found = 0;
+    FOR_NODES (node, c->nodes) {
+        const struct period *p = cause_period_at(t, c, node, node);
+        found |= p && !p->repair ? node_bit(node) : 0;
+    }
+    return found;
+}
+
+/* Returns whether any part of the cause is in effect. */
+static bool cause_lasts(const struct tracker *t, const struct cause *c)
+{
+    if (c->setting)
+        return setting_cause_lasts(t, c);
+    if (c->from)
+        return cause_period(t, c) || unrepaired_nodes(t, c);
+    const struct incident *x = incident_get(t, c->incident);
+    return x && x->outages;
 }
 
 bool causes_in_effect(const struct tracker *t, const struct causes *set)
 {
-    for (const struct cause *c = set->all; c < set->all + set->n; c++) {
-        const struct incident *x = incident_get(t, c->incident);
-        if (c->from ? !cause_period(t, c) : !x || !x->outages)
+    for (const struct cause *c = set->all; c < set->all + set->n; c++)
+        if (!cause_lasts(t, c) || unrepaired_nodes(t, c) != c->nodes)
             return false;
-    }
     return set->n > 0;
+}
+
+bool causes_repaired(const struct tracker *t, const struct causes *set)
+{
+    for (const struct cause *c = set->all; c < set->all + set->n; c++)
+        if (cause_lasts(t, c))
+            return false;
+    return true;
+}
+
+struct causes causes_remaining_of(const struct tracker *t, const struct incident *x)
+{
+    bool removed = x->nodes && !(x->nodes & t->all);
+    bool lasts = x->kind == KIND(FAULT) ? x->outages || x->periods : settings_remain_of(t, x);
+    struct causes set = causes_of_action(lasts && !removed ? x : NULL);
+    set.all->nodes = x->nodes & t->all;
+    set.all->nodes = unrepaired_nodes(t, set.all);
+    return set;
 }
 
 struct incident *causes_newest(const struct tracker *t, struct causes set)
 {
+    while (set.n && set.all[set.n - 1].setting)
+        set.n--;
     return set.n ? incident_get(t, set.all[set.n - 1].incident) : NULL;
 }
 
@@ -246,14 +304,20 @@ static double explained_share(struct charges list, node_set waiters, uint32_t sp
     return weakest;
 }
 
+/* Numbers the faults from oldest to newest. The links of one command are a single fault. */
+static uint64_t fault_number(const struct charge *c)
+{
+    return c->period->fault * NODE_SET_SIZE + (c->from == c->to ? c->from : 0);
+}
+
 /* Returns the next fault to try to do without, or 0. Repaired faults go first, then the newest. */
 static uint64_t next_to_examine(struct charges list, uint64_t until_ns)
 {
     uint64_t newest = 0, newest_repaired = 0;
     for (const struct charge *c = list.all; c < list.all + list.n; c++) {
         uint64_t *best = c->period->to_ns <= until_ns ? &newest_repaired : &newest;
-        if (!c->examined && c->period->fault > *best)
-            *best = c->period->fault;
+        if (!c->examined && fault_number(c) > *best)
+            *best = fault_number(c);
     }
     return newest_repaired ? newest_repaired : newest;
 }
@@ -261,7 +325,7 @@ static uint64_t next_to_examine(struct charges list, uint64_t until_ns)
 static void set_removed(struct charges list, uint64_t fault, bool removed)
 {
     for (struct charge *c = list.all; c < list.all + list.n; c++)
-        if (c->period->fault == fault) {
+        if (fault_number(c) == fault) {
             c->examined = true;
             c->removed = removed;
         }
@@ -281,12 +345,79 @@ static struct causes select_necessary(struct charges list, node_set waiters, con
     }
     for (const struct charge *c = list.all; c < list.all + list.n; c++)
         if (!c->removed)
-            add_cause(&set, (struct cause){c->period->fault, c->period->incident, (uint8_t)c->from,
-                                           (uint8_t)c->to, false});
+            add_cause(&set, (struct cause){.nodes = c->from == c->to ? node_bit(c->from) : 0,
+                                           .event = c->period->fault,
+                                           .incident = c->period->incident,
+                                           .from = (uint8_t)c->from,
+                                           .to = (uint8_t)c->to});
         else if (c->share >= sufficient_share * explained)
             add_redundant(&set, c->period->incident);
     return set;
 }
+
+/* --- the settings that govern a wait --- */
+
+/* Estimates how long the faults of one link or node have held up a message. */
+static double delay_at(const struct tracker *t, const struct wait *w, uint32_t from, uint32_t to,
+                       double resend_ns)
+{
+    const struct periods *place = ledger_periods(t, from, to);
+    double ns = from == to ? 0 : (double)timeline_info(t->timeline)->base_latency_ns;
+    for (const struct period *p = place->all; p < place->all + place->n; p++) {
+        if (share_of_wait(t, p, w) <= 0)
+            continue;
+        if (p->kind == LINK_DELAYS || p->kind == DISK_IS_SLOW)
+            ns += p->size;
+        else if (p->kind == LINK_JITTERS)
+            ns += 2 * p->size;
+        else if (p->kind == LINK_LOSES && p->size < 1)
+            ns += resend_ns * ceil(log(unlucky_share) / log(p->size));
+        else
+            return HUGE_VAL;
+    }
+    return ns;
+}
+
+/* Returns the delay of the slowest peer that the waiter needed. It may be infinite. */
+static double delay_of_wait(const struct tracker *t, const struct wait *w, double resend_ns)
+{
+    double delays[NODE_SET_SIZE];
+    size_t n = 0;
+    FOR_NODES (peer, w->peers) {
+        double ns = delay_at(t, w, w->waiter, w->waiter, resend_ns);
+        if (peer != w->waiter)
+            ns += delay_at(t, w, peer, peer, resend_ns) +
+                  delay_at(t, w, peer, w->waiter, resend_ns) +
+                  (w->one_way ? 0 : delay_at(t, w, w->waiter, peer, resend_ns));
+        delays[n++] = w->two_rounds ? 2 * ns : ns;
+    }
+    qsort(delays, n, sizeof *delays, compare_descending);
+    return w->spare < n ? delays[w->spare] : HUGE_VAL;
+}
+
+struct causes causes_of_timing(const struct tracker *t, struct wait wait)
+{
+    if (!wait.timeout || !t->settings_changed)
+        return (struct causes){0};
+    wait.until_ns = wait.until_ns ? wait.until_ns : t->now.ns;
+    uint32_t sender = set_next(wait.peers, 0);
+    double interval_ms = wait.interval ? (double)tracker_setting(t, sender, wait.interval) : 0;
+    double timeout_ms = (double)tracker_setting(t, wait.waiter, wait.timeout);
+    double delay_ms =
+        delay_of_wait(t, &wait, 1e6 * (wait.interval ? interval_ms : RETRANSMISSION_MS)) / 1e6;
+    double needed_ms = wait.interval ? interval_ms + delay_ms : fmax(delay_ms, timeout_ms);
+    if (!(needed_ms < UINT32_MAX))
+        return (struct causes){0};
+    struct causes set = causes_of_setting(t, wait.waiter, wait.timeout,
+                                          (uint64_t)ceil(safety_factor * needed_ms), UINT64_MAX);
+    double safe_interval_ms = timeout_ms / safety_factor - delay_ms;
+    if (wait.interval && safe_interval_ms >= 1)
+        causes_merge(&set,
+                     causes_of_setting(t, sender, wait.interval, 1, (uint64_t)safe_interval_ms));
+    return set;
+}
+
+/* --- waits --- */
 
 static struct causes find_causes(const struct tracker *t, node_set waiters, struct wait w)
 {
@@ -304,6 +435,10 @@ static struct causes find_causes(const struct tracker *t, node_set waiters, stru
             (struct charges){(void *)charges.base, charges.len / sizeof(struct charge)}, waiters,
             &w);
     buf_free(&charges);
+    FOR_NODES (waiter, w.timeout ? waiters : 0) {
+        w.waiter = waiter;
+        causes_merge(&set, causes_of_timing(t, w));
+    }
     return set;
 }
 

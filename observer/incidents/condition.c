@@ -7,7 +7,7 @@
 #include <string.h>
 
 static const struct outcome_type blocked_requests = {SEVERITY_OF(BLOCKED),
-                                                     "Some requests are blocked", true};
+                                                     "Some requests are blocked", .shared = true};
 
 /* --- selecting the problems --- */
 
@@ -17,9 +17,8 @@ static bool involves(const struct tracker *t, const struct problem *p, uint32_t 
     if (!node)
         return true;
     bool stopped = set_has(t->down | t->paused, node);
-    const struct periods *own = ledger_periods(t, node, node);
-    for (size_t i = 0; i < own->n; i++)
-        if (causes_contain(&p->causes, own->all[i].incident))
+    for (uint32_t i = 0; i < p->causes.n; i++)
+        if (set_has(p->causes.all[i].nodes, node))
             return !p->subjects || set_has(p->subjects, node);
     for (uint32_t i = 0; i < p->causes.n && !stopped && !p->subjects; i++) {
         const struct incident *x = incident_get(t, p->causes.all[i].incident);
@@ -29,24 +28,63 @@ static bool involves(const struct tracker *t, const struct problem *p, uint32_t 
     return !stopped && set_has(p->nodes | p->subjects, node);
 }
 
-/* After a repair, an outcome counts again once the protocol has reported it again. */
-static bool still_holds(const struct tracker *t, const struct outcome *o)
+static struct problem problem_of(const struct outcome *o)
 {
-    return o->causes.n ? causes_in_effect(t, &o->causes) : o->event.ns >= t->latest_ns;
+    bool names_subject = strstr(o->type->text, "{subject}");
+    return (struct problem){.type = o->type,
+                            .nodes = o->nodes,
+                            .subjects = names_subject ? node_bit((uint64_t)o->subject) : 0,
+                            .event = o->event.ordinal,
+                            .causes = o->causes};
+}
+
+/* A node does not report a silence again when another fault takes over from the first one. */
+static void update_causes(const struct tracker *t, struct problem *p)
+{
+    if (causes_in_effect(t, &p->causes))
+        return;
+    p->standing = p->causes.n ? CAUSE_REPAIRED : CAUSES_UNKNOWN;
+    if (p->type->nature != OUTCOME_SILENCE)
+        return;
+    node_set listeners =
+        (p->type->shared ? t->members : p->nodes) & tracker_running(t) & ~p->subjects;
+    struct causes now = causes_of_wait(t, WAIT(set_next(p->subjects, 0), listeners, t->now.ns,
+                                               .spare = set_size(listeners) - 1, .endless = true));
+    if (!now.n)
+        return;
+    if (causes_repaired(t, &p->causes))
+        p->origin = p->causes;
+    p->causes = now;
+    p->standing = CAUSES_IN_EFFECT;
+}
+
+static bool is_caused_by_subjects(const struct problem *p)
+{
+    for (uint32_t i = 0; i < p->causes.n; i++)
+        if (!(p->causes.all[i].nodes & p->subjects))
+            return false;
+    return p->causes.n && !p->origin.n;
 }
 
 /* Call this for the most serious and newest problems first. */
 static void add_problem(struct condition *c, const struct problem *next)
 {
     for (struct problem *p = c->problems; p < c->problems + c->n; p++) {
+        bool same_reporters = p->type == next->type && (p->nodes == next->nodes || p->type->shared);
+        if (same_reporters && p->standing == next->standing && is_caused_by_subjects(p) &&
+            is_caused_by_subjects(next)) {
+            p->subjects |= next->subjects;
+            causes_merge(&p->causes, next->causes);
+            return;
+        }
         /* Describe a partition as its larger side sees it. */
-        if (p->type == next->type && p->subjects && set_size(next->nodes) > set_size(p->nodes) &&
-            causes_cover(&next->causes, &p->causes))
+        if (p->type == next->type && p->standing == next->standing && p->subjects &&
+            set_size(next->nodes) > set_size(p->nodes) && causes_cover(&next->causes, &p->causes))
             *p = *next;
         if (!causes_cover(&p->causes, &next->causes))
             continue;
-        bool alike = p->type == next->type && p->causes.n == next->causes.n;
-        if (alike && (p->nodes == next->nodes || p->type->shared))
+        bool alike = p->type == next->type && causes_cover(&next->causes, &p->causes);
+        if (alike && same_reporters)
             p->subjects |= next->subjects;
         else if (alike && !p->subjects)
             p->nodes |= next->nodes;
@@ -59,15 +97,17 @@ static void add_problem(struct condition *c, const struct problem *next)
 }
 
 static void add_outcomes(const struct tracker *t, uint32_t node, struct condition *c,
-                         Orrery__OpenOutcome__Severity severity, bool explained)
+                         Orrery__OpenOutcome__Severity severity, enum problem_standing standing)
 {
     for (size_t i = t->outcomes.n_open; i-- > 0;) {
         const struct outcome *o = &t->outcomes.open[i];
-        if (o->type->severity != severity || (o->causes.n > 0) != explained || !still_holds(t, o))
+        if (o->type->severity != severity)
             continue;
-        node_set subjects = strstr(o->type->text, "{subject}") ? node_bit((uint64_t)o->subject) : 0;
-        struct problem p = {o->type, o->nodes, subjects, o->event.ordinal, o->causes};
-        if (involves(t, &p, node))
+        struct problem p = problem_of(o);
+        update_causes(t, &p);
+        bool is_history = o->type->nature == OUTCOME_EVENT &&
+                          (p.standing != CAUSES_IN_EFFECT || !(o->nodes & tracker_running(t)));
+        if (p.standing == standing && !is_history && involves(t, &p, node))
             add_problem(c, &p);
     }
 }
@@ -94,6 +134,7 @@ static void read_claims(const struct tracker *t, struct condition *c)
             blocked |= o.claims[i].nodes;
     if (blocked || o.state == STATE(BLOCKED))
         c->blockers = find_blockers(t, blocked);
+    c->has_claims = o.n_claims > 0;
     if (o.n_claims)
         (void)snprintf(c->summary, sizeof c->summary, "%.*s", (int)o.claims_length, o.waiting);
     else if (stopped)
@@ -109,22 +150,38 @@ void condition_assess(const struct tracker *t, uint32_t node, struct condition *
     if (t->oversized)
         return;
     read_claims(t, into);
-    add_outcomes(t, node, into, SEVERITY_OF(BLOCKED), true);
-    add_outcomes(t, node, into, SEVERITY_OF(FAILED), true);
+    add_outcomes(t, node, into, SEVERITY_OF(BLOCKED), CAUSES_IN_EFFECT);
+    add_outcomes(t, node, into, SEVERITY_OF(FAILED), CAUSES_IN_EFFECT);
     struct problem claimed = {.type = &blocked_requests, .causes = into->blockers};
     if (!into->n && claimed.causes.n && involves(t, &claimed, node))
         add_problem(into, &claimed);
-    add_outcomes(t, node, into, SEVERITY_OF(CHANGED), true);
-    add_outcomes(t, node, into, SEVERITY_OF(NOTICED), true);
-    add_outcomes(t, node, into, SEVERITY_OF(BLOCKED), false);
-    add_outcomes(t, node, into, SEVERITY_OF(FAILED), false);
+    add_outcomes(t, node, into, SEVERITY_OF(CHANGED), CAUSES_IN_EFFECT);
+    add_outcomes(t, node, into, SEVERITY_OF(NOTICED), CAUSES_IN_EFFECT);
+    for (int severity = SEVERITY_OF(BLOCKED); severity >= SEVERITY_OF(NOTICED); severity--)
+        add_outcomes(t, node, into, (Orrery__OpenOutcome__Severity)severity, CAUSE_REPAIRED);
+    add_outcomes(t, node, into, SEVERITY_OF(BLOCKED), CAUSES_UNKNOWN);
+    add_outcomes(t, node, into, SEVERITY_OF(FAILED), CAUSES_UNKNOWN);
+}
+
+bool condition_find_recurring(const struct tracker *t, uint32_t node, struct problem *into)
+{
+    const struct outcome *o;
+    for (size_t age = 0; (o = outcome_past(t, age)); age++) {
+        if (!o->type || !causes_in_effect(t, &o->causes))
+            continue;
+        *into = problem_of(o);
+        into->closed = true;
+        if (involves(t, into, node))
+            return true;
+    }
+    return false;
 }
 
 struct causes condition_causes(const struct condition *c, Orrery__OpenOutcome__Severity least)
 {
     struct causes set = c->blockers;
     for (size_t i = 0; i < c->n; i++)
-        if (c->problems[i].type->severity >= least)
+        if (c->problems[i].type->severity >= least && c->problems[i].standing == CAUSES_IN_EFFECT)
             causes_merge(&set, c->problems[i].causes);
     return set;
 }
@@ -134,7 +191,7 @@ struct causes condition_causes(const struct condition *c, Orrery__OpenOutcome__S
 static void expand_text(const struct tracker *t, const struct problem *p, struct buf *into)
 {
     node_set listed = 0;
-    const char *at = p->type->text;
+    const char *at = p->closed ? p->type->past : p->type->text;
     for (const char *open; (open = strchr(at, '{')); at = strchr(open, '}') + 1) {
         buf_append(into, bytes_of(at, (size_t)(open - at)));
         const char *end = open + strcspn(open, "|}");
@@ -150,51 +207,110 @@ static void expand_text(const struct tracker *t, const struct problem *p, struct
     buf_printf(into, "%s", at);
 }
 
-/* Writes a clause for each cause, but only one for all crashes and one for all pauses. */
-static size_t list_causes(const struct tracker *t, const struct causes *set, struct clause *clauses)
+/* The stopped nodes among the causes. Index 1 holds those whose fault is still in effect. */
+struct stopped_nodes {
+    node_set down[2], paused[2];
+};
+
+/* Returns the cause's clause, which is empty if its nodes have been added to `stopped` instead. */
+static struct clause describe_cause(const struct tracker *t, const struct cause *c,
+                                    struct stopped_nodes *stopped)
 {
-    node_set down = 0, paused = 0;
+    if (c->setting)
+        return setting_cause_describe(t, c);
+    const struct incident *x = incident_get(t, c->incident);
+    node_set exited = 0, listed = 0;
+    FOR_NODES (node, x && x->verb == VERB(REMOVE) ? 0 : c->nodes) {
+        const struct period *p = cause_period_at(t, c, node, node);
+        if (!p || p->kind > NODE_IS_PAUSED)
+            continue;
+        listed |= node_bit(node);
+        if (x && x->verb == VERB(DISK))
+            exited |= node_bit(node);
+        else
+            (p->kind == NODE_IS_DOWN ? stopped->down : stopped->paused)[!p->repair] |=
+                node_bit(node);
+    }
+    if (exited)
+        return clause_of("%s shut down after a disk error", NAMES(t, exited));
+    struct clause text = clause_of("%s", listed ? ""
+                                         : x    ? x->action.text
+                                                : "there was an earlier fault");
+    if (!strstr(text.text, " messages ")) /* A message type keeps its capital letter. */
+        text.text[0] = (char)tolower((unsigned char)text.text[0]);
+    return text;
+}
+
+static struct clause describe_stop(const struct tracker *t, node_set nodes, bool lasts,
+                                   const char *state)
+{
+    return clause_of("%s %s %s", NAMES(t, nodes),
+                     lasts ? agree(nodes, "is", "are") : agree(nodes, "was", "were"), state);
+}
+
+void causes_describe(const struct tracker *t, const struct causes *set, struct buf *into)
+{
+    enum { EXTRA_CLAUSES = 5 };
+    struct clause clauses[CAUSES_MAX + EXTRA_CLAUSES];
+    struct stopped_nodes stopped = {0};
     size_t n = 0;
     for (const struct cause *c = set->all; c < set->all + set->n; c++) {
-        const struct incident *x = incident_get(t, c->incident);
-        const struct period *p = cause_period(t, c);
-        node_set nodes = x && c->widespread ? x->nodes : node_bit(c->from);
-        if (p && p->kind == NODE_IS_PAUSED) {
-            paused |= nodes & t->paused;
-        } else if (p && p->kind == NODE_IS_DOWN && x && x->verb == VERB(DISK)) {
-            clauses[n++] = clause_of("%s shut down after a disk error", NAMES(t, nodes & t->down));
-        } else if (p && p->kind == NODE_IS_DOWN && (!x || x->verb != VERB(REMOVE))) {
-            down |= nodes & t->down;
-        } else {
-            struct clause text =
-                clause_of("%s", x ? x->action.text : "an earlier fault is in effect");
-            if (!strstr(text.text, " messages ")) /* A message type keeps its capital letter. */
-                text.text[0] = (char)tolower((unsigned char)text.text[0]);
-            clauses[n++] = text;
-        }
+        clauses[n] = describe_cause(t, c, &stopped);
+        n += *clauses[n].text && (!n || strcmp(clauses[n].text, clauses[n - 1].text) != 0);
     }
-    if (down)
-        clauses[n++] = clause_of("%s %s down", NAMES(t, down), agree(down, "is", "are"));
-    if (paused)
-        clauses[n++] = clause_of("%s %s paused", NAMES(t, paused), agree(paused, "is", "are"));
+    for (size_t lasts = 0; lasts < 2; lasts++) {
+        if (stopped.down[lasts])
+            clauses[n++] = describe_stop(t, stopped.down[lasts], lasts, "down");
+        if (stopped.paused[lasts])
+            clauses[n++] = describe_stop(t, stopped.paused[lasts], lasts, "paused");
+    }
     if (set->incomplete)
-        clauses[n++] = clause_of("further faults are in effect");
-    return n;
+        clauses[n++] = clause_of("others are not listed");
+    for (size_t i = 0; i < n; i++)
+        buf_printf(into, "%s%s", i == 0 ? "" : i + 1 == n ? ", and " : ", ", clauses[i].text);
+}
+
+/* Returns a sentence that says that the causes are gone, or an empty one. */
+static const char *describe_repair(const struct tracker *t, const struct causes *set)
+{
+    node_set nodes = 0;
+    if (!causes_repaired(t, set))
+        return "";
+    for (const struct cause *c = set->all; c < set->all + set->n; c++) {
+        if (c->setting)
+            return " The setting has been changed again since then.";
+        const struct incident *x = incident_get(t, c->incident);
+        if (x && !c->nodes && (x->periods || !x->repaired_by))
+            return ""; /* Some of its links are still faulty. */
+        nodes |= c->nodes;
+    }
+    if (nodes & ~tracker_running(t))
+        return "";
+    return set->n > 1 || set_size(nodes) > 1 ? " Those faults have ended."
+                                             : " That fault has ended.";
 }
 
 char *problem_describe(const struct tracker *t, const struct problem *p)
 {
     struct buf text = {0};
-    struct clause clauses[CAUSES_MAX + 1];
-    size_t n = list_causes(t, &p->causes, clauses);
+    if (p->closed)
+        buf_printf(&text, "Earlier, ");
     expand_text(t, p, &text);
-    for (size_t i = 0; i < n; i++)
-        buf_printf(&text, ", %s%s",
-                   i == 0       ? "because "
-                   : i + 1 == n ? "and "
-                                : "",
-                   clauses[i].text);
-    buf_printf(&text, "%s", n ? "." : ". No recorded fault explains this.");
+    if (p->causes.n) {
+        buf_printf(&text, ", because ");
+        causes_describe(t, &p->causes, &text);
+        buf_printf(&text, ".%s", describe_repair(t, &p->causes));
+    } else {
+        buf_printf(&text, ". %s.",
+                   t->settings_changed
+                       ? "Orrery found no fault behind this, but a setting has been changed"
+                       : "No recorded fault explains this");
+    }
+    if (p->origin.n) {
+        buf_printf(&text, " This began when ");
+        causes_describe(t, &p->origin, &text);
+        buf_printf(&text, ".");
+    }
     buf_append(&text, bytes_of("", 1));
     return (char *)text.base;
 }

@@ -6,26 +6,36 @@
 
 enum { PROBLEMS_MAX = 8 };
 
-/* The open outcomes that have the same type and the same causes. */
+enum problem_standing { CAUSES_IN_EFFECT, CAUSE_REPAIRED, CAUSES_UNKNOWN };
+
+/* The open outcomes that one sentence describes. */
 struct problem {
     const struct outcome_type *type;
     node_set nodes, subjects;
     uint64_t event; /* 0 if the problem follows from a claim, and no node has run into it. */
     struct causes causes;
+    struct causes origin; /* The repaired faults that began it, if others now prolong it. */
+    enum problem_standing standing;
+    bool closed;
 };
 
 struct condition {
-    struct problem problems[PROBLEMS_MAX]; /* Most serious first. */
+    struct problem problems[PROBLEMS_MAX]; /* By standing, and then most serious first. */
     size_t n;
     struct causes blockers; /* The faults behind the claims that some requests are blocked. */
     char summary[INCIDENT_SENTENCE_SIZE]; /* Which requests work, or which nodes are running. */
+    bool has_claims;                      /* The summary is about requests. */
 };
 
 /* If `node` is not 0, the result has only the problems that involve it. */
 void condition_assess(const struct tracker *t, uint32_t node, struct condition *into);
-/* Returns the causes of all problems that are at least this severe. */
+/* Finds the newest closed outcome that may come back, because its causes are still in effect. */
+bool condition_find_recurring(const struct tracker *t, uint32_t node, struct problem *into);
+/* Returns the causes of the problems that are at least this severe and still need a repair. */
 struct causes condition_causes(const struct condition *c, Orrery__OpenOutcome__Severity least);
 /* Returns a sentence such as "There is no leader, because n1 is down." The caller frees it. */
 char *problem_describe(const struct tracker *t, const struct problem *p);
+/* Appends clauses such as "n1 was isolated, and n2 is down". */
+void causes_describe(const struct tracker *t, const struct causes *set, struct buf *into);
 
 #endif

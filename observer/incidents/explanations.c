@@ -2,9 +2,9 @@
 
 #include "base/check.h"
 #include "base/must.h"
+#include "incidents/answer.h"
 #include "incidents/internal.h"
 
-#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -19,8 +19,7 @@ static void list_faults(const struct causes *set, struct why_faults *into)
 {
     into->n = 0;
     for (const struct cause *c = set->all; c < set->all + set->n; c++)
-        into->all[into->n++] =
-            (struct why_fault){c->event, c->from == c->to && !c->widespread ? c->from : 0};
+        into->all[into->n++] = (struct why_fault){c->event, set_size(c->nodes) == 1 ? c->from : 0};
 }
 
 static const struct outcome *find_report(const struct tracker *t, const struct entry *e,
@@ -120,15 +119,14 @@ bool explanation_prepare(struct tracker *t, uint64_t ordinal, uint64_t limit)
 
 /* --- building an answer --- */
 
-static Orrery__Why *new_answer(void)
+Orrery__Why *answer_new(void)
 {
     Orrery__Why *why = must_alloc(1, sizeof *why);
     orrery__why__init(why);
     return why;
 }
 
-/* Takes ownership of the sentence. */
-static void add_note(Orrery__Why *why, char *sentence)
+void answer_add_note(Orrery__Why *why, char *sentence)
 {
     char **notes = realloc(why->notes, (why->n_notes + 1) * sizeof *notes);
     CHECK(notes);
@@ -136,15 +134,12 @@ static void add_note(Orrery__Why *why, char *sentence)
     why->notes = notes;
 }
 
-/* Inserts a turn in the order of the events, unless the answer already has its event. */
-static void add_turn(Orrery__Why *why, struct event_ref event, const char *head, const char *detail,
+void answer_add_turn(Orrery__Why *why, struct event_ref event, const char *head, const char *detail,
                      const char *mark)
 {
     size_t at = 0;
-    while (at < why->n_turns && why->turns[at]->event < event.ordinal)
+    while (at < why->n_turns && why->turns[at]->event <= event.ordinal)
         at++;
-    if (at < why->n_turns && why->turns[at]->event == event.ordinal)
-        return;
     Orrery__Turn **turns = realloc(why->turns, (why->n_turns + 1) * sizeof(Orrery__Turn *));
     CHECK(turns);
     memmove(turns + at + 1, turns + at, (why->n_turns++ - at) * sizeof(Orrery__Turn *));
@@ -162,16 +157,16 @@ static void add_turn(Orrery__Why *why, struct event_ref event, const char *head,
 static void add_turns(Orrery__Why *why, const struct why *chain)
 {
     if (*chain->invalid_rule)
-        add_note(why,
-                 must_copy(CLAUSE(
+        answer_add_note(
+            why, must_copy(CLAUSE(
                      "The protocol's rule '%s' is not a valid pattern, so a cause may be missing.",
                      chain->invalid_rule)));
     for (const struct why_turn *turn = chain->turns; turn < chain->turns + chain->n; turn++)
-        add_turn(why, (struct event_ref){turn->event, turn->ns, turn->node}, turn->head,
-                 turn->detail, turn->mark);
+        answer_add_turn(why, (struct event_ref){turn->event, turn->ns, turn->node}, turn->head,
+                        turn->detail, turn->mark);
 }
 
-static void add_chain(const struct tracker *t, Orrery__Why *why, uint64_t ordinal)
+void answer_add_chain(const struct tracker *t, Orrery__Why *why, uint64_t ordinal)
 {
     struct why_source source = explanation_source(t);
     struct why chain;
@@ -179,11 +174,11 @@ static void add_chain(const struct tracker *t, Orrery__Why *why, uint64_t ordina
         add_turns(why, &chain);
 }
 
-static Orrery__Why *finish(const struct tracker *t, Orrery__Why *why, uint64_t ordinal)
+Orrery__Why *answer_finish(const struct tracker *t, Orrery__Why *why, uint64_t ordinal)
 {
     struct clause limit = tracker_describe_limit(t, ordinal);
     if (*limit.text)
-        add_note(why, must_copy(limit.text));
+        answer_add_note(why, must_copy(limit.text));
     if (why->n_turns)
         return why;
     orrery__why__free_unpacked(why, NULL);
@@ -192,154 +187,12 @@ static Orrery__Why *finish(const struct tracker *t, Orrery__Why *why, uint64_t o
 
 Orrery__Why *explanation_of_event(const struct tracker *t, uint64_t ordinal)
 {
-    Orrery__Why *why = new_answer();
+    Orrery__Why *why = answer_new();
     const struct outcome *o = find_report(t, &(struct entry){.ordinal = ordinal}, false);
-    add_chain(t, why, ordinal);
+    answer_add_chain(t, why, ordinal);
     if (o && o->type == &outcome_stale_read) /* The event itself looks like any other read. */
-        add_note(why, must_copy("This read was stale."));
+        answer_add_note(why, must_copy("This read was stale."));
     if (o && o->causes.incomplete)
-        add_note(why, must_copy(PHRASE("Only %d of the causes are listed.", CAUSES_MAX)));
-    return finish(t, why, ordinal);
-}
-
-/* --- the present --- */
-
-/* Explains the most serious problem, and any equally serious one that has further causes. */
-static void add_problems(const struct tracker *t, Orrery__Why *why, const struct condition *c)
-{
-    struct causes told = {0};
-    for (const struct problem *p = c->problems; p < c->problems + c->n; p++) {
-        if (p->type->severity != c->problems->type->severity || causes_cover(&told, &p->causes))
-            continue;
-        causes_merge(&told, p->causes);
-        add_note(why, problem_describe(t, p));
-        if (p->event > t->ledger.forgotten) {
-            add_chain(t, why, p->event);
-        } else {
-            struct why_faults faults;
-            struct why chain;
-            list_faults(&p->causes, &faults);
-            timeline_describe_faults(t->timeline, &faults, &chain);
-            add_turns(why, &chain);
-        }
-    }
-    if (c->blockers.n && causes_cover(&told, &c->blockers))
-        add_note(why, must_copy(c->summary));
-}
-
-/* Returns the newest outcome whose faults are all still in effect, even if it is closed, or 0. */
-static uint64_t find_lasting_effect(const struct tracker *t)
-{
-    const struct outcome *o;
-    for (size_t age = 0; (o = outcome_past(t, age)); age++)
-        if (o->type && causes_in_effect(t, &o->causes))
-            return o->event.ordinal;
-    return 0;
-}
-
-static bool incident_involves(const struct incident *x, uint32_t node)
-{
-    node_set nodes = x->nodes;
-    for (size_t i = 0; i < x->n_steps; i++)
-        nodes |= x->steps[i].nodes;
-    return !node || set_has(nodes, node);
-}
-
-/* Returns the latest action that has had an effect on the node, or on any node if that is 0. */
-static const struct incident *find_effective_action(const struct tracker *t, uint32_t node)
-{
-    if (set_has(t->down, node))
-        return incident_get(t, t->nodes[node].down.fault);
-    for (size_t i = t->n_incidents; i-- > 0;) {
-        const struct incident *x = t->incidents[i];
-        bool is_action =
-            x->verb && !x->operations && !x->background && !x->asks && x->verb != VERB(ASK);
-        bool had_effect = x->verb == VERB(ADD) || x->verb == VERB(DO) || x->harm ||
-                          incident_has_reaction(x) ||
-                          (x->n_steps > 1 && (x->has_result || x->kind != KIND(FAULT))) ||
-                          (x->outages && x->steps->mark && (x->nodes & ~tracker_running(t)));
-        if (is_action && had_effect && incident_involves(x, node))
-            return x;
-    }
-    return NULL;
-}
-
-/* Only its incident shows that an action has lost data, or that an ordered change is stuck. */
-static bool went_wrong(const struct tracker *t, const struct incident *x)
-{
-    bool is_change = x->kind == KIND(CHANGE) || x->kind == KIND(REQUEST);
-    Orrery__Incident__State state = outlook_now(t, x).state;
-    return x->harm >= FACT(LOST) ||
-           (is_change && x->n_steps > 1 && (state == STATE(UNFOLDING) || state == STATE(BLOCKED)));
-}
-
-static void add_incident(struct tracker *t, Orrery__Why *why, const struct incident *x)
-{
-    Orrery__Incident *m = incident_to_message(t, x->id);
-    for (size_t i = 0; i < m->n_steps; i++) {
-        const Orrery__IncidentStep *s = m->steps[i];
-        struct phrase mark = phrase_of("%s", *s->mark ? s->mark : i ? "effect" : m->label);
-        mark.text[0] = (char)tolower((unsigned char)mark.text[0]);
-        add_turn(why,
-                 (struct event_ref){(uint64_t)s->event, (uint64_t)s->at_ns,
-                                    s->n_nodes ? s->nodes[0] : 0},
-                 s->sentence, "", mark.text);
-    }
-    if (*m->waiting)
-        add_note(why, must_copy(m->waiting));
-    orrery__incident__free_unpacked(m, NULL);
-}
-
-/* Returns whether the recorded links lead from the action to something more than a node's exit. */
-static bool shows_effect_of(const struct tracker *t, const struct why *chain,
-                            const struct incident *x)
-{
-    struct entry e = {0};
-    bool cited = false;
-    for (size_t i = 0; i < chain->n; i++)
-        cited |= timeline_get(t->timeline, chain->turns[i].event, &e) &&
-                 (e.ordinal == x->root.ordinal || e.cause == x->root.ordinal);
-    return cited && e.head.body != BODY(EXIT);
-}
-
-/* Recoveries, settings and tolerated faults have no outcome. */
-static void add_latest_development(struct tracker *t, Orrery__Why *why, uint32_t node,
-                                   const struct incident *action)
-{
-    struct why_source source = explanation_source(t);
-    struct why chain;
-    (void)timeline_why(t->timeline, &source, timeline_latest_notable_event(t->timeline, node),
-                       &chain);
-    if (action && !action->hidden && action->verb != VERB(DO) &&
-        !shows_effect_of(t, &chain, action))
-        add_incident(t, why, action);
-    else
-        add_turns(why, &chain);
-}
-
-Orrery__Why *explanation_of_present(struct tracker *t, uint32_t node)
-{
-    Orrery__Why *why = new_answer();
-    uint64_t newest = timeline_newest(t->timeline);
-    if (t->oversized || t->next_event <= newest) {
-        add_latest_development(t, why, node, NULL);
-        return finish(t, why, newest);
-    }
-    struct condition c;
-    condition_assess(t, 0, &t->condition);
-    condition_assess(t, node, &c);
-    const struct incident *action = find_effective_action(t, node);
-    const struct problem *worst = c.problems->causes.n ? c.problems : NULL;
-    bool stuck = worst && worst->event && worst->type->severity == SEVERITY_OF(BLOCKED);
-    if (!stuck && action && !action->hidden && went_wrong(t, action))
-        add_incident(t, why, action);
-    if (worst && (!why->n_turns || worst->type->severity >= SEVERITY_OF(FAILED)))
-        add_problems(t, why, &c);
-    if (!why->n_turns && !node && !c.n)
-        add_chain(t, why, find_lasting_effect(t));
-    if (!why->n_turns)
-        add_latest_development(t, why, node, action);
-    if (c.n && !worst)
-        add_note(why, problem_describe(t, c.problems));
-    return finish(t, why, newest);
+        answer_add_note(why, must_copy(PHRASE("Only %d of the causes are listed.", CAUSES_MAX)));
+    return answer_finish(t, why, ordinal);
 }

@@ -15,8 +15,8 @@ bool explanation_prepare(struct tracker *t, uint64_t ordinal, uint64_t limit);
 
 /* Returns NULL if the event does not exist. */
 Orrery__Why *explanation_of_event(const struct tracker *t, uint64_t ordinal);
-/* Explains the most serious open outcome that involves the node (0 for any node), or else its
- * latest important event. Returns NULL if the node has reported nothing. */
+/* Explains the open outcomes and the latest action that involve the node (0 for any node). Returns
+ * NULL if the node has reported nothing. */
 Orrery__Why *explanation_of_present(struct tracker *t, uint32_t node);
 
 #endif

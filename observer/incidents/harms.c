@@ -42,12 +42,26 @@ void report_stale_read(struct tracker *t, struct incident *read, struct incident
                            s->count == 1 ? "a stale read" : COUNT(s->count, "", "stale reads"));
 }
 
-struct incident *report_missed_write(struct tracker *t, uint32_t writer, uint64_t written_ns)
+/* Only a node's latest stale read stays open, so that many keys cannot displace other outcomes. */
+void open_stale_read(struct tracker *t, uint32_t key, struct causes causes)
+{
+    outcome_close(t, &outcome_stale_read, node_bit(t->now.node), ANY_SUBJECT);
+    if (!t->hides_bug)
+        outcome_report(t, &outcome_stale_read, key, causes);
+}
+
+void close_stale_read(struct tracker *t, uint32_t key)
+{
+    outcome_close(t, &outcome_stale_read, node_bit(t->now.node), key);
+}
+
+struct incident *report_missed_write(struct tracker *t, uint32_t key, uint32_t writer,
+                                     uint64_t written_ns)
 {
     struct causes causes =
         causes_of_wait(t, WAIT(t->now.node, node_bit(writer), written_ns, .one_way = true));
-    if (causes.n && !t->hides_bug)
-        outcome_report(t, &outcome_stale_read, 0, causes);
+    if (causes.n)
+        open_stale_read(t, key, causes);
     return causes_newest(t, causes);
 }
 

@@ -15,9 +15,15 @@ bool disk_rejects_writes(const struct tracker *t, uint32_t node);
 void report_stale_read(struct tracker *t, struct incident *read, struct incident *cause,
                        const char *key, const char *value, uint32_t writer);
 
+/* Opens the outcome of the current node's stale read, or closes it after a fresh read of the same
+ * key. `key` is any number that identifies the key. */
+void open_stale_read(struct tracker *t, uint32_t key, struct causes causes);
+void close_stale_read(struct tracker *t, uint32_t key);
+
 /* Opens the outcome of a stale read that `writer` could not prevent by sending its write, and
  * returns the incident of the newest cause. */
-struct incident *report_missed_write(struct tracker *t, uint32_t writer, uint64_t written_ns);
+struct incident *report_missed_write(struct tracker *t, uint32_t key, uint32_t writer,
+                                     uint64_t written_ns);
 
 struct overwrite {
     const char *key, *value; /* The acknowledged write that was lost. */

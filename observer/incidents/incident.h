@@ -132,6 +132,7 @@ struct incident {
     bool blocked_before; /* Some work was already blocked when this incident began. */
     bool delays;         /* The fault makes links slow or lossy. */
     bool loses_packets;
+    bool caused_failure; /* It has been a cause of failed or blocked work. */
     /* True once the headline describes the incident's outcome instead of its cause. */
     bool has_result;
     /* If true, the generic steps about the network are omitted, because the protocol's narrator

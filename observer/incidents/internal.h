@@ -41,6 +41,15 @@ struct phrase settings_find_doubt(const struct tracker *t);
 /* Returns the shortest timeout among the running nodes' settings, or 0 if they have none. */
 uint64_t settings_shortest_timeout_ns(const struct tracker *t);
 void settings_forget(struct tracker *t);
+/* Returns whether the setting has not been moved back toward its earlier value. */
+bool setting_cause_lasts(const struct tracker *t, const struct cause *c);
+/* Returns a clause such as "w was raised from 2 to 3". */
+struct clause setting_cause_describe(const struct tracker *t, const struct cause *c);
+/* Returns whether a node still has a value from `x` that differs from its initial one. */
+bool settings_remain_of(const struct tracker *t, const struct incident *x);
+/* Returns whether `later` has overwritten a value that `x` had set. */
+bool settings_replaced_by(const struct tracker *t, const struct incident *x,
+                          const struct incident *later);
 
 /* A sandbox's own delays up to this length cannot make a request fail. */
 enum { SETUP_DELAY_MS_MAX = 400 };

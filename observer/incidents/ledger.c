@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { RETRANSMISSION_MS = 200, HEADER_BYTES = 40 };
+enum { HEADER_BYTES = 40 };
 
 const struct periods *ledger_periods(const struct tracker *t, uint32_t from, uint32_t to)
 {

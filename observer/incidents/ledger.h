@@ -19,6 +19,7 @@ enum impairment {
 };
 
 enum { PERIODS_MAX = 16 };
+enum { RETRANSMISSION_MS = 200 }; /* How long TCP takes to resend a lost packet. */
 
 /* The time during which one command kept one impairment in effect. */
 struct period {

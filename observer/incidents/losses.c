@@ -54,5 +54,6 @@ void losses_report(struct tracker *t, struct check *check)
 {
     struct excused_loss lost;
     while (check_take_loss(check, &lost))
-        report_loss(t, &lost);
+        if (!t->shutting_down || t->finished) /* The exits at the end of a run lose nothing. */
+            report_loss(t, &lost);
 }

@@ -28,6 +28,7 @@ enum {
     TRACKED_INCIDENTS_MAX = 200,
     TRACKED_REQUESTS_MAX = 24,
     TRACKED_SETTINGS_MAX = 96,
+    TRACKED_CHANGES_MAX = 16,
     LINK_DEGRADATIONS = 7, /* Delay, jitter, loss, duplication, reordering, bandwidth and holds. */
     ASK_SLOTS = 128,
     REQUEST_SLOTS = 1024,
@@ -183,6 +184,11 @@ struct evidence {
     bool slow;                       /* The failure was a success that took too long. */
 };
 
+struct setting_change {
+    uint32_t field, incident;
+    uint64_t before, after;
+};
+
 struct node_settings {
     const char *protocol;
     ProtobufCMessage *current, *initial;
@@ -192,6 +198,8 @@ struct node_settings {
     /* For each field number, the incident that changed it, and the one that is about to. A paused
      * node receives several commands at once. */
     uint32_t set_by[TRACKED_SETTINGS_MAX], requested_by[TRACKED_SETTINGS_MAX];
+    struct setting_change changes[TRACKED_CHANGES_MAX]; /* The latest ones, oldest first. */
+    size_t n_changes;
 };
 
 struct tracker {
@@ -242,7 +250,7 @@ struct tracker {
     struct node_settings settings[NODE_SET_SIZE];
     struct stored_claim *claims;
     uint64_t latest_ns; /* When the latest fault, repair or change took effect. */
-    bool ever_degraded, ever_succeeded, custom_timing;
+    bool ever_degraded, ever_succeeded, custom_timing, settings_changed;
     uint64_t listing_debt_ns;
     struct request_counts unlisted;
     struct tracked_ask asks[ASK_SLOTS];

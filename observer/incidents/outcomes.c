@@ -4,15 +4,25 @@
 
 #include <string.h>
 
-const struct outcome_type
-    outcome_suspected = {SEVERITY_OF(NOTICED), "{nodes} {suspects|suspect} {subject}", false},
-    outcome_declared_dead = {SEVERITY_OF(CHANGED), "{nodes} {considers|consider} {subject} dead",
-                             false},
-    outcome_new_leader = {SEVERITY_OF(CHANGED), "{nodes} was elected as the leader", true},
-    outcome_no_answer = {SEVERITY_OF(CHANGED), "{nodes} got no answer from {subject}", false},
-    outcome_stale_read = {SEVERITY_OF(FAILED), "{nodes} served a stale read", false},
-    outcome_failed_read = {SEVERITY_OF(FAILED), "Reads through {nodes} have failed", false},
-    outcome_failed_write = {SEVERITY_OF(FAILED), "Writes through {nodes} have failed", false};
+const struct outcome_type outcome_suspected = {
+    SEVERITY_OF(NOTICED), "{nodes} {suspects|suspect} {subject}", .nature = OUTCOME_SILENCE,
+    .past = "{nodes} suspected {subject}"};
+const struct outcome_type outcome_declared_dead = {
+    SEVERITY_OF(CHANGED), "{nodes} {considers|consider} {subject} dead", .nature = OUTCOME_SILENCE,
+    .past = "{nodes} considered {subject} dead"};
+const struct outcome_type outcome_new_leader = {SEVERITY_OF(CHANGED),
+                                                "{nodes} was elected as the leader", .shared = true,
+                                                .nature = OUTCOME_EVENT};
+const struct outcome_type outcome_no_answer = {
+    SEVERITY_OF(CHANGED), "{nodes} got no answer from {subject}", .nature = OUTCOME_REQUEST};
+const struct outcome_type outcome_stale_read = {SEVERITY_OF(FAILED), "{nodes} served a stale read",
+                                                .past = "{nodes} served a stale read"};
+const struct outcome_type outcome_failed_read = {
+    SEVERITY_OF(FAILED), "Reads through {nodes} have failed", .nature = OUTCOME_REQUEST,
+    .past = "a read through {nodes} failed"};
+const struct outcome_type outcome_failed_write = {
+    SEVERITY_OF(FAILED), "Writes through {nodes} have failed", .nature = OUTCOME_REQUEST,
+    .past = "a write through {nodes} failed"};
 
 static bool matches(const struct outcome *o, const struct outcome_type *type, int64_t subject)
 {
@@ -38,17 +48,28 @@ void outcome_explain_event(struct tracker *t, struct causes causes)
     remember(t, &(struct outcome){.event = t->now, .causes = causes});
 }
 
+static void mark_as_harmful(struct tracker *t, const struct causes *causes)
+{
+    for (uint32_t i = 0; i < causes->n; i++) {
+        struct incident *x = incident_get(t, causes->all[i].incident);
+        if (x && !x->caused_failure)
+            x->caused_failure = x->changed = true;
+    }
+}
+
 void outcome_report(struct tracker *t, const struct outcome_type *type, int64_t subject,
                     struct causes causes)
 {
     struct outcomes *all = &t->outcomes;
     struct outcome report = {type, subject, node_bit(t->now.node), t->now, causes};
     remember(t, &report);
+    if (type->severity >= SEVERITY_OF(FAILED))
+        mark_as_harmful(t, &causes);
     outcome_close(t, type, report.nodes, subject);
     /* Nodes that report the same outcome for the same reasons share an entry. */
     for (size_t i = all->n_open; i-- > 0;) {
         const struct outcome *o = &all->open[i];
-        if (matches(o, type, subject) && o->causes.n == causes.n &&
+        if (matches(o, type, subject) && causes_cover(&causes, &o->causes) &&
             causes_cover(&o->causes, &causes)) {
             report.nodes |= o->nodes;
             remove_open(all, i);
@@ -68,6 +89,19 @@ void outcome_close(struct tracker *t, const struct outcome_type *type, node_set 
             continue;
         o->nodes &= ~nodes;
         if (!o->nodes || o->type->shared)
+            remove_open(&t->outcomes, i);
+    }
+}
+
+void outcome_close_failures(struct tracker *t, uint32_t node, bool reads)
+{
+    outcome_close(t, reads ? &outcome_failed_read : &outcome_failed_write, node_bit(node), 0);
+    for (size_t i = t->outcomes.n_open; i-- > 0;) {
+        const struct outcome *o = &t->outcomes.open[i];
+        /* A successful read does not show that a write would succeed. */
+        if (o->type->nature != OUTCOME_REQUEST || (reads && o->type == &outcome_failed_write))
+            continue;
+        if (o->causes.n ? !causes_in_effect(t, &o->causes) : o->event.ns < t->latest_ns)
             remove_open(&t->outcomes, i);
     }
 }

@@ -1,8 +1,8 @@
 /* The effects that a protocol reports, such as a suspicion or a failed request, with their causes.
  *
  * An outcome gets its causes from a wait (causes.h), or inherits those of an earlier outcome. It
- * stays open until the protocol reports a recovery. `why`, `status`, `incidents` and the page all
- * read these outcomes. */
+ * stays open until the protocol has evidence of a recovery, or its reporter exits. A repair is no
+ * such evidence. `why`, `status`, `incidents` and the page all read these outcomes. */
 #ifndef ORRERY_INCIDENTS_OUTCOMES_H
 #define ORRERY_INCIDENTS_OUTCOMES_H
 
@@ -18,6 +18,17 @@ struct outcome_type {
      * node that it is about. Words such as {is|are} agree with the preceding list. */
     const char *text;
     bool shared; /* It is about the whole cluster, so each report replaces those of other nodes. */
+    enum {
+        OUTCOME_STATE,
+        /* A belief about a silent subject. It lasts while any fault keeps the subject silent. */
+        OUTCOME_SILENCE,
+        /* A failed request. Once a cause is repaired, a success on any node closes it. */
+        OUTCOME_REQUEST,
+        /* A finished event, which no evidence can undo. It is listed only during its faults. */
+        OUTCOME_EVENT,
+    } nature;
+    /* For an outcome that comes and goes, `text` in the past tense, which can follow "Earlier,". */
+    const char *past;
 };
 
 extern const struct outcome_type outcome_suspected, outcome_declared_dead, outcome_new_leader;
@@ -46,6 +57,8 @@ void outcome_explain_event(struct tracker *t, struct causes causes);
 /* Closes the outcomes that `nodes` have reported. A NULL type matches all that are not shared. */
 void outcome_close(struct tracker *t, const struct outcome_type *type, node_set nodes,
                    int64_t subject);
+/* Closes the failures that a successful request through `node` has disproved. */
+void outcome_close_failures(struct tracker *t, uint32_t node, bool reads);
 /* Closes the outcomes of this type that have not been reported again for `age_ns`. */
 void outcome_expire(struct tracker *t, const struct outcome_type *type, uint64_t age_ns);
 /* Returns the causes of the newest open outcome that one of `nodes` has reported, if any. */

@@ -153,7 +153,10 @@ static struct outlook past_outlook(const struct incident *x)
     bool is_action = x->kind == KIND(FAULT) || x->kind == KIND(REPAIR) || x->kind == KIND(CHANGE);
     memcpy(o.waiting, x->outlook.waiting, sizeof o.waiting);
     o.n_actions = 0;
-    if (is_action && is_unresolved(&o))
+    bool misjudged = x->caused_failure && o.state == STATE(TOLERATED);
+    if (misjudged) /* The saved headline may say that the system kept working. */
+        memcpy(o.headline, x->outlook.headline, sizeof o.headline);
+    if (is_action && (is_unresolved(&o) || misjudged))
         o.state = STATE(ENDED);
     return o;
 }
@@ -276,6 +279,17 @@ static Orrery__Incident__State state_of_fault(const struct tracker *t, const str
                : state;
 }
 
+/* The work that such a setting has blocked may need some time to resume. */
+static bool replaces_harmful_setting(const struct tracker *t, const struct incident *x)
+{
+    if (x->verb != VERB(SET) || condition_causes(&t->condition, SEVERITY_OF(FAILED)).n)
+        return false;
+    for (size_t i = 0; i < t->n_incidents; i++)
+        if (t->incidents[i]->caused_failure && settings_replaced_by(t, t->incidents[i], x))
+            return true;
+    return false;
+}
+
 struct outlook outlook_now(const struct tracker *t, const struct incident *x)
 {
     if (incident_is_request_after_action(t, x))
@@ -296,6 +310,8 @@ struct outlook outlook_now(const struct tracker *t, const struct incident *x)
     }
     if (x->kind == KIND(FAULT) && !t->hides_bug)
         o.state = state_of_fault(t, x, o.state);
+    if (o.state == STATE(BLOCKED) && replaces_harmful_setting(t, x))
+        o.state = STATE(UNFOLDING);
     return o;
 }
 

@@ -137,8 +137,7 @@ void request_record(struct tracker *t, struct incident *x, unsigned operations, 
     t->unlisted.failed += !x && !succeeded;
     evidence_record(t, operations, node, started_ns, succeeded);
     if (succeeded && operations)
-        outcome_close(t, operations == OP(READ) ? &outcome_failed_read : &outcome_failed_write,
-                      node_bit(node), 0);
+        outcome_close_failures(t, node, operations == OP(READ));
     if (!x)
         return;
     x->operations = x->operations ? x->operations : operations;

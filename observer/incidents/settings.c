@@ -50,6 +50,110 @@ struct incident *cause_of_setting(const struct tracker *t, uint32_t node, const 
     return field && field->id < TRACKED_SETTINGS_MAX ? incident_get(t, s->set_by[field->id]) : NULL;
 }
 
+struct causes causes_of_setting(const struct tracker *t, uint32_t node, const char *key,
+                                uint64_t least, uint64_t most)
+{
+    const struct node_settings *s = &t->settings[node_bit(node) ? node : 0];
+    const ProtobufCFieldDescriptor *field = s->n_changes ? find_field(s, key) : NULL;
+    uint64_t value = field_bits(s->current, field);
+    for (size_t i = field && (value < least || value > most) ? s->n_changes : 0; i-- > 0;) {
+        const struct setting_change *change = &s->changes[i];
+        if (change->field != field->id || change->before < least || change->before > most)
+            continue;
+        struct causes set = causes_of_action(incident_get(t, change->incident));
+        set.all->from = (uint8_t)node;
+        set.all->setting = (uint8_t)field->id;
+        return set;
+    }
+    return (struct causes){0};
+}
+
+static const struct setting_change *find_change(const struct node_settings *s, uint32_t field,
+                                                uint32_t incident)
+{
+    for (const struct setting_change *c = s->changes; c < s->changes + s->n_changes; c++)
+        if (c->field == field && c->incident == incident)
+            return c;
+    return NULL;
+}
+
+static const ProtobufCFieldDescriptor *changed_field(const struct node_settings *s,
+                                                     const struct setting_change *change)
+{
+    return protobuf_c_message_descriptor_get_field(s->current->descriptor, change->field);
+}
+
+bool setting_cause_lasts(const struct tracker *t, const struct cause *c)
+{
+    const struct node_settings *s = &t->settings[c->from];
+    const struct setting_change *change = find_change(s, c->setting, c->incident);
+    if (!change)
+        return s->set_by[c->setting] == c->incident;
+    uint64_t value = field_bits(s->current, changed_field(s, change));
+    return change->after > change->before ? value >= change->after : value <= change->after;
+}
+
+static struct clause describe_change(const struct node_settings *s,
+                                     const struct setting_change *change)
+{
+    const ProtobufCFieldDescriptor *field = changed_field(s, change);
+    const char *standard = setting_standard(s->protocol, field->name);
+    const char *name = standard ? standard : field->name;
+    if (field->type == PROTOBUF_C_TYPE_BOOL)
+        return clause_of("%s was turned %s", name, change->after ? "on" : "off");
+    return clause_of("%s was %s from %" PRIu64 " to %" PRIu64, name,
+                     change->after > change->before ? "raised" : "lowered", change->before,
+                     change->after);
+}
+
+struct clause setting_cause_describe(const struct tracker *t, const struct cause *c)
+{
+    const struct node_settings *s = &t->settings[c->from];
+    const struct setting_change *change = find_change(s, c->setting, c->incident);
+    const struct setting_change *other = find_change(s, c->other_setting, c->incident);
+    if (!change)
+        return clause_of("a setting was changed");
+    return other ? clause_of("%s and %s", describe_change(s, change).text,
+                             describe_change(s, other).text)
+                 : describe_change(s, change);
+}
+
+bool settings_remain_of(const struct tracker *t, const struct incident *x)
+{
+    FOR_NODES (node, x->nodes & t->all) {
+        const struct node_settings *s = &t->settings[node];
+        for (const struct setting_change *c = s->changes; c < s->changes + s->n_changes; c++)
+            if (c->incident == x->id && s->set_by[c->field] == x->id &&
+                c->after != field_bits(s->initial, changed_field(s, c)))
+                return true;
+    }
+    return false;
+}
+
+bool settings_replaced_by(const struct tracker *t, const struct incident *x,
+                          const struct incident *later)
+{
+    FOR_NODES (node, x->id < later->id ? x->nodes & later->nodes : 0) {
+        const struct node_settings *s = &t->settings[node];
+        for (const struct setting_change *c = s->changes; c < s->changes + s->n_changes; c++)
+            if (c->incident == x->id && find_change(s, c->field, later->id))
+                return true;
+    }
+    return false;
+}
+
+static void remember_change(struct tracker *t, struct node_settings *s,
+                            struct setting_change change)
+{
+    const struct incident *x = incident_get(t, change.incident);
+    if (!x || x->hidden)
+        return;
+    if (s->n_changes == TRACKED_CHANGES_MAX)
+        memmove(s->changes, s->changes + 1, --s->n_changes * sizeof change);
+    s->changes[s->n_changes++] = change;
+    t->settings_changed = true;
+}
+
 static void apply(struct tracker *t, ProtobufCMessage *m, Orrery__KeyValue *const *list, size_t n)
 {
     char why[80];
@@ -153,6 +257,9 @@ void settings_on_change(struct tracker *t, const struct entry *e)
             continue;
         s->set_by[f->id] = s->requested_by[f->id] ? s->requested_by[f->id] : s->command;
         s->requested_by[f->id] = 0;
+        remember_change(t, s,
+                        (struct setting_change){f->id, s->set_by[f->id], field_bits(before, f),
+                                                field_bits(s->current, f)});
         if (t->in_lab_sandbox && set_has(t->members, t->now.node) &&
             (strstr(f->name, "timeout") || strstr(f->name, "election"))) {
             t->custom_timing = true;

@@ -134,7 +134,7 @@ class Sandbox(Program):
             self.assertIn(error, self.orrery(1, f"ask leader {request}"))
         self.orrery(0, "kill leader")
         self.wait_for(rf"became the leader after .*\n.*You killed {leader}")
-        self.assertRegex(self.orrery(0, "why"), rf"(?s){leader} .*was elected")
+        self.assertRegex(self.orrery(0, "why"), rf"(?s)You killed {leader}.*was elected")
         self.orrery(0, "ask leader read 4")
         self.wait_for("returned 7")
         self.assertNotIn("Violation", self.orrery(0, "incidents"))

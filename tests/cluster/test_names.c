@@ -54,7 +54,7 @@ static void a_role_is_recorded_as_its_node(void **state)
     lab_wait(l, killed, "raft.Elected", NULL, 0);
     EXPECT(l, 0, "became the leader", "why");
     EXPECT(l, 0, "became the leader", "why", "leader");
-    EXPECT(l, 0, "was killed", "why", kill + 5);
+    EXPECT(l, 0, "You killed", "why", kill + 5);
     EXPECT(l, 1, "no events to explain", "why", "n9");
     EXPECT(l, 0, "has printed nothing", "logs", "leader");
     EXPECT(l, 0, "set all patience_ms=900", "set", "all", "timeout-ms=900");

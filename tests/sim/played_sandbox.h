@@ -32,4 +32,29 @@ static inline void play(struct scene *s, const struct play *p)
     timeline_flush(session_timeline(s->session));
 }
 
+/* Returns the command's event. */
+static inline uint64_t inject(struct scene *s, const char *line, uint64_t wait_ms)
+{
+    struct timeline *t = session_timeline(s->session);
+    struct entry e;
+    uint64_t at = timeline_newest(t) + 1;
+    print_message("  %s\n", line);
+    assert_true(act(s, line));
+    simulate(s, wait_ms);
+    timeline_flush(t);
+    while (timeline_get(t, at, &e) && e.head.body != ORRERY__EVENT__BODY_OPERATOR)
+        at++;
+    return at;
+}
+
+static inline bool cites(struct scene *s, const Orrery__Why *why, uint64_t command)
+{
+    struct entry e;
+    for (size_t i = 0; i < why->n_turns; i++)
+        if (timeline_get(session_timeline(s->session), why->turns[i]->event, &e) &&
+            (e.ordinal == command || e.cause == command))
+            return true;
+    return false;
+}
+
 #endif

@@ -38,30 +38,6 @@ static const struct scenario {
 static const char *const mild_faults[] = {"link all all --loss 0.1%", "link all all --jitter 1ms",
                                           "link all all --duplicate 10%", "clock n1 --skew 2s"};
 
-/* Returns the command's event. */
-static uint64_t inject(struct scene *s, const char *line)
-{
-    struct timeline *t = session_timeline(s->session);
-    struct entry e;
-    uint64_t at = timeline_newest(t) + 1;
-    print_message("  %s\n", line);
-    assert_true(act(s, line));
-    simulate(s, GAP_MS);
-    while (timeline_get(t, at, &e) && e.head.body != ORRERY__EVENT__BODY_OPERATOR)
-        at++;
-    return at;
-}
-
-static bool cites(struct scene *s, const Orrery__Why *why, uint64_t command)
-{
-    struct entry e;
-    for (size_t i = 0; i < why->n_turns; i++)
-        if (timeline_get(session_timeline(s->session), why->turns[i]->event, &e) &&
-            (e.ordinal == command || e.cause == command))
-            return true;
-    return false;
-}
-
 static void expect_causes(struct scene *s, const char *sentence, const uint64_t *decisive, size_t n,
                           uint64_t harmless)
 {
@@ -96,12 +72,12 @@ static void play_with(const struct scenario *c, const char *harmless, bool first
     begin(&s, (struct cluster_instance){.protocol = c->protocol}, 0,
           (struct session_options){.watchable = true, .seed = 1});
     simulate(&s, PLAY_WARM_UP_MS + seed * 137 % 1000);
-    uint64_t extra = first ? inject(&s, harmless) : 0;
+    uint64_t extra = first ? inject(&s, harmless, GAP_MS) : 0;
     for (; n < DECISIVE_MAX && c->decisive[n]; n++)
-        decisive[n] = inject(&s, c->decisive[n]);
-    extra = first ? extra : inject(&s, harmless);
+        decisive[n] = inject(&s, c->decisive[n], GAP_MS);
+    extra = first ? extra : inject(&s, harmless, GAP_MS);
     if (c->request)
-        (void)inject(&s, c->request);
+        (void)inject(&s, c->request, GAP_MS);
     simulate(&s, 5000 + c->extra_ms);
     timeline_flush(session_timeline(s.session));
     expect_causes(&s, c->sentence, decisive, n, extra);

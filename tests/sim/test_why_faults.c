@@ -38,12 +38,12 @@ static void a_lost_majority_is_the_cause_of_every_election(void **state)
 {
     (void)state;
     for (uint64_t ms = 1500; ms <= 6000; ms *= 2)
-        expect((struct play){"raft", {{"kill n2-n5", ms}}}, 0, "n2, *were killed*no leader*",
+        expect((struct play){"raft", {{"kill n2-n5", ms}}}, 0, "You killed n2, *no leader*",
                "n2, *were killed*");
     expect((struct play){"raft", {{"kill n1", 100}, {"kill n2,n3", 4000}}}, 0,
-           "n1 was killed*n2 and n3 were killed*", NULL);
-    expect((struct play){"kafka", {{"kill n1,n2", 4000}}}, 0,
-           "n1 and n2 were killed*no controller*", NULL);
+           "You killed n1*You killed n2 and n3*", NULL);
+    expect((struct play){"kafka", {{"kill n1,n2", 4000}}}, 0, "You killed n1 and n2*no controller*",
+           NULL);
 }
 
 static void a_crash_is_the_cause_of_a_doubt(void **state)
@@ -52,37 +52,40 @@ static void a_crash_is_the_cause_of_a_doubt(void **state)
     expect((struct play){"twopc",
                          {{"break n1 --at 'twopc.Logging record=COMMIT'", 100},
                           {"do n6 pay a b=5", 8000}}},
-           2, "n1 was killed*in doubt*", NULL);
+           2, "*killed n1*in doubt*because n1 is down*", NULL);
 }
 
 static void a_disk_fault_is_the_cause_of_an_exit(void **state)
 {
     (void)state;
     expect((struct play){"kv", {{"disk n1 --full", 100}, {"ask n1 SET z 1", 2000}}}, 1,
-           "*full disk*disk error*", "*full disk*n1 crashed*");
+           "You filled the disk*disk error*", "*full disk*n1 crashed*");
     expect((struct play){"raft", {{"disk n1 --full", 100}, {"ask n1 SET z 1", 2000}}}, 0,
-           "*full disk*", "*full disk*became the leader*");
+           "You filled the disk*", "*full disk*became the leader*");
 }
 
 static void a_member_that_leaves_is_not_declared_dead(void **state)
 {
     (void)state;
-    expect((struct play){"gossip", {{"do n2 leave", 5000}}}, 2, "*leave*n2 has left ()\n", NULL);
+    expect((struct play){"gossip", {{"do n2 leave", 5000}}}, 2, "*leave*n2 had left*",
+           "*leave*n2 has left ()\n");
 }
 
 static void an_election_has_the_right_term_and_votes(void **state)
 {
     (void)state;
     expect((struct play){"raft", {{"kill n1", 3000}}}, 0,
-           "n1 was killed*requested votes (in term 2)*has 3 votes*", NULL);
+           "You killed n1*votes in term 2*had a majority*",
+           "n1 was killed*requested votes (in term 2)*has 3 votes*");
 }
 
 static void an_exit_or_a_start_is_named_after_its_command(void **state)
 {
     (void)state;
-    expect((struct play){"raft", {{"power n1", 3000}}}, 0, "n1 lost power*", NULL);
-    expect((struct play){"raft", {{"remove n1", 3000}}}, 0, "n1 was removed*", NULL);
-    expect((struct play){"hashing", {{"add", 3000}}}, 6, "n6 was added*", NULL);
+    expect((struct play){"raft", {{"power n1", 3000}}}, 0, "You cut the power to n1*",
+           "n1 lost power*");
+    expect((struct play){"raft", {{"remove n1", 3000}}}, 0, "You removed n1*", "n1 was removed*");
+    expect((struct play){"hashing", {{"add", 3000}}}, 6, "You added*", "n6 was added*");
     expect((struct play){"raft", {{"add", 3000}}}, 6, "You added*not a member*", NULL);
 }
 
@@ -90,11 +93,11 @@ static void an_unrelated_later_fault_is_not_blamed(void **state)
 {
     (void)state;
     expect((struct play){"heartbeat", {{"kill n2", 200}, {"link all all --loss 1%", 5000}}}, 2,
-           "n2 was killed*", "n2 was killed*");
+           "*You killed n2*because n2 is down.*", "n2 was killed*");
     expect((struct play){"twopc", {{"pause n2", 200}, {"kill n5", 200}, {"do n6 pay a b=5", 4000}}},
            1, "*", "n2 was paused*");
-    expect((struct play){"twopc", {{"pause n1", 7000}, {"kill n2", 7000}}}, 5, "n1 was paused*",
-           NULL);
+    expect((struct play){"twopc", {{"pause n1", 7000}, {"kill n2", 7000}}}, 5,
+           "*You paused n1*because n1 is paused.*", NULL);
     expect((struct play){"breaker", {{"pause n9", 100}, {"kill n5", 7000}}}, 8, "*",
            "* was paused*");
 }
@@ -119,8 +122,9 @@ static void all_faults_that_prevent_a_quorum_are_named(void **state)
 {
     (void)state;
     expect((struct play){"quorum", {{"kill n2", 500}, {"pause n3", 5000}}}, 0,
-           "n2 was killed*n3 was paused*gave up*", NULL);
-    expect((struct play){"quorum", {{"disk n1-n3 --slow 10s", 6000}}}, 0, "*slow disk*", NULL);
+           "You killed n2*You paused n3*failed*", NULL);
+    expect((struct play){"quorum", {{"disk n1-n3 --slow 10s", 6000}}}, 0,
+           "*failed, because the disks*slowed down*", NULL);
 }
 
 static void a_stuck_change_says_what_it_waits_for(void **state)

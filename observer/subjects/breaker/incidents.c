@@ -123,8 +123,15 @@ static struct incident *find_cause(const struct tracker *t, Breaker__Outcome out
 
 static const struct outcome_type
     open_breaker = {SEVERITY_OF(FAILED), "{nodes} opened {its|their} circuit {breaker|breakers}",
-                    false},
-    failed_requests = {SEVERITY_OF(FAILED), "Purchases through {subject} have failed", false};
+                    .shared = false},
+    failed_requests = {SEVERITY_OF(FAILED), "Purchases through {subject} have failed",
+                       .past = "a purchase through {subject} failed"};
+
+/* Failures grow with such a setting, so half of its value would have avoided most of them. */
+static struct causes causes_of_increase(const struct tracker *t, uint32_t node, const char *key)
+{
+    return causes_of_setting(t, node, key, 0, tracker_setting(t, node, key) / 2);
+}
 
 /* A call waits for every service behind its callee, up to the first one that is unreachable. */
 static struct causes causes_of_call(const struct tracker *t, uint32_t caller, uint32_t callee,
@@ -140,19 +147,33 @@ static struct causes causes_of_call(const struct tracker *t, uint32_t caller, ui
     }
     /* Like a delay, a slow database counts if it takes a quarter of the wait. */
     if (!delays.n && 4 * MILLISECONDS(tracker_setting(t, caller, "database_ms")) > took_ns)
-        return causes_of_action(cause_of_setting(t, caller, "database_ms"));
+        return causes_of_increase(t, caller, "database_ms");
     return delays;
 }
 
-static struct causes causes_of_own_call(const struct tracker *t, uint64_t took_ns)
+/* Adds the settings that govern this kind of failure to the causes of the current node's call. */
+static struct causes causes_of_failed_call(const struct tracker *t, uint32_t callee,
+                                           Breaker__Outcome outcome, uint64_t took_ns)
 {
-    return causes_of_call(t, t->now.node, service(t, t->now.node)->callee, took_ns);
+    uint32_t last = t->now.node;
+    struct causes causes = causes_of_call(t, last, callee, took_ns);
+    for (; node_bit(callee); last = callee, callee = service(t, callee)->callee)
+        if (!set_has(tracker_reachable(t, last), callee))
+            return causes;
+    if (outcome == CALL(FAILED) && tracker_setting(t, last, "database_errors"))
+        return causes_of_increase(t, last, "database_errors");
+    if (outcome != CALL(LATE) || causes.n)
+        return causes;
+    uint32_t client = ((const struct story *)t->state)->client;
+    uint64_t needed_ms = tracker_setting(t, last, "database_ms") + 2 * took_ns / MILLISECONDS(1);
+    return causes_of_setting(t, client, "timeout_ms", needed_ms, UINT64_MAX);
 }
 
 static void on_call_accepted(struct tracker *t, const void *trace)
 {
     if (((const Breaker__Seated *)trace)->taken >= BUSY_THREADS_MIN)
-        outcome_explain_event(t, causes_of_own_call(t, 0));
+        outcome_explain_event(t,
+                              causes_of_call(t, t->now.node, service(t, t->now.node)->callee, 0));
 }
 
 static struct causes find_blockers(const struct tracker *t, node_set edges)
@@ -170,10 +191,10 @@ static void report_result(struct tracker *t, const Breaker__Ended *m)
         outcome_close(t, &failed_requests, purchases ? t->all : 0, m->edge);
         return;
     }
-    struct causes causes =
-        m->outcome == CALL(STOPPED)
-            ? outcome_causes(t, &open_breaker, node_bit(m->by), 0)
-            : causes_of_call(t, t->now.node, m->edge, m->outcome == CALL(LATE) ? m->took_ns : 0);
+    struct causes causes = m->outcome == CALL(STOPPED)
+                               ? outcome_causes(t, &open_breaker, node_bit(m->by), 0)
+                               : causes_of_failed_call(t, m->edge, m->outcome,
+                                                       m->outcome == CALL(LATE) ? m->took_ns : 0);
     if (purchases)
         outcome_report(t, &failed_requests, m->edge, causes);
     else
@@ -201,7 +222,8 @@ static void on_call_finished(struct tracker *t, const void *trace)
         describe_full_bulkhead(t, cause_of_setting(t, node, "max_concurrent_calls"));
     if (!m->attempts || (m->outcome != CALL(FAILED) && m->outcome != CALL(LATE)))
         return;
-    outcome_explain_event(t, causes_of_own_call(t, m->outcome == CALL(LATE) ? m->held_ns : 0));
+    outcome_explain_event(
+        t, causes_of_failed_call(t, callee, m->outcome, m->outcome == CALL(LATE) ? m->held_ns : 0));
     /* Report only the calls that are closest to the cause and began before the breaker opened. */
     bool closest =
         !service(t, callee)->callee || cause_of_no_reply(t, node, node_bit(callee), since_ns);
@@ -247,7 +269,8 @@ static void on_window_counts(struct tracker *t, const void *trace)
     b->window = *m;
     if (m->slow || m->outcome != CALL(ANSWERED)) {
         b->cause = incident_id(find_cause(t, m->outcome, m->took_ns));
-        b->causes = causes_of_own_call(t, m->slow || m->outcome == CALL(LATE) ? m->took_ns : 0);
+        b->causes = causes_of_failed_call(t, b->callee, m->outcome,
+                                          m->slow || m->outcome == CALL(LATE) ? m->took_ns : 0);
         outcome_explain_event(t, b->causes);
     }
     /* All hops share one deadline, so a delay on the way here can also cause a timeout. */

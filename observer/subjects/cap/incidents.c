@@ -299,9 +299,12 @@ static void check_read(struct tracker *t, struct key *k, const struct request *r
         if (!stale)
             break;
     }
-    if (stale)
+    uint32_t key = crc32c(0, m->key.data, m->key.len);
+    if (!stale)
+        close_stale_read(t, key);
+    else
         report_stale_read(t, incident_get(t, read->incident),
-                          report_missed_write(t, (uint32_t)latest->tag, latest->made_ns),
+                          report_missed_write(t, key, (uint32_t)latest->tag, latest->made_ns),
                           DATA(m->key), m->absent ? "no value" : DATA(m->value), latest->node);
 }
 
@@ -330,7 +333,9 @@ static void on_request_rejected(struct tracker *t, const void *trace)
     struct story *story = t->state;
     story->missed_quorum |= m->answered > 0;
     uint32_t spare = m->answered ? set_size(awaited) - m->needed : 0;
-    request_report_rejection(t, WAIT(node, awaited, tracker_ago(t, m->took_ns), .spare = spare),
+    request_report_rejection(t,
+                             WAIT(node, awaited, tracker_ago(t, m->took_ns), .spare = spare,
+                                  .timeout = "timeout_ms", .two_rounds = m->answered > 0),
                              m->saves, m->perhaps,
                              story->missed_quorum ? "too few replicas responded in time"
                                                   : "the primary did not respond in time");

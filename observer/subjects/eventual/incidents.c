@@ -233,7 +233,8 @@ static void on_local_write(struct tracker *t, const void *trace)
 }
 
 static const struct outcome_type unreplicated = {
-    SEVERITY_OF(NOTICED), "{nodes} accepted writes while a replica was unreachable", false};
+    SEVERITY_OF(NOTICED), "{nodes} accepted writes while a replica was unreachable",
+    .shared = false};
 
 static void on_write_acknowledged(struct tracker *t, const void *trace)
 {
@@ -285,6 +286,21 @@ static void describe_arrival(struct tracker *t, struct write *w)
                  "it has observed.");
 }
 
+/* A node serves no more stale reads once it has every write, and a node's writes are replicated
+ * once every replica has them. */
+static void close_outcomes_on_convergence(struct tracker *t)
+{
+    node_set behind = 0, writers = 0;
+    FOR_WRITES (w, (struct story *)t->state)
+        FOR_NODES (node, w->made && !w->superseded ? t->members & ~w->informed : 0)
+            if (lacks(t->state, node, w)) {
+                behind |= node_bit(node);
+                writers |= node_bit(w->node);
+            }
+    outcome_close(t, &outcome_stale_read, ~behind, ANY_SUBJECT);
+    outcome_close(t, &unreplicated, ~writers, 0);
+}
+
 /* An update can also arrive as a part of a later one, or lose against the replica's own value. With
  * a hidden bug, seeing its dot does not prove that it arrived. */
 static void on_dots_seen(struct tracker *t, const void *trace)
@@ -293,6 +309,7 @@ static void on_dots_seen(struct tracker *t, const void *trace)
     FOR_WRITES (w, (struct story *)t->state)
         if (w->made && (self & ~w->informed) && has_seen(((const Eventual__Heard *)trace)->seen, w))
             describe_arrival(t, w);
+    close_outcomes_on_convergence(t);
 }
 
 /* A concurrent write of the same value does no harm, unless the lost write was an increment. */
@@ -409,8 +426,8 @@ static void on_reply(struct tracker *t, const struct entry *e)
         struct incident *x = incident_get(t, r->incident);
         if (x && x->outcome != OUTCOME(FAILED)) {
             (void)step_add_event(x, "reply", t->now); /* The result precedes the verdict. */
-            report_stale_read(t, x, report_missed_write(t, r->writer, r->written_ns), r->key.text,
-                              request_format_reply(e).text, r->writer);
+            report_stale_read(t, x, report_missed_write(t, 0, r->writer, r->written_ns),
+                              r->key.text, request_format_reply(e).text, r->writer);
         }
         r->node = 0;
     }
@@ -474,6 +491,7 @@ static void on_update_merged(struct tracker *t, const void *trace)
         find_overwritten_write(t, m, m->added[i]);
     }
     find_hidden_writes(t, m->now, m->from);
+    close_outcomes_on_convergence(t);
     struct incident *x = incident_get(t, story->repair);
     if (!x)
         return;

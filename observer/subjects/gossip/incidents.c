@@ -221,46 +221,6 @@ static void describe_first_suspicion(struct tracker *t, struct incident *x, cons
                                               : PHRASE("after %s", DURATION(incident_age(t, x))));
 }
 
-/* A probe fails only if the direct ping and every helper's ping do. Helpers are chosen at random,
- * so whatever separates the member from all of its peers is the better explanation. */
-static struct causes causes_of_failed_probe(const struct tracker *t, uint32_t member,
-                                            uint64_t since_ns)
-{
-    node_set others = t->members & tracker_running(t) & ~node_bit(member);
-    struct causes causes = causes_of_wait(t, WAIT(t->now.node, node_bit(member), since_ns));
-    struct causes isolation =
-        causes_of_wait(t, WAIT(member, others, since_ns, .spare = set_size(others) - 1));
-    if (causes_cover(&isolation, &causes) ||
-        (isolation.n && set_size(tracker_reachable(t, member)) < 2))
-        return isolation;
-    const struct probe *p = &((const struct story *)t->state)->probes[t->now.node];
-    FOR_NODES (helper, p->target == member ? p->helpers & tracker_reachable(t, t->now.node) : 0)
-        causes_merge(&causes, causes_of_wait(t, WAIT(helper, node_bit(member), since_ns)));
-    return causes;
-}
-
-/* A belief has the causes of the probe or the report that it came from. */
-static void report_belief(struct tracker *t, const Gossip__Belief *m)
-{
-    uint32_t node = t->now.node;
-    node_set source = node_bit(m->why == GOSSIP__REASON__HEARSAY ? m->from : node);
-    bool doubts = m->rank == RANK(SUSPECTED) || m->rank == RANK(DEAD);
-    struct causes causes = outcome_causes(t, &outcome_declared_dead, source, m->about);
-    if (!causes.n)
-        causes = outcome_causes(t, &outcome_suspected, source, m->about);
-    if (m->why == GOSSIP__REASON__UNANSWERED)
-        causes = causes_of_failed_probe(t, m->about,
-                                        ((const struct story *)t->state)->pings[node][m->about].ns);
-    /* A suspicion expires because no refutation has arrived, which may have other causes. */
-    struct causes silence = m->why == GOSSIP__REASON__EXPIRED
-                                ? causes_of_failed_probe(t, m->about, tracker_ago(t, m->silent_ns))
-                                : causes;
-    outcome_close(t, NULL, node_bit(node), m->about);
-    if (doubts)
-        outcome_report(t, m->rank == RANK(DEAD) ? &outcome_declared_dead : &outcome_suspected,
-                       m->about, silence.n ? silence : causes);
-}
-
 /* The latest ping may not be the probe's, because a node also pings members that seem dead. */
 static void on_unanswered(struct tracker *t, const void *trace)
 {
@@ -510,7 +470,7 @@ static void on_member_state(struct tracker *t, const void *trace)
         describe_quick_restart(t, m->about);
     if (m->rank == was)
         return;
-    report_belief(t, m);
+    gossip_report_belief(t, m);
     if (m->rank > RANK(DEAD))
         describe_departure(t, m);
     b->since_ns = t->now.ns;
@@ -538,6 +498,8 @@ static void on_self_announcement(struct tracker *t, const void *trace)
     struct story *story = t->state;
     uint32_t node = t->now.node;
     struct incident *x = incident_get(t, t->nodes[node].down.repair);
+    if (m->cause == GOSSIP__CAUSE__STARTED && x)
+        gossip_report_unreachable_seeds(t);
     if (m->cause == GOSSIP__CAUSE__GONE)
         story->commands[node] = t->nodes[node].serving;
     if (m->cause == GOSSIP__CAUSE__STARTED &&

@@ -53,6 +53,11 @@ void gossip_refresh_updates(const struct tracker *t);
 void gossip_append_pending_update(const struct tracker *t, const struct incident *x,
                                   struct outlook *o);
 
+/* incidents_outcomes.c */
+void gossip_report_belief(struct tracker *t, const Gossip__Belief *m);
+void gossip_report_unreachable_seeds(struct tracker *t);
+bool gossip_cannot_join(const struct tracker *t, node_set nodes);
+
 /* incidents_status.c */
 /* Returns the running nodes that give one of `ranks` to one of `members`. */
 node_set gossip_believers(const struct tracker *t, node_set members, unsigned ranks);

@@ -156,6 +156,10 @@ void gossip_describe_status(const struct tracker *t, const struct incident *x, s
                        "No other running node has %s in its membership list. A new node joins "
                        "through a seed node.",
                        ANY_OF(t, added->nodes));
+    if (added && gossip_cannot_join(t, added->nodes)) {
+        o->state = STATE(BLOCKED);
+        outlook_append(o, "No seed node is reachable.");
+    }
     node_set stopped = t->members & ~running;
     if (x->kind == KIND(REPAIR) && stopped)
         outlook_append(o, "%s %s not running.", NAMES(t, stopped), agree(stopped, "is", "are"));

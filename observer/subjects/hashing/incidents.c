@@ -239,9 +239,10 @@ static void on_request_rejected(struct tracker *t, const void *trace)
     request_fail(t, x, m->perhaps ? OUTCOME(UNKNOWN) : OUTCOME(FAILED),
                  m->silent == t->now.node ? "it timed out"
                                           : PHRASE("n%u did not respond", m->silent));
-    request_report_rejection(t, WAIT(t->now.node, node_bit(m->silent), tracker_ago(t, m->took_ns)),
-                             m->verb != HASHING__VERB__GET, m->perhaps,
-                             "an owner of the key did not respond");
+    request_report_rejection(
+        t,
+        WAIT(t->now.node, node_bit(m->silent), tracker_ago(t, m->took_ns), .timeout = "timeout_ms"),
+        m->verb != HASHING__VERB__GET, m->perhaps, "an owner of the key did not respond");
 }
 
 static void on_incident_opened(struct tracker *t, struct incident *x)

@@ -32,8 +32,10 @@ static struct causes causes_of_missing_heartbeats(const struct tracker *t, uint3
 {
     /* TCP needs both directions of a link. */
     bool over_udp = tracker_setting(t, peer, "transport") != HEARTBEAT__TRANSPORT__TCP;
-    return causes_of_wait(
-        t, WAIT(t->now.node, node_bit(peer), since_ns, .one_way = over_udp, .no_sync = true));
+    bool fixed = tracker_setting(t, t->now.node, "detector") == HEARTBEAT__DETECTOR__FIXED;
+    return causes_of_wait(t, WAIT(t->now.node, node_bit(peer), since_ns, .one_way = over_udp,
+                                  .no_sync = true, .timeout = fixed ? "timeout_ms" : NULL,
+                                  .interval = "interval_ms"));
 }
 
 static void on_detector_output(struct tracker *t, const void *trace)
@@ -238,7 +240,7 @@ static void on_peer_suspected(struct tracker *t, uint32_t peer, struct suspicion
     uint64_t timeout_ns = closed ? 0 : b->timeouts_ns[detector], due_ns = since_ns + timeout_ns;
     /* A detector that reads the wall clock can measure a silence that did not happen. */
     bool early = n->clock.fault && (heard.ordinal == n->input
-                                        ? n->clock.from_ns > since_ns && n->paused.to_ns < since_ns
+                                        ? n->clock.from_ns > since_ns && n->paused.to_ns <= since_ns
                                         : tracker_since(t, heard.ns) < timeout_ns / 10 * 9);
     early = early && !cause_of_silence(t, peer, node, heard.ns);
     bool woke = !closed && !early && due_ns >= n->paused.from_ns && due_ns <= n->paused.to_ns;

@@ -6,12 +6,17 @@
 #include <string.h>
 
 static const struct outcome_type
-    no_controller = {SEVERITY_OF(BLOCKED), "The brokers have no controller", true},
-    new_controller = {SEVERITY_OF(NOTICED), "{nodes} was elected as the controller", true},
-    offline = {SEVERITY_OF(CHANGED), "{subject} {has|have} been marked offline", true},
-    lagging = {SEVERITY_OF(CHANGED), "{subject} fell out of the in-sync replicas", true},
-    expired = {SEVERITY_OF(CHANGED), "{subject} {was|were} removed from the consumer group", true},
-    failed_write = {SEVERITY_OF(FAILED), "Writes from {nodes} have failed", false};
+    no_controller = {SEVERITY_OF(BLOCKED), "The brokers have no controller", .shared = true},
+    new_controller = {SEVERITY_OF(NOTICED), "{nodes} was elected as the controller", .shared = true,
+                      .nature = OUTCOME_EVENT},
+    offline = {SEVERITY_OF(CHANGED), "{subject} {has|have} been marked offline", .shared = true,
+               .nature = OUTCOME_SILENCE},
+    lagging = {SEVERITY_OF(CHANGED), "{subject} fell out of the in-sync replicas", .shared = true,
+               .nature = OUTCOME_SILENCE},
+    expired = {SEVERITY_OF(CHANGED), "{subject} {was|were} removed from the consumer group",
+               .shared = true, .nature = OUTCOME_SILENCE},
+    failed_write = {SEVERITY_OF(FAILED), "Writes from {nodes} have failed",
+                    .nature = OUTCOME_REQUEST};
 
 struct raft_group kafka_raft_group(const struct tracker *t)
 {
@@ -27,8 +32,8 @@ static struct causes causes_of_expired_session(const struct tracker *t, uint32_t
     const struct kafka_story *k = t->state;
     struct causes causes = outcome_causes(t, &offline, 0, broker);
     uint32_t monitor = k->monitor && k->monitor != broker ? k->monitor : t->now.node;
-    struct wait wait =
-        WAIT(monitor, node_bit(broker), tracker_ago(t, kafka_session_timeout(t)), .no_sync = true);
+    struct wait wait = WAIT(monitor, node_bit(broker), tracker_ago(t, kafka_session_timeout(t)),
+                            .no_sync = true, .timeout = "session_ms", .interval = "alive_ms");
     return causes.n ? causes : causes_of_wait(t, wait);
 }
 
@@ -52,6 +57,17 @@ static struct causes causes_of_absence(const struct tracker *t, node_set replica
     return all;
 }
 
+static struct causes causes_of_too_few_replicas(const struct tracker *t,
+                                                const struct partition_story *p)
+{
+    const struct kafka_story *k = t->state;
+    struct causes causes = causes_of_absence(t, p->replicas & ~p->in_sync);
+    if (!k->overrides[MIN_IN_SYNC].present)
+        causes_merge(&causes, causes_of_setting(t, p->leader, "min_insync_replicas", 0,
+                                                set_size(p->in_sync)));
+    return causes;
+}
+
 void kafka_report_in_sync(struct tracker *t, const struct partition_story *p, node_set in_sync)
 {
     node_set before = p ? p->in_sync : 0, left = before & ~in_sync,
@@ -60,7 +76,8 @@ void kafka_report_in_sync(struct tracker *t, const struct partition_story *p, no
     FOR_NODES (broker, p && p->leader == t->now.node ? left & ~p->evicted : 0)
         outcome_report(
             t, &lagging, broker,
-            causes_of_wait(t, WAIT(t->now.node, node_bit(broker), tracker_ago(t, limit_ns))));
+            causes_of_wait(t, WAIT(t->now.node, node_bit(broker), tracker_ago(t, limit_ns),
+                                   .timeout = "replica_lag_time_max_ms", .two_rounds = true)));
     FOR_NODES (broker, joined)
         outcome_close(t, &lagging, 0, broker);
     struct causes causes =
@@ -89,7 +106,7 @@ void kafka_report_failed_write(struct tracker *t, const struct batch_story *b, c
     if (!error)
         causes = causes_of_wait(t, WAIT(t->now.node, node_bit(b->broker), b->sent.ns));
     else if (strstr(error, "NOT_ENOUGH_REPLICAS"))
-        causes = causes_of_absence(t, p->replicas & ~p->in_sync);
+        causes = causes_of_too_few_replicas(t, p);
     else if (!strstr(error, "TIMED_OUT") && !strstr(error, "LEADER"))
         return; /* The broker has rejected the batch on its merits. */
     if (!causes.n && (b->needs_followers || error))
@@ -122,7 +139,7 @@ struct causes kafka_find_blockers(const struct tracker *t, node_set nodes)
         if (!set_has(tracker_running(t), p->leader))
             causes_merge(&causes, causes_of_absence(t, p->replicas));
         else if (set_size(p->in_sync) < kafka_topic_setting(t, p->leader, MIN_IN_SYNC))
-            causes_merge(&causes, causes_of_absence(t, p->replicas & ~p->in_sync));
+            causes_merge(&causes, causes_of_too_few_replicas(t, p));
     }
     for (size_t i = 0; i < k->n_others; i++) {
         const struct partition_story *p = &k->partitions[NARRATED_PARTITIONS + i];

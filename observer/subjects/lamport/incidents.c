@@ -61,7 +61,7 @@ static void on_lock_requested(struct tracker *t, const void *trace)
 }
 
 static const struct outcome_type waiting_for_lock = {
-    SEVERITY_OF(FAILED), "{nodes} {is|are} waiting for the lock", false};
+    SEVERITY_OF(FAILED), "{nodes} {is|are} waiting for the lock", .shared = false};
 
 /* A process sends and resends its request to the peers that it must still hear from. */
 static void describe_blocked_lock_request(struct tracker *t, node_set peers)

@@ -238,7 +238,8 @@ static void on_counter_owner_timeout(struct tracker *t, const Limiter__Decision 
 {
     uint64_t asked_ns =
         tracker_ago(t, MILLISECONDS(tracker_setting(t, t->now.node, "ask_timeout_ms")));
-    struct causes causes = causes_of_wait(t, WAIT(t->now.node, node_bit(m->owner), asked_ns));
+    struct causes causes = causes_of_wait(
+        t, WAIT(t->now.node, node_bit(m->owner), asked_ns, .timeout = "ask_timeout_ms"));
     outcome_report(t, &outcome_no_answer, m->owner, causes);
     struct incident *x = causes_newest(t, causes);
     x = incident_later(x, cause_of_setting(t, t->now.node, x ? "fail_open" : "ask_timeout_ms"));

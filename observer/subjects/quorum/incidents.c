@@ -330,13 +330,18 @@ static void on_request_failed(struct tracker *t, const void *trace)
     uint32_t spare = set_size(silent) > missing && !coordinator_of(t, node)->former && !c->repairs
                          ? set_size(silent) - missing
                          : 0;
-    struct causes causes = causes_of_wait(t, WAIT(node, silent, c->asked.ns, .spare = spare));
+    struct causes causes =
+        causes_of_wait(t, WAIT(node, silent, c->asked.ns, .spare = spare, .timeout = "timeout_ms",
+                               .two_rounds = !c->reads));
+    const char *quorum = c->write ? "w" : "r";
+    if (m->needed == tracker_setting(t, node, quorum)) /* A request may name its own quorum. */
+        causes_merge(&causes, causes_of_setting(t, node, quorum, 1, m->n_nodes));
     outcome_report(t, c->reads ? &outcome_failed_read : &outcome_failed_write, 0, causes);
     struct incident *fault = causes_newest(t, causes);
     add_failed_request(t, fault, c, shortfall.text);
     x = latest_action_if_before(t, c->asked.ns);
     if (x && (x->kind == KIND(REPAIR) ||
-              (!x->blocked_before && x == cause_of_setting(t, node, c->write ? "w" : "r")) ||
+              (!x->blocked_before && x == cause_of_setting(t, node, quorum)) ||
               (!fault && x == cause_of_setting(t, node, "timeout_ms"))))
         add_failed_request(t, x, c, shortfall.text);
 }

@@ -83,6 +83,9 @@ struct causes quorum_find_blockers(const struct tracker *t, node_set coordinator
         struct prospects p = assess(t, node);
         node_set replicas = quorum_replicas(t, node, 0);
         const uint32_t quorums[] = {p.r, p.w};
+        uint32_t reachable = set_size(replicas & tracker_reachable(t, node));
+        causes_merge(&causes, causes_of_setting(t, node, "r", 1, reachable));
+        causes_merge(&causes, causes_of_setting(t, node, "w", 1, reachable));
         for (size_t i = 0; i < 2; i++)
             causes_merge(&causes, causes_of_wait(t, WAIT(node, replicas, t->now.ns,
                                                          .spare = set_size(replicas) - quorums[i],

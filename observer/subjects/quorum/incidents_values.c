@@ -146,6 +146,26 @@ static struct write *find_expected_write(struct tracker *t, const struct call *c
     return NULL;
 }
 
+/* Strict quorums overlap if R + W > N. A request may name its own quorum instead of the setting. */
+static struct causes causes_of_disjoint_quorums(const struct tracker *t, const struct call *read,
+                                                const struct write *missed)
+{
+    if (missed->w + read->needed > read->n)
+        return causes_of_setting(t, missed->node, "sloppy", false, false);
+    /* If both quorums were lowered, the earlier ones overlapped if each was a majority. */
+    uint32_t majority = read->n / 2 + 1;
+    struct causes r = causes_of_setting(t, t->now.node, "r", majority, read->n);
+    struct causes w = causes_of_setting(t, missed->node, "w", majority, read->n);
+    if (!r.n || !w.n) {
+        r = causes_of_setting(t, t->now.node, "r", read->n - missed->w + 1, read->n);
+        w = causes_of_setting(t, missed->node, "w", read->n - read->needed + 1, read->n);
+    }
+    causes_merge(&r, w);
+    bool by_settings = read->needed == tracker_setting(t, t->now.node, "r") &&
+                       missed->w == tracker_setting(t, missed->node, "w");
+    return by_settings ? r : (struct causes){0};
+}
+
 static void describe_stale_read(struct tracker *t, const struct call *c, const Quorum__Answered *m,
                                 const struct write *missed, const char *value)
 {
@@ -157,8 +177,9 @@ static void describe_stale_read(struct tracker *t, const struct call *c, const Q
     struct incident *cause = causes_newest(t, causes);
     causes_merge(&causes, causes_of_each_wait(t, WAIT(t->now.node, missed->stored & ~replied,
                                                       c->asked.ns, .no_sync = true)));
-    if (c->reads && !c->trial && !t->hides_bug)
-        outcome_report(t, &outcome_stale_read, 0, causes);
+    causes_merge(&causes, causes_of_disjoint_quorums(t, c, missed));
+    if (c->reads && !c->trial)
+        open_stale_read(t, c->key, causes);
     bool disjoint = c->reads && missed->w + c->needed <= c->n;
     if (disjoint)
         cause = incident_later(cause, incident_later(cause_of_setting(t, t->now.node, "r"),
@@ -196,6 +217,8 @@ bool quorum_describe_read(struct tracker *t, const struct call *c, const Quorum_
             chosen = m->versions[i];
     struct write *w = find_expected_write(t, c, m, chosen);
     bool stale = w && !was_read(w, m);
+    if (!stale && c->reads)
+        close_stale_read(t, c->key);
     struct incident *x = w && !stale ? incident_get(t, w->incident) : NULL;
     if (x)
         w->reader = t->now.node;

@@ -3,15 +3,16 @@
 /* A split vote or two is normal, and so is a second election after a fault. */
 enum { FAILED_CAMPAIGNS_MIN = 3, UNSTABLE_ELECTIONS_MIN = 3, STABLE_MS = 5000 };
 
-const struct outcome_type raft_no_leader = {SEVERITY_OF(BLOCKED), "There is no leader", true};
-static const struct outcome_type lost_leader = {SEVERITY_OF(NOTICED),
-                                                "{nodes} stopped hearing from {subject}", false},
-                                 failed_campaign = {SEVERITY_OF(NOTICED),
-                                                    "{nodes} cannot win an election", false},
-                                 stepped_down = {SEVERITY_OF(NOTICED), "{nodes} stepped down",
-                                                 false},
-                                 unstable = {SEVERITY_OF(BLOCKED),
-                                             "The nodes keep holding elections", true};
+const struct outcome_type raft_failed_transfer = {
+    SEVERITY_OF(CHANGED), "The leadership transfer to {subject} failed", .nature = OUTCOME_EVENT};
+const struct outcome_type raft_no_leader = {SEVERITY_OF(BLOCKED), "There is no leader",
+                                            .shared = true};
+static const struct outcome_type
+    lost_leader = {SEVERITY_OF(NOTICED), "{nodes} stopped hearing from {subject}",
+                   .nature = OUTCOME_SILENCE},
+    failed_campaign = {SEVERITY_OF(NOTICED), "{nodes} cannot win an election", .shared = false},
+    stepped_down = {SEVERITY_OF(NOTICED), "{nodes} stepped down", .nature = OUTCOME_EVENT},
+    unstable = {SEVERITY_OF(BLOCKED), "The nodes keep holding elections", .shared = true};
 
 struct causes raft_causes_of_no_majority(const struct tracker *t, struct raft_group group,
                                          struct wait wait)
@@ -52,6 +53,9 @@ static void report_lost_leader(struct tracker *t, uint32_t leader, uint64_t sinc
      */
     if (!causes.n)
         causes = causes_of_wait(t, WAIT(t->now.node, node_bit(leader), since_ns));
+    wait.timeout = "election_ms_min";
+    wait.interval = "heartbeat_ms";
+    causes_merge(&causes, causes_of_timing(t, wait));
     outcome_close(t, &lost_leader, node_bit(t->now.node), ANY_SUBJECT);
     outcome_report(t, &lost_leader, leader, causes);
 }
@@ -85,6 +89,9 @@ void raft_report_timeout(struct tracker *t, struct raft_group group, const Raft_
     if (!raft_causes_of_no_majority(t, group, WAIT(0, 0, t->now.ns, .endless = true)).n &&
         causes_in_effect(t, &lost))
         causes_merge(&causes, lost);
+    causes_merge(&causes, causes_of_timing(t, WAIT(node, group.voters, since_ns,
+                                                   .spare = (set_size(group.voters) - 1) / 2,
+                                                   .timeout = "election_ms_max")));
     outcome_close(t, group.elected, t->all, ANY_SUBJECT);
     outcome_report(t, group.leaderless, 0, causes);
 }
@@ -131,8 +138,8 @@ void raft_report_election(struct tracker *t, struct raft_group group, const Raft
     if (!causes.n) /* The winner may have voted for a candidate that lost. */
         causes = outcome_causes(t, &lost_leader, tracker_reachable(t, t->now.node), ANY_SUBJECT);
     const struct outcome_type *ended[] = {
-        &lost_leader,  &failed_campaign,     &stepped_down,        group.leaderless,
-        group.elected, &outcome_failed_read, &outcome_failed_write};
+        &lost_leader,  &failed_campaign,     &stepped_down,         group.leaderless,
+        group.elected, &outcome_failed_read, &outcome_failed_write, &raft_failed_transfer};
     for (size_t i = 0; i < sizeof ended / sizeof(struct outcome_type *); i++)
         outcome_close(t, ended[i], t->all, ANY_SUBJECT);
     if (!causes.n)

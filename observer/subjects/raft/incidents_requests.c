@@ -105,15 +105,35 @@ static bool is_gone(const struct tracker *t, const struct raft_request_story *q)
     return q->sent && !q->n_entries && !q->in_transit && !t->in_task;
 }
 
+/* With shorter election timeouts, a new leader would have been elected within the wait. */
+static struct causes causes_of_late_election(const struct tracker *t, uint64_t since_ns)
+{
+    struct causes causes = {0};
+    uint64_t safe_ms = tracker_since(t, since_ns) / MILLISECONDS(2);
+    node_set candidates =
+        leader_has_quorum(t) ? 0 : raft_electable_nodes(t) & tracker_reachable(t, t->now.node);
+    FOR_NODES (node, candidates) {
+        causes_merge(&causes, causes_of_setting(t, node, "election_ms_min", 0, safe_ms));
+        causes_merge(&causes, causes_of_setting(t, node, "election_ms_max", 0, safe_ms));
+    }
+    return causes;
+}
+
 /* A request needs a leader that its node can reach, and that leader needs a majority. */
 static struct causes causes_of_timeout(const struct tracker *t, uint64_t since_ns)
 {
     uint32_t leader = ((const struct raft_story *)t->state)->leader;
     struct causes causes = outcome_causes(t, &raft_no_leader, 0, 0);
-    if (!causes.n)
-        causes = causes_of_wait(t, WAIT(t->now.node, node_bit(leader), since_ns));
+    if (causes.n)
+        return causes;
+    causes = causes_of_wait(t, WAIT(t->now.node, node_bit(leader), since_ns));
+    causes_merge(&causes, causes_of_late_election(t, since_ns));
     return causes.n ? causes
-                    : raft_causes_of_no_majority(t, raft_group_of(t), WAIT(leader, 0, since_ns));
+                    : raft_causes_of_no_majority(
+                          t, raft_group_of(t),
+                          WAIT(leader, 0, since_ns,
+                               .timeout = leader == t->now.node ? "patience_ms" : NULL,
+                               .two_rounds = true));
 }
 
 void raft_explain_failure(struct tracker *t, struct incident *x)
@@ -125,8 +145,9 @@ void raft_explain_failure(struct tracker *t, struct incident *x)
                    causes_of_timeout(t, x->root.ns));
     request_explain(x, CLAUSE("%s within %s",
                               x->reads ? "it could not rule out a stale read"
-                              : x->outcome == OUTCOME(UNKNOWN) ? "it did not see the write commit"
-                                                               : "no leader accepted the write",
+                              : x->outcome == OUTCOME(UNKNOWN) || set_has(r->leading, t->now.node)
+                                  ? "it did not see the write commit"
+                                  : "no leader accepted the write",
                               request_timeout(t).text));
     FOR_REQUESTS (q, r)
         if (q->incident == x->id && !x->effect && is_gone(t, q))

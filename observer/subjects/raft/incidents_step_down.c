@@ -117,6 +117,10 @@ void raft_narrate_transfer(struct tracker *t, const void *trace)
     const Raft__Transfer *m = trace;
     struct incident *x = m->begun ? current_request_incident(t) : NULL;
     uint32_t *transfer = &((struct raft_story *)t->state)->servers[t->now.node].transfer;
+    const struct incident *abandoned = m->begun ? NULL : incident_get(t, *transfer);
+    if (abandoned)
+        outcome_report(t, &raft_failed_transfer, m->to,
+                       causes_of_wait(t, WAIT(t->now.node, node_bit(m->to), abandoned->root.ns)));
     if (!m->begun)
         fail_transfer(t,
                       PHRASE("n%u %s", m->to,

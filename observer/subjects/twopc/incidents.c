@@ -192,6 +192,7 @@ static void on_lock_wait(struct tracker *t, const void *trace)
     if (!txn || !m->n_holders || txn->decided.ordinal)
         return;
     txn->behind = m->holders[0];
+    twopc_report_lock_wait(t, txn);
     struct incident *x = incident_get(t, txn->request);
     if (x)
         step_say(step_replace(x, "waits", t->now),
@@ -601,6 +602,7 @@ static void on_incident_opened(struct tracker *t, struct incident *x)
     if (previous)
         outlook_set_headline(&previous->last_outlook, "%s", previous->outlook.headline);
     story->previous_action = x->id;
+    twopc_review_lock_waits(t);
     x->blocked_before = false; /* The status names every fault that is in the way. */
     FOR_NODES (node, t->down) {
         struct incident *veto = incident_get(t, story->nodes[node].veto);

@@ -137,6 +137,10 @@ void twopc_describe_decision(struct tracker *t, struct incident *x, const char *
 /* incidents_outcomes.c */
 void twopc_report_decision(struct tracker *t, const struct transaction *txn,
                            const Twopc__Decided *m);
+/* Reports that the transaction waits for the lock of an unreachable client, if it does. */
+void twopc_report_lock_wait(struct tracker *t, const struct transaction *txn);
+/* Does the same for every transaction. Call it after each fault. */
+void twopc_review_lock_waits(struct tracker *t);
 void twopc_report_doubt(struct tracker *t, const struct transaction *txn);
 void twopc_report_end_of_doubt(struct tracker *t, uint32_t transaction);
 void twopc_report_unanswered_client(struct tracker *t, uint32_t server, uint64_t since_ns);

@@ -8,8 +8,12 @@ enum { LOCK_CHAIN_MAX = 8 };
 
 static const struct outcome_type
     in_doubt = {SEVERITY_OF(BLOCKED),
-                "{nodes} {is|are} in doubt and cannot release {its|their} locks", false},
-    aborted = {SEVERITY_OF(FAILED), "Transactions that need {subject} have aborted", false};
+                "{nodes} {is|are} in doubt and cannot release {its|their} locks", .shared = false},
+    aborted = {SEVERITY_OF(FAILED), "Transactions that need {subject} have aborted",
+               .past = "a transaction that needed {subject} aborted"},
+    held_lock = {SEVERITY_OF(CHANGED),
+                 "A transaction is waiting for a lock that the client {subject} has not released",
+                 .shared = true};
 
 /* Returns why a transaction has made no progress. It may be waiting for another one's lock. */
 static struct causes causes_of_stall(const struct tracker *t, const struct transaction *txn,
@@ -26,16 +30,49 @@ static struct causes causes_of_stall(const struct tracker *t, const struct trans
     return causes;
 }
 
+static bool is_running(const struct tracker *t, const struct transaction *txn)
+{
+    return txn && txn->began.ordinal && !txn->voting && !txn->decided.ordinal &&
+           !set_has(t->down, txn->coordinator) &&
+           txn->began.ns >= t->nodes[txn->coordinator].started_ns;
+}
+
+void twopc_report_lock_wait(struct tracker *t, const struct transaction *txn)
+{
+    const struct transaction *holder = txn->behind ? twopc_find_transaction(t, txn->behind) : NULL;
+    if (!is_running(t, txn) || !is_running(t, holder) ||
+        !set_has(tracker_running(t), holder->coordinator))
+        return;
+    struct causes causes = causes_of_wait(
+        t, WAIT(holder->coordinator, node_bit(holder->client), t->now.ns, .endless = true));
+    struct causes known = outcome_causes(t, &held_lock, 0, holder->client);
+    if (!causes_cover(&known, &causes))
+        outcome_report(t, &held_lock, holder->client, causes);
+}
+
+void twopc_review_lock_waits(struct tracker *t)
+{
+    if (set_has(t->down, coordinator_of(t)))
+        outcome_close(t, &held_lock, 0, ANY_SUBJECT);
+    FOR_TRANSACTIONS (txn, t)
+        twopc_report_lock_wait(t, txn);
+}
+
 void twopc_report_decision(struct tracker *t, const struct transaction *txn,
                            const Twopc__Decided *m)
 {
     FOR_NODES (node, m->outcome == TWOPC__OUTCOME__COMMITTED ? txn->workers : 0)
         outcome_close(t, &aborted, t->all, node);
+    const struct transaction *holder = txn->behind ? twopc_find_transaction(t, txn->behind) : NULL;
+    outcome_close(t, &held_lock, 0, txn->client);
+    if (holder)
+        outcome_close(t, &held_lock, 0, holder->client);
     node_set silent = twopc_silent_nodes(txn, m);
     struct causes all = {0};
     FOR_NODES (node, silent) {
         struct causes causes = causes_of_wait(
-            t, WAIT(txn->coordinator, node_bit(node), txn->active_ns, .until_ns = txn->trigger.ns));
+            t, WAIT(txn->coordinator, node_bit(node), txn->active_ns, .until_ns = txn->trigger.ns,
+                    .timeout = txn->voting ? "vote_timeout_ms" : NULL));
         if (!causes.n)
             causes = causes_of_stall(t, twopc_find_transaction(t, txn->behind), txn->active_ns);
         if (node != txn->client)

@@ -198,15 +198,18 @@ static int compare_ordinals(const void *a, const void *b, void *ctx)
     return x->event != y->event ? (x->event > y->event ? 1 : -1) : 0;
 }
 
-static void append_time_since_fault(struct why *why)
+/* Like an incident, this counts from the command, which precedes the exit that it causes. */
+static void append_time_since_fault(const struct why_search *w, struct why *why)
 {
+    struct entry fault;
     const struct why_turn *first = &why->turns[0];
     struct why_turn *last = &why->turns[why->n - 1];
     char detail[WHY_DETAIL_MAX], time[24];
-    if (why->n < 3 || last->ns < first->ns)
+    if (why->n < 3 || !timeline_get(w->t, w->faults.all->event, &fault) ||
+        last->ns < fault.head.mono_ns)
         return;
     memcpy(detail, last->detail, sizeof detail);
-    why_format_duration(last->ns - first->ns, time);
+    why_format_duration(last->ns - fault.head.mono_ns, time);
     const char *head = first->head;
     /* Lowercase the first letter of the fault's description, because it follows the word
      * "after". */
@@ -359,15 +362,6 @@ static void capitalize_sentences(const struct why_search *w, struct why *why)
         }
 }
 
-void timeline_describe_faults(struct timeline *t, const struct why_faults *faults, struct why *why)
-{
-    struct why_search w = {.t = t, .marks = timeline_landmarks(t), .faults = *faults};
-    why->n = 0;
-    load_node_labels(&w);
-    why_insert_faults(&w, UINT64_MAX, why);
-    capitalize_sentences(&w, why);
-}
-
 bool timeline_why(struct timeline *t, const struct why_source *source, uint64_t ordinal,
                   struct why *why)
 {
@@ -391,7 +385,7 @@ bool timeline_why(struct timeline *t, const struct why_source *source, uint64_t 
     uint64_t first = why->turns[0].event;
     why_insert_faults(&w, ordinal, why);
     if (w.faults.n == 1 && w.timed && !from_rules.n && why->turns[0].event != first)
-        append_time_since_fault(why);
+        append_time_since_fault(&w, why);
     if (!w.faults.n && (w.has_outcome || (w.unknown && w.n)) && !found_root_cause(&w))
         admit_unknown_cause(&w, &why->turns[0]);
     capitalize_sentences(&w, why);

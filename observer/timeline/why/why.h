@@ -70,8 +70,6 @@ struct why_source {
 /* Fills `why` with the explanation of an event. Returns false if the event does not exist. */
 bool timeline_why(struct timeline *t, const struct why_source *source, uint64_t ordinal,
                   struct why *why);
-/* Fills `why` with a turn for each fault. */
-void timeline_describe_faults(struct timeline *t, const struct why_faults *faults, struct why *why);
 
 /* Returns which command the event is, or 0 if it is none or ends the run. A breakpoint that cuts
  * the power counts as `power`. */

@@ -264,8 +264,11 @@ static bool describe_client_operation(struct why_search *w, const struct entry *
     if (asks && client == USER_CLIENT)
         why_format(turn->head, sizeof turn->head, "You asked %s: %.*s", name, (int)words.len,
                    (const char *)words.base);
-    /* Do not show a client number if the request came from the user. */
-    else if (answers && (!client || client == USER_CLIENT))
+    else if (asks && client > UINT32_MAX) /* Such a number is internal to the node. */
+        why_format(turn->head, sizeof turn->head, "A node asked %s: %.*s", name, (int)words.len,
+                   (const char *)words.base);
+    /* Do not show a client number if the request came from the user or from a node. */
+    else if (answers && (!client || client == USER_CLIENT || client > UINT32_MAX))
         why_format(turn->head, sizeof turn->head, "%s answered: %.*s", name, (int)words.len,
                    (const char *)words.base);
     else if (asks)
@@ -284,6 +287,8 @@ static bool describe_request_or_reply(struct why_search *w, const struct entry *
                                       struct why_turn *turn)
 {
     const struct entry at = *e;
+    const char *wanted =
+        at.head.body == ORRERY__EVENT__BODY_REPLY ? "history.Complete" : "history.Invoke";
     const uint64_t from = at.ordinal > 2 ? at.ordinal - 2 : 1;
     const struct bytes p = e->head.payload;
     const uint64_t client = wire_number(p, 1), request = wire_number(p, 2);
@@ -293,8 +298,9 @@ static bool describe_request_or_reply(struct why_search *w, const struct entry *
             near.head.body != ORRERY__EVENT__BODY_TRACE)
             continue;
         const struct bytes body = trace_body(near.head.payload);
-        if (wire_number(body, 1) == client && wire_number(body, 2) == request &&
-            describe_client_operation(w, &near, turn))
+        const struct schema_type *type = timeline_trace_type(w->t, &near);
+        if (type && strcmp(schema_name(type), wanted) == 0 && wire_number(body, 1) == client &&
+            wire_number(body, 2) == request && describe_client_operation(w, &near, turn))
             return true;
     }
     return false;

@@ -304,4 +304,10 @@ def not_joined(s, nodes):
     assert nodes <= targets(latest_action(s)) and believers(s, nodes, ALIVE, SUSPECTED, DEAD) <= nodes
 
 
+@rules.present("No seed node is reachable")
+def seeds_unreachable(s):
+    world = s.world
+    assert any(not set(sorted(world.members("gossip"))[:world.settings[node]["seeds"]]) & world.reachable(node) for node in targets(latest_action(s)))
+
+
 rules.timeless("A new node joins through a seed node")

@@ -67,8 +67,8 @@ def request_timeout(s, limit):
 @rules.past("{it could not rule out a stale read|it did not see the write commit|no leader accepted the write} within {duration}")
 def request_timed_out(s, what, limit):
     x = exchange(s)
-    assert limit == s.run.world(x.end).settings[x.end.on]["request_timeout_ms"] * MS <= x.end.ns - x.start.ns and "no leader" in x.reply
-    assert ("write" not in what) == (x.words[0] in READS) and ("write" not in what or ("accepted" in what) == ("did not happen" in x.reply))
+    assert limit == s.run.world(x.end).settings[x.end.on]["request_timeout_ms"] * MS <= x.end.ns - x.start.ns and "leader" in x.reply
+    assert ("write" not in what) == (x.words[0] in READS) and ("write" not in what or ("accepted" in what) == ("no leader was found" in x.reply))
 
 
 def check_sends(s, node, recipients, matches, repeated=False):

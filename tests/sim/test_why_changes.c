@@ -1,0 +1,243 @@
+/* Changes a run in ways whose effect on the explanation is known: it splits a command, swaps one
+ * fault for another, or appends an action. The seed chooses the nodes, the faults and the timing.
+ */
+#include "sim/played_sandbox.h"
+
+#include "incidents/explanations.h"
+
+#include <stdio.h>
+
+enum { SETTLE_MS = 9000, LINES_MAX = 24 };
+
+static const struct cluster_case {
+    const char *protocol;
+    const char *harmless[2]; /* A setting and a command, or NULL. */
+    bool remembers_silence;  /* The other nodes hold a belief about a silent node. */
+} clusters[] = {
+    {"heartbeat", {"set n1 timeout_ms=900"}, true},
+    {"gossip", {"set n1 indirect_probes=2", "do n1 tell hello"}, true},
+    {"kafka", {"set n1 session_ms=1900"}, true},
+    {"raft", {"set n1 request_timeout_ms=4000", "do n1 snapshot"}},
+    {"twopc", {"set n1 vote_timeout_ms=900", "do n4 veto"}},
+    {"quorum", {"set n4 timeout_ms=900"}},
+    {"cap", {"set n1 timeout_ms=450"}},
+};
+
+static uint64_t seed;
+
+static void start(struct scene *s, const char *protocol)
+{
+    bool needs_majority = strcmp(protocol, "raft") == 0 || strcmp(protocol, "cap") == 0;
+    print_message("%s, seed %" PRIu64 "\n", protocol, seed);
+    begin(s, (struct cluster_instance){.protocol = protocol}, needs_majority ? 3 : 0,
+          (struct session_options){.watchable = true, .seed = 1});
+    simulate(s, PLAY_WARM_UP_MS + seed * 137 % 1000);
+}
+
+static void finish(struct scene *s)
+{
+    end_run(s);
+    view_free(&s->view);
+}
+
+struct text {
+    char all[8192];
+};
+
+static void append_line(struct text *text, const char *line)
+{
+    size_t used = strlen(text->all);
+    (void)snprintf(text->all + used, sizeof text->all - used, "%s\n", line);
+}
+
+static void expect_mention(struct text text, const char *part, bool expected)
+{
+    if ((strstr(text.all, part) != NULL) != expected)
+        fail_msg("'%s' is %s:\n%s", part, expected ? "missing" : "unexpected", text.all);
+}
+
+static struct text open_outcomes(struct scene *s)
+{
+    struct text text = {""};
+    update(s);
+    Orrery__Incidents *now = incidents_condition(s->tracker);
+    for (size_t i = 0; i < now->n_outcomes; i++)
+        append_line(&text, now->outcomes[i]->sentence);
+    orrery__incidents__free_unpacked(now, NULL);
+    return text;
+}
+
+/* Returns the answer of plain `why`, which must be short, repeat no line, and blame the command or
+ * else merely mention it. */
+static struct text explain(struct scene *s, uint64_t command, bool is_cause)
+{
+    struct text text = {"\n"};
+    update(s);
+    Orrery__Why *why = explanation_of_present(s->tracker, 0);
+    assert_true(why->n_turns + why->n_notes < LINES_MAX);
+    for (size_t i = 0; i < why->n_turns + why->n_notes; i++) {
+        const char *line = i < why->n_turns ? why->turns[i]->head : why->notes[i - why->n_turns];
+        expect_mention(text, CLAUSE("\n%s\n", line), false);
+        append_line(&text, line);
+    }
+    expect_mention(text, PHRASE("Latest action (e%" PRIu64 ",", command), !is_cause);
+    assert_int_equal(cites(s, why, command), is_cause);
+    orrery__why__free_unpacked(why, NULL);
+    return text;
+}
+
+static const char *random_stop(size_t cluster)
+{
+    static const char *const verbs[] = {"kill", "pause", "power"};
+    return verbs[(seed + cluster) % COUNT_OF(verbs)];
+}
+
+static void splitting_a_command_changes_no_culprit(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(clusters); i++) {
+        struct text found[2];
+        for (size_t split = 0; split < 2; split++) {
+            struct scene s;
+            start(&s, clusters[i].protocol);
+            assert_true(!split || act(&s, PHRASE("%s n2", random_stop(i))));
+            (void)inject(&s, PHRASE("%s %s", random_stop(i), split ? "n3" : "n2,n3"), SETTLE_MS);
+            found[split] = open_outcomes(&s);
+            finish(&s);
+        }
+        expect_mention(found[0], "because n", true);
+        assert_string_equal(found[0].all, found[1].all);
+    }
+}
+
+static void an_outcome_survives_a_swap_and_ends_after_a_recovery(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(clusters); i++) {
+        struct scene s;
+        bool remembers = clusters[i].remembers_silence;
+        const char *nodes = !remembers ? "n2,n3" : (seed + i) % 2 ? "n2" : "n3";
+        start(&s, clusters[i].protocol);
+        (void)inject(&s, PHRASE("partition %s others", nodes), SETTLE_MS);
+        (void)inject(&s, PHRASE("kill %s", nodes), 1);
+        struct text before = open_outcomes(&s);
+        (void)inject(&s, "heal", 1);
+        expect_mention(before, ", because", true);
+        *strstr(before.all, ", because") = 0;
+        expect_mention(
+            open_outcomes(&s),
+            remembers ? CLAUSE("%s, because %s is down.", before.all, nodes) : before.all, true);
+        uint64_t restart = inject(&s, PHRASE("restart %s", nodes), 2 * (uint64_t)SETTLE_MS);
+        assert_string_equal(open_outcomes(&s).all, "");
+        (void)explain(&s, restart, true);
+        finish(&s);
+    }
+}
+
+static void a_stale_read_stays_open_until_a_fresh_one(void **state)
+{
+    (void)state;
+    static const char *const settings[] = {"r=1", "w=1", "hinted_handoff=false"};
+    static const char *const lines[] = {"ask n1 SET k 1", "kill n3",      "ask n1 SET k 2",
+                                        "restart n3",     "ask n3 GET k", "ask n3 GET other"};
+    struct scene s;
+    begin(&s, (struct cluster_instance){"quorum", settings, COUNT_OF(settings)}, 0,
+          (struct session_options){.seed = 1});
+    simulate(&s, PLAY_WARM_UP_MS);
+    for (size_t i = 0; i < COUNT_OF(lines); i++)
+        (void)inject(&s, lines[i], 1500);
+    expect_mention(open_outcomes(&s), "n3 served a stale read, because n3 was down.", true);
+    (void)inject(&s, "ask n3 GET k", 500);
+    assert_string_equal(open_outcomes(&s).all, "");
+    finish(&s);
+}
+
+static void a_harmless_action_is_told_but_not_blamed(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(clusters); i++) {
+        const char *const actions[] = {"clock n1 --skew 1s", "link n1 all --jitter 1ms", "heal",
+                                       clusters[i].harmless[0], clusters[i].harmless[1]};
+        struct scene s;
+        start(&s, clusters[i].protocol);
+        uint64_t fault = inject(&s, PHRASE("%s n2,n3", random_stop(i)), SETTLE_MS);
+        for (size_t k = 0; k < COUNT_OF(actions); k++) {
+            const char *action = actions[(seed + k) % COUNT_OF(actions)];
+            if (!action)
+                continue;
+            expect_mention(explain(&s, inject(&s, action, 1500), false), ", because n", true);
+            (void)explain(&s, fault, true);
+        }
+        finish(&s);
+    }
+}
+
+/* Returns whether `why` reports the outcome. If it does, it must blame the setting as expected. */
+static bool has_outcome(const char *protocol, const char *fault, const char *setting,
+                        const char *outcome, bool is_cause)
+{
+    struct scene s;
+    start(&s, protocol);
+    uint64_t command = inject(&s, fault, 500);
+    command = setting ? inject(&s, setting, 1) : command;
+    simulate(&s, SETTLE_MS);
+    timeline_flush(session_timeline(s.session));
+    bool found = strstr(explain(&s, command, is_cause).all, outcome) != NULL;
+    finish(&s);
+    return found;
+}
+
+/* A replay without the setting decides whether it was necessary. */
+static void a_setting_is_blamed_only_if_it_was_necessary(void **state)
+{
+    (void)state;
+    static const struct {
+        const char *protocol, *setting, *outcome;
+        const char
+            *faults[2]; /* The first needs the setting to do harm, and the second does not. */
+    } cases[] = {
+        {"heartbeat",
+         "set n2 interval_ms=3000 timeout_ms=9000",
+         ", because",
+         {"link n2 all --delay 30ms", "cut n2/others --one-way"}},
+        {"twopc",
+         "set n1 vote_timeout_ms=250",
+         "aborted, because",
+         {"link n1 n3 --delay 150ms", "kill n3"}},
+        {"quorum", "set all w=3", "failed, because", {"kill n1", "kill n1,n2"}},
+        {"quorum",
+         "set all timeout_ms=150",
+         "failed, because",
+         {"link n4 all --delay 100ms", "link n4 all --delay 3s"}},
+        {"kafka",
+         "set n1-n3 min_insync_replicas=3",
+         "have failed, because",
+         {"kill n3", "kill n2,n3"}},
+        {"breaker",
+         "set all database_errors=100",
+         "have failed, because",
+         {"clock n2 --skew 1s", "kill n4,n8"}},
+    };
+    for (size_t i = 0; i < COUNT_OF(cases); i++)
+        for (size_t k = 0; k < 2; k++) {
+            bool necessary =
+                !has_outcome(cases[i].protocol, cases[i].faults[k], NULL, cases[i].outcome, true);
+            assert_int_equal(necessary, k == 0);
+            assert_true(has_outcome(cases[i].protocol, cases[i].faults[k], cases[i].setting,
+                                    cases[i].outcome, necessary));
+        }
+}
+
+int main(void)
+{
+    const char *given = getenv("ORRERY_SEED");
+    seed = given ? strtoull(given, NULL, 10) : 1;
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(splitting_a_command_changes_no_culprit),
+        cmocka_unit_test(an_outcome_survives_a_swap_and_ends_after_a_recovery),
+        cmocka_unit_test(a_stale_read_stays_open_until_a_fresh_one),
+        cmocka_unit_test(a_harmless_action_is_told_but_not_blamed),
+        cmocka_unit_test(a_setting_is_blamed_only_if_it_was_necessary),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
