@@ -22,6 +22,7 @@
         blue: 'var(--k-request)',
         green: 'var(--k-data)',
         orange: 'var(--k-vote)',
+        violet: 'var(--k-control)',
         fault: 'var(--fault)',
     };
     const sideways = [1, 2, 3, 4, 5].map((step) => [-step, 0] as const);
