@@ -1,6 +1,6 @@
 title: The cost without a partition
 promise: See why consistency adds latency even on a healthy network.
-seconds: 50
+seconds: 56
 revision: 2
 
 # Both clusters are leaderless, so that the only difference between them is whether a request waits for a quorum.
@@ -31,12 +31,12 @@ ending:
   what: >-
     Partitions are rare, but network delay is always there. Linearizability makes some requests wait for a distant
     replica, although a leader with a lease can read locally. PACELC adds this everyday tradeoff to CAP.
-  show: [ap, cp, latency]
-  at: slow
+  show: [timelines]
+  at: fresh
 
 beats:
   - title: A healthy network
-    show: [ap, cp, latency]
+    show: [timelines]
     do: ["do n7 ask n1,n4 SET x park"]
     until:
       - {event: cap.Kept, count: 6}
@@ -48,9 +48,9 @@ beats:
       - {event: caller.Told node=n8 replica=6 outcome=ANSWERED, after: reads, as: slow}
     within_ms: 20000
     tell:
-      - {of: arrived, at: bob, pause: true, say: "There is no partition, but the replicas are far apart. We exaggerate the delay between them to 400 ms."}
-      - {of: fast, at: footer, pause: true, say: "Bob's nearest AP replica answers from its own copy, so his read takes only {fast - reads}."}
-      - {of: slow, at: footer-2, pause: true, check: "{fast - reads} < {slow - reads}", say: "This CP replica must first hear from a quorum, so the same read takes {slow - reads}."}
+      - {of: arrived, at: ap-replicas, pause: true, say: "There is no partition, but the replicas are far apart. We exaggerate the delay between them to 400 ms."}
+      - {of: fast, at: ap-read, pause: true, say: "Bob's nearest AP replica answers from its own copy, so his read takes only {fast - reads}."}
+      - {of: slow, at: cp-read, pause: true, check: "{fast - reads} < {slow - reads}", say: "This CP replica must first hear from a quorum, so the same read takes {slow - reads}."}
     shot: {from: reads, to: slow, pace: 0.2}
 
 exercises:
@@ -58,14 +58,13 @@ exercises:
     after_beat: 1
     situation: Alice will write “zoo”. As soon as a cluster acknowledges the write, Bob will read from that cluster.
     ask: Which clusters can still return “park”?
-    choices: [Only the AP cluster, "Neither, because there is no partition", "Both, because replication takes time"]
-    show: [ap, cp]
+    choices: [Only the AP cluster, Neither cluster, Both clusters]
     do: "do n7 ask n1,n4 SET x zoo"
     until:
       - {event: caller.Asks node=n7, as: writes}
       - {event: caller.Told node=n7 replica=1, then: do n8 ask n3 GET x}
       - {event: caller.Told node=n8 replica=3, as: stale}
-      - {event: caller.Told node=n7 replica=4, then: do n8 ask n6 GET x}
+      - {event: caller.Told node=n7 replica=4, as: acknowledged, then: do n8 ask n6 GET x}
       - {event: caller.Told node=n8 replica=6, as: fresh}
     within_ms: 20000
     measure: "count event='caller.Told node=n8 value=park'"
@@ -77,7 +76,8 @@ exercises:
       - An AP replica answers without waiting, even if a write is still on its way.
       - The CP cluster waits for a quorum on both the write and the read.
     tell:
-      - {of: stale, at: bob, pause: true, say: "In the AP cluster, Bob's read reaches replica 3 before the update does, so it returns the stale “park”."}
-      - {of: fresh, at: bob-2, pause: true, say: "The CP cluster is slower, but it returns “zoo”."}
-      - {at: title-2, pause: true, say: "**Without a partition, the tradeoff is between latency and consistency.** This extension of CAP is called [PACELC]."}
+      - {of: stale, at: ap-read, pause: true, say: "In the AP cluster, Bob's read reaches replica 3 before the update does, so it returns the stale “park”."}
+      - {of: acknowledged, at: cp-write, pause: true, say: "The CP write needs one round trip to find the latest version, and another to store “zoo” on a quorum."}
+      - {of: fresh, at: cp-read, pause: true, say: "Bob's read waits for a quorum too, and it returns “zoo”."}
+      - {at: reads, pause: true, say: "**Without a partition, the tradeoff is between latency and consistency.** This extension of CAP is called [PACELC]."}
     shot: {from: writes, to: fresh, pace: 0.4}

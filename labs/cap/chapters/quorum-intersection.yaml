@@ -1,5 +1,5 @@
-title: How majorities stay consistent
-promise: See why a read from a majority finds the latest write.
+title: When the majority changes
+promise: Follow a write and a read while a partition moves.
 seconds: 49
 revision: 2
 
@@ -26,11 +26,11 @@ ending:
     A write reaches a majority before it is acknowledged, and a read consults a majority before it returns. Any two
     majorities overlap, so the read finds the write. For linearizability, a read must also make sure that a majority
     stores the value that it returns. Otherwise, a later read could return an older value.
-  show: [cp, quorums]
+  show: [cp, quorums, versions]
 
 beats:
   - title: The majority keeps working
-    show: [cp]
+    show: [cp, versions]
     do: [do n4 ask n1 SET x park]
     until:
       - {event: cap.Kept, count: 3}
@@ -40,13 +40,13 @@ beats:
       - {event: caller.Told node=n4 value=zoo outcome=ANSWERED, as: wrote}
     within_ms: 20000
     tell:
-      - {of: split, at: partition, pause: true, say: "In this CP cluster, every request needs a quorum of two replicas. A partition cuts off replica 3."}
+      - {of: split, at: partition, pause: true, say: "Unlike Raft, this CP cluster has no leader, but every request still needs two replicas. A partition cuts off replica 3."}
       - {of: wrote, at: alice, pause: true, say: "Alice can still write “zoo”, because replicas 1 and 2 form a majority. Replica 3 misses the write."}
       - {at: replica-b, pause: true, show: [quorums], say: "The replicas that stored the value before it was acknowledged are the write quorum."}
     shot: {from: split, to: wrote, pace: 0.1}
 
   - title: The partition moves
-    show: [cp]
+    show: [cp, versions]
     do: [cut n1/n2, link n2 n3 --no-cut]
     until:
       - {event: operator, count: 2}

@@ -1,6 +1,6 @@
 title: What about a single primary?
 promise: See what a partition does to a cluster in which only one replica accepts writes.
-seconds: 49
+seconds: 53
 revision: 2
 
 groups:
@@ -46,14 +46,14 @@ beats:
     shot: {from: accepted, to: missed, pace: 0.3}
 
   - title: The partition heals
-    show: [single-primary]
+    show: [single-primary, recent]
     do: link all all --no-cut --delay 60ms
     until:
       - {event: operator, as: healed}
       - {event: cap.Kept node=n3 value=zoo, as: caught_up}
     within_ms: 20000
     tell:
-      - {of: caught_up, pause: true, say: "When the partition heals, replica 3 catches up. There is no conflict to resolve, because only the primary accepted writes."}
+      - {of: caught_up, pause: true, say: "When the partition heals, replica 3 gets the write from whichever replica resends it first. There is no conflict to resolve, because only the primary accepted writes."}
     shot: {from: healed, to: caught_up, pace: 0.3}
 
 exercises:
@@ -80,6 +80,6 @@ exercises:
       - Availability requires writes to succeed too.
     tell:
       - {of: rejected, at: bob, pause: true, say: "Bob's write cannot reach the primary, so the cluster is not available."}
-      - {of: stale, at: footer, pause: true, say: "His read returns the stale “park”, so the cluster is not consistent either."}
-      - {at: alice, pause: true, say: "Sending all reads to the primary as well would make this cluster CP."}
+      - {of: stale, at: bob, pause: true, say: "His read returns the stale “park”, so the cluster is not consistent either."}
+      - {at: alice, pause: true, say: "Sending all reads to the primary as well would make this cluster CP, as long as no lagging replica ever takes over."}
     shot: {from: writes, to: stale, pace: 0.2}

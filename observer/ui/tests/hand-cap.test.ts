@@ -35,6 +35,11 @@ it('says that the wrong write vanished if the majority wrote last', async () => 
     expect(nearMiss).toContain('“zoo” vanished, but only one replica had it');
 });
 
+it('says why two writes in a row do not conflict', async () => {
+    const { nearMiss } = await tryPuzzle(lab, hand, 'vanish', [write(1), write(3)]);
+    expect(nearMiss).toContain('replica 3 already had “zoo”');
+});
+
 it('accepts a write that vanishes through one healed link', async () => {
     const moves = [cut(1, 2), cut(1, 3), write(3), write(1), heal(1, 2), resend(2), resend(2)];
     const { lesson, story } = await tryPuzzle(lab, hand, 'vanish', moves);

@@ -27,6 +27,8 @@
         since?: number; // Hide client requests that began before this time.
         lowerOnly?: boolean; // If true, the replicas on the majority side and their client are hidden.
         identified?: boolean; // Include node names in the labels, for the live view.
+        versions?: boolean; // Show each value's version number.
+        suffix?: string; // Distinguishes the subjects of this cluster from those of the first one.
         quiet?: boolean; // Hide all messages.
     }
 
@@ -43,6 +45,8 @@
         since = 0,
         lowerOnly = false,
         identified = false,
+        versions = false,
+        suffix = '',
         quiet = false,
     }: Props = $props();
     const k = $derived(layout.scale);
@@ -135,7 +139,7 @@
 {/snippet}
 
 <g class="cluster" text-anchor="middle">
-    <text class="strong" x={layout.x} y={layout.title} font-size={14 * k}>{title}</text>
+    <text class="strong" data-subject="title{suffix}" x={layout.x} y={layout.title} font-size={14 * k}>{title}</text>
     {#each links as { from, to, a, b, cut, across }, i (i)}
         {#if !cut && isDegraded(a, b)}
             {@const { x, y } = pointBetween(from, to, 0.5)}
@@ -160,7 +164,7 @@
     {/each}
     {#if isSplit}
         {@const half = Math.min(layout.width / 2 - 5 - 15 * (k - 1), 220 * k)}
-        <path class="partition" d={`M${layout.x - half} ${layout.partition}h${2 * half}`} />
+        <path class="partition" data-subject="partition" d={`M${layout.x - half} ${layout.partition}h${2 * half}`} />
         <text class="bad" x={layout.x - half} y={layout.partition + 16 * k} font-size={12 * k} text-anchor="start"
             >partition</text
         >
@@ -186,7 +190,7 @@
                 }}
             />
         {:else if replica}<path class="link" d={`M${replica.x} ${box.y}V${replica.y}`} />{/if}
-        <g class="client" class:failed={result?.bad}>
+        <g data-subject="{client === clients[0] ? 'alice' : 'bob'}{suffix}" class="client" class:failed={result?.bad}>
             {@render outline(client, box, box.height / 2)}
             <text x={box.x} y={box.y + 4.7 * k} font-size={13.5 * k}
                 ><tspan class="strong"
@@ -212,6 +216,7 @@
             class:down={isDead(life) || life === 'paused'}
             style:--hue={valueColor(s, value)}
             data-node={nameOf(node)}
+            data-subject={node === store.members[1] ? 'replicas replica-b' : 'replicas'}
         >
             {@render outline(node, box, 6 * k)}
             <text x={box.x} y={box.y - 5 * k} font-size={12 * k}
@@ -226,14 +231,27 @@
                           : name}</text
             >
             <text class="value" x={box.x} y={box.y + 13 * k} font-size={18 * k}
-                >{value.length > 7 ? `${value.slice(0, 6)}…` : value}</text
+                >{value.length > 7 ? `${value.slice(0, 6)}…` : value}{#if versions && value}<tspan
+                        dx={3 * k}
+                        font-size={12 * k}>v{s.versions[node]?.[s.key]}</tspan
+                    >{/if}</text
             >
         </g>
+        {#if !cluster && life === 'running' && s.leaders.includes(node)}
+            {@const isLower = layout.lower.includes(node)}
+            <text
+                x={isLower ? box.x + box.width / 2 + 8 : box.x + Math.sign(layout.x - box.x) * 30 * k}
+                y={isLower ? box.y + 4 * k : box.y - box.height / 2 - 4 * k}
+                font-size={Math.max(12, 10 * k)}
+                text-anchor={isLower ? 'start' : 'middle'}>{s.leaders.at(-1) === node ? 'leader' : 'old leader'}</text
+            >
+        {/if}
     {/each}
     {#each messages as { flight, line, stalled, color, label } (`${flight.send} ${flight.to}`)}
         <Message
             {...line}
             progress={Math.min(cluster && !flight.ended ? 0.75 : 1, progress(flight, at, known ?? s.flights))}
+            arrivedNs={flight.lost ? 0 : flight.ended}
             dashed={stalled}
             lost={flight.lost}
             {label}

@@ -7,6 +7,7 @@ import type { Message as RaftMessage } from '../../wire/gen/raft_pb';
 import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
 import { updateProcesses, processKinds, newProcess, type Process } from '../../model/processes';
+import { leader } from '../raft/model';
 import { processLabel } from '../shared/cluster';
 import { updateFlights, flightKinds, hasArrived, estimateLatency, type Flight } from '../shared/flights';
 import { afterCommand, isCut, type Cuts } from '../shared/links';
@@ -71,6 +72,7 @@ export interface Cap {
     // The log of each Raft replica. `log` identifies the Raft log among the node's logs, and `saves` lists the latest
     // client writes in it.
     logs: Readonly<Record<number, { log: number; saves: readonly LoggedWrite[] }>>;
+    leaders: readonly number[]; // The Raft replicas that believe that they lead, in the order of their elections.
     // The peers that each Raft replica has contacted for its current client request.
     quorumChecks: Readonly<Record<number, QuorumCheck | undefined>>;
     // The acknowledged writes to each key of each store, indexed by historyKey().
@@ -95,6 +97,7 @@ const initial: Cap = {
     held: {},
     versions: {},
     logs: {},
+    leaders: [],
     quorumChecks: {},
     acknowledged: {},
     requests: [],
@@ -285,6 +288,12 @@ function onClientResponse(s: Cap, h: Happening, m: Told): Cap {
     };
 }
 
+function onRoleChange(s: Cap, h: Happening, move: BodyOf<'move'>): Cap {
+    if (h.instance?.machines[move.machine]?.name !== 'role') return s;
+    const others = s.leaders.filter((node) => node !== h.node);
+    return { ...s, leaders: move.to === leader ? [...others, h.node] : others };
+}
+
 function onTrace(s: Cap, h: Happening): Cap {
     const message = h.message;
     switch (message?.$typeName) {
@@ -408,6 +417,8 @@ export function apply(before: Cap, h: Happening): Cap {
         case 'receive':
         case 'drop':
             return onArrival(s, h);
+        case 'move':
+            return onRoleChange(s, h, body.value);
         case 'append':
             return onRaftLogChange(s, h.node, body.value, body.value.body);
         case 'recovered':
@@ -426,6 +437,7 @@ export const cap: Reducer<Cap> = {
     kinds: [
         ...processKinds,
         ...flightKinds,
+        'move',
         'append',
         'recovered',
         'truncate',

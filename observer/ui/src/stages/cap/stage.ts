@@ -1,8 +1,10 @@
+import { withEventLog } from '../shared/event-log';
 import { stage } from '../stage';
 
 export default stage({
     also: ['caller'],
-    reducer: async () => (await import('./cap')).cap,
+    reducer: async () => withEventLog((await import('./cap')).cap, ['cap.Kept']),
     view: () => import('./Cap.svelte'),
     picture: () => import('./picture/Picture.svelte'),
+    drawings: { timelines: () => import('./chapters/Latency.svelte') },
 });

@@ -27,6 +27,7 @@
         valueAt,
         waitingAt,
         write,
+        writeOf,
         writesOf,
         type Operation,
         type Operations,
@@ -85,6 +86,7 @@
         <div class="client bob"><b>Bob</b>{@render requests(3)}</div>
         {#each replicas as node (node)}
             {@const value = valueAt(stage, node)}
+            {@const source = writeOf(stage, value)}
             {@const previous = writesOf(stage)
                 .filter(({ storedAt }) => storedAt.includes(node))
                 .at(-2)}
@@ -93,7 +95,7 @@
                     <p class="value">
                         <b>{value}</b>
                         {#if previous && discarded.includes(previous)}<small class="erased">{previous.value}</small
-                            >{/if}
+                            >{:else if source}<small>write {writesOf(stage).indexOf(source) + 1}</small>{/if}
                     </p>
                     <div class="moves">
                         <MoveButton move={resend(node)} label="Resend at {nameOf(s, node)}">Resend</MoveButton>
@@ -120,8 +122,8 @@
                 <MoveButton
                     move={isDown ? heal(a, b) : cut(a, b)}
                     class={isDown ? 'danger' : ''}
-                    label="{isDown ? 'Heal' : 'Cut'} the link between replicas {a} and {b}"
-                    >{isDown ? 'Heal' : 'Cut'}</MoveButton
+                    label="{isDown ? 'Heal' : 'Cut'} link between replicas {a} and {b}"
+                    >{isDown ? 'Heal' : 'Cut link'}</MoveButton
                 >
             </div>
         {/each}
@@ -222,7 +224,9 @@
     }
     .wire > :global(.b) {
         position: relative;
-        width: 44px;
+        width: 52px;
+        padding: 0;
+        font-family: var(--cond);
     }
     .wire small {
         position: absolute;

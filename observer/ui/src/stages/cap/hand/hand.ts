@@ -145,4 +145,4 @@ function explain(h: Happening, s: State, before: State): Explanation {
     return operation.consistent ? { at, trips, headline: 'Waiting', text } : { trips };
 }
 
-export default { reducer: operations, puzzles, explain } satisfies Hand<Operations>;
+export default { reducer: operations, puzzles, explain, arrowTags: 'label' } satisfies Hand<Operations>;

@@ -43,7 +43,7 @@ export const puzzles: Puzzle<Operations>[] = [
     {
         name: 'stale-read',
         goal: 'Get a stale read: make a replica return an old value after a newer write has been acknowledged.',
-        hint: 'Cut a link. Then write at one of its ends, and read at the other.',
+        hint: 'Cut the link between two replicas. Then write to one of them, and read from the other.',
         solved(s, since) {
             const done = lastRead(s, since);
             return (
@@ -75,7 +75,15 @@ export const puzzles: Puzzle<Operations>[] = [
         missed(s, since) {
             const [gone] = justDiscarded(s, since);
             if (gone) return `“${gone.value}” vanished, but only one replica had it. The later write wins.`;
-            return isConsistent(s.stage) && 'A CP system acknowledges writes on one side only. Switch to AP.';
+            if (isConsistent(s.stage)) return 'A CP system acknowledges writes on one side only. Switch to AP.';
+            const [first, second] = writesOf(s.stage)
+                .filter(({ began }) => began >= since)
+                .slice(-2);
+            return (
+                first &&
+                second?.replaced === first.began &&
+                `Those writes do not conflict, because ${nameOf(s, second.node)} already had “${first.value}” when it accepted “${second.value}”.`
+            );
         },
         solution: [...isolate3, write(1), write(3), heal(1, 3), heal(2, 3), resend(3)],
     },
@@ -116,7 +124,7 @@ export const puzzles: Puzzle<Operations>[] = [
     },
     {
         name: 'overlap',
-        goal: 'In CP mode, read the latest value at a replica that missed the write, while its link to the writer is still cut.',
+        goal: 'Switch to CP mode. Then read the latest value at a replica that missed the write, while its link to the writer is still cut.',
         hint: 'In CP, a read needs any two replicas. The third replica can reach both of the others.',
         solved(s, since) {
             const done = lastRead(s, since);

@@ -33,7 +33,15 @@
     {#each designs as { name, way, x, use } (way)}
         {@const problems = observedProblems(way)}
         <g transform={`translate(${x} 0)`}>
-            <rect class:chosen={way === chosen} x="-89" y="-180" width="178" height="360" rx="10" />
+            <rect
+                data-subject={way === Way.SURE ? 'title-2' : 'title'}
+                
+                x="-89"
+                y="-180"
+                width="178"
+                height="360"
+                rx="10"
+            />
             <text class="strong" y="-146" font-size="20">{name}</text>
             <text y="-124" font-size="14">during the partition</text>
             {#each problems as row, i (row.name)}
@@ -57,10 +65,6 @@
     rect {
         fill: var(--bg-2);
         stroke: var(--line-2);
-    }
-    .chosen {
-        stroke: var(--brass-g);
-        stroke-width: 3;
     }
     .good {
         --hue: var(--ok);

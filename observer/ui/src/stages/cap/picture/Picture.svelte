@@ -21,6 +21,7 @@
         'guarantees',
         'latency',
         'quorums',
+        'versions',
         'unnamed', // Uses titles that avoid the terms AP and CP.
         'writes', // Shows each client's last write instead of its last request.
         // The remaining names are places that a caption's marker can point at. The suffix "-2" refers to the second
@@ -35,6 +36,7 @@
         'footer',
         'footer-2',
         'replica-b',
+        'replicas',
     ] as const;
 
     export const liveView: LiveView<Cap> = {
@@ -193,6 +195,7 @@
 {#snippet note(layout: Layout, tone: string, text: string)}
     <text
         class={tone}
+        data-subject="footer"
         x={layout.x}
         y={layout.footer + 19 * layout.scale}
         font-size={14 * layout.scale}
@@ -202,7 +205,7 @@
 
 <svg class="picture" {width} {height} aria-hidden="true">
     {#if show.has('theorem') && !show.has('outcomes')}
-        <Theorem state={s} {width} {height} designs={show.has('designs')} />
+        <g data-subject="theorem designs"><Theorem state={s} {width} {height} designs={show.has('designs')} /></g>
     {:else if show.has('outcomes')}
         <Outcomes state={s} {width} {height} chosen={show.has('choose-cp') ? Way.SURE : Way.ALWAYS} />
     {:else if panels.length === 2}<path class="divider" d={`M${width / 2} 6V${height - 6}`} />{/if}
@@ -222,6 +225,8 @@
             {known}
             {cluster}
             {nameOf}
+            versions={show.has('versions')}
+            suffix={i > 0 ? '-2' : ''}
             writesOnly={show.has('writes')}
             identified={!!cluster && !sandbox && !hasRoles(roleOf)}
             {since}
