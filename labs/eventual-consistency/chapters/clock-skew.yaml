@@ -1,7 +1,7 @@
 # The first cluster uses plain wall clocks, through an injected bug. The second uses hybrid logical clocks.
 title: When clocks disagree
-promise: See how a clock that runs ahead lets an older write overwrite a newer one.
-seconds: 45
+promise: See how last write wins behaves with wall clocks and with hybrid logical clocks.
+seconds: 52
 revision: 2
 
 groups:
@@ -34,9 +34,8 @@ ending:
     replica's clock is ahead by more than the time between the writes.
 
 beats:
-  - title: The older write wins
-    watch: We set replica A's clock ahead.
-    show: [title, timestamps]
+  - title: A clock that runs ahead
+    show: [clocks]
     do: [clock n1 --skew 60s, link all all --delay 200ms --jitter 1ms, do n1 ask SET title Dawn]
     until:
       - {event: eventual.Changed node=n1, as: dawn}
@@ -47,30 +46,31 @@ beats:
       - {event: eventual.Confirmed node=n2, as: dusk}
     within_ms: 20000
     tell:
-      - {of: dawn, at: n1, say: "Replica A's clock is a minute ahead, which is called [clock skew]. A client sets a photo's title to “Dawn” there."}
-      - {of: dusk, at: n2, pause: true, say: "Later, a client writes “Dusk” at replica B. That write gets a lower timestamp, so last write wins discards it."}
+      - {of: dawn, at: first-write, pause: true, say: "Replica A's clock is a minute ahead, which is called [clock skew]. A client sets a photo's title to “Dawn” there."}
+      - {of: dusk, at: second-write, pause: true, say: "After B receives “Dawn”, a client changes the title to “Dusk” there. B's clock gives that write a lower timestamp, so last write wins discards it."}
     shot: {from: dawn, to: dusk, pace: 0.04}
 
   - title: A hybrid logical clock
-    watch: We switch to a better clock.
-    show: [title, timestamps, second]
+    show: [clocks, second]
     do: [clock n4 --skew 60s, do n4 ask SET title Dawn]
     until:
       - event: eventual.Merged group=hybrid
         count: 2
+        as: seen
         then: do n5 ask SET title Dusk
       - {event: eventual.Changed node=n5, as: hybrid_dusk}
       - {event: eventual.Merged now.value=Dusk, count: 2, as: replaced}
     within_ms: 20000
     tell:
-      - {of: hybrid_dusk, at: n2, pause: true, say: "We repeat this with a [hybrid logical clock], which always stays ahead of every timestamp that its replica has seen."}
-      - {of: replaced, at: status, pause: true, say: "Replica B has seen “Dawn,” so “Dusk” gets a higher timestamp and wins everywhere."}
-    shot: {from: hybrid_dusk, to: replaced, pace: 0.1}
+      - {of: seen, at: jump, pause: true, say: "We repeat this with a [hybrid logical clock], which jumps forward to the highest timestamp that its replica has seen."}
+      - {of: hybrid_dusk, at: second-write, pause: true, say: "Until B's wall clock catches up, each write adds one tick, the smallest possible step, to that timestamp."}
+      - {of: replaced, at: titles, pause: true, say: "“Dusk” therefore has the higher timestamp, and it wins at every replica."}
+    shot: {from: seen, to: replaced, pace: 0.1}
 
 exercises:
   - name: concurrent-with-skew
     after_beat: 2
-    situation: During a partition, replica A writes “Sun.” Afterward, replica B writes “Moon.” Both use hybrid logical clocks.
+    situation: Next, a partition will separate the replicas. A will write “Sun”, and a moment later B will write “Moon”.
     ask: Which title wins when they reconnect?
     choices: [Moon, Sun, Each replica keeps its own]
     do: [link all all --cut, do n4 ask SET title Sun]
@@ -90,10 +90,10 @@ exercises:
     prove: [moon, sun]
     found: The older title wins
     wrong:
-      - Replica B has not seen “Sun,” so its clock has no reason to move past that timestamp.
+      - Replica B has not seen “Sun”, so its clock has no reason to move past that timestamp.
       - ""
       - Every replica compares the same two timestamps, so all of them choose the same title.
     tell:
-      - {of: moon, at: n2, pause: true, say: "Replica B has not seen “Sun,” so “Moon” gets a lower timestamp."}
-      - {of: sun, at: status, pause: true, say: "**The older write still wins, because A's clock is ahead by more than the time between the writes.**"}
+      - {of: moon, at: second-write, pause: true, say: "Replica B has not seen “Sun”, so “Moon” gets a lower timestamp."}
+      - {of: sun, at: titles, pause: true, say: "Once the partition heals, **the older write wins, because A's clock is ahead by more than the time between the writes.**"}
     shot: {from: moon, to: sun, pace: 0.2}

@@ -19,7 +19,7 @@ terms:
 
 ending:
   what: >-
-    A strongly consistent store contacts a majority before it replies. Every request takes longer, and a replica on the
+    This strongly consistent store contacts a majority before it replies. That takes time, and a replica on the
     minority side of a partition must refuse its clients. In return, no read is stale.
 
 beats:

@@ -41,7 +41,7 @@ exercises:
   - name: add-or-remove
     after_beat: 1
     ask: Is “cat” in the set after the replicas reconnect?
-    choices: ["No, because the remove came last", "Only at replica C", "Yes, at every replica"]
+    choices: ["No, at none of the replicas", "Only at replica C", "Yes, at every replica"]
     do: [heal, link all all --delay 200ms --jitter 1ms, set n2-n3 board-ms=200]
     until:
       - {event: send Board node=n3, as: exchanged}
@@ -56,6 +56,6 @@ exercises:
       - The replicas converge, so all of them end up with the same set.
       - ""
     tell:
-      - {of: exchanged, at: n3, say: "The replicas catch up by periodically sending each other their state. This is called [anti-entropy]."}
+      - {of: exchanged, at: n3, say: "The replicas catch up by periodically sending each other their tags and the IDs that they have seen. This is called [anti-entropy]."}
       - {of: kept, at: status, pause: true, say: "The add C1 survives, because **the remove never saw it.** This CRDT is an [observed-remove set]."}
     shot: {from: exchanged, to: kept, pace: 0.045}

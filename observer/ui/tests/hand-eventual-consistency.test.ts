@@ -29,6 +29,13 @@ it('accepts a like that spreads without raising the total', async () => {
     expect(lesson, story).toContain('stale read');
 });
 
+it('counts a state that was sent twice as a duplicate', async () => {
+    const once = [like(1, 'likes'), like(2, 'likes'), ...carry(1, 2)];
+    const spread = [...carry(2, 1), ...carry(2, 3)];
+    expect((await tryPuzzle(lab, hand, 'g-counter', [...once, ...spread])).nearMiss).toContain('twice');
+    expect((await tryPuzzle(lab, hand, 'g-counter', [...once, ...carry(1, 2), ...spread])).lesson).toContain('CRDT');
+});
+
 it('says why equal totals have not converged', async () => {
     const { nearMiss } = await tryPuzzle(lab, hand, 'wrong-total', [like(1), ...carry(1, 2), like(3)]);
     expect(nearMiss).toContain('their timestamps differ');

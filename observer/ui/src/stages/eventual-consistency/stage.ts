@@ -1,8 +1,10 @@
+import { withEventLog } from '../shared/event-log';
 import { stage } from '../stage';
 
 export default stage({
     also: ['eventual'],
-    reducer: async () => (await import('./eventual')).eventual,
+    reducer: async () => withEventLog((await import('./eventual')).eventual, ['eventual.Changed', 'eventual.Merged']),
     view: () => import('./Eventual.svelte'),
     picture: () => import('./picture/Picture.svelte'),
+    drawings: { clocks: () => import('./chapters/ClockSkew.svelte') },
 });

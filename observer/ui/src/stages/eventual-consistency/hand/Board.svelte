@@ -13,6 +13,7 @@
     import {
         copyAt,
         countsLabel,
+        discardedBy,
         hasConverged,
         hueOf,
         includedLikes,
@@ -98,7 +99,7 @@
     </svg>
 {/snippet}
 
-<div class="likes tight-nodes">
+<div class="likes tight-nodes" class:other-rule={(keyInUse(s.stage) ?? key) !== key}>
     <header>
         <span class="seg" role="group" aria-label="Merge rule">
             {#each rules as [value, label] (value)}
@@ -117,13 +118,20 @@
     <div class="cards">
         {#each replicas as node (node)}
             {@const entries = copyAt(seen.stage, node)[key]}
+            {@const arrival = latestMerge(node)}
             <NodeBox {node} hue={hueOf(node)}>
                 <div class="contents">
                     <p class="value">
                         <span><b>{total(entries)}</b> {total(entries) === 1 ? 'like' : 'likes'}</span>
                         {#if key === 'plain'}{@render hearts(includedLikes(seen.stage, entries))}{/if}
                     </p>
-                    <Merge result={entries} arrival={latestMerge(node)} {key} {letter} />
+                    <Merge
+                        result={entries}
+                        {arrival}
+                        losesLikes={!!arrival && discardedBy(seen.stage, arrival).length > 0}
+                        {key}
+                        {letter}
+                    />
                 </div>
                 <div class="moves">
                     <MoveButton move={like(node, key)} class="pri" label="Like at {nameOf(s, node)}">Like</MoveButton>
@@ -131,7 +139,7 @@
                         <MoveButton move={sync(node, to)}>Send to {letter(to)}</MoveButton>
                     {/each}
                 </div>
-                <div style:visibility={(keyInUse(s.stage) ?? key) === key ? undefined : 'hidden'}>
+                <div class="why">
                     <Reason at="n{node}" lines={3} />
                 </div>
             </NodeBox>
@@ -152,6 +160,12 @@
         gap: 6px 16px;
         align-items: center;
         margin-bottom: 36px; /* An arrow between the outer replicas passes here. */
+    }
+    /* The arrows and reasons describe the counter that got the latest like. */
+    .other-rule .why,
+    .other-rule ~ :global(.trails) {
+        visibility: hidden;
+        opacity: 0;
     }
     .wrong {
         color: var(--fault);

@@ -9,9 +9,10 @@
         result: readonly Entry[];
         arrival: Arrival | undefined;
         key: Key;
+        losesLikes: boolean;
         letter: (node: number) => string;
     }
-    let { result, arrival, key, letter }: Props = $props();
+    let { result, arrival, key, losesLikes, letter }: Props = $props();
 
     let width = $state(170);
 </script>
@@ -33,7 +34,7 @@
     <p>
         <small>{source}</small>
         {#if key === 'likes'}{@render columns(entries, width - 40)}
-        {:else}<span class={isSame(entries, result) ? 'latest' : 'erased'}
+        {:else}<span class={isSame(entries, result) ? 'latest' : losesLikes ? 'erased' : 'older'}
                 ><b>{total(entries)}</b>{total(entries) > 0 ? ` at ${writtenAt(entries)}` : ''}</span
             >{/if}
     </p>
@@ -76,6 +77,9 @@
         border-radius: 4px;
         background: var(--bg-3);
         text-align: center;
+    }
+    .older {
+        color: var(--ink-2);
     }
     .latest {
         border-color: var(--brass-g);

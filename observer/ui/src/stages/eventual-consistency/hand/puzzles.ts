@@ -33,8 +33,20 @@ function hasConcurrentLikes({ stage }: State): boolean {
     return likes.some((later, i) => likes.slice(0, i).some((earlier) => missedLike(earlier, later)));
 }
 
+/** Whether a replica received the same counts twice from one sender, either in one message or in two. */
 const hasDuplicate = ({ stage }: State): boolean =>
-    stage.arrivals.some(({ duplicate, received }) => duplicate && received.likes.length > 0);
+    stage.arrivals.some(
+        ({ node, from, received }, i) =>
+            received.likes.length > 0 &&
+            stage.arrivals
+                .slice(0, i)
+                .some(
+                    (earlier) =>
+                        earlier.node === node &&
+                        earlier.from === from &&
+                        isSame(earlier.received.likes, received.likes),
+                ),
+    );
 
 export const puzzles: Puzzle<History>[] = [
     {
@@ -137,7 +149,7 @@ export const puzzles: Puzzle<History>[] = [
         missed: (s, since) =>
             justConverged(s, 'likes', since) &&
             (hasConcurrentLikes(s)
-                ? 'The replicas converged, but no message with these counts has been delivered twice.'
+                ? 'The replicas converged, but no replica has received the same counts twice from one sender.'
                 : 'The replicas converged, but no two likes were concurrent.'),
         solution: [
             like(1, 'likes'),

@@ -33,13 +33,11 @@
             s.members[i] === node ? (now[i] ?? n) : n,
         );
         const last = s.deliveries[node]?.flight;
-        const isRepeat = repeat && last && merges.some((m) => m.from === last.from && m.at < last.sent);
+        const isRepeat = repeat && last && merges.every((m) => m.flight?.id !== last.id);
         return [
             { label: `replica ${nameOf(node)}`, counts: alone },
             ...merges.map((m) => ({ label: `merges ${nameOf(m.from)}`, counts: countsPerReplica(s, m.entries) })),
-            ...(isRepeat
-                ? [{ label: `${isNarrow(width) ? '' : 'merges '}${nameOf(last.from)} again`, counts: now }]
-                : []),
+            ...(isRepeat ? [{ label: `merges ${nameOf(last.from)}`, counts: now }] : []),
         ].slice(0, 4);
     }
 
@@ -54,7 +52,7 @@
 <g text-anchor="middle">
     <text class="strong" x={width / 2} y={font * 1.4}>Merge order does not matter (commutative, associative)</text>
     {#if repeat}
-        <text class="strong" x={width / 2} y={font * 3}>Repeating a merge changes nothing (idempotent)</text>
+        <text class="strong" x={width / 2} y={font * 3}>Merging known counts changes nothing (idempotent)</text>
     {/if}
     {#each s.members.slice(0, 3) as node, row (node)}
         {#each mergeSteps(node) as { label, counts }, i (i)}
@@ -69,7 +67,12 @@
                 {counts}
                 {...isNarrow(width) ? {} : { names: s.members.map(nameOf) }}
             />
-            <text class:good={sum === s.confirmed[key]} x={x + cells / 2} y={y + tall + font * 1.15}>{sum} likes</text>
+            <text
+                data-subject={sum === s.confirmed[key] ? 'orders' : undefined}
+                class:good={sum === s.confirmed[key]}
+                x={x + cells / 2}
+                y={y + tall + font * 1.15}>{sum} likes</text
+            >
         {/each}
     {/each}
 </g>

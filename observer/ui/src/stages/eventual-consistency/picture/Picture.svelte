@@ -142,7 +142,11 @@
         const entries = flight.entries[key] ?? [];
         if (view === 'counter' || view === 'tickets')
             return flight.fullState ? countsPerReplica(s, entries).join(', ') : 'counts';
-        if (view === 'set') return flight.fullState ? 'anti-entropy' : entries.length > 0 ? 'add' : 'remove';
+        if (view === 'set')
+            return (
+                entries.map((add) => `${add.word} ${nameOf(add.by)}${add.count}`).join(', ') ||
+                (flight.fullState ? 'no tags' : 'remove')
+            );
         if (!entries[0]) return '';
         if (view === 'title') return entries[0].word;
         const likes = many(Number(entries[0].word), 'like');
@@ -196,7 +200,7 @@
     <g font-size={font}>
         {#if cluster && (!sandbox || s.members.length > 3)}<Values state={s} {at} {width} {height} {cluster} {nameOf} />
         {:else if merging}
-            <Merge state={s} node={merging.node} {width} {height} {font} {nameOf} />
+            <g data-subject="merge"><Merge state={s} node={merging.node} {width} {height} {font} {nameOf} /></g>
         {:else if show.has('orders')}
             <MergeOrders
                 state={s}
@@ -237,25 +241,31 @@
                 {/if}
                 {#if cuts[i]}<path class="cross" d={`M${x - 8} ${y - 8}l16 16m0 -16l-16 16`} />{/if}
             {/each}
-            <text class="halo {status.tone}" {...layout.center} font-size={font * 1.1} text-anchor="middle"
-                >{status.text}</text
+            <text
+                data-subject="status"
+                class="halo {status.tone}"
+                {...layout.center}
+                font-size={font * 1.1}
+                text-anchor="middle">{status.text}</text
             >
             {#if countdown}<text class="halo" {...layout.center} dy={font * 1.5} text-anchor="middle">{countdown}</text
                 >{/if}
             {#each nodes as node, i (node)}
-                <Replica
-                    state={s}
-                    {view}
-                    {node}
-                    box={layout.cards[i] ?? layout.cards[0]}
-                    {font}
-                    noteAbove={i === 0}
-                    timestamps={show.has('timestamps') || !!sandbox}
-                    sinceNs={sandbox && attempt?.fromNs}
-                    latest={node === latest}
-                    merged={!!attempt && updates.some((f) => f.to === node && f.arrived > 0)}
-                    nameOf={shownName}
-                />
+                <g data-subject="n{i + 1}"
+                    ><Replica
+                        state={s}
+                        {view}
+                        {node}
+                        box={layout.cards[i] ?? layout.cards[0]}
+                        {font}
+                        noteAbove={i === 0}
+                        timestamps={show.has('timestamps') || !!sandbox}
+                        sinceNs={sandbox && attempt?.fromNs}
+                        latest={node === latest}
+                        merged={!!attempt && updates.some((f) => f.to === node && f.arrived > 0)}
+                        nameOf={shownName}
+                    /></g
+                >
             {/each}
             {#each messages as { id, from, to, label, share } (id)}
                 {@const shared = messages.some((other) => other.from === to && other.to === from)}
@@ -282,6 +292,7 @@
             {#each { length: Math.min(confirmed, 7) }, i (i)}
                 <path
                     class="heart"
+                    data-subject="tally"
                     class:lost={i >= confirmed - lost}
                     d={heartPath(x + font * (8.8 + i * 1.55), y - font * 0.35, font * 0.55)}
                 />
