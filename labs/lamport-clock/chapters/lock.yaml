@@ -1,7 +1,7 @@
 title: A distributed lock
 promise: Use the total order of Lamport timestamps to share a lock without a coordinator.
 revision: 2
-seconds: 54
+seconds: 72
 
 terms:
   - {name: mutual exclusion, say: "The guarantee that at most one process holds a lock at any time."}
@@ -14,13 +14,13 @@ invariants:
 ending:
   what: >-
     Every service sorts the requests in the same total order, so they all agree on which one is next. The algorithm needs
-    in-order delivery and a reply from every service, so a single crash can block every later request.
-  show: [timestamps, queues]
+    in-order delivery and a later message from every other service, so a single crash can block every later request.
+  show: [lock]
   at: acquired
 
 beats:
   - title: Two requests for one lock
-    show: [timestamps, queues]
+    show: [lock]
     do:
       - link all all --delay 400ms --jitter 0
       - set all hold-ms=0 retry-ms=60000
@@ -33,17 +33,18 @@ beats:
       - {event: lamport.Happened node=n1 word=enters, as: entered, after: start}
     within_ms: 10000
     tell:
-      - {of: requested, pause: true, say: "Shipping and the store both need a lock. Each one sends a timestamped request to the other services."}
+      - {of: requested, at: requests, pause: true, say: "Shipping and the store both need a lock. Each one queues its own request and sends it to the others, with the timestamp shown in parentheses."}
       - {of: queued, at: queues, pause: true, say: "Every service replies and sorts its queue by timestamp, in the same [total order]. These two requests tie, so the store wins with its lower service ID."}
-      - {of: entered, pause: true, say: "The store takes the lock once its request is first and every other service has sent it a later timestamp."}
-      - {at: queues, pause: true, say: "On [FIFO channels], no earlier request can still be on its way. This guarantees [mutual exclusion]."}
+      - {of: entered, at: holder, pause: true, say: "The store takes the lock once its request is first and every other service has sent it a later timestamp."}
+      - {at: channels, pause: true, say: "On [FIFO channels], a reply cannot overtake a request, so no earlier request is still on its way. This guarantees [mutual exclusion]."}
     shot: {pace: 0.09}
 
-  - title: The next two requests
-    show: [timestamps, queues, since-release]
+  - title: Releasing the lock
     do: [link all all --delay 20ms, do n1 release after 100]
     until:
+      - {event: send Release node=n1, as: released}
       - event: lamport.Entered node=n3
+        as: handed_over
         then: do n3 release
       - event: lamport.Happened word=leaves what=RECEIVE from=3
         count: 2
@@ -53,14 +54,17 @@ beats:
         then: do n3 note pack after 50
       - {event: lamport.Happened word=pack}
     within_ms: 10000
+    tell:
+      - {of: released, at: releases, pause: true, say: "When the store is done, it removes its request from its queue and sends a release."}
+      - {of: handed_over, at: holder, pause: true, say: "Shipping removes that request too. Its own request is now first, so it takes the lock."}
+    shot: {from: released, to: handed_over, pace: 0.02}
 
 exercises:
   - name: next-lock-holder
     after_beat: 2
-    situation: The lock is free again. The store requests it, and Billing does the same just before the store's request arrives.
-    ask: Given the counters in the picture, which service gets the lock first?
-    choices: [The store, Billing, Both services]
-    show: [timestamps, queues, since-release]
+    situation: Shipping has released the lock, and other work has advanced the counters. The store will request the lock, and Billing will do the same just before the store's request arrives.
+    ask: Given the counters in the picture, which service will get the lock first?
+    choices: [The store, Billing, Whichever hears from Shipping first]
     do: [do n1 request after 100, do n2 request after 200]
     until:
       - {event: lamport.Happened node=n1 word=asks what=SEND, as: store_request}
@@ -75,7 +79,8 @@ exercises:
     wrong:
       - The queues are sorted by timestamp, not by real time.
       - ""
-      - Every queue has the same order, so only one request can be first.
+      - A reply grants nothing. A request must also be first in the queue.
     tell:
-      - {of: second_entry, pause: true, check: "{billing_request.number} < {store_request.number}", say: "The store asked first, but with timestamp {store_request.number}. Billing's request has timestamp {billing_request.number}, so it is first in every queue."}
+      - {of: second_entry, at: queues, pause: true, check: "{billing_request.number} < {store_request.number}", say: "The store asked first, but with timestamp {store_request.number}. Billing's request has timestamp {billing_request.number}, so it is first in every queue."}
+      - {at: holder, pause: true, say: "Billing does not need the store's reply, because the store's request already carried a later timestamp."}
     shot: {from: store_request, pace: 0.09}

@@ -1,7 +1,7 @@
 title: Back to real time
 promise: See what a Lamport clock misses, and how a hybrid logical clock combines causality with the time of day.
-revision: 2
-seconds: 55
+revision: 3
+seconds: 70
 
 terms:
   - {name: hidden channel, say: "A way for information to travel outside the system, so that no timestamp travels with it."}
@@ -11,7 +11,8 @@ terms:
 ending:
   what: >-
     A logical clock knows only about the causes that travel in messages. A hybrid logical clock keeps the same guarantee
-    and stays close to real time, as long as clock skew is bounded.
+    and stays close to real time, as long as clock skew is bounded. It can still misorder a hidden cause and its effect if
+    they are closer together than the skew.
   show: [hybrid, clocks, last-order, wall-log, hybrid-log]
   at: done
 
@@ -26,12 +27,12 @@ beats:
       - {event: lamport.Happened node=n3 what=CALL, as: phoned}
     within_ms: 10000
     tell:
-      - {of: sold_out, say: "The store sells out of an item at timestamp {sold_out.number}, and a clerk phones Shipping with the news."}
-      - {of: phoned, pause: true, check: "{phoned.number} < {sold_out.number}", say: "The call is a [hidden channel] that carries no timestamp, so the effect sorts before its cause."}
+      - {of: sold_out, pause: true, say: "The store sells out of an item at timestamp {sold_out.number}."}
+      - {of: phoned, pause: true, check: "{phoned.number} < {sold_out.number}", say: "A clerk phones Shipping with the news. This [hidden channel] carries no timestamp, so the effect sorts before its cause."}
     shot: {pace: 0.09}
 
   - title: Time plus a counter
-    show: [hybrid, clocks, skew, last-order, wall-log, hybrid-log]
+    show: [hybrid, clocks, skew, last-order, hybrid-rule]
     do:
       - link all all --delay 200ms --jitter 0
       - set all work-ms=150 ahead-ms-max=5000
@@ -43,9 +44,9 @@ beats:
       - {event: lamport.Happened node=n1 word=shipped, as: done}
     within_ms: 10000
     tell:
-      - {of: ordered, say: "A [hybrid logical clock] pairs a wall-clock time, shown here in seconds, with a counter."}
-      - {of: payment_received, pause: true, say: "Billing's clock is fast. Shipping adopts the later time from Billing's message and increments the counter."}
-      - {of: done, at: hybrid-log, pause: true, say: "Causes still sort first, and every timestamp stays within the clock skew of real time."}
+      - {of: ordered, pause: true, say: "A [hybrid logical clock] stays close to real time. Its timestamp is the latest time that it knows, in seconds, and a counter."}
+      - {of: payment_received, pause: true, say: "Billing's clock is fast. Shipping takes the maximum of its own time and the message's, and increments the counter to sort after the send."}
+      - {of: done, at: hybrid-log, show: [wall-log, hybrid-log], pause: true, say: "Causes still sort first, and every timestamp stays within the clock skew of real time."}
     shot: {pace: 0.09}
 
   - title: A clock that is far ahead
@@ -57,6 +58,32 @@ beats:
       - {event: lamport.Happened node=n3 word=shipped, as: shipped_again}
     within_ms: 10000
     tell:
-      - {of: paid_again, say: "Now Billing's clock is 20 seconds fast, which would drag every other clock forward."}
+      - {of: paid_again, pause: true, say: "Now Billing's clock is 20 seconds fast, which would drag every other clock forward."}
       - {of: shipped_again, pause: true, say: "Shipping ignores a timestamp beyond the [maximum offset], here five seconds. Its clock stays accurate, but causal order is lost."}
     shot: {pace: 0.09}
+
+exercises:
+  - name: hybrid-phone-call
+    optional: true
+    after_beat: 2
+    situation: Billing will issue a refund, and its clerk will phone Shipping a fraction of a second later.
+    ask: Which event will get the smaller hybrid timestamp?
+    choices: [The refund at Billing, The call at Shipping, They will get the same timestamp]
+    show: [hybrid, skew, last-order, last-refund, hybrid-log]
+    do: do n2 note refund after 100
+    until:
+      - {event: lamport.Happened node=n2 word=refund, as: refund, catch: "refund_time = clock_ns", then: do n3 call n2 refund after 300}
+      - {event: lamport.Happened node=n3 what=CALL, as: phoned_again}
+    within_ms: 10000
+    measure: count event='lamport.Happened what=CALL clock_ns<$refund_time'
+    when: ["= 0", "= 1", "> 1"]
+    prove: [phoned_again]
+    found: The call sorts first
+    wrong:
+      - The refund comes first in real time, but Billing's clock is two seconds fast.
+      - ""
+      - No timestamp travels with the call, so Shipping cannot adopt Billing's time.
+    tell:
+      - {of: phoned_again, pause: true, say: "The call carries no timestamp, and Shipping's own clock is still behind the time of the refund."}
+      - {at: hybrid-log, pause: true, say: "**A hidden cause is sure to sort first only if the news takes longer than the clock skew.**"}
+    shot: {from: refund, to: phoned_again, pace: 0.15}

@@ -1,7 +1,7 @@
 title: Vector clocks
 promise: See how vector timestamps are built and compared.
 revision: 2
-seconds: 54
+seconds: 63
 
 terms:
   - {name: partial order, say: "An order in which some pairs of events are not ordered at all."}
@@ -38,16 +38,20 @@ beats:
     shot: {to: done, still: true}
 
   - title: Two more events
-    show: [vectors]
+    show: [vectors, merge]
     do: do n2 send n1 invoice after 100
     until:
       - event: lamport.Happened node=n1 word=invoice
+        as: invoice
         then: do n1 note price-change after 100
       - event: lamport.Happened word=price-change
         as: price
         then: do n2 note refund after 100
       - {event: lamport.Happened word=refund, as: refund}
     within_ms: 10000
+    tell:
+      - {of: invoice, pause: true, say: "This invoice is ahead in Billing's entry, but the store is ahead in the other two. The result takes entries from both vectors."}
+    shot: {from: invoice, to: invoice, still: true}
 
 exercises:
   - name: compare-vectors

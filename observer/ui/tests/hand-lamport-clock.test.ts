@@ -37,7 +37,9 @@ it('accepts a false cause that is made by losing the later of two messages', asy
 it('needs a concurrent shipment before the one that knows of the payment', async () => {
     const relay = [send(billing, store), deliver(), send(store, shipping), deliver(), work(shipping)];
     const { nearMiss } = await tryPuzzle(lab, hand, 'vector-clock', [work(billing), ...relay]);
-    expect(nearMiss).toContain('before its news arrives');
+    expect(nearMiss).toContain('before it shipped');
+    const tie = await tryPuzzle(lab, hand, 'vector-clock', [work(billing), work(shipping), ...relay]);
+    expect(tie.nearMiss).toContain('timestamp 1, which is not larger');
     const fake = [send(billing, shipping), work(billing), deliver(), work(shipping)];
     const { lesson, story } = await tryPuzzle(lab, hand, 'vector-clock', [...fake, ...relay]);
     expect(lesson, story).toContain('has only 1');

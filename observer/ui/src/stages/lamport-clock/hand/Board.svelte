@@ -72,7 +72,7 @@
                             {@const sender = events.find(({ id }) => id === last.from)?.node ?? 0}
                             max(<b>{last.counterBefore}</b>,
                             <b style:--hue={hueOf(sender)}>{last.receivedTimestamp}</b>) + 1
-                        {:else}counter = {counter}{/if}
+                        {:else}Lamport clock{/if}
                     </p>
                     <NodeBox {node} hue={hueOf(node)} note={vectors && last ? vectorOf(last.vector) : ''}>
                         <p class="counter moves">
@@ -108,8 +108,8 @@
             <SortedLog s={seen} by="wall clock" />
             <SortedLog s={seen} by="timestamp" />
         {/if}
-        <button class="b" type="button" aria-pressed={vectors} onclick={() => (vectors = !vectors)}
-            >Show vector clocks</button
+        <button class="b" type="button" onclick={() => (vectors = !vectors)}
+            >{vectors ? 'Hide' : 'Show'} vector clocks</button
         >
     </div>
 </div>

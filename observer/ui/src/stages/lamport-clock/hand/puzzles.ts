@@ -75,7 +75,7 @@ export const puzzles: Puzzle<LamportClock>[] = [
     },
     {
         name: 'false-cause',
-        goal: 'Take a payment, deliver a message from Billing to Shipping, and then ship. The shipment must get the larger timestamp, although Shipping has not heard of the payment.',
+        goal: 'Make a payment look like the cause of a concurrent shipment. The shipment needs the larger timestamp, and a message from Billing must reach Shipping between the two events.',
         hint: 'A message reflects only what happened before it was sent, so send it early.',
         solved(s, since) {
             const sale = sales(s, since).find(
@@ -97,7 +97,7 @@ export const puzzles: Puzzle<LamportClock>[] = [
     },
     {
         name: 'vector-clock',
-        goal: 'Take a payment. Ship once before Shipping hears of it, and once after. Both shipments need larger timestamps than the payment, so that only vector clocks reveal which is concurrent.',
+        goal: 'After a payment, make two shipments that both have larger timestamps than the payment. Only one may be concurrent with it, and the vector clocks will reveal which.',
         hint: 'Ship until Shipping’s counter passes the payment’s timestamp. Then send the news, and watch the Billing column.',
         solved(s, since) {
             const [paid, ...shipments] = latestSale(s);
@@ -113,7 +113,12 @@ export const puzzles: Puzzle<LamportClock>[] = [
         },
         missed: (s, since) =>
             nearMiss(s, since, ({ paid, shipped, caused }) => {
-                if (caused) return 'Take another payment, and ship with a larger timestamp before its news arrives.';
+                const early = latestSale(s)
+                    .slice(1)
+                    .findLast((e) => !happensBefore(s, paid, e));
+                if (caused && early)
+                    return `The concurrent shipment has timestamp ${early.timestamp}, which is not larger than the payment’s ${paid.timestamp}. Try again with a new payment.`;
+                if (caused) return 'Shipping heard of the payment before it shipped. Try again with a new payment.';
                 return shipped.timestamp > paid.timestamp
                     ? 'That shipment is concurrent with the payment. Ship again once the news has arrived.'
                     : `The shipment needs a timestamp above ${paid.timestamp}.`;

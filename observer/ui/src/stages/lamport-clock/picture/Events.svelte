@@ -6,7 +6,15 @@
     import type { LamportClock } from '../lamport-clock';
     import { messagePairs, isLockReply, type ClockEvent } from '../causality';
     import type { Diagram } from './diagram';
-    import { delayLabels, laneColor, hybridLabel, wallTimeLabel, eventLabel, undeliveredLabel } from './labels';
+    import {
+        delayLabels,
+        laneColor,
+        hybridLabel,
+        wallSecondsLabel,
+        wallTimeLabel,
+        eventLabel,
+        undeliveredLabel,
+    } from './labels';
 
     let {
         state: s,
@@ -78,7 +86,8 @@
     function eventLabels(m: ClockEvent): string[] {
         const room = diagram.width / (marks.length * font);
         const omitted = cluster && room < 6.5 ? 'hh:'.length : 0;
-        const time = show.has('clocks') ? [wallTimeLabel(m, s.epochMs).slice(omitted)] : [];
+        const clock = show.has('hybrid') ? `at ${wallSecondsLabel(m)}` : wallTimeLabel(m, s.epochMs).slice(omitted);
+        const time = show.has('clocks') ? [clock] : [];
         if (m.kind !== 'receive') return isLockReply(m) && small ? [] : [eventLabel(m), ...time];
         if (cluster && room < 7.5) return room < 5.3 ? [] : time;
         const isLatest = m === marks.findLast((other) => other.kind === 'receive');
@@ -184,7 +193,7 @@
             <rect x={p.x - half.x} y={p.y - half.y} width={2 * half.x} height={2 * half.y} rx={half.y} />
             {@const size = show.has('hybrid') || m.timestamp > 99 ? font : font * 1.25}
             <text class="stamp" x={p.x} y={p.y + size * 0.35} font-size={size}
-                >{show.has('hybrid') ? hybridLabel(m, s.epochMs) : m.timestamp}</text
+                >{show.has('hybrid') ? hybridLabel(m) : m.timestamp}</text
             >
         {:else}
             <circle cx={p.x} cy={p.y} r={half.y * (m.kind === 'receive' ? 0.55 : 0.9)} />

@@ -6,11 +6,12 @@
     export const parts = [
         // These parts add labels.
         ...['clocks', 'timestamps', 'vectors', 'hybrid', 'carried', 'sums', 'last-sum', 'skew', 'concurrent-pair'],
-        ...['chain', 'concurrent', 'last-order', 'last-backup', 'since-release'], // These parts select and arrange the events.
+        ...['chain', 'concurrent', 'last-order', 'last-backup', 'last-refund', 'since-release'], // These parts select and arrange the events.
         ...[
             'wall-log',
             'lamport-log',
             'hybrid-log',
+            'hybrid-rule',
             'rules',
             'pairs',
             'sizes',
@@ -82,11 +83,12 @@
             all.slice(
                 Math.max(
                     0,
-                    all.findLastIndex((m) => m.word === word && m.kind !== 'receive'),
+                    all.findLastIndex((m) => m.word === word && (m.kind === 'send' || m.kind === 'note')),
                 ),
             );
         const room = sandbox && isNarrow(width) ? 7 : 10;
         if (sandbox && attempt?.value) return all.filter((m) => m.ns >= attempt.fromNs).slice(-room);
+        if (show.has('last-refund') && !asking) return sinceLast('refund');
         if (show.has('last-order')) return sinceLast('ordered').slice(-room);
         if (show.has('last-backup')) return sinceLast('backup');
         return show.has('since-release')
@@ -107,7 +109,7 @@
     const { small, font, radius, left, axis, panel } = $derived(diagram);
     const half = $derived.by(() => {
         if (show.has('vectors')) return { x: radius * 0.8, y: small ? 21 : 38 };
-        if (show.has('hybrid')) return { x: font * 1.9, y: radius * 0.85 };
+        if (show.has('hybrid')) return { x: font * 2.1, y: radius * 0.85 };
         return show.has('timestamps') ? { x: radius, y: radius } : { x: radius * 0.6, y: radius * 0.6 };
     });
 
@@ -155,15 +157,18 @@
 
     const isAtEvent = (bead: Bead): boolean => bead.at === '';
 
-    /** Returns a frame around the item that a caption refers to. Other pictures use a numbered marker, but here a
-     * number could be mistaken for a timestamp. */
+    /** Returns a frame around the item that a caption refers to. A walkthrough adds its own outline and
+     * padding. */
     function markerFrame(bead: Bead): Box {
-        const padBox = (box: Box, by: number, across = by): Box => ({
-            x: box.x - across,
-            y: box.y - by,
-            width: box.width + 2 * across,
-            height: box.height + 2 * by,
-        });
+        const padBox = (box: Box, by: number, across = by): Box =>
+            !cluster
+                ? box
+                : {
+                      x: box.x - across,
+                      y: box.y - by,
+                      width: box.width + 2 * across,
+                      height: box.height + 2 * by,
+                  };
         const spot = diagram.spots.get(bead.event);
         if (bead.at === 'store') return nameBox(diagram.lanes.get(s.nodes[0] ?? 0) ?? 0);
         const lane = diagram.lanes.get(s.nodes.find((node) => s.skews[node]) ?? bead.node) ?? 0;
@@ -257,8 +262,9 @@
         <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -- keyboard users can select the caption instead -->
         <rect
             class="frame"
-            class:now={bead.n === beads.length}
+            class:now={cluster && bead.n === beads.length}
             data-bead={bead.n}
+            data-subject={bead.now ? 'caption' : undefined}
             {...markerFrame(bead)}
             rx={isAtEvent(bead) && !show.has('vectors') ? 30 : 6}
             onclick={() => onbead(bead.n)}

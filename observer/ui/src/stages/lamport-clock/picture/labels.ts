@@ -19,7 +19,11 @@ export function roleTitle(role: string): string {
 const lockWords: Record<string, string> = { asks: 'request', answers: 'reply', enters: 'acquire', leaves: 'release' };
 
 export const eventLabel = (m: ClockEvent): string =>
-    m.kind === 'receive' ? 'receive' : (lockWords[m.word] ?? m.word.replaceAll('-', ' '));
+    m.kind === 'receive'
+        ? 'receive'
+        : m.kind === 'call'
+          ? 'gets the call'
+          : (lockWords[m.word] ?? m.word.replaceAll('-', ' '));
 
 /** Says how long a message took. A noticeable wait for the sender's disk is listed on its own line. */
 export function delayLabels(send: ClockEvent, receive: ClockEvent, small: boolean): string[] {
@@ -42,6 +46,10 @@ const timeOfDay = (ms: number): string => new Date(ms).toISOString().slice(11, 2
 
 export const wallTimeLabel = (m: ClockEvent, epochMs: number): string => timeOfDay(epochMs + (m.wallNs ?? m.ns) / 1e6);
 
-/** The seconds of the hybrid clock, followed by its counter, such as "03.2, 1". */
-export const hybridLabel = (m: ClockEvent, epochMs: number): string =>
-    `${timeOfDay(epochMs + m.hybrid[0]).slice(6)}, ${m.hybrid[1]}`;
+/** Counts from the start of the run, because the seconds of the time of day would wrap around within a scene. */
+const runSeconds = (ms: number): string => (Math.floor(ms / 100) / 10).toFixed(1);
+
+export const wallSecondsLabel = (m: ClockEvent): string => `${runSeconds((m.wallNs ?? m.ns) / 1e6)} s`;
+
+/** The seconds of the hybrid clock, followed by its counter, such as "3.2, 1". */
+export const hybridLabel = (m: ClockEvent): string => `${runSeconds(m.hybrid[0])}, ${m.hybrid[1]}`;

@@ -9,7 +9,7 @@ import {
     sortEvents,
     type ClockEvent,
 } from '../causality';
-import { laneColor, hybridLabel, wallTimeLabel, eventLabel } from './labels';
+import { laneColor, hybridLabel, wallSecondsLabel, wallTimeLabel, eventLabel } from './labels';
 
 export interface Card {
     text: string;
@@ -79,6 +79,20 @@ function ruleRow({ focus }: Scene): CardRow {
         { text: 'Receive event', detail: 'max(counter, timestamp) + 1', color, strong: receives },
     ];
     return { title: 'How a service updates its counter', cards, columns: 2 };
+}
+
+/** Shows the times that a hybrid clock compared at an event, and the timestamp that it chose. */
+function hybridRuleRow({ state, marks, nameOf }: Scene, m: ClockEvent): CardRow {
+    const color = laneColor(state.nodes, m.node);
+    const send = marks.find(({ id }) => id === m.from);
+    const cards = [
+        { text: wallSecondsLabel(m), detail: 'own wall clock', color },
+        ...(send
+            ? [{ text: hybridLabel(send), detail: 'in the message', color: laneColor(state.nodes, send.node) }]
+            : []),
+        { text: hybridLabel(m), detail: send ? 'max, counter + 1' : 'time, counter', color, strong: true },
+    ];
+    return { title: `${nameOf(m.node)}’s new timestamp`, cards, columns: 3 };
 }
 
 const localEvents = (marks: readonly ClockEvent[]): ClockEvent[] => marks.filter((m) => m.kind === 'note');
@@ -213,10 +227,13 @@ export function buildRows(scene: Scene): CardRow[] {
     if (show.has('compare-sends')) return comparisonRows(scene, marks.filter((m) => m.kind === 'send').slice(1));
     if (show.has('merge')) return focus ? vectorMergeRows(scene, focus) : [];
     if (show.has('rules')) return [ruleRow(scene)];
+    if (show.has('hybrid-rule') && !show.has('hybrid-log')) return focus ? [hybridRuleRow(scene, focus)] : [];
     const rows: CardRow[] = [];
     if (show.has('wall-log'))
         rows.push(
-            sortedLogRow(scene, 'Log sorted by wall clock', localClockTime, (m) => wallTimeLabel(m, state.epochMs)),
+            sortedLogRow(scene, 'Log sorted by wall clock', localClockTime, (m) =>
+                show.has('hybrid') ? wallSecondsLabel(m) : wallTimeLabel(m, state.epochMs),
+            ),
         );
     if (show.has('lamport-log'))
         rows.push(
@@ -229,12 +246,7 @@ export function buildRows(scene: Scene): CardRow[] {
         );
     if (show.has('hybrid-log'))
         rows.push(
-            sortedLogRow(
-                scene,
-                'Log sorted by hybrid timestamp',
-                (m) => m.hybrid[0] * 1000 + m.hybrid[1],
-                (m) => hybridLabel(m, state.epochMs),
-            ),
+            sortedLogRow(scene, 'Log sorted by hybrid timestamp', (m) => m.hybrid[0] * 1000 + m.hybrid[1], hybridLabel),
         );
     return rows;
 }
