@@ -1,5 +1,5 @@
-title: The fixed-window trap
-promise: The simplest rate limiter can accept twice its limit.
+title: The fixed window
+promise: See how the simplest rate limiter counts requests, and compare it with a sliding window log.
 seconds: 48
 
 terms:
@@ -10,12 +10,12 @@ ending:
   what: >
     A fixed window needs only one counter per client, but a burst that straddles a boundary can reach twice the limit.
     Use a fixed window when such bursts are harmless, as they usually are for a daily quota.
-  show: [fixed, window, busiest]
+  show: [counts, fixed, window]
   at: settled
 
 beats:
   - title: One counter per second
-    show: [fixed]
+    show: [counts, fixed]
     do: [link all all --delay 5ms, do n1 behind 8 b]
     until:
       - {as: burst, event: limiter.Volley node=n1 requests=8}
@@ -23,23 +23,23 @@ beats:
         event: limiter.Decision node=n4 number=8
     within_ms: 10000
     tell:
-      - {of: burst, say: "The simplest limiter divides time into one-second windows and keeps a counter for each window. This algorithm is called a [fixed window]."}
-      - {of: full, pause: true, say: "When the counter reaches 5, the limiter rejects all further requests in that window."}
+      - {of: burst, at: first-window, pause: true, say: "The simplest limiter divides time into one-second windows and keeps a counter for each window. This algorithm is called a [fixed window]."}
+      - {of: full, at: rejected, pause: true, say: "When the counter reaches 5, the limiter rejects all further requests in that window."}
     shot: {from: burst, to: full, pace: 0.02}
 
   - title: The same requests in a sliding window log
-    show: [fixed, window, busiest]
+    show: [counts, fixed, window]
     readings:
       - {as: by_window, measure: worst-window on=n5, from: first, to: settled}
     tell:
-      - {of: first, at: window, say: "A sliding window log has no fixed boundaries, because it always looks back one second."}
-      - {of: settled, at: fixed, pause: true, check: "{by_window} < {by_fixed}", say: "The log accepts {by_window} of the same 12 requests, while the fixed window accepts {by_fixed}."}
-    shot: {from: first, to: settled, pace: 0.09}
+      - {of: before, at: last-second, pause: true, say: "We replay the same requests through a sliding window log, whose window always ends at the present moment."}
+      - {of: settled, at: last-second, pause: true, check: "{by_window} < {by_fixed}", say: "The first burst is still inside that window, so the log rejects the whole second burst."}
+    shot: {from: before, to: settled, pace: 0.09}
 
 exercises:
   - name: straddle-boundary
     after_beat: 1
-    situation: A client sends 6 requests late in one window and 6 more about half a second later, in the next window.
+    situation: We start over. The client will send 6 requests, and 6 more about half a second later.
     ask: How many of the 12 requests are accepted?
     choices: ["5", "10", "12"]
     do: do n1 straddle 12
@@ -61,6 +61,7 @@ exercises:
       - ""
       - Each window still rejects its sixth request.
     tell:
-      - {of: before, pause: true, say: "The first window accepts 5 requests."}
-      - {of: after, pause: true, check: "{by_fixed} = 10", say: "The counter resets, so the second window accepts 5 more. That is twice the limit in only {after - first}."}
+      - {of: before, at: first-window, pause: true, say: "The first window accepts 5 requests."}
+      - {of: after, at: reset, pause: true, say: "The counter resets at the boundary, so the second window accepts 5 more."}
+      - {at: double, pause: true, check: "{by_fixed} = 10", say: "**The server gets twice the limit in less than a second.**"}
     shot: {from: first, to: after, pace: 0.09}

@@ -1,6 +1,6 @@
 title: Several gateways
-promise: Rate limiters on different machines can enforce one limit by sharing a counter.
-seconds: 45
+promise: See what it takes to enforce one limit on several machines.
+seconds: 50
 
 terms:
   - name: distributed rate limiting
@@ -25,7 +25,7 @@ beats:
     within_ms: 10000
     tell:
       - {of: pair, at: client, say: "A large service spreads each client's requests across several gateways, which forward them to the server."}
-      - {of: at_b, say: "Each gateway runs its own sliding window counter, which allows a client about 5 requests per second."}
+      - {of: at_b, at: counters, say: "Each gateway runs its own sliding window counter, which allows a client about 5 requests per second."}
     shot: {from: pair, to: at_b, pace: 0.005}
 
   - title: One shared counter
@@ -33,13 +33,17 @@ beats:
     do: ["set n7,n8,n9 share=exact", do n1 behind 14]
     until:
       - {as: retry, event: limiter.Volley node=n1 requests=14}
-      - {as: decided, event: limiter.Decision node=n7 key=a, count: 14}
+      - {event: send Answer node=n8}
+      - {as: answered, event: receive node=n1 from=8}
+      - {event: limiter.Decision node=n7 key=a, count: 14, after: retry}
+      - {as: decided, event: send Answer group=shared, count: 14, after: retry}
     within_ms: 10000
     readings:
       - {as: together, measure: "worst-window on=n7,n8", from: retry}
     tell:
-      - {of: retry, at: client, say: "Now gateway A keeps the only counter, and gateway B consults A about every request. Enforcing one limit across servers is called [distributed rate limiting]."}
-      - {of: decided, at: server, pause: true, check: "{together} = 5", say: "Only {together} requests get through, but each request at gateway B waits for an extra round trip."}
+      - {of: answered, at: counters, pause: true, say: "Now gateway A keeps the only counter, and gateway B asks A about every request. This is [distributed rate limiting]."}
+      - {at: via-b, pause: true, say: "A request at gateway B therefore waits for an extra round trip. Here, each message takes 10 ms."}
+      - {of: decided, at: server, pause: true, check: "{together} = 5", say: "In return, the gateways act as one limiter, and only {together} of the 14 requests reach the server."}
     shot: {from: retry, to: decided, pace: 0.02}
 
 exercises:
@@ -64,6 +68,6 @@ exercises:
       - Each gateway receives 7 requests and accepts 5 of them.
       - ""
     tell:
-      - {of: crowd, at: client, say: "Each gateway counts only the requests that it sees."}
+      - {of: both_full, at: counters, say: "Each gateway counts only the requests that it sees."}
       - {of: both_full, at: server, pause: true, check: "{separately} = 10", say: "Each gateway accepts 5 requests, so the client gets twice its limit."}
     shot: {from: crowd, to: both_full, pace: 0.02}

@@ -9,7 +9,8 @@ terms:
 ending:
   what: >
     A sliding window counter weights the previous window's count by its overlap with the last second and adds the current
-    count. It uses constant memory and avoids the fixed window's double burst, but it is only an estimate.
+    count. It uses constant memory and rejects a second burst right after a boundary. It is only an estimate, so a
+    well-timed client can still get almost twice the limit into one second.
   show: [fixed, bucket, counter, window, leaky, busiest]
   at: quiet
 

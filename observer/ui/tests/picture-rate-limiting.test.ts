@@ -25,7 +25,6 @@ const stateAt = (ns: number): RateLimit => events.filter((h) => h.ns <= ns).redu
 const bursts = stateAt(Infinity).bursts;
 const burst = bursts[0]?.at ?? 0;
 const straddle = bursts.find((b) => b.boundary > 0 && b.to - b.from === 6)?.at ?? 0;
-const crowd = bursts.at(-1)?.at ?? 0;
 
 function requestsAt(limiter: Limiter, at: number): Verdict[] {
     const state = stateAt(at);
@@ -142,7 +141,6 @@ const scenes: [string[], number][] = [
     [['fixed'], straddle + 0.5 * second],
     [['counter'], straddle + 0.7 * second],
     [[...limiters, 'busiest'], straddle + 1.2 * second],
-    [['gateways'], crowd + 0.1 * second],
 ];
 
 describe.each([

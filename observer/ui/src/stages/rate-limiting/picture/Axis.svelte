@@ -79,7 +79,14 @@
 </script>
 
 {#snippet frame(kind: string, from: number, to: number)}
-    <rect class={kind} x={x(from) - r} y={top} width={x(to) - x(from)} height={y - top} rx="3" />
+    <rect
+        class={kind}
+        x={x(from) - (fixed.length > 0 ? 0 : r)}
+        y={top}
+        width={x(to) - x(from)}
+        height={y - top}
+        rx="3"
+    />
 {/snippet}
 
 {#each fixed as from, i (from)}
@@ -132,7 +139,14 @@
     </text>
 {:else if limiter === 'counter' && !plain && clock.previous > 0}
     {@render frame('overlap', at - period, clock.from)}
-    <path class="message" d="M{x(at - period) - r} {top - font * 1.7}v-6H{x(at) + r}v6" />
+    {#each { length: clock.previous }, i (i)}
+        {@const ns = clock.from - period * (1 - (i + 0.5) / clock.previous)}
+        <circle class={ns > at - period ? 'arrival' : 'empty'} cx={x(ns)} cy={y + r * 4.5} r={r * 0.8} />
+    {/each}
+    <text x={x(clock.from - period / 2)} y={y + r * 5.5 + font} font-size={font} text-anchor="middle"
+        >assumed even spread</text
+    >
+    <path class="message" d="M{x(at - period)} {top - font * 1.7}v-6H{x(at)}v6" />
     <text class="note" x={x(at - period / 2) - r} y={top - font * 2.6} font-size={font} text-anchor="middle"
         >last second</text
     >

@@ -87,7 +87,8 @@
     const subtitle = $derived.by(() => {
         if (limiter === 'leaky') return `releases 1 request every ${duration(interval)}`;
         if (limiter === 'window') return 'timestamps of accepted requests';
-        if (limiter === 'fixed') return `resets its counter every ${duration(lane.rule.period)}`;
+        if (limiter === 'fixed')
+            return `resets its counter in ${((lane.rule.period - (at % lane.rule.period)) / 1e9).toFixed(1)} s`;
         if (show.has('refill')) return `refill rate: 1 token every ${duration(interval)}`;
         return `${lane.rule.count} requests per second on average`;
     });
@@ -111,16 +112,18 @@
 {:else}
     <rect class="node" x={gate.x - r * 1.5} y={gate.y - r * 1.5} width={r * 3} height={r * 3} rx="4" />
 {/if}
-<LimiterState
-    {track}
-    box={machine}
-    {at}
-    {since}
-    {font}
-    {r}
-    leaving={paying || released > 0}
-    refills={show.has('refill')}
-/>
+<g data-subject={limiter}
+    ><LimiterState
+        {track}
+        box={machine}
+        {at}
+        {since}
+        {font}
+        {r}
+        leaving={paying || released > 0}
+        refills={show.has('refill')}
+    /></g
+>
 {#if level}
     {@const [x, y] = [machine.x + machine.w + 8 * unit, machine.y + machine.h * (limiter === 'leaky' ? 0.22 : 0.4)]}
     <text class="strong" {x} {y} font-size={font * 1.4}>{level[0]}</text>
@@ -139,21 +142,14 @@
     <text x={client.x} y={client.y + client.h + font * 1.2} font-size={font}>burst of {burstSize}</text>
 {/if}
 
-<rect class="node" x={client.x} y={client.y} width={client.w} height={client.h} rx="6" />
+<rect class="node" data-subject="client" x={client.x} y={client.y} width={client.w} height={client.h} rx="6" />
 <text class="strong" x={client.x + client.w / 2} y={inlet.y + font * 0.35} font-size={font} text-anchor="middle"
     >client</text
 >
-<rect class="node" x={server.x} y={server.y} width={server.w} height={server.h} rx="6" />
+<rect class="node" data-subject="server" x={server.x} y={server.y} width={server.w} height={server.h} rx="6" />
 <text class="strong" x={server.x + server.w / 2} y={server.y - font * 0.5} font-size={font} text-anchor="middle"
     >server</text
 >
-{#if !show.has('sandbox')}<text
-        class="soft"
-        x={server.x + server.w / 2}
-        y={server.y - font * 1.6}
-        font-size={font}
-        text-anchor="middle">imaginary</text
-    >{/if}
 
 {#each { length: lined }, i (i)}
     {@const spot = waitingPosition(i + 1.3 - Math.min(1, phase / reaches))}
@@ -180,12 +176,12 @@
         text-anchor="middle"
     >
         {accepted}
-        {show.has('sandbox') ? 'per second' : limiter === 'leaky' ? 'released' : 'accepted'}
+        {show.has('sandbox') ? 'in the last 1 s' : limiter === 'leaky' ? 'released' : 'accepted'}
     </text>
 {/if}
 {#each { length: refused }, i (i)}<path class="cross" d={crossPath(rejectedPosition(i), r * 0.55)} />{/each}
 {#if refused > 0 || rejecting}
-    <text class="rejected" x={rejects.x + r * 1.8} y={rejects.y + font * 0.35} font-size={font}
+    <text class="rejected" data-subject="rejected" x={rejects.x + r * 1.8} y={rejects.y + font * 0.35} font-size={font}
         >{refused + Number(rejecting)} rejected{show.has('sandbox') ? '/s' : ''}</text
     >
 {/if}

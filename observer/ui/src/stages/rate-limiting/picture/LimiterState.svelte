@@ -52,12 +52,12 @@
         />
     {/each}
     {#each slots as slot, i (i)}
-        <circle
-            class={i < waiting - Number(leaving) ? 'arrival' : 'empty'}
-            cx={slot.x}
-            cy={slot.y}
-            r={Math.min(r, slot.r - 1)}
-        />
+        {@const isQueued = i < waiting - Number(leaving)}
+        {@const half = box.w * (0.26 + (0.14 * (bottom - slot.y - slot.r)) / box.h) - 2}
+        {#if isQueued && slot.y !== slots[i - 1]?.y}
+            <rect class="entry" x={middle - half} y={slot.y - slot.r} width={2 * half} height={2 * slot.r - 1} />
+        {/if}
+        <circle class={isQueued ? 'arrival' : 'empty'} cx={slot.x} cy={slot.y} r={Math.min(r, slot.r - 1)} />
     {/each}
 {:else}
     <rect class="vessel" x={box.x} y={box.y} width={box.w} height={box.h} rx="4" />

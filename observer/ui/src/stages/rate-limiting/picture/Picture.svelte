@@ -6,7 +6,7 @@
 
     export const parts = [
         ...limiters,
-        ...['name', 'refill', 'capacity', 'axis', 'busiest', 'first-second', 'gateways', 'shared'],
+        ...['name', 'refill', 'capacity', 'axis', 'busiest', 'first-second'],
         ...['parameters', 'counting', 'compare', 'recent', 'sustained', 'sandbox'],
         ...['client', 'server', 'rejected', 'formula', 'burst', 'link'], // Places that a caption can point at.
     ];
@@ -25,12 +25,11 @@
     import type { Bead, PictureProps } from '../../../walk/picture';
     import { isNarrow, type Point } from '../../shared/geometry';
     import { crossPath, placeMarkers, pictureScale } from '../../shared/scale';
-    import { algorithms, byClock, slidingCounter } from '../limits';
+    import { algorithms, byClock } from '../limits';
     import type { RateLimit } from '../ratelimit';
     import Axis from './Axis.svelte';
     import Flow from './Flow.svelte';
-    import Gateways from './Gateways.svelte';
-    import { layoutAxis, layoutFlow, gatewayBoxes } from './layout';
+    import { layoutAxis, layoutFlow } from './layout';
     import LimiterState from './LimiterState.svelte';
     import Recent from './Recent.svelte';
     import { listGateways, latestBurst, buildTrack } from './requests';
@@ -50,7 +49,6 @@
         attempt,
         sandbox,
         cluster,
-        roleOf,
         term,
         nameOf,
         onbead,
@@ -151,21 +149,9 @@
         return [['request', queues ? 'released' : 'accepted'], ...queue, ['cross', 'rejected']];
     });
     const last = $derived(rows.at(-1)?.axis);
-    const sharers = $derived(
-        listGateways(s)
-            .filter((g) => g.algorithm === slidingCounter)
-            .slice(-2)
-            .map((g) => g.node),
-    );
 
     function markerPosition(bead: Bead): Point {
         const gap = 12 + 6 * unit;
-        if (show.has('gateways')) {
-            const { client, server, gateways } = gatewayBoxes(page, scale);
-            const g = gateways[bead.node === sharers[1] ? 1 : 0];
-            const box = bead.at === 'server' ? server : bead.at === 'client' ? client : undefined;
-            return box ? { x: box.x + box.w / 2, y: box.y - gap } : { x: g.x - gap, y: g.y + gap };
-        }
         if (bead.at === 'formula') return { x: page.x + 10, y: page.y + page.h * 0.18 };
         if (hasFlow && bead.at !== 'axis') {
             const { client, server, machine, rejects } = flow;
@@ -201,8 +187,6 @@
 <svg class="picture limiting" data-term={term} {width} {height} aria-hidden="true">
     {#if show.has('sandbox')}<Sandbox state={s} {at} {width} {height} {attempt} {sandbox} {cluster} {beads} {onbead} />
     {:else if show.has('recent')}<Recent state={s} {at} {width} {height} {nameOf} />
-    {:else if show.has('gateways')}
-        <Gateways state={s} nodes={sharers} {burst} box={page} {scale} shared={show.has('shared')} {roleOf} />
     {:else}
         {#if only && hasFlow}<Flow track={only} {burst} {flow} {scale} {at} {show} />{/if}
         {#if header && burst && rows[0]}
@@ -218,25 +202,29 @@
         {#each hasAxes ? rows : [] as { track, axis, machine, title } (track.limiter)}
             {#if !hasFlow}
                 <text class="title" x={title.x} y={title.y} font-size={font * (plain ? 1.05 : 1.3)}
-                    >{algorithms[track.lane.algorithm]}</text
+                    >{algorithms[track.lane.algorithm]}{usesClock && ['bucket', 'leaky'].includes(track.limiter)
+                        ? ` of ${track.lane.rule.burst}`
+                        : ''}</text
                 >
             {/if}
             {#if machine.w > 0}<LimiterState {track} box={machine} {at} {since} {font} r={axis.r} />{/if}
-            <Axis
-                {track}
-                {axis}
-                {at}
-                {since}
-                {font}
-                {plain}
-                {seconds}
-                marksBusiest={show.has('busiest')}
-                firstSecond={show.has('first-second')}
-                explains={show.has('refill')}
-                namesParameters={show.has('parameters')}
-                counts={!hasFlow || show.has('counting')}
-                current={plain && beads.some((bead) => bead.now && bead.at === track.limiter)}
-            />
+            <g data-subject={hasFlow ? 'axis' : `${track.limiter} node-${track.node}`}
+                ><Axis
+                    {track}
+                    {axis}
+                    {at}
+                    {since}
+                    {font}
+                    {plain}
+                    {seconds}
+                    marksBusiest={show.has('busiest')}
+                    firstSecond={show.has('first-second')}
+                    explains={show.has('refill')}
+                    namesParameters={show.has('parameters')}
+                    counts={!hasFlow || show.has('counting')}
+                    current={plain && beads.some((bead) => bead.now && bead.at === track.limiter)}
+                /></g
+            >
         {/each}
         {#if only?.limiter === 'fixed'}
             <text x={page.x} y={page.y + font * 3.2} font-size={font}
@@ -254,15 +242,17 @@
                 ['='],
                 [((previous * percent) / 100 + current).toFixed(2), 'estimate'],
             ]}
-            {#each previous > 0 ? terms : [] as [value, label], i (i)}
-                <g
-                    text-anchor="middle"
-                    transform="translate({width / 2 + 8 + (i - 3) * 45 * unit} {page.y + page.h * 0.2})"
-                >
-                    <text class={i === 2 ? 'note' : 'strong'} font-size={font * 2}>{value}</text>
-                    <text y={font * 1.4} font-size={font}>{label}</text>
-                </g>
-            {/each}
+            <g data-subject="formula"
+                >{#each previous > 0 ? terms : [] as [value, label], i (i)}
+                    <g
+                        text-anchor="middle"
+                        transform="translate({width / 2 + 8 + (i - 3) * 45 * unit} {page.y + page.h * 0.2})"
+                    >
+                        <text class={i === 2 ? 'note' : 'strong'} font-size={font * 2}>{value}</text>
+                        <text y={font * 1.4} font-size={font}>{label}</text>
+                    </g>
+                {/each}</g
+            >
         {/if}
         {#if last && hasAxes}
             {@const y = last.box.y + last.box.h + font * 1.1}

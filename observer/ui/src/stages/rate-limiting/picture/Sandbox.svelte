@@ -81,6 +81,8 @@
     function markerPosition(bead: Bead): Point {
         const { machine, client, server, inlet } = flow;
         if (bead.at === 'client') return { x: client.x, y: client.y };
+        const peak = peaks.at(-1);
+        if (bead.at === 'busiest' && peak) return { x: x(peak.from) - r * 1.2 - font, y: axis.top + font };
         if (bead.at === 'server' || bead.at === 'busiest') return { x: server.x, y: server.y };
         if (bead.at === 'link') return { x: client.x + client.w + 22, y: inlet.y - 18 };
         if (bead.at === 'rejected') return { x: x(bead.ns) - r - font * 2.2, y: axis.y + r * 2 };

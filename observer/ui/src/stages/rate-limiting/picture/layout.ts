@@ -98,17 +98,3 @@ export function layoutAxis(
         x: (ns) => box.x + clamp(0, (ns - from) / (to - from), 1) * box.w,
     };
 }
-
-export function gatewayBoxes(box: Box, { unit }: Scale): { client: Box; server: Box; gateways: [Box, Box] } {
-    const middle = box.y + box.h / 2;
-    const [w, h] = [160 * unit, Math.min(104 * unit, box.h * 0.36)];
-    const x = box.x + (box.w - w) / 2 - 6 * unit;
-    return {
-        client: { x: box.x, y: middle - 20 * unit, w: 50 * unit, h: 40 * unit },
-        server: { x: box.x + box.w - 64 * unit, y: middle - 38 * unit, w: 64 * unit, h: 76 * unit },
-        gateways: [
-            { x, y: middle - h * 1.3, w, h },
-            { x, y: middle + h * 0.3, w, h },
-        ],
-    };
-}
