@@ -1,5 +1,5 @@
 title: Bulkheads
-promise: See how a bulkhead keeps threads free during an outage.
+promise: Compare a bulkhead with a circuit breaker during an outage.
 seconds: 58
 
 terms:
@@ -87,13 +87,13 @@ beats:
       - {as: lost_breaker, measure: "count event='breaker.TurnedAway node=n6 kind=LOOK'", from: outage, to: compared}
     tell:
       - {of: compared, at: timeline, check: "{lost_bulkhead} < {lost_breaker}", say: "We repeat the outage to compare a bulkhead with a breaker. The bulkhead protects page views immediately, while the breaker waits for timeouts."}
-      - {at: load, show: [load], say: "Only the breaker spares the database, until its next trial. Many services use both."}
+      - {at: load, show: [load], say: "However, only the breaker stops the calls to the database. Many services use both."}
     shot: {from: compared, to: compared, still: true}
 
 exercises:
   - name: bulkhead-hang
     after_beat: 1
-    situation: Both databases hang.
+    situation: Both databases are about to hang.
     ask: What happens to page views in the chain with the bulkhead?
     choices: [They fail until the first timeout, They keep working, They fail until the database recovers]
     do: pause n5,n9

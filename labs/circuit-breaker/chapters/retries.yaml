@@ -1,11 +1,13 @@
 title: Retries
-promise: Retries hide a brief failure, but they multiply the load during a long outage.
-revision: 2
-seconds: 45
+promise: See what retries do during a brief fault and during a long outage.
+revision: 3
+seconds: 60
 
 terms:
   - name: exponential backoff
     say: Waiting before each retry and doubling the wait every time. Real clients also add random jitter.
+  - name: idempotent
+    say: Safe to repeat. A purchase can carry a unique ID, so that the database applies it only once.
   - name: retry storm
     say: A surge of retries that adds load to a dependency that is already failing.
   - name: retry budget
@@ -13,9 +15,9 @@ terms:
 
 ending:
   what: >
-    Retries and circuit breakers work together. Retries with backoff hide brief faults, while a retry budget and a breaker
-    keep them from overwhelming a dependency that stays down.
-  show: [plain, protected, calls]
+    Retries with backoff hide brief faults, but retries in several layers multiply. A breaker stops them from overwhelming
+    a dependency that stays down. It also helps to retry in only one layer, or to set a retry budget.
+  show: [trace, plain, protected]
   at: gave_up
 
 # The first chain retries without any limit on purpose.
@@ -51,28 +53,28 @@ groups:
 
 beats:
   - title: A brief fault
-    show: [protected, calls]
+    show: [trace, protected]
     do:
       - link all all --delay 10ms
-      - set n8 max-attempts=3 retry-wait-ms=400
+      - set n8 max-attempts=3 retry-wait-ms=200
       - set n9 database-errors=100
       - do n1 buy
     until:
       - {as: sent, event: breaker.Seated node=n6}
+      - {as: failed, event: breaker.TriesAgain node=n8}
       - as: waits
         event: breaker.TriesAgain node=n8
         then: set n9 database-errors=0
-      - {as: answered, event: breaker.Left node=n9 outcome=ANSWERED}
-      - {event: breaker.Ended edge=6}
+      - {as: answered, event: breaker.Ended edge=6}
     within_ms: 10000
     tell:
-      - {of: sent, at: database, say: "The database fails for a moment, and a purchase gets an error."}
-      - {of: waits, at: inventory, say: "The inventory service waits and retries. With [exponential backoff], the wait doubles after each failure."}
-      - {of: answered, at: calls, pause: true, say: "The second attempt succeeds, so the customer never sees the error."}
-    shot: {from: sent, to: answered, pace: 0.09}
+      - {of: failed, at: database, pause: true, say: "A purchase passes through three services, and the database returns an error. The inventory service will wait and retry."}
+      - {of: waits, at: backoff, pause: true, say: "The retry fails too. With [exponential backoff], the wait doubles after each failure."}
+      - {of: answered, at: frontend, pause: true, say: "The third attempt succeeds. Retrying is safe only if the purchase is [idempotent], because a failed call may have taken effect."}
+    shot: {from: sent, to: answered, pace: 0.15}
 
   - title: Limiting the retries
-    show: [plain, protected, calls]
+    show: [trace, plain, protected]
     until:
       - {as: tripped, event: breaker.Turned node=n8 state=OPEN, after: outage}
       - {as: protected_done, event: breaker.Ended edge=6, after: outage}
@@ -80,15 +82,14 @@ beats:
     readings:
       - {as: limited, measure: "count event='breaker.Seated node=n9'", from: outage, to: protected_done}
     tell:
-      - {of: outage, at: breaker, check: "{limited} < {storm}", say: "In the same outage, the lower chain's breaker opens after {limited} calls. Calls that it rejects are not retried."}
-      - {of: gave_up, at: protected, pause: true, say: "Under steady traffic, a [retry budget] also helps by capping retries at a fraction of all requests."}
-    shot: {from: outage, to: gave_up, pace: 0.2}
+      - {of: tripped, at: breaker, pause: true, say: "The lower chain has the same outage. Its breaker opens once it has recorded ten calls, including three from the first purchase."}
+      - {of: gave_up, at: database, pause: true, check: "{limited} < {storm}", say: "No service retries a call that the breaker rejects, so the lower database gets {limited} calls instead of {storm}."}
+    shot: {from: outage, to: gave_up, pace: 0.25}
 
 exercises:
   - name: retry-multiplication
     after_beat: 1
-    show: [plain, calls]
-    hide: [calls]
+    show: [trace, plain]
     situation: "In another chain, each of the three services makes up to three attempts. Its database fails every call."
     ask: How many database calls does one purchase cause?
     choices: ["3", "9", "27"]
@@ -98,6 +99,7 @@ exercises:
       - do n1 buy
     until:
       - {as: outage, event: breaker.Seated node=n6}
+      - {as: first_round, event: breaker.Left node=n3}
       - {as: gave_up, event: breaker.Ended edge=2}
     within_ms: 15000
     readings:
@@ -111,6 +113,6 @@ exercises:
       - The attempts multiply instead of adding up.
       - ""
     tell:
-      - {of: outage, at: frontend, say: "Each attempt causes three more attempts in the next service."}
-      - {of: gave_up, at: calls, pause: true, check: "{storm} = 27", say: "The failing database gets 3 × 3 × 3 calls. This is a [retry storm]."}
+      - {of: first_round, at: inventory, pause: true, say: "The frontend's first attempt causes three inventory calls, and each of those causes three database calls."}
+      - {of: gave_up, at: database, pause: true, check: "{storm} = 27", say: "The frontend tries twice more, so the failing database gets 3 × 3 × 3 calls. This is a [retry storm]."}
     shot: {from: outage, to: gave_up, pace: 0.2}

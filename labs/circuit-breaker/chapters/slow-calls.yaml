@@ -1,5 +1,5 @@
 title: Slow calls
-promise: A dependency can exhaust your threads without ever returning an error.
+promise: See how a breaker handles a dependency that slows down.
 revision: 2
 seconds: 50
 
@@ -39,7 +39,7 @@ beats:
       - {as: relieved, event: breaker.Left node=n6 kind=LOOK outcome=ANSWERED, count: 15}
     within_ms: 15000
     tell:
-      - {of: noticed, at: results, say: "We now tell the breaker that a call is slow if it takes more than 300 ms."}
+      - {of: noticed, at: results, say: "We now tell the breaker that a call is slow if it takes more than 300 ms. Earlier results keep their check marks."}
       - {of: tripped, at: breaker, pause: true, say: "It opens when the [slow call rate] reaches 50%."}
       - {of: relieved, at: views, pause: true, say: "Page views recover, but the breaker rejects purchases that would have succeeded slowly."}
     shot: {from: noticed, to: relieved, pace: 0.25}
@@ -48,7 +48,7 @@ exercises:
   - name: slow-database
     after_beat: 1
     show: [protected, views, results]
-    situation: The database slows down, so that every call takes 400 ms.
+    situation: The database is about to slow down, so that every call takes 400 ms. The timeout is still one second.
     ask: What does the breaker do?
     choices: [It stays closed, It opens and stays open, It keeps opening and closing]
     do: set n9 database-ms=400

@@ -66,6 +66,7 @@ export interface Service extends Process {
     latencyMs: number; // A database's configured latency, or 0 if no command has set it.
     maxAttempts: number; // The limit on attempts per call, or 0 if no command has set it.
     calls: number; // The calls admitted since the latest fault began.
+    bulkheadRejectedAt?: number;
     holdTimes: readonly number[]; // How long the last three purchases held their threads.
 }
 
@@ -228,6 +229,7 @@ function onSlotReleased(s: Chains, h: Happening, n: Service, m: Left): Chains {
     const holdTimes = m.kind === Kind.BUY ? [...n.holdTimes.slice(-2), Number(m.heldNs)] : n.holdTimes;
     return updateService(markFailedDatabaseCall(s, h, n, m), h.node, {
         holdTimes,
+        ...(m.outcome === Outcome.NO_SEAT && m.by === h.node && { bulkheadRejectedAt: h.ns }),
         activeCalls: Object.fromEntries(Object.entries(n.activeCalls).filter(([seat]) => Number(seat) !== m.seat)),
     });
 }

@@ -35,7 +35,7 @@
 </script>
 
 {#each states as { state, kind, name, rule, x, y } (name)}
-    <g class={kind}>
+    <g class={kind} data-subject="states {state === State.OPEN ? 'reopen' : name}">
         <rect class="node" class:current={state === circuit.state} {x} {y} width={w} height={h} rx={font * 0.7} />
         <text class="state" x={x + w / 2} y={y + font * 1.35} font-size={font * 1.15} text-anchor="middle">{name}</text>
         <text x={x + w / 2} y={y + font * 2.5} font-size={font - 1} text-anchor="middle">{rule}</text>
@@ -53,8 +53,8 @@
     <text class:note={remaining > 0} x={right + w * 0.07 - 8} y={between} font-size={font} text-anchor="end">
         {remaining > 0 ? `cooldown: ${remaining.toFixed(1)} s left` : 'cooldown ends'}
     </text>
-    <path class="wire" d="M{right + w * 0.93} {bottom - 4}V{top + h + 4}m-5 8l5 -8l5 8" />
-    <text x={right + w * 0.93 - 8} y={between} font-size={font} text-anchor="end">most trials fail</text>
+    <path class="wire" d="M{right + w * 0.25} {bottom - 4}V{top + h + 4}m-5 8l5 -8l5 8" />
+    <text x={right + w * 0.25 + 8} y={between} font-size={font}>most trials fail</text>
     <path class="wire" d="M{right - 4} {bottom + h / 2}H{left + w / 2}V{top + h + 4}m-5 8l5 -8l5 8" />
     <text x={(left + w / 2 + right) / 2} y={bottom + h / 2 + font * 1.2} font-size={font} text-anchor="middle"
         >most trials succeed</text

@@ -1,7 +1,7 @@
 <!-- Draws a timeline of one database outage. It compares services that use a bulkhead with services that use a circuit
      breaker. -->
 <script lang="ts">
-    import type { Box, Scale } from '../../shared/scale';
+    import { crossPath, type Box, type Scale } from '../../shared/scale';
     import type { Chains, Mark } from '../breaker';
 
     interface Props {
@@ -36,7 +36,12 @@
     const high = $derived(pitch - font * (unit > 1.4 ? 2.5 : 1.6));
 </script>
 
-<text class="strong" x={left} y={box.y + font * 1.1} font-size={font * 1.2}
+<text
+    class="strong"
+    data-subject={of === 'views' ? 'timeline' : 'load'}
+    x={left}
+    y={box.y + font * 1.1}
+    font-size={font * 1.2}
     >{of === 'views' ? 'Page views' : 'Calls to the hung database'}
     <tspan class="soft" font-size={font - 1}>(one bar each)</tspan></text
 >
@@ -58,10 +63,14 @@
         <rect
             class={mark.kind === 'view' ? 'view' : mark.kind === 'call' ? 'purchase' : 'lost'}
             x={x(mark.at)}
-            y={top}
+            y={mark.kind === 'failed' ? top + high * 0.6 : top}
             width={2 * unit}
-            height={high}
+            height={mark.kind === 'failed' ? high * 0.4 : high}
         />
+        {#if mark.kind === 'failed'}<path
+                class="cross"
+                d={crossPath({ x: x(mark.at) + unit, y: top + high * 0.35 }, 1.8 * unit)}
+            />{/if}
     {/each}
 {/each}
 {#if hasAxis}
