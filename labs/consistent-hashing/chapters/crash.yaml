@@ -67,6 +67,6 @@ beats:
       - {as: served, event: hashing.Answered node=5 verb=get}
     within_ms: 20000
     tell:
-      - {of: located, at: replicated, pause: true, say: "We start over and also store each key on the server after its successor, as the thin outer arcs show. The [replication factor] is two."}
-      - {of: served, at: replicated, pause: true, say: "Server C crashes again, but server D has replicas of C's keys and can serve the reads."}
+      - {of: located, at: replicated, pause: true, say: "We start over and also store each key on the server after its successor, so each key has two dots. The [replication factor] is two."}
+      - {of: served, at: replicated, pause: true, say: "Server C crashes again, but a read of the circled key continues clockwise to the replica on server D."}
     shot: {from: located, to: served, pace: 0.09}

@@ -1,7 +1,7 @@
 title: Reads during rebalancing
-promise: Clients must be able to read a key while it moves to another server.
-revision: 2
-seconds: 40
+promise: Follow a read that arrives while its key is moving to another server.
+revision: 3
+seconds: 48
 
 terms:
   - name: request routing
@@ -13,38 +13,61 @@ ending:
   what: >
     The ring says only where a key belongs. Keeping reads correct while keys move requires a handoff protocol. A cache can
     skip the handoff and treat a moved key as a miss, but a database cannot.
-  show: [hashring, owners, moves, requests]
+  show: [handoff]
+  at: answered
 
 groups:
   - name: ring
     protocol: hashing
     count: 5
     roles: [{name: server A}, {name: server B}, {name: server C}, {name: server D}, {name: server E}]
-    settings: [points=1, first=4, part_keys=1, part_ms=150]
+    settings: [points=1, first=4, part_keys=1, part_ms=250]
 
 beats:
+  # The handoff does not wait for the learner, so this step runs all of it, and the later scenes replay it.
   - title: The ring changes first
-    show: [hashring, owners, moves, requests]
+    show: [handoff]
     do: do n1 fill photo 60
     until:
       - event: hashing.Kept why=written
         count: 60
-        then: [link all all --delay 20ms, do n1 reads photo 60 10 300, do n5 join]
+        then: [link all all --delay 20ms, do n5 join]
       - {as: joins, event: hashing.Follows node=5 joins=true}
-      - {as: first_key, event: hashing.Kept node=5 why=moved}
-      - {as: fetched, event: hashing.Answered from>0, after: joins}
-      - {as: done, event: hashing.Settled, count: 5, after: joins}
+      - {as: third_key, event: hashing.Kept node=5 why=moved, count: 3, then: "do n1 ask GET photo:59"}
+      - {as: arrived, event: receive Ask node=n5}
+      - {as: asked, event: receive Fetch node=n2}
+      - {as: answered, event: hashing.Answered verb=get}
     within_ms: 30000
     tell:
-      - {of: joins, at: hashring, pause: true, say: "Server E joins, and every server gets the new ring. [Request routing] now sends reads for E's range to E."}
-      - {of: first_key, at: hashring, pause: true, say: "But most of those keys are still on server B, which sends them to E one at a time. This transfer is the [handoff]."}
-    shot: {from: joins, to: first_key, pace: 0.09}
+      - {of: joins, at: hashring, pause: true, say: "Server E joins the ring and takes over the shaded range, but the keys in that range are still on server B."}
+      - {of: third_key, at: transfer, pause: true, say: "B copies the keys to E in the background. This [handoff] can take hours in a large database."}
+      - {of: arrived, at: missing, pause: true, say: "[Request routing] already uses the new ring, so server A forwards a read to E before the key has arrived."}
+    shot: {from: joins, to: arrived, pace: 0.15}
 
-  - title: A read arrives too early
-    readings:
-      - {as: wrong, measure: wrong-reads, from: joins, to: done}
+  - title: The handoff ends
+    until:
+      - {as: dropped, event: hashing.Dropped node=2, after: joins}
+    within_ms: 30000
     tell:
-      - {of: fetched, at: requests, pause: true, say: "A client reads the circled key before the handoff has delivered it. Answering “not found” would be wrong, so E fetches the key from B first."}
-      - {of: fetched, at: hashring, say: "Server B keeps its copies until E has stored all of them."}
-      - {of: done, at: requests, pause: true, check: "{wrong} = 0", say: "Every read returned the right value. That guarantee comes from the handoff protocol, not from the ring."}
-    shot: {from: fetched, to: done, pace: 0.3}
+      - {of: dropped, at: old-owner, pause: true, say: "**B deletes its copies only after E has stored every key,** so each key can be read throughout the handoff."}
+    shot: {from: answered, to: dropped, pace: 0.6}
+
+exercises:
+  - name: early-read
+    optional: true
+    after_beat: 1
+    at: arrived
+    ask: How can E answer this read both correctly and quickly?
+    choices: [Reply that the key does not exist, Ask the next server clockwise, Send the read back to server A]
+    measure: field of=answered name=from
+    when: ["= 0", "= 2", "= 1"]
+    prove: [asked]
+    found: E gets the key from B
+    wrong:
+      - The key does exist. A cache may report a miss, but a database would appear to have lost data.
+      - ""
+      - Server A uses the new ring, so it would only forward the read to E again.
+    tell:
+      - {of: asked, at: fetch, pause: true, say: "The next server clockwise is the old owner, so E asks B for this key ahead of the others."}
+      - {of: answered, at: client, pause: true, say: "E stores the key and answers. The client gets the right value, at the cost of one extra round trip."}
+    shot: {from: arrived, to: answered, pace: 0.02}

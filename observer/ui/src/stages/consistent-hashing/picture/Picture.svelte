@@ -217,15 +217,17 @@
                         >{moved} of {keys.length} keys moved</tspan
                     >{/if}
             </text>
-            <Bins
-                {cluster}
-                {keys}
-                box={body}
-                {font}
-                places={Math.max(count, ringMembers(later).length)}
-                {marksMoves}
-                example={show.has('remainders') ? '' : example?.key}
-            />
+            <g data-subject="modulo"
+                ><Bins
+                    {cluster}
+                    {keys}
+                    box={body}
+                    {font}
+                    places={Math.max(count, ringMembers(later).length)}
+                    {marksMoves}
+                    example={show.has('remainders') ? '' : example?.key}
+                /></g
+            >
             {#if show.has('remainders')}
                 {@const step = (head.w - font * 3.4) / 20}
                 {#each ['hash', 'mod 4', 'mod 5'] as label, row (label)}
@@ -244,6 +246,7 @@
                     {@const x = head.x + font * 3.4 + (hash + 0.5) * step}
                     {#if hash % 4 !== hash % 5}<rect
                             class="match"
+                            data-subject="remainders"
                             x={x - step / 2 + 1}
                             y={head.y + font * 2.2}
                             width={step - 2}
@@ -264,7 +267,13 @@
                 <text x={middle} y={head.y + font * 3.4} font-size={font * 1.15} text-anchor="middle"
                     >hash(<tspan class="note">"{example.key}"</tspan>) = {grouped(example.place)}</text
                 >
-                <text x={middle} y={head.y + font * 5.2} font-size={font * 1.15} text-anchor="middle">
+                <text
+                    data-subject="formula"
+                    x={middle}
+                    y={head.y + font * 5.2}
+                    font-size={font * 1.15}
+                    text-anchor="middle"
+                >
                     {grouped(example.place)} mod {count} = <tspan class="strong">{example.place % count}</tspan>, so it
                     goes to server {serverLetter(cluster, ringMembers(cluster)[example.place % count] ?? 0)}
                 </text>
@@ -274,17 +283,22 @@
             <text class="strong" x={middle} y={head.y + font * 1.1} font-size={font * 1.25} text-anchor="middle"
                 >{panelTitle(cluster)}</text
             >
-            <Ring
-                state={s}
-                {cluster}
-                {keys}
-                box={body}
-                {font}
-                showsOwners={show.has('owners')}
-                {marksMoves}
-                example={example?.key}
-                fetched={show.has('requests') ? cluster.reads.find((r) => r.from > 0)?.key : undefined}
-            />
+            <g data-subject="hashring replicated"
+                ><Ring
+                    state={s}
+                    {cluster}
+                    {keys}
+                    box={body}
+                    {font}
+                    showsOwners={show.has('owners')}
+                    {marksMoves}
+                    example={example?.key}
+                    served={partName(cluster) === 'replicated'
+                        ? cluster.reads.findLast((r) => r.outcome === 'right')?.key
+                        : undefined}
+                    fetched={show.has('requests') ? cluster.reads.find((r) => r.from > 0)?.key : undefined}
+                /></g
+            >
             {#if marksMoves || show.has('available')}
                 {@const lost = marksMoves ? 0 : countUnavailableKeys(s, cluster)}
                 <text
@@ -312,21 +326,33 @@
                 />
             {/if}
             {#if side && show.has('bars') && !show.has('lookup')}
-                <Loads
-                    {cluster}
-                    {keys}
-                    box={side}
-                    {font}
-                    showsShares={show.has('shares')}
-                    limit={show.has('trials') ? keyLimit : undefined}
-                    showsBefore={show.has('before') &&
-                        !show.has('shares') &&
-                        cluster.ring?.number === later.ring?.number}
-                />
+                <g data-subject="bars"
+                    ><Loads
+                        {cluster}
+                        {keys}
+                        box={side}
+                        {font}
+                        showsShares={show.has('shares')}
+                        limit={show.has('trials') ? keyLimit : undefined}
+                        showsBefore={show.has('before') &&
+                            !show.has('shares') &&
+                            cluster.ring?.number === later.ring?.number}
+                    /></g
+                >
             {:else if list && show.has('versus')}
-                <Totals rows={movedKeyTotals(cluster, keys.length)} total={keys.length} box={list} {font} {pitch} />
+                <g data-subject="totals average"
+                    ><Totals
+                        rows={movedKeyTotals(cluster, keys.length)}
+                        total={keys.length}
+                        box={list}
+                        {font}
+                        {pitch}
+                    /></g
+                >
             {:else if list && example}
-                <Lookup {cluster} {example} box={list} {font} {pitch} showsDivision={show.has('division')} />
+                <g data-subject="lookup"
+                    ><Lookup {cluster} {example} box={list} {font} {pitch} showsDivision={show.has('division')} /></g
+                >
             {:else if side && show.has('requests')}
                 {@const { reads } = cluster}
                 {@const counts = [
@@ -357,7 +383,8 @@
 </svg>
 
 <style>
-    .placement :global {
+    /* The handoff chapter draws the same ring. */
+    :global(svg.placement) :global {
         .strong {
             fill: var(--ink);
             font-weight: 500;

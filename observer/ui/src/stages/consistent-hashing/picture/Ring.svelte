@@ -22,6 +22,7 @@
         nameOf?: (node: number) => string; // Supplies names to show instead of the servers' letters.
         isDown?: (node: number) => boolean;
         example: string | undefined;
+        served?: string | undefined; // A key whose read is traced to its first running replica.
         fetched: string | undefined; // A key to highlight because a read had to fetch it from its previous owner.
     }
     let {
@@ -35,6 +36,7 @@
         nameOf,
         isDown = (node) => isDead(s.nodes[node]?.life),
         example,
+        served,
         fetched,
     }: Props = $props();
 
@@ -95,6 +97,8 @@
             ),
     );
 
+    // A walkthrough has room to draw every replica of a key.
+    const copies = $derived(nameOf ? 1 : (cluster.ring?.now?.copies ?? 1));
     // Place each key as a dot, and move it toward the center if it would cover another key.
     const dots = $derived.by(() => {
         const lanes: number[] = [];
@@ -103,7 +107,8 @@
             const free = lanes.findIndex((hash) => key.hash - hash > gap);
             const lane = free < 0 ? lanes.length : free;
             lanes[lane] = key.hash;
-            return { key, ...pointForHash(key.hash, radius - band - r * (1.2 + 2.3 * Math.min(lane, nameOf ? 8 : 4))) };
+            const distance = radius - band - r * (1.2 + 2.3 * copies * Math.min(lane, nameOf ? 8 : 4));
+            return { key, distance, ...pointForHash(key.hash, distance) };
         });
     });
     function keyColor(key: PlacedKey): string | undefined {
@@ -111,6 +116,15 @@
         if (holder === undefined) return undefined;
         return showsOwners ? serverColor(cluster, holder) : 'var(--edge)';
     }
+    const keyDots = $derived(
+        dots.flatMap(({ key, distance }) =>
+            (copies > 1 ? key.holders.map((node) => ({ ...key, holders: [node] })) : [key]).map((copy, i) => ({
+                ...pointForHash(key.hash, distance - i * 2 * r),
+                color: keyColor(copy),
+                faded: marksMoves && key.moved < 1,
+            })),
+        ),
+    );
     const points = $derived(cluster.ring?.now?.points ?? 1);
     const isNumbered = $derived(!nameOf && points === 3 && slices.length <= 12);
     const positionLabel = (node: number, hash: number): string =>
@@ -171,7 +185,7 @@
     <text class={isDown(node) ? 'strong' : 'letter'} {x} y={y + size * 0.35} font-size={size} text-anchor="middle"
         >{positionLabel(node, to)}</text
     >
-    {#if isDown(node)}<path class="cross" d={crossPath({ x, y }, disc * 0.9)} />{/if}
+    {#if isDown(node)}<path class="cross" d={crossPath({ x: x + disc, y: y - disc }, disc * 0.45)} />{/if}
 {/each}
 {#each departed as { node, x, y }, i (i)}
     <circle class="before" data-menu={node} pointer-events="all" cx={x} cy={y} r={disc} />
@@ -179,7 +193,21 @@
         >{positionLabel(node, 0)}</text
     >
 {/each}
-<Dots dots={dots.map(({ key, x, y }) => ({ x, y, color: keyColor(key), faded: marksMoves && key.moved < 1 }))} {r} />
+<Dots dots={keyDots} {r} />
+{#each dots.filter(({ key }) => key.name === served) as { key, x, y } (key.name)}
+    {@const to = positions[key.holders.find((node) => !isDown(node)) ?? 0]?.[0] ?? 0}
+    {@const [start, turn, tip] = [
+        pointForHash(key.hash, radius / 2),
+        pointForHash(to, radius / 2),
+        pointForHash(to, radius - band),
+    ]}
+    <circle class="example" cx={x} cy={y} r={r * 1.7} />
+    <path
+        class="pointer"
+        d="M{x} {y}L{start.x} {start.y}{arcPath(key.hash, to, radius / 2)}M{turn.x} {turn.y}L{tip.x} {tip.y}"
+    />
+    <path class="pointer" d="M-6 10L0 0L6 10" transform="translate({tip.x} {tip.y}) rotate({(360 * to) / hashSpace})" />
+{/each}
 {#each dots.filter(({ key }) => key.name === fetched) as { key, x, y } (key.name)}
     <circle class="example" cx={x} cy={y} r={r * 2} />
 {/each}
@@ -220,7 +248,11 @@
     {@const stop = to - ((disc + 4) / distance / (2 * Math.PI)) * hashSpace}
     {@const [start, tip] = [pointForHash(sample.key.hash, distance), pointForHash(stop, distance)]}
     <circle class="example" cx={sample.x} cy={sample.y} r={r * 1.7} />
-    <path class="pointer" d="M{sample.x} {sample.y}L{start.x} {start.y}{arcPath(sample.key.hash, stop, distance)}" />
+    <path
+        class="pointer"
+        
+        d="M{sample.x} {sample.y}L{start.x} {start.y}{arcPath(sample.key.hash, stop, distance)}"
+    />
     <path
         class="pointer"
         d="M-10 -6L0 0L-10 6"
@@ -232,7 +264,7 @@
     <text x={center.x} y={center.y - font * 0.3} font-size={font} text-anchor="middle"
         >hash: {grouped(sample.key.hash)}</text
     >
-    <text x={center.x} y={center.y + font * 1.1} font-size={font} text-anchor="middle"
+    <text x={center.x} y={center.y + font * 1.1} font-size={font} text-anchor="middle" data-subject="successor"
         >successor: server {serverLetter(cluster, successor?.node ?? 0)}</text
     >
 {/if}
