@@ -1,6 +1,6 @@
 # The slow disk keeps the fsync from finishing before the breakpoint has paused each database.
 title: Process crash or power failure?
-promise: See why a write can survive a process crash even though the client received no reply.
+promise: Compare two kinds of failure just before an fsync.
 seconds: 44
 revision: 2
 
@@ -36,8 +36,8 @@ beats:
       - {event: halt, count: 2, as: paused}
     within_ms: 30000
     tell:
-      - {of: stored, at: left, pause: true, say: "Two identical databases run on separate machines. Each has logged x = 1 and synced the record to disk."}
-      - {of: paused, at: right, pause: true, say: "Both then log x = 2. We pause them before the fsync, while the record is only in the page cache."}
+      - {of: stored, at: left, pause: true, say: "Two identical databases run on separate machines. Each has logged x = 1 and synced the record to disk."}
+      - {of: paused, at: right, pause: true, say: "Both then log x = 2. We pause them before the fsync, while the record is only in the page cache."}
     shot: {from: stored, to: paused, pace: 0.09}
 
   - title: An unknown outcome

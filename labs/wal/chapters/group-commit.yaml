@@ -1,7 +1,7 @@
 title: Sharing an fsync
-promise: See how group commit raises throughput without giving up durability.
-seconds: 40
-revision: 2
+promise: See how a database serves many clients with one slow disk.
+seconds: 55
+revision: 3
 
 groups:
   - {name: single, protocol: kv, count: 1, peers: single, settings: [sync=each, pages=3, checkpoint_bytes=0]}
@@ -22,30 +22,59 @@ ending:
 
 beats:
   - title: The disk sets the pace
-    watch: Twelve clients write to each database.
     show: [batches]
     do: disk all --slow 200ms
     until:
-      - {event: durable log=wal node=n1 sync_ns>190ms, as: first}
-      - {event: durable log=wal node=n1, count: 6, as: limited}
+      - {event: durable log=wal node=n1 sync_ns>190ms, count: 3}
+      - {event: written log=wal node=n1, as: first}
+      - {event: written log=wal node=n1, count: 3, as: limited}
     within_ms: 30000
     tell:
-      - {of: first, at: left, say: "Twelve clients are writing at once. This database calls fsync separately for every write, so the other clients wait in line."}
-      - {of: limited, at: left, pause: true, say: "We slowed each fsync to 200 ms, so the database manages only about five writes per second, however many clients it has."}
-    shot: {from: first, to: limited, pace: 0.25}
+      - {of: first, at: queue, pause: true, say: "Twelve clients are writing, and each tile is one write. This database calls fsync separately for every write, so the others wait in line."}
+      - {of: limited, at: rates, pause: true, say: "We slowed each fsync from about 1 ms to 200 ms, so the database manages only about five writes per second."}
+    shot: {from: first, to: limited, pace: 0.2}
 
   - title: One fsync for many writes
-    watch: Watch the database on the right.
     show: [batches, grouped]
     until:
-      - {event: written log=wal node=n2 records>1, as: together}
-      - {event: durable log=wal node=n2, count: 4, as: shared}
+      - {event: written log=wal node=n2}
+      - {event: append log=wal node=n2, count: 4, unless: durable log=wal node=n2, as: gathered}
+      - {event: written log=wal node=n2, as: together}
+    within_ms: 30000
+    tell:
+      - {of: gathered, at: queue, pause: true, say: "A second database has an equally slow disk. While one fsync runs, new writes collect in its queue."}
+      - {of: together, at: sync, pause: true, say: "The next fsync covers the whole queue, and it takes no longer. This is [group commit]."}
+    shot: {from: gathered, to: together, pace: 0.06}
+
+exercises:
+  - name: wait-for-ok
+    optional: true
+    after_beat: 2
+    situation: Another write will reach the second database while an fsync is running.
+    ask: When can its client safely get an OK?
+    choices: [When the write joins the queue, When the running fsync ends, When the next fsync ends]
+    until:
+      - {event: written log=wal node=n2}
+      - {event: append log=wal node=n2, unless: durable log=wal node=n2, catch: "record = lsn", as: arrived}
+      - {event: written log=wal node=n2 lsn>=$record, as: syncing}
+      - {event: durable log=wal node=n2 lsn>=$record, as: saved}
+      - {event: written log=wal node=n2, as: answered}
     within_ms: 30000
     readings:
-      - {as: alone, measure: count event='history.Complete node=n1 ops.f=set', from: together, to: shared}
-      - {as: batched, measure: count event='history.Complete node=n2 ops.f=set', from: together, to: shared}
+      - {as: syncs, measure: count event='durable log=wal node=n2', from: arrived, to: answered}
+      - {as: alone, measure: count event='history.Complete node=n1 ops.f=set', from: first, to: answered}
+      - {as: batched, measure: count event='history.Complete node=n2 ops.f=set', from: first, to: answered}
+    measure: reading of=syncs
+    when: ["= 0", "= 1", ">= 2"]
+    prove: [saved]
+    found: When the next fsync ends
+    wrong:
+      - The queue is in memory, so a power failure would lose an acknowledged write.
+      - That fsync began before the write arrived, so it does not cover the write.
+      - ""
     tell:
-      - {of: together, at: right, say: "A second database collects the writes that arrive during an fsync, and its next fsync covers them all. This is [group commit]."}
-      - {of: shared, at: right, pause: true, check: "{batched} > {alone}", say: "With an equally slow disk, this database handles several times as many writes."}
-      - {at: right, pause: true, say: "**Every write is still durable**, because each client receives OK only after the fsync that covers its record."}
-    shot: {from: together, to: shared, pace: 0.12}
+      - {of: arrived, at: followed, pause: true, say: "This write has missed the running fsync, so it joins the queue."}
+      - {of: syncing, at: followed, pause: true, say: "The next fsync includes the write."}
+      - {of: answered, at: followed, pause: true, say: "Only now do the clients in that group get OK, so **every acknowledged write is durable.**"}
+      - {at: rates, pause: true, check: "{batched} > {alone}", say: "The same number of fsync calls saves several times as many writes."}
+    shot: {from: arrived, to: answered, pace: 0.1}

@@ -1,7 +1,7 @@
 # A disk writes whole blocks of 512 bytes. The values are long enough for the third record to span two blocks.
 title: Half a record
-promise: See how recovery uses checksums to detect a record that was only partly written.
-seconds: 41
+promise: See what happens when the power fails in the middle of a log record.
+seconds: 56
 revision: 2
 
 invariants:
@@ -14,12 +14,12 @@ terms:
 
 ending:
   what: >-
-    A power failure can leave a partial record at the end of the log. Recovery verifies each checksum and stops at the first
-    mismatch. No acknowledged write is lost, because the database replies only after the whole record is on disk.
+    A power failure can tear the end of the log, and a checksum reveals it. Discarding that record loses no acknowledged
+    write. A mismatch among records that were already synced means that the disk is damaged. Discarding those would lose
+    acknowledged writes, so recovery should report an error instead.
 
 beats:
   - title: A torn write
-    watch: The database logs three writes.
     show: [checksums]
     do:
       - disk n1 --slow 200ms
@@ -35,9 +35,10 @@ beats:
       - {event: exit, as: dark}
     within_ms: 30000
     tell:
-      - {of: two, pause: true, say: "The database has logged two writes. Each record has a [log sequence number], or LSN, which gives its position in the log."}
-      - {say: "Each record also stores a [checksum], which is computed from all of its bytes and will not match if any are damaged."}
-      - {of: dark, at: torn, pause: true, say: "The power fails while the third record is being written, and only part of it reaches the disk. This is a [torn write]."}
+      - {of: two, at: headers, pause: true, say: "The database has logged and acknowledged two writes. Each record's header holds its length and its [log sequence number], or LSN."}
+      - {at: stored, pause: true, say: "The header also stores a [checksum], which is computed from the rest of the record."}
+      - {of: dark, at: torn, pause: true, say: "The third record spans two disk blocks, and the power fails after only one is saved. This is a [torn write]."}
+      - {at: torn-header, pause: true, say: "The record still looks complete. Its header is intact, and the lost block reads as zeros, which could be real data."}
     shot: {from: two, to: dark, pace: 0.09}
 
 exercises:
@@ -59,6 +60,6 @@ exercises:
       - The first two records are intact, and their writes were acknowledged.
       - ""
     tell:
-      - {of: recovered, at: torn, pause: true, say: "Recovery computes each checksum again and replays the records that match. The third does not match, so recovery stops there."}
-      - {at: torn, say: "**Discarding the torn record is safe.** Its fsync never finished, so the client was never told that the write had succeeded."}
+      - {of: recovered, at: computed, pause: true, say: "Recovery computes each checksum again and replays the records that match. The third does not match, so recovery stops there."}
+      - {at: unanswered, say: "**Discarding the torn record is safe.** Its fsync never finished, so the client was never told that the write had succeeded."}
     shot: {from: recovered, to: recovered, still: true}

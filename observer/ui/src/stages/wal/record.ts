@@ -46,3 +46,7 @@ export function hex(bytes: Uint8Array): string {
 export function ascii(bytes: Uint8Array): string {
     return [...bytes].map(b => (b >= 32 && b < 127 ? String.fromCharCode(b) : '·')).join('');
 }
+
+/** Returns a record as recovery reads it. The ranges that a power failure took read as zeros. */
+export const bytesOnDisk = (bytes: Uint8Array, taken: readonly [number, number][]): Uint8Array =>
+    bytes.map((byte, i) => (taken.some(([from, to]) => i >= from && i < to) ? 0 : byte));

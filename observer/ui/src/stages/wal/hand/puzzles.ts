@@ -80,7 +80,7 @@ export const puzzles: Puzzle<Database>[] = [
     {
         name: 'one-fsync',
         goal: 'Change both x and y. Make both writes survive a power failure with a single fsync.',
-        hint: 'An fsync saves everything that is in the page cache at that moment.',
+        hint: 'An fsync of the log saves every record that has been written to that file so far.',
         ...afterRecovery(
             (r) => {
                 const syncs = r.policy === 'manual' ? r.syncs : r.writes;

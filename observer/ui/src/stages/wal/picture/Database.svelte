@@ -98,7 +98,7 @@
 {#snippet arrow(column: Column, label: string, active: boolean)}
     {@const { x, y } = arrowPosition(layout, column)}
     {@const reach = disk.y - y - 3}
-    <g class="arrow" class:active>
+    <g class="arrow" class:active data-subject={column === layout.log ? 'fsync' : 'flush'}>
         <path d={`M${x} ${y - reach}V${y + reach}m-7 -9l7 9l7 -9`} />
         <text x={x + font * 0.9} y={y + font * 0.4} font-size={font * 1.1}>{label}</text>
     </g>
@@ -119,6 +119,7 @@
 
     <rect
         class="band volatile"
+        data-subject="power"
         class:down={powerless}
         x={memory.x}
         y={memory.y}
@@ -158,14 +159,16 @@
         >
         {#each pages as page, i (page.number)}
             {#if page.held.length > 0}
-                <Card
-                    box={slotBox(layout, layout.pages, memory, i)}
-                    {font}
-                    page
-                    entry={loading ? page.copy[0] : page.held[0]}
-                    tone={down ? 'lost' : isCorrupt(page) ? 'corrupt' : page.dirty && !loading ? 'dirty' : 'clean'}
-                    {...pageNote(page)}
-                />
+                <g data-subject={i === 0 ? 'pool dirty' : 'pool'}
+                    ><Card
+                        box={slotBox(layout, layout.pages, memory, i)}
+                        {font}
+                        page
+                        entry={loading ? page.copy[0] : page.held[0]}
+                        tone={down ? 'lost' : isCorrupt(page) ? 'corrupt' : page.dirty && !loading ? 'dirty' : 'clean'}
+                        {...pageNote(page)}
+                    /></g
+                >
             {/if}
             <Card
                 box={slotBox(layout, layout.pages, disk, i)}
@@ -200,7 +203,7 @@
     {/if}
 
     {#if hasLog}
-        {#if !comparing}<text x={layout.log.x} y={memory.label}>OS page cache</text>{/if}
+        {#if !comparing}<text data-subject="cache" x={layout.log.x} y={memory.label}>OS page cache</text>{/if}
         <!-- The label moves aside if the redo arrow starts from the first slot. -->
         <text x={layout.log.x + (first === 0 && redone === 0 ? layout.log.width / slots : 0)} y={disk.label}
             >Write-ahead log</text
@@ -230,18 +233,20 @@
         {/if}
         {#each drawn.slice(0, wholeLog ? 0 : slots - first) as record, i (record.lsn)}
             {@const tone = recordTone(record)}
-            <Card
-                box={slotBox(
-                    layout,
-                    layout.log,
-                    record.floor === 'disk' || tone === 'corrupt' ? disk : memory,
-                    first + i,
-                )}
-                {font}
-                entry={record.change}
-                tone={asking ? 'clean' : tone}
-                note={recordNote(tone)}
-            />
+            <g data-subject={record.floor === 'disk' ? 'log' : 'log cache unsynced'}>
+                <Card
+                    box={slotBox(
+                        layout,
+                        layout.log,
+                        record.floor === 'disk' || tone === 'corrupt' ? disk : memory,
+                        first + i,
+                    )}
+                    {font}
+                    entry={record.change}
+                    tone={asking ? 'clean' : tone}
+                    note={recordNote(tone)}
+                /></g
+            >
         {/each}
     {/if}
 
@@ -257,7 +262,7 @@
         <g class="arrow active">
             <path d={`M${from.x + from.width * 0.9} ${from.y}V${y}H${x}V${end}m-7 9l7 -9l7 9`} />
             <text
-                class="halo"
+                class="halo" data-subject="redo"
                 x={layout.pages.x + layout.pages.width}
                 y={y + font * 0.4}
                 font-size={font * 1.2}

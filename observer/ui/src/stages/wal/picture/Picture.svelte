@@ -5,9 +5,9 @@
     export const parts = [
         // parts of a single database
         ...['log', 'lost', 'speeds', 'fsync', 'checkpoint', 'order', 'recovery', 'load', 'redo'],
-        ...['cost', 'crashes', 'checksums', 'batches', 'grouped'], // These parts select other views.
+        ...['cost', 'crashes'], // These parts select other views.
         // Places that a caption can point at.
-        ...['pool', 'dirty', 'power', 'page', 'cache', 'flush', 'record', 'unsynced', 'left', 'right', 'torn'],
+        ...['pool', 'dirty', 'power', 'page', 'cache', 'flush', 'record', 'unsynced', 'left', 'right'],
         ...['waits', 'outcomes'],
     ] as const;
 
@@ -28,8 +28,6 @@
     import Drawing from '../../shared/sketch/Drawing.svelte';
     import { Sketch } from '../../shared/sketch/sketch';
     import type { Store, Wal } from '../wal';
-    import Batches from './Batches.svelte';
-    import Checksums from './Checksums.svelte';
     import Cost from './Cost.svelte';
     import {
         drawingArea,
@@ -73,8 +71,7 @@
         inset ? { x: inset, y: 0, width: width - inset - 24, height: height - 8 } : drawingArea(width, height),
     );
     const view = $derived(
-        ['cost', 'checksums', 'batches', 'crashes'].find((name) => show.has(name)) ??
-            (stores.length > 1 ? 'crashes' : 'single'),
+        ['cost', 'crashes'].find((name) => show.has(name)) ?? (stores.length > 1 ? 'crashes' : 'single'),
     );
     const layout = $derived(layoutDatabase(area, font, show.has('log') || show.size === 0 ? 0.47 : 1));
 
@@ -97,34 +94,27 @@
 
     function markerPosition(bead: Bead): Point {
         if (view === 'single') return captionMarkerPosition(layout, bead.at);
-        if (view === 'checksums') {
-            const row = bead.at === 'torn' ? 2 : 0;
-            return { x: area.x + font * 14, y: area.y + font * 3 + (row * (area.height - font * 2.6)) / 3 };
-        }
         const box = halfPanelBox(bead.at === 'left' ? 0 : 1);
-        const y = box.y + font * (view === 'crashes' ? 0.9 : view === 'cost' ? 1.4 : 3);
+        const y = box.y + font * (view === 'crashes' ? 0.9 : 1.4);
         return { x: box.x + box.width - font * 1.3, y };
     }
 </script>
 
 <svg class="picture walpic" {width} height={fullHeight} aria-hidden="true">
     {#each stores as store, i (store.node)}
-        {#if view === 'batches'}
-            {#if i === 0 || show.has('grouped')}<Batches {store} box={halfPanelBox(i)} {font} />{/if}
-        {:else if view === 'crashes'}
-            <text class="heading" x={halfPanelBox(i).x} y={area.y + font * 1.3} font-size={font * 1.15}>
-                {roleOf(store.node).replace(/^d/, 'D')}
-            </text>
-            <Database
-                {store}
-                layout={layoutDatabase(halfPanelBox(i, font * 1.8), font, 0)}
-                show={new Set([...show, 'lost'])}
-            />
+        {#if view === 'crashes'}<g data-subject={i === 0 ? 'left' : 'right'}>
+                <text class="heading" x={halfPanelBox(i).x} y={area.y + font * 1.3} font-size={font * 1.15}>
+                    {roleOf(store.node).replace(/^d/, 'D')}
+                </text>
+                <Database
+                    {store}
+                    layout={layoutDatabase(halfPanelBox(i, font * 1.8), font, 0)}
+                    show={new Set([...show, 'lost'])}
+                /></g
+            >
         {:else if i === 0 && view === 'cost'}
-            <Cost {store} box={halfPanelBox(0)} {font} synced />
-            <Cost {store} box={halfPanelBox(1)} {font} synced={false} />
-        {:else if i === 0 && view === 'checksums'}
-            <Checksums {store} box={area} {font} />
+            <g data-subject="left"><Cost {store} box={halfPanelBox(0)} {font} synced /></g>
+            <g data-subject="right"><Cost {store} box={halfPanelBox(1)} {font} synced={false} /></g>
         {:else if i === 0}
             <Database
                 {store}
