@@ -1,0 +1,47 @@
+// Checks the numbers and labels that the chapters of the systems labs draw against the events of a simulated run.
+import { expect, it } from 'vitest';
+import { isOf } from '../src/model/happening';
+import { bytesOnDisk, crc32c } from '../src/stages/wal/record';
+import { wal } from '../src/stages/wal/wal';
+import { drawFrames, playLab } from './played-lab';
+
+const seed = process.env.ORRERY_SEED ?? 7;
+
+const labelsIn = (html: string): string =>
+    [...html.matchAll(/<text[^>]*>([^<]*)/g)].map(([, text = '']) => text.replace(/\s/g, ' ')).join('|');
+
+// For each chapter, some words from a caption, and what the picture beside that caption must show.
+const claims: Record<string, Record<string, RegExp>> = {
+    'cap/latency': { 'before the update': /“zoo” is on its way.*read “park” \(stale\)/ },
+    'eventual-consistency/clock-skew': {
+        'discards it': /“Dusk” loses\|0\.2 s/,
+        'adds one tick': /“Dusk” at B\|60\.2 s \+ 1 tick/,
+    },
+    'lamport-clock/lock': { 'takes the lock once': /Billing: 5 > 1\|✓ Shipping: 3 > 1\|holds the lock/ },
+    'lamport-clock/real-time': { 'hidden cause': /effect before cause/ },
+    'rate-limiting/fixed-window': { 'whole second burst': /10 accepted.*last second: 5 of 5/ },
+    'rate-limiting/several-gateways': { 'act as one': /got 5\|.*gateway A: 20 ms.*gateway B: 4\d ms/ },
+    'circuit-breaker/retries': {
+        doubles: /200 ms.*400 ms/,
+        'retry storm': /1 call\|.*3 calls.*9 calls.*27 calls/,
+    },
+    'consistent-hashing/handoff': {
+        'forwards a read': /has 11 of 11.*has 3 of 11.*missing/,
+        'deletes its copies': /has 0 of 11.*has 11 of 11/,
+    },
+    'wal/group-commit': { 'whole queue': /fsync of 1 write\|.*Group commit.*fsync of \d+ writes/ },
+};
+
+it.each(Object.entries(claims))(`%s draws what it says with seed ${seed}`, async (chapter, expected) => {
+    const frames = await drawFrames(await playLab(chapter, seed));
+    for (const [words, labels] of Object.entries(expected))
+        expect(labelsIn(frames.find(({ text }) => text.includes(words))?.html ?? ''), words).toMatch(labels);
+});
+
+it('draws the bytes of a torn record from which recovery computed its checksum', async () => {
+    const { events } = await playLab('wal/torn-write', seed);
+    const store = events.filter((h) => isOf(wal.kinds, h)).reduce(wal.apply, wal.initial).stores[1]!;
+    const { bytes, taken } = store.records.at(-1)!;
+    expect(taken).not.toEqual([]);
+    expect(crc32c(bytesOnDisk(bytes!, taken).subarray(4))).toBe(store.half?.computed);
+});
