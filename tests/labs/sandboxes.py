@@ -352,6 +352,7 @@ class Rules(unittest.TestCase):
             ("circuit-breaker", ["kill n5", "database=hung breaker=in-stock"], set()),
             ("rate-limiting", ["steady rate=10"], {1}),
             ("rate-limiting", ["straddle algorithm=sliding-log"], set()),
+            ("rate-limiting", ["burst algorithm=fixed-window", "burst algorithm=fixed-window rate=15"], set()),
             ("log-compaction", ["update", "delete offline=4000"], set()),
             ("kafka-partitioning", ["partitions=1 hot=100", "partitioner=murmur2"], set()),
             ("kafka-partitioning", ["partitions=2 hot=67 partitioner=murmur2"], set()),

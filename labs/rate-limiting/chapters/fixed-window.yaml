@@ -39,7 +39,7 @@ beats:
 exercises:
   - name: straddle-boundary
     after_beat: 1
-    situation: We start over. The client will send 6 requests, and 6 more about half a second later.
+    situation: We start over. The client will send 6 requests, and 6 more about half a second later, in the next window.
     ask: How many of the 12 requests are accepted?
     choices: ["5", "10", "12"]
     do: do n1 straddle 12
