@@ -77,6 +77,19 @@ it('does not credit an eager rebalance for keeping a partition running', async (
     expect(nearMiss).toContain('read nothing');
 });
 
+it('does not blame an eager rebalance for pausing the only owner', async () => {
+    const eager = [autoCommit, 'pause n3', join(4), step];
+    expect((await tryPuzzle(lab, hand, 'keep-reading', eager)).nearMiss).toContain('No healthy member');
+    const cooperative = ['resume n3', leave(4), setCooperative(true), join(4), 'pause n4', join(5), step];
+    expect((await tryPuzzle(lab, hand, 'keep-reading', [...eager, ...cooperative])).lesson).toBe('');
+});
+
+it.each([true, false])('credits a takeover only if the survivor has committed too: %s', async (commits) => {
+    const moves = [join(4), step, commit(3), ...(commits ? [commit(4)] : []), 'kill n3', expire(3), poll(4, 0)];
+    const { lesson, nearMiss } = await tryPuzzle(lab, hand, 'commit', moves);
+    expect(lesson || nearMiss).toContain(commits ? 'The commit told' : 'rewound partition 1');
+});
+
 it('keeps the cost of an eager rebalance beside that of a cooperative one', async () => {
     const cluster = await Cluster.start(lab, hand);
     await cluster.make(autoCommit, ...hand.puzzles.at(-1)!.solution);

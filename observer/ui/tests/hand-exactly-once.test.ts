@@ -34,6 +34,15 @@ it('does not claim that a new guarantee protects a bill that was written before 
     expect((await tryPuzzle(lab, hand, 'twice', [...steps(2), restartWith('exactly-once'), step])).nearMiss).toBe('');
 });
 
+it.each([
+    { moves: [restartWith('exactly-once'), ...steps(5)], reason: 'Changing the guarantee' },
+    { moves: [`kill n${consumer}`, `restart n${consumer}`], reason: 'the same bill again' },
+])('explains why a duplicate without a crash of the worker does not count: $reason', async ({ moves, reason }) => {
+    const { lesson, nearMiss } = await tryPuzzle(lab, hand, 'twice', [...steps(2), ...moves]);
+    expect(lesson).toBe('');
+    expect(nearMiss).toContain(reason);
+});
+
 it('does not credit a transaction that was never interrupted', async () => {
     const { nearMiss } = await tryPuzzle(lab, hand, 'once', [restartWith('exactly-once'), ...steps(5)]);
     expect(nearMiss).toContain('was not killed');

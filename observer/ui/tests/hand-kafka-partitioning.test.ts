@@ -25,6 +25,14 @@ it('says that hashing has put both records into one partition', async () => {
     expect(nearMiss).toContain('in one partition');
 });
 
+it.each(['reorder', 'grow'])(
+    'says in %s that a lamp is wrong only until its last record is processed',
+    async (name) => {
+        const moves = [send('hall'), send('hall'), poll(0), poll(0), 'kill n3', 'restart n3', poll(0)];
+        expect((await tryPuzzle(lab, hand, name, moves)).nearMiss).toContain('final state');
+    },
+);
+
 it('accepts a key that moves because the partitioner changes', async () => {
     const moves = [send('stairs'), usePartitioner('round-robin'), send('stairs'), poll(0), poll(2)];
     const { lesson, story } = await tryPuzzle(lab, hand, 'reorder', moves);

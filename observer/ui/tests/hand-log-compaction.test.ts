@@ -47,6 +47,15 @@ it('says that a longer retention does not save a tombstone whose timer has start
     expect((await tryPuzzle(lab, hand, 'outlast', moves)).nearMiss).toContain('expired before');
 });
 
+it.each([
+    { moves: [clean, passDay, clean, readAll], reason: 'active segment' },
+    { moves: [keepFor(7 * dayMs), roll, clean, readAll, passDay, clean], reason: 'two different days' },
+])('does not credit a tombstone that was never at risk: $reason', async ({ moves, reason }) => {
+    const { lesson, nearMiss } = await tryPuzzle(lab, hand, 'outlast', [readAll, remove('milk'), ...moves]);
+    expect(lesson).toBe('');
+    expect(nearMiss).toContain(reason);
+});
+
 it('reopens the previous segment in every view when a crash erases an empty one', async () => {
     const cluster = await Cluster.start(lab, hand);
     await cluster.make(roll, `restart n${broker}`);

@@ -27,7 +27,7 @@
                     style:--hue={reader || isOrphaned(period, partition) ? hueOf(reader) : 'var(--brass-g)'}
                     style:--share="{(100 * lag) / highest}%"
                 >
-                    <span class="wide-only">lag {lag}</span> <b>{reader ? shortName(reader) : 'paused'}</b>
+                    <span class="wide-only">lag {lag}</span> <b>{reader ? shortName(reader) : 'unread'}</b>
                 </li>
             {/each}
         </ol>

@@ -4,11 +4,23 @@
     import { whyNoBroker } from '../../kafka/hand/clients';
     import Log from '../../kafka/hand/Log.svelte';
     import type { Pointer, RowRecord } from '../../kafka/partition/layout';
-    import { committedIn, endOf, hueOf, lagOf, ownerOf, poll, readsOf, shortName, type State } from './model';
+    import {
+        committedIn,
+        endOf,
+        hueOf,
+        lagOf,
+        ownerOf,
+        poll,
+        readsOf,
+        shortName,
+        silentSessions,
+        type State,
+    } from './model';
 
     let { s, seen, partition }: { s: State; seen: State; partition: number } = $props();
 
     const reader = $derived(seen.stage.history.at(-1)?.readers[partition]);
+    const absent = $derived(silentSessions(seen).find((member) => member.partitions.includes(partition)));
     const position = $derived(seen.stage.reached[partition] ?? 0);
     const committed = $derived(committedIn(seen, partition));
     const owner = $derived(ownerOf(s, partition));
@@ -29,7 +41,7 @@
         {
             offset: position,
             side: 'above',
-            label: reader ? shortName(reader) : 'no consumer',
+            label: reader ? shortName(reader) : absent ? `owner ${shortName(absent.node)} is silent` : 'no consumer',
             tone: reader ? 'accent' : 'fault',
         },
         { offset: committed, label: `committed offset ${committed}`, shape: 'flag', tone: 'ok' },

@@ -129,9 +129,19 @@ export const hueOf = (node = 0): string => (node ? keyColor(consumers.indexOf(no
 export const partitionList = (list: readonly number[]): string => list.map((p) => `P${p}`).join(', ') || 'none';
 export const lagOf = (s: State, partition: number): number => s.stage.history.at(-1)?.lags[partition] ?? 0;
 
-/** How much the total lag grew in the latest step that ran while a rebalance of this kind was waiting. */
-export function lagAddedDuring({ stage: { history } }: State, strategy: Strategy): number | undefined {
-    const index = history.findLastIndex(({ cause, during }) => cause === 'step' && during === strategy);
+/** Whether a member that can still work had a partition in the latest assignment. */
+export const hasHealthyOwner = (s: State): boolean =>
+    membersOf(s).some(({ silent, partitions }) => !silent && partitions.length > 0);
+
+/** How much the total lag grew in the latest step that ran while a rebalance of this kind was waiting. Without a healthy
+ * owner, nothing is read under either strategy, so such a step does not count. */
+export function lagAddedDuring({ stage: { history }, commands }: State, strategy: Strategy): number | undefined {
+    const index = history.findLastIndex(
+        ({ cause, during, event }) =>
+            cause === 'step' &&
+            during === strategy &&
+            commands.some((command) => command.event === event && hasHealthyOwner(command.before)),
+    );
     const totalAt = (i: number): number => history[i]?.lags.reduce((sum, lag) => sum + lag) ?? 0;
     return index < 0 ? undefined : Math.max(0, totalAt(index) - totalAt(index - 1));
 }

@@ -6,6 +6,7 @@ import {
     autoCommit,
     consumers,
     expire,
+    hasHealthyOwner,
     hasJoined,
     join,
     ownedBy,
@@ -44,6 +45,16 @@ function latestTakeover(s: State, since: number): Takeover | undefined {
     return takeovers.at(-1);
 }
 
+/** Returns a record that has been processed again since the latest crash, or that its partition's reader will repeat. */
+function repeatedSinceCrash(s: State): ConsumedRecord | undefined {
+    const crash = s.stage.crashes.at(-1)?.event ?? 0;
+    return s.stage.consumed.find(
+        (read) =>
+            (read.event > crash && readsOf(s, read).length > 1) ||
+            read.offset >= (s.stage.reached[read.partition] ?? 0),
+    );
+}
+
 const whyBlocked = (s: State): string | undefined => {
     const silent = silentSessions(s).find(({ crashed }) => crashed);
     return (
@@ -63,14 +74,13 @@ function latestStep({ stage }: State): Period | undefined {
 }
 
 function nextForComparison(s: State): string {
+    if (isBlocked(s) && !hasHealthyOwner(s))
+        return 'No healthy member owns a partition. Share the partitions before you pause a member.';
     const hasEagerResult = lagAddedDuring(s, 'eager') !== undefined;
     if (hasEagerResult && !s.stage.cooperative)
         return 'Even the healthy members read nothing. Get every consumer running, choose Cooperative, and repeat the experiment.';
     if (!hasEagerResult && s.stage.cooperative) return 'Measure an eager rebalance first.';
-    if (isBlocked(s))
-        return s.stage.cooperative && !s.stage.history.at(-1)?.readers.some(Boolean)
-            ? 'No healthy member owns a partition. Share the partitions before you pause a member.'
-            : 'The rebalance is waiting for the silent member. Run a step now.';
+    if (isBlocked(s)) return 'The rebalance is waiting for the silent member. Run a step now.';
     return 'With two members in the group, pause one of them. Then let the third consumer join.';
 }
 
@@ -117,14 +127,14 @@ export const puzzles: Puzzle<Groups>[] = [
     },
     {
         name: 'twice',
-        goal: 'Auto-commit is now off. Make two different consumers process the same record.',
+        goal: 'You now decide when consumers commit. Make two different consumers process the same record.',
         hint: 'A partition’s new owner starts at the committed offset, not where the previous owner stopped.',
         solved(s, since) {
             const read = s.stage.consumed.at(-1);
             const other = read && read.event >= since && readsOf(s, read).find(({ node }) => node !== read.node);
             return (
                 other &&
-                `${capitalized(nameOf(s, other.node))} had processed record ${other.offset} but had not committed its offset, so ${nameOf(s, read.node)} repeated it. This is at-least-once delivery.`
+                `${capitalized(nameOf(s, other.node))} had processed record ${other.offset} but had not committed its offset, so ${nameOf(s, read.node)} repeated it. This is at-least-once delivery. It also happens with auto-commit, which runs every five seconds by default.`
             );
         },
         missed(s, since) {
@@ -139,7 +149,7 @@ export const puzzles: Puzzle<Groups>[] = [
     },
     {
         name: 'commit',
-        goal: 'Have a consumer crash after it has processed a record. Another consumer must continue that partition without repeating anything.',
+        goal: 'Kill a consumer after it has processed a record. Another consumer must continue its work, and no record in either partition may be repeated.',
         hint: 'Only the committed offset survives a consumer’s crash.',
         solved(s, since) {
             const { last, next, crashed } = latestTakeover(s, since) ?? {};
@@ -148,14 +158,18 @@ export const puzzles: Puzzle<Groups>[] = [
                 last &&
                 next &&
                 readsOf(s, next).length === 1 &&
+                !repeatedSinceCrash(s) &&
                 `The commit told ${nameOf(s, next.node)} to continue after record ${last.offset}. A crash just before the commit would still repeat a record, so processing must be safe to repeat (idempotent).`
             );
         },
         missed(s, since) {
             const takeover = latestTakeover(s, since);
             if (!takeover) return whyBlocked(s);
-            return readsOf(s, takeover.next).length > 1
-                ? `The new owner repeated record ${takeover.next.offset}, because the committed offset had not moved past it.`
+            if (readsOf(s, takeover.next).length > 1)
+                return `The new owner repeated record ${takeover.next.offset}, because the committed offset had not moved past it.`;
+            const repeated = repeatedSinceCrash(s);
+            return repeated
+                ? `The rebalance rewound partition ${repeated.partition} to its committed offset, which repeats work. Every consumer must commit before the rebalance.`
                 : 'Nothing was repeated, but the previous owner was not killed.';
         },
         solution: [join(second), poll(first, 0), commit(first), `kill n${first}`, expire(first), poll(second, 0)],

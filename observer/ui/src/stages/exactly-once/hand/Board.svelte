@@ -60,7 +60,7 @@
     const orderRecords = $derived(
         orders.map((order): RowRecord => {
             const record = { offset: order.offset, value: order.value, color: hueOf(seen, order.value) };
-            if (wasSkipped(seen, order)) return { ...record, state: 'lost' };
+            if (wasSkipped(seen, order)) return { ...record, key: order.value, value: 'skipped', state: 'lost' };
             if (order.offset === held?.offset) return { ...record, state: 'highlighted' };
             return order.offset < committed ? { ...record, state: 'faded' } : record;
         }),
@@ -139,7 +139,7 @@
             <NodeBox node={worker} note={held ? `holds the ${held.value} order in memory` : ''} class="with-toolbar">
                 <div class="toolbar controls">
                     <Choice
-                        label="Guarantee"
+                        label="Restart with"
                         options={guarantees}
                         value={guarantee}
                         move={restartWith}
@@ -274,6 +274,13 @@
         fill: var(--brass-bg);
         stroke: var(--brass);
         stroke-width: 2;
+    }
+    .bills :global(.record.duplicate rect) {
+        fill: var(--fault-bg);
+        stroke: var(--fault);
+    }
+    .bills :global(.partition-row text.note.duplicate) {
+        fill: var(--fault);
     }
     .offsets {
         display: grid;

@@ -1,7 +1,9 @@
 import type { Puzzle } from '../../../hand/hand';
+import { clientOf } from '../../kafka/hand/clients';
 import type { LogRecord } from '../../kafka/topics';
 import {
     billsFor,
+    consumer,
     guaranteeOf,
     outcomeOf,
     receivedFor,
@@ -31,6 +33,16 @@ function resumedAt(s: State, since: number): number | undefined {
     return event >= since && previousRun.some((one) => one.step === 'read') ? offset : undefined;
 }
 
+/** Whether the learner ended the worker between an order's bills, other than by changing its guarantee. */
+function wasKilledBetweenBills(s: State, order: LogRecord): boolean {
+    const bills = billsFor(s, order).map(({ event }) => event);
+    return s.commands.some(({ verb, nodes, event }, i) => {
+        const isSwitch = verb.case === 'restart' && s.commands[i - 1]?.verb.case === 'set';
+        const ends = ['kill', 'power', 'restart'].includes(verb.case ?? '') && nodes.includes(worker) && !isSwitch;
+        return ends && event > Math.min(...bills) && event < Math.max(...bills);
+    });
+}
+
 export const puzzles: Puzzle<Billing>[] = [
     {
         name: 'bill',
@@ -43,16 +55,23 @@ export const puzzles: Puzzle<Billing>[] = [
     },
     {
         name: 'twice',
-        goal: 'Make the consumer receive two bills for one order.',
+        goal: 'Kill the worker so that the consumer receives two bills for one order.',
         hint: 'A restarted worker remembers nothing, and continues from the committed offset. Kill it before that offset moves.',
         solved(s, since) {
-            const order = billedSince(s, since).find((one) => receivedFor(s, one).length > 1);
+            const order = billedSince(s, since).find(
+                (one) => receivedFor(s, one).length > 1 && wasKilledBetweenBills(s, one),
+            );
             return (
                 order &&
                 `The worker crashed after it billed the ${order.value} but before it committed the offset. At-least-once processing repeats such work.`
             );
         },
         missed(s, since) {
+            const billed = billedSince(s, since).at(-1);
+            if (billed && receivedFor(s, billed).length > 1)
+                return 'Changing the guarantee restarted the worker, and no guarantee can take back an earlier bill. Choose “At least once”, and kill the worker during the next order.';
+            if (billed && clientOf(s, consumer).started > (s.commands.at(-1)?.event ?? Infinity))
+                return 'The restarted consumer read the same bill again. The worker must write a second one.';
             const offset = resumedAt(s, since);
             if (offset === undefined) return undefined;
             const order = recordsIn(s, 'orders')[offset];

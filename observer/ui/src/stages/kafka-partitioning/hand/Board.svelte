@@ -34,7 +34,7 @@
 
     const partitioners = { murmur2: 'Hash the key', 'round-robin': 'Round-robin' };
     let brokerWidth = $state(320);
-    const numberedMax = $derived(brokerWidth / 42); // In a longer log, the records are too narrow for their values.
+    const numberedMax = $derived(brokerWidth / 42); // In a longer log, the records are too narrow for their full labels.
     const present = $derived(consumers.filter((node) => s.names[node])); // An older recording has three.
     const all = $derived(storedRecords(seen));
     const latest = $derived(seen.stage.produced.at(-1));
@@ -46,10 +46,11 @@
             .filter((record) => record.partition === partition)
             .map(({ offset, key, value, serial }, _, ofPartition) => {
                 const state = offset < positionIn(seen, partition) ? 'faded' : undefined;
+                const isNarrow = ofPartition.length > numberedMax;
                 return {
                     offset,
-                    key,
-                    value: ofPartition.length > numberedMax ? `#${serial}` : `#${serial} ${value}`,
+                    key: isNarrow ? `${key.charAt(0)}${serial}` : key,
+                    value: isNarrow ? value : `#${serial} ${value}`,
                     color: hueOf(key),
                     state,
                 };
@@ -95,7 +96,7 @@
                             place="partition {index}"
                             records={recordsIn(index)}
                             slots={4}
-                            minPitch={24}
+                            minPitch={20}
                             first={positionIn(seen, index) - 1}
                         />
                     </div>

@@ -48,6 +48,11 @@ function whyUnguaranteed(s: State, lamp: Lamp): string | false {
     );
 }
 
+const whyUnfinished = (lamp: Lamp | undefined): string | false =>
+    !!lamp &&
+    lamp.actual !== lamp.wanted &&
+    `The ${lamp.key} lamp is ${lamp.actual} for now, but not all of its records have been processed. Only its final state counts.`;
+
 const isAlwaysHashed = (s: State, lamp: Lamp): boolean =>
     s.stage.produced.filter(({ key }) => key === lamp.key).every(isHashed);
 const pollNewest = (s: State): string => poll(waitingRecords(s).at(-1)?.partition ?? 0);
@@ -110,7 +115,7 @@ export const puzzles: Puzzle<Partitioning>[] = [
         },
         missed(s, since) {
             const lamp = latestLamp(s, since);
-            if (!lamp || lamp.waiting > 0) return undefined;
+            if (!lamp || lamp.waiting > 0) return whyUnfinished(lamp);
             return countPartitions(lamp.sent) === 1
                 ? `All ${lamp.key} records are in one partition, and its consumer reads them in order.`
                 : `The ${lamp.key} lamp ended up ${lamp.actual}, as it should. Send two more records, and try another order.`;
@@ -152,7 +157,7 @@ export const puzzles: Puzzle<Partitioning>[] = [
         },
         missed(s, since) {
             const lamp = latestLamp(s, since);
-            if (!lamp || lamp.waiting > 0) return undefined;
+            if (!lamp || lamp.waiting > 0) return whyUnfinished(lamp);
             if (!isAlwaysHashed(s, lamp)) return `The producer did not hash every ${lamp.key} record.`;
             return countPartitions(lamp.sent) === 1
                 ? `All ${lamp.key} records went to one partition, so they stayed in order.`

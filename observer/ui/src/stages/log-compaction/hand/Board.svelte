@@ -84,9 +84,9 @@
     const findings = $derived<TableRow[]>([
         {
             name: 'offset map',
-            note: 'new records',
+            note: 'latest offset',
             cells: keys.map((key) => ({
-                text: String(scanned[key] ?? (justCleaned ? 'none' : '')),
+                text: key in scanned ? `at ${scanned[key]}` : justCleaned ? 'none' : '',
                 empty: justCleaned && !(key in scanned),
             })),
         },

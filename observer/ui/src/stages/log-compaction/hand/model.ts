@@ -12,7 +12,7 @@ import { logEndOffset, logRecords, type LogRecord } from '../../kafka/topics';
 /** A tombstone that the cleaner has kept. Times are milliseconds on the broker's clock. */
 interface Tombstone {
     firstKeptMs: number;
-    lastKeptMs: number;
+    lastKeptMs: number; // This stops advancing once the consumer has read the tombstone.
     expiresMs: number;
 }
 
@@ -44,7 +44,9 @@ function onCommand(s: Compaction, { event: { body } }: Happening): Compaction {
 function onKept(s: Compaction, { offset, expiresInMs }: Kept): Compaction {
     if (expiresInMs === 0n) return s;
     const firstKeptMs = s.tombstones[Number(offset)]?.firstKeptMs ?? s.clockMs;
-    const tombstone = { firstKeptMs, lastKeptMs: s.clockMs, expiresMs: s.clockMs + Number(expiresInMs) };
+    const isRead = s.dropped?.offset === Number(offset);
+    const lastKeptMs = isRead ? (s.tombstones[Number(offset)]?.lastKeptMs ?? firstKeptMs) : s.clockMs;
+    const tombstone = { firstKeptMs, lastKeptMs, expiresMs: s.clockMs + Number(expiresInMs) };
     return { ...s, tombstones: { ...s.tombstones, [Number(offset)]: tombstone } };
 }
 
@@ -91,9 +93,8 @@ export function formatSpan(ms: number): string {
     return hours > 0 ? `${hours} h` : `${Math.ceil(ms / 1000)} s`;
 }
 
-/** Prices have one digit, so that they fit into the records of a long log. */
-export const nextPrice = (s: State, key: string): number =>
-    (((firstPrices[key] ?? 0) + countGiven(s, 'send', key)) % 9) + 1;
+/** Prices never repeat, so that a key and a price identify one record. */
+export const nextPrice = (s: State, key: string): number => (firstPrices[key] ?? 0) + countGiven(s, 'send', key) + 1;
 export const write = (key: string) => (s: State) => `do n${producer} send ${key} ${nextPrice(s, key)}`;
 export const remove = (key: string): string => `do n${producer} delete ${key}`;
 export const roll = `do n${broker} roll prices`;

@@ -57,11 +57,11 @@ export const puzzles: Puzzle<Compaction>[] = [
     {
         name: 'erase',
         goal: 'Erase milk completely, so that no record in the log mentions it.',
-        hint: 'One pass of the cleaner removes the prices and starts the tombstone’s timer. Only a later pass can remove the tombstone.',
+        hint: 'One run of the cleaner removes the prices and starts the tombstone’s timer. Only a later run can remove the tombstone.',
         solved: (s, since) =>
             hasCleaned(s, since) &&
             !recordsOf(s).some(({ key }) => key === 'milk') &&
-            'Deleting takes two passes. The first removes the values, and a later one removes the expired tombstone.',
+            'Deleting takes two runs of the cleaner. The first removes the values, and a later one removes the expired tombstone.',
         missed(s, since) {
             const latest = recordsOf(s).findLast(({ key }) => key === 'milk');
             if (!latest || !hasCleaned(s, since)) return undefined;
@@ -74,7 +74,7 @@ export const puzzles: Puzzle<Compaction>[] = [
     {
         name: 'fool',
         goal: 'Fool the consumer. It must have nothing left to read, and still list a price for an item that you deleted.',
-        hint: 'The consumer must learn a price, and must never meet the tombstone. What can happen while it is not reading?',
+        hint: 'The consumer must read a price but not the tombstone. What can happen while it is not reading?',
         solved(s) {
             const key = fooledAbout(s);
             return (
@@ -99,7 +99,7 @@ export const puzzles: Puzzle<Compaction>[] = [
     },
     {
         name: 'outlast',
-        goal: 'Protect a slow consumer. It must learn that an item in its table was deleted, although it sleeps through two cleanings a day apart.',
+        goal: 'Protect a slow consumer. It must learn that an item in its table was deleted, but only after the cleaner has examined the tombstone twice, a day apart.',
         hint: 'A tombstone’s deadline is fixed when the cleaner first sees it, so change the retention before that.',
         solved(s, since) {
             const kept = s.stage.tombstones[latestDrop(s, since)?.offset ?? -1];
@@ -111,8 +111,11 @@ export const puzzles: Puzzle<Compaction>[] = [
         },
         missed(s, since) {
             const key = fooledAbout(s);
-            if (latestDrop(s, since))
-                return 'The consumer read the tombstone before the second pass. Try another item.';
+            const drop = latestDrop(s, since);
+            if (drop && drop.offset >= activeBase(s))
+                return 'The tombstone is in the active segment, so the cleaner never examined it. Try another item, and close the segment.';
+            if (drop)
+                return 'The cleaner had not examined the tombstone on two different days when the consumer read it. Try another item.';
             const removal = s.stage.partitions[0]?.cleaner.removed.findLast((r) => r.key === key && r.tombstone);
             return (
                 removal &&

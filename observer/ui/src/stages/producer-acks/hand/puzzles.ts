@@ -112,7 +112,7 @@ export const puzzles: Puzzle<Replication>[] = [
             if (write.acks !== 'all') return `The record ${write.value} was not sent with acks=all.`;
             if (write.status === 'acknowledged')
                 return `${write.holders.length} brokers had ${write.value} when it was acknowledged.`;
-            if (minimumOf(s) > 1) return 'The leader insists on two in-sync replicas, because of min.insync.replicas.';
+            if (minimumOf(s) > 1) return 'With min.insync.replicas=2, the leader needs two in-sync replicas.';
             const dead = isrOf(s).find((node) => !isRunning(s, node) && !holds(s.stage, node, write));
             return (
                 !!dead && `The leader waits for ${nameOf(s, dead)}, which stays in the ISR until its session expires.`
@@ -123,7 +123,7 @@ export const puzzles: Puzzle<Replication>[] = [
     {
         name: 'refuse',
         goal: 'Make the leader reject a record when it is the only in-sync replica.',
-        hint: 'The leader checks min.insync.replicas, but only for records that are sent with acks=all.',
+        hint: 'When the ISR is smaller than min.insync.replicas, the leader rejects records that are sent with acks=all.',
         solved: (s, since) =>
             latestWrite(s, since)?.error === 'NOT_ENOUGH_REPLICAS' &&
             'The leader gave up availability to protect durability. It rejected the record before appending it, so the producer could safely send it again.',
@@ -134,7 +134,7 @@ export const puzzles: Puzzle<Replication>[] = [
             if (!write || write.status === 'waiting') return undefined;
             return write.acks === 'all'
                 ? `The ISR was large enough for min.insync.replicas, so ${write.value} was acknowledged.`
-                : 'The leader ignores min.insync.replicas unless a record is sent with acks=all.';
+                : 'A small ISR makes the leader reject only records that are sent with acks=all.';
         },
         solution: [setAcks('all'), setMinimum('2'), ...loseFollowers, send],
     },
