@@ -23,13 +23,14 @@ groups:
 
 task:
   kind: tune
+  revision: 1
   variants:
-    - offline=5, offline_ms=5000, limit=8, rest_ms=3000, best=4500
-    - offline=7, offline_ms=7000, limit=10, rest_ms=3000, best=6500
-    - offline=9, offline_ms=9000, limit=12, rest_ms=3000, best=8500
+    - offline=5, offline_ms=5000, limit=8, rest_ms=3000
+    - offline=7, offline_ms=7000, limit=10, rest_ms=3000
+    - offline=9, offline_ms=9000, limit=12, rest_ms=3000
   goal: >-
-    Four prices arrive every second, and the key “soup” is deleted just as the consumer goes offline for $offline seconds.
-    The consumer must still read the tombstone, but the tombstone must be gone $limit seconds after the deletion.
+    Four prices of almost 80 bytes each arrive every second, and the key “soup” is deleted just as the consumer goes offline for $offline seconds.
+    The consumer must be guaranteed to read the tombstone, but the tombstone must be gone $limit seconds after the deletion.
   dials:
     - {name: retention_ms, title: Tombstone retention, start: 1000, min: 0, max: 30000, step: 500, unit: ms}
     - {name: segment_bytes, title: Segment size, start: 160, min: 160, max: 1600, step: 80, unit: bytes}
@@ -47,6 +48,7 @@ task:
       readings:
         - {as: seen, measure: count event='consumer.Read key=soup tombstone=true', from: deleted}
         - {as: gone, measure: count event='kafka.Cleaned why=DELETED', from: deleted}
+        - {as: protected, measure: count event='kafka.Kept expires_in_ms>=$offline_ms', from: deleted}
         - {as: segments, measure: count event='kafka.Rolled topic=prices', from: deleted}
   conditions:
     - text: The consumer reads the tombstone
@@ -58,16 +60,21 @@ task:
     - text: The broker starts at most $limit new segments in that time
       check: "{segments} <= $limit"
       found: The number of new segments was {segments}.
+    - text: The tombstone's expiry timer covers the whole outage
+      since: 1
+      check: "{protected} > 0"
+      failed: The cleaner started no timer of at least $offline seconds. A shorter timer works only if the cleaner happens to run late.
   hints:
-    - The retention period starts when the cleaner first reaches the tombstone, and a later pass removes the tombstone. Each pass needs a newly closed segment.
-    - Each record takes almost 80 bytes. Choose segments that take a little over a second to fill, and a retention period close to the time that the consumer is offline.
-    - Set the segment size to 400 bytes and the tombstone retention to $best ms.
+    - The retention period starts when the cleaner first reaches the tombstone, and a later run removes the tombstone. Each run needs a newly closed segment.
+    - Choose segments that take a little over a second to fill, and a retention period that just covers the time that the consumer is offline.
+    - Set the segment size to 400 bytes and the tombstone retention to $offline_ms ms.
   lesson: >-
     Tombstone retention must cover the longest time that a consumer can be offline.
     The cleaner also waits for segments to close, so with large segments a tombstone can stay well beyond its retention period.
   solution:
-    settings: [retention_ms=$best, segment_bytes=400]
+    settings: [retention_ms=$offline_ms, segment_bytes=400]
   mistakes:
     - {title: Removing tombstones too soon, settings: [retention_ms=1000, segment_bytes=400]}
     - {title: Keeping tombstones too long, settings: [retention_ms=15000, segment_bytes=400]}
-    - {title: Using tiny segments, settings: [retention_ms=$best, segment_bytes=160]}
+    - {title: Relying on large segments to delay the cleaner, settings: [retention_ms=0, segment_bytes=1440]}
+    - {title: Using tiny segments, settings: [retention_ms=$offline_ms, segment_bytes=160]}
