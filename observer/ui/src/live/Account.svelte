@@ -38,6 +38,7 @@
         [State.DEGRADED]: 'fault',
         [State.HARMED]: 'fault',
         [State.ENDED]: 'ink-2',
+        [State.DONE]: 'ink-2', // A hidden bug may have done damage that the incident does not show.
     };
 </script>
 
