@@ -76,7 +76,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: ready, at: replicas, say: "A Kafka [partition] is a log of records. Three [brokers] keep [replicas] in case one crashes."}
-      - {of: copied, at: produce, pause: true, say: "The producer writes to the [leader], and the [followers] pull a copy of its log."}
+      - {of: copied, at: fetch, pause: true, say: "The producer writes to the [leader], and the [followers] pull a copy of its log."}
       - {of: copied, at: isr, show: [isr], pause: true, say: "The [in-sync replicas] (ISR) are the leader and the followers that keep up with it."}
     shot: {from: ready, to: copied, pace: 0.09}
 
@@ -117,7 +117,7 @@ beats:
     hands_on:
       goal: "When the leader crashes, the [controller] promotes an in-sync follower. Time the crash so that the next record is lost for good."
       as: moment
-      label: Crash the leader
+      label: Kill the leader
       # The holds keep the record from the followers even if the kill is late.
       choices:
         - label: Before the ack
@@ -267,7 +267,7 @@ figure:
   caption: The producer's latency and the number of records lost per leader crash, for acks=0, 1 and all.
 
 controls:
-  - {kind: kill, title: "Kill −9"}
+  - {kind: kill, title: Kill}
   - {kind: power, title: Cut power}
   - {kind: restart, title: Restart}
   - {kind: pause, title: Pause}
@@ -345,7 +345,7 @@ sandbox:
   dials:
     - {as: acks, label: acks, start: 1, do: set n6 acks=$acks, choices: [{label: "0", value: 0}, {label: "1", value: 1}, {label: all, value: all}]}
     - {as: minimum, label: min.insync.replicas, do: set n1-n5 min_insync_replicas=$minimum, choices: [{label: "1", value: 1}, {label: "2", value: 2}]}
-    - {as: crash, label: Crash, input: true, choices: [{label: Nothing, value: nothing}, {label: Leader afterward, value: leader}, {label: Followers first, value: followers}]}
+    - {as: crash, label: Kill, input: true, choices: [{label: Nothing, value: nothing}, {label: Leader afterward, value: leader}, {label: Followers first, value: followers}]}
   actions:
     - name: send
       label: Send 3 records
@@ -418,7 +418,7 @@ sandbox:
         - {of: rejections, at: watermark, if: "{rejections} > 0", say: "The ISR is smaller than min.insync.replicas, so the leader answers NOT_ENOUGH_REPLICAS. The producer keeps its copies."}
         - {of: acked, at: producer, if: "{acked.offset} >= 0", say: "After {latency}, the producer gets its acknowledgments and discards its copies."}
         - {at: watermark, if: "{crash} = 3 and {accepted} > 0 and {copies} = 0 and {acks} > 1", say: "The ISR contains only the leader, so “all” now means one broker. One disk failure would lose the records."}
-        - {at: watermark, if: "{crash} = 3 and {accepted} > 0 and {copies} = 0 and {acks} <= 1", say: "One disk failure would now lose the records. The leader checks min.insync.replicas only for writes with acks=all."}
+        - {at: watermark, if: "{crash} = 3 and {accepted} > 0 and {copies} = 0 and {acks} <= 1", say: "One disk failure would now lose the records. Only writes with acks=all can be rejected because of min.insync.replicas."}
         - {of: crashed, if: "{crashed.node} > 0", say: "The leader crashes."}
         - {of: elected, at: controller, if: "{kept} >= 3", say: "The [controller] elects broker {survivor}, which has every record."}
         - {of: elected, at: controller, if: "{kept} < 3", say: "The [controller] elects broker {survivor}, which was in the ISR but had fetched {kept} of the 3 records."}

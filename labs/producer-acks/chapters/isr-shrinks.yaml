@@ -1,8 +1,8 @@
 # The session timeout starts out long, so that replica_lag_time_max_ms is what removes the stalled follower from the ISR.
-title: When the ISR shrinks
-promise: See how a stalled follower delays writes, and why acks=all needs min.insync.replicas.
+title: When followers fail
+promise: Stall one follower, kill the other, and see what happens to new writes.
 revision: 3
-seconds: 67
+seconds: 82
 
 terms:
   - {name: high watermark, say: "The offset below which every record is on all in-sync replicas. Consumers can read only the records below it."}
@@ -11,7 +11,8 @@ terms:
 ending:
   what: >
     With acks=all, a write waits for the current ISR, not for a majority. A stalled follower delays writes until it is
-    removed. Set min.insync.replicas=2 with three replicas, so that every acknowledged record has at least two copies.
+    removed. Set min.insync.replicas=2 with three replicas, so that an acks=all write is rejected unless it can get two copies.
+  at: gave_up
 
 groups:
   - name: brokers
@@ -29,7 +30,7 @@ groups:
 
 beats:
   - title: The high watermark
-    show: [replicas, isr, acks, buffer, watermark]
+    show: [follower-lag, isr, acks, buffer]
     do: link all all --delay 30ms
     until:
       - event: kafka.Broker node=n1
@@ -41,15 +42,16 @@ beats:
         after: start
         then: do n6 send - A
       - {event: producer.Sent node=n6, as: sent_a}
+      - {event: kafka.Appended topic=notes follower=true, count: 2, as: copied_a}
       - {event: producer.Confirmed node=n6, as: acked_a}
     within_ms: 20000
     tell:
-      - {of: sent_a, at: producer, say: "With acks=all, the leader waits until every in-sync replica has record A."}
-      - {of: acked_a, at: watermark, pause: true, say: "It then advances the [high watermark] past A, which lets consumers read it."}
+      - {of: copied_a, at: response, pause: true, say: "With acks=all, the leader waits until every in-sync replica has record A."}
+      - {of: acked_a, at: watermark, pause: true, say: "Both followers confirm A. The leader acknowledges it and advances the [high watermark], so consumers can read it."}
     shot: {from: sent_a, to: acked_a, pace: 0.04}
 
   - title: A follower stalls
-    show: [replicas, isr, acks, buffer, watermark]
+    show: [follower-lag, isr, acks, buffer]
     do: pause n3
     until:
       - event: operator line='pause n3'
@@ -62,7 +64,7 @@ beats:
     shot: {from: sent_b, to: copied_b, pace: 0.05}
 
   - title: Only the leader is left
-    show: [replicas, isr, acks, buffer, minimum]
+    show: [follower-lag, isr, acks, buffer, minimum]
     do: [set n1-n5 session_ms=1000, kill n2]
     until:
       - event: kafka.InSync node=n1
@@ -74,18 +76,21 @@ beats:
     within_ms: 20000
     tell:
       - {of: alone, at: broker-2, pause: true, say: "Broker 2 crashes and leaves the ISR too. A new record would now have only one copy."}
-      - {of: rejected, at: minimum, say: "For acks=all, this cluster requires two in-sync replicas ([min.insync.replicas]), so the leader rejects C."}
+      - {of: rejected, at: minimum, pause: true, say: "For acks=all, this cluster requires two in-sync replicas ([min.insync.replicas]), so the leader rejects C."}
       - {of: gave_up, at: producer, pause: true, say: "The producer retries and finally reports an error, so the application knows that C was not acknowledged."}
     shot: {from: alone, to: gave_up, pace: 0.3}
 
 exercises:
   - name: stalled-follower
     after_beat: 2
+    at: copied_b
     situation: "Broker 3 is still in the ISR, and it stays stalled for a long time."
     ask: When does the leader acknowledge B?
-    choices: ["Now, because a majority has B", When broker 3 recovers, When broker 3 is removed from the ISR]
-    show: [replicas, isr, acks, buffer, watermark]
+    choices: [When broker 2 has confirmed B, When broker 3 recovers, When broker 3 leaves the ISR]
+    show: [follower-lag, isr, acks, buffer, timer]
+    hide: [timer]
     until:
+      - {event: receive node=n1 from=2 ask.id>0, count: 3, after: copied_b, as: waiting}
       - {event: kafka.InSync node=n1, after: sent_b, as: shrunk}
       - {event: producer.Confirmed node=n6, after: sent_b, as: acked_b}
     within_ms: 20000
@@ -98,16 +103,17 @@ exercises:
       - The ISR holds only the followers that keep up, so broker 3 cannot stay in it.
       - ""
     tell:
-      - {of: shrunk, at: isr, say: "Broker 3 is removed after lagging for replica.lag.time.max.ms, 1.5 seconds here. Kafka waits 30 seconds, or 9 if the heartbeats stop too."}
+      - {of: waiting, at: timer, pause: true, say: "A majority has B, but the leader keeps waiting. It tracks how long ago each follower was caught up."}
+      - {of: shrunk, at: timer, pause: true, say: "Broker 3 exceeds replica.lag.time.max.ms, so it leaves the ISR. Kafka's default limit is 30 seconds."}
       - {of: acked_b, at: ack, pause: true, say: "Both remaining replicas have B, so the leader acknowledges it after {acked_b - sent_b}."}
-    shot: {from: shrunk, to: acked_b, pace: 0.05}
+    shot: {from: copied_b, to: acked_b, pace: 0.3}
 
   - name: minimum-with-acks-1
     after_beat: 3
-    situation: "The ISR is still below the minimum. The producer switches to acks=1 and sends D."
+    situation: "The ISR is still below the minimum. The producer will switch to acks=1 and send D."
     ask: What does the leader do?
     choices: [It acknowledges D, It rejects D, It waits for a follower to return]
-    show: [replicas, isr, acks, buffer, minimum]
+    show: [follower-lag, isr, acks, buffer, minimum]
     do: set n6 acks=1 delivery_timeout_ms=30000
     until:
       - event: setting node=n6
@@ -121,8 +127,9 @@ exercises:
     found: It acknowledges D
     wrong:
       - ""
-      - The minimum applies only to writes that use acks=all.
+      - The leader rejects only writes that use acks=all.
       - With acks=1, the leader never waits for a follower.
     tell:
-      - {of: acked_d, at: ack, pause: true, say: "D is acknowledged with a single copy. The minimum protects only producers that use acks=all."}
+      - {of: acked_d, at: ack, pause: true, say: "The leader acknowledges D with a single copy, because it rejects only writes that use acks=all."}
+      - {at: watermark, pause: true, say: "However, consumers cannot read D. Since Kafka 3.7, the high watermark stops while the ISR is below the minimum."}
     shot: {from: sent_d, to: acked_d, pace: 0.04}

@@ -1,7 +1,7 @@
 title: The old leader returns
-promise: See how a restarted leader finds the records that it must discard.
+promise: Restart a former leader whose log differs from the new leader's.
 revision: 3
-seconds: 43
+seconds: 48
 
 terms:
   - {name: leader epoch, say: "A number that increases with every leader election. Each batch in the log carries the epoch in which it was written."}
@@ -11,6 +11,9 @@ ending:
   what: >
     The current leader's log always wins. A returning replica uses leader epochs to find the offset at which the two logs
     diverge, and truncates its own log there. No producer is told that its records were discarded.
+    Since Kafka 2.7, the ordinary Fetch response reports that offset, which saves the separate request shown here.
+  show: [acks, buffer, epochs]
+  at: truncated
 
 invariants:
   - {text: "All replicas hold the same record at each committed offset", checker: kafka, invariant: log-matching}
@@ -32,6 +35,7 @@ beats:
         then: [hold n1 n2, hold n1 n3, do n6 send - Y]
       - {event: producer.Sent node=n6, as: sent_b}
       - event: producer.Confirmed node=n6 offset=1
+        as: acked_y
         then: kill n1
       - event: exit node=n1
         as: crashed
@@ -43,21 +47,22 @@ beats:
       - {event: kafka.Appended node=n3 topic=notes offset=1, as: diverged}
     within_ms: 20000
     tell:
-      - {of: crashed, at: broker-1, say: "Broker 1 acknowledges Y with acks=1 and crashes before the followers fetch it."}
-      - {of: elected, at: broker-2, say: "Broker 2 becomes the leader. Each election starts a new [leader epoch], which is stored with the records."}
-      - {of: diverged, at: broker-3, pause: true, say: "The new leader appends Z, so the logs now disagree about offset 1."}
+      - {of: acked_y, at: broker-1, pause: true, say: "With acks=1, broker 1 acknowledges Y before the followers have it."}
+      - {of: elected, at: broker-2, pause: true, say: "Broker 1 crashes, and broker 2 takes over. Each election starts a new [leader epoch], which is stored with the records."}
+      - {of: diverged, at: conflict, pause: true, say: "The new leader appends Z, so the logs now disagree about offset 1."}
     shot: {from: sent_b, to: diverged, pace: 0.4}
 
 exercises:
   - name: diverged-logs
     after_beat: 1
-    situation: "Broker 1 restarts with X and Y in its log."
+    situation: "Broker 1 will restart with X and Y in its log."
     ask: What will its log hold once it has caught up?
     choices: ["X, Y and Z", X and Z, X and Y]
-    show: [replicas, isr, acks, buffer, epochs]
+    show: [replicas, acks, buffer, epochs]
     do: restart n1
     until:
       - {event: start node=n1, as: restarted}
+      - {event: receive node=n2 from=1 ask.id>0, as: asked}
       - {event: kafka.Cut node=n1 topic=notes, as: truncated}
       - {event: kafka.InSync in_sync=1 in_sync=2 in_sync=3, as: rejoined}
       - {event: kafka.Appended node=n1 topic=notes, after: truncated, as: caught_up}
@@ -71,7 +76,7 @@ exercises:
       - ""
       - Both logs have the same length, but the epochs show that their last records differ.
     tell:
-      - {of: restarted, at: broker-2, say: "Broker 1 asks the leader where epoch 0 ends."}
-      - {of: truncated, at: broker-1, pause: true, say: "That epoch ends just before offset {truncated.from}, so broker 1 removes Y. This is [truncation]."}
-      - {of: rejoined, at: isr, pause: true, say: "It then fetches Z and rejoins the ISR."}
+      - {of: asked, at: request, pause: true, say: "Broker 1's last record is from epoch 0, so it asks where that epoch ends in the leader's log."}
+      - {of: truncated, at: truncated, pause: true, say: "The logs agree only before offset {truncated.from}, so broker 1 removes Y, although Y was acknowledged. This is [truncation]."}
+      - {of: rejoined, at: broker-1, show: [isr], pause: true, say: "Broker 1 then fetches Z and rejoins the ISR."}
     shot: {from: restarted, to: rejoined, pace: 0.3}

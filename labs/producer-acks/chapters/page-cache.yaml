@@ -11,6 +11,7 @@ ending:
   what: >
     By default, Kafka relies on replication instead of fsync, and assumes that the replicas do not all lose power together.
     Place them in different racks or zones. Syncing every record also works, but it makes each write wait for the disk.
+  at: acked_b
 
 beats:
   - title: Three copies in memory
@@ -29,8 +30,8 @@ beats:
       - {event: producer.Confirmed node=n6, as: acked_a}
     within_ms: 20000
     tell:
-      - {of: sent_a, at: producer, say: "With acks=all, record A is acknowledged once all three replicas have appended it to their log files."}
-      - {of: acked_a, at: broker-1, pause: true, say: "Those writes have reached only the operating system's [page cache], which is flushed to disk later."}
+      - {of: acked_a, at: ack, pause: true, say: "With acks=all, record A is acknowledged once all three replicas have appended it to their log files."}
+      - {of: acked_a, at: cache, pause: true, say: "Those writes have reached only the operating system's [page cache], which is in memory and is flushed to disk later."}
     shot: {from: sent_a, to: acked_a, pace: 0.04}
 
   - title: Forcing records to disk
@@ -53,17 +54,17 @@ beats:
       - {event: producer.Confirmed node=n6, as: acked_c}
     within_ms: 30000
     tell:
-      - {of: sent_b, at: producer, say: "With flush.messages=1, each broker calls [fsync] before it counts a record as stored."}
-      - {of: dark_again, at: broker-1, pause: true, say: "Record B is therefore on all three disks when the power fails again."}
-      - {of: acked_c, at: broker-2, pause: true, say: "After the restart, B is still there, and the next record follows it.", check: "{acked_c.offset} = 1"}
+      - {of: acked_b, at: fsync, pause: true, say: "We set flush.messages=1, so each broker calls [fsync] before it counts record B as stored."}
+      - {of: dark_again, at: disk, pause: true, say: "Record B is therefore on all three disks when the power fails again."}
+      - {of: acked_c, at: disk, pause: true, say: "After the restart, B is still there, and the next record follows it.", check: "{acked_c.offset} = 1"}
     shot: {from: sent_b, to: acked_c, pace: 0.5}
 
 exercises:
   - name: power-failure
     after_beat: 1
-    situation: "All three brokers lose power at the same moment, and then restart."
+    situation: "All three brokers will lose power at the same moment, and then restart."
     ask: What happens to A?
-    choices: ["It survives, because it has three replicas", The producer resends it, It is lost]
+    choices: [A replica restores it, The producer resends it, It is lost for good]
     show: [replicas, acks, buffer, memory]
     hide: [buffer]
     do: power n1,n2,n3 --lose all
@@ -77,12 +78,12 @@ exercises:
     measure: field of=dark name=lost_bytes
     when: ["= 0", "< 0", "> 0"]
     prove: [acked_a, dark, recovered]
-    found: It is lost
+    found: It is lost for good
     wrong:
       - All three copies were in memory, and the power failure erased them together.
       - The producer discarded A when it was acknowledged.
       - ""
     tell:
-      - {of: dark, at: broker-1, pause: true, say: "The page cache survives a process crash, but not a power failure."}
-      - {of: recovered, at: broker-2, pause: true, say: "The brokers restart with empty logs, although A was acknowledged with acks=all."}
+      - {of: dark, at: cache, pause: true, say: "The page cache survives a process crash, but not a power failure."}
+      - {of: recovered, at: disk, pause: true, say: "The brokers restart with empty logs, although A was acknowledged with acks=all."}
     shot: {from: dark, to: recovered, pace: 1}

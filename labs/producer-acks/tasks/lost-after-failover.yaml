@@ -22,7 +22,7 @@ groups:
 controls:
   - {kind: kill, title: Kill}
   - {kind: command, title: Send a record, line: do n6 send 1}
-  - {kind: command, title: Cut n1 off from n2 and n3, line: "cut n1/n2,n3"}
+  - {kind: command, title: Cut links from n1 to n2 and n3, line: "cut n1/n2,n3"}
   - {kind: heal, title: Heal}
 
 task:
@@ -33,7 +33,7 @@ task:
     - bug=unclean-election, producer_bug=, broker_bug=unclean-election
   goal: >-
     The producer is configured with acks=all, and min.insync.replicas is 2, but acknowledged records sometimes disappear after a failover.
-    Brokers 1 to 3 hold the replicas. Make the cluster lose a record, and then identify the bug.
+    Brokers 1 to 3 hold the replicas, and brokers 4 and 5 only vote for the controller. Make the cluster lose a record, and then identify the bug.
   prepare:
     - until:
         - {event: kafka.Broker node=n1, count: 5, after: run, then: do n1 topic notes 1 3}

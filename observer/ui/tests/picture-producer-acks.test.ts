@@ -43,7 +43,7 @@ function failover(): Script<Acks> {
     return t;
 }
 
-const recordStates = (s: Acks, node: number) => replicaRecords(s, node, new Set()).map((record) => record.state);
+const recordStates = (s: Acks, node: number) => replicaRecords(s, node).map((record) => record.state);
 
 describe('an acknowledged record that the new leader lacks', () => {
     it('is lost, while the other records of the crashed broker are only offline', () => {
@@ -66,7 +66,7 @@ it('shows each broker its own truncated record when both have lost the same offs
     t.append(2, topic, 1, 'C');
     t.emit(2, CutSchema, { topic, from: 1n, count: 1 });
     const values = (node: number) =>
-        replicaRecords(t.state, node, new Set())
+        replicaRecords(t.state, node)
             .map((record) => record.value)
             .join('');
     expect([values(1), values(2)]).toEqual(['AB', 'AC']);

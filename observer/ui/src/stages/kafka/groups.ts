@@ -16,6 +16,7 @@ export interface GroupMember {
     memberId: string; // Assigned by the group coordinator.
     joinedAt: number; // When the member last joined or rejoined.
     heartbeatAt: number; // When the member's latest heartbeat arrived, or 0 if none has arrived since it joined.
+    heartbeats: readonly number[]; // When its recent heartbeats arrived, including those before it rejoined.
     leaveReason: What | undefined; // Undefined while the member is in the group.
     leftAt: number;
     assignment: readonly { topic: string; partition: number }[];
@@ -78,6 +79,7 @@ const minPauseNs = 120e6;
 const groupsMax = 32;
 const membersMax = 64;
 const periodsMax = 64;
+const heartbeatsMax = 32;
 const noMembers: Membership = { state: State.EMPTY, generation: 0, members: [], sessions: [] };
 export const noGroups: Groups = { all: [] };
 
@@ -156,6 +158,7 @@ export function onMembershipChange(s: Groups, h: Happening, m: MemberEvent, isCl
                 memberId: m.member,
                 joinedAt: h.ns,
                 heartbeatAt: 0,
+                heartbeats: old?.heartbeats ?? [],
                 leaveReason: undefined,
                 leftAt: 0,
                 assignment: old?.leaveReason === undefined ? (old?.assignment ?? []) : [],
@@ -178,7 +181,11 @@ export function onMembershipChange(s: Groups, h: Happening, m: MemberEvent, isCl
 
 export const onHeartbeat = (s: Groups, h: Happening, m: Heard): Groups =>
     updateGroup(s, h, m.group, (g) => ({
-        members: g.members.map((r) => (r.memberId === m.member ? { ...r, heartbeatAt: h.ns } : r)),
+        members: g.members.map((r) =>
+            r.memberId === m.member
+                ? { ...r, heartbeatAt: h.ns, heartbeats: [...r.heartbeats, h.ns].slice(-heartbeatsMax) }
+                : r,
+        ),
     }));
 
 export function onAssignment(s: Groups, h: Happening, m: Plan): Groups {

@@ -110,6 +110,7 @@ export interface KafkaNode extends Process {
     results: string; // The topic to which a stream processor writes its results.
     group: string; // Empty if the node is not in a consumer group.
     sessionMs: number; // The consumer's session timeout.
+    maxPollMs?: number; // The consumer's max.poll.interval.ms.
 }
 
 /** A record as its producer sees it, from the choice of a partition to the acknowledgment. */
@@ -187,6 +188,7 @@ const rejectionsMax = 32;
 const responsesMax = 3 * producedMax; // Each record has an acknowledgment and usually two Fetch responses.
 const attemptsMax = 16;
 const defaultSessionMs = 2000;
+const defaultMaxPollMs = 10_000;
 const defaultTopic = 'lamps';
 const initial: Topics = {
     members: {},
@@ -578,6 +580,7 @@ function onStart(s: Topics, h: Happening, start: BodyOf<'start'>): Topics {
         results: getSetting('results'),
         group: getSetting('group_id'),
         sessionMs: Number(getSetting('session_timeout_ms') || defaultSessionMs),
+        maxPollMs: Number(getSetting('max_poll_interval_ms') || defaultMaxPollMs),
     };
     return { ...s, members: { ...s.members, [h.node]: member }, groups: onCoordinatorStart(s.groups, h) };
 }

@@ -2,22 +2,23 @@
 // nanoseconds.
 import type { Reducer } from '../../model/fold';
 import type { Happening } from '../../model/happening';
-import type { Appended, Led } from '../../wire/gen/kafka_pb';
+import type { Led } from '../../wire/gen/kafka_pb';
 import { DropReason } from '../../wire/gen/event_pb';
 import type { Command } from '../../wire/gen/command_pb';
 import { topics, type Topics } from '../kafka/topics';
 import { clusterReducer, linkFault, type ClusterState } from '../shared/cluster';
 import { roundDuration } from '../shared/labels';
+import { updateCalls, type Call } from './calls';
+import { emptyStorage, updateStorage, type Storage } from './storage';
 
 export interface Acks extends Topics {
     settings: Readonly<Record<string, string>>; // The settings of the producer and the brokers, merged into one map.
     drops: readonly number[]; // When the network dropped a message from the producer.
-    epochs: Readonly<Record<string, number>>; // The leader epoch of each batch, keyed by "broker/offset".
+    calls: readonly Call[];
+    storage: Storage;
     knownLeaders: Readonly<Record<number, number>>; // The leader that each broker last learned of.
     network: ClusterState;
     holder: number; // The node whose outgoing messages the lab is holding back, or 0.
-    outages: Readonly<Record<number, number>>; // When each broker last lost power.
-    flushedSince: number; // When the topic began to sync every record to disk.
     crash?: { state: Acks; at: number }; // The state at the latest crash, which is shown during a prediction question.
 }
 
@@ -28,11 +29,9 @@ function withSettings(s: Acks, pairs: readonly { key: string; value: string }[])
     return { ...s, settings: { ...s.settings, ...changes } };
 }
 
-function recordCommand(s: Acks, command: Command | undefined, ns: number): Acks {
+function recordCommand(s: Acks, command: Command | undefined): Acks {
     const verb = command?.verb;
-    if (verb?.case === 'hold') return { ...s, holder: verb.value.off ? 0 : (verb.value.from ?? 0) };
-    if (verb?.case === 'do') return verb.value.words.includes('flush.messages=1') ? { ...s, flushedSince: ns } : s;
-    return s;
+    return verb?.case === 'hold' ? { ...s, holder: verb.value.off ? 0 : (verb.value.from ?? 0) } : s;
 }
 
 /** While the leader is down, a restarted follower is the only one to report that it has left the ISR. */
@@ -45,13 +44,13 @@ function onLed(s: Acks, node: number, { topic, partition, leader, epoch, inSync 
 }
 
 function apply(before: Acks, h: Happening): Acks {
-    const after = topics.apply(before, h);
-    const s = after === before ? before : { ...before, ...after };
-    if (h.type === 'kafka.Appended' && h.message) {
-        const { topic, offset, leaderEpoch } = h.message as Appended;
-        if (topic.startsWith('__') || offset >= HISTORY_LIMIT) return s;
-        return { ...s, epochs: { ...s.epochs, [`${h.node}/${offset}`]: leaderEpoch } };
+    if (h.body === 'send' || h.body === 'receive') {
+        const calls = updateCalls(before.calls, h);
+        return calls === before.calls ? before : { ...before, calls };
     }
+    const after = topics.apply(before, h);
+    const storage = updateStorage(before.storage, h, after.members);
+    const s = after === before && storage === before.storage ? before : { ...before, ...after, storage };
     if (h.type === 'kafka.Led' && h.message) {
         const led = h.message as Led;
         return led.topic.startsWith('__') ? s : onLed(s, h.node, led);
@@ -62,12 +61,10 @@ function apply(before: Acks, h: Happening): Acks {
             { ...s, knownLeaders: { ...s.knownLeaders, [h.node]: 0 } },
             body.value.instances.flatMap((one) => one.settings),
         );
-    if (body.case === 'exit' && s.members[body.value.node]?.life === 'powerless')
-        return { ...s, outages: { ...s.outages, [body.value.node]: h.ns } };
     if (body.case === 'exit') return { ...s, crash: { state: { ...s, crash: undefined }, at: h.ns } };
     if (body.case === 'setting') return withSettings(s, body.value.settings);
     if (body.case === 'operator')
-        return recordCommand({ ...s, network: clusterReducer.apply(s.network, h) }, body.value.command, h.ns);
+        return recordCommand({ ...s, network: clusterReducer.apply(s.network, h) }, body.value.command);
     const dropped = body.case === 'drop' && body.value.reason === DropReason.DROP_LOSS;
     return dropped && s.members[h.node]?.role === 'producer'
         ? { ...s, drops: [...s.drops, h.ns].slice(-HISTORY_LIMIT) }
@@ -86,17 +83,16 @@ export function describeDelays(s: Acks): string {
 }
 
 export const acks: Reducer<Acks> = {
-    kinds: [...topics.kinds, 'setting'],
+    kinds: [...topics.kinds, 'setting', 'send', 'receive', 'append', 'durable'],
     initial: {
         ...topics.initial,
         settings: {},
         drops: [],
-        epochs: {},
+        calls: [],
+        storage: emptyStorage,
         knownLeaders: {},
         network: clusterReducer.initial,
         holder: 0,
-        outages: {},
-        flushedSince: Infinity,
     },
     apply,
 };

@@ -66,7 +66,7 @@ export function reconstructWriteTiming(last: Acks, record: ProducedRecord): Writ
 /** The records that the producer has discarded and that the current leader does not have. */
 export const lostRecords = (s: Acks): ProducedRecord[] => s.produced.filter((c) => isRecordLost(s, s.partitions[0], c));
 
-export function replicaRecords(s: Acks, node: number, show: ReadonlySet<string>): RowRecord[] {
+export function replicaRecords(s: Acks, node: number): RowRecord[] {
     const p = s.partitions[0];
     const replica = p?.replicas[node];
     if (!p || !replica) return [];
@@ -74,18 +74,10 @@ export function replicaRecords(s: Acks, node: number, show: ReadonlySet<string>)
     const leaderLacks = (c: ProducedRecord) =>
         p.leader > 0 && !p.replicas[p.leader]?.entries.some((e) => isSameRecord(c, e));
     const lost = [...lostRecords(s), ...s.produced.filter((c) => c.acks === 0 && leaderLacks(c))];
-    // Infer which records a power failure erased, because no event reports them.
-    const wasErased = (at: number) => life !== 'powerless' && at < Math.min(s.outages[node] ?? 0, s.flushedSince);
-    const stored = show.has('memory') ? replica.entries.filter((entry) => !wasErased(entry.at)) : replica.entries;
-    const records = stored.map((entry): RowRecord => {
+    const records = replica.entries.map((entry): RowRecord => {
         const record: RowRecord = { offset: entry.offset, value: entry.value };
-        const flushed = entry.at >= s.flushedSince;
-        if (show.has('memory')) {
-            if (life === 'powerless' && !flushed) return { ...record, state: 'lost', note: 'erased' };
-            return flushed ? { ...record, note: 'on disk' } : { ...record, state: 'uncommitted', note: 'in memory' };
-        }
-        if (show.has('epochs')) record.note = `epoch ${s.epochs[`${node}/${entry.offset}`] ?? '?'}`;
-        else if (node !== p.leader && lost.some((c) => isSameRecord(c, entry))) return { ...record, state: 'lost' };
+        if (node !== p.leader && lost.some((c) => isSameRecord(c, entry)))
+            return { ...record, state: 'lost', subject: 'lost' };
         return isDead(life) ? { ...record, state: 'offline' } : record;
     });
     // Keep showing the records that the broker truncated, with a line through them, until it appends a new record.

@@ -13,6 +13,8 @@
         label?: string;
         labelAt?: Point; // The center of `label`, which does not move with the message.
         fontSize?: number;
+        subject?: string; // The parts by which a caption can refer to the label.
+        arrivedNs?: number | undefined; // The arrow fades once a caption describes a later event.
     }
 
     let {
@@ -24,6 +26,8 @@
         label = '',
         labelAt,
         fontSize = 14,
+        subject,
+        arrivedNs,
     }: Props = $props();
     const visiblePoints = $derived(truncatePolyline(points, Math.max(0.001, progress)));
     const tip = $derived(visiblePoints.at(-1) ?? { x: 0, y: 0 });
@@ -32,7 +36,7 @@
     const half = $derived(textWidth(cargo, fontSize) / 2 + 6);
 </script>
 
-<g class="wire" style:color data-wire={label} font-size={fontSize} text-anchor="middle">
+<g class="wire" style:color data-wire={label} data-arrived={arrivedNs} font-size={fontSize} text-anchor="middle">
     <path class="line" d={polylinePath(visiblePoints)} />
     {#if lost}
         <path class="cross" d="M{tip.x - 7} {tip.y - 7}l14 14m0 -14l-14 14" />
@@ -42,7 +46,9 @@
     {:else}
         <path class="head" transform="translate({tip.x} {tip.y}) rotate({angle})" d="M1 0L-9 -5V5Z" />
     {/if}
-    {#if label && labelAt}<text class="halo" x={labelAt.x} y={labelAt.y + fontSize * 0.35}>{label}</text>{/if}
+    {#if label && labelAt}<text class="halo" data-subject={subject} x={labelAt.x} y={labelAt.y + fontSize * 0.35}
+            >{label}</text
+        >{/if}
 </g>
 
 <style>

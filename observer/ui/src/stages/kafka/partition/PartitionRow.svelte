@@ -3,7 +3,7 @@
     import { LINE_HEIGHT, type Row } from './layout';
     import RecordBox from './RecordBox.svelte';
 
-    let { row }: { row: Row } = $props();
+    let { row, subject }: { row: Row; subject?: string } = $props();
     const base = $derived(row.y + row.height);
     const gap = $derived(row.pitch < 24 ? 2 : 4);
     // When the slots are narrower than their numbers, only every second or fifth offset is labeled.
@@ -11,7 +11,7 @@
     const every = $derived([1, 2, 5].find((step) => step * row.pitch >= digits * row.fontSize * 0.5 + 3) ?? 10);
 </script>
 
-<g class="partition-row" font-size={row.fontSize} data-row={row.label?.text}>
+<g class="partition-row" font-size={row.fontSize} data-row={row.label?.text} data-subject={subject}>
     {#if row.label}<text class="name" x={row.label.x} y={row.label.y} font-size={row.fontSize + 1}
             >{row.label.text}</text
         >{/if}
@@ -22,7 +22,7 @@
     {#each row.slots as { offset, x, width, record } (offset)}
         {#if record && width > gap + 2}
             {@const middle = x + width / 2}
-            <g data-offset={offset} data-state={record.state}>
+            <g data-offset={offset} data-state={record.state} data-subject={record.subject}>
                 <RecordBox {record} x={middle} y={row.y + row.height / 2} width={width - gap} height={row.height} />
                 {#if row.offsets && offset % every === 0 && width > row.pitch * 0.7}
                     <text
@@ -45,7 +45,7 @@
     {#each row.boundaries as x, i (i)}<path class="boundary" d="M{x} {row.y - 6}V{base + 6}" />{/each}
     {#each row.spans as span, i (i)}
         {@const tick = span.side === 'below' ? -5 : 5}
-        <g class="mark {span.tone ?? 'plain'}" data-span={span.label}>
+        <g class="mark {span.tone ?? 'plain'}" data-span={span.label} data-subject={span.subject}>
             <path d="M{span.x1} {span.y + tick}v{-tick}H{span.x2}v{tick}" />
             <text class="halo" x={span.caption.x} y={span.caption.y}>{span.label}</text>
         </g>
@@ -59,7 +59,7 @@
             <path class:dashed={shape === 'line'} d="M{x} {shape === 'arrow' ? near : far}V{tail}" />
             {#if shape === 'arrow'}<path class="head" d="M{x} {near}l-5 {out * 9}h10z" />{/if}
             {#if shape === 'flag'}<path class="head" d="M{x} {tail}l10 {-out * 4.5}l-10 {-out * 4.5}z" />{/if}
-            <text class="halo" x={caption.x} y={caption.y}>{pointer.label}</text>
+            <text class="halo" data-subject={pointer.subject} x={caption.x} y={caption.y}>{pointer.label}</text>
         </g>
     {/each}
 </g>

@@ -86,8 +86,8 @@
         fill: var(--ink-2);
     }
     .uncommitted rect {
-        fill: var(--bg-1);
-        stroke: var(--ink);
+        fill: color-mix(in srgb, var(--key, var(--bg-1)) 20%, var(--bg-1));
+        stroke: var(--key, var(--ink));
         stroke-dasharray: 5 3;
     }
     .aborted rect,

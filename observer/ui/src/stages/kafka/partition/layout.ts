@@ -22,6 +22,7 @@ export interface RowRecord {
     color?: string; // A CSS color that identifies the key. See keyColor().
     collapse?: number; // Shrinks the record's slot, from 0 (full width) to 1 (hidden).
     note?: string; // A label under the offset, such as "duplicate".
+    subject?: string; // The parts by which a caption can refer to the record.
 }
 
 export type Side = 'above' | 'below';
@@ -39,6 +40,7 @@ export interface Pointer {
     shape?: 'arrow' | 'flag' | 'line';
     side?: Side; // The side of the row on which the pointer is drawn. The default is 'below'.
     tone?: Tone;
+    subject?: string;
 }
 
 /** A labeled bracket over the offsets from `from` up to, but not including, `to`. */
@@ -48,6 +50,7 @@ export interface Span {
     label: string;
     side?: Side; // The side of the row on which the bracket is drawn. The default is 'above'.
     tone?: Tone;
+    subject?: string;
 }
 
 export interface RowOptions {

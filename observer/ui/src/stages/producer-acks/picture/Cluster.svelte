@@ -1,5 +1,6 @@
 <!-- Draws the producer, one row of records for each replica, and the messages that carry the newest records. -->
 <script lang="ts">
+    import type { Snippet } from 'svelte';
     import { isDead } from '../../../model/processes';
     import type { Bead } from '../../../walk/picture';
     import Canvas from '../../kafka/diagram/Canvas.svelte';
@@ -10,18 +11,13 @@
     import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
     import RecordBox from '../../kafka/partition/RecordBox.svelte';
     import { connection } from '../../kafka/sandbox';
-    import { linkFault, linkState, processLabel, type ClusterState } from '../../shared/cluster';
+    import { processLabel, type ClusterState } from '../../shared/cluster';
     import { clamp } from '../../shared/geometry';
     import { describeDelays, type Acks } from '../acks';
-    import {
-        latestBurst,
-        replicaRecords,
-        replicaNodes,
-        producerStatus,
-        reconstructWriteTiming,
-        type Write,
-    } from '../writes';
-    import { produceRequestPath, fetchRequestPath, fetchResponsePath, layoutCluster, isrOutlines } from './layout';
+    import { callsFrom } from '../calls';
+    import { latestBurst, replicaRecords, replicaNodes, producerStatus, reconstructWriteTiming } from '../writes';
+    import Fetches from './Fetches.svelte';
+    import { produceRequestPath, layoutCluster, isrOutlines, type Layout } from './layout';
 
     interface Props {
         state: Acks;
@@ -36,14 +32,33 @@
         nameOf?: ((node: number) => string) | undefined;
         beads: readonly Bead[];
         onbead: (n: number) => void;
+        // A chapter can arrange the brokers differently, and draw their logs and their messages to each other itself.
+        arrangement?: { nodes: number[]; layout: Layout };
+        log?: Snippet<[node: number, area: Rect]>;
+        replication?: Snippet;
     }
 
-    let { state: s, last, at, start = 0, cluster, chosenAcks, frame, show, nameOf, beads, onbead }: Props = $props();
+    let {
+        state: s,
+        last,
+        at,
+        start = 0,
+        cluster,
+        chosenAcks,
+        frame,
+        show,
+        nameOf,
+        beads,
+        onbead,
+        arrangement,
+        log,
+        replication,
+    }: Props = $props();
     const { small } = $derived(frame);
     const fontSize = $derived(small ? 12 : 15);
     const p = $derived(s.partitions[0]);
-    const nodes = $derived(replicaNodes(last));
-    const layout = $derived(layoutCluster(frame, nodes.length, nameOf !== undefined));
+    const nodes = $derived(arrangement?.nodes ?? replicaNodes(last));
+    const layout = $derived(arrangement?.layout ?? layoutCluster(frame, nodes.length, nameOf !== undefined));
     const { producer, controller } = $derived(layout);
     const brokerBox = (node: number | undefined): Rect | undefined => layout.brokers[nodes.indexOf(node ?? 0)];
     const isDown = (node: number | undefined): boolean => isDead(s.members[node ?? 0]?.life);
@@ -63,16 +78,23 @@
     const brokers = $derived(
         layout.brokers.map((box, i) => {
             const node = nodes[i] ?? 0;
-            const noted = show.has('epochs') || show.has('memory');
             const marked = show.has('watermark') && node === p?.leader;
             const pointers: Pointer[] = marked
-                ? [{ offset: p?.watermark ?? 0, label: 'high watermark', shape: 'line', side: 'above' }]
+                ? [
+                      {
+                          offset: p?.watermark ?? 0,
+                          label: 'high watermark',
+                          shape: 'line',
+                          side: 'above',
+                          subject: 'watermark',
+                      },
+                  ]
                 : [];
-            const offsets = noted ? box.height > 64 : show.has('watermark') || show.has('minimum');
-            const [above, below] = [show.has('watermark') ? 22 : 0, noted && offsets ? 33 : noted || offsets ? 18 : 4];
+            const offsets = show.has('watermark') || show.has('minimum');
+            const [above, below] = [show.has('watermark') ? 22 : 0, offsets ? 18 : 4];
             const height = clamp(18, box.height - above - below - 14, 70);
             const row = layoutRow(
-                replicaRecords(s, node, show).filter((one) => one.offset >= start),
+                replicaRecords(s, node).filter((one) => one.offset >= start),
                 {
                     x: box.x + layout.labelWidth,
                     y: box.y + above + (box.height - height - above - below) / 2 + 2,
@@ -80,7 +102,7 @@
                     height,
                     start,
                     older: start > 0,
-                    end: Math.max(start + (noted ? 3 : 5), logEnd),
+                    end: Math.max(start + 5, logEnd),
                     maxPitch: 96,
                     pointers,
                     offsets,
@@ -128,9 +150,7 @@
     const fetches = $derived(
         write?.fetches.filter(
             (copy) =>
-                copy.sent <= at &&
-                s.members[copy.node]?.life === 'running' &&
-                !connection(cluster, copy.node, recipient ?? 0).broken,
+                s.members[copy.node]?.life === 'running' && !connection(cluster, copy.node, recipient ?? 0).broken,
         ) ?? [],
     );
     const port = $derived(producer.y + Math.min(78, (layout.brokers[0]?.height ?? 0) / 2));
@@ -143,10 +163,10 @@
     });
     const labels = $derived(
         small
-            ? { produce: { x: 66, y: 81 }, ack: { x: rejected ? 196 : 146, y: 81 } }
+            ? { produce: { x: 92, y: 81 }, ack: { x: rejected ? 240 : 180, y: 81 } }
             : {
-                  produce: { x: producer.x + producer.width + 48, y: port - 38 },
-                  ack: { x: producer.x + producer.width + 36, y: port + 34 },
+                  produce: { x: producer.x + producer.width + 55, y: port - 38 },
+                  ack: { x: producer.x + producer.width + 33, y: port + 34 },
               },
     );
 
@@ -161,21 +181,17 @@
         return [`elected broker ${p.leader}`];
     });
     const footnote = $derived.by(() => {
-        if (show.has('memory')) return 'The record labels are inferred from the flush setting.';
         return nodes.includes(s.holder)
             ? `We hold back broker ${s.holder}’s messages to its followers.`
             : describeDelays(s);
     });
-    // With acks=all, each follower's next Fetch request reports its new log end offset, and the last one releases the ack.
-    const confirmations = $derived(
-        record?.acks === -1 ? fetches.filter((copy) => (copy.appended ?? Infinity) < at) : [],
+    // This is what the broker receives, which need not be what the producer was configured to send.
+    const requestedAcks = $derived(
+        show.has('acks') ? callsFrom(s.calls, producerNode, 'produce').at(-1)?.acks : undefined,
     );
-    // A fault can hold up one follower's request, but the others still arrive after their own links' delays.
-    function confirmedAt({ node, appended = at }: Write['fetches'][number]): number | undefined {
-        const to = recipient ?? 0;
-        if (!cluster || linkState(cluster, node, to).loss > 0) return write?.replied;
-        return appended + linkFault(cluster, 'delayNs', node, to);
-    }
+    const produceLabel = $derived(
+        requestedAcks === undefined ? 'Produce' : `Produce acks=${requestedAcks < 0 ? 'all' : requestedAcks}`,
+    );
     const spots = $derived.by((): MarkerPositions => {
         const corners = brokers.map(({ node, box }) => [node, { x: box.x + 2, y: box.y + 2 }] as const);
         const stale = brokers.find(({ row }) => row.slots.some((slot) => slot.record?.state === 'lost'));
@@ -189,8 +205,8 @@
             isr,
             minimum: isr,
             producer: { x: producer.x + producer.width - 16, y: producer.y + 16 },
-            produce: small ? { x: 112, y: 81 } : { x: labels.produce.x, y: labels.produce.y - 24 },
-            ack: small ? { x: rejected ? 286 : 178, y: 81 } : { x: labels.ack.x, y: labels.ack.y + 24 },
+            produce: small ? { x: 152, y: 81 } : { x: labels.produce.x, y: labels.produce.y - 24 },
+            ack: small ? { x: rejected ? 330 : 212, y: 81 } : { x: labels.ack.x, y: labels.ack.y + 24 },
             controller: { x: controller.x + controller.width - 14, y: controller.y + 14 },
             lost: stale && lost && { x: lost.x + lost.width, y: stale.row.y },
             watermark: leading && { x: leading.box.x + leading.box.width - 14, y: recordCenter(leading.row, 0).y },
@@ -204,6 +220,7 @@
         {...producer}
         class:down={processLabel(s.members[producerNode])}
         data-anchor={producerNode}
+        data-subject="producer"
         rx="6"
     />
     <text class="title" x={producer.x + 10} y={producer.y + (small ? 19 : 26)}>Producer</text>
@@ -248,7 +265,7 @@
             />{/if}
         <text
             class="halo"
-            x={small ? (write && wired ? 190 : 24) : producer.x}
+            x={small ? (write && wired ? 210 : 24) : producer.x}
             y={small ? 85 : producer.y - 12}
             style:fill={producerLink.color}>{small ? '' : `to broker ${recipient}: `}{producerLink.label}</text
         >
@@ -257,6 +274,7 @@
         <rect
             class="box"
             data-anchor={nodes.includes(s.controller.node) ? undefined : s.controller.node}
+            data-subject="controller"
             {...controller}
             rx="6"
         />
@@ -267,11 +285,12 @@
     {/if}
 
     {#each outlines as outline, i (i)}
-        <rect class="outline" {...outline} rx="9" />
+        <rect class="outline" data-subject="isr" {...outline} rx="9" />
         <text
             class="accent-text halo"
+            data-subject="isr minimum"
             x={outline.x + outline.width - 26}
-            y={outline.y + (small ? 1 : cluster ? -6 : 3)}
+            y={outline.y + (small ? 1 : nameOf ? 3 : -7)}
             font-size={cluster && !small ? 13 : undefined}
             text-anchor="end"
             >{i > 0
@@ -291,6 +310,7 @@
                 class:strong={role === 'leader'}
                 class:down={isDown(node)}
                 data-anchor={node}
+                data-subject="replicas broker-{node}"
                 {...box}
                 rx="6"
             />
@@ -301,7 +321,11 @@
                 x={box.x + (small ? 8 : 14)}
                 y={middle + fontSize + 2}>{role}</text
             >
-            <PartitionRow {row} />
+            {#if log}
+                {@render log(node, { ...box, x: box.x + layout.labelWidth, width: box.width - layout.labelWidth - 8 })}
+            {:else}
+                <PartitionRow {row} />
+            {/if}
             {#if link.label}<text
                     class="halo"
                     x={box.x + (small ? 8 : 14)}
@@ -321,54 +345,47 @@
             progress={produced}
             lost={dropped}
             {cargo}
-            label={dropped ? `${cargo} dropped` : small ? '↓ Produce' : 'Produce'}
+            label={dropped ? `${cargo} dropped` : small ? `↓ ${produceLabel}` : produceLabel}
+            subject="produce"
+            arrivedNs={replication && write.acknowledged}
             color={dropped ? 'var(--fault)' : undefined}
             labelAt={labels.produce}
-            {fontSize}
+            fontSize={small ? 12 : 13}
         />
         {#if rejected && !record?.ackedAt}
             <Wire
                 points={produceRequestPath(layout, leader, true)}
                 color="var(--fault)"
                 label={small ? '↑ NOT_ENOUGH_REPLICAS' : 'rejected'}
+                subject="ack"
                 labelAt={labels.ack}
                 {fontSize}
             />
-        {:else if write.replied && write.replied <= at}
+        {:else if write.replied && write.replied < at}
             <Wire
                 points={produceRequestPath(layout, leader, true)}
                 progress={travelProgress(write.replied, write.acknowledged, at)}
                 color="var(--ok)"
                 label={small ? '↑ ack' : 'ack'}
+                subject="ack"
+                arrivedNs={write.acknowledged}
                 labelAt={labels.ack}
                 {fontSize}
             />
         {/if}
-        {#each fetches.toReversed() as copy (copy.node)}
-            <Wire
-                points={fetchResponsePath(layout, leader, brokerBox(copy.node) ?? leader)}
-                progress={travelProgress(copy.sent, copy.appended, at)}
-                color="var(--k-data)"
-                cargo={small || travelProgress(copy.sent, copy.appended, at) < 0.25 ? '' : record?.value.slice(0, 2)}
-                {fontSize}
+        {#if !replication}
+            <Fetches
+                responses={fetches}
+                calls={last.calls}
+                cargo={write.record.value.slice(0, 2)}
+                {at}
+                {layout}
+                {leader}
+                {brokerBox}
             />
-        {/each}
-        {#each confirmations as copy (copy.node)}
-            <Wire
-                points={fetchRequestPath(layout, leader, brokerBox(copy.node) ?? leader)}
-                progress={travelProgress(copy.appended ?? at, confirmedAt(copy), at)}
-            />
-        {/each}
-        {#if fetches.length > 0}
-            {@const x = leader.x + leader.width + (small ? 26 : 50)}
-            {@const tops = [leader.y, ...fetches.map((copy) => brokerBox(copy.node)?.y ?? leader.y)]}
-            {@const y = (Math.min(...tops) + Math.max(...tops) + leader.height) / 2}
-            <text class="fetch" {x} {y} text-anchor="middle" transform="rotate(90 {x} {y})"
-                >Fetch responses{#if confirmations.length > 0}<tspan class="request" dx="12">Next Fetch requests</tspan
-                    >{/if}</text
-            >
         {/if}
     {/if}
+    {@render replication?.()}
     {#if footnote}
         <text
             x={small ? frame.width / 2 : (layout.brokers[0]?.x ?? 0)}
@@ -378,13 +395,3 @@
         >
     {/if}
 </Canvas>
-
-<style>
-    .request {
-        fill: var(--k-request);
-    }
-    text.fetch {
-        fill: var(--k-data);
-        font-weight: 500;
-    }
-</style>

@@ -78,7 +78,14 @@
                 {@const y = top + pitch * 0.3}
                 {@const long = x(waited) > width / 2}
                 <text class="title" x="6" y={y + lane * 0.75}>{name}</text>
-                <rect class="producer" x={left} {y} width={Math.max(2, x(waited) - left)} height={lane} />
+                <rect
+                    class="producer"
+                    data-subject={i === rows.length - 1 ? 'latency' : undefined}
+                    x={left}
+                    {y}
+                    width={Math.max(2, x(waited) - left)}
+                    height={lane}
+                />
                 <text
                     class="accent-text"
                     x={long ? x(waited) : x(waited) + 8}
@@ -97,7 +104,14 @@
                 <text class="title" x="6" y={top + pitch * 0.21}>{name}</text>
                 <text x={width - 6} y={top + pitch * 0.21} text-anchor="end">record {value}</text>
                 {#if copied > waited}
-                    <rect class="risk" x={x(waited)} y={first - 2} width={x(copied) - x(waited)} height={lane * 3} />
+                    <rect
+                        class="risk"
+                        data-subject="risk"
+                        x={x(waited)}
+                        y={first - 2}
+                        width={x(copied) - x(waited)}
+                        height={lane * 3}
+                    />
                     <text class="fault-text" x={(x(waited) + x(copied)) / 2} y={top + pitch * 0.21} text-anchor="middle"
                         >at risk</text
                     >

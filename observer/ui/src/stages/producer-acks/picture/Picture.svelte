@@ -8,7 +8,7 @@
         'latency', // Turns the comparison into a chart of waiting times.
         'crash', // Freezes the picture at the latest crash while the user predicts what happens next.
         // These parts draw nothing. They name the places that a caption's marker can point at.
-        ...['producer', 'produce', 'ack', 'lost', 'broker-1', 'broker-2', 'broker-3', 'risk'],
+        ...['producer', 'produce', 'ack', 'fetch', 'lost', 'broker-1', 'broker-2', 'broker-3', 'risk'],
     ];
 
     export const liveView: LiveView<Acks> = {

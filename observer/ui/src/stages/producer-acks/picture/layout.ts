@@ -15,7 +15,7 @@ export interface Layout {
 export function layoutCluster({ small, width, height }: Frame, count: number, low = false): Layout {
     const top = small ? 104 : low ? 6 : 72;
     const pitch = Math.min(190, (height - top - (small ? 14 : 16)) / Math.max(1, count));
-    const [left, right] = small ? [42, width - 36] : [Math.min(310, width * 0.385), width - 76];
+    const [left, right] = small ? [42, width - 36] : [Math.min(310, width * 0.385), width - 134];
     const gap = small ? 16 : 28;
     const brokers = Array.from({ length: count }, (_, i) => ({
         x: left,
@@ -34,6 +34,22 @@ export function layoutCluster({ small, width, height }: Frame, count: number, lo
             ? { x: width - 126, y: 4, width: 122, height: 64 }
             : { x: right - 250, y: 1, width: 250, height: 46 },
     };
+}
+
+/** Like layoutCluster(), but leaves room for labeled arrows between the brokers instead of beside them. */
+export function layoutWithGaps(frame: Frame, count: number): Layout {
+    const layout = layoutCluster(frame, count, true);
+    const top = frame.small ? 108 : 18;
+    const room = frame.height - top - (frame.small ? 24 : 34);
+    const gap = (room / Math.max(1, count)) * 0.45;
+    const height = (room + gap) / Math.max(1, count) - gap;
+    const brokers = layout.brokers.map(({ x }, i) => ({
+        x,
+        y: top + i * (height + gap),
+        width: frame.width - x - 10,
+        height,
+    }));
+    return { ...layout, brokers };
 }
 
 /** Returns the path of a Produce request, or of its response if `back` is true. */
@@ -61,7 +77,7 @@ export function produceRequestPath({ small, producer }: Layout, broker: Rect, ba
 /** Returns the path of a Fetch response from the leader to a follower. */
 export function fetchResponsePath({ small }: Layout, leader: Rect, follower: Rect): Point[] {
     const edge = leader.x + leader.width;
-    const x = edge + (small ? 16 : 26);
+    const x = edge + (small ? 16 : 116);
     const [from, to] = [leader.y + leader.height / 2, follower.y + follower.height / 2];
     return [
         { x: edge, y: from },
