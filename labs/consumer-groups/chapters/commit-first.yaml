@@ -1,6 +1,6 @@
 title: Committing before processing
-promise: See how committing too early can lose a record in a crash.
-revision: 1
+promise: Crash a consumer that commits each offset before it does the work.
+revision: 2
 seconds: 25
 
 terms:
@@ -36,7 +36,7 @@ breaks: kafka/left-out
 
 beats:
   - title: The commit comes first
-    show: [partitions, coordinator, commits]
+    show: [partitions, coordinator, commits, unfinished]
     # Consumer 3 is so slow that the kill always interrupts its first record.
     do: set n3 record_ms_min=8000 record_ms_max=8000
     until:
@@ -50,8 +50,15 @@ beats:
       - {of: committed, at: commit, pause: true, say: "With this injected bug, consumer 3 commits offset 1 while it is still processing record 0."}
     shot: {from: committed, to: committed, pace: 0.1}
 
-  - title: The crash skips a record
-    show: [partitions, coordinator, commits, repeats]
+exercises:
+  - name: unfinished-record
+    optional: true
+    after_beat: 1
+    at: committed
+    situation: "Consumer 3 will crash before it finishes record 0, and consumer 2 will take over."
+    ask: What happens to record 0?
+    choices: [Consumer 2 processes it, No consumer processes it, It waits for consumer 3 to return]
+    show: [partitions, coordinator, commits, repeats, unfinished]
     until:
       - {event: exit node=n3, after: committed, as: crashed}
       - {event: consumer.Began node=n2 partition=2, as: resumed}
@@ -59,6 +66,14 @@ beats:
     within_ms: 20000
     readings:
       - {as: reads, measure: "count event='consumer.Read partition=2 offset=0'", from: committed}
+    measure: reading of=reads
+    when: ["> 0", "= 0", "< 0"]
+    prove: [committed, resumed]
+    found: No consumer processes it
+    wrong:
+      - Consumer 2 knows only the committed offset, which says that record 0 is done.
+      - ""
+      - Consumer 3 would also resume at the committed offset.
     tell:
       - {of: crashed, at: crashed, pause: true, say: "Consumer 3 crashes before it finishes that record."}
       - {of: resumed, at: commit, pause: true, check: "{resumed.offset} = 1", say: "Consumer 2 takes over at the committed offset."}

@@ -1,17 +1,18 @@
-# The time axis compares the last two groups. The first group appears only in the step about the slow consumer.
+# Each group loses its last consumer in a different way: it gets stuck, closes or crashes.
 title: Leaving and stalling
 promise: Compare a clean exit with a crash, and see what happens to a consumer that is alive but stuck.
 revision: 4
-seconds: 55
+seconds: 64
 
 terms:
-  - {name: LeaveGroup, say: "The request with which a consumer tells the coordinator that it is leaving the group."}
+  - {name: LeaveGroup, say: "The request that a consumer sends to the coordinator when it leaves the group."}
   - {name: max.poll.interval.ms, say: "The longest time that an application may take between two requests for more records. The default is five minutes."}
 
 ending:
   what: >
     The session timeout detects a consumer that has crashed, and max.poll.interval.ms detects one that is stuck.
     Close a consumer properly when it shuts down, so that its partitions are reassigned without waiting for a timeout.
+  show: [departures, closed, crashed, stuck, poll-timer]
 
 groups:
   - name: readers
@@ -47,7 +48,7 @@ groups:
 
 beats:
   - title: A clean exit and a crash
-    show: [timeline]
+    show: [departures, closed, crashed]
     do: link all all --delay 40ms
     until:
       - {event: consumer.Read node=n6, after: run}
@@ -58,35 +59,39 @@ beats:
       - {event: exit node=n9, as: crashed}
       - {event: kafka.Member client=n6 what=LEFT, after: start, as: left}
       - {event: consumer.Began group=first, as: handed_over}
+      - {event: kafka.Heard client=n4, count: 2, as: continued}
       - {event: consumer.Began group=second, after: crashed, as: taken_over}
       - {event: kafka.Heard client=n7, count: 2, as: settled}
     within_ms: 20000
     tell:
-      - {of: left, at: first, say: "Two cooperative groups each lose a consumer. Consumer 6 shuts down cleanly and sends a [LeaveGroup] request."}
-      - {of: handed_over, at: orphan, say: "The coordinator starts the rebalance at once, so the partition soon has a new consumer."}
-      - {of: settled, at: second, pause: true, say: "Consumer 9 crashed instead, so its partition was not reassigned until the session timeout expired.", check: "{handed_over - crashed} < {taken_over - crashed}"}
+      - {of: left, at: leave, pause: true, say: "Two groups each lose a consumer. Consumer 6 shuts down cleanly and sends a [LeaveGroup] request."}
+      - {of: continued, at: closed-partition, pause: true, say: "The coordinator starts the rebalance at once, so the partition soon has a new consumer."}
+      - {of: settled, at: crashed-session, pause: true, say: "Consumer 9 crashed instead, so its partition was not reassigned until the session timeout expired.", check: "{handed_over - crashed} < {taken_over - crashed}"}
     shot: {from: crashed, to: settled, pace: 0.5, explain: handed_over}
 
   - title: Alive but stuck
-    show: [partitions, coordinator, heartbeats]
+    show: [departures, crashed, stuck]
     do: set n3 record_ms_max=60000 record_ms_min=60000
     until:
       - {event: setting node=n3, as: slowed}
       - {event: kafka.Heard client=n3, count: 5, as: alive}
     within_ms: 20000
     tell:
-      - {of: slowed, at: crashed, say: "In another group, consumer 3 gets stuck while it processes a record, and its lag grows."}
-      - {of: alive, at: coordinator, pause: true, say: "A background thread keeps sending its heartbeats."}
+      - {of: alive, at: stuck-consumer, pause: true, say: "In another group, consumer 3 gets stuck while it processes a record, so it stops polling for more."}
+      - {of: alive, at: stuck-session, pause: true, say: "A background thread keeps sending its heartbeats."}
     shot: {from: slowed, to: alive, pace: 0.3, explain: slowed}
 
 exercises:
   - name: stuck-consumer
     after_beat: 2
+    at: alive
     situation: "Consumer 3 stays stuck for much longer than the session timeout."
     ask: Does its session time out?
     choices: ["Yes, because it makes no progress", "No, because its heartbeats still arrive", "Yes, because it commits no new offsets"]
-    show: [partitions, coordinator, heartbeats]
+    show: [departures, crashed, stuck, poll-timer]
+    hide: [poll-timer]
     until:
+      - {event: kafka.Heard client=n3, count: 4, after: alive, as: still_alive}
       - {event: kafka.Member client=n3 what=LEFT, after: slowed, as: gave_up}
       - {event: consumer.Began node=n2 partition=2}
       - {event: consumer.Read node=n2 partition=2, count: 3, as: recovered}
@@ -100,6 +105,7 @@ exercises:
       - ""
       - The coordinator stores committed offsets, but it does not expect them to advance.
     tell:
-      - {of: gave_up, at: crashed, pause: true, say: "The client library leaves the group after [max.poll.interval.ms]. That is three seconds here, but five minutes by default."}
-      - {of: recovered, at: assignment, pause: true, say: "The group then rebalances, and consumer 2 takes over the partition."}
-    shot: {from: gave_up, to: recovered, pace: 0.4}
+      - {of: still_alive, at: stuck-consumer, pause: true, say: "Each heartbeat resets the session timer. However, the client library also measures the time since the last poll."}
+      - {of: gave_up, at: leave, pause: true, say: "After [max.poll.interval.ms], the library sends LeaveGroup. That limit is three seconds here, but five minutes by default."}
+      - {of: recovered, at: stuck-partition, pause: true, say: "The group then rebalances, and consumer 2 takes over the partition."}
+    shot: {from: alive, to: recovered, pace: 0.4}

@@ -1,30 +1,30 @@
-title: More consumers than partitions
-promise: Add a fourth consumer to three partitions, and then add a second group.
-revision: 4
+title: A second consumer group
+promise: Add a second application to a topic that one group has already read.
+revision: 5
 seconds: 46
 
 terms:
-  - {name: idle consumer, say: "A member of a group that has been assigned no partition. It can take over when another member fails."}
+  - {name: auto.offset.reset, say: "Where a consumer starts if its group has no committed offset: at the oldest record (earliest), or at the end of the log (latest, the default)."}
   - {name: group.id, say: "The setting that names a consumer's group. Each group has its own assignment and its own committed offsets."}
 
 ending:
   what: >
-    The number of partitions limits how many consumers in one group can work in parallel. An application that needs
-    every record should use its own group.id, because groups read a topic independently.
+    Consumers in one group divide the records among themselves, but each group gets every record. An application that
+    needs the whole topic should therefore use its own group.id.
 
 groups:
   - name: readers
     protocol: consumer
-    count: 4
-    settings: [topic=clicks, session_timeout_ms=2000, heartbeat_interval_ms=300, group_id=analytics, record_ms_min=60, record_ms_max=60, by_itself=false]
+    count: 3
+    settings: [topic=clicks, session_timeout_ms=2000, heartbeat_interval_ms=300, group_id=analytics, auto_commit_interval_ms=0, record_ms_min=200, record_ms_max=200, autostart=false]
     peers: [readers, brokers]
-    roles: [{name: consumer 1, label: C1}, {name: consumer 2, label: C2}, {name: consumer 3, label: C3}, {name: consumer 4, label: C4}]
+    roles: [{name: consumer 1, label: C1}, {name: consumer 2, label: C2}, {name: consumer 3, label: C3}]
   - name: archive
     protocol: consumer
     count: 1
-    settings: [topic=clicks, session_timeout_ms=2000, heartbeat_interval_ms=300, group_id=archive, record_ms_min=0, record_ms_max=0, by_itself=false]
+    settings: [topic=clicks, session_timeout_ms=2000, heartbeat_interval_ms=300, group_id=archive, auto_commit_interval_ms=0, record_ms_min=200, record_ms_max=200, autostart=false]
     peers: [archive, brokers]
-    roles: [{name: consumer 5, label: C5}]
+    roles: [{name: consumer 4, label: C4}]
   - name: brokers
     protocol: kafka
     count: 1
@@ -34,77 +34,67 @@ groups:
   - name: producer
     protocol: producer
     count: 1
-    settings: [client_id=website, topic=clicks, partitioner=round-robin, rate=9, "keys=", "values=click"]
+    settings: [client_id=website, topic=clicks, partitioner=round-robin, rate=50, autostart=false]
     peers: [brokers, producer]
     roles: [{name: the producer, label: P}]
 
 beats:
-  - title: One partition each
-    show: [partitions, coordinator]
-    do: [link all all --delay 40ms, do n1-n3 join]
+  - title: One group reads the topic
+    show: [two-groups]
+    do: [link all all --delay 10ms, do n1-n3 join]
     until:
-      - {event: consumer.Began node=n3 partition=2}
-      - {event: consumer.Read node=n3, as: reading}
-      - {event: consumer.Read node=n3, count: 5, as: steady}
+      - {event: consumer.Began node=n3 partition=2, then: do n6 send - A - B - C - D - E - F - G - H - I - J - K - L}
+      - {event: kafka.Record topic=clicks, as: written}
+      - {event: kafka.Bookmark partition=2 offset>=2, as: halfway}
+      - {event: kafka.Bookmark partition=0 offset=4, after: written}
+      - {event: kafka.Bookmark partition=1 offset=4, after: written}
+      - {event: kafka.Bookmark partition=2 offset=4, after: written, as: finished}
     within_ms: 20000
     tell:
-      - {of: reading, at: assignment, say: "Three consumers share three partitions. Each partition has only one consumer, so its records are processed in order."}
-    shot: {from: reading, to: steady, pace: 0.3}
+      - {of: halfway, at: first, pause: true, say: "These three consumers have the same [group.id], so they divide the topic's partitions among themselves."}
+      - {of: finished, at: first-offsets, pause: true, say: "The group has now processed all twelve records and committed offset 4 in each partition."}
+    shot: {from: written, to: finished, pace: 0.2}
 
-  - title: A second group
-    show: [partitions, coordinator]
+  - title: A new record arrives
+    show: [two-groups, second]
+    do: do n6 send - M
+    until:
+      - {event: kafka.Record value=M, as: appended}
+      - {event: kafka.Bookmark offset=5, count: 2, as: delivered}
+    within_ms: 20000
+    readings:
+      - {as: reads, measure: "count event='consumer.Read value=M'"}
     tell:
-      - {of: resumed, at: group, say: "These four consumers form one group because they all set [group.id] to the same name."}
-    shot: {to: resumed, still: true}
+      - {of: delivered, at: newest, pause: true, check: "{reads} = 2", say: "Record M is stored once, but **one consumer in each group processes it.**"}
+    shot: {from: appended, to: delivered, pace: 0.1}
 
 exercises:
-  - name: fourth-consumer
+  - name: second-group
     after_beat: 1
-    situation: "To increase throughput, a fourth consumer joins the group."
-    ask: What does it receive?
-    choices: [A quarter of all records, Nothing, Half of one partition]
-    show: [partitions, coordinator]
+    situation: "Consumer 4 will subscribe with group.id=archive and auto.offset.reset=earliest."
+    ask: Which records will it receive?
+    choices: [No records until a partition is free, Only the records after L, All records from A onward]
+    show: [two-groups, second]
     do: do n4 join
     until:
-      - {event: kafka.Member client=n4 what=JOINED, as: joined}
-      - {event: kafka.Plan client=n4}
-      - {event: consumer.Read node=n3, count: 3, as: resumed}
-    within_ms: 20000
-    measure: "count event='kafka.Fetched who=n4'"
-    when: ["> 0", "= 0", "< 0"]
-    prove: [joined, resumed]
-    found: Nothing
-    wrong:
-      - A group divides partitions among its members, not individual records.
-      - ""
-      - Two consumers in one group never share a partition.
-    tell:
-      - {of: joined, at: coordinator, say: "The new member triggers a rebalance."}
-      - {of: resumed, at: crashed, pause: true, say: "No partition is left for the new member, so it becomes an [idle consumer]. Higher throughput requires more partitions."}
-    shot: {from: joined, to: resumed, pace: 0.3}
-
-  - name: second-group
-    after_beat: 2
-    situation: "Consumer 5 subscribes to the same topic with group.id=archive. It starts from the earliest offset."
-    ask: Which records does it receive?
-    choices: ["None, because every partition is taken", Only those that the first group has not processed, All of them]
-    show: [partitions, coordinator, both-groups]
-    do: do n5 join
-    until:
       - {event: kafka.Plan group=archive, as: assigned}
-      - {event: consumer.Read node=n5 partition=0 offset=0, as: from_start}
-      - {event: consumer.Read node=n5 partition=1 offset=0, after: assigned}
-      - {event: consumer.Read node=n5 partition=2 offset=0, after: assigned}
-      - {event: kafka.Heard client=n5, count: 2, as: both}
+      - {event: consumer.Read node=n4, as: from_start}
+      - {event: kafka.Bookmark group=archive offset>0, as: first_commit}
+      - {event: consumer.Read node=n4, count: 7, after: assigned}
+      - {event: kafka.Bookmark group=archive, as: sweeping}
+      - {event: consumer.Read node=n4, count: 12, after: assigned}
+      - {event: kafka.Heard client=n4, count: 2, as: caught_up}
     within_ms: 20000
     measure: field of=from_start name=offset
     when: ["< 0", "> 0", "= 0"]
     prove: [assigned, from_start]
-    found: All of them
+    found: All records from A onward
     wrong:
       - A partition has one consumer per group, not one consumer in total.
-      - Reading a record does not remove it from the partition.
+      - Offset 4 belongs to the other group, and reading a record does not remove it.
       - ""
     tell:
-      - {of: both, at: second, pause: true, say: "Consumer 5 is alone in its group, so it gets all three partitions and reads them from offset 0. The first group is not affected."}
-    shot: {from: assigned, to: both, pace: 0.3, explain: from_start}
+      - {of: first_commit, at: second, pause: true, say: "Consumer 4 gets all three partitions. Its group had no committed offsets, so [auto.offset.reset] makes it start at offset 0."}
+      - {of: sweeping, at: second-offsets, pause: true, say: "The new group commits its own offsets, while those of the first group stay at 4."}
+      - {of: caught_up, at: topic, pause: true, say: "Both groups have now processed every record, and the records are still in the log."}
+    shot: {from: assigned, to: caught_up, pace: 0.4, explain: from_start}

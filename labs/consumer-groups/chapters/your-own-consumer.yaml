@@ -44,13 +44,13 @@ beats:
       - {event: consumer.Read node=n2, count: 5, as: steady}
     within_ms: 20000
     tell:
-      - {of: reading, at: group, say: "Two consumers share three partitions, so one of them reads two. Any Kafka client can join their group if it uses group.id=analytics."}
+      - {of: reading, at: group, say: "Two consumers share three partitions, so one of them reads two. To join them, a client needs their group.id (analytics) and their assignment strategy (range)."}
     shot: {from: reading, to: steady, pace: 0.3}
 
   - title: You join the group
     do: do n3 join
     yours:
-      say: "Let Orrery start a consumer for you, or run one of these commands in a terminal."
+      say: "Let Orrery start a consumer for you, or run one of these commands in a terminal. KafkaJS has no range assignor, so its command gives that name to another one."
       instead: Start it for me
       lines:
         - {with: kcat, line: "kcat -b BROKER -X client.id=you -X heartbeat.interval.ms=300 -X session.timeout.ms=2000 -G analytics clicks"}

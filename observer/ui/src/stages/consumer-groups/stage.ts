@@ -5,4 +5,8 @@ export default stage({
     view: () => import('./ConsumerGroups.svelte'),
     curves: async () => (await import('./lag')).lagCurves,
     picture: () => import('./picture/Picture.svelte'),
+    drawings: {
+        'two-groups': () => import('./chapters/TwoGroups.svelte'),
+        departures: () => import('./chapters/Departures.svelte'),
+    },
 });

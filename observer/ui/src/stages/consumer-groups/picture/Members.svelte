@@ -56,17 +56,14 @@
     const rowEnd = $derived(column - (small ? 50 : 116));
     const labelWidth = $derived(small ? 22 : 82);
     // A running cluster soon has two-digit offsets, and a flag's pole must fit between them.
-    const slots = $derived(clamp(4, Math.floor((rowEnd - labelWidth - 4) / (cluster ? 23 : 19)), 14));
+    const slots = $derived(
+        clamp(4, Math.floor((rowEnd - labelWidth - 4) / (cluster ? 23 : 19)), show.has('unfinished') ? 6 : 16),
+    );
+    const view = $derived({ group: names[0] ?? '', other: names[1], slots, show, rewound, consumerLabel });
+    const alignedStart = $derived(Math.min(...s.partitions.map((p) => buildProgressRow(s, p, view).start)));
     const rows = $derived(
         s.partitions.map((p, i) => {
-            const { records, ...marks } = buildProgressRow(s, p, {
-                group: names[0] ?? '',
-                other: names[1],
-                slots,
-                show,
-                rewound,
-                consumerLabel,
-            });
+            const { records, ...marks } = buildProgressRow(s, p, { ...view, alignedStart });
             const cell = clamp(12, pitch - 74, 56);
             return layoutRow(records, {
                 ...marks,
@@ -195,6 +192,7 @@
             class:rebalancing={rebalancing && !brokerFault}
             class:down={brokerFault}
             data-anchor={cluster && broker}
+            data-subject="coordinator"
             {...coordinator}
             rx="6"
         />
@@ -208,7 +206,12 @@
         {#each consumers as consumer, i (consumer.client)}
             {@const [x, y] = [13 + i * entryWidth, small ? 44 : 57]}
             {@const silence = Math.max(0, sessionTimeoutFraction(consumer))}
-            <text class:fault-text={!isActiveMember(consumer.reader)} {x} {y} font-size={small ? 13 : 16}
+            <text
+                data-subject={isActiveMember(consumer.reader) ? undefined : 'removal'}
+                class:fault-text={!isActiveMember(consumer.reader)}
+                {x}
+                {y}
+                font-size={small ? 13 : 16}
                 >{consumerLabel(consumer)}: {memberStatusAtCoordinator(consumer.reader, silence)}</text
             >
             {#if show.has('heartbeats')}
@@ -234,13 +237,19 @@
         >
     {/if}
 
-    {#each rows as row, i (i)}<PartitionRow {row} />{/each}
+    <g data-subject="lag"
+        >{#each rows as row, i (i)}<PartitionRow {row} />{/each}</g
+    >
     {#if outline && (show.has('group') || show.has('coordinator'))}
-        <rect class="outline" {...outline} rx="10" />
+        <rect class="outline" data-subject="group assignment" {...outline} rx="10" />
         <!-- The status of a former member above the outline takes the place of the label. -->
         {#if !cluster || !consumers.some((c) => c.y < outline.y)}
-            <text class="accent-text halo" x={column} y={outline.y - (small ? 5 : 7)} text-anchor="middle"
-                >{names.length > 1 ? names[0] : small ? 'group' : 'consumer group'}</text
+            <text
+                class="accent-text halo"
+                data-subject="group assignment"
+                x={column}
+                y={outline.y - (small ? 5 : 7)}
+                text-anchor="middle">{names.length > 1 ? names[0] : small ? 'group' : 'consumer group'}</text
             >
         {/if}
     {/if}
@@ -271,9 +280,10 @@
             <path class="heartbeat" d={polylinePath(points)} />
             <g opacity={at - reader.heartbeatAt < PULSE_NS ? 1 : 0.25}><Wire {points} color="var(--k-control)" /></g>
         {/if}
-        <Disc node={consumer.node} x={column} {y} r={radius} name={consumerLabel(consumer)} {life} />
+        <Disc node={consumer.node} x={column} {y} r={radius} name={consumerLabel(consumer)} {life} subject={note} />
         <text
             class="halo"
+            data-subject={note}
             class:fault-text={isDead(life) || !isActiveMember(reader)}
             style:fill={note ? undefined : link.color}
             x={column}

@@ -11,10 +11,12 @@
         // While the user is making a prediction, this part hides the consumers that took over the partitions after a
         // crash.
         'takeover',
+        'unfinished', // Marks a record whose offset was committed before its consumer had processed it.
         'hide-left', // Omits the consumers that have left the group.
         // Timeline variants: show only the first group, stop the second group at the crash, or show the rebalance
         // rounds.
         ...['first-only', 'until-crash', 'rounds'],
+        'second-failover', // Reveals what `until-crash` conceals.
         // These parts draw nothing. Captions use them to point at a place in the picture.
         ...['lag', 'assignment', 'idle', 'commit', 'crashed', 'removal', 'first', 'second', 'orphan'],
         ...['cause', 'revoked', 'resumed'], // These mark the time of a caption's event on the sandbox's timeline.
@@ -105,7 +107,9 @@
         {at}
         {...show.has('rounds') ? joinTimeRange(last.state, compared) : crashTimeRange(last.state, compared, last.at)}
         names={show.has('first-only') ? compared.slice(0, 1) : compared}
-        concealed={(asking || live) && show.has('until-crash') ? compared[1] : undefined}
+        concealed={(asking || live) && show.has('until-crash') && !show.has('second-failover')
+            ? compared[1]
+            : undefined}
         showRounds={show.has('rounds')}
     />
 {:else}

@@ -105,7 +105,7 @@
 </script>
 
 <Canvas {frame} {spots} {beads} {onbead}>
-    {#each groups as { title, toX, top, hidden, lanes, crash, rebalance, rounds } (title)}
+    {#each groups as { title, toX, top, hidden, lanes, crash, rebalance, rounds }, g (title)}
         {@const bottom = (lanes.at(-1)?.y ?? top) + bar}
         {@const paused = lanes.filter((lane) => lane.pauses.length > 0).length}
         <text class="title" x="4" y={top + head - (period ? 23 : small ? 12 : 16)}>{title}</text>
@@ -119,7 +119,15 @@
         {#each lanes as { index, y, tenures, pauses } (index)}
             {@const baseline = y + bar / 2 + fontSize * 0.35}
             <text x="4" y={baseline}>{small ? 'P' : 'Partition '}{index}</text>
-            <rect class="track" x={left} {y} width={right - left} height={bar} rx="3" />
+            <rect
+                class="track"
+                data-subject={g === 0 ? 'first' : 'second'}
+                x={left}
+                {y}
+                width={right - left}
+                height={bar}
+                rx="3"
+            />
             {#each tenures as tenure, i (i)}
                 {@const [x, room] = [toX(tenure.from), toX(tenure.to) - toX(tenure.from)]}
                 {@const owner = tenure.node ? nameOf(tenure.node) : tenure.client}

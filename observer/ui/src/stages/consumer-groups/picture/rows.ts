@@ -17,6 +17,7 @@ interface View {
     group: string;
     other?: string; // A second group that reads the partition.
     slots: number;
+    alignedStart?: number; // The first offset of the other rows, which is used if the newest record stays in view.
     show: ReadonlySet<string>;
     rewound?: boolean;
     consumerLabel: (tenure: Tenure) => string;
@@ -40,7 +41,7 @@ function countOwnersBeforeCrash(s: Ownership, tenures: readonly Tenure[]): numbe
 export function buildProgressRow(
     s: Ownership,
     p: Partition,
-    { group, other, slots, show, rewound, consumerLabel }: View,
+    { group, other, slots, alignedStart, show, rewound, consumerLabel }: View,
 ): Progress {
     const all = ownershipHistory(s, group, p.index);
     // During a prediction question, hide the owners that took over after the crash, because they would reveal the
@@ -62,23 +63,37 @@ export function buildProgressRow(
     // Scroll toward the newest records in steps of SCROLL, but never past the committed offset or the consumer's
     // position.
     const oldest = Math.min(position, committed < 0 ? position : committed, repeats?.from ?? position);
-    const start = Math.max(0, Math.min(Math.ceil((end - slots) / SCROLL) * SCROLL, oldest - 1));
+    const ownStart = Math.max(0, Math.min(Math.ceil((end - slots) / SCROLL) * SCROLL, oldest - 1));
+    const start = alignedStart !== undefined && end <= alignedStart + slots ? alignedStart : ownStart;
+    const isUnfinished = show.has('unfinished') && committed > position;
     const records = Array.from({ length: Math.max(0, Math.min(slots, end - start)) }, (_, i): RowRecord => {
         const offset = start + i;
-        if (repeats && offset >= repeats.from && offset < repeats.to) return { offset, state: 'duplicate' };
-        if (skipped && offset >= skipped.from && offset < skipped.to) return { offset, state: 'lost' };
+        if (repeats && offset >= repeats.from && offset < repeats.to)
+            return { offset, state: 'duplicate', subject: 'repeats' };
+        if (skipped && offset >= skipped.from && offset < skipped.to)
+            return { offset, state: 'lost', subject: 'repeats' };
+        if (isUnfinished && offset === position) return { offset, value: '…', state: 'highlighted' };
         return offset < position ? { offset, state: 'faded' } : { offset, color: 'var(--k-request)' };
     });
     const spans: Span[] = [];
-    if (repeats && repeats.to > start) spans.push({ ...repeats, label: 'processed twice', tone: 'accent' });
-    if (skipped && skipped.to > start) spans.push({ ...skipped, label: 'skipped', tone: 'fault' });
+    if (repeats && repeats.to > start)
+        spans.push({ ...repeats, label: 'processed twice', tone: 'accent', subject: 'repeats' });
+    if (skipped && skipped.to > start) spans.push({ ...skipped, label: 'skipped', tone: 'fault', subject: 'repeats' });
     const pointers =
-        tenure && spans.length === 0
+        tenure && !(repeats && repeats.to > start)
             ? [positionPointer(tenure, Math.max(0, end - position), consumerLabel(tenure))]
             : [];
+    if (isUnfinished && tenure && pointers[0])
+        pointers[0].label = `${consumerLabel(tenure)} ${tenure.crashed ? 'never finished' : 'is processing'} record ${position}`;
     // Mark the committed offset only if it is in view. Otherwise, its flag would appear beside the wrong record.
     if (committed >= 0 && committed <= start + slots)
-        pointers.push({ offset: committed, label: `committed offset ${committed}`, shape: 'flag', tone: 'ok' });
+        pointers.push({
+            offset: committed,
+            label: `committed offset ${committed}`,
+            shape: 'flag',
+            tone: 'ok',
+            subject: p === s.partitions.at(-1) ? 'commit' : undefined,
+        });
     const otherTenure = other ? ownershipHistory(s, other, p.index).at(-1) : undefined;
     if (otherTenure)
         pointers.push({

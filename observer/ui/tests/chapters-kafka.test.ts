@@ -1,0 +1,43 @@
+// Plays the Kafka chapters that have their own drawings, and checks that the frames show each mechanism.
+import { expect, it } from 'vitest';
+import { drawFrames, playLab } from './played-lab';
+
+const seed = process.env.ORRERY_SEED ?? 7;
+
+/** Returns a function that gives the picture's text at the caption that contains the given words. */
+async function play(chapter: string): Promise<(words: string) => string | undefined> {
+    const frames = await drawFrames(await playLab(chapter, seed));
+    for (const { html, text } of frames) expect(html, text).not.toMatch(/NaN|Infinity|undefined/);
+    return (words) => frames.find(({ text }) => text.includes(words))?.html.replace(/(<[^>]*>|\s)+/g, ' ');
+}
+
+it(`draws the epoch request and the response that were sent (seed ${seed})`, async () => {
+    const pictureAt = await play('producer-acks/old-leader');
+    expect(pictureAt('so it asks')).toContain('Where does epoch 0 end?');
+    expect(pictureAt('so it asks')).not.toContain('removed');
+    expect(pictureAt('removes Y')).toMatch(/Y removed.*Before offset 1/);
+});
+
+it(`draws a record on the disk only after a sync (seed ${seed})`, async () => {
+    const pictureAt = await play('producer-acks/page-cache');
+    expect(pictureAt('is in memory')?.match(/page cache A disk empty/g)).toHaveLength(3);
+    expect(pictureAt('empty logs')?.match(/page cache empty disk empty/g)).toHaveLength(3);
+    expect(pictureAt('fails again')?.match(/cache erased B disk B/g)).toHaveLength(3);
+});
+
+it(`draws no Fetch request from a stalled follower (seed ${seed})`, async () => {
+    const pictureAt = await play('producer-acks/isr-shrinks');
+    expect(pictureAt('confirm A')?.match(/Next Fetch: offset 1/g)).toHaveLength(2);
+    expect(pictureAt('keeps waiting')?.match(/Next Fetch: offset 2/g)).toHaveLength(1);
+});
+
+it(`labels a request with the acks that it carries, whatever the setting is (seed ${seed})`, async () => {
+    const pictureAt = await play('producer-acks/trusting-the-leader');
+    expect(pictureAt('immediately')).toMatch(/Producer acks=all.*Produce acks=1/);
+});
+
+it(`draws LeaveGroup only for a consumer that has sent it (seed ${seed})`, async () => {
+    const pictureAt = await play('consumer-groups/leaving-and-stalling');
+    expect(pictureAt('background thread')).not.toContain('LeaveGroup');
+    expect(pictureAt('sends LeaveGroup')).toMatch(/is removed.*gets stuck.*LeaveGroup.*no poll for 3.0 s/);
+});
