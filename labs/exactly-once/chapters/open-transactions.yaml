@@ -1,6 +1,6 @@
 # The node n6 stands in for the learner's client if the learner does not start one.
-title: Open transactions block consumers
-promise: See what an unfinished transaction does to later records, and read the result with your own client.
+title: An unfinished transaction
+promise: Leave a transaction open, and compare what two consumers receive.
 revision: 3
 seconds: 49
 
@@ -58,7 +58,7 @@ invariants:
   - {text: "A read_committed consumer receives only committed records", checker: kafka, invariant: committed}
 
 controls:
-  - {kind: kill, title: "Kill −9"}
+  - {kind: kill, title: Kill}
   - {kind: pause, title: Pause}
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
 
@@ -95,7 +95,8 @@ beats:
       - {of: released, at: committed, pause: true, say: "The last stable offset advances, and the waiting consumer receives all three records in order."}
     shot: {from: credit, to: released, pace: 0.03}
 
-  - title: Read it yourself
+  - title: A third consumer reads the log
+    show: [consumers, fetched]
     do: set n6 paused=false
     yours:
       say: "Let Orrery start a consumer for you, or run one of these commands in a terminal."
@@ -108,15 +109,15 @@ beats:
       - {event: kafka.Fetched topic=ledger who=you, as: fetched}
     within_ms: 20000
     tell:
-      - {of: fetched, at: log, say: "Your consumer fetches all four offsets, but the client library hides the marker. An application therefore sees gaps in the offsets."}
+      - {of: fetched, at: fetched, say: "The new consumer also fetches all four offsets. Client libraries hide the marker, so no application ever sees offset 3."}
     shot: {to: fetched, still: true}
 
 exercises:
   - name: behind-an-open-transaction
     after_beat: 1
-    situation: "While the transfer is still open, another producer writes a deposit for Eve without a transaction."
+    situation: "While the transfer is still open, another producer will write a deposit for Eve without a transaction."
     ask: When does the read_committed consumer receive the deposit?
-    choices: [Immediately, After the transfer has ended, "Never, because it has no commit"]
+    choices: [Immediately, After the transfer has ended, After its own producer commits]
     show: [consumers, stable]
     hide: [stable]
     do: "do n3 send - 'Eve +20'"
@@ -128,7 +129,7 @@ exercises:
     measure: count event='consumer.Read node=n5'
     when: ["> 0", "= 0", "< 0"]
     prove: [debit, deposit]
-    found: After the transfer has ended
+    found: It must wait for the transfer to end
     wrong:
       - The consumer would have to skip the debit, but it must deliver records in order.
       - ""

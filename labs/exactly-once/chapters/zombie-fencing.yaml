@@ -1,5 +1,5 @@
-title: Fencing a zombie
-promise: See how Kafka stops a worker that was replaced but is still running.
+title: A zombie worker returns
+promise: Replace a stalled worker, and then let the old one wake up.
 revision: 3
 seconds: 45
 
@@ -42,7 +42,7 @@ invariants:
   - {text: "A fenced producer writes nothing more", checker: kafka, invariant: fenced}
 
 controls:
-  - {kind: kill, title: "Kill −9"}
+  - {kind: kill, title: Kill}
   - {kind: pause, title: Pause}
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
 
@@ -82,9 +82,9 @@ beats:
 exercises:
   - name: zombie-commits
     after_beat: 2
-    situation: "Worker 1 was only slow. It wakes up and tries to commit its transaction."
+    situation: "Worker 1 was only slow. It will wake up and try to commit its transaction."
     ask: What does the coordinator do?
-    choices: ["It commits, because the transactional ID is valid", "It gives worker 1 a new epoch", It rejects the commit]
+    choices: [It accepts the commit, "It gives worker 1 a new epoch", It rejects the commit]
     show: [fencing]
     do: resume n3
     until:

@@ -39,8 +39,8 @@ controls:
   - {kind: command, title: Place an order, line: do n2 send 1}
   - {kind: command, title: Hold acks, line: hold n1 n2}
   - {kind: command, title: Release acks, line: hold n1 n2 --off}
-  - {kind: command, title: Crash after write, line: break n3 --at worker.Wrote --then kill}
-  - {kind: command, title: Crash after commit, line: break n3 --at writer.Ended --then kill}
+  - {kind: command, title: Kill after write, line: break n3 --at worker.Wrote --then kill}
+  - {kind: command, title: Kill after commit, line: break n3 --at writer.Ended --then kill}
   - {kind: command, title: Restart n3, line: restart n3}
 
 task:
@@ -87,7 +87,7 @@ task:
   hints:
     - A duplicate can arise when the producer retries or when the worker repeats its work. Test each possibility separately.
     - Hold the acks for more than two seconds to make the producer retry an order, and look at the Producers picture in Details. To test the worker, click a crash button before you place an order, and then restart the worker.
-    - Hold the acks, place an order, wait three seconds, and release the acks. If the order is stored twice, the sequence numbers are missing. Otherwise, click “Crash after commit”, place an order, and restart the worker. It bills that order again because the offset was not part of the transaction.
+    - Hold the acks, place an order, wait three seconds, and release the acks. If the order is stored twice, the sequence numbers are missing. Otherwise, click “Kill after commit”, place an order, and restart the worker. It bills that order again because the offset was not part of the transaction.
   lesson: >-
     Exactly-once processing needs both an idempotent producer and a transaction that includes the worker's offset.
     A transaction cannot remove a duplicate that is already in its input, and idempotence cannot recognize work that is repeated after a crash.

@@ -35,9 +35,9 @@ groups:
 
 controls:
   - {kind: command, title: Process an order, line: do n3 work 1}
-  - {kind: command, title: Crash after the next read, line: break n3 --at worker.Took --then kill}
-  - {kind: command, title: Crash after the next write, line: break n3 --at worker.Wrote --then kill}
-  - {kind: command, title: Crash after the next commit, line: break n3 --at writer.Ended --then kill}
+  - {kind: command, title: Kill after the next read, line: break n3 --at worker.Took --then kill}
+  - {kind: command, title: Kill after the next write, line: break n3 --at worker.Wrote --then kill}
+  - {kind: command, title: Kill after the next commit, line: break n3 --at writer.Ended --then kill}
   - {kind: command, title: Restart n3, line: restart n3}
 
 task:
@@ -71,8 +71,8 @@ task:
       failed: You changed a setting. This task can be solved with the original settings.
   hints:
     - A read_uncommitted consumer receives every record in the log, even if the record's transaction is later aborted.
-    - The worker must crash after it has written the bill but before it commits. A crash button only sets a breakpoint, so click it before you process the order.
-    - Process the first order. Then click “Crash after the next write” and “Process an order”, wait for the crash, and restart $n3. After $crashes, process the order normally.
+    - The worker must crash after it has written the bill but before it commits. A “Kill after” button only sets a breakpoint, so click it before you process the order.
+    - Process the first order. Then click “Kill after the next write” and “Process an order”, wait for the crash, and restart $n3. After $crashes, process the order normally.
   lesson: >-
     Aborting a transaction does not remove its records from the log; it only adds a marker that tells read_committed consumers to skip them.
     Exactly-once processing therefore works only if every downstream consumer uses read_committed, which is not the Java client's default.

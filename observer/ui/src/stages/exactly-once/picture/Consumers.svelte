@@ -4,9 +4,9 @@
     import type { Bead } from '../../../walk/picture';
     import Canvas from '../../kafka/diagram/Canvas.svelte';
     import { formatRoughDuration } from '../../kafka/diagram/shapes';
-    import { partitionKey } from '../../kafka/client-traffic';
+    import { partitionKey, transactionOutcome } from '../../kafka/client-traffic';
     import type { Frame } from '../../kafka/partition/frame';
-    import { layoutRow, type Pointer, type RowRecord } from '../../kafka/partition/layout';
+    import { layoutRow, type Pointer, type RowRecord, type Span } from '../../kafka/partition/layout';
     import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
     import { logRecords, topicPartitions } from '../../kafka/topics';
     import { clamp, textWidth } from '../../shared/geometry';
@@ -18,11 +18,12 @@
         last: Pipeline;
         frame: Frame;
         stable: boolean; // Whether to draw the last stable offset.
+        fetched: boolean; // Whether to mark the offsets in the latest Fetch response.
         beads: readonly Bead[];
         onbead: (n: number) => void;
     }
 
-    let { state: s, last, frame, stable, beads, onbead }: Props = $props();
+    let { state: s, last, frame, stable, fetched, beads, onbead }: Props = $props();
     const { small, width, height } = $derived(frame);
     const topic = $derived(s.members[findNodes(s, 'consumer')[0] ?? 0]?.topic ?? '');
     const records = $derived(topicRecords(s, topic));
@@ -37,15 +38,36 @@
         end,
         maxPitch: 150,
     });
+    const withTransactionColor = (record: RowRecord): RowRecord =>
+        !record.kind && transactionOutcome(s.traffic, topic, 0, record.offset)
+            ? { ...record, color: 'var(--k-vote)' }
+            : record;
     const log = $derived.by(() => {
         const offset =
             s.traffic.lastStableOffsets[partitionKey(topic, 0)] ??
             records.find((r) => r.state === 'uncommitted')?.offset;
         const pointers: Pointer[] =
             stable && offset !== undefined
-                ? [{ offset, label: 'last stable offset', shape: 'line', side: 'above' }]
+                ? [{ offset, label: 'last stable offset', shape: 'line', side: 'above', subject: 'stable' }]
                 : [];
-        return layoutRow(records.map(withTransactionNote), { ...shape, y: 50, pointers });
+        const response = fetched && s.traffic.messages.findLast(({ kind }) => kind === 'fetch');
+        const spans: Span[] = response
+            ? [
+                  {
+                      from: response.offset,
+                      to: response.end,
+                      label: 'sent to the new consumer',
+                      tone: 'accent',
+                      subject: 'fetched',
+                  },
+              ]
+            : [];
+        return layoutRow(records.map(withTransactionNote).map(withTransactionColor), {
+            ...shape,
+            y: 50,
+            pointers,
+            spans,
+        });
     });
 
     function recordsReceivedBy(node: number | undefined): RowRecord[] {
@@ -63,7 +85,11 @@
     const consumers = $derived(
         ['uncommitted', 'committed'].map((level, i) => {
             const received = recordsReceivedBy(findNodes(s, 'consumer', 'isolation_level', `read-${level}`)[0]);
-            const row = layoutRow(received, { ...shape, y: 66 + (i + 1) * pitch - i * 14, offsets: false });
+            const row = layoutRow(received.map(withTransactionColor), {
+                ...shape,
+                y: 66 + (i + 1) * pitch - i * 14,
+                offsets: pitch > 150,
+            });
             const aborted = records.find((record) => record.state === 'aborted');
             const redone = records.findLast((record) => record !== aborted && record.value === aborted?.value);
             const finished = aborted && received.some((record) => record.offset === redone?.offset);
@@ -82,12 +108,13 @@
 </script>
 
 <Canvas {frame} {spots} {beads} {onbead}>
-    <text class="title" x="6" y={stable ? 19 : 40}>The {topic} log</text>
-    <PartitionRow row={log} />
+    <text class="title" x="6" y={stable || fetched ? 11 : 40}>The {topic} log</text>
+    <PartitionRow row={log} subject="log" />
+    <text x={width - 6} y="14" text-anchor="end" style:fill="var(--k-vote)">■ written in a transaction</text>
     {#each consumers as { level, title, row, verdict, twice } (level)}
-        <text class="title" x="6" y={row.y - 10}>{title}</text>
+        <text class="title" data-subject={level} x="6" y={row.y - 10}>{title}</text>
         <text class={twice ? 'fault-text' : 'ok-text'} x={width - 6} y={row.y - 10} text-anchor="end">{verdict}</text>
-        <PartitionRow {row} />
+        <PartitionRow {row} subject={level} />
     {/each}
     <text x={width - 6} y={height - 5} font-size={small ? 12 : 15} text-anchor="end"
         >Times run from write to delivery{s.delay && `, on links slowed to ${s.delay}`}.</text

@@ -85,7 +85,7 @@
 
 <Canvas {frame} {spots} {beads} {onbead}>
     {#if periods.length > 1}<path class="rule" d="M0 {height / 2}H{width}" />{/if}
-    {#each workers as { title, plan, top, runs, billed, final, row, aborted } (title)}
+    {#each workers as { title, plan, top, runs, billed, final, row, aborted }, index (title)}
         <text class="title" x="4" y={top + line / 2 + 5}>{title}</text>
         {#if billed > 0}
             <text
@@ -123,7 +123,7 @@
             {/if}
         {/each}
         <text x="4" y={row.y + cell / 2 + 4}>bills log</text>
-        <PartitionRow {row} />
+        <PartitionRow {row} subject={index === 0 ? 'worker' : 'transaction'} />
     {/each}
 </Canvas>
 

@@ -4,11 +4,11 @@
     import { isDead } from '../../../model/processes';
     import type { Bead } from '../../../walk/picture';
     import Canvas from '../../kafka/diagram/Canvas.svelte';
+    import Wire from '../../kafka/diagram/Wire.svelte';
     import { findBatch } from '../../kafka/client-traffic';
     import type { Frame } from '../../kafka/partition/frame';
     import { layoutRow, type RowRecord } from '../../kafka/partition/layout';
     import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
-    import Message from '../../shared/Message.svelte';
     import { topicRecords, topicTitle, findWorkers, type Pipeline } from '../pipeline';
 
     interface Props {
@@ -21,7 +21,7 @@
     let { state: s, frame, beads, onbead }: Props = $props();
     const { small, width, height } = $derived(frame);
     const line = $derived(small ? 18 : 25);
-    const boxWidth = $derived(Math.min(300, width / 2 - 12));
+    const boxWidth = $derived(width / 2 - 12);
     const coordinator = $derived({ x: 6, y: height * 0.45, width: width - 12, height: line * 2.7 });
     const nodes = $derived(findWorkers(s, 'exactly-once').slice(0, 2));
     const results = $derived(s.members[nodes[0] ?? 0]?.results ?? '');
@@ -36,13 +36,21 @@
             const commits = !!ending && ending.sentAt >= (s.working[node]?.ns ?? Infinity);
             const box = { x: width * (0.25 + i / 2) - boxWidth / 2, y: 6, width: boxWidth, height: line * 3.7 };
             const fault = fenced ? 'fenced' : isDead(life) ? 'crashed' : life === 'paused' ? 'stalled' : '';
-            const request = commits ? `EndTxn (epoch ${ending.epoch})` : 'InitProducerId';
-            return { node, box, session, fenced, fault, request };
+            const request = commits
+                ? ['EndTxn', `commit, epoch ${ending.epoch}`]
+                : ['InitProducerId', 'register the ID'];
+            let response = ['OK', `epoch ${session?.epoch}`];
+            if (commits) response = session?.state === 'ready' ? ['OK', 'committed'] : [];
+            if (fenced) response = ['Error', 'old epoch'];
+            return { node, box, session, fenced, fault, request, response };
         }),
     );
     function withEpochNote(record: RowRecord): RowRecord {
         const batch = record.kind ? undefined : findBatch(s.traffic, results, 0, record.offset);
-        return batch ? { ...record, note: `epoch ${batch.epoch}` } : record;
+        const subject = record.state === 'aborted' || record.value === 'ABORT' ? 'abort' : 'log';
+        return batch
+            ? { ...record, subject, value: `${record.value} bill`, note: `epoch ${batch.epoch}` }
+            : { ...record, subject };
     }
     const row = $derived(
         layoutRow(topicRecords(s, results).map(withEpochNote), {
@@ -66,11 +74,25 @@
     });
 </script>
 
+{#snippet message([name, meaning]: string[], x: number, from: number, to: number, color: string)}
+    {@const label = { x: x + (from < to ? 8 : -8), y: from + (to - from) * (small ? 0.3 : 0.5) }}
+    <g text-anchor={from < to ? 'start' : 'end'}>
+        <Wire
+            points={[
+                { x, y: from },
+                { x, y: to },
+            ]}
+            {color}
+        />
+        <text {...label} style:fill={color} font-weight="500">{name}</text>
+        <text {...label} dy="1.2em">{meaning}</text>
+    </g>
+{/snippet}
+
 <Canvas {frame} {spots} {beads} {onbead}>
-    {#each workers as { node, box, session, fenced, fault, request }, i (node)}
-        {@const x = box.x + box.width / 2}
+    {#each workers as { node, box, session, fenced, fault, request, response }, i (node)}
         {@const from = box.y + box.height}
-        <rect class="box" class:down={fault} {...box} rx="6" />
+        <rect class="box" data-subject={i === 0 ? 'zombie' : 'successor'} class:down={fault} {...box} rx="6" />
         <text x={box.x + 9} y={box.y + line}
             ><tspan class="title">Worker {i + 1}</tspan><tspan class="fault-text" dx="8">{fault}</tspan></text
         >
@@ -79,18 +101,20 @@
             >{session ? `epoch ${session.epoch}` : 'not started'}</text
         >
         {#if session}
-            <Message
-                from={{ x, y: from }}
-                to={{ x, y: coordinator.y - (fenced ? 12 : 1) }}
-                progress={1}
-                lost={fenced}
-                color={fenced ? 'var(--fault)' : undefined}
-                label={request}
-                fontSize={small ? 12 : 15}
-            />
+            {@const inset = small ? 6 : 50}
+            {@render message(request, box.x + inset, from, coordinator.y, 'var(--k-request)')}
+            {#if response.length > 0}
+                {@render message(
+                    response,
+                    box.x + box.width - inset,
+                    coordinator.y,
+                    from,
+                    fenced ? 'var(--fault)' : 'var(--ok)',
+                )}
+            {/if}
         {/if}
     {/each}
-    <rect class="box" {...coordinator} rx="6" />
+    <rect class="box" data-subject="coordinator" {...coordinator} rx="6" />
     <text class="title" x="15" y={coordinator.y + line}>Transaction coordinator</text>
     {#if s.epoch >= 0}<text class="accent-text" x="15" y={coordinator.y + line * 2}>{id} is at epoch {s.epoch}</text
         >{/if}

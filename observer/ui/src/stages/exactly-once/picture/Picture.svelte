@@ -6,7 +6,7 @@
 
     export const parts = [
         ...['plain-producer', 'idempotent-producer', 'plain-worker', 'transactional-worker'],
-        ...['consumers', 'stable', 'fencing', 'guarantees', 'crashes'],
+        ...['consumers', 'stable', 'fetched', 'fencing', 'guarantees', 'crashes'],
         ...['name', 'orders', 'readers', 'delay', 'emails'], // These add details to the transactional worker.
         // These parts draw nothing. Captions use them to point at a place in the picture.
         ...['producer', 'ack', 'log', 'sequences', 'offset', 'worker', 'abort', 'uncommitted', 'committed'],
@@ -108,7 +108,7 @@
             />{/snippet}
     </Stack>
 {:else if show.has('consumers')}
-    <Consumers {state} {last} {frame} stable={show.has('stable')} {beads} {onbead} />
+    <Consumers {state} {last} {frame} stable={show.has('stable')} fetched={show.has('fetched')} {beads} {onbead} />
 {:else if show.has('transactional-worker')}
     <Transaction {state} {frame} {show} {asking} {beads} {onbead} />
 {:else if show.has('crashes')}
@@ -132,7 +132,16 @@
             {#if panel}
                 {#if i > 0}<path class="rule" d="M0 {panel.y}H{frame.width}" />{/if}
                 {#if producer}
-                    <Retry {state} {last} {at} {node} {panel} {small} titled={panels.length > 1} />
+                    <Retry
+                        {state}
+                        {last}
+                        {at}
+                        {node}
+                        {panel}
+                        {small}
+                        titled={panels.length > 1}
+                        isSubject={i === panels.length - 1}
+                    />
                 {:else}
                     <Worker {state} {last} {at} {node} {panel} {small} />
                 {/if}

@@ -17,9 +17,11 @@
         panel: Rect;
         small: boolean;
         titled: boolean;
+        isSubject: boolean; // False if the panel is only there for comparison.
     }
 
-    let { state: s, last, at, node, panel, small, titled }: Props = $props();
+    let { state: s, last, at, node, panel, small, titled, isSubject }: Props = $props();
+    const subject = (parts: string): string | undefined => (isSubject ? parts : undefined);
     const { producer, broker, lineAt } = $derived(retryLayout(panel, small));
     const fontSize = $derived(small ? 12 : 15);
     const topic = $derived(s.members[node]?.topic ?? '');
@@ -62,7 +64,7 @@
 {#if titled}<text class="title" x={panel.x} y={panel.y + (small ? 18 : 28)}
         >{idempotent ? 'With' : 'Without'} idempotence</text
     >{/if}
-<rect class="box" {...producer} rx="6" />
+<rect class="box" data-subject={subject('producer')} {...producer} rx="6" />
 <text class="title" x={producer.x + producer.width / 2} y={producer.y + producer.height / 2 - 4} text-anchor="middle"
     >Producer</text
 >
@@ -75,7 +77,7 @@
     >
 {/if}
 
-<rect class="box" {...broker} rx="6" />
+<rect class="box" data-subject={subject('log sequences')} {...broker} rx="6" />
 <text x={broker.x + 8} y={broker.y + (small ? 17 : 24)}
     ><tspan class="title">Broker</tspan><tspan dx="8">{topicTitle(topic)} log</tspan></text
 >
@@ -100,6 +102,7 @@
         progress={travelProgress(message.sentAt, message.arrivedAt, at) * (lost ? 0.65 : 1)}
         lost={lost && message.arrivedAt <= at}
         color={message.kind !== 'ack' ? undefined : lost && message.arrivedAt <= at ? 'var(--fault)' : 'var(--ok)'}
+        subject={lost ? subject('ack') : undefined}
         label={messageLabel(message)}
         labelAt={{
             x: (producer.x + producer.width + broker.x) / 2 + (message.kind === 'ack' ? 14 : 0),

@@ -81,19 +81,30 @@
     const coordinator = $derived({ ...worker, x: width - 2 - worker.width });
     const below = $derived(worker.y + worker.height);
     const lower = $derived(height * 0.63);
-    const layoutLog = (records: readonly RowRecord[], y: number) =>
+    const layoutLog = (records: readonly RowRecord[], y: number, firstSlot = 0) =>
         layoutRow(
-            records.map((record, offset) => ({ ...withTransactionNote(record), offset })),
-            { x: gutter, y, width: inner, height: cell, end: 4, maxPitch: 300, offsets: false },
+            records.map((record, i) => ({ ...withTransactionNote(record), offset: firstSlot + i })),
+            { x: gutter, y, width: inner, height: cell, start: 0, end: 4, maxPitch: 300, offsets: false },
         );
+    const latestBillSlot = $derived(log.findLastIndex((record) => !record.kind));
     const logs = $derived.by(() => {
         const named = log.map((record) => (record.kind ? record : { ...record, value: `${record.value ?? ''} bill` }));
         const offsets = recordsStartingAtValue(s.offsetLog, offsetLabel((order?.offset ?? 0) + 1));
-        const title =
-            topicRecords(s, results).length > log.length ? 'bills log (earlier bills not shown)' : 'bills log';
+        const title = topicRecords(s, results).length > log.length ? 'bills log (newest bills)' : 'bills log';
         return [
             { title, row: layoutLog(named, height * 0.38) },
-            ...(bottom === 'offsets' ? [{ title: 'offsets log', row: layoutLog(offsets, height * 0.7) }] : []),
+            ...(bottom === 'offsets'
+                ? [
+                      {
+                          title: 'offsets log',
+                          row: layoutLog(
+                              offsets,
+                              height * 0.7,
+                              offsets[0]?.state === 'aborted' ? 0 : Math.max(0, latestBillSlot),
+                          ),
+                      },
+                  ]
+                : []),
         ];
     });
     const orders = $derived.by(() => {
@@ -148,13 +159,13 @@
 
 <Canvas {frame} {spots} {beads} {onbead}>
     <g font-size={font}>
-        <rect class="box" class:down {...worker} rx="6" />
+        <rect class="box" data-subject="worker" class:down {...worker} rx="6" />
         <text class="title" x={worker.x + 9} y={worker.y + line}>Worker</text>
         <text class:fault-text={down} x={worker.x + 9} y={worker.y + line * 2}>{activity}</text>
         {#if show.has('name')}
             <text class="accent-text" x={worker.x + 9} y={worker.y + line * 3}>transactional ID: “{id}”</text>
         {/if}
-        <rect class="box" {...coordinator} rx="6" />
+        <rect class="box" data-subject="coordinator" {...coordinator} rx="6" />
         <text class="title" x={coordinator.x + 9} y={worker.y + line}>Transaction coordinator</text>
         {#if log.length > 0}
             <text x={coordinator.x + 9} y={worker.y + line * 2}>transaction status:</text>
@@ -175,7 +186,7 @@
 
         {#each logs as { title, row } (title)}
             <text class="title" x={gutter} y={row.y - 10}>{title}</text>
-            <PartitionRow {row} />
+            <PartitionRow {row} subject="log" />
             {#if showsRequests && row.slots.some((slot) => slot.record) && marker && (marker === 'COMMIT' || !working)}
                 <Wire
                     points={elbowPathToLog(
@@ -184,7 +195,7 @@
                         row.y,
                     )}
                     color={marker === 'COMMIT' ? 'var(--ok)' : 'var(--fault)'}
-                    label={row === logs[0]?.row ? `writes ${marker} marker${logs.length > 1 ? 's' : ''}` : ''}
+                    label={row === logs[0]?.row ? `writes ${marker} marker${logs[1] && marker === 'COMMIT' ? 's' : ''}` : ''}
                     labelAt={{ x: width - gutter / 3 - font * 5.8, y: below + font * 1.1 }}
                     fontSize={font}
                 />
@@ -193,7 +204,18 @@
             {/if}
         {/each}
 
-        {#if bottom === 'orders'}
+        {#if bottom === 'offsets' && latestBillSlot >= 0}
+            {@const box = {
+                x: gutter + (latestBillSlot * inner) / 4 - 4,
+                y: height * 0.38 - line - 6,
+                width: inner / 2 + 8,
+                height: height * 0.32 + cell + line * 3,
+            }}
+            <rect class="outline" data-subject="transaction" {...box} rx="8" />
+            <text class="accent-text" x={box.x + box.width / 2} y={box.y + box.height - 8} text-anchor="middle"
+                >one transaction</text
+            >
+        {:else if bottom === 'orders'}
             <text class="title" x={gutter} y={orders.y - 10}>orders log</text>
             <PartitionRow row={orders} />
         {:else if bottom === 'readers'}
@@ -205,7 +227,7 @@
             {#each consumers as { level, delays, box } (level)}
                 {@const size = Math.min(130, box.width / 2 - 14)}
                 {@const delay = delays.at(-1) ?? 0}
-                <rect class="box" {...box} rx="6" />
+                <rect class="box" data-subject={level} {...box} rx="6" />
                 <text class="title" x={box.x + 9} y={box.y + line}>read_{level}</text>
                 <text x={box.x + 9} y={box.y + line * 1.85}
                     >This consumer {level === 'committed' ? 'waits' : 'does not wait'}.</text
@@ -246,7 +268,15 @@
             {/each}
         {:else if bottom === 'emails'}
             {@const y = lower + (height - lower + line) / 2}
-            <rect class="box" x={gutter - 6} y={lower} width={inner + 12} height={height - lower - 4} rx="6" />
+            <rect
+                class="box"
+                data-subject="emails"
+                x={gutter - 6}
+                y={lower}
+                width={inner + 12}
+                height={height - lower - 4}
+                rx="6"
+            />
             <text class="title" x={gutter + 4} y={lower + line}>The customer’s inbox (hypothetical)</text>
             <Wire points={elbowPathToLog(gutter / 3, gutter - 7, y - cell / 2)} />
             {#if asking}

@@ -38,7 +38,9 @@
     });
 
     const orders = $derived.by(() => {
-        const pointers: Pointer[] = [{ offset: committed, label: 'committed offset', shape: 'flag', tone: 'ok' }];
+        const pointers: Pointer[] = [
+            { offset: committed, label: 'committed offset', shape: 'flag', tone: 'ok', subject: 'offset' },
+        ];
         const highlightCurrent = (one: RowRecord): RowRecord =>
             one.offset === work?.offset && done < 3 ? { ...one, state: 'highlighted' } : one;
         return layoutRow(topicRecords(s, topic).map(highlightCurrent), {
@@ -80,9 +82,9 @@
 <text class="title" x={orders.left} y={orders.y - 10}>{topicTitle(topic)} log</text>
 <PartitionRow row={orders} />
 <text class="title" x={bills.left} y={bills.y - 10}>{topicTitle(results)} log</text>
-<PartitionRow row={bills} />
+<PartitionRow row={bills} subject="log" />
 
-<rect class="box" class:down {...worker} rx="6" />
+<rect class="box" data-subject="worker" class:down {...worker} rx="6" />
 <text x={worker.x + 9} y={worker.y + line} font-size={size}>
     <tspan class="title">Worker</tspan>
     {#if down}
