@@ -1,6 +1,6 @@
 title: Inside the cleaner
-promise: See how the cleaner finds each key's latest record, what that costs, and why a crash cannot damage the log.
-revision: 3
+promise: See how the cleaner finds each key's latest record, and then crash the broker in the middle of that work.
+revision: 4
 seconds: 49
 
 terms:
@@ -22,34 +22,35 @@ beats:
     show: [segments, cleaner, offset-map, new-segment]
     do: do n2 send coffee 2.50 tea 2.10 soup 5.00 coffee 2.70 coffee 2.90 tea 2.20 coffee 3.10 tea 2.40 cake 3.90
     until:
+      # The crash comes within the first segment, because Kafka would swap that segment in before it reads the second.
       - event: kafka.Record offset=8
-        then: [break n1 --at 'kafka.Kept offset=6' --then kill, do n1 config prices cleanup.policy=compact]
+        then: [break n1 --at 'kafka.Cleaned offset=3' --then kill, do n1 config prices cleanup.policy=compact]
       - {event: kafka.Noted offset=0, as: scans}
       - {event: kafka.Noted offset=7, as: mapped}
       - {event: kafka.Kept offset=2, as: copies}
-      - {event: kafka.Cleaned offset=5, as: skips}
     within_ms: 20000
     tell:
       - {of: scans, at: cleaner, say: "The log cleaner first reads the closed segments and notes the latest offset of each key."}
       - {of: mapped, at: offset-map, pause: true, say: "The result is the [offset map], which the cleaner keeps in memory."}
-      - {of: copies, at: new-segment, say: "The cleaner then reads the segments again. It copies each record to a new file, unless the map lists a later offset."}
-    shot: {from: scans, to: skips, pace: 0.05}
+      - {of: copies, at: new-segment, pause: true, say: "The cleaner then reads the segments again. It copies each record to a new file, unless the map lists a later offset."}
+    shot: {from: scans, to: copies, pace: 0.05}
 
   - title: A crash during the copy
 
   - title: Swapping in the new file
     show: [segments, cleaner, offset-map, new-segment]
     tell:
-      - {of: copied, at: new-segment, pause: true, say: "This pass read {swapped.of} records twice and wrote {swapped.kept}. That disk I/O is the cost of compaction."}
+      - {of: copied, at: new-segment, pause: true, say: "The cleaner read {swapped.of} records twice and wrote {swapped.kept}. That disk I/O is the cost of compaction."}
       - {of: swapped, at: segments, pause: true, say: "Once the new file is safely on disk, it replaces the old segments."}
     shot: {from: copied, to: swapped, pace: 0.05}
 
 exercises:
   - name: crash-while-cleaning
     after_beat: 2
-    situation: The broker crashes before the cleaner has finished its copy.
+    at: copies
+    situation: The broker will crash before the cleaner has finished the first segment.
     ask: What does the log contain when the broker restarts?
-    choices: [Only the records that were copied, The records that the cleaner had not skipped yet, All nine records]
+    choices: [Only the copied records, All but the skipped records, All nine records]
     show: [segments, cleaner, offset-map, new-segment]
     until:
       - event: exit node=n1
@@ -69,6 +70,6 @@ exercises:
       - The cleaner leaves records out of the copy, but it never changes the old segments.
       - ""
     tell:
-      - {of: crashed, at: segments, say: "The crash loses the offset map and the unfinished file, but the cleaner never changed the old segments."}
+      - {of: crashed, at: segments, pause: true, say: "The crash loses the offset map and the unfinished file, but the cleaner never changed the old segments."}
       - {of: again, at: cleaner, pause: true, say: "After the restart, the cleaner simply starts over."}
     shot: {from: crashed, to: again, pace: 0.09}

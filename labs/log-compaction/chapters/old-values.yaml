@@ -1,5 +1,5 @@
-title: Why old values linger
-promise: See why a key can still appear twice after compaction, and how Kafka decides when to run the cleaner.
+title: When the cleaner runs
+promise: See which records the cleaner examines, and how Kafka decides when to run it.
 revision: 3
 seconds: 61
 
@@ -30,7 +30,7 @@ beats:
     tell:
       - {of: first, say: "A producer writes prices to a log, with each item's name as the key."}
       - {of: rolled, at: segments, say: "When the active segment is full, the broker closes it and starts another. This is a [segment roll]."}
-      - {of: last, pause: true, say: "The log cleaner reads only closed segments."}
+      - {of: last, at: segments, pause: true, say: "The log cleaner reads only closed segments."}
     shot: {from: first, to: last, pace: 0.09}
 
   - title: The cleaner runs
@@ -39,15 +39,17 @@ beats:
     show: [lanes, segments, dirty, cleaner]
     do: do n2 send tea 2.50 cake 3.90 tea 2.60 cake 4.10
     until:
+      - {event: kafka.Record offset=9, as: more}
+      - {event: kafka.Record offset=11, as: waiting}
       - {event: kafka.Record offset=12, as: closed}
       - {event: kafka.Noted, after: start, as: starts}
       - {event: kafka.Replaced, as: cleaned_again}
     within_ms: 20000
     tell:
-      - {of: closed, at: dirty, pause: true, say: "After another roll, four of the seven records in closed segments had not been compacted yet."}
-      - {of: starts, at: cleaner, say: "By default, the cleaner starts only when that share, the [dirty ratio], exceeds one half."}
+      - {of: waiting, at: dirty, pause: true, say: "More records arrive, but the cleaner waits. The [dirty ratio] counts only uncompacted records in closed segments."}
+      - {of: starts, at: dirty, pause: true, say: "The next roll raises the ratio to four out of seven. That exceeds one half, so the cleaner starts."}
       - {of: cleaned_again, at: active-segment, pause: true, say: "The old coffee price is finally gone, but now cake appears twice."}
-    shot: {from: closed, to: cleaned_again, pace: 0.05}
+    shot: {from: more, to: cleaned_again, pace: 0.05}
 
   - title: Reading across the gaps
     show: [lanes, fetch]
@@ -62,6 +64,7 @@ beats:
 exercises:
   - name: coffee-records-left
     after_beat: 2
+    at: last
     situation: The log holds five coffee records, and the latest is in the active segment.
     ask: How many coffee records remain after the cleaner runs?
     choices: [One, Two, Five]

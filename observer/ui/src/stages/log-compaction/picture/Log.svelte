@@ -15,9 +15,10 @@
         cleaner: number | undefined; // The offset that the cleaner is processing.
         namesDirty: boolean; // Labels each closed segment as clean or dirty.
         small: boolean;
+        subject?: string;
     }
 
-    let { layout, keys, cleaner, namesDirty, small }: Props = $props();
+    let { layout, keys, cleaner, namesDirty, small, subject }: Props = $props();
     const row = $derived(layout.row);
     const size = $derived(small ? 12 : 14);
 
@@ -42,7 +43,7 @@
     >{/if}
 {#each layout.segments as segment (segment.from)}
     {@const lines = segmentLabel(segment)}
-    <g class="segment {segment.kind}">
+    <g class="segment {segment.kind}" data-subject={segment.kind === 'active' ? 'active-segment' : 'segments'}>
         <rect x={segment.x} y={segment.y} width={segment.width} height={segment.height} rx="5" />
         {#each lines as line, i (i)}
             <text
@@ -68,6 +69,8 @@
 {#each row.slots as { offset, x, width, record } (offset)}
     {@const y = layout.lanes[keys.indexOf(record?.key ?? '')]}
     {#if record && record.state !== 'removed' && y !== undefined && width > 6}
+        <!-- A faded record is translucent, and the lane's line would seem to strike it out. -->
+        <path d="M{x + 2} {y}h{width - 4}" stroke="var(--bg-2)" stroke-width="3" />
         <RecordBox
             record={{ ...record, key: '' }}
             x={x + width / 2}
@@ -82,7 +85,7 @@
         {/if}
     {/if}
 {/each}
-<g class:framed={layout.segments.length > 0}><PartitionRow {row} /></g>
+<g class:framed={layout.segments.length > 0}><PartitionRow {row} {subject} /></g>
 {#if layout.input.hops}
     {@const { label, from: start, offsets } = layout.input.hops}
     {@const y = row.y + row.height + 25}
@@ -102,7 +105,7 @@
     {@const top = (layout.lanes[0] ?? row.y + layout.laneHeight / 2) - layout.laneHeight / 2}
     {@const y = row.y + row.height + 28}
     {@const middle = clamp(row.left + 44, x, row.right - 44)}
-    <g class="cleaner" data-cleaner={cleaner}>
+    <g class="cleaner" data-subject="cleaner" data-cleaner={cleaner}>
         <rect class="beam" x={x - row.pitch / 2} y={top} width={row.pitch} height={y - top} />
         <rect x={middle - 44} {y} width="88" height="22" rx="11" />
         <text x={middle} y={y + 15.5} font-size="14">log cleaner</text>

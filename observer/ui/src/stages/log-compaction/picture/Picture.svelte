@@ -7,7 +7,7 @@
         'lanes', // Draws one lane for each key.
         'segments',
         'active-segment',
-        'dirty', // Labels the closed segments that have not been cleaned yet.
+        'dirty', // Labels the closed segments that have not been cleaned yet, and draws the dirty ratio.
         'cleaner', // Shows the cleaner instead of the consumers' positions.
         'table',
         'position', // Lets a caption point at a consumer's position.
@@ -64,6 +64,7 @@
         withReadsSince,
         type TableRow,
     } from '../scene';
+    import DirtyRatio from './DirtyRatio.svelte';
     import Log from './Log.svelte';
     import Race from './Race.svelte';
     import Table from './Table.svelte';
@@ -124,6 +125,7 @@
                     label: 'history that compaction removed',
                     side: 'below',
                     tone: 'accent',
+                    subject: 'history',
                 },
             ];
         const tombstone = show.has('tombstone')
@@ -131,7 +133,7 @@
             : undefined;
         if (!tombstone) return [];
         const label = tombstone.state === 'deleted' ? 'expired tombstone (removed)' : 'tombstone';
-        return [{ from: tombstone.offset, to: tombstone.offset + 1, label }];
+        return [{ from: tombstone.offset, to: tombstone.offset + 1, label, subject: 'tombstone' }];
     }
 
     function newestConsumerReadPath(p: Partition): LogInput['hops'] {
@@ -199,9 +201,18 @@
         };
     }
 
+    // A caption that names no part is about the record that its event refers to.
+    const captionOffset = $derived.by(() => {
+        const [bead, p] = [beads.find(({ now }) => now), topicLogs(last)[0]];
+        return bead && p && !bead.at ? findEventOffset(last, p, bead.event) : undefined;
+    });
+
     function buildLog(p: Partition, title: string): LogInput {
         const records = buildRowRecords(p, last, at)
             .map(styleRecord)
+            .map((record) =>
+                p === main && record.offset === captionOffset ? { ...record, subject: 'caption' } : record,
+            )
             .map((record): RowRecord =>
                 p === other && history.includes(record.offset) ? { ...record, state: 'highlighted' } : record,
             );
@@ -298,9 +309,9 @@
             lines: [role],
         })),
     );
-    const layout = $derived(
-        layoutLogsAndTable(sandbox ? { ...frame, height: chainBox.y - 10 } : frame, logs, keys.length, reserved),
-    );
+    const gaugeBox = $derived({ ...raceBox, y: frame.height - 72, height: 72 });
+    const logsHeight = $derived(sandbox ? chainBox.y - 10 : show.has('dirty') ? gaugeBox.y : frame.height);
+    const layout = $derived(layoutLogsAndTable({ ...frame, height: logsHeight }, logs, keys.length, reserved));
 
     function markerPosition(bead: Bead): Point {
         if (bead.at === 'race') return { x: raceBox.x + (frame.small ? 144 : 176), y: raceBox.y + 9 };
@@ -384,8 +395,16 @@
 <svg class="picture" {width} {height} viewBox="0 0 {frame.width} {frame.height}" aria-hidden="true">
     {#each layout.logs as log, i (i)}
         {@const cleaner = main && i === 0 && show.has('cleaner') ? cleanerOffset(main) : undefined}
-        <Log layout={log} {keys} {cleaner} namesDirty={show.has('dirty')} small={frame.small} />
+        <Log
+            layout={log}
+            {keys}
+            {cleaner}
+            namesDirty={show.has('dirty')}
+            small={frame.small}
+            subject={i === 0 ? 'offsets' : 'new-segment other-topic'}
+        />
     {/each}
+    {#if main && show.has('dirty') && !sandbox}<DirtyRatio partition={main} box={gaugeBox} small={frame.small} />{/if}
     {#if rows.length > 0}<Table layout={layout.table} {keys} {rows} small={frame.small} />{/if}
     {#if sandbox}<NodeChain {stops} {cluster} box={chainBox} gap={frame.width / 6} small={frame.small} />{/if}
     {#if sandbox && deletion && deletion.at >= attemptStartNs}

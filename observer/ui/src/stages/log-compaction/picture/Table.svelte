@@ -14,7 +14,7 @@
     const labelMax = 9;
 </script>
 
-<g class="table" font-size={small ? 13 : 16}>
+<g class="table" data-subject="table offset-map" font-size={small ? 13 : 16}>
     {#each keys as key, i (key)}
         <text class="value" x={x + cellWidth * (i + 0.5)} y={y - 7} style:fill={laneColor(i)}
             >{shorten(key, labelMax)}</text
@@ -27,7 +27,7 @@
             <text class="name" x={left} y={middle + (row.note ? -2 : 5)}>{row.name}</text>
             <text x={left} y={middle + (small ? 11 : 14)} font-size={small ? 12 : 13}>{row.note}</text>
             {#each row.cells as cell, i (i)}
-                <g class:wrong={cell.wrong} class:empty={cell.empty}>
+                <g data-subject={cell.wrong ? 'mistakes' : undefined} class:wrong={cell.wrong} class:empty={cell.empty}>
                     <rect x={x + cellWidth * i + 1} y={top + 1} width={cellWidth - 2} height={rowHeight - 2} />
                     <text
                         class="value"
