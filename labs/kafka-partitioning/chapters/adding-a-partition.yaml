@@ -1,5 +1,5 @@
 title: Adding a partition
-promise: See why adding a partition can reorder a key's records, and how to add one safely.
+promise: Add a partition while a record is still waiting to be read.
 revision: 3
 seconds: 49
 
@@ -61,7 +61,7 @@ beats:
   - title: A fourth partition
 
   - title: Catch up first
-    show: [history, topic, partitioner, lamps, lag]
+    show: [history, topic, partitioner, lamps, lag, new-round]
     do: do n2 send kitchen on
     until:
       - event: consumer.Read key=kitchen value=on
@@ -73,14 +73,15 @@ beats:
       - {event: consumer.Read key=kitchen value=off, as: obeyed}
     within_ms: 20000
     tell:
-      - {of: drained, at: consumer, pause: true, say: "To be safe, stop the producers and wait for zero consumer lag. Then add the partition and restart the producers."}
-      - {of: obeyed, at: lamps, pause: true, say: "A fifth partition moves the key again. This time no older record is waiting, so the commands are applied in order."}
+      - {of: drained, at: consumer, pause: true, say: "We try again with a new “on” command. This time, we wait for zero consumer lag before we add a partition."}
+      - {of: obeyed, at: lamps, pause: true, say: "A fifth partition moves the key again. No older record is waiting, so the commands are applied in order."}
     shot: {from: drained, to: obeyed, pace: 0.09}
 
 exercises:
   - name: waiting-record
     after_beat: 2
-    situation: An operator adds a fourth partition, so “kitchen” now hashes to partition 3. The producer sends an “off” command before consumer 2 resumes.
+    at: waits
+    situation: With a fourth partition, “kitchen” will hash to partition 3. The producer will then send an “off” command before consumer 2 resumes.
     ask: What happens to the waiting “on” command?
     choices: [It moves to partition 3 and is applied first, It stays and is applied last, It stays and delays the “off” command]
     show: [history, topic, partitioner, lamps]

@@ -1,5 +1,5 @@
 title: Two clients, two hash functions
-promise: See how two client libraries can send the same key to different partitions, and how to make them agree.
+promise: Send the same key from two different client libraries.
 revision: 3
 seconds: 47
 
@@ -62,7 +62,7 @@ beats:
   - title: The same key from producer B
 
   - title: One partitioner for all producers
-    show: [history, topic, partitioner, hash-names, lamps]
+    show: [history, topic, partitioner, hash-names, lamps, new-round]
     do: [set n4 paused=true, set n3 partitioner=murmur2, do n2 send hall on]
     until:
       - event: kafka.Record key=hall value=on
@@ -81,9 +81,10 @@ beats:
 exercises:
   - name: other-hash
     after_beat: 2
-    situation: Producer B now sends an “off” command for the hall lamp. With CRC32, the key “hall” hashes to partition 2.
-    ask: What does the broker do with the record?
-    choices: [It stores the record in partition 2, It redirects the record to partition 0, It rejects the record]
+    at: waits
+    situation: Producer B will send “off”, and CRC32 maps “hall” to partition 2. Consumer 1 resumes afterward.
+    ask: How does the lamp end up?
+    choices: ["On, because “off” overtakes “on”", "Off, because the broker keeps each key in order", "On, because the broker rejects “off”"]
     show: [history, topic, partitioner, hash-names, lamps]
     do: do n3 send hall off
     until:
@@ -96,12 +97,12 @@ exercises:
     measure: field of=stored name=partition
     when: ["> 0", "= 0", "< 0"]
     prove: [waits, stored, late]
-    found: It stores the record in partition {stored.partition}
+    found: The lamp stays on
     wrong:
       - ""
       - Only producers hash keys. The broker does not track which partition a key belongs to.
       - The broker does not compare the key with the partition, so it has no reason to object.
     tell:
-      - {of: stored, pause: true, say: "The broker appends each record to the partition that the producer chose, so this key is now in two partitions."}
+      - {of: stored, at: unread, pause: true, say: "The broker appends each record to the partition that the producer chose, so this key is now in two partitions."}
       - {of: late, at: lamps, pause: true, say: "When consumer 1 resumes, it applies the older “on” command last, so the lamp stays lit."}
     shot: {from: stored, to: late, pace: 0.09}

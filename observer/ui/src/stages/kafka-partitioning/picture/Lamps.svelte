@@ -36,7 +36,7 @@
 </script>
 
 <g class="lamps" font-size={size} data-on={lamps.filter((lamp) => lamp.on).length}>
-    <rect {...box} rx="6" />
+    <rect {...box} data-subject="lamps" rx="6" />
     {#each lamps as lamp, i (lamp.key)}
         {@const { x, y, r } = placeBulb(i)}
         {@const left = tight ? x - r : x + r * 1.3}

@@ -22,6 +22,7 @@
         'order', // Lets a caption point at the sandbox's list of processed records.
         'trade-off', // Also shows the topic's previous experiment, to compare two partitioners.
         'history', // Shows all records instead of only those of the latest experiment.
+        'new-round', // The lamps list only the commands since the latest "on".
     ] as const;
 
     export const liveView: LiveView<History> = {
@@ -149,7 +150,10 @@
         buildTopicLayoutInput(burst),
     ]);
     const producers = $derived(topicClients(s, 'producer', burst.topic).slice(0, 2));
-    const lamps = $derived(show.has('lamps') ? lampStates(s, burst, keys) : []);
+    const roundStart = $derived(
+        show.has('new-round') ? last.produced.findLast(({ value }) => value === 'on')?.ns : undefined,
+    );
+    const lamps = $derived(show.has('lamps') ? lampStates(s, { ...burst, from: roundStart ?? burst.from }, keys) : []);
     const orderBox = $derived({ x: 16, y: frame.height - ORDER_HEIGHT, width: frame.width - 32, height: ORDER_HEIGHT });
     const layout = $derived.by(() => {
         const [topic] = topics;
@@ -188,6 +192,14 @@
     // round-robin producer's last record has arrived.
     const isIdle = (node: number): boolean =>
         !show.has('peak') && (asking || (partitionerName(node) === 'round-robin' && at > lastAppendTime(last, burst)));
+
+    const subjectPartition = $derived.by(() => {
+        const bead = beads.find(({ now }) => now);
+        const lanes = topics.at(-1)?.lanes ?? [];
+        if (bead?.at === 'lag') return lanes.toSorted((a, b) => b.lag - a.lag)[0]?.partition;
+        return findEventRecord(last, bead?.event ?? 0)?.partition ?? lanes.at(-1)?.partition;
+    });
+    const latestSender = $derived(s.produced.at(-1)?.node);
 
     function markerPosition(bead: Bead): Point {
         if (bead.at === 'order') return { x: orderBox.x + 11, y: orderBox.y + 10 };
@@ -260,6 +272,7 @@
             {broker}
             brokerFault={processLabel(sandbox && cluster?.processes[broker])}
             links={consumers.map(linkToBroker)}
+            subjectPartition={i === layout.topics.length - 1 ? subjectPartition : undefined}
             title={topicTitle(i)}
             small={frame.small}
             showLag={show.has('lag')}
@@ -284,6 +297,7 @@
                 partitioner={show.has('partitioner') ? partitionerName(node) : ''}
                 choice={isIdle(node) ? undefined : latestProduced(s, burst, node, focus)}
                 namesHash={show.has('hash-names')}
+                isSubject={producers.length === 1 || node === latestSender}
                 shared={producers.length > 1}
                 small={frame.small}
             />

@@ -16,10 +16,11 @@
         choice: ProducedRecord | undefined;
         namesHash: boolean; // Shows the function's name, such as "murmur2", instead of "hash".
         small: boolean;
+        isSubject: boolean; // Whether a caption about the producer means this one.
         shared: boolean; // True if there are other producers. Only the chosen route is then drawn, to avoid clutter.
     }
 
-    let { node, box, topic, link, name, partitioner, choice, namesHash, small, shared }: Props = $props();
+    let { node, box, topic, link, name, partitioner, choice, namesHash, small, shared, isSubject }: Props = $props();
     const hashes = $derived(partitioner === 'murmur2' || partitioner === 'crc32');
     const hash = $derived(
         !namesHash
@@ -71,7 +72,7 @@
             {#if chosen}<path class="head" d="M{topic.box.x + 4} {y}l-9 -5v10z" />{/if}
         </g>
     {/each}
-    <rect {...box} data-anchor={node} rx="8" />
+    <rect {...box} data-subject={isSubject ? 'producer' : undefined} data-anchor={node} rx="8" />
     <text x={middle.x} y={middle.y + (!rule ? 5 : small ? -4 : -8)} font-size={!small ? 18 : rule ? 13 : 15}
         >{name}</text
     >

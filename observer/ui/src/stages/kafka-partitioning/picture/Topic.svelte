@@ -17,28 +17,42 @@
         links: readonly Connection[]; // Each consumer's connection to the broker.
         broker: number; // The broker's node in a sandbox, or 0.
         brokerFault: string;
+        subjectPartition: number | undefined; // The partition that the current caption is about.
     }
 
-    let { layout, title, small, showLag, showPace, showFast, showGroup, consumers, links, broker, brokerFault }: Props =
-        $props();
+    let {
+        layout,
+        title,
+        small,
+        showLag,
+        showPace,
+        showFast,
+        showGroup,
+        consumers,
+        links,
+        broker,
+        brokerFault,
+        subjectPartition,
+    }: Props = $props();
     const OVERLOADED = 4; // A consumer with this much lag is highlighted.
     const box = $derived(layout.box);
 </script>
 
 {#if showGroup && layout.rows[0]}
     {@const { x, width } = layout.rows[0].consumer}
-    <rect class="group" x={x - 3} y={box.y} width={width + 7} height={box.height} rx="6" />
+    <rect class="group" data-subject="group" x={x - 3} y={box.y} width={width + 7} height={box.height} rx="6" />
     <text class="title" x={x + width / 2} y={box.y + 17} font-size={small ? 12 : 13} text-anchor="middle"
         >consumers</text
     >
 {/if}
 {#if title}
-    <rect class="topic" class:down={brokerFault} data-anchor={broker} {...box} rx="6" />
+    <rect class="topic" data-subject="topic broker" class:down={brokerFault} data-anchor={broker} {...box} rx="6" />
     <!-- An incident's marker stands on the broker's corner. -->
     <text class="title" x={box.x + (broker ? 22 : 6)} y={box.y + 17} font-size={small ? 13 : 15}>{title}</text>
 {/if}
 {#each layout.rows as { lane, row, consumer, wire } (lane.partition)}
-    <PartitionRow {row} />
+    {@const isSubject = lane.partition === subjectPartition}
+    <PartitionRow {row} subject={isSubject ? 'unread' : undefined} />
     {#if layout.alone}
         <text x={row.left} y={row.y - 14} font-size={small ? 13 : 16}>partition {lane.partition}</text>
         {#if offsetX(row, lane.position + lane.lag) + 70 < row.right && lane.entries.length > 0}
@@ -81,7 +95,12 @@
                         consumer.height}"
                 />{/if}
             <path class="head" d="M{x} {row.y + row.height - 2}l-5 8h10z" />
-            <rect {...consumer} data-anchor={consumers[lane.partition]} rx="8" />
+            <rect
+                {...consumer}
+                data-subject={isSubject ? 'consumer lag' : undefined}
+                data-anchor={consumers[lane.partition]}
+                rx="8"
+            />
             {#each lines as line, i (i)}
                 <text
                     class:note={line !== name}
