@@ -7,7 +7,8 @@
 
     let { data, panel, share, width, height }: PlotProps = $props();
 
-    const { atNs = [], values = [] } = $derived(data.series[0] ?? {});
+    const atNs = $derived(data.series[0]?.atNs ?? []);
+    const values = $derived(data.series[0]?.values ?? []);
     const bottom = $derived(height - margin.bottom);
     const xOf = $derived(linear([data.fromNs, data.toNs], [margin.side, width - margin.side]));
     const yOf = $derived(linear([Math.min(0, ...values), Math.max(panel.limit, ...values)], [bottom, margin.top]));
