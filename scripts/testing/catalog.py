@@ -39,15 +39,23 @@ EXTENDED_ADDS = (
 # Tests that take too long for the default suite, although the rest of their kind runs there.
 SLOW = {
     "client/test_kafka_soak.sh",
+    "client/test_kafka_yours.sh",
     "client/test_replicas.sh",
     "cluster/test_load",
     "cluster/test_soak",
     "sim/test_attention",
     "sim/test_damage",
+    "sim/test_flaws",
     "sim/test_led_labs",
+    "sim/test_rerun",
+    "sim/test_truth",
+    "sim/test_walk_again",
     "sim/test_why",
+    "sim/test_why_changes",
 }
 SLOW_FIGURES = {"heartbeat"}  # Too slow even for the extended suite.
+# Of some tests that every lab or protocol repeats, the default suite runs only these examples.
+EXAMPLES = {"heartbeat", "raft", "wal"}
 
 # These protocols run only around a user's program, so tests/programs simulates them.
 NEED_A_PROGRAM = {"external", "service", "workload"}
@@ -218,7 +226,7 @@ class Catalog:
         for protocol in self.protocols:
             sim: list[str | Path] = [self.orrery, "sim", protocol, "--edition", "latest", "--jobs", "1"]
             total = self.seeds(protocol)
-            first = max(1, total // 10)
+            first = max(1, total // 50)
             yield Test(f"sim/{protocol}/first-seeds", [*sim, "--seeds", str(first)], Suite.DEFAULT)
             in_ci = max(first, min(total, SIM_SEEDS_IN_CI))
             for part, suite, done, last in (("more", Suite.EXTENDED, first, in_ci), ("last", Suite.EXHAUSTIVE, in_ci, total)):
@@ -234,7 +242,8 @@ class Catalog:
     def narration(self) -> Iterator[Test]:
         audit: list[str | Path] = [sys.executable, "-B", self.root / "tests/narration/audit.py", "--player", self.build / "tests/narration_player"]
         for protocol in (name for name in self.protocols if self.find(f"tests/narration/rules/{name}.py")):
-            for part, suite, seeds in (("first", Suite.DEFAULT, NARRATION_SEEDS), ("more", Suite.EXTENDED, NARRATION_SEEDS_IN_CI)):
+            first = Suite.DEFAULT if protocol in EXAMPLES else Suite.BY_NAME
+            for part, suite, seeds in (("first", first, NARRATION_SEEDS), ("more", Suite.EXTENDED, NARRATION_SEEDS_IN_CI)):
                 command = [*audit, protocol, "--seeds", str(seeds), "--shrink"]
                 yield Test(f"sim/narration/{protocol}/{part}-seeds", command, suite, needs=("release:narration_player",))
 
@@ -300,7 +309,8 @@ class Catalog:
         for file in self.find("labs/*/tasks/*.yaml"):
             task = f"{file.parents[1].name}/{file.stem}"
             check: list[str | Path] = [self.orrery, "tasks", "check", task]
-            yield Test(f"labs/{task}/first-variant", [*check, "--variants", "1"], Suite.DEFAULT)
+            first = Suite.DEFAULT if file.parents[1].name in EXAMPLES else Suite.BY_NAME
+            yield Test(f"labs/{task}/first-variant", [*check, "--variants", "1"], first)
             yield Test(f"labs/{task}/more-variants", [*check, "--variants", str(TASK_VARIANTS_IN_CI)], Suite.EXTENDED)
             yield Test(f"labs/{task}/all-variants", check, Suite.EXHAUSTIVE)
         for script in self.find("tests/labs/sandboxes.py"):
@@ -315,8 +325,7 @@ class Catalog:
         for script in self.find("tests/labs/hands_on.py"):
             for file in self.find("labs/*/lab.yaml"):
                 lab = file.parent.name
-                trains_model = lab in ("attention", "tokenization-embeddings")  # Each of the test's runs trains it again.
-                yield Test(f"labs/{lab}/hands-on", [sys.executable, "-B", script, lab], Suite.EXTENDED if trains_model else Suite.DEFAULT)
+                yield Test(f"labs/{lab}/hands-on", [sys.executable, "-B", script, lab], Suite.DEFAULT if lab in EXAMPLES else Suite.EXTENDED)
         for script in self.find("tests/labs/grade.py"):
             yield Test("labs/grading", [sys.executable, "-B", script], Suite.DEFAULT)
         for script in self.find("tests/labs/gradebook.py"):

@@ -1,7 +1,7 @@
 // The labs' sandboxes in the page. tests/labs/sandboxes.py covers their measurements and captions.
 import type { Page } from 'playwright-core';
 import { afterAll, expect, it } from 'vitest';
-import { defaultLabs, labsOf } from '../support/labs';
+import { labsOf } from '../support/labs';
 import { ownObserver } from '../support/observer';
 import { browse, expectDrawn, go, hand, open, runOf, unsound, visitLive } from '../support/page';
 import { paused } from '../support/simulation';
@@ -155,7 +155,8 @@ it('keeps the text field and the picture in agreement', async () => {
 });
 
 // The extended suite opens only a few sandboxes.
-const labs = process.env.ORRERY_SUITE === 'extended' ? defaultLabs : labsOf(own).map(({ name }) => name);
+const labsInCi = ['raft', 'consumer-groups', 'backpropagation'];
+const labs = process.env.ORRERY_SUITE === 'extended' ? labsInCi : labsOf(own).map(({ name }) => name);
 
 it.each(labs)('shows the picture, the controls and the first result together in %s', async (lab) => {
     const { page, complaints } = await open(browser, laptop, 'dark');

@@ -21,7 +21,7 @@ export interface Lab extends Part {
 }
 
 /** The default suite walks these labs on a desktop screen, and the extended suite walks the others. */
-export const defaultLabs = ['raft', 'consumer-groups', 'backpropagation'];
+export const defaultLabs = ['raft'];
 /** The default suite walks this lab on a phone. */
 export const defaultPhoneLab = 'heartbeat';
 
