@@ -1,5 +1,6 @@
 <!-- A message in flight, drawn as a labeled arrow that grows from `from` toward `to`. -->
 <script lang="ts">
+    import { sendMark, type Route } from './flights';
     import { distance, pointBetween, textWidth, type Point } from './geometry';
 
     interface Props {
@@ -16,6 +17,7 @@
         subject?: string | undefined; // The names by which captions refer to the message.
         arrivedNs?: number | undefined; // The message fades once the captions have moved past this time.
         route?: string | undefined; // For screen readers, such as "from Bob to the coordinator".
+        sent?: Route & { label?: string }; // The message's send event, and its label if that is drawn elsewhere.
     }
 
     let {
@@ -32,6 +34,7 @@
         subject,
         arrivedNs,
         route,
+        sent,
     }: Props = $props();
 
     const tip = $derived(pointBetween(from, to, progress));
@@ -51,7 +54,8 @@
     class="message"
     class:filled
     style:--hue={color}
-    data-message={label}
+    data-message={label || (sent?.label ?? '')}
+    data-send={sent && sendMark(sent)}
     data-subject={subject}
     data-arrived={arrivedNs}
     data-description={route && `Message ${route}`}
