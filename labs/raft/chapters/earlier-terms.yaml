@@ -1,7 +1,7 @@
 title: Entries from earlier terms
 promise: See why an entry from an earlier term needs an extra step before it is committed.
 revision: 2
-seconds: 83
+seconds: 90
 
 terms:
   - {name: no-op, say: "An empty log entry that a new leader appends at the start of its term."}
@@ -12,7 +12,7 @@ ending:
   what: >-
     An entry from an earlier term can be overwritten even after it reaches a majority. A leader therefore commits such
     entries only indirectly, by committing an entry from its own term.
-  show: [no-op, overwritten]
+  show: [aligned-logs]
   at: settled
 
 invariants:
@@ -22,7 +22,7 @@ invariants:
 
 beats:
   - title: Two leaders crash in a row
-    show: [client]
+    show: [aligned-logs]
     do:
       - set all election-ms-min=500000 election-ms-max=600000 batch-bytes=1 inflight=1
       - do n1 campaign
@@ -35,10 +35,10 @@ beats:
           - do n1 ask SET z 1
       - event: append log=log node=1
         as: first_write
+      - {event: append log=log node=2 lsn=2, as: first_copy}
       - event: durable log=log node=2 lsn>=2
         then: kill n1
       - event: exit node=1
-        as: first_crash
         then:
           - heal
           - link all all --delay 100ms --jitter 0
@@ -54,13 +54,12 @@ beats:
         then: hold n5 --off
     within_ms: 30000
     tell:
-      - {of: first_crash, pause: true, say: "In term 1, leader A copies z=1 only to B and then crashes."}
-      - {of: second_leader, pause: true, show: [votes], say: "B refuses to vote for E, which lacks z=1, but C and D elect E in term 2."}
-      - {of: second_crash, pause: true, say: "E appends y=2 to its own log and crashes before it can copy the entry."}
+      - {of: first_copy, at: index-2, pause: true, say: "Every log begins with the cluster's configuration. In term 1, leader A copies z=1 only to B."}
+      - {of: second_leader, at: messages, pause: true, say: "Then A crashes. B refuses to vote for E, which lacks z=1, but C and D elect E in term 2."}
+      - {of: second_crash, at: index-3, pause: true, say: "Every new leader appends an empty [no-op] entry. E also appends y=2, but crashes before it copies either entry."}
     shot: {from: first_write, pace: 0.09}
 
   - title: An old entry reaches a majority
-    show: [no-op]
     do: [link n1 n2 --cut, restart n1]
     until:
       - event: raft.Recovered node=1
@@ -81,36 +80,37 @@ beats:
         as: third_crash
     within_ms: 30000
     tell:
-      - {of: third_leader, pause: true, say: "A restarts and wins term 3. Like every new leader, it appends an empty entry called a [no-op]."}
-      - {of: copied, pause: true, say: "A copies z=1 to C, so z=1 is now on a majority, but the no-op is not."}
-      - {of: third_crash, pause: true, show: [last-term], say: "A crashes again. In an election, voters compare the terms of the last entries, and log length only breaks ties."}
+      - {of: third_leader, pause: true, say: "A restarts, wins term 3 and appends its own no-op."}
+      - {of: copied, at: writes, pause: true, say: "A copies z=1 to C, so z=1 is now on a majority, but the no-op is not."}
+      - {of: third_crash, at: last-entries, pause: true, say: "A crashes again. In an election, voters compare the terms of the last entries, and log length only breaks ties."}
     shot: {pace: 0.09}
 
   - title: The commit rule
-    show: [no-op, overwritten]
     until:
       - event: receive Appended from=2 refused=false match>=4
       - event: receive Appended from=3 refused=false match>=4
       - event: receive Appended from=4 refused=false match>=4
       - event: send AppendEntries node=5 commit>=4
         as: settled
+      - {event: truncate log=log suffix=true, count: 2, after: fourth_leader, as: overwritten}
+      - {event: receive Appended node=5 refused=false match=3, count: 2, after: fourth_leader, as: counted}
+      - {event: raft.Committed node=5 index>=4, after: fourth_leader, as: committed}
     within_ms: 30000
     tell:
-      - {of: settled, pause: true, say: "E overwrites z=1 with y=2. No acknowledged write is lost, because A never committed z=1."}
-      - {say: "A leader counts replicas only for entries from its own term. This is the [commit rule]."}
-      - {of: settled, pause: true, say: "E therefore commits y=2 only by committing its no-op. This preserves [leader completeness]."}
-    shot: {from: fourth_leader, pace: 0.2}
+      - {of: overwritten, at: replaced, pause: true, say: "E overwrites z=1, although a majority stored it. If A had committed z=1, a committed write would now be lost."}
+      - {of: counted, at: writes, pause: true, say: "Under the [commit rule], a leader counts replicas only for entries from its own term. So y=2 is not committed yet."}
+      - {of: committed, at: index-4, pause: true, say: "Once a majority stores E's term-4 entry, everything before it is committed too. This preserves [leader completeness]."}
+    shot: {from: overwritten, pace: 0.09}
 
 exercises:
   - name: votes-for-a-newer-term
     after_beat: 2
-    situation: We restart E, which lacks z=1, and have it request votes in a new term. A is still down.
+    situation: We will restart E, which lacks z=1, and have it request votes in a new term. A is still down.
     ask: Which servers vote for E?
     choices:
       - Only D
       - None of them
       - B, C and D
-    show: [no-op, last-term]
     do: [heal, link all all --delay 100ms --jitter 0, restart n5]
     until:
       - event: raft.Recovered node=5
@@ -119,7 +119,7 @@ exercises:
       - event: raft.Tally node=5
         count: 3
         then: do n5 campaign
-      - event: raft.Candidacy node=5
+      - event: send RequestVote node=5 term=4
         as: fourth_election
       - event: raft.Elected node=5
         as: fourth_leader
@@ -136,6 +136,6 @@ exercises:
       - A voter does not know how many servers store an entry.
       - ""
     tell:
-      - {of: fourth_election, say: "E's log ends in term 2, but the voters' logs end in term 1.", show: [votes]}
-      - {of: fourth_leader, pause: true, say: "E's log is more up to date, so E wins and appends a no-op."}
+      - {of: fourth_election, at: last-entries, pause: true, say: "E's log ends in term 2, but the voters' logs end in term 1."}
+      - {of: fourth_leader, at: messages, pause: true, say: "E's log is more up to date, so E wins and appends a no-op."}
     shot: {pace: 0.09}

@@ -66,9 +66,9 @@ beats:
   - title: The election restriction
     show: [logs, no-op]
     tell:
-      - {of: returned, say: "D and E restart without x=9. If either became the leader, that write would be lost."}
-      - {say: "Under the [election restriction], a voter refuses any candidate whose log is behind its own."}
-      - {say: "The voter compares the terms of the last entries, and then the lengths of the logs."}
+      - {of: returned, at: behind, say: "D and E restart without x=9. If either became the leader, that write would be lost."}
+      - {at: ahead, say: "Under the [election restriction], a voter refuses any candidate whose log is behind its own."}
+      - {at: last-term, show: [last-term], say: "The voter compares the terms of the last entries, and then the lengths of the logs."}
     shot: {from: returned, to: returned, still: true}
 
 exercises:
@@ -101,6 +101,6 @@ exercises:
       - ""
       - Servers that store x=9 will not vote for a candidate that lacks it.
     tell:
-      - {of: refused, pause: true, say: "A and C refuse, because the last terms match and their logs are longer."}
-      - {of: refused, pause: true, show: [overlap], say: "**Any two majorities overlap**, so E would need a vote from a server that stores x=9."}
+      - {of: refused, at: ahead, pause: true, say: "A and C refuse, because the last terms match and their logs are longer."}
+      - {of: refused, at: ahead, pause: true, show: [overlap], say: "**Any two majorities overlap**, so E would need a vote from a server that stores x=9."}
     shot: {from: stale_candidacy, to: refused, pace: 0.09}

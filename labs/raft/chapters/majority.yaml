@@ -86,7 +86,7 @@ beats:
 exercises:
   - name: tied-election
     after_beat: 2
-    situation: Next, we kill B and start elections on A and C at the same moment. E votes for A, and D votes for C.
+    situation: Next, we will kill B and start elections on A and C at the same moment. E votes for A, and D votes for C.
     ask: Who wins this term?
     choices:
       - Neither candidate
@@ -114,8 +114,8 @@ exercises:
     within_ms: 20000
     measure: count event='raft.Elected term=2'
     when: ["= 0", "= 1", ">= 2"]
-    prove: [split, retried]
-    found: Neither candidate wins
+    prove: [split]
+    found: Neither candidate wins term 2
     wrong:
       - ""
       - Raft has no tie-breaker.

@@ -1,7 +1,7 @@
 title: If voters ignore the logs
-promise: Remove the election restriction, and watch an acknowledged write disappear.
-revision: 3
-seconds: 30
+promise: Remove the election restriction, and elect a server whose log is behind.
+revision: 4
+seconds: 42
 
 groups:
   - name: nodes
@@ -15,6 +15,9 @@ invariants:
   - {text: Each term has at most one leader, checker: raft, invariant: election-safety}
 breaks: [raft/leader-completeness, raft/state-machine-safety]
 
+terms:
+  - {name: no-op, say: "An empty log entry that a new leader appends at the start of its term."}
+
 ending:
   what: >-
     Storing a write on a majority is not enough, because followers copy their leader's log. Voters must also refuse any
@@ -22,7 +25,7 @@ ending:
 
 beats:
   - title: A committed write
-    show: [client]
+    show: [aligned-logs]
     do: do n2 campaign
     until:
       - event: raft.Committed index>=1
@@ -33,12 +36,11 @@ beats:
       - {event: raft.Committed index>=2, count: 3, after: wrote}
     within_ms: 20000
     tell:
-      - {of: acknowledged, at: client, pause: true, say: "B cannot reach D or E, but three servers store x=9, so the write is acknowledged."}
+      - {of: acknowledged, at: writes, pause: true, say: "B cannot reach D or E, but three servers store x=9, so the write is acknowledged."}
     shot: {from: wrote, pace: 0.09}
 
   - title: The wrong server wins
-    show: [votes]
-    # Holding E's entries keeps the logs unchanged until the next step.
+    # Holding E's entries keeps the logs unchanged until the question is answered.
     do: [kill n2, hold n5 --only AppendEntries]
     until:
       - {event: exit node=2, then: do n5 campaign}
@@ -47,15 +49,30 @@ beats:
     within_ms: 20000
     tell:
       - {of: candidacy, pause: true, say: "We kill B and have E request votes."}
-      - {of: won, at: count, pause: true, say: "An injected bug keeps the voters from comparing logs, so E wins without x=9."}
+      - {of: won, at: messages, pause: true, say: "An injected bug keeps the voters from comparing logs, so E wins without x=9."}
+      - {at: index-2, pause: true, say: "E begins its term with an empty [no-op] entry at index 2, where other servers have x=9."}
     shot: {pace: 0.09}
 
-  - title: The write is lost
-    show: [overwritten]
+exercises:
+  - name: conflicting-entry
+    optional: true
+    after_beat: 2
+    situation: E is about to send its no-op to A and C, which know that x=9 is committed.
+    ask: What do A and C do?
+    choices: [They reject the no-op and keep x=9, They store it after x=9, They store it instead of x=9]
     do: hold n5 --off
     until:
       - {event: truncate log=log suffix=true, count: 2, as: overwritten}
     within_ms: 20000
+    measure: count event='truncate log=log suffix=true'
+    when: ["= 0", "= 1", ">= 2"]
+    prove: [overwritten]
+    found: The no-op replaces x=9
+    wrong:
+      - A follower trusts the current leader. Only the election protects committed entries.
+      - An entry has the same index in every log.
+      - ""
     tell:
-      - {of: overwritten, pause: true, say: "A and C make their logs match the new leader's. **The acknowledged write is lost.**"}
+      - {of: overwritten, at: replaced, pause: true, say: "When two entries have the same index but different terms, a follower keeps the leader's entry."}
+      - {at: writes, pause: true, say: "**The acknowledged write is lost.** Only B still has it, and B will also follow E when it restarts."}
     shot: {pace: 0.09}

@@ -34,7 +34,7 @@ it('does not take a log that is being read back for a lost write', async () => {
 it('explains a candidate that caught up because it only reached the term of the leader', async () => {
     const moves = ['kill n5', ...establish, write(1), ...round, 'restart n5', timeOut(5), ...round];
     const { nearMiss, story } = await tryPuzzle(lab, hand, 'election-restriction', moves);
-    expect(nearMiss, story).toContain('E only reached the leader’s term');
+    expect(nearMiss, story).toContain('E campaigned in a term that already had a leader');
 });
 
 it('accepts a write that is lost without a crash, and says why the followers rejected it', async () => {

@@ -166,9 +166,9 @@ describe('a real run', () => {
         const middle = all[all.length >> 1];
         const n = indexOf(h => h.ns > (middle?.ns ?? 0));
         const past = live.at(middle?.ns ?? 0);
-        const copy = JSON.stringify(past);
+        const copy = structuredClone(past);
         all.slice(n).reduce(apply, past);
-        expect(JSON.stringify(past)).toBe(copy);
+        expect(past).toEqual(copy);
         expect(past.nodes).toEqual(until(n).nodes);
         expect(live.live.nodes).toEqual(now.nodes);
     });

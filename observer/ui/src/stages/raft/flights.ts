@@ -76,14 +76,11 @@ export function end(flights: readonly Flight[], send: number, to: number, how: P
     return i < 0 ? undefined : flights.map((f, k) => (k === i ? { ...f, ...how } : f));
 }
 
-/** Returns the message from `from` that `to` received last. */
-export function lastReceived(flights: readonly Flight[], from: number, to: number): Flight | undefined {
-    return flights.filter(f => f.from === from && f.to === to && f.receive > 0).sort((a, b) => a.receive - b.receive).at(-1);
-}
-
 /** Keeps the newest vote message and the newest data message in each direction of each link. */
 export function keepNewest(kept: readonly Flight[], sent: readonly Flight[]): readonly Flight[] {
-    const added = sent.filter(f => f.kind === 'vote' || f.kind === 'data');
+    // A held message arrives before its own retransmissions.
+    const isResent = (f: Flight): boolean => f.lastIndex > 0 && kept.some(old => old.held && old.from === f.from && old.to === f.to && old.lastIndex === f.lastIndex);
+    const added = sent.filter(f => (f.kind === 'vote' || f.kind === 'data') && !isResent(f));
     const isReplaced = (old: Flight): boolean => added.some(f => f.from === old.from && f.to === old.to && f.kind === old.kind);
     return added.length > 0 ? [...kept.filter(old => !isReplaced(old)), ...added].slice(-flightsMax) : kept;
 }

@@ -53,6 +53,7 @@ export function cutFrom(log: Log, index: number, at: number, event: number): Log
     const gone = log.cells.filter(c => c.index >= index);
     return {
         ...log, cells: log.cells.filter(c => c.index < index), last: Math.min(log.last, index - 1), durable: Math.min(log.durable, index - 1),
+        commit: Math.min(log.commit, index - 1), // An injected bug can remove committed entries.
         cut: gone.length > 0 ? { at, event, cells: gone } : log.cut,
     };
 }

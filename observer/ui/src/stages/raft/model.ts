@@ -27,6 +27,7 @@ export interface Member extends Process {
     led: number; // the last term that it led
     // The message that made this server step down or truncate its log. It is forgotten when the server campaigns.
     overruledBy: Flight | undefined;
+    received?: Flight | undefined; // The message that this server handled last.
     wait: Wait | undefined;
     log: Log;
     logs: { vote: number; log: number }; // their indices among the instance's logs

@@ -13,7 +13,7 @@ import type { Reducer } from '../../model/fold';
 import { updateProcesses, processKinds } from '../../model/processes';
 import { recordCompletion, recordInvocation } from './client-requests';
 import { counts, elects, ends, opens, votes } from './campaign';
-import { depart, end, keepNewest, lastReceived, mannerOf, type Flight } from './flights';
+import { depart, end, keepNewest, mannerOf, type Flight } from './flights';
 import { afterCommand } from '../shared/links';
 import { append, cutBefore, cutFrom, emptyLog, fromView, snapshotTo } from './log';
 import { recordReplicationArrival, recordReplicationSend } from './replication';
@@ -46,7 +46,7 @@ function onSend(s: Raft, h: Happening, send: BodyOf<'send'>): Raft {
     const me = s.nodes[h.node];
     if (!m || !me) return s;
     const manner = mannerOf(m, me.carries);
-    const request = manner.refusal ? lastReceived(s.flights, send.to[0] ?? 0, h.node) : undefined;
+    const request = manner.refusal && me.received?.from === send.to[0] && !me.received?.reply ? me.received : undefined;
     const flights = send.to.map((to): Flight => ({ send: h.ordinal, from: h.node, to, sent: h.ns, arrived: 0, receive: 0, lost: false, held: false, content: m.kind, request, ...manner }));
     const match = m.kind.case === 'appended' && !m.kind.value.refused ? Number(m.kind.value.match) : 0;
     const next = { ...s, newest: keepNewest(s.newest, flights), flights: depart(s.flights, flights, h.ns, Math.max(s.usual, ...Object.values(s.delays))), replications: recordReplicationSend(s.replications, flights, match) };
@@ -61,8 +61,13 @@ function onReceive(before: Raft, h: Happening, from: number): Raft {
     const replications = recordReplicationArrival(before.replications, h.cause, h.node, h.ns);
     const s = updateFlight({ ...before, replications }, h.cause, h.node, { arrived: h.ns, receive: h.ordinal, held: false });
     const flight = s.flights.findLast(f => f.send === h.cause && f.to === h.node);
-    const next: Raft = flight ? { ...s, usual: s.usual + (Math.max(1e5, h.ns - flight.sent) - s.usual) / 8 } : s;
-    const kind = (h.message as Message | undefined)?.kind;
+    const usual = flight ? s.usual + (Math.max(1e5, h.ns - flight.sent) - s.usual) / 8 : s.usual;
+    const message = h.message as Message | undefined;
+    const kind = message?.kind;
+    // A message that has waited out a partition is no longer among the flights, so its receive event describes it.
+    const trip = { send: h.cause, from, to: h.node, sent: h.ns, arrived: h.ns, receive: h.ordinal, lost: false, held: false };
+    const received = flight ?? (message && { ...trip, ...mannerOf(message, false), content: kind });
+    const next = put({ ...s, usual }, h.node, { received });
     const me = next.nodes[h.node];
     if (kind?.case !== 'appendEntries' || !me || Number(kind.value.term) < me.term) return next;
     // A leader was heard: the wait begins anew.
@@ -119,7 +124,7 @@ function onDisk(s: Raft, h: Happening, m: Member): Raft {
             if (body.value.log !== m.logs.log) return s;
             const index = Number(body.value.lsn);
             if (!body.value.suffix) return put(s, h.node, { log: cutBefore(m.log, index) });
-            return put(s, h.node, { log: cutFrom(m.log, index, h.ns, h.ordinal), overruledBy: lastReceived(s.flights, m.leader, h.node) });
+            return put(s, h.node, { log: cutFrom(m.log, index, h.ns, h.ordinal), overruledBy: m.received });
         }
         default: return s;
     }
@@ -167,7 +172,7 @@ function onTrace(s: Raft, h: Happening, m: Member): Raft {
         case 'raft.Ballot': return onBallot(s, h, m, told as Ballot);
         case 'raft.Tally': return { ...s, campaigns: counts(s.campaigns, told as Tally, h.node, h.ordinal) };
         case 'raft.Elected': return onElected(s, h, told as Elected);
-        case 'raft.SteppedDown': return put(s, h.node, { overruledBy: lastReceived(s.flights, (told as SteppedDown).from, h.node) });
+        case 'raft.SteppedDown': return put(s, h.node, { overruledBy: (told as SteppedDown).from ? m.received : undefined });
         case 'history.Invoke': return { ...s, asks: recordInvocation(s.asks, told as Invoke, h.node, h.ns, h.ordinal) };
         case 'history.Complete': return { ...s, asks: recordCompletion(s.asks, told as Complete, h.node, h.ns, h.ordinal) };
         case 'raft.Committed': {

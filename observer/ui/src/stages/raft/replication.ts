@@ -25,7 +25,7 @@ export function recordReplicationSend(
                 entry.lastIndex >= f.lastIndex,
         );
     const entries = flights.filter((f) => f.write !== '' && !isResent(f));
-    const kept = all.filter((r) => !entries.some((f) => f.to === r.entry.to));
+    const kept = all.filter((r) => !entries.some((f) => f.from === r.entry.from && f.to === r.entry.to));
     const answered = kept.map((r) => {
         const ack = flights.find((f) => f.from === r.entry.to && f.to === r.entry.from);
         return ack && !r.ack && match >= r.entry.lastIndex ? { ...r, ack } : r;

@@ -171,7 +171,7 @@ export const puzzles: Puzzle<Raft>[] = [
             if (!last?.committed || last.holders.length < memberList(s.stage).length) return false;
             const campaign = s.stage.campaigns.at(-1);
             return campaign?.term === last.cell.term && campaign.outcome !== 'won' && campaign.event >= since
-                ? `${letterOf(campaign.candidate)} only reached the leader’s term, and it now has ${last.cell.short}. Try another write.`
+                ? `${letterOf(campaign.candidate)} campaigned in a term that already had a leader, and then received ${last.cell.short}. Try another write.`
                 : `Every server has ${last.cell.short}. Try another write.`;
         },
         solution: [

@@ -47,7 +47,13 @@
 </script>
 
 {#each drawn as { arrow, label, a, b, head, token, middle, angle, upright, offset }, i (i)}
-    <g class={arrow.kind} class:small class:surplus={arrow.surplus} data-message={arrow.label} data-send={sendMark(arrow)}>
+    <g
+        class={arrow.kind}
+        class:small
+        class:surplus={arrow.surplus}
+        data-message={arrow.label}
+        data-send={sendMark(arrow)}
+    >
         {#if arrow.kind === 'heartbeat'}
             <circle cx={head.x} cy={head.y} r={small ? 3 : 7} />
             {#if !small}

@@ -5,7 +5,12 @@
     import { clientCardPosition, shortenedLine, type Layout } from './layout';
     import { serversStoring } from './scene';
 
-    let { state: s, ask, layout }: { state: Raft; ask: ClientRequest; layout: Layout } = $props();
+    let {
+        state: s,
+        ask,
+        layout,
+        subject,
+    }: { state: Raft; ask: ClientRequest; layout: Layout; subject: string } = $props();
     const { small, card } = $derived(layout);
     const corner = $derived(clientCardPosition(layout, ask.node));
     const replicas = $derived(serversStoring(s, ask.label).length);
@@ -27,7 +32,7 @@
         <path d={`M${line.a.x} ${line.a.y}L${line.b.x} ${line.b.y}`} />
         <path class="head" transform={`translate(${line.b.x} ${line.b.y}) rotate(${line.angle})`} d="M2 0L-9 -5V5Z" />
     {/if}
-    <g transform={`translate(${corner.x + card.width / 2} ${corner.y})`}>
+    <g data-subject={subject} transform={`translate(${corner.x + card.width / 2} ${corner.y})`}>
         <rect x={-card.width / 2} width={card.width} height={card.height} rx="6" />
         <text class="title" y={card.height * 0.31}>Client {isRepeat ? 'repeats' : 'writes'} {ask.label}</text>
         <text y={card.height * 0.59}>{isRepeat ? 'new entry' : 'stored'} on {replicas} of {layout.places.size}</text>

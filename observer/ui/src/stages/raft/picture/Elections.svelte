@@ -30,16 +30,18 @@
     >
     {#each longestTimeoutsMs as longest, row (longest)}
         <!-- The old leader's term is 1, and each election adds one. -->
-        <Trials
-            unit="elections needed"
-            title={`Timeouts of 1.5 to ${longest / 1000} s`}
-            results={trialResults(`raft-term-${longest}`).map((term) => term - 1)}
-            min={1}
-            max={10}
-            fullHeight={100}
-            box={chartBox(row)}
-            {font}
-        />
+        <g data-subject={row === 0 ? 'narrow-range' : 'wide-range'}
+            ><Trials
+                unit="elections needed"
+                title={`Timeouts of 1.5 to ${longest / 1000} s`}
+                results={trialResults(`raft-term-${longest}`).map((term) => term - 1)}
+                min={1}
+                max={10}
+                fullHeight={100}
+                box={chartBox(row)}
+                {font}
+            /></g
+        >
     {/each}
     {#each markers as marker (marker.bead.n)}<Numeral {...marker} r={isNarrow(width) ? 10.5 : 12} {onbead} />{/each}
 </svg>

@@ -23,9 +23,14 @@
     const { width, height, step } = $derived(layout.cell);
     const shown = $derived(entries.slice(-layout.slots));
     const endsEarlier = $derived(layout.low && server.log.last > 0 && !shown.some(Boolean));
+    const isBehind = $derived(Object.values(s.nodes).some(({ log }) => log.last > server.log.last));
 </script>
 
-<g class:low={layout.low} transform={`translate(${place.log.x} ${place.log.y})`}>
+<g
+    data-subject={isBehind ? 'behind' : server.life === 'running' ? 'ahead' : undefined}
+    class:low={layout.low}
+    transform={`translate(${place.log.x} ${place.log.y})`}
+>
     {#if layout.small && !layout.low}<text x="-6" y={height / 2 + 4} font-size="13" text-anchor="end">{name}’s log</text
         >{/if}
     {#each { length: layout.slots }, i (i)}

@@ -5,6 +5,7 @@
 
     export const parts = [
         'client',
+        'waiting-client',
         'count',
         'logs',
         'timers',
@@ -15,6 +16,7 @@
         'latency',
         'no-op',
         'last-term',
+        ...['ahead', 'behind'], // The logs that are as long as the longest one, and the others.
         ...['trials', 'narrow-range', 'wide-range'], // Elections.svelte draws these parts.
     ] as const;
 
@@ -168,7 +170,8 @@
     function serverStatus(m: Member): { text: string; kind?: string } {
         const overwritten = m.log.cut?.cells.find((c) => isWrite(c.short));
         if (show.has('overwritten') && overwritten) return { text: `${overwritten.short} overwritten`, kind: 'fault' };
-        if (show.has('last-term')) return { text: `last entry: term ${m.log.cells.at(-1)?.term ?? 0}` };
+        if (show.has('last-term'))
+            return { text: `${small ? '' : 'last: '}term ${m.log.cells.at(-1)?.term ?? 0}, index ${m.log.last}` };
         if (cluster || !isAlive(m)) return { text: '' };
         const own = election.find((c) => c.candidate === m.node);
         if (own) {
@@ -216,6 +219,7 @@
             <polyline class="partition" points={points.map((p) => `${p.x},${p.y}`).join(' ')} />
             {#if height >= 340}<text
                     class="fault halo"
+                    data-subject="partition"
                     transform={`translate(${middle.x} ${middle.y}) rotate(${line.upright})`}
                     y={small ? -7 : -12}
                     text-anchor="middle">network partition</text
@@ -226,7 +230,12 @@
         {:else}
             <Arrows {arrows} {layout} />
         {/if}
-        {#each requests as ask (ask.event)}<Client state={s} {ask} {layout} />{/each}
+        {#each requests as ask (ask.event)}<Client
+                state={s}
+                {ask}
+                {layout}
+                subject={requests.length === 1 || ask.completedAt > 0 ? 'client' : 'waiting-client'}
+            />{/each}
         {#each members as m (m.node)}
             {@const p = layout.places.get(m.node)}
             {@const role = roleName(m)}
@@ -268,14 +277,19 @@
                         {layout}
                         name={nameOf(m.node)}
                     />{/if}
-                <text class={`status ${status.kind ?? ''}`} x={p.status.x} y={p.status.y} text-anchor={p.status.anchor}
-                    >{status.text}</text
+                <text
+                    data-subject="last-term"
+                    class={`status ${status.kind ?? ''}`}
+                    x={p.status.x}
+                    y={p.status.y}
+                    text-anchor={p.status.anchor}>{status.text}</text
                 >
             {/if}
         {/each}
         {#if count}
             <g
                 class={`count ${count.kind}`}
+                data-subject="count"
                 class:enough={count.n >= needOf(nodes)}
                 transform={`translate(${center.x} ${center.y + (small ? 6 : 0)})`}
             >

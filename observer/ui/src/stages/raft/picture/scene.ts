@@ -7,7 +7,7 @@ import type { Route } from '../../shared/flights';
 import { isCut } from '../../shared/links';
 import type { ClientRequest } from '../client-requests';
 import { isGranted, needOf, type Campaign } from '../campaign';
-import { isWrite, noOp } from '../entry';
+import { isWrite, noOp, saidBy } from '../entry';
 import type { Flight } from '../flights';
 import { cellAt, type Cell } from '../log';
 import { follower, leader, memberList, preCandidate, roles, type Member, type Raft } from '../raft';
@@ -159,11 +159,18 @@ function describeMessage({ content }: Flight): Pick<Arrow, 'kind' | 'label'> {
 }
 
 /** Every arrow is made here, so that its direction and its label come from a message that was really sent. */
-export function arrowOf(s: Raft, f: Flight, at: number): Arrow {
-    return { send: f.send, from: f.from, to: f.to, share: flightProgress(s, f, at), token: f.write, ...describeMessage(f) };
+function arrowOf(s: Raft, f: Flight, at: number): Arrow {
+    return {
+        send: f.send,
+        from: f.from,
+        to: f.to,
+        share: flightProgress(s, f, at),
+        token: f.write,
+        ...describeMessage(f),
+    };
 }
 
-export const isDeliverable = (s: Raft, f: Flight): boolean =>
+const isDeliverable = (s: Raft, f: Flight): boolean =>
     !f.lost && !f.held && isAlive(s.nodes[f.from]) && isAlive(s.nodes[f.to]) && !isCut(s.cuts, f.from, f.to);
 
 /** Returns one arrow between a candidate and each voter. It shows the vote request until the response replaces it. */
@@ -174,10 +181,13 @@ export function voteArrows(s: Raft, election: readonly Campaign[], at: number): 
             if (rivals.includes(voter) || !isAlive(s.nodes[voter])) return [];
             const answer = c.answers[voter];
             const [from, to] = answer ? [voter, c.candidate] : [c.candidate, voter];
-            const flight = s.newest.find((f) => f.kind === 'vote' && f.from === from && f.to === to && f.send > c.event);
+            const flight = s.newest.find(
+                (f) => f.kind === 'vote' && f.from === from && f.to === to && f.send > c.event,
+            );
             if (!flight || flight.lost) return [];
             const arrow = arrowOf(s, flight, at);
-            if (c.outcome === 'won' && answer?.says === 'grants') return [{ ...arrow, label: 'extra vote', surplus: true }];
+            if (c.outcome === 'won' && answer?.says === 'grants')
+                return [{ ...arrow, label: 'extra vote', surplus: true }];
             if (answer) return [arrow];
             if (election.some((rival) => rival.answers[voter]) || isCut(s.cuts, from, to)) return [];
             // Start a vote request's arrow at 90% of its length, so that it is visible when the replay pauses at the
@@ -197,6 +207,24 @@ export function writeArrows(s: Raft, at: number): Arrow[] {
         const stale = entry.send < since || (f.arrived > 0 && entry.send < newest && at - f.arrived > 50e6);
         if (stale || s.nodes[entry.from]?.role !== leader || !isDeliverable(s, f) || f.refusal) return [];
         return [arrowOf(s, f, at)];
+    });
+}
+
+/** Returns the newest entries that a leader has sent to each server in this term, or that server's response. */
+export function replicationArrows(s: Raft, { candidate, event }: Campaign, at: number): Arrow[] {
+    return memberList(s).flatMap(({ node }): Arrow[] => {
+        const onLink = s.newest.filter(
+            (f) =>
+                f.kind === 'data' &&
+                f.send > event &&
+                (f.reply ? f.from === node && f.to === candidate : f.from === candidate && f.to === node),
+        );
+        // A message replaces the previous one only when it has visibly left its sender.
+        const f = onLink.findLast((one) => isDeliverable(s, one) && flightProgress(s, one, at) > 0.3);
+        if (!f) return [];
+        const entries = f.content?.case === 'appendEntries' ? f.content.value.entries : [];
+        const carried = entries.map((entry) => saidBy(entry)?.short).findLast(Boolean);
+        return [{ ...arrowOf(s, f, at), token: carried ?? '' }];
     });
 }
 
