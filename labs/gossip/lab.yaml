@@ -81,7 +81,7 @@ beats:
       - {event: gossip.Heard number=1, count: 15, after: published, as: converged}
     within_ms: 30000
     tell:
-      - {of: published, pause: true, say: "The source could update every node itself, but that is slow in a large cluster and fails if the source crashes."}
+      - {of: published, pause: true, say: "The source could update every node itself, but that is slow in a large cluster."}
       - {of: first, pause: true, say: "In this [gossip protocol], the source tells one random peer per [round] (a [fanout] of 1)."}
       - {of: second, pause: true, say: "Each informed node does the same for 20 rounds, because it cannot tell when everyone has the update."}
     shot: {from: published, to: second, pace: 0.09}
@@ -236,7 +236,7 @@ figure:
 
 controls:
   - {kind: do, title: Publish an update, setting: tell}
-  - {kind: kill, title: "Kill −9"}
+  - {kind: kill, title: Kill}
   - {kind: pause, title: Pause}
   - {kind: resume, title: Resume}
   - {kind: restart, title: Restart}
@@ -348,7 +348,7 @@ sandbox:
         - {of: published, at: source, if: "{updates} = 1", say: "Each informed node forwards the update to one random peer per [round], and stops after {limit|message|messages}."}
         - {at: round, if: "{ended.number} > 0 and {missed} > 0 and {syncs} = 0", say: "The informed nodes have sent {sent|message|messages}, but none reached the stale nodes. Only [anti-entropy] can update them now."}
         - {at: round, if: "{missed} = 0 and {syncs} = 0", say: "Each node needs only one of the {sent} messages. This [redundancy] makes up for unlucky choices of peer and for lost messages."}
-        - {at: legend, if: "{missed} = 0 and {syncs} = 0 and {limit} < 8 or {missed} = 0 and {syncs} = 0 and {limit} = 8 and {loss} = 60", say: "This setting is not reliable, because with so few messages an update sometimes misses a node."}
+        - {at: legend, if: "{missed} = 0 and {syncs} = 0 and {limit} < 8 or {missed} = 0 and {syncs} = 0 and {limit} = 8 and {loss} > 0", say: "This setting is not reliable, because with so few messages an update sometimes misses a node."}
         - {at: round, if: "{syncs} > 0 and {sync} = 1 or {syncs} > 0 and {switched} > 0", say: "With [anti-entropy], each node keeps comparing its state with a random peer, so every reachable node eventually catches up."}
         - {at: round, if: "{syncs} > 0 and {sync} = 0 and {switched} = 0", say: "A node that rejoins the cluster syncs with a peer, even while anti-entropy is off."}
       row: [{if: "{syncs} > 0 and {sync} = 1 or {syncs} > 0 and {switched} > 0", say: "{limit} per node, {loss} loss, anti-entropy"}, "{limit} per node, {loss} loss"]
@@ -378,8 +378,6 @@ sandbox:
       show_me: limit=1 sync=1
     - name: redundancy
       title: Overcome message loss with gossip alone
-      goal: Without anti-entropy, send enough messages to reach every node despite losses.
-      reached: >-
-        {missed} = 0 and {syncs} = 0 and {nodes_down} < 8 and {loss} = 30 and {limit} >= 8 or
-        {missed} = 0 and {syncs} = 0 and {nodes_down} < 8 and {loss} = 60 and {limit} = 16
+      goal: Without anti-entropy, send enough messages to reach every node reliably despite losses.
+      reached: "{missed} = 0 and {syncs} = 0 and {nodes_down} < 8 and {loss} > 0 and {limit} = 16"
       show_me: limit=16 loss=30

@@ -53,6 +53,11 @@ it('judges a fast update by what it has cost in the end', async () => {
     expect(nearMiss, story).toMatch(/sent 2\d\d gossip messages/);
 });
 
+it.each([1, 8])('gives no credit if anti-entropy does all the work, with a limit of %i', async (limit) => {
+    const { nearMiss, story } = await tryPuzzle(lab, hand, 'anti-entropy', [setLimit(limit), publish, runAntiEntropy]);
+    expect(nearMiss, story).toContain('Gossip alone informed only 1 node');
+});
+
 it('compares only finished updates, and accounts for every message', async () => {
     const cluster = await Cluster.start(lab, hand);
     await cluster.make(setLoss(0.3), setLimit(2), publish, round, publish, runToEnd);

@@ -39,7 +39,7 @@
             loss !== '0' && `${loss}% loss`,
             result.hadCrash && 'crash',
             result.rounds.some(({ kind }) => kind === 'chosen peer') && 'chosen peers',
-            countExchanges(result) > 0 && 'then anti-entropy',
+            countExchanges(result) > 0 && 'anti-entropy',
         ]
             .filter(Boolean)
             .join(', ');
@@ -52,6 +52,9 @@
     aria-label="Informed nodes by round: {run.rounds.map((one) => one.informed).join(', ')}"
 >
     <text y="13">Informed nodes</text>
+    {#if countExchanges(run) > 0}<text x="366" y="13" text-anchor="end"
+            ><tspan fill={hues.repaired}>■</tspan> anti-entropy</text
+        >{/if}
     {#each [0, size / 2, size] as count (count)}
         <path d="M30 {y(count)}H366" stroke="var(--line)" />
         <text x="22" y={y(count) + 4} text-anchor="end">{count}</text>

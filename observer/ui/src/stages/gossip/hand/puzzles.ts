@@ -17,6 +17,10 @@ const fast = { nodes: 24, rounds: 4, messages: 128 };
 const cheapMessages = 64;
 
 const earlyReach = ({ rounds }: Run): number => rounds.slice(0, fast.rounds).at(-1)?.informed ?? 1;
+function reachBeforeRepair({ rounds }: Run): number {
+    const first = rounds.findIndex(({ kind }) => kind === 'anti-entropy');
+    return (first < 0 ? rounds.at(-1) : rounds[first - 1])?.informed ?? 1;
+}
 const isPureGossip = ({ rounds }: Run): boolean => rounds.every(({ kind }) => kind === 'gossip');
 
 /** Judges an update only after it has stopped spreading, because its cost is not known before then. */
@@ -76,10 +80,13 @@ export const puzzles: Puzzle<Epidemic>[] = [
     },
     {
         name: 'anti-entropy',
-        goal: `Guarantee that every node gets an update, but spend at most ${cheapMessages} gossip messages on it.`,
+        goal: `Inform at least half of the nodes by gossip, and then guarantee that the rest catch up. Send at most ${cheapMessages} gossip messages.`,
         hint: 'Cheap gossip leaves some nodes stale. A stale node can catch up by comparing its data with a peer.',
         ...whenStopped(
             (s) => {
+                const reach = reachBeforeRepair(s.run);
+                if (reach < nodesOf(s).length / 2)
+                    return `Gossip alone informed only ${many(reach, 'node')}, which leaves most of the work to costly exchanges.`;
                 const missed = nodesOf(s).length - informed(s);
                 if (missed > 0) return `The update has not reached ${many(missed, 'node')}.`;
                 const wasLucky =
@@ -89,6 +96,6 @@ export const puzzles: Puzzle<Epidemic>[] = [
             ({ run }) =>
                 `Anti-entropy repaired the stale nodes with ${many(countExchanges(run), 'exchange')}. In an exchange, two nodes compare all their data, so real systems gossip first and run anti-entropy less often.`,
         ),
-        solution: [setLimit(1), publish, runToEnd, runAntiEntropy],
+        solution: [setLimit(2), publish, runToEnd, runAntiEntropy],
     },
 ];
