@@ -1,7 +1,7 @@
 title: Push and pull
 promise: Grow the cluster to 64 nodes, and compare three ways to spread an update.
 revision: 2
-seconds: 62
+seconds: 72
 seed: 4
 
 groups:
@@ -26,7 +26,7 @@ ending:
   what: >-
     Push starts quickly but is slow to find the last few nodes. Pull finishes quickly, but nodes must keep asking even when
     nothing has changed. Push-pull combines their strengths, and all three take O(log N) rounds.
-  show: [update1, update2, update3, chart]
+  show: [exchanges, update3]
   at: both_done
 
 beats:
@@ -45,7 +45,7 @@ beats:
     shot: {to: started, still: true, explain: source_started}
 
   - title: Asking instead of waiting
-    show: [update1, update2, chart]
+    show: [exchanges, update2]
     do: set all way=pull
     until:
       - event: setting
@@ -59,20 +59,20 @@ beats:
     readings:
       - {as: pull_rounds, measure: count event='send Call node=1', from: pull_start, to: pull_done}
     tell:
-      - {of: pull_first, at: chart, say: "With [pull], every node asks a random peer for updates in each round."}
-      - {of: pull_most, at: chart, say: "Once most nodes are informed, almost every request succeeds."}
-      - {of: pull_done, at: legend, pause: true, say: "The last nodes do not have to wait to be picked, so pull finishes in {pull_rounds} rounds."}
+      - {of: pull_first, at: reached, pause: true, say: "With [pull], every node asks a random peer for updates in each round. At first, few requests find an informed peer."}
+      - {of: pull_most, at: reached, pause: true, say: "As more nodes are informed, more requests succeed."}
+      - {of: pull_done, at: reached, pause: true, say: "The last nodes do not have to wait to be picked, so pull finishes in {pull_rounds} rounds."}
     shot: {from: pull_start, to: pull_done, pace: 0.25}
 
   - title: Doing both
-    show: [update1, update2, update3, chart]
+    show: [exchanges, update3]
     do: set all way=push-pull
     until:
       - event: setting
         count: 64
         then: do n1 tell push-pull
       - {event: gossip.Told node=1, as: both_start}
-      - {event: gossip.Heard number=3, as: both_first}
+      - {event: receive Answer news.number=3, count: 3, as: both_some}
       - {event: gossip.Heard number=3, count: 63, after: both_start, as: both_done}
       # A restart after the scene gives the invariant something to check.
       - event: send Call node=1
@@ -85,8 +85,8 @@ beats:
     readings:
       - {as: both_rounds, measure: count event='send Call node=1', from: both_start, to: both_done}
     tell:
-      - {of: both_first, at: chart, say: "With [push-pull], each exchange carries updates in both directions."}
-      - {of: both_done, at: legend, pause: true, say: "Push-pull combines the reliable start of push with the fast finish of pull, and takes {both_rounds} rounds."}
+      - {of: both_some, at: reached, pause: true, say: "With [push-pull], a node gets the update if an informed peer picks it, or if it asks one."}
+      - {of: both_done, at: curves, pause: true, say: "Push-pull combines the reliable start of push with the fast finish of pull, and takes {both_rounds} rounds."}
     shot: {from: both_start, to: both_done, pace: 0.25}
 
 exercises:
@@ -95,6 +95,8 @@ exercises:
     situation: With a fanout of one, gossip needs about 8 rounds to reach 16 nodes.
     ask: How many rounds will it need to reach 64 nodes?
     choices: [About 6, About 12, About 32]
+    show: [exchanges, update1]
+    hide: [exchanges]
     do: do n1 tell push
     until:
       - {event: gossip.Told node=1, as: push_start}
@@ -112,6 +114,6 @@ exercises:
       - ""
       - The number of senders grows along with the cluster.
     tell:
-      - {of: push_some, at: chart, say: "Informed nodes [push] the update to random peers, so their number grows exponentially."}
-      - {of: push_done, at: chart, pause: true, say: "Near the end, the curve flattens, because most messages reach nodes that are already informed."}
+      - {of: push_some, at: reached, pause: true, say: "Informed nodes [push] the update to random peers, so their number grows exponentially."}
+      - {of: push_done, at: wasted, pause: true, say: "Near the end, almost every push is a duplicate, and the last node must wait until a peer happens to pick it."}
     shot: {from: push_start, to: push_done, pace: 0.25}

@@ -1,7 +1,7 @@
 title: When nodes disagree
 promise: See why gossip cannot replace consensus.
 revision: 2
-seconds: 61
+seconds: 66
 seed: 5
 
 groups:
@@ -33,36 +33,36 @@ ending:
   what: >-
     Gossip converges only while messages get through, and no node can tell when it has converged. A decision that must be
     made exactly once, such as choosing a leader, needs a consensus protocol such as Raft.
-  show: [members, seat]
+  show: [claims, seat]
   at: resold
   next:
     - {say: Raft Consensus, hint: How does a majority agree on one leader?, lab: raft}
 
 beats:
   - title: A node that cannot receive
-    show: [members, n5, incarnation]
+    show: [claims, n5, healthy, accused]
     until:
       - {event: gossip.Compared, count: 5, after: run}
       - {event: receive Ack, count: 5, as: started}
       - {event: start node=1, after: run, as: first_started}
     within_ms: 30000
     tell:
-      - {of: started, at: n5, say: "These five nodes ping each other to detect failures, as in SWIM. So far, they all believe that E is alive."}
+      - {of: started, at: peers, say: "These five nodes ping each other to detect failures, as in SWIM. So far, they all believe that E is alive."}
     shot: {to: started, still: true, explain: first_started}
 
   - title: Node E suspects the others
-    show: [members, own, incarnation]
+    show: [claims, n5, accuser, incarnation]
     until:
       - {event: gossip.Said cause=REFUTED, after: deafened, as: refuted}
       - {event: gossip.Belief node=5 rank=DEAD, count: 4, after: deafened, as: alone}
     within_ms: 30000
     tell:
-      - {of: refuted, at: message, pause: true, say: "E gets no Acks, so it suspects its peers. They hear each suspicion and refute it with a higher incarnation number."}
-      - {of: alone, at: n5, pause: true, say: "E never receives the refutations, so it concludes that it is the only node left."}
+      - {of: refuted, at: refutation, pause: true, say: "Meanwhile, E gets no Acks, so it suspects its peers. Each peer refutes the suspicion with a higher incarnation number."}
+      - {of: alone, at: lost-claim, pause: true, say: "E never receives the refutations, so it concludes that it is the only node left."}
     shot: {from: refuted, to: alone, pace: 1}
 
   - title: One seat is sold twice
-    show: [members, seat]
+    show: [claims, seat]
     until:
       - event: send Ping
         as: unsold
@@ -75,19 +75,19 @@ beats:
       - {event: gossip.Told node=5, as: resold}
     within_ms: 30000
     tell:
-      - {of: unsold, at: n1, pause: true, say: "Suppose that only the alphabetically first live node may sell a flight's last seat. A and E each believe that they are that node."}
-      - {of: resold, pause: true, say: "A sells the seat to Ann, and E sells it to Bob. This is [split brain]."}
+      - {of: unsold, at: sellers, pause: true, say: "Suppose that the first node in the membership list sells a flight's seats. A and E each come first in their own lists."}
+      - {of: resold, at: sales, pause: true, say: "Customers can still reach both nodes, so A sells the last seat to Ann, and E sells it to Bob. This is [split brain]."}
     shot: {from: unsold, to: resold, pace: 0.09}
 
 exercises:
   - name: cannot-receive
     after_beat: 1
-    situation: Node E is about to stop receiving messages, but it can still send them.
+    situation: Node E is about to stop receiving messages from its peers, but it can still send to them.
     ask: What will the other nodes conclude about E?
     choices:
-      - It is alive, because they hear it
-      - It stays suspected forever
-      - It is dead
+      - E is alive
+      - E is suspected, but not dead
+      - E is dead
     do: link all n5 --cut --one-way
     until:
       - {event: operator line='link all n5 --cut --one-way', as: deafened}
@@ -104,6 +104,6 @@ exercises:
       - A suspicion times out unless it is refuted.
       - ""
     tell:
-      - {of: heard, at: message, pause: true, say: "In this [asymmetric partition], E's pings still arrive. But E never answers a ping, so its peers suspect it."}
-      - {of: buried, at: n5, pause: true, say: "E never learns of the suspicion, so it cannot refute it."}
+      - {of: heard, at: pings, pause: true, say: "In this [asymmetric partition], E's pings still arrive. But no ping reaches E, so its peers suspect it."}
+      - {of: buried, at: lost-claim, pause: true, say: "E never learns of the suspicion, so it cannot refute it before the countdown ends."}
     shot: {from: doubted, to: buried, pace: 0.7}

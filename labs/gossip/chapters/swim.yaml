@@ -1,7 +1,7 @@
 title: Failure detection with SWIM
 promise: See how a cluster uses gossip to track which nodes are alive.
-revision: 2
-seconds: 53
+revision: 3
+seconds: 80
 seed: 5
 
 groups:
@@ -16,7 +16,7 @@ groups:
       - ping_ms=600
       - ping_timeout_ms=200
       - indirect_probes=1
-      - suspicion=4
+      - suspicion=7
       - suspicion_max=1
       - health_max=0
 
@@ -29,6 +29,10 @@ terms:
     say: The list of nodes in a cluster, together with whether each one is alive.
   - name: SWIM
     say: A membership protocol that detects failures with pings and spreads the results by gossip.
+  - name: indirect probe
+    say: A ping that a helper sends on behalf of a node whose own ping got no Ack.
+  - name: piggybacking
+    say: Attaching information to messages that would be sent anyway.
   - name: suspicion
     say: A provisional verdict that a node has failed. The node has a limited time to refute it.
   - name: incarnation number
@@ -38,50 +42,65 @@ ending:
   what: >-
     In SWIM, each node probes one peer at a time and gossips what it learns. The load per node stays constant as the
     cluster grows. Indirect probes and refutable suspicions make it less likely that a slow node is declared dead.
-  show: [members, n5, incarnation]
+  show: [claims, n5, incarnation]
   at: cleared
 
 beats:
   - title: Probing one peer at a time
-    show: [members, n6]
+    show: [probe]
     until:
-      - {event: gossip.Compared, count: 6, after: run}
-      - {event: receive Ping node=n2 from!=6, as: probed}
-      - event: receive Ack
-        count: 2
-        then: kill n6
-      - {event: exit node=6, as: killed}
-      - {event: gossip.Belief about=6 rank=SUSPECTED why=UNANSWERED, as: suspected, catch: ["finder = node"]}
-      - {event: gossip.Unanswered node=$finder about=6, after: killed, catch: ["probe = number"]}
-      - {event: send Ping node=$finder number=$probe, after: probed, as: unanswered}
-      - {event: send PingRequest node=$finder number=$probe, after: probed, as: indirect}
+      # Without gossip rounds, claims travel only on the probes' messages, as in the SWIM paper.
+      - {event: gossip.Compared, count: 6, after: run, then: [link all all --delay 30ms, set all interval-ms=600000]}
+      - {event: setting, count: 6}
+      - {event: send Ping to=6, as: pinged, catch: ["pinger = node"]}
+      - {event: receive Ack node=$pinger from=6, as: answered}
     within_ms: 30000
     tell:
-      - {of: probed, at: message, pause: true, say: "[SWIM] uses gossip to track [membership]. Each node periodically pings one peer and expects an Ack."}
-      - {of: unanswered, at: message, pause: true, say: "We kill node F, so the next Ping gets no Ack."}
-      - {of: indirect, at: message, pause: true, say: "The link might be at fault, so {finder} asks another peer to ping F."}
-    shot: {from: probed, to: indirect, pace: 0.7}
+      - {of: answered, at: probe, pause: true, say: "[SWIM] tracks a cluster's [membership]. Each node periodically pings one peer and expects an Ack."}
+    shot: {from: pinged, to: answered, pace: 0.03}
+
+  - title: A broken link
+    do: link n1 n6 --cut
+    until:
+      - {event: send PingRequest node=1 about=6, as: asking}
+      - {event: receive PingRequest from=1 about=6, as: asked, catch: ["helper = node"]}
+      - {event: receive Ack node=1 about=6, as: vouched}
+    within_ms: 30000
+    tell:
+      - {of: asked, pause: true, say: "We cut the link between A and F. Node A gets no Ack, so it asks {helper} to ping F."}
+      - {of: vouched, at: verdict, pause: true, say: "The helper relays F's Ack. Thanks to this [indirect probe], one broken link causes no false alarm."}
+    shot: {from: asking, to: vouched, pace: 0.03}
+
+  - title: A crash
+    do: [kill n6, link n1 n6 --no-cut]
+    until:
+      - {event: exit node=6, as: killed}
+      - {event: gossip.Belief about=6 rank=SUSPECTED why=UNANSWERED, as: suspected, catch: ["finder = node"]}
+    within_ms: 30000
+    tell:
+      - {of: suspected, at: verdict, pause: true, say: "Now we kill F. Neither ping gets an Ack, so {finder} records a [suspicion] of F."}
+    shot: {from: killed, to: suspected, pace: 0.25}
 
   - title: The suspicion spreads
-    show: [members, n6]
+    show: [claims, n6]
     until:
       - {event: gossip.Belief about=6 rank=SUSPECTED, count: 5, after: killed, as: spread}
       - {event: gossip.Belief about=6 rank=DEAD, count: 5, after: killed, as: dead}
     within_ms: 30000
     tell:
-      - {of: suspected, say: "That probe fails too, so {finder} gossips a [suspicion] of F."}
-      - {of: spread, pause: true, say: "Soon every node suspects F."}
-      - {of: dead, at: n6, pause: true, say: "F does not refute the suspicion within {suspected.limit_ns}, so every node declares it dead."}
-    shot: {from: suspected, to: dead, pace: 0.8}
+      - {of: spread, at: suspected, pause: true, say: "The suspicion rides on ordinary probe messages, which is called [piggybacking]. Each node that hears it starts a countdown."}
+      - {of: dead, at: dead, pause: true, say: "The first countdown ends after {suspected.limit_ns}, so F is declared dead. That verdict spreads in the same way."}
+    shot: {from: suspected, to: dead, pace: 0.7}
     why: Why is node F declared dead?
 
-  - title: Refuting a suspicion
-    show: [members, n5, incarnation]
+  - title: A slow node
+    show: [claims, n5, incarnation]
 
 exercises:
   - name: brief-pause
-    after_beat: 3
-    situation: Next, node E freezes until all of its running peers suspect it. It resumes before the suspicion times out.
+    after_beat: 5
+    at: dead
+    situation: Next, node E will pause until three of its four running peers suspect it. It will resume before any countdown ends.
     ask: What happens to node E?
     choices:
       - The majority declares it dead
@@ -91,7 +110,7 @@ exercises:
     until:
       - {event: gossip.Belief about=5 rank=SUSPECTED, as: accused}
       - event: gossip.Belief about=5 rank=SUSPECTED
-        count: 3
+        count: 2
         as: doubted
         then: resume n5
       - {event: gossip.Said node=5 cause=REFUTED, as: refuted, catch: ["higher = incarnation"]}
@@ -106,7 +125,7 @@ exercises:
       - ""
       - A node can refute a suspicion without restarting.
     tell:
-      - {of: doubted, pause: true, say: "Each claim about E carries its [incarnation number], which only E may raise."}
-      - {of: refuted, pause: true, say: "E hears the suspicion and gossips “alive #{refuted.incarnation}”."}
-      - {of: cleared, pause: true, say: "The higher number wins at every node."}
-    shot: {from: accused, to: cleared, pace: 0.15}
+      - {of: doubted, at: member, pause: true, say: "Each claim about E carries its [incarnation number], which only E may raise."}
+      - {of: refuted, at: refutation, pause: true, say: "E resumes and hears the suspicion, so it raises its number to {refuted.incarnation}."}
+      - {of: cleared, at: alive, pause: true, say: "The claim with the higher number wins at every node, and it cancels the countdowns."}
+    shot: {from: accused, to: cleared, pace: 0.4}

@@ -28,6 +28,14 @@ export interface MemberRecord {
     event: number; // The event that set this record, or 0 if it comes from the initial membership list.
 }
 
+/** A change in what `node` believes about a member. If the member is the node itself, it has refuted a suspicion. */
+export interface StatusChange extends Pick<MemberRecord, 'rank' | 'incarnation' | 'why' | 'at' | 'event'> {
+    node: number;
+    about: number;
+    timeout: number; // How long a suspected member has to refute the suspicion.
+    carrier: Packet | undefined; // The message that caused the change.
+}
+
 export interface Member extends Process {
     node: number;
     startedAt: number; // When the node last started. It has forgotten any rumor that it received before then.
@@ -44,6 +52,7 @@ export interface Member extends Process {
 /** How and when a node received a rumor. */
 export interface Delivery {
     from: number; // The peer that sent the rumor, or 0 if this node published it.
+    send?: number | undefined; // The send event of the message that brought the rumor.
     hops: number;
     repaired?: boolean; // The rumor arrived through anti-entropy.
     pushes?: number; // How often this node has passed the rumor on.
@@ -80,6 +89,7 @@ export interface Gossip {
     nodes: Record<number, Member>;
     rumors: readonly Rumor[]; // Oldest first.
     packets: readonly Packet[];
+    changes: readonly StatusChange[]; // Oldest first.
     cuts: Cuts;
     latency: number; // A moving average of the one-way message delay.
     traffic: { news: Traffic; membership: Traffic };
@@ -87,12 +97,14 @@ export interface Gossip {
 }
 
 const rumorsMax = 24;
+const changesMax = 120;
 const duplicateRoutesMax = 400;
 const noTraffic: Traffic = { messages: 0, bytes: 0 };
 const initial: Gossip = {
     nodes: {},
     rumors: [],
     packets: [],
+    changes: [],
     cuts: new Set(),
     latency: 1e6,
     traffic: { news: noTraffic, membership: noTraffic },
@@ -308,6 +320,7 @@ function onRumorReceived(s: Gossip, h: Happening, t: Heard): Gossip {
         ...(before && { firstAt: before.firstAt ?? before.at }),
         idleRounds: (before ?? rumor)?.idleRounds ?? 0,
         from: t.from,
+        send: carrier?.send,
         hops: t.hops,
         repaired: carrier !== undefined && isAntiEntropy(s.packets, carrier),
         at: h.ns,
@@ -319,6 +332,16 @@ function onRumorReceived(s: Gossip, h: Happening, t: Heard): Gossip {
             p.key === key ? { ...p, deliveries: { ...p.deliveries, [h.node]: delivery } } : p,
         ),
     };
+}
+
+function recordChange(
+    s: Gossip,
+    h: Happening,
+    change: Omit<StatusChange, 'node' | 'at' | 'event' | 'carrier'>,
+): Gossip {
+    const carrier = s.packets.findLast((packet) => packet.events.includes(h.ordinal));
+    const added = { ...change, node: h.node, at: h.ns, event: h.ordinal, carrier };
+    return { ...s, changes: [...s.changes.slice(1 - changesMax), added] };
 }
 
 function onMemberUpdate(s: Gossip, h: Happening, m: Member, b: Belief): Gossip {
@@ -335,7 +358,8 @@ function onMemberUpdate(s: Gossip, h: Happening, m: Member, b: Belief): Gossip {
         event: h.ordinal,
     };
     const next = updateMember(s, h.node, { records: { ...m.records, [b.about]: record } });
-    return b.from === 0 ? next : attributeToPacket(next, h, b.from, (c) => ({ changed: [...c.changed, b.about] }));
+    const attributed = attributeToPacket(next, h, b.from, (c) => ({ changed: [...c.changed, b.about] }));
+    return recordChange(attributed, h, { ...record, about: b.about, timeout: Number(b.limitNs) });
 }
 
 /* Records that a node announced its own status, for example to refute a suspicion. */
@@ -343,7 +367,10 @@ function onAnnouncement(s: Gossip, h: Happening, said: Said): Gossip {
     const next = updateMember(s, h.node, {
         announcement: { incarnation: said.incarnation, at: h.ns, event: h.ordinal },
     });
-    return attributeToPacket(next, h, said.toldBy, (c) => ({ changed: [...c.changed, h.node] }));
+    if (!said.toldBy) return next;
+    const attributed = attributeToPacket(next, h, said.toldBy, (c) => ({ changed: [...c.changed, h.node] }));
+    const { rank, incarnation } = said;
+    return recordChange(attributed, h, { rank, incarnation, about: h.node, why: Reason.ITSELF, timeout: 0 });
 }
 
 /* Replaces a node's membership list with the one in a snapshot. Unchanged records are reused, so that they keep their

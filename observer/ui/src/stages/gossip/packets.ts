@@ -10,6 +10,7 @@ export interface Packet {
     arrived: number; // Zero while the packet is in flight.
     lost: boolean;
     name: string; // the message type, such as "PingRequest"
+    message: Message;
     kind: 'news' | 'ping' | 'answer' | 'other';
     rumorKeys: readonly string[];
     about: readonly number[]; // The members whose status is piggybacked on the packet.
@@ -22,7 +23,7 @@ export interface Packet {
 
 const packetsMax = 400;
 // How long a packet is kept after it is sent. A paused node may receive it late, or a caption may refer to it.
-const retentionNs = 3e9;
+const retentionNs = 8e9;
 
 function classifyMessage(m: Message): Packet['kind'] {
     switch (m.kind.case) {
@@ -50,6 +51,7 @@ export function createPackets(m: Message, from: number, to: readonly number[], s
     return to.map((node) => ({
         send,
         name,
+        message: m,
         from,
         to: node,
         sent: ns,

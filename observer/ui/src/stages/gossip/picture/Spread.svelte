@@ -7,6 +7,7 @@
     import Numeral from '../../../walk/Numeral.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
     import { partitionStatusLabel, processLabel } from '../../shared/cluster';
+    import { sendMark } from '../../shared/flights';
     import { clamp, isNarrow, textWidth, type Point } from '../../shared/geometry';
     import Trials from '../../shared/Trials.svelte';
     import { trialResults } from '../../shared/trials';
@@ -101,7 +102,13 @@
         Object.entries(update?.deliveries ?? {}).flatMap(([node, delivery]) => {
             const way = arrowBetween(delivery.from, Number(node), 1);
             return way && (focus >= 2 || sandbox) && nodes.length <= 20
-                ? [{ ...way, repaired: delivery.repaired }]
+                ? [
+                      {
+                          ...way,
+                          repaired: delivery.repaired,
+                          route: { send: delivery.send ?? 0, from: delivery.from, to: Number(node) },
+                      },
+                  ]
                 : [];
         }),
     );
@@ -150,7 +157,7 @@
             const repaired = isAntiEntropy(s.packets, packet);
             if (duplicate && deliveries.some((one) => one.repaired)) return [];
             if (repaired) return []; // Skip anti-entropy messages, because `deliveries` draws them once they arrive.
-            return way ? [{ ...way, lost: packet.lost && share >= 0.5, duplicate, isNamed }] : [];
+            return way ? [{ ...way, lost: packet.lost && share >= 0.5, duplicate, isNamed, packet }] : [];
         }),
     );
 
@@ -329,7 +336,7 @@
         >
         <text x={first} y={table.top + table.pitch * 1.15} text-anchor="end">nodes</text>
         <text x={second} y={table.top + table.pitch * 1.15} text-anchor="end">direct sending</text>
-        <text x={third} y={table.top + table.pitch * 1.15} text-anchor="end">gossip</text>
+        <text data-subject="scale" x={third} y={table.top + table.pitch * 1.15} text-anchor="end">gossip</text>
         {#each sizes as size, i (size)}
             {@const row = table.top + table.pitch * (2 + i)}
             <g font-size={font * 1.25}>
@@ -340,11 +347,12 @@
             </g>
         {/each}
     {:else}
-        <text class="strong" x={font * 0.8} y={area.top + font * 1.5} font-size={font * 1.15}
+        <text class="strong" data-subject="round" x={font * 0.8} y={area.top + font * 1.5} font-size={font * 1.15}
             >{direct.length > 0 ? 'If sent directly' : update ? progress : 'Before the update'}</text
         >
         <text
             class="strong"
+            data-subject="stale"
             x={area.width - font * 0.8}
             y={area.top + font * 1.5}
             font-size={font * 1.15}
@@ -363,13 +371,15 @@
             {#each drops as way, i (i)}<path class="drop" d="{way.path}M{way.x - 3} {way.y - 3}l6 6m0 -6l-6 6" />{/each}
             {#each comparisons as way, i (i)}<path class="comparison" d={way.path} />{/each}
             {#each deliveries as way, i (i)}
-                <g class="delivery" class:repaired={way.repaired}
+                <g class="delivery" data-message="update" data-send={sendMark(way.route)} class:repaired={way.repaired}
                     ><path d={way.path} />{@render head(way, way.repaired ? 1 : 0.7)}</g
                 >
             {/each}
             {#each messages as way, i (i)}
                 <g
                     class="message"
+                    data-message="update"
+                    data-send={sendMark(way.packet)}
                     class:duplicate={way.duplicate}
                     class:named={way.isNamed}
                     class:lost={way.lost}
@@ -388,6 +398,7 @@
                 <circle
                     class="node"
                     data-anchor={node}
+                    data-subject={node === source ? 'source' : undefined}
                     class:stopped={fault}
                     class:informed={node === source || update?.deliveries[node]}
                     class:stale={stale && !update?.deliveries[node]}
@@ -446,7 +457,7 @@
     {/if}
 
     {#if showsTrials}
-        <Trials {...trials} box={trialsBox} {font} />
+        <g data-subject="trials"><Trials {...trials} box={trialsBox} {font} /></g>
     {:else if charted}
         {#each legend as { color, label, dashed, repaired }, i (i)}
             {@const row = chart.head + font * i * (small ? 1.25 : 1.5)}
@@ -488,7 +499,12 @@
                 d={curvePath(nodes.map((_, i) => i + 1))}
             />{/if}
         {#each curves as { color, counts, repairedFrom }, i (i)}
-            <path class="curve" stroke={color} d={curvePath(counts)} />
+            <path
+                class="curve"
+                data-subject={i === curves.length - 1 ? 'chart' : undefined}
+                stroke={color}
+                d={curvePath(counts)}
+            />
             {#if repairedFrom < counts.length}<path
                     class="curve"
                     stroke="var(--k-request)"
@@ -531,7 +547,7 @@
         stroke: var(--update);
     }
     .node.repaired {
-        fill: var(--k-request);
+        stroke-width: 3;
         stroke: var(--k-request);
     }
     .node.stale {
