@@ -42,7 +42,7 @@ beats:
       - {event: quorum.Confirmed node=n6, as: everywhere}
     within_ms: 20000
     tell:
-      - {of: everywhere, at: sizes, pause: true, say: "Replica C is back, and we start over with W = 3 and R = 1. These quorums also overlap."}
+      - {of: everywhere, at: sizes, pause: true, say: "Replica C is back, and we start over with W = 3 and R = 1."}
     shot: {from: everywhere, to: everywhere, still: true}
 
 exercises:

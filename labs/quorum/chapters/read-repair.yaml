@@ -1,7 +1,7 @@
 # The write of version 2 stays in progress throughout, and `hold` chooses the quorum of each read.
 title: Repairing a replica
-promise: See how a later read can return an older version, and how read repair prevents that.
-seconds: 50
+promise: Read a value while a write is still in progress, and see why a reader sometimes has to write.
+seconds: 55
 revision: 2
 
 terms:
@@ -15,7 +15,7 @@ ending:
 beats:
   - title: A write in progress
     watch: Three replicas store version 1.
-    show: [reader, quorums, history]
+    show: [repair]
     do: [link all all --delay 20ms --jitter 1ms, set all w=2 r=2 timeout-ms=600000, do n6 ask SET x a W 3]
     until:
       - event: quorum.Confirmed node=n6
@@ -29,12 +29,13 @@ beats:
         then: hold n3 n7 --off
     within_ms: 20000
     tell:
-      - {of: partial, at: writer, pause: true, say: "Both quorums are two of three replicas. So far, only replica A has stored version 2."}
-      - {of: newer, at: reader, pause: true, say: "A first read reaches replicas A and B, and returns version 2."}
+      - {of: partial, at: up-to-date, pause: true, say: "Both quorums are two of three replicas. Only replica A has stored version 2, because the other two disks have stalled."}
+      - {of: newer, at: replies, pause: true, say: "A read asks all three replicas. A and B reply first, and the reader returns the newer of their versions."}
     shot: {from: sent, to: newer, pace: 0.02}
 
   - title: Read repair
-    watch: We turn on read repair.
+    watch: The disks accept new writes again, and we turn on read repair.
+    show: [repair, later-reads]
     do: [set n2 store-ms=5, set n7 read-repair=true, hold n3 n7, do n7 ask GET x]
     until:
       - {event: quorum.Asked node=n7, as: again}
@@ -46,8 +47,8 @@ beats:
         then: hold n1 n7 --off
     within_ms: 20000
     tell:
-      - {of: repaired, at: overlap, pause: true, say: "The third read writes version 2 back to replica B before it returns. This is [read repair]."}
-      - {of: forward, at: reader, pause: true, say: "A majority now has version 2, so **no later read can return version 1.**"}
+      - {of: repaired, at: write-back, pause: true, say: "The replies differ, so the reader writes version 2 back to B and waits for the ack before it returns. This is [read repair]."}
+      - {of: forward, at: up-to-date, pause: true, say: "A majority now has version 2, so **no later read can return version 1.**"}
     shot: {from: again, to: forward, pace: 0.025}
 
 exercises:
@@ -55,7 +56,7 @@ exercises:
     after_beat: 1
     situation: After that read has finished, a second read reaches replicas B and C.
     ask: What does the second read return?
-    choices: ["Version 1", "Version 2, because R + W > N", "Nothing until the write finishes"]
+    choices: ["Version 1", "Version 2", "Nothing until the write finishes"]
     do: [hold n1 n7, do n7 ask GET x]
     until:
       - {event: quorum.Asked node=n7, as: asked}
@@ -66,12 +67,12 @@ exercises:
     measure: field of=older name=writes
     when: ["= 1", "= 2", "= 0"]
     prove: [older]
-    found: It returns version 1
+    found: The second read returns version 1
     wrong:
       - ""
-      - That rule covers only acknowledged writes, and version 2 is not acknowledged yet.
+      - The rule R + W > N covers only acknowledged writes, and version 2 is not acknowledged yet.
       - A replica replies with the version that it has, without waiting for writes.
     tell:
-      - {of: older, at: read, pause: true, say: "Neither replica has version 2, so the value appears to go back in time."}
-      - {at: reader, pause: true, say: "A single copy would never do that. Overlapping quorums alone do not provide [linearizability]."}
+      - {of: older, at: replies, pause: true, say: "Neither replica has version 2, so the value appears to go back in time."}
+      - {at: results, pause: true, say: "A single copy would never do that. Overlapping quorums alone do not provide [linearizability]."}
     shot: {from: asked, to: older, pace: 0.02}

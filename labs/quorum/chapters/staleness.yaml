@@ -1,6 +1,6 @@
 title: How often is a read stale?
 promise: Measure stale reads with small quorums, and see whether waiting helps.
-seconds: 42
+seconds: 52
 revision: 2
 
 terms:
@@ -14,7 +14,7 @@ ending:
 beats:
   - title: Reading right away
     watch: We run 30 writes, each followed by a read.
-    show: [trials]
+    show: [lag]
     do:
       - link all all --delay 5ms --jitter 3ms
       - link n6 n7 --delay 0ms --jitter 0ms
@@ -26,9 +26,10 @@ beats:
     readings:
       - {as: often, measure: "count event='quorum.Raced old=true'"}
     tell:
-      - {of: at_once, at: row1, say: "With three replicas and W = 1, a write is acknowledged while two replicas still lack it."}
-      - {at: row1, say: "On our slowed disks, each of them needs another 250 ms on average. This delay is the [replication lag]."}
-      - {at: row1, check: "{often} > 1", say: "With R = 1, {often} of 30 immediate reads were stale."}
+      - {of: at_once, at: lags, say: "With three replicas and W = 1, a write is acknowledged while two replicas still lack it."}
+      - {at: lags, say: "On our slowed disks, each of them needs another 250 ms on average. This delay is the [replication lag]."}
+      - {at: example, check: "{often} > 1", say: "With R = 1, a read uses only the first reply. The read is stale if that replica is still lagging."}
+      - {at: batch, check: "{often} > 1", say: "That happened to {often} of 30 reads that started right after the acknowledgment."}
     shot: {from: at_once, to: at_once, still: true}
 
   - title: Overlapping quorums
@@ -40,16 +41,16 @@ beats:
     readings:
       - {as: never, measure: "count event='quorum.Raced old=true'"}
     tell:
-      - {of: overlapping, at: row3, check: "{never} = 0", say: "With W = 2 and R = 2, no read is stale, even without waiting."}
-      - {at: row3, say: "The lag is still there, but **every read reaches a replica that has the write.**"}
+      - {of: overlapping, at: batch, check: "{never} = 0", say: "With W = 2 and R = 2, no read is stale, even without waiting."}
+      - {at: example, say: "The lag is still there, but **every read reaches a replica that has the write.**"}
     shot: {from: overlapping, to: overlapping, still: true}
 
 exercises:
   - name: wait-for-the-lag
     after_beat: 1
     situation: Now the reader waits 250 ms, the average lag, before each read.
-    ask: How many of the reads will be stale?
-    choices: [None, About a quarter, Most of them]
+    ask: How many of the 30 reads will be stale?
+    choices: ["0", 1 to 15, 16 to 30]
     do: do n6 race 30 n7 250
     until:
       - {event: quorum.Raced node=n7, count: 30, as: waited}
@@ -65,5 +66,5 @@ exercises:
       - ""
       - Most replicas have caught up after the average lag.
     tell:
-      - {of: waited, at: row2, say: "Waiting helps, but some replicas take much longer than the average. No fixed delay is long enough for every read."}
+      - {of: waited, at: batch, say: "Waiting helps, but a read is still stale whenever the lag outlasts the wait. No fixed wait is always long enough."}
     shot: {from: waited, to: waited, still: true}

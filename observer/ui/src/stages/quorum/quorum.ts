@@ -22,11 +22,14 @@ import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
 import { updateProcesses, processKinds, newProcess, type Process } from '../../model/processes';
 import { afterCommand, type Cuts } from '../shared/links';
+import { updateRepairs, type Repairs } from './repairs';
 
 /** The round trip between a coordinator and one replica. A time is zero until that step has happened. */
 export interface ReplicaExchange {
     node: number;
     owner: number; // In a sloppy quorum, the unreachable replica that `node` substitutes for. Otherwise 0.
+    requestEvent?: number; // The send events of the request and of its reply, if the page has seen them.
+    replyEvent?: number;
     sent: number;
     arrived: number;
     done: number; // When the replica stored the write or answered the read.
@@ -99,6 +102,7 @@ export interface Hint {
 
 /** The trials of one `race` command. Each trial is a write followed by a read. */
 export interface Batch {
+    startedAt: number;
     w: number;
     r: number;
     wait: number; // The delay from a write's acknowledgment to the start of the read, in milliseconds.
@@ -121,6 +125,7 @@ export interface Quorum {
     // The stored version numbers, indexed by node and then by key.
     versions: Readonly<Record<number, Readonly<Record<string, number>>>>;
     requests: readonly Request[]; // Oldest first.
+    writeBacks: Repairs;
     trials: readonly Trial[];
     // The key in the user's latest command, if any. Until the time `until`, the picture shows this key even if other
     // clients use other keys.
@@ -152,6 +157,7 @@ const initial: Quorum = {
     settings: defaultSettings,
     versions: {},
     requests: [],
+    writeBacks: [],
     trials: [],
     focus: { key: '', until: 0 },
     example: '',
@@ -451,6 +457,7 @@ function onSend(s: Quorum, h: Happening, to: readonly number[], m: Message): Quo
         const exchanges = to.map((node): ReplicaExchange => ({
             node,
             owner,
+            requestEvent: h.ordinal,
             sent: h.ns,
             arrived: 0,
             done: 0,
@@ -460,9 +467,14 @@ function onSend(s: Quorum, h: Happening, to: readonly number[], m: Message): Quo
         }));
         return updateRequest(s, h.node, Number(call), (r) => ({ exchanges: [...r.exchanges, ...exchanges] }));
     }
+    if (kind.case === 'done')
+        return updateExchange(s, to[0] ?? 0, Number(kind.value.call), h.node, kind.value.owner, (l) => ({
+            replyEvent: l.replyEvent ?? h.ordinal,
+        }));
     if (kind.case === 'found')
         return updateExchange(s, to[0] ?? 0, Number(kind.value.call), h.node, kind.value.owner, () => ({
             done: h.ns,
+            replyEvent: h.ordinal,
             writes: countWrites(kind.value.versions),
             values: valuesIn(kind.value.versions),
         }));
@@ -617,13 +629,14 @@ function onCommand(s: Quorum, h: Happening, command: Command | undefined): Quoru
     if (verb !== 'race') return s;
     // The command's arguments are the number of trials, an optional reader, and an optional delay.
     const wait = words.slice(1).map(Number).find(Number.isFinite) ?? 0;
-    const batch = { w: 0, r: 0, wait, stale: [], reading: 0 };
+    const batch = { startedAt: h.ns, w: 0, r: 0, wait, stale: [], reading: 0 };
     return { ...focusOnKey(), trials: [], batches: [...s.batches.slice(1 - batchesMax), batch] };
 }
 
 export function apply(before: Quorum, h: Happening): Quorum {
     const body = h.event.body;
-    const s = { ...before, processes: updateProcesses(before.processes, h, () => newProcess) };
+    const processes = updateProcesses(before.processes, h, () => newProcess);
+    const s = { ...before, processes, writeBacks: updateRepairs(before.writeBacks, h) };
     const message = h.message?.$typeName === 'quorum.Message' ? (h.message as Message) : undefined;
     switch (body.case) {
         case 'start':

@@ -1,5 +1,17 @@
 // Selects the write and the read that the picture shows.
-import { isTrialKey, type Quorum, type Request } from './quorum';
+import type { Trip } from '../shared/flights';
+import { isTrialKey, type Quorum, type ReplicaExchange, type Request } from './quorum';
+
+/** Returns the request to one replica and that replica's reply, as far as they have been sent. */
+export function tripsOf({ coordinator }: Request, leg: ReplicaExchange): { request?: Trip; reply?: Trip } {
+    const { node, requestEvent, replyEvent } = leg;
+    const request = { from: coordinator, to: node, sent: leg.sent, ended: leg.arrived, lost: false };
+    const reply = { from: node, to: coordinator, sent: leg.done, ended: leg.replyReceivedAt, lost: false };
+    return {
+        request: requestEvent ? { ...request, send: requestEvent } : undefined,
+        reply: replyEvent ? { ...reply, send: replyEvent } : undefined,
+    };
+}
 
 /** Returns the key of the user's latest command, or else the most recently written key that is not part of a trial. */
 export const focusedKey = (s: Quorum): string =>

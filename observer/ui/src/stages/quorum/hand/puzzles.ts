@@ -85,7 +85,7 @@ export const puzzles: Puzzle<Register>[] = [
     {
         name: 'stale-read',
         goal: 'Get a stale read: make a read miss a write that has already been acknowledged.',
-        hint: 'Two groups of two always share a replica. Shrink one of the quorums.',
+        hint: 'With three replicas, any two quorums of size two overlap. Shrink one of the quorums.',
         solved(s, since) {
             const done = lastRead(s, since);
             const missed = done && missedWrite(s.stage, done);

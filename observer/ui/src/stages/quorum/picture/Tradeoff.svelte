@@ -27,7 +27,6 @@
             .slice(-3)
             .toSorted((a, b) => a.w - b.w),
     );
-    const chosen = $derived(show.has('write-all') ? 2 : 0);
     const column = $derived(width / 3);
     const top = $derived(font * 5.8);
     const pitch = $derived(Math.min(font * 6.8, (height - top - font * 1.8) / 4));
@@ -69,7 +68,7 @@
         {@const inner = column - font * 1.6}
         <rect
             class="panel"
-            class:chosen={i === chosen}
+            data-subject={batch.w === n ? 'write-all' : batch.w === 1 ? 'small' : undefined}
             x={left + i * column}
             y={font * 2.2}
             width={column - font * 0.4}
