@@ -74,7 +74,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: undecided, at: record, pause: true, say: "Amy pays Bob $20 and Cleo $10. Every participant votes yes, but the coordinator crashes before it logs a decision."}
-      - {of: committed, at: status, pause: true, say: "We have injected a bug into Bob's database, so it stops waiting and commits. This is called a [heuristic decision]."}
+      - {of: committed, pause: true, say: "We have injected a bug into Bob's database, so it stops waiting and commits. This is called a [heuristic decision]."}
       - {of: created, at: total, pause: true, say: "The coordinator restarts and aborts the payment. **Bob now has $20 that nobody paid.**"}
     shot: {from: undecided, to: created, pace: 0.4}
 
@@ -90,6 +90,6 @@ beats:
     within_ms: 20000
     tell:
       - {of: decided, at: record, pause: true, say: "We start over. This time, the coordinator crashes just after it logs COMMIT."}
-      - {of: aborted, at: status, pause: true, say: "Bob's database now has the opposite bug, so it aborts after a timeout."}
+      - {of: aborted, pause: true, say: "Bob's database now has the opposite bug, so it aborts after a timeout."}
       - {of: destroyed, at: total, pause: true, say: "The coordinator restarts, and the others commit. **Amy has paid $20 that Bob never receives.**"}
     shot: {from: decided, to: destroyed, pace: 0.4}

@@ -23,7 +23,7 @@ groups:
 controls:
   - {kind: do, title: Pay on the left, setting: pay Amy Max=30, group: left-client}
   - {kind: do, title: Pay on the right, setting: pay Amy Max=30, group: right-client}
-  - {kind: kill, title: Crash}
+  - {kind: kill, title: Kill}
   - {kind: restart, title: Restart}
 
 terms:
@@ -51,18 +51,18 @@ beats:
       - {event: exit, count: 2, after: start, as: crashed}
     within_ms: 20000
     tell:
-      - {of: voted, pause: true, at: last-record, say: "Amy pays Max $30 on two identical clusters, and every participant prepares."}
+      - {of: voted, pause: true, at: participants, say: "Amy pays Max $30 on two identical clusters, and every participant prepares."}
       - {of: crashed, pause: true, at: left-record, say: "The left coordinator crashes just before it logs COMMIT."}
       - {at: right-record, pause: true, say: "The right coordinator crashes just after it logs COMMIT, but before it tells anyone."}
-      - {at: left-status, pause: true, say: "The participants have seen exactly the same messages in both clusters."}
+      - {at: participants, pause: true, say: "The participants have seen exactly the same messages in both clusters."}
     shot: {from: voted, to: crashed, pace: 0.06}
 
 exercises:
   - name: after-restart
     after_beat: 1
-    situation: Both coordinators restart. They have lost everything except their logs.
+    situation: Both coordinators will restart. They have lost everything except their logs.
     ask: Which payments commit?
-    choices: ["Both, because every vote was yes", "Neither, because no COMMIT was sent", Only the one on the right]
+    choices: [Both payments, Neither payment, The one on the right]
     do: [restart n4]
     until:
       - {event: twopc.Decided node=4 why=IN_LOG, as: found}
@@ -73,7 +73,7 @@ exercises:
     measure: "count event='twopc.Finished outcome=COMMITTED'"
     when: ["> 2", "= 0", "= 2"]
     prove: [found, presumed]
-    found: Only the one on the right
+    found: Only the payment on the right commits
     wrong:
       - The coordinators kept the votes only in memory. The log record is the decision.
       - The commit point is the log record, whether or not a message has been sent.

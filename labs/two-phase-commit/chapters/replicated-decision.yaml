@@ -1,7 +1,7 @@
 title: Replicating the decision
-promise: See how the participants can finish without the coordinator when several nodes store the decision.
-seconds: 48
-revision: 2
+promise: Store the decision on several nodes, and then crash the coordinator.
+seconds: 60
+revision: 3
 
 # Each cluster has only two participants, so that both fit side by side on a phone.
 groups:
@@ -23,7 +23,7 @@ groups:
 controls:
   - {kind: do, title: Pay on the left, setting: pay Amy Max=30, group: left-client}
   - {kind: do, title: Pay on the right, setting: pay Amy Max=30, group: right-client}
-  - {kind: kill, title: Crash}
+  - {kind: kill, title: Kill}
   - {kind: restart, title: Restart}
 
 terms:
@@ -34,33 +34,54 @@ ending:
   what: >-
     Two-phase commit blocks because only one node knows the decision. Storing the decision by consensus removes that
     single point of failure, at the cost of extra messages. Every participant must still vote yes.
-  show: [decision-logs, lock-time]
+  show: [decision-copies]
 
 beats:
   - title: Two places for the decision
-    show: [decision-logs]
-    do:
-      - link all all --delay 30ms
-      - break n1 --at 'twopc.Decided outcome=COMMITTED' --then kill
-      - break n4 --at 'twopc.Decided outcome=COMMITTED' --then kill
-      - do n7 pay Amy Max=30
-      - do n8 pay Amy Max=30
+    show: [decision-copies]
     until:
+      - event: raft.Elected
+        after: run
+        then:
+          - link all all --delay 30ms
+          - break n1 --at 'twopc.Decided outcome=COMMITTED' --then kill
+          - break n4 --at 'twopc.Decided outcome=COMMITTED' --then kill
+          - do n7 pay Amy Max=30
+          - do n8 pay Amy Max=30
       - {event: twopc.Voted vote=YES, count: 4, as: voted}
-      - {event: exit, count: 2, as: crashed}
-      - {event: twopc.Finished group=right outcome=COMMITTED, count: 2, after: voted, as: finished}
-      - {event: send Question group=left, count: 6, as: still_blocked}
+      - {event: exit, count: 2, after: start, as: crashed}
+      - {event: twopc.Logged node=1 record=COMMIT, after: start, as: logged}
+      - {event: twopc.Finished group=right, count: 2, after: voted, as: finished}
     within_ms: 30000
+    readings:
+      - {as: commits, measure: count event='twopc.Finished group=right outcome=COMMITTED'}
     tell:
-      - {of: voted, pause: true, at: left-record, say: "Amy pays Max $30 on two clusters. The left coordinator will log the decision on its own disk."}
-      - {at: right-record, pause: true, say: "The right coordinator will replicate the decision to a majority of its three nodes with Raft, a [consensus] algorithm."}
-      - {of: crashed, pause: true, at: left-status, say: "Both coordinators record COMMIT and then crash before they announce it."}
-    shot: {from: voted, to: crashed, pace: 0.08}
+      - {of: logged, pause: true, at: single-copy, say: "Amy pays Max $30 on two clusters. After the votes, the left coordinator logs COMMIT only on its own disk."}
+      - {of: crashed, pause: true, at: replication, say: "The right coordinator waits until a majority stores COMMIT. It uses Raft, a [consensus] algorithm."}
+      - {pause: true, at: crashes, say: "Both coordinators crash before they announce the decision, so all four participants are in doubt."}
+    shot: {from: voted, to: crashed, pace: 0.03}
 
-  - title: Only one cluster blocks
-    show: [decision-logs, lock-time]
+exercises:
+  - name: proposing-abort
+    optional: true
+    after_beat: 1
+    at: crashed
+    situation: The coordinators stay down. On the right, each participant will time out and propose ABORT through Raft.
+    ask: What happens to the payment on the right?
+    choices: [It aborts, It commits, It stays in doubt]
+    until:
+      - {event: send Question group=left, after: finished, as: still_blocked}
+    within_ms: 30000
+    measure: reading of=commits
+    when: ["= 0", "= 2", "= 1"]
+    prove: [finished]
+    found: The payment on the right commits
+    wrong:
+      - A proposal takes effect only if the Raft log has no decision yet.
+      - ""
+      - Two of the three nodes are a majority, so Raft still works.
     tell:
-      - {of: finished, pause: true, at: last-record, say: "On the right, the two surviving nodes form a majority, so they read the decision from Raft and commit."}
-      - {of: still_blocked, pause: true, at: left-status, say: "On the left, the participants stay in doubt for as long as the coordinator is down."}
-      - {at: right-record, pause: true, say: "Combining two-phase commit with consensus gives [fault-tolerant atomic commit]. The price is at least one extra round trip."}
-    shot: {from: crashed, to: still_blocked, pace: 0.6}
+      - {of: finished, pause: true, at: commits, say: "The two survivors are a majority. The first decision in their Raft log wins, so they read COMMIT."}
+      - {of: still_blocked, pause: true, at: inquiries, say: "On the left, the only copy is unreachable, so the participants stay in doubt."}
+      - {at: replication, pause: true, say: "Two-phase commit with consensus gives [fault-tolerant atomic commit]. In this design, it costs an extra round trip."}
+    shot: {from: crashed, to: still_blocked, pace: 0.3}

@@ -27,12 +27,12 @@ beats:
       - {event: receive Vote node=1, count: 2, as: two_votes}
     within_ms: 20000
     tell:
-      - {of: locked, pause: true, at: total, say: "Amy has $100, but she tries to pay Bob $60 and Cleo $70."}
-      - {of: two_votes, pause: true, at: last-record, say: "Bob's and Cleo's databases prepare and vote yes. Amy's database does not allow a negative balance, so it will vote no."}
+      - {of: locked, pause: true, at: payer, say: "Amy has $100, but she tries to pay Bob $60 and Cleo $70."}
+      - {of: two_votes, pause: true, at: payer, say: "Bob's and Cleo's databases vote yes. We pause Amy's database, which will vote no because her balance would be negative."}
     shot: {from: locked, to: two_votes, pace: 0.08, explain: locked}
 
   - title: A vote never arrives
-    show: [total]
+    show: [total, vote-timer]
     do:
       - set n1 vote_timeout_ms=1000
       - break n4 --at 'receive Prepare' --then kill
@@ -45,8 +45,8 @@ beats:
       - {event: twopc.Finished outcome=ABORTED, count: 2, as: unlocked}
     within_ms: 20000
     tell:
-      - {of: incomplete, pause: true, say: "Amy tries a smaller payment, but Cleo's database crashes before it can vote."}
-      - {of: timed_out, pause: true, at: record, say: "When the [vote timeout] expires, the coordinator aborts. This is safe because it has not told anyone to commit."}
+      - {of: incomplete, pause: true, at: left-status, say: "Amy tries a smaller payment, but Cleo's database crashes before it can vote."}
+      - {of: timed_out, pause: true, at: record, say: "When the [vote timeout] expires, the coordinator aborts. This is safe because it has not logged COMMIT."}
       - {of: unlocked, pause: true, at: total, say: "The other participants roll back and unlock without waiting for Cleo's database."}
     shot: {from: collecting, to: unlocked, pace: 0.25}
 
@@ -55,7 +55,7 @@ exercises:
     after_beat: 1
     situation: Amy's database is about to vote no.
     ask: What happens to Bob's pending $60?
-    choices: ["It commits, because it is on disk", "It is discarded, despite the yes vote", "It commits by majority vote"]
+    choices: ["It commits, because it is on disk", "It is discarded, because one vote is no", "It commits, because most votes are yes"]
     do: resume n2
     until:
       - {event: receive Vote node=1 from=2, as: refused}
@@ -65,7 +65,7 @@ exercises:
     measure: "count event='twopc.Finished node=3 outcome=COMMITTED'"
     when: ["= 1", "= 0", "> 1"]
     prove: [refused, rolled_back]
-    found: It is discarded
+    found: Bob's $60 is discarded
     wrong:
       - A prepared change can still be rolled back if the coordinator decides to abort.
       - ""

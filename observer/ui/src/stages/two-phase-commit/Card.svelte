@@ -12,6 +12,8 @@
         inDoubt?: boolean;
         log?: string | undefined; // The latest log record. Pass '' for an empty log, or undefined to hide the log.
         logTitle?: string;
+        subject?: string;
+        logSubject?: string;
     }
 
     let {
@@ -24,13 +26,15 @@
         inDoubt = false,
         log,
         logTitle = 'Write-ahead log',
+        subject,
+        logSubject,
     }: Props = $props();
     const k = $derived(layout.scale);
     const logTop = $derived(bottom(box) - logHeight(layout));
 </script>
 
 <g class="card" class:crashed class:in-doubt={inDoubt} text-anchor="middle">
-    <rect class="body" data-anchor={node} {...box} rx={6 * k} />
+    <rect class="body" data-anchor={node} data-subject={subject} {...box} rx={6 * k} />
     <text
         class="title"
         x={layout.wide ? box.x + 11 * k : centerX(box)}
@@ -39,7 +43,15 @@
         font-size={13 * k}>{title}</text
     >
     {#if log !== undefined}
-        <rect class="log" x={box.x + 3} y={logTop} width={box.width - 6} height={logHeight(layout) - 3} rx={4 * k} />
+        <rect
+            class="log"
+            data-subject={logSubject}
+            x={box.x + 3}
+            y={logTop}
+            width={box.width - 6}
+            height={logHeight(layout) - 3}
+            rx={4 * k}
+        />
         {#if layout.wide}<text
                 class="empty"
                 x={box.x + 11 * k}

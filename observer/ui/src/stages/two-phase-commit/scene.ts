@@ -152,9 +152,12 @@ export function lastMessage(
     // always shown.
     const isRedundant = (f: Flight<MessageDetails>): boolean =>
         f.kind !== 'vote' && !!part?.endedAt && part.endedAt < f.sent;
-    // If the participant has restarted, hide the messages that were sent before the restart.
-    const process = s.processes[d.node];
-    const restarted = process && process.boot > 1 && !isDown(s, d.node) ? process.since : 0;
+    // If either end of the link has restarted, hide the messages that were sent before the restart.
+    const restartTime = (node = 0): number => {
+        const process = s.processes[node];
+        return process && process.boot > 1 && !isDown(s, node) ? process.since : 0;
+    };
+    const restarted = Math.max(restartTime(d.node), restartTime(cluster.coordinator?.node));
     const messages = s.flights.filter(
         (f) =>
             (f.from === d.node || f.to === d.node) &&

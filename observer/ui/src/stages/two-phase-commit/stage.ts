@@ -5,4 +5,7 @@ export default stage({
     reducer: async () => (await import('./two-phase-commit')).twoPhaseCommit,
     view: () => import('./TwoPhaseCommit.svelte'),
     picture: () => import('./picture/Picture.svelte'),
+    drawings: {
+        'decision-copies': () => import('./chapters/DecisionCopies.svelte'),
+    },
 });

@@ -42,6 +42,7 @@ import {
     onLockWait,
     type Database,
 } from './database';
+import { decisionLogKinds, emptyDecisionLog, updateDecisionLog, type DecisionLog } from './decision-log';
 import { describeMessage, describeRequest, type MessageDetails } from './messages';
 
 /** The coordinator's state for a transaction, with the transaction's cost so far. */
@@ -72,6 +73,7 @@ export interface TwoPhaseState {
     transactions: readonly Transaction[]; // Oldest first.
     flights: readonly Flight<MessageDetails>[];
     deadlock: (Deadlock & { at: number; event: number }) | undefined; // The most recent deadlock.
+    decisionLog: DecisionLog;
     cuts: Cuts;
 }
 
@@ -84,6 +86,7 @@ const initial: TwoPhaseState = {
     transactions: [],
     flights: [],
     deadlock: undefined,
+    decisionLog: emptyDecisionLog,
     cuts: new Set(),
 };
 
@@ -290,7 +293,8 @@ function onTrace(s: TwoPhaseState, h: Happening): TwoPhaseState {
 
 export function apply(before: TwoPhaseState, h: Happening): TwoPhaseState {
     const body = h.event.body;
-    const s = { ...before, processes: updateProcesses(before.processes, h, () => newProcess) };
+    const processes = updateProcesses(before.processes, h, () => newProcess);
+    const s = { ...before, processes, decisionLog: updateDecisionLog(before.decisionLog, h) };
     switch (body.case) {
         case 'start':
             return onStart(s, h, body.value);
@@ -329,7 +333,7 @@ const traces = [
 ].map((name) => `twopc.${name}`);
 
 export const twoPhaseCommit: Reducer<TwoPhaseState> = {
-    kinds: [...processKinds, ...flightKinds, ...traces, 'teller.Begins', 'teller.Ends'],
+    kinds: [...processKinds, ...flightKinds, ...decisionLogKinds, ...traces, 'teller.Begins', 'teller.Ends'],
     initial,
     apply,
 };

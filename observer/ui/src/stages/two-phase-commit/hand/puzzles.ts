@@ -46,7 +46,7 @@ function whyNotBlocked(s: State, since: number): string | undefined {
 export const puzzles: Puzzle<Payments>[] = [
     {
         name: 'in-doubt',
-        goal: 'Start a payment, and put one database in doubt.',
+        goal: 'Start a payment, and deliver messages until one database is in doubt.',
         hint: 'A database is in doubt from its yes vote until it learns the decision. Deliver a PREPARE message.',
         solved(s, since) {
             const node = databases.find(

@@ -70,6 +70,7 @@
                     from={{ x: x(f.sent), y: y(f.from) }}
                     to={{ x: x(f.ended), y: y(f.to) }}
                     progress={1}
+                    sent={f}
                     color={colors[f.kind] ?? ''}
                     label={labeled ? f.label.replace('VOTE ', '') : ''}
                     labelAt={f.to === cluster.coordinator.node ? 0.6 : 0.4}
