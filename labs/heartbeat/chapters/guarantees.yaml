@@ -1,7 +1,7 @@
 title: What a detector can guarantee
 promise: Split the network and see why a detector that catches every crash can also suspect healthy servers.
 revision: 2
-seconds: 56
+seconds: 63
 
 groups:
   - name: nodes
@@ -17,17 +17,19 @@ terms:
     say: A network failure that splits the nodes into groups that cannot reach each other.
   - name: accuracy
     say: The guarantee that no node is suspected before it has crashed.
+  - name: eventual accuracy
+    say: The guarantee that false suspicions stop at some point. Together with completeness and a running majority, it is enough for consensus.
 
 ending:
   what: >-
     Timeouts give completeness but not accuracy, because a network can delay messages for any length of time. Systems
     must therefore stay safe when a suspicion is wrong, for example by requiring a majority to agree on a failover.
-  show: [cluster]
+  show: [cluster, last-heard]
   at: divided
 
 beats:
   - title: Every crash is detected
-    show: [cluster]
+    show: [cluster, last-heard]
     do: link all all --delay 60ms
     until:
       - {event: heartbeat.Gap node=n1 peer=4, count: 4, as: begun}
@@ -44,7 +46,7 @@ beats:
     shot: {from: begun, to: detected, pace: 0.25}
 
   - title: The network splits
-    show: [cluster]
+    show: [cluster, last-heard]
     until:
       # Completeness can be checked only if D stays down for a while.
       - event: heartbeat.Gap node=n1 peer=2
@@ -71,6 +73,7 @@ beats:
       - {of: congested, at: n3, say: "We repair the network and double the timeout. Then congestion delays C's heartbeats by three seconds."}
       - {of: expired, at: suspicion, say: "Server A wrongly suspects C again. Whatever timeout we choose, some delay can exceed it."}
       - {of: flowing, at: monitor, pause: true, say: "**If delays have no upper bound, no detector can guarantee both completeness and accuracy.**"}
+      - {at: suspicion, pause: true, say: "If the delays eventually stay bounded, raising the timeout after each mistake ends the mistakes. This is [eventual accuracy]."}
     shot: {from: congested, to: flowing, pace: 0.6}
 
 exercises:

@@ -1,7 +1,7 @@
 title: The phi accrual detector
 promise: See how a detector learns a separate timeout for each server from recent heartbeats.
 revision: 2
-seconds: 78
+seconds: 85
 
 groups:
   - name: nodes
@@ -58,6 +58,7 @@ beats:
     within_ms: 60000
     tell:
       - {of: late, at: curve, pause: true, say: "A [phi accrual] detector fits a bell curve to each server's gaps."}
+      - {at: n2, pause: true, say: "A's curve is wider than its gaps, because the detector assumes a standard deviation of at least 20 ms."}
       - {at: silence, show: [score], pause: true, say: "B has now been silent for {late.silent_ns}. The shaded tail is the probability of a gap at least this long."}
       - {at: score, pause: true, say: "The score φ is 1 when that probability is one in 10, and 2 when it is one in 100."}
     shot: {pace: 0.05}

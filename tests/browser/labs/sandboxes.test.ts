@@ -26,11 +26,11 @@ it('keeps its cluster, faults and results until Start over, which keeps only the
     const finished = (label: string): Promise<void> => page.getByText(`${label} timeout · Replay`).waitFor();
     await visitLive(page, own.address, routeOf('heartbeat'));
     await timeout.fill('1200');
-    await press(page, 'Crash C and pause B');
+    await press(page, 'Kill C and pause B');
     await finished('1.2 s');
     expect(await page.getByText('Solved.').count()).toBe(0);
     await timeout.fill('200');
-    await press(page, 'Crash C and pause B');
+    await press(page, 'Kill C and pause B');
     await page.getByRole('row', { name: /200\sms timeout .* better 1 worse/ }).waitFor();
     await page.locator('svg').getByText('1 false positive').waitFor();
     const [run, results] = [await runOf(page), await rows(page)];
@@ -60,14 +60,14 @@ it('keeps its cluster, faults and results until Start over, which keeps only the
 
     expect(own.orrery('kill', 'n1')).toContain('kill n1');
     await page.getByText('You killed the monitor').waitFor();
-    await press(page, 'Crash C and pause B');
+    await press(page, 'Kill C and pause B');
     await page.getByRole('row', { name: 'When the monitor is down' }).waitFor();
     await page.locator('.attempt-results tbody button').nth(2).waitFor(); // Rows can be opened once the attempt ends.
     const link = own.orrery('share', run).trim();
     await chooseFromRunMenu(page, 'Start over');
     await expect.poll(() => runOf(page), polling).not.toBe(run);
     await timeout.fill('600');
-    await press(page, 'Crash C and pause B');
+    await press(page, 'Kill C and pause B');
     await finished('600 ms');
     await press(page, 'Show all 4');
     await page

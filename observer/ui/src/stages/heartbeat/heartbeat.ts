@@ -7,7 +7,7 @@ import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
 import { doneBy } from '../../model/commands';
 import { updateProcesses, isDead, processKinds, newProcess, type Life, type Process } from '../../model/processes';
-import { updateFlights, type Trip } from '../shared/flights';
+import { updateFlights, type Flight } from '../shared/flights';
 import { afterCommand, type Cuts } from '../shared/links';
 import { phiQuantile, spread, type Spread } from './detectors';
 
@@ -95,8 +95,7 @@ export interface Heartbeats {
     beliefs: Record<number, Record<number, Belief>>;
     race: Race | undefined;
     mistakes: Record<number, Mistakes>; // by detector
-    sent: Record<number, number>; // when each node last sent a heartbeat
-    flights: readonly Trip[]; // recent heartbeats of a small cluster, without their arrivals
+    flights: readonly Flight<{ delay: number }>[]; // recent heartbeats of a small cluster, without their arrivals
     dropped: Record<number, number[]>; // by sender and receiver: see droppedOn()
     cuts: Cuts;
     delay: number; // that was added to every link
@@ -115,6 +114,13 @@ export const rulesOf = (s: Heartbeats, node: number): Rules => s.nodeRules[node]
 export const droppedOn = (s: Heartbeats, from: number, to: number): readonly number[] => s.dropped[linkKey(from, to)] ?? [];
 
 const ms = 1e6;
+const flightsMax = 400; // Four servers send this many heartbeats during a delay of three seconds.
+
+/** Returns the delay that was last set for the links from a node. */
+function delayFrom(s: Heartbeats, node: number): number {
+    const fault = s.truth[node]?.linkFault;
+    return (fault !== 'cut' && Number(fault?.delayNs)) || s.delay;
+}
 
 export const usualRules: Rules = {
     interval: 250 * ms, timeout: 1000 * ms, phi: 8, quantile: phiQuantile(8), margin: 350 * ms,
@@ -123,7 +129,7 @@ export const usualRules: Rules = {
 
 const initial: Heartbeats = {
     nodes: [], rules: usualRules, nodeRules: {}, truth: {}, beliefs: {}, race: undefined, mistakes: {},
-    sent: {}, flights: [], dropped: {}, cuts: new Set(), delay: 0, degradedAt: 0,
+    flights: [], dropped: {}, cuts: new Set(), delay: 0, degradedAt: 0,
 };
 
 function nobody(peer: number): Belief {
@@ -316,7 +322,7 @@ function onDrop(s: Heartbeats, h: Happening): Heartbeats {
     if (h.event.body.case !== 'drop' || s.nodes.length > smallCluster) return s;
     const { from, to } = h.event.body.value;
     const sender = from || h.node;
-    return { ...s, flights: updateFlights(s.flights, h, () => ({})), dropped: { ...s.dropped, [linkKey(sender, to)]: [...droppedOn(s, sender, to), h.ns].slice(-16) } };
+    return { ...s, flights: updateFlights(s.flights, h, () => undefined), dropped: { ...s.dropped, [linkKey(sender, to)]: [...droppedOn(s, sender, to), h.ns].slice(-16) } };
 }
 
 function onOperator(s: Heartbeats, h: Happening): Heartbeats {
@@ -385,7 +391,7 @@ export function apply(before: Heartbeats, h: Happening): Heartbeats {
         case 'start': return onStart(s, h);
         case 'operator': return onOperator(s, h);
         case 'move': return onMove(s, h);
-        case 'send': return s.nodes.length > smallCluster ? s : { ...s, sent: { ...s.sent, [h.node]: h.ns }, flights: updateFlights(s.flights, h, () => ({})) };
+        case 'send': return s.nodes.length > smallCluster ? s : { ...s, flights: updateFlights(s.flights, h, () => ({ delay: delayFrom(s, h.node) }), flightsMax) };
         case 'drop': return onDrop(s, h);
         default: return s;
     }

@@ -34,5 +34,5 @@ export function isHeard(s: State, node: number): boolean {
 }
 
 /** The state has no clock, so this is the time at which the latest heartbeat left any node. */
-export const latestNs = (s: State): number => Math.max(0, ...Object.values(s.stage.sent));
+export const latestNs = (s: State): number => Math.max(0, ...s.stage.flights.map(({ sent }) => sent));
 export const silenceNs = (s: State, node: number): number => latestNs(s) - (s.stage.current[node]?.from ?? Infinity);

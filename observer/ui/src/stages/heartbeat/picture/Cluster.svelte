@@ -5,6 +5,7 @@
     import Disc from '../../../walk/Disc.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
     import { clusterReducer, processLabel, travelTime } from '../../shared/cluster';
+    import { sendMark } from '../../shared/flights';
     import { clamp, lineBetweenDiscs, isNarrow, pointBetween, type Point } from '../../shared/geometry';
     import { fitText, roundDuration } from '../../shared/labels';
     import { isCut } from '../../shared/links';
@@ -54,7 +55,9 @@
             const lost = flight.lost || network.cuts.has(`${flight.from}>${flight.to}`);
             if (!a || !b || !(share >= 0 && share < (lost ? 0.38 : 1))) return [];
             const { from, to } = lineBetweenDiscs(a, r, b, r);
-            return [{ tip: pointBetween(from, to, share), tail: pointBetween(from, to, Math.max(0, share - 0.16)) }];
+            return [
+                { flight, tip: pointBetween(from, to, share), tail: pointBetween(from, to, Math.max(0, share - 0.16)) },
+            ];
         }),
     );
 
@@ -67,10 +70,12 @@
 
 <g font-size={font}>
     <Mesh {places} radius={r} cluster={network} />
-    {#each hearts as { tip, tail }, i (i)}
+    {#each hearts as { flight, tip, tail }, i (i)}
         <path class="trail" d="M{tail.x} {tail.y}L{tip.x} {tip.y}" />
         <path
             class="heart"
+            data-message="heartbeat"
+            data-send={sendMark(flight)}
             transform="translate({tip.x} {tip.y}) scale({narrow || rows > 3 ? 0.75 : 1.05})"
             d="M0 9C-16 -2 -6 -14 0 -5C6 -14 16 -2 0 9Z"
         />
@@ -78,7 +83,7 @@
     <!-- Draw the partition as a horizontal line, because the walkthrough separates the upper two servers from the lower
          two. -->
     {#if !cluster && isCut(s.cuts, 1, 3)}
-        <path class="partition" d="M{center.x - radiusX - r} {center.y}h{2 * (radiusX + r)}" />
+        <path class="partition" data-subject="wire" d="M{center.x - radiusX - r} {center.y}h{2 * (radiusX + r)}" />
         <text class="alarm halo" x={center.x} y={center.y + font * 1.4} text-anchor="middle">partition</text>
     {/if}
     {#each places as [node, place] (node)}
@@ -87,7 +92,7 @@
         {@const fault = processLabel(process)}
         {@const wordings = fault ? [fault] : suspicionLabels(s, node, nameOf)}
         {@const alarm = fault !== '' || suspectedPeers(s, node).length > 0}
-        <Disc {x} {y} {r} {node} name={nameOf(node)} life={process?.life} />
+        <Disc {x} {y} {r} {node} subject="n{node}" name={nameOf(node)} life={process?.life} />
         {#if hasCards && fault}
             {@const down = isDead(process?.life)}
             {@const since = roundDuration(Math.max(0, at - (process?.since ?? 0)))}

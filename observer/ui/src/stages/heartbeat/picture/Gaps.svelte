@@ -46,6 +46,7 @@
                 top,
                 base,
                 mean,
+                isWidened: deviation <= rules.floor,
                 curve,
                 silence,
                 bars: Object.entries(counts).map(([k, count]) => ({
@@ -95,6 +96,7 @@
 <g font-size={font}>
     {#each charts as chart (chart.peer)}
         {@const { peer, head, top, base, silence } = chart}
+        {@const isLast = chart === charts.at(-1)}
         <Disc x={left + font} y={head - font * 0.35} r={font * 1.1} name={nameOf(peer)} life={s.truth[peer]?.life} />
         <text class="strong" x={left + font * 2.7} y={head}
             >{{ killed: 'killed', jitter: 'link with jitter' }[faultLabel(s, peer)] ?? 'steady link'}</text
@@ -102,13 +104,19 @@
         {#each chart.bars as bar (bar.at)}
             <rect
                 class="bar"
+                data-subject="n{peer}"
                 x={x(bar.at - bin / 2)}
                 y={base - bar.height}
                 width={Math.max(0, x(bar.at + bin / 2) - x(bar.at - bin / 2) - 1)}
                 height={bar.height}
             />
         {/each}
-        {#if show.has('curve')}<path class="curve" d={`M${chart.curve(0)}`} />{/if}
+        {#if show.has('curve')}<path class="curve" data-subject="curve" d={`M${chart.curve(0)}`} />{/if}
+        {#if show.has('curve') && chart.isWidened}
+            <text class="note" x={right} y={base - font * 0.6} text-anchor="end"
+                >minimum deviation: {formatDuration(rules.floor)}</text
+            >
+        {/if}
         <path class="axis" d={`M${left} ${base}H${right}`} />
         {#each [0, 1, 2, 3, 4, 5, 6, 7] as k (k)}
             <text class="note" x={x(k * rules.interval)} y={base + font * 1.2} text-anchor="middle"
@@ -126,13 +134,20 @@
             >
         {/if}
         {#if scored}
-            <path class="tail" d={`M${x(silence)} ${base}L${chart.curve(Math.min(span, silence))}V${base}Z`} />
+            <path
+                class="tail"
+                data-subject={isLast ? 'silence' : undefined}
+                d={`M${x(silence)} ${base}L${chart.curve(Math.min(span, silence))}V${base}Z`}
+            />
             <path class="silence" d={`M${left} ${top}H${x(silence)}V${base}`} />
             <text class="brass" x={Math.max(left + font * 7.6, x(silence))} y={top - font * 0.4} text-anchor="end"
                 >silent for {formatDuration(silence)}</text
             >
             <text
                 class="strong"
+                data-subject="{isLast ? 'score' : ''} {chart === charts.findLast((one) => one.suspected)
+                    ? 'threshold'
+                    : ''}"
                 class:alarm={chart.suspected}
                 x={right}
                 y={head}

@@ -6,8 +6,9 @@
     import Disc from '../../../walk/Disc.svelte';
     import Numeral from '../../../walk/Numeral.svelte';
     import type { Bead, PictureProps } from '../../../walk/picture';
-    import { droppedOn, monitor, rulesOf, type Heartbeats } from '../heartbeat';
+    import { monitor, rulesOf, type Heartbeats } from '../heartbeat';
     import { linkState, processLabel } from '../../shared/cluster';
+    import { sendMark } from '../../shared/flights';
     import { clamp } from '../../shared/geometry';
     import { fitText, roundDuration } from '../../shared/labels';
     import Link from '../../shared/Link.svelte';
@@ -219,15 +220,19 @@
         const from = { x: disc.x + disc.r + 3, y: serverY(row.peer) };
         return { x: from.x + (box.left - from.x) * share, y: from.y + (row.y - from.y) * share };
     }
-    function heartbeatInFlight(row: Row): { spot: Spot; lost: boolean } | undefined {
-        const sent = s.sent[row.peer] ?? -Infinity;
-        const share = (at - sent) / s.delay;
-        const delayed = cluster
-            ? linkState(cluster, row.peer, row.watcher).delayNs > 0
-            : faultLabel(s, row.peer) === 'delayed';
-        if (!(share >= 0 && share < 1) || isRule || delayed) return undefined;
-        const lost = (droppedOn(s, row.peer, row.watcher).at(-1) ?? 0) >= sent;
-        return { spot: pointOnLink(row, lost ? Math.min(share, 0.5) : share), lost: lost && share >= 0.5 };
+    function heartbeatsInFlight(row: Row): { spot: Spot; lost: boolean; mark: string }[] {
+        return s.flights.flatMap((flight) => {
+            if (flight.from !== row.peer || flight.to !== row.watcher || isRule) return [];
+            const delay = cluster ? linkState(cluster, row.peer, row.watcher).delayNs || s.delay : flight.delay;
+            const share = (at - flight.sent) / delay;
+            if (!(share >= 0 && share < 1)) return [];
+            const lost = flight.lost && share >= 0.5;
+            const { x, y } = pointOnLink(row, lost ? 0.5 : share);
+            // On a congested link, the heartbeats travel in three rows, so that they do not cover each other.
+            const { interval } = rulesOf(s, row.peer);
+            const offset = delay > 4 * interval ? (Math.round(flight.sent / interval) % 3) - 1 : 0;
+            return { spot: { x, y: y + offset * font * 0.7 }, lost, mark: sendMark(flight) };
+        });
     }
 
     const peers = $derived(layout.servers.map((server) => server.peer));
@@ -260,6 +265,7 @@
     const durationLabelX = (lane: Lane, text: string, from: number, to: number): number =>
         clamp(left + textWidth(text) / 2, (lane.x(from) + lane.x(to)) / 2, right - textWidth(text) / 2);
 
+    const silenceParts = ['silence', 'belief', 'detection', 'suspicion'];
     /** Returns the lane that a caption's marker belongs on. Captions about a silence use the server that went silent
      * last, and other captions use the lane of their event. */
     function laneForMarker(bead: Bead): Lane | undefined {
@@ -270,9 +276,13 @@
         });
         if (bead.at === 'crash') return (sandbox && own) ?? lanes.find((lane) => lane.crashedAt !== undefined);
         const silent = lanes.findLast((lane) => lane.peer === last.state.race?.node);
-        const named = ['silence', 'belief', 'detection', 'suspicion'].includes(bead.at);
+        const named = silenceParts.includes(bead.at);
         return (named ? (silent ?? lanes.at(-1)) : own) ?? lanes.find((lane) => lane.peer === bead.node) ?? lanes[0];
     }
+    const subjectLane = $derived.by(() => {
+        const bead = beads.find(({ now, at: part }) => now && [...silenceParts, 'crash'].includes(part));
+        return bead && laneForMarker(bead);
+    });
     function markerPosition(bead: Bead): Spot {
         const lane = laneForMarker(bead);
         const gap = small ? 15 : 22;
@@ -321,6 +331,7 @@
     {#each layout.panels as panel, i (i)}
         <rect
             class="panel"
+            data-subject={i === 0 ? 'monitor' : 'second-monitor'}
             class:stopped={monitorFault}
             x={box.left}
             y={panel.top}
@@ -349,7 +360,7 @@
     {/each}
 
     {#each lanes as lane, i (i)}
-        {@const [start, stop, flight] = [pointOnLink(lane, 0), pointOnLink(lane, 1), heartbeatInFlight(lane)]}
+        {@const [start, stop, flights] = [pointOnLink(lane, 0), pointOnLink(lane, 1), heartbeatsInFlight(lane)]}
         {@const top = lane.y - half}
         <Link
             a={lane.watcher}
@@ -359,22 +370,35 @@
             {cluster}
             labelAt={{ x: (start.x + stop.x) / 2, y: lane.y + 16, room: stop.x - start.x }}
         />
-        {#if flight?.lost}
-            <path class="lost" d={`M${flight.spot.x - 6} ${flight.spot.y - 6}l12 12m0 -12l-12 12`} />
-        {:else if flight}
-            <path
-                class="heart"
-                transform={`translate(${flight.spot.x} ${flight.spot.y}) scale(${small ? 0.8 : 1.3})`}
-                d="M0 9C-16 -2 -6 -14 0 -5C6 -14 16 -2 0 9Z"
-            />
+        {#each flights as flight (flight.mark)}
+            {#if flight.lost}
+                <path class="lost" d={`M${flight.spot.x - 6} ${flight.spot.y - 6}l12 12m0 -12l-12 12`} />
+            {:else}
+                <path
+                    class="heart"
+                    data-message="heartbeat"
+                    data-send={flight.mark}
+                    transform={`translate(${flight.spot.x} ${flight.spot.y}) scale(${(small ? 0.8 : 1.3) / (flights.length > 4 ? 2 : 1)})`}
+                    d="M0 9C-16 -2 -6 -14 0 -5C6 -14 16 -2 0 9Z"
+                />
+            {/if}
+        {/each}
+        {#if flights.length > 4 && !cluster}
+            <text class="trouble" x={box.left - 6} y={lane.y - disc.r - 4} text-anchor="end"
+                >{flights.length} on the way</text
+            >
         {/if}
         {#if i === 0 && !show.has('belief')}
-            <text class="note" x={pointOnLink(lane, small ? 0.1 : 0.5).x} y={lane.y - 26} text-anchor="middle"
-                >heartbeat</text
+            <text
+                data-subject="wire"
+                class="note"
+                x={pointOnLink(lane, small ? 0.1 : 0.5).x}
+                y={lane.y - 26}
+                text-anchor="middle">heartbeat</text
             >
         {/if}
 
-        <g data-row={lane.peer}>
+        <g data-row={lane.peer} data-subject={lane === subjectLane ? 'caption' : undefined}>
             <text x={left} y={yAboveLane(lane)}>{lane.name}</text>
             {#if show.has('belief') && !primaryPeriods}<text
                     class="status"
@@ -488,7 +512,15 @@
                     >writes</text
                 >{/if}
         {/each}
-        <rect class="overlap" x={from - 3} y={top} width={to - from + 6} height={bottom - top} rx="4" />
+        <rect
+            class="overlap"
+            data-subject="overlap"
+            x={from - 3}
+            y={top}
+            width={to - from + 6}
+            height={bottom - top}
+            rx="4"
+        />
         <text class="trouble" x={from - 9} y={primaryPeriods.labelY} text-anchor="end">split brain</text>
         <text class="note" x={left} y={primaryPeriods.legendY}>Blue: the server would accept writes.</text>
     {/if}
@@ -502,7 +534,7 @@
                 : ''}
         <!-- A partition's label goes below the server, and a step's number goes at its top left. -->
         {@const isAbove = !!cluster?.cuts.size}
-        <Disc x={disc.x} {y} r={disc.r} node={peer} name={nameOf(peer)} life={s.truth[peer]?.life} />
+        <Disc x={disc.x} {y} r={disc.r} node={peer} subject="n{peer}" name={nameOf(peer)} life={s.truth[peer]?.life} />
         {#if roomy}
             <text
                 class="trouble"
@@ -514,6 +546,7 @@
                 {@const reach = textWidth('primary') / 2 + font * 0.45}
                 <rect
                     class="badge-shape"
+                    data-subject="failover"
                     x={disc.x - reach}
                     y={primaryBadgeY(peer) - font * 0.7}
                     width={2 * reach}
