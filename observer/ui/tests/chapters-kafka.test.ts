@@ -6,7 +6,10 @@ const seed = process.env.ORRERY_SEED ?? 7;
 
 /** Returns a function that gives the picture's text at the caption that contains the given words. */
 async function play(chapter: string): Promise<(words: string) => string | undefined> {
-    const frames = await drawFrames(await playLab(chapter, seed));
+    const played = await playLab(chapter, seed);
+    // Unlike the simulator, a real process also reports a duration for a write that it did not sync.
+    for (const { event } of played.events) if (event.body.case === 'durable') event.body.value.syncNs ||= 1000n;
+    const frames = await drawFrames(played);
     for (const { html, text } of frames) expect(html, text).not.toMatch(/NaN|Infinity|undefined/);
     return (words) => frames.find(({ text }) => text.includes(words))?.html.replace(/(<[^>]*>|\s)+/g, ' ');
 }

@@ -21,10 +21,11 @@ export interface StoredBatch extends LogPosition {
 export interface Storage {
     batches: readonly StoredBatch[];
     latestAppends: Readonly<Record<number, LogPosition>>; // By broker.
+    syncsEveryRecord: boolean;
 }
 
 const BATCHES_MAX = 192;
-export const emptyStorage: Storage = { batches: [], latestAppends: {} };
+export const emptyStorage: Storage = { batches: [], latestAppends: {}, syncsEveryRecord: false };
 
 export function updateStorage(s: Storage, h: Happening, members: Topics['members']): Storage {
     const { body } = h.event;
@@ -34,11 +35,14 @@ export function updateStorage(s: Storage, h: Happening, members: Topics['members
     });
     if (body.case === 'exit' && members[body.value.node]?.life === 'powerless')
         return mark(({ node }) => node === body.value.node, { powerLost: h.ns });
+    const verb = body.case === 'operator' ? body.value.command?.verb : undefined;
+    const flush = verb?.case === 'do' && verb.value.words.find((word) => word.startsWith('flush.messages='));
+    if (flush) return { ...s, syncsEveryRecord: flush === 'flush.messages=1' };
     if (h.instance?.protocol !== 'kafka') return s;
     if (body.case === 'append')
         return { ...s, latestAppends: { ...s.latestAppends, [h.node]: { log: body.value.log, lsn: body.value.lsn } } };
-    // A write that only reached the page cache is reported without a sync time.
-    if (body.case === 'durable' && body.value.syncNs > 0n)
+    // A real process reports every finished write in the same way, so only the setting says that it was synced.
+    if (body.case === 'durable' && s.syncsEveryRecord)
         return mark(({ node, log, lsn }) => node === h.node && log === body.value.log && lsn <= body.value.lsn, {
             synced: h.ns,
         });
