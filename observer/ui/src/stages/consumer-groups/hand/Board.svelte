@@ -61,25 +61,25 @@
 
 <Stack>
     <div class="grouping">
-        <div class="settings">
-            <Choice
-                label="Rebalancing"
-                options={{ eager: 'Eager', cooperative: 'Cooperative' }}
-                value={strategyOf(s.stage)}
-                move={(strategy) =>
-                    strategy === strategyOf(s.stage) ? setCooperative(s.stage.cooperative) : switchStrategy(s)}
-                why={cannotSwitch}
-            />
-            <small
-                ><span class="wide-only">These are consumer settings.</span> Auto-commit is
-                <b>{s.stage.autoCommits ? 'on' : 'off'}</b>.</small
-            >
-        </div>
         <NodeBox
             node={broker}
             note="is the group coordinator{isBlocked(seen) ? ', and is waiting for a silent member' : ''}"
+            class="with-toolbar"
         >
-            <Reason at="n{broker}" lines={1} />
+            <div class="toolbar controls">
+                <Choice
+                    label="Consumers use"
+                    options={{ eager: 'Eager', cooperative: 'Cooperative' }}
+                    value={strategyOf(s.stage)}
+                    move={(strategy) =>
+                        strategy === strategyOf(s.stage) ? setCooperative(s.stage.cooperative) : switchStrategy(s)}
+                    why={cannotSwitch}
+                />
+            </div>
+            <div class="decisions">
+                <Reason at="n{broker}" lines={1} />
+                <small>Consumers’ auto-commit is <b>{s.stage.autoCommits ? 'on' : 'off'}</b></small>
+            </div>
             <Coordinator {s} {seen} />
         </NodeBox>
         <div class="consumers">
@@ -171,10 +171,8 @@
     .grouping {
         --gap: 14px;
     }
-    .settings {
+    .decisions {
         display: flex;
-        align-items: center;
-        margin-bottom: 4px;
         justify-content: space-between;
         font-family: var(--cond);
         white-space: nowrap;

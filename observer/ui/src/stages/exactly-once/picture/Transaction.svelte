@@ -195,7 +195,9 @@
                         row.y,
                     )}
                     color={marker === 'COMMIT' ? 'var(--ok)' : 'var(--fault)'}
-                    label={row === logs[0]?.row ? `writes ${marker} marker${logs[1] && marker === 'COMMIT' ? 's' : ''}` : ''}
+                    label={row === logs[0]?.row
+                        ? `writes ${marker} marker${logs[1] && marker === 'COMMIT' ? 's' : ''}`
+                        : ''}
                     labelAt={{ x: width - gutter / 3 - font * 5.8, y: below + font * 1.1 }}
                     fontSize={font}
                 />

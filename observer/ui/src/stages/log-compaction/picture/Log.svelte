@@ -145,6 +145,16 @@
     .framed :global(:is(.track, .boundary)) {
         display: none;
     }
+    /* A pointer goes below the frames, where it cannot merge with a segment's border. */
+    .framed :global([data-pointer] path:not(.head)) {
+        display: none;
+    }
+    .framed :global([data-pointer] .head) {
+        transform: translateY(21px);
+    }
+    .framed :global([data-pointer] text) {
+        transform: translateY(4px);
+    }
     .lane {
         stroke: var(--line-2);
     }
