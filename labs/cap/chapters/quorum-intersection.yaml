@@ -1,6 +1,6 @@
 title: When the majority changes
 promise: Follow a write and a read while a partition moves.
-seconds: 49
+seconds: 53
 revision: 2
 
 # This cluster is a leaderless quorum register, because it shows the overlap more directly than Raft does. It never

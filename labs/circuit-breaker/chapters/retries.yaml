@@ -1,7 +1,7 @@
 title: Retries
 promise: See what retries do during a brief fault and during a long outage.
 revision: 3
-seconds: 60
+seconds: 66
 
 terms:
   - name: exponential backoff

@@ -1,7 +1,7 @@
 title: Reads during rebalancing
 promise: Follow a read that arrives while its key is moving to another server.
 revision: 3
-seconds: 48
+seconds: 59
 
 terms:
   - name: request routing

@@ -1,7 +1,7 @@
 # The first cluster uses plain wall clocks, through an injected bug. The second uses hybrid logical clocks.
 title: When clocks disagree
 promise: See how last write wins behaves with wall clocks and with hybrid logical clocks.
-seconds: 52
+seconds: 61
 revision: 2
 
 groups:

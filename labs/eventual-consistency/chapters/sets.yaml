@@ -1,6 +1,6 @@
 title: Merging sets
 promise: See what happens when one replica removes an element while another adds it.
-seconds: 40
+seconds: 44
 revision: 3
 
 invariants:

@@ -1,7 +1,7 @@
 title: A distributed lock
 promise: Use the total order of Lamport timestamps to share a lock without a coordinator.
 revision: 2
-seconds: 72
+seconds: 81
 
 terms:
   - {name: mutual exclusion, say: "The guarantee that at most one process holds a lock at any time."}

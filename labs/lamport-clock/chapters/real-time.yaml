@@ -1,7 +1,7 @@
 title: Back to real time
 promise: See what a Lamport clock misses, and how a hybrid logical clock combines causality with the time of day.
 revision: 3
-seconds: 70
+seconds: 83
 
 terms:
   - {name: hidden channel, say: "A way for information to travel outside the system, so that no timestamp travels with it."}

@@ -1,7 +1,7 @@
 title: Vector clocks
 promise: See how vector timestamps are built and compared.
 revision: 2
-seconds: 63
+seconds: 68
 
 terms:
   - {name: partial order, say: "An order in which some pairs of events are not ordered at all."}

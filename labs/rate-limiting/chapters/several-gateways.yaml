@@ -1,6 +1,6 @@
 title: Several gateways
 promise: See what it takes to enforce one limit on several machines.
-seconds: 50
+seconds: 57
 
 terms:
   - name: distributed rate limiting

@@ -1,6 +1,6 @@
 title: Sharing an fsync
 promise: See how a database serves many clients with one slow disk.
-seconds: 55
+seconds: 60
 revision: 3
 
 groups:

@@ -1,7 +1,7 @@
 # A disk writes whole blocks of 512 bytes. The values are long enough for the third record to span two blocks.
 title: Half a record
 promise: See what happens when the power fails in the middle of a log record.
-seconds: 56
+seconds: 48
 revision: 2
 
 invariants:

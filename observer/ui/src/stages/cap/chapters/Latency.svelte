@@ -45,7 +45,7 @@
             const tone = toneOf(utf8.decode(value));
             s.rect(period, { tone, fill: 0.4, stroke: 0 });
             if (i === versions.length - 1)
-                s.text(right(write ? lanes.box : period) + 6, center(period).y, utf8.decode(value), {
+                s.text(right(lanes.box) + 6, center(period).y, utf8.decode(value), {
                     tone,
                     align: 'start',
                     bold: true,
