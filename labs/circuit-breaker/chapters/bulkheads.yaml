@@ -70,7 +70,7 @@ beats:
       - {event: breaker.Counted node=n8 outcome=ANSWERED calls=10}
     within_ms: 15000
     tell:
-      - {of: timed_out, at: frontend, say: "The five stuck purchases still wait for their full timeout, and new purchases take their place."}
+      - {of: timed_out, say: "The five stuck purchases still wait for their full timeout, and new purchases take their place."}
       - {of: replaced, at: database, pause: true, say: "Calls therefore keep reaching the hung database."}
     shot: {from: timed_out, to: replaced, pace: 0.09}
 
@@ -111,6 +111,6 @@ exercises:
       - ""
       - Purchases can take only five of the eight threads.
     tell:
-      - {of: capped, at: frontend, say: "Five purchases are stuck in the lower frontend, so the bulkhead rejects further purchases immediately."}
+      - {of: capped, say: "Five purchases are stuck in the lower frontend, so the bulkhead rejects further purchases immediately."}
       - {of: starved, at: views, pause: true, say: "The upper pool is full and rejects page views. The lower pool still has three threads for them."}
     shot: {from: hung, to: starved, pace: 0.25}

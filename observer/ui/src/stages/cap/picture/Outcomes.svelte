@@ -35,7 +35,6 @@
         <g transform={`translate(${x} 0)`}>
             <rect
                 data-subject={way === Way.SURE ? 'title-2' : 'title'}
-                
                 x="-89"
                 y="-180"
                 width="178"

@@ -248,11 +248,7 @@
     {@const stop = to - ((disc + 4) / distance / (2 * Math.PI)) * hashSpace}
     {@const [start, tip] = [pointForHash(sample.key.hash, distance), pointForHash(stop, distance)]}
     <circle class="example" cx={sample.x} cy={sample.y} r={r * 1.7} />
-    <path
-        class="pointer"
-        
-        d="M{sample.x} {sample.y}L{start.x} {start.y}{arcPath(sample.key.hash, stop, distance)}"
-    />
+    <path class="pointer" d="M{sample.x} {sample.y}L{start.x} {start.y}{arcPath(sample.key.hash, stop, distance)}" />
     <path
         class="pointer"
         d="M-10 -6L0 0L-10 6"

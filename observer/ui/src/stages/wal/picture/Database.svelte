@@ -262,7 +262,8 @@
         <g class="arrow active">
             <path d={`M${from.x + from.width * 0.9} ${from.y}V${y}H${x}V${end}m-7 9l7 -9l7 9`} />
             <text
-                class="halo" data-subject="redo"
+                class="halo"
+                data-subject="redo"
                 x={layout.pages.x + layout.pages.width}
                 y={y + font * 0.4}
                 font-size={font * 1.2}
