@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { solveDesign } from '../support/design';
 import { startObserver, type Observer } from '../support/observer';
 import { browse, desk, expectDrawn, go, hand, openPrivate, runOf, unsound, visitLive } from '../support/page';
 import { serve } from '../support/plain';
@@ -25,18 +26,16 @@ async function observerForTest(words: string[] = [], folder?: string): Promise<O
     return observer;
 }
 
-/** Lets Show me choose the settings, and then runs them again without help. */
-async function solveExperiments(page: Page): Promise<void> {
-    await page.getByText('Experiment 1 of').waitFor();
-    const count = await button(page, /^Experiment \d/).count();
-    for (let experiment = 1; experiment <= count; experiment++) {
-        await button(page, 'Show me').click();
-        await button(page, `Experiment ${experiment}, shown`).waitFor();
-        await page.locator('.starters button').first().click();
-        await button(page, `Experiment ${experiment}, solved`).waitFor();
-        await page.getByText(`Experiment ${experiment} of ${count}`).waitFor();
-        if (experiment < count) await continueLink(page).click();
-    }
+/** Does the only required experiment, first with Show me and then without help, and then the design problem. */
+async function completeLab(page: Page, observer: Observer): Promise<void> {
+    await page.getByText('Experiment 2 of 2').waitFor();
+    await button(page, 'Show me').click();
+    await button(page, 'Experiment 2, shown').waitFor();
+    await page.locator('.starters button').first().click();
+    await button(page, 'Experiment 2, solved').waitFor();
+    await page.getByText('Experiment 2 of 2').waitFor();
+    await continueLink(page).click();
+    await solveDesign(page, observer);
     await page.getByText('Lab complete.').waitFor();
 }
 
@@ -71,8 +70,8 @@ it('completes a lab on real processes, with a restart on another port, and grade
     await first.end();
     const { page, complaints } = await openPrivate(browser, desk, 'dark');
     await visitLive(page, second.address, '#/');
-    await link(page, 'Continue: Experiment 1').click();
-    await solveExperiments(page);
+    await link(page, 'Continue: Experiment 2').click();
+    await completeLab(page, second);
     await link(page, 'Review it or go further').click();
     await page.getByRole('term').getByText('Puzzle 1:').waitFor();
     await expectDrawn(page, 'path-overview', true);
@@ -106,7 +105,7 @@ it.runIf(site)('completes a lab of a course on the static site, on a phone', asy
     await continueLink(page).click();
     await solvePuzzles(page);
     await continueLink(page).click();
-    await solveExperiments(page);
+    await completeLab(page, await observerForTest());
     await link(page, /^Continue: Two-Phase Commit/i).waitFor();
     await button(page, /Checklist: (\d+) of \1 done/).click();
     await expectDrawn(page, 'path-phone');
