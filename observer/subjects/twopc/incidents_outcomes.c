@@ -15,11 +15,22 @@ static const struct outcome_type
                  "A transaction is waiting for a lock that the client {subject} has not released",
                  .shared = true};
 
+/* If the holder of a lock lost its operation to a fault, later faults add nothing to the wait. */
+static struct causes causes_of_stuck_holder(const struct tracker *t, const struct transaction *txn)
+{
+    const struct transaction *holder =
+        txn && txn->behind ? twopc_find_transaction(t, txn->behind) : NULL;
+    if (!holder || holder->voting || holder->behind || holder->decided.ordinal)
+        return (struct causes){0};
+    return causes_of_wait(t, WAIT(holder->coordinator, holder->latest_worker, holder->active_ns,
+                                  .until_ns = holder->active_ns, .endless = true));
+}
+
 /* Returns why a transaction has made no progress. It may be waiting for another one's lock. */
 static struct causes causes_of_stall(const struct tracker *t, const struct transaction *txn,
                                      uint64_t since_ns)
 {
-    struct causes causes = {0};
+    struct causes causes = causes_of_stuck_holder(t, txn);
     for (int i = 0; txn && !causes.n && i < LOCK_CHAIN_MAX; i++) {
         node_set awaited = txn->voting ? txn->participants & ~txn->finished : txn->latest_worker;
         causes = causes_of_each_wait(t, WAIT(txn->coordinator, awaited, since_ns));
