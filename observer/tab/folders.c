@@ -54,9 +54,9 @@ size_t runs_list(const struct paths *p, char names[RUNS_LISTED_MAX][RUN_NAME_MAX
 }
 
 /* No terminal can send commands to a tab's runs. */
-void run_set_background(const struct paths *p, const char *name, bool background)
+void run_set_priority(const struct paths *p, const char *name, enum run_priority priority)
 {
     (void)p;
     (void)name;
-    (void)background;
+    (void)priority;
 }
