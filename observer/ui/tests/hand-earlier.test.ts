@@ -1,11 +1,12 @@
 // A teacher's board that was written for version 1.3 keeps working.
 import { expect, it } from 'vitest';
-import { deliver } from '../src/hand/hand';
+import { deliver, type Hand } from '../src/hand/hand';
 import latest from '../src/stages/lamport-clock/hand/hand';
+import type { LamportClock } from '../src/stages/lamport-clock/lamport-clock';
 import { tryPuzzle } from './by-hand';
 
 it('narrates a board that has `describe` instead of `explain`', async () => {
-    const hand: typeof latest = {
+    const hand: Hand<LamportClock> = {
         reducer: latest.reducer,
         puzzles: latest.puzzles.map((puzzle) => ({ ...puzzle, startsOver: true })),
         describe: (_, after, before) => (after.held.length < before.held.length ? 'A message arrived.' : undefined),

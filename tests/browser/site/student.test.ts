@@ -90,7 +90,7 @@ describe.runIf(site !== '')('a student', () => {
         await other.getByText('solved under the name Élève Un').first().waitFor();
         expect(await unsound(other)).toEqual([]);
         expect(await handInAndGrade(page)).not.toContain('heartbeat/');
-        await page.getByLabel(/is mine too/).check();
+        await page.getByLabel('is mine too').check();
         expect(await handInAndGrade(page, '--accept-other-names')).toContain('3 of 3');
 
         await nameField(page).fill('élève un');
