@@ -34,7 +34,7 @@ beats:
     shot: {from: sent, to: newer, pace: 0.02}
 
   - title: Read repair
-    watch: The disks accept new writes again, and we turn on read repair.
+    watch: We turn on read repair, and B's disk accepts new writes again.
     show: [repair, later-reads]
     do: [set n2 store-ms=5, set n7 read-repair=true, hold n3 n7, do n7 ask GET x]
     until:

@@ -60,11 +60,12 @@ export function latestProbe(s: Gossip, target: number): Packet[] {
 const probeRows = (s: Gossip, ping: Packet | undefined, subject: string): Row[] =>
     withAck(s, ping).map((packet) => ({ trip: tripOf(packet), label: packet.name, tone: 'request', subject }));
 
-// A claim on any other kind of message is drawn by itself, because the chapters do not introduce those kinds.
+// The remaining messages exist only to carry claims, so their labels name no vehicle.
 const vehicles: Record<string, string> = {
     Call: 'Gossip: ',
     Ping: 'Ping + ',
     Ack: 'Ack + ',
+    Nack: 'Nack + ',
     PingRequest: 'PingRequest + ',
 };
 
