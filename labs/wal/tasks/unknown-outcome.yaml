@@ -10,7 +10,7 @@ groups:
 controls:
   - {kind: command, title: Increment $lost, line: do n1 ask INCR $lost}
   - {kind: command, title: Increment $kept, line: do n1 ask INCR $kept}
-  - {kind: command, title: Cut the power, line: power n1}
+  - {kind: command, title: Cut power, line: power n1}
   - {kind: command, title: Cut before next fsync, line: "break n1 --at 'written log=wal' --then power"}
   - {kind: command, title: Cut after next fsync, line: "break n1 --at 'durable log=wal' --then power"}
   - {kind: restart, title: Restart}
