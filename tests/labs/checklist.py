@@ -94,6 +94,17 @@ class Progress(OnNewMachine):
             self.ask(completed(item))
             self.assertEqual(progress("raft"), {item: "done"})
 
+    def test_an_unlisted_chapter_appears_only_once_it_is_done(self):
+        self.assertNotIn("answer-anyway", orrery("labs").stdout + orrery("labs", "cap").stdout)
+        self.start_observer()
+        self.ask(completed("chapter:cap/answer-anyway"))
+        self.assertIn("[x] answer-anyway", orrery("labs", "cap").stdout)
+
+    def test_a_chapter_is_done_without_its_optional_question(self):
+        self.start_observer()
+        self.ask(completed("chapter:wal/group-commit"))
+        self.assertEqual(progress("wal"), {"chapter:wal/group-commit": "done"})
+
     def test_a_walkthrough_needs_its_answers(self):
         self.start_observer()
         self.ask(completed("walkthrough:raft"))
