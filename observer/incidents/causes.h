@@ -32,10 +32,13 @@ struct cause {
     node_set nodes; /* The nodes whose process or disk was impaired. A link's fault has none. */
     uint64_t event; /* The root event of the fault's incident. */
     uint32_t incident;
-    uint8_t from, to;      /* One of the places in the ledger at which the fault mattered. */
-    bool widespread;       /* It mattered at other places too. */
-    uint8_t setting;       /* The field number of the setting that was changed on `from`, or 0. */
-    uint8_t other_setting; /* Another field that the command changed and that mattered, or 0. */
+    uint8_t from; /* With `to`, one of the places in the ledger at which the fault mattered. */
+    union {
+        uint8_t to;
+        uint8_t other_setting; /* With `setting`, a second field that mattered, or 0. */
+    };
+    bool widespread; /* It mattered at other places too. */
+    uint8_t setting; /* The field number of the setting that was changed on `from`, or 0. */
 };
 
 /* An empty set means that no recorded fault explains the wait. */

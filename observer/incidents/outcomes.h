@@ -10,7 +10,7 @@
 
 #define SEVERITY_OF(name) ORRERY__OPEN_OUTCOME__SEVERITY__##name
 
-enum { OPEN_OUTCOMES_MAX = 256, PAST_OUTCOMES_MAX = 4096, ANY_SUBJECT = -1 };
+enum { OPEN_OUTCOMES_MAX = 256, PAST_OUTCOMES_MAX = 2048, ANY_SUBJECT = -1 };
 
 struct outcome_type {
     Orrery__OpenOutcome__Severity severity;
