@@ -101,7 +101,7 @@ class Failures(Program):
 
     def test_the_failing_operation_keeps_its_messages_in_a_large_cluster(self):
         self.build("quorum-register")
-        _, account = self.fail_with("quorum-register --scenario power --nodes 13", "no-query")
+        _, account = self.fail_with("quorum-register --scenario power --nodes 13 --set causal_checks=false", "no-query")
         wrong = next(band for band in account["bands"] if band["style"] == "WRONG_OPERATION")
         request = next(message for message in account["messages"] if message["from"] == wrong["node"])
         answered = {m["from"] for m in account["messages"] if m["to"] == request["to"] and m["sent_ns"] > request["sent_ns"]}

@@ -66,6 +66,9 @@ static void check_durable(struct run *r, const struct call *c, const struct invo
                             "arrived, so a power failure "
                             "could have undone the change. A node must wait for the disk's reply "
                             "before it acknowledges a write, however long that takes.");
+    if (r->workload == WORKLOAD__WORKLOAD__REGISTER)
+        property_explain(p, "The replicas may also have ignored the write because its version was "
+                            "too low. A write must first ask a majority for their versions.");
 }
 
 /* The nodes that an operation hears from must overlap every majority. Exactly half is enough. */
