@@ -211,7 +211,7 @@
                 x: gutter + (latestBillSlot * inner) / 4 - 4,
                 y: height * 0.38 - line - 6,
                 width: inner / 2 + 8,
-                height: height * 0.32 + cell + line * 3,
+                height: height * 0.32 + cell + line * 2 + 32,
             }}
             <rect class="outline" data-subject="transaction" {...box} rx="8" />
             <text class="accent-text" x={box.x + box.width / 2} y={box.y + box.height - 8} text-anchor="middle"
