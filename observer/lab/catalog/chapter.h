@@ -30,7 +30,7 @@ void chapter_inherit(struct lab_file *file, const Orrery__Lab *core, const char 
  * the chapter or its file cannot be read. */
 bool chapter_read(const char *core_path, const Orrery__Lab *core, const char *chapter,
                   struct lab_file *into, char *why, size_t why_size);
-/* Reads a revision of a sandbox that is kept for older share links, in earlier/CHAPTER-N.yaml.
+/* Reads a revision of a chapter that is kept for older share links, in earlier/CHAPTER-N.yaml.
  * Returns false if there is none. */
 bool chapter_read_earlier(const char *core_path, const Orrery__Lab *core, const char *chapter,
                           uint32_t revision, struct lab_file *into);

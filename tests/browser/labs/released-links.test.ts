@@ -13,6 +13,7 @@ interface ReleasedLink {
     route: string;
 }
 interface ReleasedLinks {
+    chapters: ReleasedLink[];
     experiments: (ReleasedLink & { results: string[][] })[];
     puzzles: (ReleasedLink & { commands: number })[];
     taskReviews: ReleasedLink[];
@@ -29,7 +30,7 @@ async function checkLinks<Link extends ReleasedLink>(
 ): Promise<void> {
     const { page, complaints } = await open(browser, desk, 'dark');
     const errors = page.locator('.toast.bad').or(page.getByText('The run could not be started'));
-    const view = page.locator('.picture-frame, .handview').or(errors).first();
+    const view = page.locator('.picture-frame, .handview, .say[data-scene]').or(errors).first();
     await visitLive(page, own.address, '#/notebook');
     for (const link of all) {
         console.log(`Opening ${link.name} from ${link.version}`);
@@ -52,6 +53,12 @@ const readResults = (rows: Element[]): string[][] =>
             (cell.firstChild?.textContent ?? '').replace(/\s/g, ' ').trim().replace(/^–$/, ''),
         ),
     );
+
+it('opens chapters with the steps that they had then', () =>
+    checkLinks(links.chapters, async (page) => {
+        await page.locator('.say[data-scene]').waitFor();
+        await page.locator('svg.picture text').first().waitFor({ state: 'attached' });
+    }));
 
 it('opens experiments with their picture, panel and results', () =>
     checkLinks(links.experiments, async (page, { name, version, results }) => {
