@@ -29,7 +29,7 @@
         <li><svg width="34" height="10" aria-hidden="true"><path class="w" d="M0 5h34" /></svg>weight (thicker is larger)</li>
         <li><svg width="34" height="10" aria-hidden="true"><path class="w neg" d="M0 5h34" /></svg>negative</li>
         <li><svg width="34" height="10" aria-hidden="true"><path class="g" d="M0 5h34" /></svg>gradient</li>
-        {#if net.values.length > 0}<li class="qq">A neuron shows its output once it is computed, with the gradient of its sum below.</li>{/if}
+        {#if net.values.length > 0}<li class="qq">A neuron shows its output once it is computed, with its error signal below.</li>{/if}
         {#if net.gradient.length > 0}<li class="qq">largest gradient {short(Math.max(...net.gradient.map(Math.abs)))}</li>
         {:else if net.weights.length > 400}<li class="qq">This network is large, so gradients are reported per layer.</li>{/if}
     </ul></div>
