@@ -81,7 +81,7 @@ beats:
       - {event: gossip.Heard number=1, count: 15, after: published, as: converged}
     within_ms: 30000
     tell:
-      - {of: published, pause: true, say: "The source could update every node itself, but that is slow in a large cluster."}
+      - {of: published, pause: true, say: "The source could update every node itself, but it would have to send every message."}
       - {of: first, pause: true, say: "In this [gossip protocol], the source tells one random peer per [round] (a [fanout] of 1)."}
       - {of: second, pause: true, say: "Each informed node does the same for 20 rounds, because it cannot tell when everyone has the update."}
     shot: {from: published, to: second, pace: 0.09}
@@ -91,7 +91,7 @@ beats:
     readings:
       - {as: rounds, measure: count event='send Call node=1 news.number=1', from: published, to: converged}
     tell:
-      - {of: spreading, at: chart, say: "**Every receiver becomes a sender, so the number of informed nodes can double each round.**"}
+      - {of: spreading, at: chart, say: "**Every receiver becomes a sender, so the number of informed nodes initially grows exponentially.**"}
       - {of: converged, at: chart, pause: true, say: "Many messages are now duplicates, but after {rounds} rounds every node has the update. This is [convergence]."}
       - {at: trials, show: [trials], pause: true, say: "Because nodes pick peers at random, the number of rounds varies between runs."}
       - {at: scale, show: [scale], pause: true, say: "Gossip takes [O(log N)] rounds on average. Doubling the cluster adds about two."}

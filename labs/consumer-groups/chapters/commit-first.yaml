@@ -47,7 +47,7 @@ beats:
       - {event: kafka.Bookmark partition=2 offset=1, after: start, as: committed, then: kill n3}
     within_ms: 20000
     tell:
-      - {of: committed, at: commit, pause: true, say: "With this injected bug, consumer 3 commits offset 1 while it is still processing record 0."}
+      - {of: committed, at: commit, pause: true, say: "An injected bug makes every consumer commit early. Consumer 3 commits offset 1 before finishing record 0."}
     shot: {from: committed, to: committed, pace: 0.1}
 
 exercises:
@@ -56,7 +56,7 @@ exercises:
     after_beat: 1
     at: committed
     situation: "Consumer 3 will crash before it finishes record 0, and consumer 2 will take over."
-    ask: What happens to record 0?
+    ask: What happens to record 0 of partition 2?
     choices: [Consumer 2 processes it, No consumer processes it, It waits for consumer 3 to return]
     show: [partitions, coordinator, commits, repeats, unfinished]
     until:
@@ -77,5 +77,5 @@ exercises:
     tell:
       - {of: crashed, at: crashed, pause: true, say: "Consumer 3 crashes before it finishes that record."}
       - {of: resumed, at: commit, pause: true, check: "{resumed.offset} = 1", say: "Consumer 2 takes over at the committed offset."}
-      - {of: moved_on, at: repeats, pause: true, check: "{reads} = 0", say: "**Record 0 is never processed.** Committing first gives [at-most-once] delivery."}
+      - {of: moved_on, at: repeats, pause: true, check: "{reads} = 0", say: "**The unfinished record is never processed.** Committing first gives [at-most-once] delivery."}
     shot: {from: crashed, to: moved_on, pace: 0.9}

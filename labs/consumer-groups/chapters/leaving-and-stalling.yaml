@@ -87,7 +87,7 @@ exercises:
     at: alive
     situation: "Consumer 3 stays stuck for much longer than the session timeout."
     ask: Does its session time out?
-    choices: ["Yes, because it makes no progress", "No, because its heartbeats still arrive", "Yes, because it commits no new offsets"]
+    choices: ["Yes, because it makes no progress", "No, because it still counts as alive", "Yes, because it commits no new offsets"]
     show: [departures, crashed, stuck, poll-timer]
     hide: [poll-timer]
     until:

@@ -109,7 +109,7 @@ beats:
       - {event: kafka.Fetched topic=ledger who=you, as: fetched}
     within_ms: 20000
     tell:
-      - {of: fetched, at: fetched, say: "The new consumer also fetches all four offsets. Client libraries hide the marker, so no application ever sees offset 3."}
+      - {of: fetched, at: fetched, say: "The broker sends all four offsets to the new consumer. Client libraries hide the marker, so no application ever sees offset 3."}
     shot: {to: fetched, still: true}
 
 exercises:

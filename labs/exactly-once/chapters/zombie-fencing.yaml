@@ -96,7 +96,7 @@ exercises:
     prove: [replaced, rejected, fenced]
     found: It rejects the commit
     wrong:
-      - Both workers have that ID, so the ID cannot show which one was replaced.
+      - The transactional ID matches, but the coordinator also checks the epoch.
       - A producer gets a new epoch by registering, not by sending a request with an old one.
       - ""
     tell:

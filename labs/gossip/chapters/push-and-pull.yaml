@@ -25,7 +25,7 @@ terms:
 ending:
   what: >-
     Push starts quickly but is slow to find the last few nodes. Pull finishes quickly, but nodes must keep asking even when
-    nothing has changed. Push-pull combines their strengths, and all three take O(log N) rounds.
+    nothing has changed. Push-pull has the strengths and the costs of both. All three take O(log N) rounds.
   show: [exchanges, update3]
   at: both_done
 
@@ -61,7 +61,7 @@ beats:
     tell:
       - {of: pull_first, at: reached, pause: true, say: "With [pull], every node asks a random peer for updates in each round. At first, few requests find an informed peer."}
       - {of: pull_most, at: reached, pause: true, say: "As more nodes are informed, more requests succeed."}
-      - {of: pull_done, at: reached, pause: true, say: "The last nodes do not have to wait to be picked, so pull finishes in {pull_rounds} rounds."}
+      - {of: pull_done, at: reached, pause: true, say: "The last nodes do not have to wait to be picked. This run takes {pull_rounds} rounds."}
     shot: {from: pull_start, to: pull_done, pace: 0.25}
 
   - title: Doing both
@@ -86,7 +86,7 @@ beats:
       - {as: both_rounds, measure: count event='send Call node=1', from: both_start, to: both_done}
     tell:
       - {of: both_some, at: reached, pause: true, say: "With [push-pull], a node gets the update if an informed peer picks it, or if it asks one."}
-      - {of: both_done, at: curves, pause: true, say: "Push-pull combines the reliable start of push with the fast finish of pull, and takes {both_rounds} rounds."}
+      - {of: both_done, at: curves, pause: true, say: "Push-pull combines the reliable start of push with the fast finish of pull. This run takes {both_rounds} rounds."}
     shot: {from: both_start, to: both_done, pace: 0.25}
 
 exercises:

@@ -57,7 +57,7 @@ beats:
       - {event: gossip.Belief node=5 rank=DEAD, count: 4, after: deafened, as: alone}
     within_ms: 30000
     tell:
-      - {of: refuted, at: refutation, pause: true, say: "Meanwhile, E gets no Acks, so it suspects its peers. Each peer refutes the suspicion with a higher incarnation number."}
+      - {of: refuted, at: refutation, pause: true, say: "Now we see E's view. E gets no Acks, so it suspects its peers. Each peer refutes the suspicion with a higher incarnation number."}
       - {of: alone, at: lost-claim, pause: true, say: "E never receives the refutations, so it concludes that it is the only node left."}
     shot: {from: refuted, to: alone, pace: 1}
 

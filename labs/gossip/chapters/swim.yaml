@@ -100,7 +100,7 @@ exercises:
   - name: brief-pause
     after_beat: 5
     at: dead
-    situation: Next, node E will pause until three of its four running peers suspect it. It will resume before any countdown ends.
+    situation: Next, node E will pause, and it will resume as soon as three of its four running peers suspect it.
     ask: What happens to node E?
     choices:
       - The majority declares it dead
@@ -121,7 +121,7 @@ exercises:
     prove: [accused, cleared]
     found: E refutes the suspicion
     wrong:
-      - SWIM does not vote. The newest claim wins.
+      - SWIM does not vote. A claim with a higher incarnation number overrides the suspicion.
       - ""
       - A node can refute a suspicion without restarting.
     tell:

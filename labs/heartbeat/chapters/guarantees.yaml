@@ -23,7 +23,7 @@ terms:
 ending:
   what: >-
     Timeouts give completeness but not accuracy, because a network can delay messages for any length of time. Systems
-    must therefore stay safe when a suspicion is wrong, for example by requiring a majority to agree on a failover.
+    must therefore stay safe when a suspicion is wrong, for example with fencing, which blocks a replaced primary's writes.
   show: [cluster, last-heard]
   at: divided
 
@@ -41,7 +41,7 @@ beats:
     within_ms: 15000
     tell:
       - {of: begun, at: n1, say: "Four servers monitor each other with heartbeats and a one-second timeout."}
-      - {of: killed, at: n4, say: "We kill server D. It never sends another heartbeat, so every timeout must expire."}
+      - {of: killed, at: n4, say: "We kill server D. It sends no new heartbeats, so every timeout must expire."}
       - {of: detected, at: n3, pause: true, say: "Every running server eventually suspects the crashed one. This guarantee is called [completeness]."}
     shot: {from: begun, to: detected, pace: 0.25}
 
@@ -73,7 +73,7 @@ beats:
       - {of: congested, at: n3, say: "We repair the network and double the timeout. Then congestion delays C's heartbeats by three seconds."}
       - {of: expired, at: suspicion, say: "Server A wrongly suspects C again. Whatever timeout we choose, some delay can exceed it."}
       - {of: flowing, at: monitor, pause: true, say: "**If delays have no upper bound, no detector can guarantee both completeness and accuracy.**"}
-      - {at: suspicion, pause: true, say: "If the delays eventually stay bounded, raising the timeout after each mistake ends the mistakes. This is [eventual accuracy]."}
+      - {at: suspicion, pause: true, say: "This timeout is fixed. If delays are eventually bounded, raising it after each mistake would give [eventual accuracy]."}
     shot: {from: congested, to: flowing, pace: 0.6}
 
 exercises:

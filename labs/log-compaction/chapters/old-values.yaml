@@ -46,7 +46,7 @@ beats:
       - {event: kafka.Replaced, as: cleaned_again}
     within_ms: 20000
     tell:
-      - {of: waiting, at: dirty, pause: true, say: "More records arrive, but the cleaner waits. The [dirty ratio] counts only uncompacted records in closed segments."}
+      - {of: waiting, at: dirty, pause: true, say: "More records arrive, but the cleaner waits. The [dirty ratio] covers only closed segments. Kafka measures it in bytes."}
       - {of: starts, at: dirty, pause: true, say: "The next roll raises the ratio to four out of seven. That exceeds one half, so the cleaner starts."}
       - {of: cleaned_again, at: active-segment, pause: true, say: "The old coffee price is finally gone, but now cake appears twice."}
     shot: {from: more, to: cleaned_again, pace: 0.05}

@@ -84,7 +84,7 @@ exercises:
   - name: stalled-follower
     after_beat: 2
     at: copied_b
-    situation: "Broker 3 is still in the ISR, and it stays stalled for a long time."
+    situation: "Broker 3 stays stalled for a long time."
     ask: When does the leader acknowledge B?
     choices: [When broker 2 has confirmed B, When broker 3 recovers, When broker 3 leaves the ISR]
     show: [follower-lag, isr, acks, buffer, timer]

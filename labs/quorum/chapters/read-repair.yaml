@@ -14,7 +14,7 @@ ending:
 
 beats:
   - title: A write in progress
-    watch: Three replicas store version 1.
+    watch: The replicas start with version 1.
     show: [repair]
     do: [link all all --delay 20ms --jitter 1ms, set all w=2 r=2 timeout-ms=600000, do n6 ask SET x a W 3]
     until:
@@ -30,11 +30,11 @@ beats:
     within_ms: 20000
     tell:
       - {of: partial, at: up-to-date, pause: true, say: "Both quorums are two of three replicas. Only replica A has stored version 2, because the other two disks have stalled."}
-      - {of: newer, at: replies, pause: true, say: "A read asks all three replicas. A and B reply first, and the reader returns the newer of their versions."}
+      - {of: newer, at: replies, pause: true, say: "A read gets its first two replies from A and B, and returns the newer of their versions."}
     shot: {from: sent, to: newer, pace: 0.02}
 
   - title: Read repair
-    watch: We turn on read repair, and B's disk accepts new writes again.
+    watch: We turn on read repair. The original write stays stuck, but B and later C accept new writes.
     show: [repair, later-reads]
     do: [set n2 store-ms=5, set n7 read-repair=true, hold n3 n7, do n7 ask GET x]
     until:
@@ -48,7 +48,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: repaired, at: write-back, pause: true, say: "The replies differ, so the reader writes version 2 back to B and waits for the ack before it returns. This is [read repair]."}
-      - {of: forward, at: up-to-date, pause: true, say: "A majority now has version 2, so **no later read can return version 1.**"}
+      - {of: forward, at: replies, pause: true, say: "Every quorum includes A or B, so **no later read can return version 1.**"}
     shot: {from: again, to: forward, pace: 0.025}
 
 exercises:

@@ -42,7 +42,7 @@ beats:
       - {as: never, measure: "count event='quorum.Raced old=true'"}
     tell:
       - {of: overlapping, at: batch, check: "{never} = 0", say: "With W = 2 and R = 2, no read is stale, even without waiting."}
-      - {at: example, say: "The lag is still there, but **every read reaches a replica that has the write.**"}
+      - {at: example, say: "One replica can still lag, but **every read reaches a replica that has the write.**"}
     shot: {from: overlapping, to: overlapping, still: true}
 
 exercises:

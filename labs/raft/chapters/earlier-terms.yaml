@@ -56,7 +56,7 @@ beats:
     tell:
       - {of: first_copy, at: index-2, pause: true, say: "Every log begins with the cluster's configuration. In term 1, leader A copies z=1 only to B."}
       - {of: second_leader, at: messages, pause: true, say: "Then A crashes. B refuses to vote for E, which lacks z=1, but C and D elect E in term 2."}
-      - {of: second_crash, at: index-3, pause: true, say: "Every new leader appends an empty [no-op] entry. E also appends y=2, but crashes before it copies either entry."}
+      - {of: second_crash, at: index-3, pause: true, say: "E begins its term with an empty [no-op] entry. E also appends y=2, but crashes before it copies either entry."}
     shot: {from: first_write, pace: 0.09}
 
   - title: An old entry reaches a majority
@@ -137,5 +137,5 @@ exercises:
       - ""
     tell:
       - {of: fourth_election, at: last-entries, pause: true, say: "E's log ends in term 2, but the voters' logs end in term 1."}
-      - {of: fourth_leader, at: messages, pause: true, say: "E's log is more up to date, so E wins and appends a no-op."}
+      - {of: fourth_leader, at: messages, pause: true, say: "E's last term is higher, so E wins and appends a no-op."}
     shot: {pace: 0.09}

@@ -21,7 +21,7 @@ terms:
 ending:
   what: >-
     Storing a write on a majority is not enough, because followers copy their leader's log. Voters must also refuse any
-    candidate that lacks the write.
+    candidate whose log is less up to date than their own.
 
 beats:
   - title: A committed write

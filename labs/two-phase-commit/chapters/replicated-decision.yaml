@@ -34,7 +34,7 @@ ending:
   what: >-
     Two-phase commit blocks because only one node knows the decision. Storing the decision by consensus removes that
     single point of failure, at the cost of extra messages. Every participant must still vote yes.
-  show: [decision-copies]
+  show: [decision-copies, outcomes]
 
 beats:
   - title: Two places for the decision
@@ -57,8 +57,8 @@ beats:
       - {as: commits, measure: count event='twopc.Finished group=right outcome=COMMITTED'}
     tell:
       - {of: logged, pause: true, at: single-copy, say: "Amy pays Max $30 on two clusters. After the votes, the left coordinator logs COMMIT only on its own disk."}
-      - {of: crashed, pause: true, at: replication, say: "The right coordinator waits until a majority stores COMMIT. It uses Raft, a [consensus] algorithm."}
-      - {pause: true, at: crashes, say: "Both coordinators crash before they announce the decision, so all four participants are in doubt."}
+      - {of: crashed, pause: true, at: replication, say: "The right coordinator copies COMMIT to at least a majority with Raft, a [consensus] algorithm."}
+      - {pause: true, at: crashes, say: "Both coordinators crash before announcing the decision. A copy may not be final, so every participant is in doubt."}
     shot: {from: voted, to: crashed, pace: 0.03}
 
 exercises:
@@ -66,7 +66,7 @@ exercises:
     optional: true
     after_beat: 1
     at: crashed
-    situation: The coordinators stay down. On the right, each participant will time out and propose ABORT through Raft.
+    situation: The coordinators stay down. On the right, a participant will time out and propose ABORT through Raft.
     ask: What happens to the payment on the right?
     choices: [It aborts, It commits, It stays in doubt]
     until:
@@ -81,7 +81,7 @@ exercises:
       - ""
       - Two of the three nodes are a majority, so Raft still works.
     tell:
-      - {of: finished, pause: true, at: commits, say: "The two survivors are a majority. The first decision in their Raft log wins, so they read COMMIT."}
+      - {of: finished, pause: true, at: outcomes, show: [outcomes], say: "The two survivors are a majority. The first decision in their Raft log wins, so they read COMMIT."}
       - {of: still_blocked, pause: true, at: inquiries, say: "On the left, the only copy is unreachable, so the participants stay in doubt."}
       - {at: replication, pause: true, say: "Two-phase commit with consensus gives [fault-tolerant atomic commit]. In this design, it costs an extra round trip."}
     shot: {from: crashed, to: still_blocked, pace: 0.3}

@@ -47,7 +47,7 @@ beats:
     tell:
       - {of: incomplete, pause: true, at: left-status, say: "Amy tries a smaller payment, but Cleo's database crashes before it can vote."}
       - {of: timed_out, pause: true, at: record, say: "When the [vote timeout] expires, the coordinator aborts. This is safe because it has not logged COMMIT."}
-      - {of: unlocked, pause: true, at: total, say: "The other participants roll back and unlock without waiting for Cleo's database."}
+      - {of: unlocked, pause: true, at: participants, say: "The other participants roll back and unlock without waiting for Cleo's database."}
     shot: {from: collecting, to: unlocked, pace: 0.25}
 
 exercises:
@@ -55,7 +55,7 @@ exercises:
     after_beat: 1
     situation: Amy's database is about to vote no.
     ask: What happens to Bob's pending $60?
-    choices: ["It commits, because it is on disk", "It is discarded, because one vote is no", "It commits, because most votes are yes"]
+    choices: ["It commits, because it is on disk", "It is discarded, although it is on disk", "It commits, because most votes are yes"]
     do: resume n2
     until:
       - {event: receive Vote node=1 from=2, as: refused}
@@ -72,5 +72,5 @@ exercises:
       - The vote must be unanimous. Otherwise, Bob would receive money that Amy never paid.
     tell:
       - {of: refused, pause: true, say: "A single no vote is enough, so the coordinator decides to abort."}
-      - {of: rolled_back, pause: true, at: total, say: "The prepared participants receive ABORT and discard their changes. After this [rollback], every balance is as it was."}
+      - {of: rolled_back, pause: true, at: participants, say: "The prepared participants receive ABORT and discard their changes. After this [rollback], every balance is as it was."}
     shot: {from: refused, to: rolled_back, pace: 0.05}

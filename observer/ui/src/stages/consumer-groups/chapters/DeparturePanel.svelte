@@ -74,7 +74,12 @@
 <path class="limit" d="M{left} {limitY}H{right}" />
 <text class="fault-text" x={right} y={limitY - 6} text-anchor="end">session timeout: {sessionMs / 1000} s</text>
 <g data-subject="{cause}-session">
-    <path class="timer" d={sessionTimer} />
+    <!-- The reader predicts the stuck consumer's session timer, so both of its timers appear with the answer. -->
+    {#if cause !== 'stuck' || showsPollTimer}
+        <path class="timer" d={sessionTimer} />
+    {:else}
+        <text class="title" x={x(stopped)} y={(limitY + zeroY) / 2} dy="0.35em">?</text>
+    {/if}
     {#each heartbeats as ns, i (i)}<Wire points={arrowAt(ns)} color="var(--k-control)" />{/each}
 </g>
 {#if removed <= at}

@@ -25,7 +25,7 @@
 
 <g transform="translate({box.x} {box.y})" font-size={font}>
     <rect class="panel" width={box.w} height={box.h} rx="8" />
-    <text x="14" y={header * 0.72} font-size={font - 1}>{nameOf(node)} last heard from</text>
+    <text x="14" y={header * 0.72} font-size={font - 1}>{nameOf(node)}’s timers</text>
     {#each rows as row, i (row.peer)}
         <g class:suspected={row.suspected} transform="translate(0 {header + (i + 0.5) * pitch})">
             <text class="peer" x="14" y={font * 0.35}>{nameOf(row.peer)}</text>

@@ -85,7 +85,7 @@
         return [
             { ...client, node: writer, name: 'writer', status: [write?.finishedAt ? 'done' : 'waiting', acks] },
             ...replicaNodes(s).map(replicaColumn),
-            { ...client, node: reader, name: 'reader', status: ['waits for', `${s.settings.r} replies`] },
+            { ...client, node: reader, name: 'reader', status: ['reads use', `${s.settings.r} replies`] },
         ];
     });
     const rows = $derived([

@@ -26,7 +26,7 @@
 
 <svg class="picture" {width} {height}>
     <text x={page.x} y={page.y + font} font-size={Math.max(12, font * 0.85)}
-        >Messages take 100 ms, and all three servers must agree.</text
+        >Messages take 100 ms, and a winner needs three votes.</text
     >
     {#each longestTimeoutsMs as longest, row (longest)}
         <!-- The old leader's term is 1, and each election adds one. -->

@@ -1,6 +1,6 @@
-<!-- Compares a decision on the coordinator's disk with one that Raft replicates. Each card shows its node's copy. -->
+<!-- Compares a decision on the coordinator's disk with one that Raft replicates. Each column ends in its log. -->
 <script module lang="ts">
-    export const parts = ['single-copy', 'replication', 'crashes', 'proposals', 'commits', 'inquiries'];
+    export const parts = ['single-copy', 'replication', 'crashes', 'proposals', 'commits', 'inquiries', 'outcomes'];
 </script>
 
 <script lang="ts">
@@ -14,10 +14,13 @@
     import { isDown, listClusters, participantStatus } from '../scene';
     import { isCoordinator, type TwoPhaseState } from '../two-phase-commit';
 
-    let { state: s, at, width, height }: PictureProps<TwoPhaseState> = $props();
+    let { state: s, at, width, height, show }: PictureProps<TwoPhaseState> = $props();
     const { font } = $derived(pictureScale(width, height));
     const narrow = $derived(isNarrow(width));
     const margin = $derived(narrow ? 3 : 20);
+    const ordinals = ['1st', '2nd'];
+    const entryHeight = $derived(font * 1.4);
+    const logTop = $derived(height - 10 - ordinals.length * entryHeight);
     const { proposals, flights: copies, elections } = $derived(s.decisionLog);
 
     /** Returns the record of the decision to commit, if this node has one. */
@@ -26,9 +29,14 @@
         return d.log.find(({ record, durable }) => record === Record_Kind.COMMIT && durable > 0);
     }
 
+    function loggedOutcomes(d: Database): string[] {
+        if (!d.replicated) return commitRecord(d) ? ['COMMIT'] : [];
+        return proposals.filter(({ node }) => node === d.node).map(({ outcome }) => outcome);
+    }
+
     function column(d: Database): Column {
         const status = participantStatus(s, d, d.transactions.at(-1));
-        const copy = commitRecord(d) ? `${narrow ? '' : d.replicated ? 'Raft: ' : 'disk: '}COMMIT` : 'no copy';
+        const copy = commitRecord(d) ? 'has a copy' : 'no copy';
         return {
             node: d.node,
             name: isCoordinator(d) ? (narrow ? 'Coord.' : 'Coordinator') : `${Object.keys(d.accounts)[0] ?? ''}’s DB`,
@@ -63,7 +71,6 @@
                         ? 'stored'
                         : `${trip.step === 'copy' && trip.outcome === 'COMMIT' ? 'copy' : 'propose'} ${trip.outcome}`,
                 tone: trip.outcome === 'COMMIT' ? 'good' : 'warning',
-                recolors: trip.outcome === 'COMMIT' && trip.step === 'copy',
                 subject: trip.outcome === 'COMMIT' ? 'replication' : 'proposals',
             })),
         ];
@@ -98,14 +105,35 @@
     <path d="M{width / 2} 6V{height - 6}" stroke="var(--line-2)" />
     {#each listClusters(s) as { coordinator, participants }, i (i)}
         {@const databases = coordinator ? [coordinator, ...participants] : participants}
+        {@const box = { x: (i * width) / 2 + margin, y: 6, w: width / 2 - 2 * margin, h: logTop - 12 }}
+        {@const slot = box.w / databases.length}
         <SequenceDiagram
             title={coordinator?.replicated ? 'Decision in three Raft logs' : 'Decision on one disk'}
             columns={databases.map(column)}
             rows={databases.flatMap((d) => [...messageRows(d), ...actionRows(d)])}
             expectedRows={13}
-            box={{ x: (i * width) / 2 + margin, y: 6, w: width / 2 - 2 * margin, h: height - 12 }}
+            {box}
             {at}
             {font}
         />
+        {#each show.has('outcomes') ? databases : [] as d, k (d.node)}
+            {#each loggedOutcomes(d).slice(0, ordinals.length) as outcome, position (position)}
+                <g
+                    transform="translate({box.x + slot * (k + 0.5)} {logTop + position * entryHeight})"
+                    data-subject={isDown(s, d.node) ? undefined : 'outcomes'}
+                >
+                    <rect
+                        x={2 - slot / 2}
+                        width={slot - 4}
+                        height={entryHeight - 2}
+                        fill="var(--bg-2)"
+                        stroke="var(--line-2)"
+                    />
+                    <text y={font * 0.95} font-size={Math.max(12, font * 0.85)} text-anchor="middle"
+                        >{narrow ? '' : `${ordinals[position]}: `}{outcome}</text
+                    >
+                </g>
+            {/each}
+        {/each}
     {/each}
 </svg>
