@@ -69,6 +69,6 @@ exercises:
       - It never needed to learn how to look back.
       - ""
     tell:
-      - {of: peek, at: arcs, say: "The unmasked model has learned to cheat. For example, “zora” attends to the next word and copies it.", check: "{peek.most} = 4"}
+      - {of: peek, at: arcs, say: "The unmasked model has learned to cheat. For example, “zora” copies its answer from the next word.", check: "{peek.most} = 4"}
       - {at: last-word, show: [last-word], say: "The last word has no later word to copy, so the model cannot generate text."}
     shot: {from: peek, to: peek, still: true}

@@ -8,7 +8,7 @@ terms:
   - {name: saturation, say: "The state of a softmax that gives nearly all the weight to one entry. Small changes in the scores then have almost no effect, so their gradients are tiny."}
 
 ending:
-  what: The dot product of two random vectors with d entries typically has a size of about √d. Dividing by √d brings that size down to about 1, so the softmax does not saturate and gradients can flow.
+  what: If two vectors have d random entries with mean 0 and variance 1, their dot product has a size of about √d. Dividing by √d brings that size down to about 1, so the softmax does not saturate and gradients can flow.
   show: [scaling, unscaled, unscaled-weights]
   at: sharp
 

@@ -50,7 +50,7 @@ beats:
       - {event: backpropagation.Step node=n3, as: relu, after: start}
     within_ms: 20000
     tell:
-      - {of: relu, at: relu, say: "[ReLU] has a slope of 1 for every positive sum, so it does not shrink the gradient of an active neuron."}
+      - {of: relu, at: relu, say: "[ReLU] has a slope of 1 for positive sums, which preserves the gradient. For negative sums, its slope is 0."}
     shot: {from: relu, to: relu, still: true}
 
   - title: Three activation functions
@@ -61,13 +61,13 @@ beats:
     within_ms: 20000
     tell:
       - {of: compared, at: others, say: "With the same weights, ReLU and tanh pass hundreds of times as much gradient back to layer 1.", check: "{relu.fade} > 0.1 and {tanh.fade} > 0.1 and {sigmoid.fade} < 0.0005"}
-      - {at: tanh, show: [larger-sums], say: "But if the sums grow, tanh saturates while ReLU keeps its slope. Most deep networks therefore use ReLU or a variant."}
+      - {at: tanh, show: [larger-sums], say: "Tanh does well on small sums, but it saturates as they grow. Most deep networks therefore use ReLU or a variant."}
     shot: {from: compared, to: compared, still: true}
 
 exercises:
   - name: first-layer-gradient
     after_beat: 1
-    situation: The random starting weights neither amplify nor shrink the gradient much.
+    situation: The network still has its small, random starting weights.
     ask: How large is the gradient in layer 1, compared with layer 6?
     choices: [About 1/4 as large, About 1/20 as large, Less than 1/500 as large]
     show: [depth, bars]
@@ -82,8 +82,8 @@ exercises:
     found: Less than 1/500 as large
     wrong:
       - The factor of ¼ applies again in every layer.
-      - The five slopes are multiplied, so the gradient shrinks by a factor of at least 4⁵, not 5 × 4.
+      - Five slopes of ¼ divide the gradient by 4⁵, not by 5 × 4.
       - ""
     tell:
-      - {of: sigmoid, at: bars, say: "Five slopes of at most ¼ multiply to less than 1/1,000, so layer 1 barely learns. This is a [vanishing gradient]."}
+      - {of: sigmoid, at: bars, say: "The five slopes multiply to less than 1/1,000, and these weights do not compensate. This is a [vanishing gradient]."}
     shot: {from: sigmoid, to: sigmoid, still: true}

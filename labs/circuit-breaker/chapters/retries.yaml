@@ -82,7 +82,7 @@ beats:
     readings:
       - {as: limited, measure: "count event='breaker.Seated node=n9'", from: outage, to: protected_done}
     tell:
-      - {of: tripped, at: breaker, pause: true, say: "The lower chain has the same outage. Its breaker opens once it has recorded ten calls, including three from the first purchase."}
+      - {of: tripped, at: breaker, pause: true, say: "The lower chain's breaker opens because at least half of its last ten calls failed. Three of the ten came from the first purchase."}
       - {of: gave_up, at: database, pause: true, check: "{limited} < {storm}", say: "No service retries a call that the breaker rejects, so the lower database gets {limited} calls instead of {storm}."}
     shot: {from: outage, to: gave_up, pace: 0.25}
 

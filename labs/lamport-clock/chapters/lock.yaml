@@ -82,5 +82,5 @@ exercises:
       - A reply grants nothing. A request must also be first in the queue.
     tell:
       - {of: second_entry, at: queues, pause: true, check: "{billing_request.number} < {store_request.number}", say: "The store asked first, but with timestamp {store_request.number}. Billing's request has timestamp {billing_request.number}, so it is first in every queue."}
-      - {at: holder, pause: true, say: "Billing does not need the store's reply, because the store's request already carried a later timestamp."}
+      - {at: holder, pause: true, say: "The store replies too, but its request had already given Billing the later timestamp that it needed."}
     shot: {from: store_request, pace: 0.09}

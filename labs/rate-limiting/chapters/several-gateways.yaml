@@ -42,7 +42,7 @@ beats:
       - {as: together, measure: "worst-window on=n7,n8", from: retry}
     tell:
       - {of: answered, at: counters, pause: true, say: "Now gateway A keeps the only counter, and gateway B asks A about every request. This is [distributed rate limiting]."}
-      - {at: via-b, pause: true, say: "A request at gateway B therefore waits for an extra round trip. Here, each message takes 10 ms."}
+      - {at: via-b, pause: true, say: "A request at gateway B therefore waits for an extra round trip. Here, a message takes about 10 ms."}
       - {of: decided, at: server, pause: true, check: "{together} = 5", say: "In return, the gateways act as one limiter, and only {together} of the 14 requests reach the server."}
     shot: {from: retry, to: decided, pace: 0.02}
 

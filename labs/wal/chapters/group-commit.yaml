@@ -30,7 +30,7 @@ beats:
       - {event: written log=wal node=n1, count: 3, as: limited}
     within_ms: 30000
     tell:
-      - {of: first, at: queue, pause: true, say: "Twelve clients are writing, and each tile is one write. This database calls fsync separately for every write, so the others wait in line."}
+      - {of: first, at: queue, pause: true, say: "Twelve clients are writing, and each write shows its client's number. This database calls fsync separately for every write, so the others wait in line."}
       - {of: limited, at: rates, pause: true, say: "We slowed each fsync from about 1 ms to 200 ms, so the database manages only about five writes per second."}
     shot: {from: first, to: limited, pace: 0.2}
 
@@ -43,7 +43,7 @@ beats:
     within_ms: 30000
     tell:
       - {of: gathered, at: queue, pause: true, say: "A second database has an equally slow disk. While one fsync runs, new writes collect in its queue."}
-      - {of: together, at: sync, pause: true, say: "The next fsync covers the whole queue, and it takes no longer. This is [group commit]."}
+      - {of: together, at: sync, pause: true, say: "One fsync saves a whole batch of writes, and it takes no longer. This is [group commit]."}
     shot: {from: gathered, to: together, pace: 0.06}
 
 exercises:

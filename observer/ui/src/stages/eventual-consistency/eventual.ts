@@ -114,6 +114,7 @@ export interface Eventual {
     secondCluster: readonly number[]; // Another cluster of the same protocol, which a walkthrough compares with the first.
     states: ReplicaStates;
     before: ReplicaStates; // The replicas' states at the start of the latest network partition.
+    afterOwnWrite: ReplicaStates; // Each replica's state just after the latest write that it accepted.
     deliveries: Readonly<Record<number, Delivery>>; // The latest replication message that each node has received.
     merges: readonly MergeStep[]; // The merges since the latest network partition began, oldest first.
     // Maps a replica and the sequence number of an update that it applied to the number of the event that reported the
@@ -152,6 +153,7 @@ const initial: Eventual = {
     secondCluster: [],
     states: {},
     before: {},
+    afterOwnWrite: {},
     deliveries: {},
     merges: [],
     inputs: {},
@@ -421,8 +423,10 @@ function onMerged(s: Eventual, h: Happening, m: Merged): Eventual {
 function onTrace(s: Eventual, h: Happening): Eventual {
     const message = h.message;
     switch (message?.$typeName) {
-        case 'eventual.Changed':
-            return onLocalUpdate(s, h, message as Changed);
+        case 'eventual.Changed': {
+            const next = onLocalUpdate(s, h, message as Changed);
+            return { ...next, afterOwnWrite: { ...s.afterOwnWrite, [h.node]: next.states[h.node] ?? {} } };
+        }
         case 'eventual.Confirmed':
             return onWriteAcknowledged(s, h, message as Confirmed);
         case 'eventual.Told':

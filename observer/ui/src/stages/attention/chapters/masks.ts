@@ -60,7 +60,7 @@ function drawSource(s: Sketch, net: Net, panel: Box, reader: number | undefined)
         ...titleStyle,
         align: 'start',
     });
-    const row = drawWords(s, [...net.words, prediction?.word ?? '?'], bottom(panel) - 3.6 * f, {
+    const row = drawWords(s, [...net.words, prediction?.word ?? '?'], bottom(panel) - 4.8 * f, {
         [source]: tone,
         [reader ?? -1]: 'blue',
         [net.words.length]: prediction ? tone : 'ink',
@@ -70,17 +70,20 @@ function drawSource(s: Sketch, net: Net, panel: Box, reader: number | undefined)
     const rise = Math.min(row.top - panel.y - 2 * f, (2 + Math.abs(source - reader)) * f);
     if (source !== reader) drawArc(s, row, source, reader, weight, rise, tone);
     else drawArc(s, { ...row, x: (side) => row.x(reader) + side * f }, -1, 1, weight, rise, tone);
-    const whom =
+    const origin =
         source === reader ? 'itself' : `the ${source > reader ? 'later' : 'earlier'} word “${net.words[source]}”`;
-    const result = prediction
-        ? `It predicts “${prediction.word}”, which is ${isCorrect ? 'correct' : 'wrong'}.`
-        : `“${net.words[reader]}” attends to ${whom} (${formatPercent(weight)}).`;
-    s.text(s.width / 2, row.foot + 1.3 * f, result, { tone, bold: true });
+    const flow = `“${net.words[reader]}” gets information from ${origin} (${formatPercent(weight)}).`;
+    s.text(s.width / 2, row.foot + 1.2 * f, flow, { tone, bold: !prediction, size: s.small ? 0.9 : 1 });
+    if (!prediction) return;
+    const result = `It predicts “${prediction.word}”, which is ${isCorrect ? 'correct' : 'wrong'}.`;
+    s.text(s.width / 2, row.foot + 2.5 * f, result, { tone, bold: true });
 }
 
 export function drawCheating(s: Sketch, nets: readonly Net[]): void {
+    if (s.has('arcs'))
+        s.text(s.width / 2, bottom(s.area) - 0.5 * s.font, 'Information flows along each arrow.', { tone: 'ink' });
     nets.forEach((net, i) => {
-        const panel = sliceRows(s.area, 0.52 * i, 0.48 + 0.52 * i);
+        const panel = sliceRows(inset(s.area, 0, 0, 2 * s.font), 0.52 * i, 0.48 + 0.52 * i);
         const part = ['last-word', 'arcs'].find((name) => s.has(name));
         const reader = part === 'last-word' ? net.words.length - 1 : net.rows[net.newest]?.from;
         s.rect(inset(panel, -4, -8), { tone: 'faint', stroke: 0.6 });

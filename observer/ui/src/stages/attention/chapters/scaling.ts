@@ -59,7 +59,12 @@ function drawGrowth(s: Sketch, words: readonly string[], terms: readonly number[
     s.line([...edge(1).reverse(), ...edge(-1)], { tone: 'green', fill: 0.14, stroke: 2, dashed: true });
     for (const key of terms.keys()) s.line(pathOf(key), { stroke: 1, opacity: 0.7 });
     const label = plot.at(0.6, 0.85 * limit);
-    s.text(label.x, label.y, 'The band grows like √d.', { tone: 'green', bold: true, align: 'start', halo: true });
+    s.text(label.x, label.y, `typical sum = typical term (${formatFixed(typicalTerm)}) × √d`, {
+        tone: 'green',
+        bold: true,
+        align: 'start',
+        halo: true,
+    });
     s.subject('growth', inset(plot.box, 4));
 }
 

@@ -115,7 +115,7 @@ export function drawAccuracy(s: Sketch, nets: readonly Net[]): void {
         s,
         inset(s.area, 0, 0, 4.2 * f),
         { name: 'training step', range: [0, steps], ticks: [0, 100, 200, 300, 400] },
-        { name: 'accuracy on repeated words', range: [0, 1], ticks: [0, 0.5, 1], format: formatPercent },
+        { name: 'training accuracy on repeated words', range: [0, 1], ticks: [0, 0.5, 1], format: formatPercent },
     );
     const modelLabel = (net: Net): string => {
         if (nets.some((other) => other.layers !== net.layers)) return net.layers === 1 ? 'one layer' : 'two layers';

@@ -73,6 +73,8 @@ export function drawActivations(s: Sketch, net: Net): void {
     plot.curve((z) => bend(sigmoid, z), { tone: 'fault', stroke: 2.5 });
     plot.curve((z) => bend(relu, z), { tone: 'green', stroke: 3.5 });
     s.text(flat.x, flat.y, 'sigmoid: slope ≤ ¼', { tone: 'fault', align: 'end', size: 1.1 });
+    const inactive = plot.at(-3.8, 0.5);
+    s.text(inactive.x, inactive.y, 'ReLU: slope 0', { tone: 'green', align: 'start', size: 1.1 });
     s.note('relu', steep.x - f, steep.y, 'ReLU: slope 1', { tone: 'green', align: 'end', size: 1.1 });
 }
 
@@ -86,6 +88,9 @@ export function formatRatio(value: number): string {
 const relativeGradients = ({ health }: Net): number[] =>
     health.map(({ gradient }) => gradient / (health.at(-1)?.gradient || 1));
 
+const meanSlope = (activation: number, sums: readonly number[]): number =>
+    sums.reduce((total, z) => total + steepness(activation, bend(activation, z)), 0) / sums.length;
+
 interface Lane {
     box: Box;
     x: (layer: number) => number;
@@ -96,7 +101,8 @@ interface Lane {
 function drawLane(s: Sketch, net: Net, { box, x, largest }: Lane, progress: number): void {
     const f = s.font;
     const [depth, sizes, tone] = [outputLayer(net), relativeGradients(net), tones[net.activation] ?? 'ink'];
-    const track = inset(box, 1.5 * f, 0, 1.4 * f);
+    const splitsFactors = !s.has('others');
+    const track = inset(box, (splitsFactors ? 4 : 1.5) * f, 0, 1.4 * f);
     const { y } = center(track);
     const length = 0.7 * (x(2) - x(1));
     s.text(box.x, box.y + 0.6 * f, names[net.activation] ?? '', { ...titleStyle, tone, align: 'start' });
@@ -110,8 +116,13 @@ function drawLane(s: Sketch, net: Net, { box, x, largest }: Lane, progress: numb
             { tone, fill: 0.8, stroke: 0.4 },
         );
         const previous = sizes[layer];
-        if (previous)
-            s.text(x(layer + 0.5), box.y + 0.7 * f, `× ${formatFixed(size / previous)}`, { tone, size: 0.95 });
+        if (!previous) continue;
+        const [factor, slope] = [size / previous, meanSlope(net.activation, net.sums[layer] ?? [])];
+        s.text(x(layer + 0.5), box.y + 0.7 * f, `× ${formatFixed(factor)}`, { tone, size: 0.95 });
+        if (!splitsFactors || !slope) continue;
+        const style = { size: s.small ? 0.75 : 0.95 };
+        s.text(x(layer + 0.5), box.y + 2 * f, `slope ${formatFixed(slope)}`, { ...style, tone: 'ink' });
+        s.text(x(layer + 0.5), box.y + 3.2 * f, `rest ${formatFixed(factor / slope)}`, style);
     }
 }
 
@@ -126,7 +137,7 @@ export function drawGradientFlow(s: Sketch, nets: readonly Net[], progress: numb
     const largest = Math.max(1, ...compared.flatMap(relativeGradients));
     const legend = [
         'An arrow’s thickness shows the size of that layer’s gradient.',
-        'Each factor includes the weights as well as the slopes.',
+        'factor = mean slope × the rest (weights and inputs)',
     ];
     legend.forEach((line, i) => s.text(s.width / 2, bottom(s.area) - (1.7 - 1.3 * i) * f, line, { size: 0.9 }));
     compared.forEach((net, i, { length }) => {
@@ -164,11 +175,14 @@ export function drawLargerSums(s: Sketch, nets: readonly Net[], progress: number
         );
         plot.curve((z) => bend(activation, z), { tone, stroke: 2 });
         for (const z of sums) s.circle(plot.at(factor * z, bend(activation, factor * z)), 0.3 * f, { tone, fill: 0.6 });
-        const meanSlope = (scale: number): string =>
+        const slopeAt = (scale: number): string =>
             formatFixed(
-                sums.reduce((total, z) => total + steepness(activation, bend(activation, scale * z)), 0) / sums.length,
+                meanSlope(
+                    activation,
+                    sums.map((z) => scale * z),
+                ),
             );
-        s.text(center(panel).x, bottom(panel) - 0.7 * f, `mean slope: ${meanSlope(1)} → ${meanSlope(factor)}`, {
+        s.text(center(panel).x, bottom(panel) - 0.7 * f, `mean slope: ${slopeAt(1)} → ${slopeAt(factor)}`, {
             ...titleStyle,
             tone,
         });

@@ -204,7 +204,8 @@ function drawSlopes(s: Sketch, net: Net, chain: Chain, neuron: number, label: st
     if (s.reveal('product')) for (const i of [1, 2]) s.text(x(i), y, '×', { size: 1.45 });
     if (s.has('product') && !s.has('shared')) {
         const product = multiplySlopes(chain.links);
-        const sum = `gradient = ${chain.links.map((link) => formatFixed(link.slope)).join(' × ')} = ${product > 0 ? '+' : ''}${formatFixed(product)}`;
+        const name = s.has('hidden-chain') ? 'error signal' : 'gradient';
+        const sum = `${name} = ${chain.links.map((link) => formatFixed(link.slope)).join(' × ')} = ${product > 0 ? '+' : ''}${formatFixed(product)}`;
         s.note('product', s.width / 2, bottom(s.area) - f, sum, { tone: 'ink', size: 1.25, bold: true });
     }
     if (s.reveal('shared')) {

@@ -24,7 +24,7 @@ import {
 } from './flow';
 import { drawChainPanel } from './passes';
 
-const heading = 'Blue values flow forward. Gold error signals flow backward.';
+const heading = 'Blue neurons show outputs. Gold neurons show error signals.';
 const gradientRule = 'gradient = input × error signal';
 
 const slopeName = (net: Net): string => `${activations[net.activation] ?? 'activation'} slope`;

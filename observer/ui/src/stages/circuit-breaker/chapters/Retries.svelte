@@ -121,7 +121,7 @@
             chain === 0
                 ? 'Immediate retries in every service'
                 : chains.length > 1
-                  ? 'With backoff and a circuit breaker'
+                  ? 'With shorter backoff and a breaker at inventory'
                   : 'The calls of one purchase';
         s.text(box.x, box.y + s.font * 0.7, title, { ...titleStyle, align: 'start' });
         for (const flight of props.asking ? [] : run.eventLog.flights)

@@ -79,7 +79,8 @@
                 s.small ? 1 : 3,
             );
             const isRead = key.name === readKey;
-            if (held.includes(key)) s.chip(cell, key.name, isRead ? 'blue' : tone, { size: 0.85 });
+            if (held.includes(key))
+                s.chip(cell, key.name, isRead && messageOfRead('fetch')?.ended ? 'blue' : tone, { size: 0.85 });
             else s.rect(cell, { tone: isRead && node === newOwner ? 'fault' : 'faint', dashed: true, stroke: 1 });
             if (!isRead || node !== newOwner || held.includes(key)) return;
             s.text(center(cell).x, center(cell).y, 'missing', { tone: 'fault', size: 0.85 });

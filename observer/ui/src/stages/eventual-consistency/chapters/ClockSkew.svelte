@@ -35,7 +35,7 @@
     const { state: run } = $derived(props);
 
     // The writes are milliseconds apart and the clocks are a minute apart, so the plot preserves only their order.
-    const columns = { first: 0.17, seen: 0.4, second: 0.66, resent: 0.9, healed: 0.97 };
+    const columns = { first: 0.17, seen: 0.4, second: 0.66, resent: 0.82, healed: 0.97 };
     const fastClock = (x: number): number => 0.62 + 0.36 * x;
     const slowClock = (x: number): number => 0.02 + 0.36 * x;
     const ticksMax = 1000; // A hybrid clock's tick is one nanosecond.
@@ -83,7 +83,7 @@
         const origin = { x: plot.box.x, y: bottom(plot.box) };
         s.arrow(origin, plot.at(0, 1), { tone: 'faint' });
         s.arrow(origin, plot.at(1, 0), { tone: 'faint' });
-        s.text(origin.x - s.font, plot.at(0, 0.5).y, 'timestamp', { upright: true, size: 0.9 });
+        s.text(origin.x - s.font, plot.at(0, 0.5).y, 'timestamp (not to scale)', { upright: true, size: 0.9 });
         s.text(right(plot.box), origin.y + s.font, 'real time (not to scale)', { align: 'end', size: 0.9 });
         for (const [node, clock, side] of [
             [a, fastClock, -1],
@@ -107,7 +107,7 @@
     function drawHybridClock(s: Sketch, plot: Plot): number {
         const hasJumped = isHybrid && arrival && !update?.lost;
         if (!hasJumped && !(second && ticksOf(second))) return slowClock(columns.second);
-        const level = hasJumped ? fastClock(columns.first) : fastClock(0) - 0.04;
+        const level = hasJumped ? fastClock(columns.first) : fastClock(0) - 0.12;
         const corner = plot.at(hasJumped ? columns.seen : 0, level);
         const style = { tone: 'orange', stroke: 3 } as const;
         const ticked = second ? [plot.at(columns.second, level + 0.03)] : [];
@@ -119,6 +119,11 @@
             s.line([plot.at(0, slowClock(0)), foot], style);
             s.arrow(foot, corner, style);
             s.subject('jump', { x: corner.x - 6, y: corner.y, width: 12, height: foot.y - corner.y });
+        }
+        if (update?.lost && arrival) {
+            const foot = plot.at(columns.healed, level + 0.03);
+            s.line([plot.at(columns.second, level + 0.03), foot], style);
+            s.arrow(foot, plot.at(columns.healed, fastClock(columns.first)), style);
         }
         return level + 0.03;
     }
@@ -158,10 +163,10 @@
         const start = onFast(columns.first);
         s.line([start, { ...start, x: right(plot.box) }], { tone: 'blue', dashed: true, stroke: 1 });
         const level = drawHybridClock(s, plot);
-        if (update?.ended)
-            drawUpdate(s, start, onSlow(columns.seen), update.lost, update.lost ? 'partition' : `“${first.title}”`);
+        const target = update?.lost ? plot.at(columns.seen, level) : onSlow(columns.seen);
+        if (update?.ended) drawUpdate(s, start, target, update.lost, update.lost ? 'partition' : `“${first.title}”`);
         if (update?.lost && arrival?.from === a)
-            drawUpdate(s, onFast(columns.resent), onSlow(columns.healed), false, `“${first.title}”`);
+            drawUpdate(s, onFast(columns.resent), plot.at(columns.healed - 0.01, level), false, `“${first.title}”`);
         drawWrite(s, first, start, 'first-write');
         if (second) drawWrite(s, second, plot.at(columns.second, level), 'second-write');
     }

@@ -1,5 +1,4 @@
-<!-- Draws a row for each replica that shows its counter at the end of the network partition, and after each merge since
-     then. -->
+<!-- Calculates what each replica would hold if it merged the counters from the network partition in a different order. -->
 <script lang="ts">
     import { isNarrow } from '../../shared/geometry';
     import type { Eventual } from '../eventual';
@@ -11,7 +10,7 @@
         width: number;
         height: number;
         font: number;
-        repeat: boolean; // Also draw merges that changed nothing.
+        repeat: boolean; // Also merge the first peer a second time.
         nameOf: (node: number) => string;
     }
 
@@ -24,21 +23,22 @@
 
     const key = keys.counter;
 
+    const ownCounts = (node: number): number[] => countsPerReplica(s, s.afterOwnWrite[node]?.[key]?.entries);
+
     function mergeSteps(node: number): Step[] {
-        const merges = s.merges.filter((m) => m.node === node && m.key === key);
-        // Reconstruct the counter as it was when the partition ended. Use the replica's own current count, and its
-        // peers' counts from before the partition.
-        const now = countsPerReplica(s, s.states[node]?.[key]?.entries);
-        const alone = countsPerReplica(s, s.before[node]?.[key]?.entries).map((n, i) =>
-            s.members[i] === node ? (now[i] ?? n) : n,
-        );
-        const last = s.deliveries[node]?.flight;
-        const isRepeat = repeat && last && merges.every((m) => m.flight?.id !== last.id);
-        return [
-            { label: `replica ${nameOf(node)}`, counts: alone },
-            ...merges.map((m) => ({ label: `merges ${nameOf(m.from)}`, counts: countsPerReplica(s, m.entries) })),
-            ...(isRepeat ? [{ label: `merges ${nameOf(last.from)}`, counts: now }] : []),
-        ].slice(0, 4);
+        const index = s.members.indexOf(node);
+        const peers = [...s.members.slice(index + 1), ...s.members.slice(0, index)];
+        let counts = ownCounts(node);
+        const steps = [{ label: `replica ${nameOf(node)}`, counts }];
+        for (const peer of repeat ? [...peers, ...peers.slice(0, 1)] : peers) {
+            const incoming = ownCounts(peer);
+            counts = counts.map((count, i) => Math.max(count, incoming[i] ?? 0));
+            steps.push({
+                label: steps.length > peers.length ? `${nameOf(peer)} again` : `merges ${nameOf(peer)}`,
+                counts,
+            });
+        }
+        return steps.slice(0, 4);
     }
 
     const span = $derived(Math.min(width - 16, font * 44));
@@ -50,7 +50,7 @@
 </script>
 
 <g text-anchor="middle">
-    <text class="strong" x={width / 2} y={font * 1.4}>Merge order does not matter (commutative, associative)</text>
+    <text class="strong" x={width / 2} y={font * 1.4}>Three calculated orders agree (commutative, associative)</text>
     {#if repeat}
         <text class="strong" x={width / 2} y={font * 3}>Merging known counts changes nothing (idempotent)</text>
     {/if}

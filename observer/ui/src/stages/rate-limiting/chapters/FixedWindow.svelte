@@ -109,13 +109,12 @@
             rejectedRequests(track.requests, at).map((one) => one.at),
             togetherNs,
         );
-        for (const { ns, row } of rejected) {
-            const spot = {
-                x: plot.at(ns, 0).x + (row - (rejected.filter((one) => one.ns === ns).length - 1) / 2) * s.font,
-                y: bottom(plot.box) + s.font * 0.8,
-            };
+        for (const { ns } of rejected.filter(({ row }) => row === 0)) {
+            const spot = { x: plot.at(ns, 0).x, y: bottom(plot.box) + s.font * 0.9 };
+            const label = `${rejected.filter((one) => one.ns === ns).length}`;
             drawCross(s, spot, s.font * 0.3);
-            s.subject('rejected', centeredBox(spot, s.font, s.font));
+            s.text(spot.x + s.font, spot.y, label, { tone: 'fault', size: 0.9 });
+            s.subject('rejected', inset(centeredBox(spot, s.font, s.font), 0, -s.font, 0, 0));
         }
     }
 

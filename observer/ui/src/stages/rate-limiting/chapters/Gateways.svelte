@@ -52,6 +52,9 @@
         });
     const admitted = (node: number, type: 'answer' | 'grant'): number => decisions(node, type).filter(Boolean).length;
 
+    const received = (node: number, type: Message['kind']['case']): number =>
+        flights.filter((f) => f.to === node && f.ended && !f.lost && kindOf(f).case === type).length;
+
     /** Links deliver in order, so the first message on each link belongs to the gateway's first request. */
     function firstExchange(all: readonly LoggedFlight[], node: number): LoggedFlight[] {
         const types = node === a ? ['request', 'answer'] : ['request', 'ask', 'grant', 'answer'];
@@ -67,9 +70,12 @@
     function drawGateway(s: Sketch, node: number, card: Box): void {
         const count = admitted(node, 'answer') + admitted(node, 'grant');
         const hasCounter = node === a || !s.has('shared');
-        const counter = hasCounter
-            ? `${s.has('shared') ? 'shared' : 'local'} counter: ${count} of ${limit}`
-            : 'no counter';
+        const waiting = received(node, 'request') - decisions(node, 'answer').length;
+        const counter = !s.has('shared')
+            ? `local counter: ${count} of ${limit}`
+            : hasCounter
+              ? `counter: ${count} of ${limit} (${admitted(node, 'grant')} for B)`
+              : `no counter${waiting > 0 ? `, ${waiting} waiting` : ''}`;
         drawCard(s, card);
         drawLines(s, sliceRows(card, 0.04, 0.7), [props.roleOf(node), counter], {
             tone: hasCounter ? 'green' : 'soft',
@@ -84,8 +90,10 @@
 
     function drawConsultations(s: Sketch, gap: Box): void {
         const { x, y } = center(gap);
-        const [asked, granted] = [flights.filter((f) => kindOf(f).case === 'ask').length, admitted(a, 'grant')];
-        const denied = decisions(a, 'grant').length - granted;
+        const asked = flights.filter((f) => kindOf(f).case === 'ask').length;
+        const replies = decisions(a, 'grant').slice(0, received(b, 'grant'));
+        const granted = replies.filter(Boolean).length;
+        const denied = replies.length - granted;
         const style = { tone: 'orange', stroke: 2, size: 0.9 } as const;
         if (asked === 0) return;
         s.arrow({ x: x - 8, y: bottom(gap) }, { x: x - 8, y: gap.y }, style);
@@ -106,8 +114,9 @@
             [b, sliceRows(middle, 0.63, 1)],
         ] as const) {
             const [{ y }, port] = [center(card), center(box).y + (node === a ? -10 : 10)];
-            const sent = flights.filter((f) => f.to === node && kindOf(f).case === 'request').length;
-            drawTraffic(s, { x: right(client), y: port }, { x: card.x, y }, sent);
+            drawTraffic(s, { x: right(client), y: port }, { x: card.x, y }, received(node, 'request'));
+            if (received(node, 'request') === 0 && flights.some((f) => f.to === node && kindOf(f).case === 'request'))
+                s.arrow({ x: right(client), y: port }, { x: card.x, y }, { tone: 'blue', stroke: 2, dashed: true });
             drawTraffic(s, { x: right(card), y }, { x: server.x, y: port }, admitted(node, 'answer'));
             drawGateway(s, node, card);
         }
@@ -145,7 +154,7 @@
         const bar = lanes.period(request.from, request.sent, answeredNs || at, s.font * 0.4);
         const latency = answeredNs ? roundDuration(answeredNs - request.sent) : 'waiting';
         s.rect(bar, { tone: 'blue', fill: 1, stroke: 0 });
-        s.text(bar.x, bar.y - s.font * 0.7, `First request to ${props.roleOf(node)}: ${latency}`, {
+        s.text(bar.x, bar.y - s.font * 0.7, `First decision at ${props.roleOf(node)}: ${latency}`, {
             tone: 'ink',
             align: 'start',
             bold: true,

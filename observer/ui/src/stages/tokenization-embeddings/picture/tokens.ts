@@ -174,7 +174,12 @@ export function drawMerges(s: Sketch, state: Tokenization): void {
     // Skip the pair counts if they are missing or newer than the text that is shown.
     if (state.mergeCount === 0 || (state.mergeCount > 1 && !newest)) return;
     s.subject('pairs', pairs);
-    s.text(pairs.x, lower.y + 0.6 * f, s.small ? 'Pairs in the book' : 'Pairs in the whole book', heading);
+    s.text(
+        pairs.x,
+        lower.y + 0.6 * f,
+        newest ? `Pairs before merge ${state.mergeCount}` : 'Pairs in the whole book',
+        heading,
+    );
     state.topPairs.forEach((pair, i) => {
         const tone = i || !newest ? 'soft' : 'accent';
         const width = (pair.count / (state.merges[0]?.count ?? pair.count)) * (pairs.width - (s.small ? 10 : 16) * f);

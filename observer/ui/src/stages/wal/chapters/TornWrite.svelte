@@ -38,8 +38,10 @@
     function drawData(s: Sketch, box: Box, record: LogRecord, bytes: Uint8Array): void {
         const count = Math.max(1, Math.floor((box.width / 2 - s.font) / s.textWidth('00 ', { size: 0.9, mono: true })));
         const [start, end] = [hex(bytes.subarray(headerBytes, headerBytes + count)), hex(bytes.subarray(-count))];
-        const tone = record.floor === 'disk' ? 'green' : 'orange';
-        if (record.taken.length === 0) return drawField(s, box, 'data', `${start} … ${end}`, tone);
+        const tone = record.floor === 'disk' || record.taken.length > 0 ? 'green' : 'orange';
+        // Recovery sees only the bytes, so the lost block is unmarked while the reader takes its point of view.
+        const isUnmarked = props.asking || props.beads.at(-1)?.at === 'torn-header';
+        if (record.taken.length === 0 || isUnmarked) return drawField(s, box, 'data', `${start} … ${end}`, tone);
         drawField(s, sliceColumns(box, 0, 0.5), s.small ? 'saved' : 'in a saved block', `${start}…`, tone);
         drawField(s, sliceColumns(box, 0.5, 1), s.small ? 'lost' : 'in a lost block', `…${end}`, 'fault');
         s.subject('torn', box);
