@@ -10,13 +10,11 @@ terms:
     say: Safe to repeat. A purchase can carry a unique ID, so that the database applies it only once.
   - name: retry storm
     say: A surge of retries that adds load to a dependency that is already failing.
-  - name: retry budget
-    say: A cap on retries as a fraction of normal requests, such as 20%.
 
 ending:
   what: >
     Retries with backoff hide brief faults, but retries in several layers multiply. A breaker stops them from overwhelming
-    a dependency that stays down. It also helps to retry in only one layer, or to set a retry budget.
+    a dependency that stays down. A retry budget also helps, by capping retries at a share of all requests.
   show: [trace, plain, protected]
   at: gave_up
 

@@ -13,7 +13,7 @@ task:
   kind: tune
   variants: ["value=100, best=5000", "value=150, best=7000", "value=220, best=10000"]
   goal: >-
-    Eight clients write $value-byte values, each fsync takes 100 ms, and the power fails just as a checkpoint begins.
+    Eight clients write values of up to $value bytes, each fsync takes 100 ms, and the power fails just as a checkpoint begins.
     Keep up with the clients, lose no acknowledged write, and keep recovery short without taking too many checkpoints.
   dials:
     - {name: sync, title: Sync policy, start: each, choices: [each, group, never]}
@@ -48,7 +48,7 @@ task:
       found: "The number of replayed records was {recovered.replayed}."
   hints:
     - This disk can finish only ten fsync calls per second. Which sync policy lets several writes share one call?
-    - Recovery replays everything that was logged since the last checkpoint. About 22 writes arrive per second, and each record is about as large as its value.
+    - Recovery replays everything that was logged since the last checkpoint. About 22 writes arrive per second, and the average value is half as large as the largest.
     - Set the sync policy to "Group commit" and the checkpoint interval to $best bytes.
   lesson: >-
     Group commit lets concurrent writes share one fsync, so it raises throughput without giving up durability.
