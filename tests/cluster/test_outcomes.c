@@ -138,8 +138,8 @@ static void copy_lab(const char *folder, const char *name, const char *from, con
             fprintf(out, "name: %s\n", renamed);
         else if (strncmp(line, "group:", 6) == 0)
             fprintf(out, "group: Summer course\n");
-        else if (strncmp(line, "chapters:", 9) != 0 && strncmp(line, "unlisted:", 9) != 0)
-            fputs(line, out); /* The files of chapters and tasks are not copied. */
+        else if (strncmp(line, "chapters:", 9) != 0) /* The chapters' files are not copied. */
+            fputs(line, out);
     fclose(in);
     fclose(out);
 }
