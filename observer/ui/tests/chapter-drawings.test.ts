@@ -29,7 +29,7 @@ const claims: Record<string, Record<string, RegExp>> = {
         'forwards a read': /has 11 of 11.*has 3 of 11.*missing/,
         'deletes its copies': /has 0 of 11.*has 11 of 11/,
     },
-    'wal/group-commit': { 'whole queue': /fsync of 1 write\|.*Group commit.*fsync of \d+ writes/ },
+    'wal/group-commit': { 'whole batch': /fsync of 1 write\|.*Group commit.*fsync of \d+ writes/ },
 };
 
 it.each(Object.entries(claims))(`%s draws what it says with seed ${seed}`, async (chapter, expected) => {
