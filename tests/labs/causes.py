@@ -92,6 +92,7 @@ EXPERIMENTS = [
         "raft", "the old leader cannot commit x=3 because the partition leaves it in a minority",
         {"partition n1,n5 n2,n3,n4": "partition n1,n3,n5 n2,n4", "raft.Elected node=2, as: won": "raft.Tally node=2, as: won",
          "{event: raft.Committed node=2}": "{event: send AppendEntries node=1}", "within_ms: 20000": "within_ms: 4000",
+         "raft.Committed node=2, as: reelected": "send AppendEntries node=1, as: reelected",
          # The staged split vote would depose the old leader, so its scene only waits for heartbeats.
          ", then: [hold n3, hold n4, do n3 campaign, do n4 campaign]": "", ", then: do n2 campaign": "",
          **{f"event: raft.{event}": "event: send AppendEntries node=1" for event in (

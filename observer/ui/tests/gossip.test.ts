@@ -1,5 +1,7 @@
 // Tests the gossip reducer on a recorded run of six nodes. n2 publishes "hello", n4 is killed, and n5 is paused.
 import { describe, expect, it } from 'vitest';
+import { create } from '@bufbuild/protobuf';
+import { MessageSchema } from '../src/wire/gen/gossip_pb';
 import { membershipCells } from '../src/stages/gossip/membership-table';
 import type { Happening } from '../src/model/happening';
 import { appendPackets, packetProgress, type Packet } from '../src/stages/gossip/packets';
@@ -97,6 +99,7 @@ describe('membership lists', () => {
             lost: false,
             name: 'Ping',
             kind: 'ping',
+            message: create(MessageSchema),
             rumorKeys: [],
             about: [to],
             newRumorKeys: [],

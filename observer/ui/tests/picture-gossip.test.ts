@@ -1,5 +1,7 @@
 // Tests the layout of the gossip picture at every size, and its count of rounds.
 import { describe, expect, it } from 'vitest';
+import { create } from '@bufbuild/protobuf';
+import { MessageSchema } from '../src/wire/gen/gossip_pb';
 import { exchangesSince, isAntiEntropy, type Packet } from '../src/stages/gossip/packets';
 import type { Rumor } from '../src/stages/gossip/gossip';
 import { expectedRounds, informedByRound, sandboxCurve } from '../src/stages/gossip/picture/rounds';
@@ -69,6 +71,7 @@ describe('anti-entropy', () => {
         send: 1,
         lost: false,
         kind: 'news',
+        message: create(MessageSchema),
         rumorKeys: [],
         about: [],
         newRumorKeys: [],
