@@ -42,7 +42,7 @@ beats:
       - {of: joins, at: hashring, pause: true, say: "Server E joins the ring and takes over the shaded range, but the keys in that range are still on server B."}
       - {of: third_key, at: transfer, pause: true, say: "B copies the keys to E in the background. This [handoff] can take hours in a large database."}
       - {of: arrived, at: missing, pause: true, say: "[Request routing] already uses the new ring, so server A forwards a read to E before the key has arrived."}
-    shot: {from: joins, to: arrived, pace: 0.15}
+    shot: {from: joins, to: arrived, pace: 0.15, explain: third_key}
 
   - title: The handoff ends
     until:
