@@ -1,6 +1,6 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import type { ViteUserConfig } from 'vitest/config';
-import { chapterStyles } from './scripts/chapter-styles';
+import { deferredStyles } from './scripts/deferred-styles';
 
 // ORRERY_SUITE selects the default or the extended tests. Both run if it is not set.
 const all = 'tests/**/*.test.ts';
@@ -11,7 +11,7 @@ extended.push('tests/hand-!(wal|lamport-clock).test.ts');
 const suite = process.env.ORRERY_SUITE;
 
 export default {
-    plugins: [svelte(), chapterStyles],
+    plugins: [svelte(), deferredStyles],
     base: './',
     // Everything comes as files of our own: the policy that the observer sends allows nothing inline.
     build: { target: 'es2022', assetsInlineLimit: 0, cssCodeSplit: false, modulePreload: false, sourcemap: false, reportCompressedSize: false },
