@@ -45,4 +45,9 @@
     p {
         flex: 1 1 300px;
     }
+    @media (max-width: 899px) {
+        .b {
+            height: var(--touch);
+        }
+    }
 </style>
