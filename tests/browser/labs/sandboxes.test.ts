@@ -118,7 +118,7 @@ it('lists the learner’s faults as they are now', async () => {
     await faults.getByText('replica A and the writer are partitioned from the other nodes').waitFor();
     await page.locator('.account .kicker', { hasText: 'Network partition' }).waitFor(); // No attempt has started.
     expect(await rows(page)).toEqual([]);
-    await press(page, 'Heal');
+    await faults.getByRole('button', { name: 'Heal' }).click();
     own.orrery('break', 'n1', '--at', 'receive', '--then', 'kill', '--run', run);
     await press(page, 'Show me');
     await faults.getByText('replica A is down').waitFor();
