@@ -51,7 +51,7 @@ static bool is_running(const struct tracker *t, const struct transaction *txn)
 void twopc_report_lock_wait(struct tracker *t, const struct transaction *txn)
 {
     const struct transaction *holder = txn->behind ? twopc_find_transaction(t, txn->behind) : NULL;
-    if (!is_running(t, txn) || !is_running(t, holder) ||
+    if (!holder || !is_running(t, txn) || !is_running(t, holder) ||
         !set_has(tracker_running(t), holder->coordinator))
         return;
     struct causes causes = causes_of_wait(

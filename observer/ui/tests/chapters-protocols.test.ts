@@ -22,7 +22,7 @@ describe(`with seed ${seed}`, () => {
         ['gossip/swim', 'indirect probe', ['1. Ping', '2. PingRequest', '3. Ping', '4. Ack', '5. Ack']],
         ['quorum/read-repair', 'This is read repair', ['reply v1', 'reply v2', 'write back v2', 'ack']],
         ['raft/no-restriction', 'different terms', ['AppendEntries: no-op']],
-        ['two-phase-commit/replicated-decision', 'a majority stores', ['copy COMMIT', 'stored']],
+        ['two-phase-commit/replicated-decision', 'at least a majority', ['copy COMMIT', 'stored']],
     ])('%s draws the messages behind "%s"', async (name, caption, labels) => {
         const frames = await drawFrames(await playLab(name, seed));
         const { html } = frames.find(({ text }) => text.includes(caption))!;

@@ -115,9 +115,9 @@ static void grant_in_slot(void *unused)
 
 static void wait_for_slot(const struct message *request)
 {
-    const long long round_ms = SLOT_MS * node.count;
+    const long long round_ms = (long long)SLOT_MS * node.count;
     client = message_copy(request);
-    node_after(round_ms - (node_now() + SLOT_MS * atoi(node.id + 1)) % round_ms, grant_in_slot,
+    node_after(round_ms - (node_now() + SLOT_MS * atoll(node.id + 1)) % round_ms, grant_in_slot,
                NULL);
 }
 
