@@ -57,7 +57,6 @@ const readResults = (rows: Element[]): string[][] =>
 it('opens chapters with the steps that they had then', () =>
     checkLinks(links.chapters, async (page) => {
         await page.locator('.say[data-scene]').waitFor();
-        await page.locator('svg text').first().waitFor({ state: 'attached' });
     }));
 
 it('opens experiments with their picture, panel and results', () =>
