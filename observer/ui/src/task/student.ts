@@ -1,18 +1,14 @@
 // Saves the student's name in the notebook. Web storage holds the name until that write completes.
-import { create } from '@bufbuild/protobuf';
 import { localStore } from '../model/web-storage';
 import type { Session } from '../model/session.svelte';
-import { NotebookAskSchema } from '../wire/gen/session_pb';
 
 const unsavedKey = 'orrery-unsaved-name';
 const prefix = 'name:'; // The prefix distinguishes an empty name from a missing value.
 
 export async function saveStudentName(session: Session, student: string): Promise<void> {
     localStore.setItem(unsavedKey, prefix + student);
-    session.student = student;
     try {
-        await session.answered();
-        await session.ask({ case: 'notebook', value: create(NotebookAskSchema, { rename: true, student }) });
+        await session.rename(student);
         await session.notebookFile?.(''); // Wait until the notebook has been written to IndexedDB.
         if (localStore.getItem(unsavedKey) === prefix + student) localStore.setItem(unsavedKey, '');
     } catch (error) {
