@@ -69,6 +69,13 @@ class OnNewMachine(unittest.TestCase):
             return answer
 
 
+class Names(OnNewMachine):
+    def test_a_part_opens_by_the_name_that_the_page_shows(self):
+        for shown, stored in (("puzzles", "by-hand"), ("experiments", "sandbox")):
+            for words in ([f"heartbeat/{shown}"], ["heartbeat", f"--chapter={shown}"]):
+                self.assertIn(f"heartbeat/{stored}", orrery("run", *words, "--sim", "--headless", "--json").stdout)
+
+
 class Progress(OnNewMachine):
     def test_progress_only_grows_and_moves_to_another_machine(self):
         self.start_observer()

@@ -154,7 +154,7 @@ static bool read_part(const char *path, const Orrery__Lab *core, const char *nam
         return task_read(path, core, name, wish, file, why, why_size);
     if (wish->linked && chapter_read_earlier(path, core, name, wish->linked->revision, file))
         return true;
-    return chapter_read(path, core, name, file, why, why_size);
+    return chapter_read(path, core, chapter_resolve_alias(core, name), file, why, why_size);
 }
 
 /* Reads and lints a chapter or task of the lab at `path`, or the lab itself if `chapter` is
@@ -267,7 +267,9 @@ static const char *read_lab_by_name(const struct labs *s, const char *name,
     if (!read_and_lint(lab->path, chapter, wish ? wish : &(struct task_selection){0}, file, why,
                        why_size))
         return NULL;
-    if (strcmp(file->lab->name, name) != 0 && file->n_faults == 0)
+    char declared[LAB_NAME_MAX];
+    bool declares_chapter = chapter_split(file->lab->name, declared) != NULL;
+    if ((strcmp(declared, core) != 0 || (declares_chapter && !chapter)) && file->n_faults == 0)
         lab_fault(file, file->lab->name,
                   "name is '%.40s': expected %s, the name of the lab's folder", file->lab->name,
                   core);
