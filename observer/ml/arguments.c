@@ -2,9 +2,11 @@
 
 #include "base/check.h"
 
+#include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
-static bool read_number(struct bytes word, uint32_t *number)
+bool arguments_parse_number(struct bytes word, uint32_t *number)
 {
     uint64_t value = 0;
     for (size_t i = 0; i < word.len; i++) {
@@ -18,11 +20,21 @@ static bool read_number(struct bytes word, uint32_t *number)
     return word.len > 0;
 }
 
+bool arguments_parse_decimal(struct bytes word, double limit, double *value)
+{
+    char text[32] = {0}, *end;
+    if (word.len == 0 || word.len >= sizeof text)
+        return false;
+    memcpy(text, word.base, word.len);
+    *value = strtod(text, &end);
+    return end == text + word.len && fabs(*value) <= limit;
+}
+
 bool arguments_parse_numbers(const struct input *in, uint32_t *numbers, uint32_t n)
 {
     bool valid = in->order.n <= n;
     for (uint32_t i = 0; valid && i < in->order.n; i++)
-        valid = read_number(in->order.words[i], &numbers[i]);
+        valid = arguments_parse_number(in->order.words[i], &numbers[i]);
     return valid;
 }
 

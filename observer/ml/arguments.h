@@ -4,6 +4,9 @@
 
 #include "core/core.h"
 
+bool arguments_parse_number(struct bytes word, uint32_t *number);
+/* Returns false unless the word is a number between -limit and limit. */
+bool arguments_parse_decimal(struct bytes word, double limit, double *value);
 /* Parses up to `n` arguments into `numbers`. Omitted arguments keep their existing values. Returns
  * false if there are too many arguments or one is not an unsigned 32-bit integer. */
 bool arguments_parse_numbers(const struct input *in, uint32_t *numbers, uint32_t n);

@@ -18,10 +18,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { KINDS = 9 };
+enum { KINDS = 10 };
 static const char *const kinds[KINDS] = {"Text",    "Word", "Match",    "Look", "Guess",
-                                         "Written", "Step", "Gradient", "Test"};
-enum { TEXT, WORD, MATCH, LOOK, GUESS, WRITTEN, STEP, GRADIENT, TEST };
+                                         "Written", "Step", "Gradient", "Test", "OrderRefused"};
+enum { TEXT, WORD, MATCH, LOOK, GUESS, WRITTEN, STEP, GRADIENT, TEST, REFUSED };
 static const uint64_t ms = 1000000;
 
 static struct seen {
@@ -37,6 +37,7 @@ static struct seen {
     uint32_t words;       /* The length of the text. */
     bool off;             /* True if the inspected head is ablated. */
     double again, source; /* Accuracy on repeats and on the source text in the last step. */
+    double weights[3];    /* The first weights of the last `attend` command. */
 } seen;
 
 /* Recomputes the reported query and output from the inputs in the same event. */
@@ -69,6 +70,11 @@ static void record_trace(const Orrery__Trace *t)
         Attention__Look *l = attention__look__unpack(NULL, t->body.len, t->body.data);
         check_look_arithmetic(l);
         attention__look__free_unpacked(l, NULL);
+    }
+    if (strcmp(type, "Attended") == 0) {
+        Attention__Attended *a = attention__attended__unpack(NULL, t->body.len, t->body.data);
+        memcpy(seen.weights, a->weights, sizeof seen.weights);
+        attention__attended__free_unpacked(a, NULL);
     }
     if (strcmp(type, "Guess") == 0) {
         Attention__Guess *g = attention__guess__unpack(NULL, t->body.len, t->body.data);
@@ -207,6 +213,25 @@ static void commands_emit_the_expected_events(void **state)
     stop_module();
 }
 
+static void a_chosen_query_attends_only_within_its_window(void **state)
+{
+    (void)state;
+    static const char *const settings[] = {"learn=0", "text=a b c", NULL};
+    static const char *const invalid[] = {
+        "do n1 attend",         "do n1 attend 0 1 1",       "do n1 attend 4 1 1",
+        "do n1 attend 2 nan 1", "do n1 attend 2 1 1 4 1 1", "do n1 attend 2 1 1 1 1"};
+    start_module(settings, NULL);
+    run_for_ns(100 * ms);
+    run_command("do n1 attend 2 3 -1 1 9 0 2 1 0.5");
+    assert_true(seen.weights[0] == 0);
+    assert_true(fabs(seen.weights[1] - 1 / (1 + exp(-2.5 / sqrt(2)))) < 1e-9);
+    for (size_t i = 0; i < sizeof invalid / sizeof invalid[0]; i++) {
+        run_command(invalid[i]);
+        assert_int_equal(seen.count[REFUSED], i + 1);
+    }
+    stop_module();
+}
+
 static enum verdict final_verdict(const char *invariant, bool all_well)
 {
     const struct finding *f;
@@ -299,6 +324,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(commands_emit_the_expected_events),
+        cmocka_unit_test(a_chosen_query_attends_only_within_its_window),
         cmocka_unit_test(only_injected_bugs_cause_violations),
         cmocka_unit_test(the_same_seed_gives_the_same_events),
         cmocka_unit_test(training_learns_both_the_text_and_repetition),

@@ -4,6 +4,7 @@
 #include "ml/arguments.h"
 #include "ml/attention/alphabet.h"
 #include "ml/attention/events.h"
+#include "ml/attention/manual_head.h"
 #include "schema_attention.h"
 
 #include <stdio.h>
@@ -375,10 +376,11 @@ enum {
     COMMAND_WRITE,
     COMMAND_TEST,
     COMMAND_PREDICT,
-    COMMAND_EXPLAIN
+    COMMAND_EXPLAIN,
+    COMMAND_ATTEND
 };
-static const char *const orders[] = {"read", "look",    "guess",   "learn", "write",
-                                     "test", "predict", "explain", NULL};
+static const char *const orders[] = {"read", "look",    "guess",   "learn",  "write",
+                                     "test", "predict", "explain", "attend", NULL};
 
 /* Runs a user's command. Returns an error message, or NULL on success. */
 static const char *dispatch_command(struct module *m, const struct input *in, struct out *out)
@@ -393,6 +395,8 @@ static const char *dispatch_command(struct module *m, const struct input *in, st
         return handle_read_command(m, in, i == COMMAND_PREDICT, out);
     case COMMAND_EXPLAIN:
         return handle_explain_command(m, in, out);
+    case COMMAND_ATTEND:
+        return manual_head_attend(in, m->text.n, out);
     case COMMAND_LOOK:
         return handle_look_command(m, in);
     case COMMAND_GUESS:
@@ -495,19 +499,13 @@ static void module_check(const void *core)
 }
 
 static const ProtobufCMessageDescriptor *const traces[] = {
-    &attention__text__descriptor,
-    &attention__word__descriptor,
-    &attention__match__descriptor,
-    &attention__look__descriptor,
-    &attention__guess__descriptor,
-    &attention__written__descriptor,
-    &attention__step__descriptor,
-    &attention__test__descriptor,
-    &attention__gradient__descriptor,
-    &attention__order_refused__descriptor,
-    &attention__copy__descriptor,
-    &attention__head__descriptor,
-    NULL,
+    &attention__text__descriptor,     &attention__word__descriptor,
+    &attention__match__descriptor,    &attention__look__descriptor,
+    &attention__guess__descriptor,    &attention__written__descriptor,
+    &attention__step__descriptor,     &attention__test__descriptor,
+    &attention__gradient__descriptor, &attention__order_refused__descriptor,
+    &attention__copy__descriptor,     &attention__head__descriptor,
+    &attention__attended__descriptor, NULL,
 };
 
 const struct core_ops attention_ops = {

@@ -180,6 +180,16 @@ VECTORIZED static void softmax(const double *z, double *out, uint32_t n)
         out[i] /= sum;
 }
 
+void transformer_attend(const double *query, const struct row *keys, uint32_t width, uint32_t n,
+                        double scale, double *scores, double *weights)
+{
+    struct row products = {{0}};
+    add_weighted_rows(query, keys, width, &products);
+    for (uint32_t to = 0; to < n; to++)
+        scores[to] = products.at[to] * scale;
+    softmax(scores, weights, n);
+}
+
 /* Computes scaled dot-product attention for head `h` of layer `l`. */
 VECTORIZED static void head_forward(const struct transformer *t, struct pass *p, uint32_t l,
                                     uint32_t h)
@@ -191,11 +201,8 @@ VECTORIZED static void head_forward(const struct transformer *t, struct pass *p,
         const double *query = p->query[l][from].at + first;
         double *score = p->score[l][h][from], *attention = p->attention[l][h][from];
         uint32_t visible = t->masked ? from + 1 : p->n;
-        struct row sum = {{0}}, mixed = {{0}};
-        add_weighted_rows(query, keys, width, &sum);
-        for (uint32_t to = 0; to < visible; to++)
-            score[to] = sum.at[to] * t->scale;
-        softmax(score, attention, visible);
+        struct row mixed = {{0}};
+        transformer_attend(query, keys, width, visible, t->scale, score, attention);
         if (!t->ablated[l][h])
             add_weighted_rows(attention, p->value[l], visible, &mixed);
         memcpy(p->mixed[l][from].at + first, mixed.at + first, width * sizeof *mixed.at);

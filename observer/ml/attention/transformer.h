@@ -78,6 +78,10 @@ void transformer_randomize_weights(struct transformer *t, struct random *random)
 uint32_t transformer_weight_count(const struct transformer *t);
 double transformer_default_scale(const struct transformer *t);
 
+/* Computes one query's scores and attention weights. Each of the `n` keys is a column of `keys`,
+ * which has `width` rows. */
+void transformer_attend(const double *query, const struct row *keys, uint32_t width, uint32_t n,
+                        double scale, double *scores, double *weights);
 void transformer_forward(const struct transformer *t, const uint32_t *words, uint32_t n,
                          struct pass *p);
 /* Returns the cross-entropy loss, which is -ln of the probability given to the actual next

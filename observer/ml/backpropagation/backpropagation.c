@@ -281,16 +281,6 @@ static const char *pick(struct module *m, const struct input *in, struct out *ou
     return NULL;
 }
 
-static bool parse_amount(struct bytes word, double *amount)
-{
-    char text[32] = {0}, *end;
-    if (word.len == 0 || word.len >= sizeof text)
-        return false;
-    memcpy(text, word.base, word.len);
-    *amount = strtod(text, &end);
-    return end == text + word.len && fabs(*amount) <= ADJUSTMENT_MAX;
-}
-
 /* Handles `adjust LAYER UNIT INPUT AMOUNT`, which adds the amount to one weight. */
 static const char *adjust(struct module *m, const struct input *in, struct out *out)
 {
@@ -300,7 +290,7 @@ static const char *adjust(struct module *m, const struct input *in, struct out *
     uint32_t at[3] = {0};
     double amount;
     if (in->order.n != 4 || !arguments_parse_numbers(&position, at, 3) || !is_weight(&t->net, at) ||
-        !parse_amount(in->order.words[3], &amount))
+        !arguments_parse_decimal(in->order.words[3], ADJUSTMENT_MAX, &amount))
         return "adjust takes the layer, unit and input of an existing weight, and an amount "
                "between -100 and 100, for example: adjust 1 2 1 -0.5";
     uint32_t input = at[2] ? at[2] - 1 : t->net.sizes[at[0] - 1];

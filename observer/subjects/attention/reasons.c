@@ -23,6 +23,10 @@ const struct reason attention_reasons[] = {
      .mark = "weights",
      .say = "The query of {word} matched the key of {most_word} best, so that token got the "
             "largest attention weight"},
+    {.of = "attention.Attended",
+     .because = "order node=$node",
+     .mark = "weights",
+     .say = "The chosen query was compared with each key in the window"},
     {.of = "attention.Guess",
      .because = "attention.Step node=$node | attention.Word node=$node",
      .mark = "prediction",

@@ -13,6 +13,8 @@ static const struct event_wording events[] = {
      "The model predicted \"{word}\" as the next token, with a probability of {share as percent}"},
     {"Copy", "Copy analysis", 0, "The probability of a correct copy was {probability as percent}"},
     {"Head", "Head vectors", 0, "The model reported the queries, keys and values of layer {layer}"},
+    {"Attended", "Chosen query", 0,
+     "The model compared the chosen query with the keys in a window of {window token/tokens}"},
     {"Written", "Token generated", 0, "The model generated \"{word}\" at position {place}"},
     {"Step", "Training step", 0,
      "In training step {step}, the model predicted {again as percent} of repeated tokens and "

@@ -1,6 +1,6 @@
 <!-- Arranges a test's evidence panels. Pictures stand side by side, above the strips and charts. -->
 <script lang="ts">
-    import type { DesignState } from '../wire/gen/design_pb';
+    import type { DesignState, PanelData } from '../wire/gen/design_pb';
     import Bars from './Bars.svelte';
     import Chart from './Chart.svelte';
     import { stripRange, type PlotProps } from './layout';
@@ -15,6 +15,11 @@
     const all = $derived([...state.given, ...state.evidence]);
     const stage = $derived(problem.stage?.pictureFor([]) && problem.stage);
     const history = $derived(stage && state.entries.length > 0 && foldEvents(stage, state));
+    // A given panel stands in for the evidence with the same title until there is a test.
+    const isReplaced = (data: PanelData): boolean =>
+        (state.tested ? state.evidence : state.given).some(({ panel }) => panel?.title === data.panel?.title) &&
+        state.given.includes(data) === state.tested;
+
     function explainEmptyPicture({ data, share }: PlotProps): string {
         if (!stage) return 'This lab has no picture.';
         if (!state.tested || share === 0) return 'This case has not been tested yet.';
@@ -36,7 +41,7 @@
 {#snippet panels(pictures: boolean)}
     {#each all as data, i (i)}
         {@const index = i - state.given.length}
-        {#if data.panel && (data.panel.kind === 'picture') === pictures}
+        {#if data.panel && (data.panel.kind === 'picture') === pictures && !isReplaced(data)}
             <Panel
                 {data}
                 {plot}

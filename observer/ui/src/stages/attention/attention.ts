@@ -1,6 +1,18 @@
 // The reducer of the attention stage. It tracks each model's text, attention weights, predictions and training metrics.
 // Positions, layers and heads count from 0 here, but from 1 in events.
-import type { Guess, Head, Look, Match, Step, Test, Text, View, Word, Written } from '../../wire/gen/attention_pb';
+import type {
+    Attended,
+    Guess,
+    Head,
+    Look,
+    Match,
+    Step,
+    Test,
+    Text,
+    View,
+    Word,
+    Written,
+} from '../../wire/gen/attention_pb';
 import type { Happening } from '../../model/happening';
 import type { Reducer } from '../../model/fold';
 
@@ -87,6 +99,7 @@ export interface Net {
     trainingProbabilities: readonly number[];
     curve: readonly TrainingMetrics[];
     tested: { first: number; again: number } | undefined;
+    manualHead?: Attended; // The result of the latest `attend` command.
     mask: boolean;
     disabledLayer: number; // The layer that is switched off, counting from 1, or 0 for none.
     // The head that is switched off in `disabledLayer`, counting from 1, or 0 for all of its heads.
@@ -337,6 +350,8 @@ function onMessage(n: Net, h: Happening): Net {
             return onPrediction(n, m as Guess, h.ordinal);
         case 'attention.Head':
             return onHeadVectors(n, m as Head);
+        case 'attention.Attended':
+            return { ...n, manualHead: m as Attended };
         case 'attention.Written':
             return onWordGenerated(n, m as Written);
         case 'attention.Step':
@@ -404,6 +419,7 @@ export const attention: Reducer<Attention> = {
         'attention.Look',
         'attention.Guess',
         'attention.Head',
+        'attention.Attended',
         'attention.Written',
         'attention.Step',
         'attention.Test',

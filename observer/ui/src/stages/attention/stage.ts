@@ -7,5 +7,10 @@ export default stage({
     view: () => import('./Attention.svelte'),
     curves: async () => (await import('./accuracy')).accuracyCurves,
     picture: () => import('./picture/Picture.svelte'),
-    drawings: { masks: chapters, cheating: chapters, scaling: chapters },
+    drawings: {
+        masks: chapters,
+        cheating: chapters,
+        scaling: chapters,
+        'manual-head': () => import('./chapters/ManualHead.svelte'),
+    },
 });
