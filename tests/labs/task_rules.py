@@ -69,6 +69,27 @@ class Rules(unittest.TestCase):
         result = json.loads(orrery("task", task, "--headless", "--json", "--set", "acks=all", "--set", "min_isr=3").stdout)
         self.assertEqual([condition["met"] for condition in result["conditions"]], [True, False, False])
 
+    def test_a_rounded_duration_agrees_with_its_verdict(self) -> None:
+        verdicts = set()
+        for timeout in 1250, 1300, 1350:
+            result = orrery("task", "two-phase-commit/vote-timeout", "--headless", "--json", "--variant", "3", "--set", f"vote_timeout_ms={timeout}")
+            condition = json.loads(result.stdout)["conditions"][1]
+            [limit], [shown] = re.findall(r"(\d+) ms", condition["text"]), re.findall(r"([\d.]+) s", condition["detail"])
+            self.assertEqual(float(shown) <= int(limit) / 1000, condition["met"], condition)
+            verdicts.add(condition["met"])
+        self.assertEqual(verdicts, {True, False})
+
+    def test_a_task_requires_no_order_that_its_goal_leaves_open(self) -> None:
+        asked = ", ".join(f"{{event: send Question node={node}, after: start}}" for node in (2, 3, 4))
+        for task, old, new in (
+            ("two-phase-commit/block-everyone", "wait_ms: 12000", f"until: [{asked}]"),
+            ("tokenization-embeddings/one-token-or-many", "encode $example, wait_ms: 2000}\n      - {do: set n1 list=$second}",
+             "encode a}\n      - {do: [set n1 list=$second, do n1 encode $example], wait_ms: 2000}\n      - {do: set n1 list=$first}"),
+        ):
+            copy_with_edit("reordered", task, old, new)
+            for variant in "123":
+                self.assertEqual(orrery("task", task, "--headless", "--solution", "--variant", variant, labs="reordered").returncode, 0, task)
+
     def test_a_task_cannot_name_a_chapter_that_its_lab_lacks(self) -> None:
         copy_with_edit("misspelled", "wal/bad-recovery", "[torn-write]", "[torn]")
         result = orrery("tasks", "check", "wal/bad-recovery", labs="misspelled")

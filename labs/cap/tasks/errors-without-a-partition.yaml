@@ -9,7 +9,7 @@ groups:
 controls:
   - {kind: pause, title: Pause}
   - {kind: command, title: Slow down all links, line: link all all --delay 600ms}
-  - {kind: link, title: Delay at, setting: delay, min: 0, max: 600, step: 50, unit: ms}
+  - {kind: link, title: Delay, setting: delay, min: 0, max: 600, step: 50, unit: ms}
   - {kind: heal, title: Heal}
 
 task:
@@ -45,7 +45,7 @@ task:
   hints:
     - A replica cannot see a partition. It knows only whether the other replicas replied before its timeout.
     - A request and its reply each cross a link once. Make that round trip too slow for $n$victim_at, but leave a fast link between the other two replicas.
-    - Click Heal, click $n$victim_at to select it, set “Delay at $n$victim_at” to $enough ms, and wait for a few reads.
+    - Click Heal, click $n$victim_at to select it, set “Delay for $n$victim_at” to $enough ms, and wait for a few reads.
   lesson: >-
     A replica cannot tell a slow network from a partition, because in both cases no reply arrives before its timeout.
     A CP system therefore also loses availability when links are congested, although a majority with fast links can keep working.

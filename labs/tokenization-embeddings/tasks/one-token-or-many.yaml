@@ -26,13 +26,13 @@ task:
     - text: A word is one token in $first
       until: [{event: tokenization.Encoded list=$first count=1}]
       unless: order # Any command replaces the text.
-      missing: Select $first, and try another word.
+      missing: Select $first. If the word has several tokens there, try another one.
     - text: The same word is at least three tokens in $second
-      needs_previous: true
       until: [{event: tokenization.Encoded list=$second, as: split}]
+      unless: order
       check: "{split.count} >= 3"
-      missing: Switch to $second once the first condition is met.
-      failed: The number of tokens in $second is only {split.count}. Switch back, and try another word.
+      missing: Select $second to test this word there.
+      failed: The number of tokens in $second is only {split.count}. Try another word.
       found: It takes {split.count} tokens.
   hints:
     - A word becomes one token only if it is frequent in the tokenizer's training text. Common English words are single tokens in every vocabulary.

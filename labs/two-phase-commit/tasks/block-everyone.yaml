@@ -36,18 +36,20 @@ task:
     - until: [{event: twopc.Recovered, count: 4, after: run}]
     - {do: link all all --delay 200ms --jitter 0, wait_ms: 500}
   conditions:
-    - text: All three participants are in doubt and ask for the decision while the coordinator is down
-      until:
-        - {event: exit node=1}
-        - {event: send Question node=2, unless: spawn node=1}
-        - {event: send Question node=3, unless: spawn node=1}
-        - {event: send Question node=4, unless: spawn node=1}
+    - text: $N2 asks for the decision while the coordinator is down
+      until: [{event: exit node=1}, {event: send Question node=2, unless: spawn node=1}]
       unless: twopc.Finished outcome=$other
       missing:
         - Choose a crash point, send a payment, and leave $n1 down for a few seconds. If the participants $other_verb the payment, try another point while $n1 is running.
-        - The coordinator is down, but $n2 has not asked for the decision yet. Wait a few seconds. If no participant is in doubt, restart $n1 and try again.
-        - $N3 has not asked for the decision yet.
-        - $N4 has not asked for the decision yet.
+        - Wait a few seconds. If no participant is in doubt, restart $n1 and try again.
+    - text: $N3 also asks while the coordinator is down
+      until: [{event: exit node=1}, {event: send Question node=3, unless: spawn node=1}]
+      unless: twopc.Finished outcome=$other
+      missing: Only a participant that is in doubt asks.
+    - text: $N4 also asks while the coordinator is down
+      until: [{event: exit node=1}, {event: send Question node=4, unless: spawn node=1}]
+      unless: twopc.Finished outcome=$other
+      missing: Only a participant that is in doubt asks.
     - text: All three participants $verb the blocked payment
       needs_previous: true
       until: [{event: twopc.Finished outcome=$outcome why!=OPERATOR, count: 3}]
@@ -55,7 +57,7 @@ task:
   hints:
     - A participant is in doubt from the moment it votes yes until it receives the decision.
     - After a restart, the coordinator commits only if it finds COMMIT in its log. Should it crash before or after the commit point?
-    - Crash $n1 before “$moment $message”, and send a payment. When the first condition is met, click Restart $n1.
+    - Crash $n1 before “$moment $message”, and send a payment. When all three participants have asked, click Restart $n1.
   lesson: >-
     A crash just before the commit point and a crash just after it look the same to the participants, but the outcomes are opposite.
     Only the coordinator's log can tell the two apart, so the participants must keep their locks and wait.

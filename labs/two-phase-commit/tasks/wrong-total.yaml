@@ -21,10 +21,8 @@ controls:
   - {kind: kill, title: Kill}
   - {kind: command, title: Send a payment, line: do n5 pay Amy Bob=2 Cleo=1}
   - {kind: command, title: Make n2 vote no, line: do n2 veto}
-  - kind: command
-    title: Crash NODE before
-    line: break NODE --at 'VALUE' --then kill
-    choices: [receive Prepare, receive Vote, send Commit, receive Commit]
+  - {kind: command, title: Crash n1 before, line: break n1 --at 'VALUE' --then kill, choices: [receive Vote, send Commit]}
+  - {kind: command, title: Crash n3 before, line: break n3 --at 'VALUE' --then kill, choices: [receive Prepare, receive Commit]}
 
 task:
   kind: diagnose
@@ -44,6 +42,7 @@ task:
       # The checker also reports a payment that all participants finish in the same wrong way, which preserves the total.
       readings: [{as: total, measure: total-balance}]
       check: "{total} != 300"
+      found: They add up to {total}.
       failed: A participant did not follow the coordinator, but no money has been created or lost. The participants must end up with different outcomes.
       missing: No finished payment has changed the total. A payment can finish only while every node is running. If the last payment has finished, try a different crash point.
     - text: You do not decide a payment by hand
@@ -57,10 +56,10 @@ task:
       symptom: With that bug, a participant that crashes after voting yes restarts with no record of the payment.
     - name: commit-alone
       text: A participant that is in doubt commits after a timeout.
-      symptom: With that bug, a participant commits while the coordinator is down, even if another participant voted no.
+      symptom: With that bug, a participant commits without hearing the decision, even if another participant voted no.
     - name: abort-alone
       text: A participant that is in doubt aborts after a timeout.
-      symptom: With that bug, a participant aborts while the coordinator is down, even if the others have committed.
+      symptom: With that bug, a participant aborts without hearing the decision, even if the others have committed.
     - name: ignore-no
       text: The coordinator commits even though a participant voted no.
       symptom: With that bug, a single no vote would change the total without any crash.

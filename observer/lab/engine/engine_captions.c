@@ -10,7 +10,8 @@
 
 struct caption caption_context(const struct lab_engine *e)
 {
-    return (struct caption){&e->bindings, e->options.timeline, e->lab};
+    return (struct caption){
+        .bindings = &e->bindings, .timeline = e->options.timeline, .lab = e->lab};
 }
 
 static void free_texts(char ***texts, size_t *n)

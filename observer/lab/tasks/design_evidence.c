@@ -192,7 +192,8 @@ static void add_span(const struct task_run *run, const Orrery__EvidenceSpan *wan
 static void add_bar(const struct task_run *run, const Orrery__EvidenceBar *wanted,
                     Orrery__PanelData *into)
 {
-    const struct caption texts = {&run->bindings, run->readings.timeline, run->lab};
+    const struct caption texts = {
+        .bindings = &run->bindings, .timeline = run->readings.timeline, .lab = run->lab};
     Orrery__PanelData__Bar bar = ORRERY__PANEL_DATA__BAR__INIT;
     const char *brace = strchr(wanted->value, '{');
     if (!brace || !caption_number(&texts, brace + 1, strcspn(brace + 1, "}"), &bar.value))

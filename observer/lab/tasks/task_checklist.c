@@ -79,7 +79,8 @@ struct checklist *checklist_new(const Orrery__Lab *lab, struct readings *reading
 {
     struct checklist *c = must_alloc(1, sizeof *c);
     c->readings = readings;
-    c->texts = (struct caption){readings->bindings, readings->timeline, lab};
+    c->texts = (struct caption){
+        .bindings = readings->bindings, .timeline = readings->timeline, .lab = lab};
     c->n = lab->task->n_conditions;
     c->items = must_alloc(c->n, sizeof *c->items);
     for (size_t i = 0; i < c->n; i++) {
@@ -131,7 +132,9 @@ static void set_status(struct checklist *c, struct item *item, enum condition_st
     const char *text = status == MET || !*condition->failed ? condition->found : condition->failed;
     item->status = status;
     free(item->sentence);
-    item->sentence = caption_plain(&c->texts, text);
+    struct caption texts = c->texts;
+    comparison_raise_precision(&texts, condition->check);
+    item->sentence = caption_plain(&texts, text);
 }
 
 static bool is_prohibition(const Orrery__TaskCondition *condition)
@@ -306,7 +309,10 @@ bool checklist_tick(struct checklist *c)
         if (!f || item->status != LOOKING)
             continue;
         bool passes = measure_and_compare(c, item);
-        if (passes)
+        /* A checker cites its first violation, which may not be the one that meets the check. */
+        if (passes && item->sentence)
+            add_evidence(item, &c->ordinal, 1);
+        else if (passes)
             add_evidence(item, f->events, f->n_events);
         changed |= passes || !item->sentence;
         set_status(c, item, passes ? MET : LOOKING);

@@ -5,7 +5,7 @@
 #include "lab/catalog/task_file.h"
 #include "lab/file/message.h"
 #include "lab/tasks/design_evidence.h"
-#include "lab/text/caption.h"
+#include "lab/text/comparison.h"
 #include "session/session.h"
 
 #include <stdio.h>
@@ -172,7 +172,8 @@ static void finish_preparation(struct task_run *r)
  * learner's settings can prevent an expected event. */
 static void handle_step_failure(struct task_run *r, enum steps_status status)
 {
-    const struct caption texts = {&r->bindings, r->readings.timeline, r->lab};
+    const struct caption texts = {
+        .bindings = &r->bindings, .timeline = r->readings.timeline, .lab = r->lab};
     const char *failed = r->steps.all[r->steps.at]->failed;
     char *explained = status == STEPS_LATE && *failed ? caption_plain(&texts, failed) : NULL;
     char message[sizeof r->message];
@@ -257,8 +258,11 @@ bool task_run_diagnose(struct task_run *r, const char *cause, char *why, size_t 
 
 char *task_run_caption(const struct task_run *r, const char *text)
 {
-    char *filled =
-        caption_plain(&(struct caption){&r->bindings, r->readings.timeline, r->lab}, text);
+    struct caption texts = {
+        .bindings = &r->bindings, .timeline = r->readings.timeline, .lab = r->lab};
+    for (size_t i = 0; i < r->lab->task->n_conditions; i++)
+        comparison_raise_precision(&texts, r->lab->task->conditions[i]->check);
+    char *filled = caption_plain(&texts, text);
     return filled ? filled : must_copy("");
 }
 

@@ -137,6 +137,12 @@ static char *evaluate_text(const struct caption *c, const struct expression *x)
     return (char *)text.base;
 }
 
+/* Returns 0 if the value is not a duration. */
+static double duration_ns(const struct value *v)
+{
+    return v->unit == NUMBER_NS ? v->number : v->unit == NUMBER_MS ? v->number * 1e6 : 0;
+}
+
 bool caption_number(const struct caption *c, const char *text, size_t len, double *number)
 {
     struct expression x;
@@ -152,6 +158,8 @@ bool caption_number(const struct caption *c, const char *text, size_t len, doubl
     if (!evaluate_expression(c, &x, &v))
         return false;
     *number = v.number / (v.unit == NUMBER_NS ? 1e6 : v.unit == NUMBER_MILLI ? 1e3 : 1);
+    if (c->rounds && duration_ns(&v) > 0)
+        *number = duration_as_shown(duration_ns(&v), c->extra_decimals) / 1e6;
     return true;
 }
 
@@ -187,6 +195,8 @@ static bool write_expression(struct caption_writer *w, const struct expression *
         return false;
     if (v.source->is_event && !*x->field && !*x->other)
         snprintf(text, sizeof text, "e%" PRIu64, v.source->ordinal);
+    else if (duration_ns(&v) > 0 && !x->as)
+        duration_format(duration_ns(&v), w->from->extra_decimals, text);
     else
         number_format(v.number, v.unit, x->as, text);
     if (x->plural.len) {

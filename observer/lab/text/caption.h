@@ -23,6 +23,8 @@ struct caption { /* The context in which texts are rendered. */
     struct timeline *timeline;
     /* The lab, which defines the glossary terms and the nodes' roles. May be NULL. */
     const Orrery__Lab *lab;
+    int extra_decimals; /* Durations are shown with this many more decimal places than usual. */
+    bool rounds;        /* caption_number() rounds durations in the way that they are shown. */
 };
 
 /* Fills in the placeholders in `text` and stores the result in a new array, `*parts`. Returns

@@ -12,5 +12,8 @@ bool comparison_validate(const char *text, char *why, size_t why_size);
 /* Returns whether the comparison is true. An empty text counts as true, and a comparison with a
  * missing value counts as false. */
 bool comparison_holds(const struct caption *c, const char *text);
+/* Adds decimal places until the durations that `c` shows agree with the comparison's result, so
+ * that a limit of 1400 ms is never missed "after 1.4 s". */
+void comparison_raise_precision(struct caption *c, const char *text);
 
 #endif

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <stdbool.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 enum { DENOMINATOR_MAX = 10 }; /* Fractions with larger denominators are not written in words. */
@@ -42,14 +43,16 @@ static void format_decimal(double value, int max_decimals, const char *suffix,
     snprintf(into, NUMBER_TEXT_MAX, "%.40s%.20s", text, suffix);
 }
 
-static void format_duration(double ns, char into[NUMBER_TEXT_MAX])
+struct duration_scale {
+    double below; /* This row applies to durations shorter than this many nanoseconds. */
+    double unit;
+    int decimals;
+    const char *name;
+};
+
+static const struct duration_scale *scale_for(double ns)
 {
-    static const struct {
-        double below; /* This row applies to durations shorter than this many nanoseconds. */
-        double unit;
-        int decimals;
-        const char *name;
-    } scales[] = {
+    static const struct duration_scale scales[] = {
         {999.5, 1, 0, " ns"},    {9.95e3, 1e3, 1, " µs"},     {99.5e3, 1e3, 0, " µs"},
         {9.95e6, 1e6, 1, " ms"}, {999.5e6, 1e6, 0, " ms"},    {9.95e9, 1e9, 1, " s"},
         {119.5e9, 1e9, 0, " s"}, {INFINITY, 60e9, 0, " min"},
@@ -57,7 +60,20 @@ static void format_duration(double ns, char into[NUMBER_TEXT_MAX])
     size_t i = 0;
     while (ns >= scales[i].below && scales[i].below < INFINITY)
         i++;
-    format_decimal(ns / scales[i].unit, scales[i].decimals, scales[i].name, into);
+    return &scales[i];
+}
+
+void duration_format(double ns, int extra_decimals, char into[NUMBER_TEXT_MAX])
+{
+    const struct duration_scale *scale = scale_for(ns);
+    format_decimal(ns / scale->unit, scale->decimals + extra_decimals, scale->name, into);
+}
+
+double duration_as_shown(double ns, int extra_decimals)
+{
+    char text[NUMBER_TEXT_MAX];
+    duration_format(ns, extra_decimals, text);
+    return round(strtod(text, NULL) * scale_for(ns)->unit);
 }
 
 /* Formats a percentage, with extra decimal places if it would otherwise be rounded to 0% or
@@ -163,7 +179,7 @@ void number_format(double value, enum number_unit unit, enum number_as as,
     else if (unit == NUMBER_NODE)
         snprintf(into, NUMBER_TEXT_MAX, "n%.0f", value);
     else if (unit == NUMBER_NS || unit == NUMBER_MS)
-        format_duration(unit == NUMBER_MS ? value * 1e6 : value, into);
+        duration_format(unit == NUMBER_MS ? value * 1e6 : value, 0, into);
     else if (unit == NUMBER_PERCENT)
         format_percent(value, into);
     else

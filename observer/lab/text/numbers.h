@@ -25,4 +25,9 @@ enum number_unit number_unit_named(const char *unit);
 void number_format(double value, enum number_unit unit, enum number_as as,
                    char into[NUMBER_TEXT_MAX]);
 
+/* Formats a positive duration, with more decimal places than number_format() would use. */
+void duration_format(double ns, int extra_decimals, char into[NUMBER_TEXT_MAX]);
+/* Returns the nanoseconds that the text from duration_format() stands for. */
+double duration_as_shown(double ns, int extra_decimals);
+
 #endif

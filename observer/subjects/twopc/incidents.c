@@ -264,7 +264,7 @@ static void check_atomicity(struct tracker *t, const struct transaction *txn, ui
     if (txn->outcome && !*decided)
         *decided = node_bit(txn->coordinator);
     const uint32_t ids[] = {txn->request, txn->manual[0], txn->manual[1], cause};
-    for (size_t i = 0; committed && aborted && !t->in_task && i < sizeof ids / sizeof *ids; i++) {
+    for (size_t i = 0; committed && aborted && i < sizeof ids / sizeof *ids; i++) {
         struct incident *x = incident_get(t, ids[i]);
         if (!x)
             continue;
