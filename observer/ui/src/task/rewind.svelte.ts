@@ -1,5 +1,6 @@
 // Rewinds a task's run to an event. A task stays in its current view, so that the lab's picture shows the event.
 import { untrack } from 'svelte';
+import { parseRoute } from '../model/route';
 import type { Session } from '../model/session.svelte';
 import type { Looking } from '../timeline/view.svelte';
 import type { Incident } from '../wire/gen/incident_pb';
@@ -9,7 +10,7 @@ import { incidentOfEvent } from './incidents';
 interface View {
     live: () => { goLive: () => void; show: (incident: Incident) => void } | undefined;
     showsDetails: () => boolean;
-    failingEvent: () => number; // The event at which to open the run, or 0 if there is none or the stage is loading.
+    isSettled: () => boolean; // The run's stage has loaded.
 }
 
 export class TaskRewinder {
@@ -21,8 +22,10 @@ export class TaskRewinder {
         private readonly looking: Looking,
         private readonly view: View,
     ) {
+        const route = parseRoute(location.hash);
+        const showsTestRun = route.page === 'task' && Boolean(route.seed);
         $effect(() => {
-            const event = view.failingEvent();
+            const event = view.isSettled() && showsTestRun ? Number(session.labState?.task?.failingEvent ?? 0) : 0;
             const isNarrated = view.showsDetails() || (view.live() && (session.incidents || session.unexplained));
             if (!event || !isNarrated || this.rewound === session.run) return;
             this.rewound = session.run;

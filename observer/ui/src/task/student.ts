@@ -1,11 +1,25 @@
 // Saves the student's name in the notebook. Web storage holds the name until that write completes.
-import { localStore } from '../model/web-storage';
+import { localStore, readStoredList } from '../model/web-storage';
 import type { Session } from '../model/session.svelte';
+import type { RunInfo } from '../wire/gen/recording_pb';
 
 const unsavedKey = 'orrery-unsaved-name';
 const prefix = 'name:'; // The prefix distinguishes an empty name from a missing value.
 
+const ownersKey = 'orrery-run-owners';
+const runId = ({ name, beganWallNs }: RunInfo): string => `${name} ${beganWallNs}`;
+const ownerOf = (run: RunInfo): string | undefined =>
+    readStoredList<{ id: string; owner: string }>(localStore, ownersKey).find(({ id }) => id === runId(run))?.owner;
+
+/** A run that is active when the name changes stays with the student who started it. */
+export function belongsToClassmate(session: Session, run: RunInfo): boolean {
+    const owner = ownerOf(run);
+    return !!owner && owner !== session.student;
+}
+
 export async function saveStudentName(session: Session, student: string): Promise<void> {
+    const owners = session.runs.map((run) => ({ id: runId(run), owner: ownerOf(run) ?? session.student }));
+    localStore.setItem(ownersKey, JSON.stringify(owners));
     localStore.setItem(unsavedKey, prefix + student);
     try {
         await session.rename(student);

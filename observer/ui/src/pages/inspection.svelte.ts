@@ -1,0 +1,78 @@
+// Tracks what the inspector shows, and steps through a run's events.
+import { onMount, untrack } from 'svelte';
+import type { Session } from '../model/session.svelte';
+import { Paper } from '../timeline/paper';
+import { neighbour, sceneOf, type Scene } from '../timeline/scene';
+import type { Looking } from '../timeline/view.svelte';
+
+export class Inspection {
+    tab = $state<'event' | 'node' | 'link'>('event');
+    isOpen = $state(false); // This matters only where the inspector has no column of its own.
+    source = $state.raw<Session>(); // The run whose event is selected, which may be a fork's parent.
+    readonly paper = new Paper(
+        (wish) => this.session.look(wish),
+        () => this.session.lanes,
+    );
+    private pendingStep: { forward: boolean; times: number; turn: number } | undefined;
+
+    /** Call this while a component is being initialized, because it creates effects. */
+    constructor(
+        private readonly session: Session,
+        private readonly looking: Looking,
+    ) {
+        this.source = session;
+        $effect.pre(() => {
+            void session.run;
+            untrack(() => this.paper.forget(session.recorded));
+            this.tab = 'event';
+        });
+        onMount(() => {
+            const retryStep = (): void => {
+                const pending = this.pendingStep;
+                if (pending && this.paper.turn !== pending.turn) this.step(pending.forward, pending.times);
+                frame = requestAnimationFrame(retryStep);
+            };
+            let frame = requestAnimationFrame(retryStep);
+            return () => cancelAnimationFrame(frame);
+        });
+    }
+
+    scene(): Scene {
+        const { view, now } = this.looking;
+        return sceneOf(this.paper.pieces(view, true), view, now);
+    }
+
+    /** Selects an event and brings it into view. The ordinal 0 clears the selection. */
+    async select(ordinal: number, source = this.session): Promise<void> {
+        [this.source, this.tab, this.isOpen] = [source, 'event', ordinal > 0];
+        await source.select(ordinal);
+        const event = source.selected?.happening;
+        if (source !== this.session || event?.ordinal !== ordinal) return;
+        const { from, to } = this.looking.view;
+        if (event.ns < from || event.ns > to) this.looking.goTo(event.ns);
+    }
+
+    step(forward: boolean, times: number): void {
+        const scene = this.scene();
+        let { at } = this.looking;
+        let event = 0;
+        for (let i = 0; i < times; i++) {
+            const next = neighbour(scene, at, forward);
+            if (!next) break;
+            [at, event] = [next.ns, next.event];
+        }
+        // If the neighboring events are still loading, take the step when they arrive.
+        this.pendingStep = !event && scene.waiting ? { forward, times, turn: this.paper.turn } : undefined;
+        if (!event) return;
+        this.looking.goTo(at);
+        this.tab = 'event';
+        void this.session.select(event);
+    }
+
+    /** If the user prefers reduced motion, Play advances by one event. */
+    play(): void {
+        const { live, playing } = this.looking;
+        if (matchMedia('(prefers-reduced-motion: reduce)').matches && !live && !playing) this.step(true, 1);
+        else this.looking.toggle();
+    }
+}
