@@ -129,7 +129,7 @@ it('loses no quick click, undoes moves from anywhere, and keeps its place after 
     await shows(0, 0, 0);
     await page.getByRole('link', { name: /^Experiments/ }).click();
     await button(page, 'What happened').click();
-    await page.getByText('Experiment 2 of').waitFor(); // The first one is optional.
+    await page.getByText('Experiment 1 of').waitFor();
     expect(complaints).toEqual([]);
 });
 

@@ -28,12 +28,12 @@ async function observerForTest(words: string[] = [], folder?: string): Promise<O
 
 /** Does the only required experiment, first with Show me and then without help, and then the design problem. */
 async function completeLab(page: Page, observer: Observer): Promise<void> {
-    await page.getByText('Experiment 2 of 2').waitFor();
+    await page.getByText('Experiment 1 of 2').waitFor();
     await button(page, 'Show me').click();
-    await button(page, 'Experiment 2, shown').waitFor();
+    await button(page, 'Experiment 1, shown').waitFor();
     await page.locator('.starters button').first().click();
-    await button(page, 'Experiment 2, solved').waitFor();
-    await page.getByText('Experiment 2 of 2').waitFor();
+    await button(page, 'Experiment 1, solved').waitFor();
+    await page.getByText('Experiment 1 of 2').waitFor();
     await continueLink(page).click();
     await solveDesign(page, observer);
     await page.getByText('Lab complete.').waitFor();
@@ -70,7 +70,7 @@ it('completes a lab on real processes, with a restart on another port, and grade
     await first.end();
     const { page, complaints } = await openPrivate(browser, desk, 'dark');
     await visitLive(page, second.address, '#/');
-    await link(page, 'Continue: Experiment 2').click();
+    await link(page, 'Continue: Experiment 1').click();
     await completeLab(page, second);
     await link(page, 'Review it or go further').click();
     await page.getByRole('term').getByText('Puzzle 1:').waitFor();
@@ -208,6 +208,25 @@ it('gives no credit for Show me in another browser, even after Undo', async () =
     await button(other, /^Deliver/).click();
     await other.getByText('That is one way.').waitFor();
     expect(await button(other, /solved$/).count()).toBe(0);
+});
+
+it('gives no credit to a classmate who returns to a solved run', async () => {
+    const { page } = await openPrivate(browser, desk, 'light');
+    const name = page.getByLabel('Your name or student ID');
+    await visitLive(page, (await observerForTest()).address, '#/tasks');
+    await name.fill('Student 1');
+    await go(page, puzzles);
+    await solveFirstPuzzle(page);
+    await button(page, 'Puzzle 1, solved').waitFor();
+    const run = await runOf(page);
+    await go(page, '#/tasks');
+    await name.fill('Student 2');
+    await name.press('Enter');
+    await page.goBack();
+    await hasMoves(page, 0);
+    await go(page, `#/run/${run}?puzzle=skip`);
+    await page.getByText('This run was started under another name').waitFor();
+    expect(await button(page, /solved$/).count()).toBe(0);
 });
 
 it.each([{ width: 720, height: 450 }, hand])('keeps the focus in view in a puzzle at $width px', async (size) => {

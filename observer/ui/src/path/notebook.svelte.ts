@@ -3,6 +3,7 @@ import { create } from '@bufbuild/protobuf';
 import type { Session } from '../model/session.svelte';
 import { requestShareLink } from '../model/share';
 import { localStore, readStoredList } from '../model/web-storage';
+import { belongsToClassmate } from '../task/student';
 import type { Checklist, Completion } from '../wire/gen/checklist_pb';
 import { LabsAskSchema, NotebookAskSchema } from '../wire/gen/session_pb';
 import { isListed, stateOf } from './items';
@@ -54,6 +55,8 @@ export async function save(
 /** Reports an item of the open run. If the report has moves and the run is simulated, it gets a replay link. */
 export async function complete(session: Session, report: Report, untilDrawn?: () => Promise<unknown>): Promise<void> {
     if (!session.canAct || !isListed(session, report.id) || stateOf(session, report.id) === State.DONE) return;
+    if (session.sandbox && session.run && belongsToClassmate(session, session.run))
+        return session.say('This run was started under another name, so it does not count. Choose Start over.');
     const hasReplay = report.moves && !report.shown && session.run?.simulated;
     // A run can be too long for a link, but the work still counts.
     const link = hasReplay ? await requestShareLink((question) => session.ask(question)).catch(() => '') : '';
