@@ -1,5 +1,6 @@
 title: Split the vote twice in a row
 promise: Make two elections in a row end without a leader, and then break the tie.
+strip: show
 
 groups:
   - protocol: raft

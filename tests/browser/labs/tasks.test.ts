@@ -107,10 +107,15 @@ describe('tasks', () => {
         await staleRead.waitFor({ state: 'detached' });
         await panel
             .locator('.checks .bad')
-            .getByText(/^e\d+$/)
+            .getByText('Show this moment')
             .first()
             .click();
         await staleRead.waitFor();
+
+        expect(await panel.innerText()).not.toMatch(/\b[en]\d+\b/);
+        expect(await page.locator('.scenery > .chart').count()).toBe(0);
+        await page.getByRole('button', { name: 'Show timeline' }).click();
+        await page.locator('.scenery > .chart').waitFor();
 
         await page.evaluate(() => (location.hash = '#/task/wal/bad-recovery'));
         await panel.locator('a[href="#/lab/wal/chapter/torn-write"]').waitFor();
