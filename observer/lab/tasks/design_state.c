@@ -42,12 +42,17 @@ static Orrery__DesignState *new_statement(const Orrery__Lab *lab, uint32_t situa
     return state;
 }
 
-static void add_panels(const Orrery__Task *task, const struct task_run *run,
-                       Orrery__DesignState *state)
+static void add_panels(const Orrery__Task *task, const struct task_run *run, bool tested,
+ Orrery__DesignState *state)
 {
     for (uint32_t i = 0; i < task->n_conditions; i++)
         for (size_t k = 0; k < task->conditions[i]->n_evidence; k++) {
-            Orrery__PanelData *data = evidence_collect(run, task->conditions[i]->evidence[k]);
+            Orrery__PanelData *data = evidence_collect(tested ? run : NULL, task->conditions[i]->evidence[k]);
+            /* Until there is a test, a picture shows the prepared cluster. */
+            if (!tested && strcmp(data->panel->kind, "picture") == 0) {
+                data->measured = true;
+                data->from_ns = data->to_ns = (double)run->workload_ns;
+            }
             data->requirement = i;
             MESSAGE_APPEND(state, evidence, data);
         }
@@ -117,7 +122,7 @@ Orrery__DesignState *design_describe(const struct task_trial_options *options, u
     if (run) {
         state->result = task_run_state(run);
         state->result->attempt = message_copy(&run->attempt->base);
-        add_panels(task, tests ? run : NULL, state);
+        add_panels(task, run, tests, state);
         evidence_add_events(run, ask, state);
         if (tests)
             add_verdict(trial, state);

@@ -20,18 +20,21 @@
         (state.tested ? state.evidence : state.given).some(({ panel }) => panel?.title === data.panel?.title) &&
         state.given.includes(data) === state.tested;
 
-    function explainEmptyPicture({ data, share }: PlotProps): string {
+    function explainEmptyPicture({ data }: PlotProps): string {
         if (!stage) return 'This lab has no picture.';
-        if (!state.tested || share === 0) return 'This case has not been tested yet.';
+        if (!state.tested) return 'This case has not been tested yet.';
         return data.measured ? 'There are too many events to draw.' : 'The test did not get this far.';
     }
+
+    // The preparation already uses the chosen settings, and Check yourself allows only one try.
+    const couldRevealResult = (data: PlotProps['data']): boolean => !!state.progress?.checking && state.evidence.includes(data);
 </script>
 
 {#snippet plot(props: PlotProps)}
     {#if props.panel.kind === 'strip'}<Strip {...props} range={stripRange(props.data, all)} />
     {:else if props.panel.bars.length > 0}<Bars {...props} />
     {:else if props.panel.kind === 'chart'}<Chart {...props} />
-    {:else if stage && history && props.data.measured && props.share > 0}
+    {:else if stage && history && props.data.measured && !couldRevealResult(props.data)}
         <Snapshot {...props} {stage} {history} lab={state.lab} />
     {:else}
         <text x="50%" y="50%" text-anchor="middle">{explainEmptyPicture(props)}</text>
@@ -55,7 +58,7 @@
 
 <div class="evidence-panels" class:outdated={state.tested && problem.isEdited}>
     {#if needsStage(state)}<div class="pictures">{@render panels(true)}</div>{/if}
-    {@render panels(false)}
+    <div class="plots">{@render panels(false)}</div>
 </div>
 
 <style>
@@ -67,8 +70,22 @@
         flex: 1 0 auto;
         flex-direction: column;
     }
+    .plots {
+        flex: 1 0 auto;
+        flex-direction: column;
+    }
+    @media (min-width: 900px) and (min-height: 521px) {
+        /* Earlier tests scroll instead of shrinking the picture. */
+        .evidence-panels:has(.pictures) {
+            min-height: calc(100% - 86px);
+        }
+        .pictures + .plots {
+            flex: none;
+            flex-flow: row wrap;
+        }
+    }
     .pictures {
-        flex: 8 0 auto;
+        flex: 1 0 auto;
         flex-wrap: wrap;
     }
     .outdated {

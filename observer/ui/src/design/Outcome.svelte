@@ -1,9 +1,8 @@
-<!-- The headline of a test and its evidence, followed by the worked solution or the earlier tests. -->
+<!-- The headline of a test and its evidence, followed by the earlier tests. -->
 <script lang="ts">
     import { routeText } from '../model/route';
     import Icon from '../shell/Icon.svelte';
     import type { DesignState } from '../wire/gen/design_pb';
-    import Bold from './Bold.svelte';
     import Evidence from './Evidence.svelte';
     import type { Problem } from './problem.svelte';
 
@@ -31,14 +30,7 @@
     {/if}
 </header>
 <Evidence {problem} {state} />
-{#if state.workedSolution.length > 0 && !problem.isPlaying}
-    <section aria-label="Worked solution">
-        <h2>Worked solution</h2>
-        <ol>
-            {#each state.workedSolution as text, i (i)}<li><Bold {text} /></li>{/each}
-        </ol>
-    </section>
-{:else if tests.length > 0}
+{#if tests.length > 0}
     <table aria-label="Earlier tests">
         <tbody>
             {#each tests as [i, { mine, measured }] (i)}
@@ -68,22 +60,6 @@
     .b {
         height: 40px;
         font-size: 14px;
-    }
-    section {
-        margin-top: 8px;
-        padding: 7px 14px 8px;
-        border-left: 3px solid var(--brass);
-        background: var(--brass-bg);
-    }
-    h2 {
-        color: var(--brass);
-        font: 500 13px/1.4 var(--sans);
-    }
-    ol {
-        display: grid;
-        gap: 2px;
-        padding-left: 18px;
-        list-style: decimal;
     }
     table {
         margin-top: 6px;

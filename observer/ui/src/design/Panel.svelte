@@ -26,7 +26,7 @@
     );
 </script>
 
-<figure class:tall={isPicture} class:failed={verdict === 'not met'} aria-label={panel.title} style:--lines={lines}>
+<figure class:barred={panel.bars.length > 0} class:tall={isPicture} class:failed={verdict === 'not met'} aria-label={panel.title} style:--lines={lines}>
     <figcaption>
         <b
             >{#if verdict}<VerdictIcon {verdict} />{/if}{panel.title}</b
@@ -146,6 +146,24 @@
             fill: none;
             stroke: var(--fault);
             stroke-dasharray: 3 2;
+        }
+    }
+    /* Below a picture, bar charts share a row, so that the picture keeps most of the height. */
+    @media (min-width: 900px) and (min-height: 521px) {
+        :global(.pictures + .plots) figure {
+            flex-basis: 100%;
+        }
+        :global(.pictures + .plots:has(.barred ~ .barred)) .barred {
+            flex: 1 1 270px;
+            flex-direction: column;
+            order: 1;
+            padding: 5px 4px 2px 8px;
+        }
+ :global(.pictures + .plots:has(.barred ~ .barred)) .barred :is(figcaption, b) {
+                width: auto;
+            }
+:global(.pictures + .plots:has(.barred ~ .barred)) .barred div {
+                min-height: calc(22px + var(--lines) * 30px);
         }
     }
     @media (max-width: 700px) {

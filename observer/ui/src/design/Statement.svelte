@@ -4,9 +4,11 @@
     import Bold from './Bold.svelte';
     import type { Problem } from './problem.svelte';
     import VerdictIcon from './VerdictIcon.svelte';
+    import WorkedSolution from './WorkedSolution.svelte';
 
     let { problem, state }: { problem: Problem; state: DesignState } = $props();
 
+    const isForfeited = $derived(state.progress?.forfeited ?? false);
     const standing = $derived.by(() => {
         if (problem.review) return `Handed in by ${problem.review.student || 'a student without a name'}`;
         if (state.progress?.checking) return 'Check yourself';
@@ -33,6 +35,9 @@
         </li>
     {/each}
 </ul>
+{#if state.workedSolution.length > 0 && !problem.isPlaying}
+<WorkedSolution steps={state.workedSolution} open={isForfeited} />
+{/if}
 
 <style>
     h1 {

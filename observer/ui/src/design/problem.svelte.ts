@@ -114,7 +114,7 @@ export class Problem {
         let state = await this.ask(action, situation, settings);
         if (!this.stage && needsStage(state)) {
             this.stage = await loadStage(state);
-            if (state.tested || state.given.length > 0) state = await this.ask(Action.OPEN, state.situation, []);
+            state = await this.ask(Action.OPEN, state.situation, []);
         }
         // The learner may have kept editing while these two were under way.
         if (action !== Action.TEST && action !== Action.PREVIEW)
