@@ -4,6 +4,15 @@
 
 #include <string.h>
 
+/* A task may give one command to several models, and each of them gets its own step. */
+static void add_compared_result(struct tracker *t, struct incident *x, const struct entry *e)
+{
+    struct incident_step *s = step_replace(x, step_key_of_node(e->node), t->now);
+    step_describe_event(t, s, e);
+    step_append(s, "That was in n%u.", e->node);
+    incident_result(x, STATE(DONE), "The results of %s", NAMES(t, x->nodes));
+}
+
 static void add_result(struct tracker *t, struct incident *x, const struct entry *e,
                        const struct model_result *r)
 {
@@ -11,10 +20,12 @@ static void add_result(struct tracker *t, struct incident *x, const struct entry
     size_t i = 0, last = r->kind == RESULT_LIST ? sizeof keys / sizeof *keys - 1 : 1;
     while (i < last && step_find(x, keys[i]))
         i++;
-    if (r->when == RESULT_AT_END)
+    if (r->when == RESULT_AT_END && set_size(x->nodes) <= 1)
         (void)step_add_event(x, "end", t->now); /* A step without a sentence is not displayed. */
     if (r->kind == RESULT_WARNING)
         step_describe_event(t, step_replace(x, "warning", t->now), e);
+    else if (r->kind != RESULT_FAILURE && t->in_task && set_size(x->nodes) > 1)
+        add_compared_result(t, x, e);
     else if (r->kind == RESULT_FAILURE || x->verb == VERB(DO))
         incident_conclude_with_event(t, x, keys[i],
                                      r->kind == RESULT_FAILURE ? STATE(FAILED) : STATE(DONE));

@@ -36,8 +36,8 @@ task:
   conditions:
     - text: $N4 sends the database more calls than its rules allow
       violated: breaker/$invariant
-      missing: So far, $n4 has followed its rules. Try one fault at a time for about ten seconds. Pause the database, raise its latency, or make half of its calls fail.
-      found: Open the linked event to see which rule $n4 broke. Each retry appears in the timeline as a breaker.TriesAgain event.
+      missing: So far, $n4 has followed its rules. Try one fault at a time, for about ten seconds each.
+      found: Compare the breaker's state and the numbers of calls with the rules.
   answer: $bug
   causes:
     - name: only-errors
@@ -55,8 +55,8 @@ task:
   hints:
     - A database can be slow, stop responding, or return errors. Each kind of fault tests a different rule, so try one at a time.
     - >-
-      When calls are slow, check whether the breaker opens. When the database is paused, count the busy threads while the breaker is half-open.
-      When half of the calls fail, search the timeline in Details for breaker.TriesAgain, and check whether $n4 retries more than 20% of the purchases.
+      When calls are slow, check whether the breaker opens. When the database is paused, count the trial calls.
+      When half of the calls fail, check whether $n4 retries more than 20% of the purchases.
     - >-
       Pause the database for ten seconds. If the condition is met, the half-open breaker lets every call through.
       Otherwise, resume the database, wait for the breaker to close, and set the latency to 700 ms. If the breaker stays closed, it ignores slow calls.

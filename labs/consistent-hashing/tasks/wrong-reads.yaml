@@ -32,7 +32,7 @@ task:
     - text: A read does not return the latest value
       violated: hashing/reads
       missing: No read has returned a wrong result yet.
-      found: Open the linked events to see what the read returned, and check whether the error persists after rebalancing.
+      found: Check whether the error persists after rebalancing.
   answer: $bug
   causes:
     - name: ring-before-data

@@ -30,7 +30,7 @@ task:
     - text: A healthy server is suspected
       violated: heartbeat/accuracy
       missing: No server has been suspected without a good reason yet.
-      found: The links lead to the first false suspicion. Check whether it came on its own or because of a change that you made.
+      found: Check whether the first false suspicion came on its own or because of a change that you made.
     - text: The settings do not change
       since: 1
       unless: operator command.set

@@ -46,6 +46,7 @@ task:
       missing: No new record has been acknowledged yet.
     - text: A new leader lacks an acknowledged record
       violated: kafka/confirmed
+      found: The producer has discarded its copy, so the record is lost.
       missing: So far, every leader has had all of the acknowledged records.
     - text: You do not change any settings or cut the power
       since: 1
@@ -61,7 +62,7 @@ task:
       symptom: With that bug, the leader would wait for its in-sync followers, but it would keep acknowledging records after the ISR had shrunk to one replica.
     - name: trust-leader
       text: Records are acknowledged before the in-sync followers have them.
-      symptom: With that bug, the producer really sends acks=1, so the acknowledgment arrives even while the in-sync followers are cut off.
+      symptom: With that bug, the acknowledgment arrives even while the in-sync followers are cut off, as it would with acks=1.
     - name: lost-on-restart
       text: A broker loses its log in a crash.
       symptom: With that bug, a broker that you kill and restart would come back with an empty log.

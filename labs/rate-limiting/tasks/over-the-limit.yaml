@@ -44,7 +44,7 @@ task:
     - text: A limiter accepts more requests than its algorithm allows
       violated: limiter/$invariant
       missing: Both limiters have stayed within their limits so far.
-      found: Open the linked events to see which limiter exceeded its limit, and then study its decisions in the table.
+      found: Compare how many requests each limiter accepted, and when.
   answer: $bug
   causes:
     - name: no-cap
@@ -62,7 +62,7 @@ task:
   hints:
     - The bug depends on timing. Try changing when the requests arrive, or how long the gateways take to communicate.
     - >-
-      Count the accepted requests in the table under Details, adding the rows of $n3 and $n4 together. The bucket should regain its tokens one at a time,
+      Count the accepted requests, adding those of $n3 and $n4 together. The bucket should regain its tokens one at a time,
       and a delay should not change the gateways' total.
     - >-
       Click "Send a burst across a boundary" and wait three seconds. If that meets the condition, the bucket gains a whole

@@ -43,11 +43,12 @@ static Orrery__DesignState *new_statement(const Orrery__Lab *lab, uint32_t situa
 }
 
 static void add_panels(const Orrery__Task *task, const struct task_run *run, bool tested,
- Orrery__DesignState *state)
+                       Orrery__DesignState *state)
 {
     for (uint32_t i = 0; i < task->n_conditions; i++)
         for (size_t k = 0; k < task->conditions[i]->n_evidence; k++) {
-            Orrery__PanelData *data = evidence_collect(tested ? run : NULL, task->conditions[i]->evidence[k]);
+            Orrery__PanelData *data =
+                evidence_collect(tested ? run : NULL, task->conditions[i]->evidence[k]);
             /* Until there is a test, a picture shows the prepared cluster. */
             if (!tested && strcmp(data->panel->kind, "picture") == 0) {
                 data->measured = true;

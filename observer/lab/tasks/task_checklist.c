@@ -310,10 +310,13 @@ bool checklist_tick(struct checklist *c)
             continue;
         bool passes = measure_and_compare(c, item);
         /* A checker cites its first violation, which may not be the one that meets the check. */
-        if (passes && item->sentence)
-            add_evidence(item, &c->ordinal, 1);
-        else if (passes)
-            add_evidence(item, f->events, f->n_events);
+        bool is_first = !item->sentence;
+        uint64_t moment = is_first ? timeline_at(c->readings->timeline, f->at_ns) : c->ordinal;
+        moment = moment < c->ordinal ? moment : c->ordinal;
+        if (passes) {
+            add_evidence(item, f->events, is_first ? f->n_events : 0);
+            add_evidence(item, &moment, 1);
+        }
         changed |= passes || !item->sentence;
         set_status(c, item, passes ? MET : LOOKING);
     }

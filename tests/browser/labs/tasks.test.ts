@@ -105,11 +105,7 @@ describe('tasks', () => {
         await staleRead.waitFor();
         await page.getByRole('button', { name: 'Back to live' }).click();
         await staleRead.waitFor({ state: 'detached' });
-        await panel
-            .locator('.checks .bad')
-            .getByText('Show this moment')
-            .first()
-            .click();
+        await panel.locator('.checks .bad').getByText('Show this moment').first().click();
         await staleRead.waitFor();
 
         expect(await panel.innerText()).not.toMatch(/\b[en]\d+\b/);

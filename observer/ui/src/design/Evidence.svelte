@@ -27,7 +27,8 @@
     }
 
     // The preparation already uses the chosen settings, and Check yourself allows only one try.
-    const couldRevealResult = (data: PlotProps['data']): boolean => !!state.progress?.checking && state.evidence.includes(data);
+    const couldRevealResult = (data: PlotProps['data']): boolean =>
+        !!state.progress?.checking && state.evidence.includes(data);
 </script>
 
 {#snippet plot(props: PlotProps)}

@@ -34,7 +34,8 @@
     <p>Work out your design before you test it. If it fails, you can keep testing as usual.</p>
 {:else if (progress.solved || progress.forfeited) && !problem.isPlaying}
     {#if progress.firstTry}<p class="earned">You were right on the first try.</p>{/if}
-    {#if progress.complete}<p>{state.result?.lesson}</p><Continue {session} />
+    {#if progress.complete}<p>{state.result?.lesson}</p>
+        <Continue {session} />
     {:else if progress.forfeited}<p>This situation no longer counts, but you can apply the same idea to another one.</p>
     {:else}<p>Solve one more situation to finish.</p>{/if}
     <div>

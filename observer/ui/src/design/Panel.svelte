@@ -26,7 +26,13 @@
     );
 </script>
 
-<figure class:barred={panel.bars.length > 0} class:tall={isPicture} class:failed={verdict === 'not met'} aria-label={panel.title} style:--lines={lines}>
+<figure
+    class:barred={panel.bars.length > 0}
+    class:tall={isPicture}
+    class:failed={verdict === 'not met'}
+    aria-label={panel.title}
+    style:--lines={lines}
+>
     <figcaption>
         <b
             >{#if verdict}<VerdictIcon {verdict} />{/if}{panel.title}</b
@@ -159,11 +165,11 @@
             order: 1;
             padding: 5px 4px 2px 8px;
         }
- :global(.pictures + .plots:has(.barred ~ .barred)) .barred :is(figcaption, b) {
-                width: auto;
-            }
-:global(.pictures + .plots:has(.barred ~ .barred)) .barred div {
-                min-height: calc(22px + var(--lines) * 30px);
+        :global(.pictures + .plots:has(.barred ~ .barred)) .barred :is(figcaption, b) {
+            width: auto;
+        }
+        :global(.pictures + .plots:has(.barred ~ .barred)) .barred div {
+            min-height: calc(22px + var(--lines) * 30px);
         }
     }
     @media (max-width: 700px) {

@@ -36,7 +36,7 @@
     {/each}
 </ul>
 {#if state.workedSolution.length > 0 && !problem.isPlaying}
-<WorkedSolution steps={state.workedSolution} open={isForfeited} />
+    <WorkedSolution steps={state.workedSolution} open={isForfeited} />
 {/if}
 
 <style>

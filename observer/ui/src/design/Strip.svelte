@@ -62,7 +62,13 @@
     {@const [from, to] = [xOf(fromNs), xOf(Math.min(toNs, playhead))]}
     {@const text = playhead >= toNs ? label : ''}
     {#if to >= from && i === 0}
-        <rect class={panel.limitLabel ? 'within' : 'phase'} x={from} y={bandTop} width={to - from} height={bandBottom - bandTop} />
+        <rect
+            class={panel.limitLabel ? 'within' : 'phase'}
+            x={from}
+            y={bandTop}
+            width={to - from}
+            height={bandBottom - bandTop}
+        />
         {#if panel.limitLabel && !panel.atLeast && to > limitX}
             <rect class="excess" x={limitX} y={bandTop} width={to - limitX} height={bandBottom - bandTop} />
         {/if}

@@ -49,7 +49,9 @@
             <b style:color="var(--tone)">{incident.stateLabel}</b>
         {/if}
     </p>
-    <h2 class:repeated={incident.steps[current - 1]?.sentence === `${incident.headline}.`}>{unbroken(incident.headline)}</h2>
+    <h2 class:repeated={incident.steps[current - 1]?.sentence === `${incident.headline}.`}>
+        {unbroken(incident.headline)}
+    </h2>
     {#if incident.steps.length > 1}
         <button class="b all-steps" type="button" aria-expanded={expanded} onclick={() => (expanded = !expanded)}
             >All steps</button

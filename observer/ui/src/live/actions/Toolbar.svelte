@@ -75,9 +75,12 @@
     }
     @media (min-width: 900px) {
         :global(.tasked) .picture-toolbar {
- flex-wrap: wrap;
- row-gap: 4px; }
- :global(.tasked) .instruction { min-width: 180px; }
+            flex-wrap: wrap;
+            row-gap: 4px;
+        }
+        :global(.tasked) .instruction {
+            min-width: 180px;
+        }
     }
     .instruction.optional {
         max-height: 2.4em;

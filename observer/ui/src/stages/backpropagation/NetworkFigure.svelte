@@ -102,8 +102,8 @@
     </svg>
     <figcaption>
         <span class="doing">{doing}</span>
-        {#if net.product && net.phase !== 4}<span class="eq">{equation()}</span> <EventLink id={net.product.event} {onjump} />{/if}
-        {#if net.push && !net.product}<span class="eq">finite differences {short(net.push.slope)}, backpropagation {short(net.push.gradient)}</span> <EventLink id={net.push.event} {onjump} />{/if}
+        {#if net.product && net.phase !== 4}<span class="eq">{equation()}</span> <EventLink id={net.product.event} text="Show event" {onjump} />{/if}
+        {#if net.push && !net.product}<span class="eq">finite differences {short(net.push.slope)}, backpropagation {short(net.push.gradient)}</span> <EventLink id={net.push.event} text="Show event" {onjump} />{/if}
     </figcaption>
 </figure>
 

@@ -1,0 +1,15 @@
+// Keeps the result of the latest burst in view after it has scrolled out of the picture.
+import type { Readouts } from '../../task/readouts';
+import { latestBurst, listGateways } from './picture/requests';
+import type { RateLimit } from './ratelimit';
+
+export const readouts: Readouts<RateLimit> = (s, _at, nameOf) => {
+    const burst = latestBurst(s);
+    if (!burst) return [];
+    const requests = s.asked.filter(({ number }) => number >= burst.from && number < burst.to);
+    return listGateways(s).map(({ node }) => {
+        const decisions = requests.flatMap(({ verdicts }) => verdicts[node] ?? []);
+        const accepted = decisions.filter(({ fate }) => fate !== 'rej').length;
+        return { label: `Latest burst at ${nameOf(node)}`, value: `${accepted} of ${decisions.length} accepted` };
+    });
+};

@@ -1,0 +1,12 @@
+// A task shows measurements below the picture if the stage has a readouts.ts. They keep a brief symptom in view.
+export interface Readout {
+    label: string;
+    value: string | number;
+    alarming?: boolean;
+}
+
+export type Readouts<S> = (state: S, at: number, nameOf: (node: number) => string) => Readout[];
+
+const all = import.meta.glob<Readouts<unknown>>('../stages/*/readouts.ts', { import: 'readouts' });
+
+export const loadReadouts = (stage: string): Promise<Readouts<unknown>> | undefined => all[`../stages/${stage}/readouts.ts`]?.();
