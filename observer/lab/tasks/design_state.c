@@ -52,6 +52,7 @@ static void add_panels(const Orrery__Task *task, const struct task_run *run, boo
             /* Until there is a test, a picture shows the prepared cluster. */
             if (!tested && strcmp(data->panel->kind, "picture") == 0) {
                 data->measured = true;
+                data->note = must_copy("(not tested yet)");
                 data->from_ns = data->to_ns = (double)run->workload_ns;
             }
             data->requirement = i;

@@ -15,6 +15,8 @@
     const all = $derived([...state.given, ...state.evidence]);
     const stage = $derived(problem.stage?.pictureFor([]) && problem.stage);
     const history = $derived(stage && state.entries.length > 0 && foldEvents(stage, state));
+    // A single picture shows the whole design, so the verdict of one requirement would mislead.
+    const hasOnePicture = $derived(state.evidence.filter(({ panel }) => panel?.kind === 'picture').length === 1);
     // A given panel stands in for the evidence with the same title until there is a test.
     const isReplaced = (data: PanelData): boolean =>
         (state.tested ? state.evidence : state.given).some(({ panel }) => panel?.title === data.panel?.title) &&
@@ -27,8 +29,7 @@
     }
 
     // The preparation already uses the chosen settings, and Check yourself allows only one try.
-    const couldRevealResult = (data: PlotProps['data']): boolean =>
-        !!state.progress?.checking && state.evidence.includes(data);
+    const couldRevealResult = (data: PanelData): boolean => !!state.progress?.checking && state.evidence.includes(data);
 </script>
 
 {#snippet plot(props: PlotProps)}
@@ -51,7 +52,7 @@
                 {plot}
                 panel={data.panel}
                 share={index < 0 ? 1 : problem.shareOf(index)}
-                verdict={index < 0 ? undefined : problem.verdictOf(data.requirement)}
+                verdict={index < 0 || (pictures && hasOnePicture) ? undefined : problem.verdictOf(data.requirement)}
             />
         {/if}
     {/each}

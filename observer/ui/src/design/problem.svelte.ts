@@ -40,9 +40,12 @@ export class Problem {
         readonly review: TaskAttempt | undefined,
     ) {}
 
-    /** The share of a panel that has been drawn. The panels play one after another. */
+    /** The share of a panel that has been drawn. The panels play one after another, and bars take the least time. */
     shareOf(panel: number): number {
-        return Math.max(0, Math.min(1, this.played * (this.state?.evidence.length ?? 0) - panel));
+        const weights = (this.state?.evidence ?? []).map((data) => (data.panel?.bars.length ? 1 : 5));
+        const sum = (some: number[]): number => some.reduce((a, b) => a + b, 0);
+        const elapsed = this.played * sum(weights) - sum(weights.slice(0, panel));
+        return Math.max(0, Math.min(1, elapsed / (weights[panel] ?? 1)));
     }
 
     verdictOf(requirement: number): Verdict {
