@@ -10,7 +10,7 @@ question: When is a write safe from a crash?
 seconds: 108
 strip: hide
 chapters: [isr-shrinks, old-leader, page-cache, trusting-the-leader]
-unlisted: [trusting-the-leader]
+unlisted: [durable-and-available, trusting-the-leader]
 
 terms:
   - {name: partition, say: "An ordered log of records. A record's position in the log is its offset."}
@@ -441,6 +441,7 @@ sandbox:
       show_me: crash=leader
     - name: cost
       title: Measure the cost of durability
+      optional: true
       goal: Make acknowledged records survive the leader's crash. What does that cost?
       reached: "{acks} > 1 and {acknowledged} >= 3 and {kept} >= 3"
       show_me: crash=leader acks=all

@@ -51,8 +51,8 @@ static const char *find_shape_error(const Orrery__EvidencePanel *p)
                    ? NULL
                    : "a chart needs either bars, or marks with at most one of field and per_ms";
     if (strcmp(p->kind, "picture") == 0)
-        return plots || p->n_marks || p->n_spans || p->n_bars || *p->limit_label
-                   ? "a picture has no marks, spans, bars or limit"
+        return plots || p->n_marks || p->n_spans || p->n_bars
+                   ? "a picture has no marks, spans or bars"
                    : NULL;
     return "a panel's kind must be strip, chart or picture";
 }

@@ -17,6 +17,7 @@ extern const struct measure kafka_measures[];
 extern const struct reason kafka_reasons[];
 
 void kafka_measure_paused_partitions(struct taking *t); /* Defined in measures_groups.c. */
+void kafka_measure_largest_assignment(struct taking *t);
 void kafka_measure_redelivered(struct taking *t);
 
 void kafka_generate_trial(struct trial *t, struct random *r);

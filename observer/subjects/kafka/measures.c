@@ -352,5 +352,11 @@ const struct measure kafka_measures[] = {
      OF_THE_LIFE,
      "the number of records that a group received again after a partition moved to another "
      "consumer; a negative value counts skipped records"},
+    {"most-partitions",
+     "partitions",
+     {{"group", 't', true, NULL}},
+     kafka_measure_largest_assignment,
+     OF_THE_SPAN,
+     "the largest number of a topic's partitions that were assigned to one member of a group"},
     {0},
 };

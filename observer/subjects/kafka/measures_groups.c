@@ -154,6 +154,27 @@ void kafka_measure_paused_partitions(struct taking *t)
     free(r);
 }
 
+void kafka_measure_largest_assignment(struct taking *t)
+{
+    size_t most = 0;
+    uint64_t shown = 0;
+    struct entry e;
+    for (uint64_t at = taking_first(t); taking_step(t, &at, &e);) {
+        Kafka__Plan *m = read_trace(t, &e, "kafka.Plan", &kafka__plan__descriptor);
+        if (m && strcmp(m->group, t->args[0]) == 0 && m->n_partitions > most) {
+            most = m->n_partitions;
+            shown = e.ordinal;
+        }
+        free_trace(m);
+    }
+    if (most == 0) {
+        taking_unknown(t, "group %s was assigned no partitions", t->args[0]);
+        return;
+    }
+    taking_shows(t, shown);
+    taking_is(t, (double)most, "one member was assigned %zu of the partitions", most);
+}
+
 void kafka_measure_redelivered(struct taking *t)
 {
     struct group_delivery *r = collect_deliveries(t);

@@ -31,6 +31,7 @@
         height={height / scale}
         show={new Set(parts)}
         cluster={panel.live || panel.show.length === 0 ? history.cluster.at(at) : undefined}
+        evidence={{ fromNs: data.fromNs, limit: panel.limit, limitLabel: panel.limitLabel }}
         beads={[]}
         ruler={undefined}
         asking={false}

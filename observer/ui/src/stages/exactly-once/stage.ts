@@ -4,4 +4,5 @@ export default stage({
     reducer: async () => (await import('./pipeline')).pipeline,
     view: () => import('./ExactlyOnce.svelte'),
     picture: () => import('./picture/Picture.svelte'),
+    drawings: { batch: () => import('./chapters/Batch.svelte') },
 });

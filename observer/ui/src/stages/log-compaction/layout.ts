@@ -102,7 +102,7 @@ export function layoutLogsAndTable(
         const segments = input.segments.flatMap((segment) => {
             const slots = row.slots.filter((slot) => slot.offset >= segment.from && slot.offset < segment.to);
             const [first, final] = [slots[0], slots.at(-1)];
-            if (!first || !final) return [];
+            if (!first || !final || slots.every((slot) => slot.width <= 0)) return [];
             return [
                 {
                     ...segment,

@@ -27,7 +27,9 @@
         describe: describeRole,
         aboveDetails: true,
         minHeight: (s, _width, shown) =>
-            (shown?.includes('timeline') ? 280 : 130) + 70 * Math.max(3, s.partitions.length),
+            shown?.join() === 'timeline'
+                ? 240
+                : (shown?.includes('timeline') ? 280 : 130) + 70 * Math.max(3, s.partitions.length),
         labelsProcesses: true,
     };
 </script>
@@ -38,7 +40,7 @@
     import Stack from '../../shared/Stack.svelte';
     import { groupNames, type Ownership } from '../ownership';
     import Members from './Members.svelte';
-    import { joinTimeRange, crashTimeRange, sandboxPeriods } from './pauses';
+    import { joinTimeRange, crashTimeRange, disruptionTime, sandboxPeriods } from './pauses';
     import Timeline from './Timeline.svelte';
 
     let {
@@ -54,6 +56,7 @@
         selected = 0,
         attempt,
         sandbox,
+        evidence,
         cluster,
         nameOf,
         onbead,
@@ -100,6 +103,18 @@
             {/each}
         {/snippet}
     </Stack>
+{:else if evidence && show.has('timeline')}
+    {@const { fromNs, limit, limitLabel } = evidence}
+    {@const limitNs = disruptionTime(lastState, names[0] ?? '', fromNs) + limit * 1e6}
+    <Timeline
+        {...common}
+        {at}
+        {names}
+        from={fromNs}
+        to={Math.max(last.at, limitNs)}
+        period={{ title: '', from: fromNs, until: at, isAttempt: true }}
+        limit={limitLabel ? { ns: limitNs, label: limitLabel } : undefined}
+    />
 {:else if show.has('timeline')}
     {@const compared = names.slice(-2)}
     <Timeline

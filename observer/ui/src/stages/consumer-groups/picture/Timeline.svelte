@@ -3,6 +3,7 @@
 <script lang="ts">
     import type { Bead } from '../../../walk/picture';
     import Canvas from '../../kafka/diagram/Canvas.svelte';
+    import Limit from '../../kafka/diagram/Limit.svelte';
     import { formatRoughDuration } from '../../kafka/diagram/shapes';
     import type { Frame } from '../../kafka/partition/frame';
     import { clamp, textWidth } from '../../shared/geometry';
@@ -18,6 +19,7 @@
         concealed?: string; // The name of a group whose timeline is drawn only up to its consumer's crash.
         showRounds?: boolean;
         period?: Period; // The stretch of history to draw. `from` and `to` then set only the time scale.
+        limit?: { ns: number; label: string } | undefined;
         frame: Frame;
         nameOf: (node: number) => string;
         beads: readonly Bead[];
@@ -33,6 +35,7 @@
         concealed,
         showRounds = false,
         period,
+        limit,
         frame,
         nameOf,
         beads,
@@ -44,7 +47,7 @@
     const [left, right] = $derived([small ? 28 : 96, width - 8]);
     const panel = $derived(Math.min(small ? 260 : 300, (height - 20) / Math.max(1, names.length)));
     const margin = $derived((height - 20 - panel * names.length) / 2);
-    const head = $derived(period ? 42 : small ? 32 : 48);
+    const head = $derived(period ? (period.title ? 42 : 24) : small ? 32 : 48);
     const pitch = $derived((panel - head - 16) / Math.max(1, s.partitions.length));
     const bar = $derived(Math.min(58, pitch - (period ? 3 : 7)));
     const timeToX = (ns: number): number => left + clamp(0, (ns - from) / (to - from), 1) * (right - left);
@@ -175,6 +178,7 @@
                     text-anchor="end">consumer joins</text
                 >{/if}
         {/each}
+        {#if limit}<Limit label={limit.label} x={toX(limit.ns)} top={top + head} {bottom} {frame} />{/if}
         {#if crash}
             {@const x = toX(crash)}
             <path class="milestone" d="M{x} {bottom}v{fontSize + 5}" />

@@ -42,6 +42,10 @@ export function failoverTimes(s: Ownership, name: string, from: number): { crash
     return { crash: crashed?.to, rebalance: member?.leaveReason === What.EXPIRED ? member.leftAt : undefined };
 }
 
+/** When a consumer first crashed after `from`, or else when the next rebalance began. */
+export const disruptionTime = (s: Ownership, name: string, from: number): number =>
+    failoverTimes(s, name, from).crash ?? s.rounds.find(({ group, ns }) => group === name && ns > from)?.ns ?? from;
+
 const lastAssignmentTime = (s: Ownership, names: readonly string[]): number =>
     Math.max(0, ...s.tenures.filter((t) => names.includes(t.group)).map((t) => t.from));
 

@@ -26,6 +26,9 @@
         'offset-map',
         'new-segment', // Shows what the cleaner has copied so far.
         'fetch', // Shows where a new consumer starts, and the gap that it skips.
+        'missed', // Marks the tombstones that were removed before any consumer read them.
+        'every-change', // Extends `missed` to all records.
+        'rebuilt', // Marks the removed records that were still current, and hides the other removed records.
     ] as const;
 
     export const liveView: LiveView<History> = {
@@ -98,8 +101,9 @@
     const consumerName = (node: number) => s.members[node]?.name ?? 'your consumer';
     const isOffline = (node: number) =>
         !!s.paused[node] || s.members[node]?.life !== 'running' || connection(cluster, node, main?.leader ?? 0).broken;
-    // Returns the consumers to draw. When two topics are compared, only the newest consumer of each is drawn.
-    const visibleConsumers = (p: Partition) => topicConsumers(last, p.topic).slice(compares ? -1 : 0);
+    // Returns the consumers to draw. A comparison or a rebuild shows only each topic's newest consumer.
+    const visibleConsumers = (p: Partition) =>
+        topicConsumers(last, p.topic).slice(compares || show.has('rebuilt') ? -1 : 0);
 
     const deletion = $derived.by(() => {
         const written = allWrittenRecords(topicLogs(last)[0]);
@@ -128,6 +132,9 @@
                     subject: 'history',
                 },
             ];
+        const lost = records.filter(({ state }) => state === 'lost').map(({ offset }) => offset);
+        if (lost.length > 0)
+            return [{ from: Math.min(...lost), to: Math.min(...lost) + 1, label: 'removed unread', tone: 'fault' }];
         const tombstone = show.has('tombstone')
             ? records.find((record) => record.offset === deletion?.offset)
             : undefined;
@@ -176,6 +183,16 @@
         const color = laneColor(Math.max(0, keys.indexOf(record.key ?? '')));
         if (brokerDown) return { ...record, state: 'offline' };
         if (record.offset < startOffset) return { ...record, state: 'faded' };
+        if (show.has('missed') && record.state === 'deleted') {
+            const wasRead = s.consumed.some(({ offset }) => offset === record.offset);
+            const matters = show.has('every-change') || record.kind === 'tombstone';
+            return { ...record, collapse: 0, state: matters && !wasRead ? 'lost' : 'deleted' };
+        }
+        if (show.has('rebuilt') && record.state === 'deleted') {
+            const latest = allWrittenRecords(main).findLast(({ key }) => key === record.key);
+            const isCurrent = latest?.offset === record.offset && !latest.tombstone;
+            return isCurrent ? { ...record, collapse: 0, state: 'lost' } : { ...record, collapse: 1 };
+        }
         if (show.has('fetch')) {
             const returned = main && Object.keys(s.tables).length > 0 && record.offset === logRecords(main)[0]?.offset;
             const leading = main && record.offset < (logRecords(main)[0]?.offset ?? 0);
@@ -226,6 +243,7 @@
             spans: buildSpans(p, records),
             hops: newestConsumerReadPath(p),
             ...(show.has('tombstone') ? { header: 52, slots: sandbox && !frame.small ? 12 : 7 } : {}),
+            ...(show.has('missed') || show.has('rebuilt') ? { header: 30, minPitch: 14 } : {}),
             lanes: show.has('lanes') && !compares ? keys.length : 0,
             footer: show.has('original') || (compares && p === main) ? 10 : show.has('tombstone') ? 48 : 32,
         };

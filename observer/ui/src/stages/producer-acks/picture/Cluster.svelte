@@ -75,6 +75,11 @@
 
     // All rows have the same number of slots, so that equal offsets line up.
     const logEnd = $derived(Math.max(0, ...nodes.map((node) => p?.replicas[node]?.end ?? 0)));
+    const stranded = $derived(
+        show.has('stranded') && nodes.every((node) => isDown(node) || p?.replicas[node]?.end !== logEnd)
+            ? logEnd - 1
+            : undefined,
+    );
     const brokers = $derived(
         layout.brokers.map((box, i) => {
             const node = nodes[i] ?? 0;
@@ -94,7 +99,9 @@
             const [above, below] = [show.has('watermark') ? 22 : 0, offsets ? 18 : 4];
             const height = clamp(18, box.height - above - below - 14, 70);
             const row = layoutRow(
-                replicaRecords(s, node).filter((one) => one.offset >= start),
+                replicaRecords(s, node)
+                    .filter((one) => one.offset >= start)
+                    .map((one) => (one.offset === stranded ? { ...one, state: 'lost' } : one)),
                 {
                     x: box.x + layout.labelWidth,
                     y: box.y + above + (box.height - height - above - below) / 2 + 2,

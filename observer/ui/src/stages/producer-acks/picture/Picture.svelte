@@ -2,11 +2,14 @@
 <script module lang="ts">
     import type { LiveView } from '../../../walk/picture';
     import { describeRole } from '../../kafka/roles';
+    import { isNarrow } from '../../shared/geometry';
+    import { replicaNodes, withWritesSince } from '../writes';
 
     export const parts = [
         ...['replicas', 'isr', 'acks', 'buffer', 'controller', 'watermark', 'minimum', 'epochs', 'memory', 'compare'],
         'latency', // Turns the comparison into a chart of waiting times.
         'crash', // Freezes the picture at the latest crash while the user predicts what happens next.
+        'stranded', // Marks the newest record as lost if only crashed brokers have it.
         // These parts draw nothing. They name the places that a caption's marker can point at.
         ...['producer', 'produce', 'ack', 'fetch', 'lost', 'broker-1', 'broker-2', 'broker-3', 'risk'],
     ];
@@ -15,7 +18,7 @@
         parts: () => ['replicas', 'isr', 'acks', 'buffer'],
         describe: describeRole,
         aboveDetails: true,
-        minHeight: (_state, _width, shown) => (shown ? 400 : 300),
+        minHeight: (s, width, shown) => (!shown ? 300 : isNarrow(width) ? 130 + 56 * replicaNodes(s).length : 400),
         labelsProcesses: true,
     };
 </script>
@@ -25,7 +28,6 @@
     import { canvasFrame } from '../../kafka/diagram/shapes';
     import { latestAttemptStart } from '../../kafka/sandbox';
     import type { Acks } from '../acks';
-    import { withWritesSince } from '../writes';
     import Cluster from './Cluster.svelte';
     import Comparison from './Comparison.svelte';
 

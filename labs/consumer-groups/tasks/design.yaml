@@ -1,0 +1,175 @@
+title: Design a consumer group
+promise: Choose a group’s size, session timeout and rebalancing protocol for a system that you have not seen before.
+
+groups:
+  - name: broker
+    protocol: kafka
+    count: 1
+    roles: [{name: the broker, label: B}]
+    settings: [num_partitions=6, default_replication_factor=1]
+    peers: [broker, consumers]
+  - name: consumers
+    protocol: consumer
+    count: $size
+    roles: [{name: consumer 1, label: C1}, {name: consumer 2, label: C2}, {name: consumer 3, label: C3}, {name: consumer 4, label: C4},
+            {name: consumer 5, label: C5}, {name: consumer 6, label: C6}, {name: consumer 7, label: C7}, {name: consumer 8, label: C8}]
+    settings: [group_id=service, partition_assignment_strategy=$strategy, session_timeout_ms=$timeout_ms, heartbeat_interval_ms=500,
+      fetch_max_wait_ms=5000, request_timeout_ms=10000, metadata_max_age_ms=60000]
+    peers: [broker, consumers]
+
+task:
+  kind: tune
+  goal: Choose the group’s size, its session timeout and how it rebalances.
+  design:
+    situations:
+      - story: A chat service delivers messages. Its consumers are replaced often, and most users should never notice.
+        answer: cooperative-sticky
+        values: [rate=100, capacity=250, stall=1800, deadline=4500]
+      - story: A trading desk’s risk report needs all six partitions, so it is frozen while any one of them is paused.
+        answer: sticky
+        values: [rate=200, capacity=700, stall=2800, deadline=5500]
+      - story: A payment service screens purchases for fraud. Every paused partition keeps more shoppers waiting.
+        answer: cooperative-sticky
+        values: [rate=50, capacity=180, stall=800, deadline=3500]
+      - story: A power grid’s monitor combines six regions. It cannot update until the slowest partition has caught up.
+        answer: sticky
+        values: [rate=300, capacity=800, stall=1300, deadline=4000]
+      - story: A taxi service has one partition for each city. Restarting a consumer must not stop rides everywhere.
+        answer: cooperative-sticky
+        values: [rate=40, capacity=300, stall=3300, deadline=6000]
+      - story: A race’s leaderboard merges six checkpoints, and it stands still while any of them is missing.
+        answer: sticky
+        values: [rate=20, capacity=150, stall=1800, deadline=4500]
+      - story: A store sends login codes by text. A restart should delay as few customers as possible.
+        answer: cooperative-sticky
+        values: [rate=100, capacity=550, stall=2300, deadline=5000]
+      - story: A factory’s line waits for the results from six inspection stations, so one paused partition stops it.
+        answer: sticky
+        values: [rate=60, capacity=170, stall=3800, deadline=6500]
+    values:
+      - share=$(min(6, floor($capacity / $rate)))
+      - needed=$(ceil(6 / $share))
+      - best_timeout=$($stall + 700)
+      - join_ms=2000
+    facts:
+      - Each of the **6 partitions** gets **$rate records per second**, and a consumer can process **$capacity**.
+      - Consumers send a heartbeat **every 500 ms**. Garbage collection can stall one for **$stall ms**, starting at any moment.
+      - On this slow network, each round of a rebalance takes **up to 1500 ms**.
+    worked_solution:
+      - A consumer can handle $share whole partitions, so the load needs a group of $needed. One spare makes **$($needed + 1) consumers**.
+      - A stall can leave a silence of 500 + $stall = $($stall + 500) ms. A **timeout of $best_timeout ms** outlasts it and leaves time for a rebalance.
+      - {if: $answer = sticky, say: "An **eager** rebalance pauses every partition, but it needs only one round."}
+      - {if: $answer != sticky, say: "A **cooperative** rebalance needs two rounds, but it pauses only the partitions that move."}
+  dials:
+    - {name: size, title: Consumers, start: 2, min: 2, max: 8}
+    - {name: timeout_ms, title: Session timeout, start: 6000, min: 1000, max: 7000, step: 500, unit: ms}
+    - {name: strategy, title: Rebalancing, start: sticky, choices: [sticky, cooperative-sticky], labels: [Eager, Cooperative]}
+  prepare:
+    - until: [{event: consumer.Began, count: 6, after: run}]
+      readings: [{as: members, measure: count event='kafka.Member what=JOINED'}]
+    - {do: link all all --delay 100ms --jitter 0, wait_ms: 1000}
+  workload:
+    - wait_ms: 500
+    - until:
+        - {event: kafka.Heard client=n2, then: kill n2}
+        - {event: exit node=n2, as: crash}
+        - {event: kafka.Member what=EXPIRED}
+        - {event: consumer.Began partition=0, as: takeover}
+        - {event: kafka.Heard client=n3, count: 2, as: recovered}
+      within_ms: 15000
+      readings: [{as: busiest, measure: most-partitions group=service}]
+    - do: restart n2
+      until: [{event: kafka.Member what=JOINED, as: joined}, {event: kafka.Group state=STABLE}]
+    # A seventh consumer gets no partition, so its rebalance ends with the assignment.
+    - {if: $size <= 6, until: [{event: consumer.Began node=n2, as: rebalanced}]}
+    - {if: $size > 6, until: [{event: kafka.Group state=STABLE, after: joined, as: rebalanced}]}
+    - until: [{event: kafka.Heard client=n3, count: 2, as: settled}, {event: kafka.Heard client=n3, as: last_heard}]
+      readings: [{as: paused, measure: count event='consumer.GaveBack', from: joined}]
+    # In the worst case, the stall begins just before a heartbeat is due.
+    - wait_ms: 390
+    - {do: pause n3, until: [{event: operator command.pause, as: stalled}], wait_ms: $stall}
+    - do: resume n3
+      until: [{event: operator command.resume, as: resumed}, {event: receive node=n1 from=3, as: heard_again}]
+      readings: [{as: removed, measure: count event='kafka.Member what=EXPIRED', from: last_heard}]
+  conditions:
+    - text: A crashed consumer’s partitions resume within $deadline ms
+      check: "{takeover - crash} <= $deadline ms"
+      rule: $timeout_ms + 1500 <= $deadline
+      borderline: $timeout_ms + 1000 = $deadline # The length of a round depends on when the survivors' heartbeats are due.
+      found: They resumed after {takeover - crash}.
+      headline: The crashed consumer’s partitions were paused for too long.
+      hint: With either protocol, the coordinator waits for the whole session timeout, and then the group needs one round to rebalance.
+      taught_by: step 4
+      evidence: [{kind: picture, title: C1 crashes, to: recovered, show: [timeline], limit: $deadline, limit_label: "Limit: $deadline ms"}]
+    - if: $answer = sticky
+      text: When the consumer rejoins, the rebalance ends within $join_ms ms
+      check: "{rebalanced - joined} <= $join_ms ms"
+      rule: $strategy = sticky or $size > 6
+      found: The rebalance took {rebalanced - joined}.
+      headline: The rebalance needed a second round, which took too long.
+      hint: One protocol releases and reassigns a partition in the same round. The other needs a round for each.
+      taught_by: step 7
+      evidence: [{kind: picture, title: C1 rejoins, from: recovered, to: settled, show: [timeline], limit: $join_ms, limit_label: "Limit: $join_ms ms"}]
+    - if: $answer != sticky
+      text: When the consumer rejoins, at most 3 partitions pause
+      check: "{paused} <= 3"
+      rule: $strategy != sticky
+      found: The rebalance paused {paused|partition|partitions}.
+      headline: The rebalance paused partitions that did not have to move.
+      hint: Which protocol lets consumers keep reading the partitions that they will still own afterward?
+      taught_by: puzzle keep-reading
+      evidence: [{kind: picture, title: C1 rejoins, note: "{paused} paused (limit: 3)", from: recovered, to: settled, show: [timeline]}]
+    - text: A stall causes no rebalance
+      check: "{removed} = 0"
+      rule: $timeout_ms > $stall + 500
+      found: C2 stayed in the group.
+      failed: C2’s session expired.
+      headline: The coordinator removed a consumer that had only stalled.
+      hint: The silence starts at the last heartbeat, which can be a whole interval before the stall.
+      taught_by: step 4
+      evidence:
+        - kind: strip
+          title: C2 stalls
+          from: settled
+          to: heard_again
+          marks:
+            - {event: kafka.Heard client=n3, label: heartbeat}
+            - {event: kafka.Member what=EXPIRED, label: removed, style: bad}
+          spans:
+            - {from: last_heard, to: heard_again, label: "silent for {heard_again - last_heard}"}
+            - {from: stalled, to: resumed, label: stalled}
+          limit: $timeout_ms
+          limit_label: "Your timeout: $timeout_ms ms"
+    - text: The group keeps up while one consumer is down
+      check: "{busiest} <= $share"
+      rule: $size > $needed
+      found: The busiest survivor had {busiest|partition|partitions}.
+      headline: A survivor got more partitions than it can process.
+      hint: Consumers cannot share a partition. How many whole partitions can one handle, and how many consumers remain after a crash?
+      taught_by: step 2
+      evidence:
+        - kind: chart
+          title: Load after the crash
+          bars: [{label: Busiest, value: "{busiest|partition|partitions}"}]
+          limit: $($capacity / $rate)
+          limit_label: "Capacity: $capacity records per second"
+    - text: You pay for at most one spare consumer
+      check: "{members} <= $($needed + 1)"
+      rule: $size <= $needed + 1
+      found: The group has {members} consumers.
+      headline: A smaller group could survive the same crash.
+      hint: Find the smallest group that can keep up, and add one consumer.
+      taught_by: puzzle idle
+      evidence:
+        - {kind: chart, title: Cost, bars: [{label: Consumers, value: "{members}"}], limit: $($needed + 1), limit_label: Needed + 1}
+  lesson: >-
+    Size a group by whole partitions, and choose a session timeout (45 seconds by default) that outlasts a stall.
+    Cooperative rebalancing pauses fewer partitions, but it takes two rounds to move one between running consumers.
+  solution:
+    settings: [size=$($needed + 1), timeout_ms=$best_timeout, strategy=$answer]
+  mistakes:
+    - {title: Copying the stall, settings: [size=$($needed + 1), timeout_ms=$($stall + 200), strategy=$answer]}
+    - {title: Copying the deadline, settings: [size=$($needed + 1), timeout_ms=$deadline, strategy=$answer]}
+    - {title: Giving each partition its own consumer, settings: [size=6, timeout_ms=$best_timeout, strategy=$answer]}
+    - {if: $needed > 1, title: Having no spare, settings: [size=$needed, timeout_ms=$best_timeout, strategy=$answer]}
+    - {if: $answer = sticky, title: Always rebalancing cooperatively, settings: [size=$($needed + 1), timeout_ms=$best_timeout, strategy=cooperative-sticky]}
