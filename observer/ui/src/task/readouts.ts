@@ -7,6 +7,7 @@ export interface Readout {
 
 export type Readouts<S> = (state: S, at: number, nameOf: (node: number) => string) => Readout[];
 
-const all = import.meta.glob<Readouts<unknown>>('../stages/*/readouts.ts', { import: 'readouts' });
+const all = import.meta.glob<{ readouts: Readouts<unknown> }>('../stages/*/readouts.ts');
 
-export const loadReadouts = (stage: string): Promise<Readouts<unknown>> | undefined => all[`../stages/${stage}/readouts.ts`]?.();
+export const loadReadouts = async (stage: string): Promise<Readouts<unknown> | undefined> =>
+    (await all[`../stages/${stage}/readouts.ts`]?.())?.readouts;
