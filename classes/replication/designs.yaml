@@ -2,3 +2,4 @@ title: "Replication: design problems"
 items:
   - {task: quorum/design, points: 3}
   - {task: cap/design, points: 3}
+  - {task: raft/design, points: 3}
