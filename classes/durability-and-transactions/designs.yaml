@@ -2,3 +2,4 @@ title: "Durability and transactions: design problems"
 items:
   - {task: wal/design, points: 3}
   - {task: eventual-consistency/design, points: 3}
+  - {task: two-phase-commit/design, points: 3}

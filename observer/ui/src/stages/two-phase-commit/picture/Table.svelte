@@ -12,7 +12,6 @@
     const step = $derived((box.width - 8) / (table.columns.length + 1));
     const head = $derived((large ? 34 : 22) * k);
     const pitch = $derived((box.height - head) / table.rows.length);
-    const size = $derived((large ? 30 : 14) * k);
 </script>
 
 <g transform={`translate(${box.x + 4} ${box.y})`} text-anchor="middle" font-size={(large ? 14 : 13) * k}>
@@ -25,7 +24,8 @@
             <text class="heading" x={step / 2} y={middle + (4 + 16 * (i - (title.length - 1) / 2)) * k}>{line}</text>
         {/each}
         {#each cells as cell, i (i)}
-            <g class="cell" class:good={cell.good}>
+            {@const size = (large && cell.good !== undefined ? 30 : 14) * k}
+            <g class="cell" class:good={cell.good} class:fact={cell.good === undefined}>
                 <rect
                     x={step * (i + 1) + 3}
                     y={middle - pitch / 2 + 3}
@@ -48,6 +48,9 @@
     }
     .cell.good {
         color: var(--ok);
+    }
+    .cell.fact {
+        color: var(--ink-2);
     }
     .cell rect {
         fill: color-mix(in srgb, currentColor 10%, var(--bg-1));

@@ -4,7 +4,7 @@ import type { TwoPhaseState } from '../two-phase-commit';
 
 export interface Cell {
     text: string;
-    good: boolean;
+    good?: boolean; // A plain fact is neither good nor bad.
 }
 
 export interface Comparison {
@@ -33,6 +33,13 @@ export function heuristicDecisionTable(s: TwoPhaseState, cluster: Cluster): Comp
     };
 }
 
+function lastToCrash(s: TwoPhaseState, { coordinator, participants }: Cluster): string {
+    const changedAt = (node = 0): number => s.processes[node]?.since ?? 0;
+    return participants.some(({ node }) => changedAt(node) > changedAt(coordinator?.node))
+        ? 'a database'
+        : 'coordinator';
+}
+
 /** Compares separate commits with two-phase commit after a crash during the current transaction. */
 export function tradeoffTable(s: TwoPhaseState, separate: Cluster, atomic: Cluster): Comparison {
     const clusters = [separate, atomic];
@@ -43,7 +50,8 @@ export function tradeoffTable(s: TwoPhaseState, separate: Cluster, atomic: Clust
     return {
         columns: ['No coordination', '2PC'],
         rows: [
-            { title: ['Money lost', 'in a crash'], cells: lost.map((n) => ({ text: `$${n}`, good: n === 0 })) },
+            { title: ['What crashed'], cells: clusters.map((c) => ({ text: lastToCrash(s, c) })) },
+            { title: ['Money lost'], cells: lost.map((n) => ({ text: `$${n}`, good: n === 0 })) },
             {
                 title: ['Accounts left', 'in doubt'],
                 cells: blocked.map((n) => ({ text: `${n}`, good: n === 0 })),
