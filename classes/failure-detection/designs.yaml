@@ -2,3 +2,4 @@ title: "Failure detection: design problems"
 items:
   - {task: heartbeat/design, points: 3}
   - {task: circuit-breaker/design, points: 3}
+  - {task: gossip/design, points: 3}

@@ -8,6 +8,7 @@ seconds: 104
 strip: hide
 seed: 5 # In this run, the first update takes seven rounds, which is the median.
 chapters: [push-and-pull, swim, split-brain]
+unlisted: [fast-and-cheap]
 
 # The walkthrough spreads only updates. It turns on SWIM membership at the end, for the explore view.
 groups:
@@ -202,7 +203,7 @@ exercises:
       - A node that misses one message is soon picked again.
       - ""
     tell:
-      - {of: lost, at: round, say: "A lost message does little harm, because informed nodes keep sending the update in later rounds."}
+      - {of: lost, at: lost, pause: true, say: "A lost message does little harm, because informed nodes keep sending the update in later rounds."}
       - {of: survived, at: chart, pause: true, say: "Thanks to this [redundancy], the cluster still converges. This run took {lossy_rounds} rounds."}
     shot: {from: risky, to: survived, pace: 0.09}
 
@@ -378,6 +379,7 @@ sandbox:
       show_me: limit=1 sync=1
     - name: redundancy
       title: Overcome message loss with gossip alone
+      optional: true
       goal: Without anti-entropy, send enough messages to reach every node reliably despite losses.
       reached: "{missed} = 0 and {syncs} = 0 and {nodes_down} < 8 and {loss} > 0 and {limit} = 16"
       show_me: limit=16 loss=30

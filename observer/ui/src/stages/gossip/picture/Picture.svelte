@@ -17,7 +17,7 @@
         ...['chart', 'counts', 'alone', 'cost', 'scale', 'stale'],
         'latest', // Shows the most recent update or membership change.
         'direct', // Draws an arrow from the source to every node until just after the update is published.
-        ...['round', 'legend', 'source', 'duplicate', 'message'], // Places that a caption can point at.
+        ...['round', 'legend', 'source', 'duplicate', 'lost', 'message'], // Places that a caption can point at.
         ...['members', 'incarnation', 'own', 'seat'], // Members.svelte draws these parts.
         ...['n1', 'n2', 'n3', 'n4', 'n5', 'n6'], // These parts select the member whose status is shown.
     ];

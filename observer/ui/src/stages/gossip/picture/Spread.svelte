@@ -72,8 +72,8 @@
     });
     // On a phone, move the ring up into the space that layoutRing() reserves for a heading.
     const lift = $derived(small ? 20 : 0);
-    // It also takes the space below it, unless a sandbox needs that for its legend.
-    const overhang = $derived(small ? (sandbox ? -4 : 14) : 0);
+    // It also takes the space below it, unless the legend needs it, as it does without a chart.
+    const overhang = $derived(small ? (charted ? 14 : -4) : 0);
     const ring = $derived(layoutRing(nodes, area.width, area.height + lift + overhang));
     const arrowBetween = (from: number, to: number, share: number) => {
         const [a, b] = [ring.places.get(from), ring.places.get(to)];
@@ -101,7 +101,7 @@
     const deliveries = $derived(
         Object.entries(update?.deliveries ?? {}).flatMap(([node, delivery]) => {
             const way = arrowBetween(delivery.from, Number(node), 1);
-            return way && (focus >= 2 || sandbox) && nodes.length <= 20
+            return way && (focus >= 2 || show.has('newest') || sandbox) && nodes.length <= 20
                 ? [
                       {
                           ...way,
@@ -137,9 +137,7 @@
                 (bead) => bead.at === 'duplicate' && packet.to === bead.node && packet.newRumorKeys.length === 0,
             );
             if (roundAt(update, packet.sent, interval) !== round && !isNamed) return [];
-            const flown = packet.lost
-                ? Math.min(0.5, (at - packet.sent) / s.latency)
-                : packetProgress(packet, at, s.latency);
+            const flown = packet.lost ? 0.5 : packetProgress(packet, at, s.latency);
             // Draw nearly delivered messages as delivered, so that pausing at one arrival shows the whole round as
             // complete.
             const share = flown > 0.8 ? 1 : flown;
@@ -157,7 +155,7 @@
             const repaired = isAntiEntropy(s.packets, packet);
             if (duplicate && deliveries.some((one) => one.repaired)) return [];
             if (repaired) return []; // Skip anti-entropy messages, because `deliveries` draws them once they arrive.
-            return way ? [{ ...way, lost: packet.lost && share >= 0.5, duplicate, isNamed, packet }] : [];
+            return way ? [{ ...way, lost: packet.lost, duplicate, isNamed, packet }] : [];
         }),
     );
 
@@ -176,6 +174,9 @@
             const one = i === focus ? update : s.rumors[i];
             if (!one) return [];
             const counts = (sandbox ? sandboxCurve : informedByRound)(one, nodes.length, at, interval);
+            // A round is plotted once its count is final, so that no point moves later.
+            const eventual = informedByRound(final.state.rumors[i] ?? one, nodes.length, final.at, interval);
+            if (!sandbox && (counts.at(-1) ?? 0) < (eventual[counts.length - 1] ?? 0)) counts.pop();
             const reached = counts.at(-1) ?? 0;
 
             const repairs = Object.values(one.deliveries).filter((delivery) => delivery.repaired);
@@ -196,7 +197,7 @@
         }),
     );
     const curves = $derived([...earlierCurves, ...ownCurves]);
-    const directLabel = $derived(`direct: ${nodes.length - 1} rounds (calculated)`);
+    const directLabel = $derived(`direct, one node per round: ${nodes.length - 1} rounds`);
     const legend = $derived([
         ...curves.map(({ color, label, repairedFrom }) => ({
             color,
@@ -332,9 +333,9 @@
     {#if show.has('scale')}
         {@const [first, second, third] = table.columns}
         <text class="strong" x={font} y={table.top + table.pitch * 0.35} font-size={font * 1.15}
-            >Rounds by formula (fanout of 1)</text
+            >Gossip rounds ≈ log₂ N + ln N + 1</text
         >
-        <text x={first} y={table.top + table.pitch * 1.15} text-anchor="end">nodes</text>
+        <text x={first} y={table.top + table.pitch * 1.15} text-anchor="end">nodes (N)</text>
         <text x={second} y={table.top + table.pitch * 1.15} text-anchor="end">direct sending</text>
         <text data-subject="scale" x={third} y={table.top + table.pitch * 1.15} text-anchor="end">gossip</text>
         {#each sizes as size, i (size)}
@@ -348,7 +349,11 @@
         {/each}
     {:else}
         <text class="strong" data-subject="round" x={font * 0.8} y={area.top + font * 1.5} font-size={font * 1.15}
-            >{direct.length > 0 ? 'If sent directly' : update ? progress : 'Before the update'}</text
+            >{direct.length > 0
+                ? `If sent directly: ${direct.length} messages`
+                : update
+                  ? progress
+                  : 'Before the update'}</text
         >
         <text
             class="strong"
@@ -383,6 +388,7 @@
                     class:duplicate={way.duplicate}
                     class:named={way.isNamed}
                     class:lost={way.lost}
+                    data-subject={way.lost ? 'lost' : undefined}
                     class:many={nodes.length > 20}
                 >
                     <path d={way.path} />
@@ -393,7 +399,7 @@
                 </g>
             {/each}
             {#each ring.places as [node, place] (node)}
-                {@const fault = sandbox && processLabel(s.nodes[node])}
+                {@const fault = processLabel(s.nodes[node])}
                 {@const label = sandbox && (processLabel(s.nodes[node]) || slowLinksLabel(cluster, node))}
                 <circle
                     class="node"
@@ -422,6 +428,8 @@
                             font-size="12"
                             text-anchor="middle">{label}</text
                         >{/if}
+                {:else if fault}
+                    <text class="old" x={place.x} y={place.y + 4} font-size="12" text-anchor="middle">down</text>
                 {:else if stale && !update?.deliveries[node] && ring.r >= 15}
                     <text class="old" x={place.x} y={place.y + 4} font-size="13" text-anchor="middle">stale</text>
                 {/if}
