@@ -27,7 +27,7 @@
     <path class="axis" d="M{xOf(0)} {y}v{pitch - 4}" />
     {#if reading && share > i / panel.bars.length}
         <text x={left - 8} y={y + pitch / 2 + 2} text-anchor="end">{reading.text}</text>
-        {@render bar('within', 0, reading.value, y)}
+        {@render bar(panel.limitLabel && !breaksLimit(panel, reading.value) ? 'within' : 'plain', 0, reading.value, y)}
         {#if breaksLimit(panel, reading.value)}
             {@render bar(panel.atLeast ? 'shortfall' : 'excess', panel.limit, reading.value, y)}
         {/if}

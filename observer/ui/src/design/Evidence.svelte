@@ -3,7 +3,7 @@
     import type { DesignState, PanelData } from '../wire/gen/design_pb';
     import Bars from './Bars.svelte';
     import Chart from './Chart.svelte';
-    import { stripRange, type PlotProps } from './layout';
+    import { axisExtent, stripRange, type PlotProps } from './layout';
     import Panel from './Panel.svelte';
     import type { Problem } from './problem.svelte';
     import Snapshot from './Snapshot.svelte';
@@ -33,9 +33,10 @@
 </script>
 
 {#snippet plot(props: PlotProps)}
-    {#if props.panel.kind === 'strip'}<Strip {...props} range={stripRange(props.data, all)} />
+    {@const extent = axisExtent(props.data, all, props.width)}
+    {#if props.panel.kind === 'strip'}<Strip {...props} {extent} range={stripRange(props.data, all)} />
     {:else if props.panel.bars.length > 0}<Bars {...props} />
-    {:else if props.panel.kind === 'chart'}<Chart {...props} />
+    {:else if props.panel.kind === 'chart'}<Chart {...props} {extent} />
     {:else if stage && history && props.data.measured && !couldRevealResult(props.data)}
         <Snapshot {...props} {stage} {history} lab={state.lab} />
     {:else}

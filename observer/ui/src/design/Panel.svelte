@@ -145,6 +145,9 @@
         .within {
             fill: color-mix(in srgb, var(--k-data) 32%, var(--bg-2));
         }
+        .plain {
+            fill: color-mix(in srgb, var(--ink-3) 40%, var(--bg-2));
+        }
         .excess {
             fill: color-mix(in srgb, var(--fault) 60%, var(--bg-2));
         }

@@ -6,12 +6,11 @@
     import Mark from './Mark.svelte';
     import TimeAxis from './TimeAxis.svelte';
 
-    let { data, panel, share, width, height, range }: PlotProps & { range: Range } = $props();
+    let { data, panel, share, width, height, range, extent }: PlotProps & { range: Range; extent: Range } = $props();
 
     const names = $derived(panel.marks.length > 0 ? [...new Set(panel.marks.map(({ row }) => row))] : ['']);
-    const left = $derived(margin.side + Math.max(...names.map((name) => (name ? textWidth(name, 13) + 6 : 0))));
     const origin = $derived(originOf(data));
-    const xAfter = $derived(linear(range, [left, width - margin.side - 6]));
+    const xAfter = $derived(linear(range, extent));
     const xOf = (ns: number): number => xAfter(ns - origin);
     const playhead = $derived(playheadOf(data, share));
     const limitX = $derived(xAfter(panel.limit * 1e6));
@@ -44,19 +43,22 @@
     const bandTop = $derived((rows[0]?.y ?? 0) - 11);
     const bandBottom = $derived((rows.at(-1)?.y ?? 0) + 11);
 
-    /** The limit's label moves aside for that of the first span, or below the strip if there is no room. */
+    /** The limit's label goes after that of the first span, or before it, or below the strip if there is no room. */
     const limitPlace = $derived.by(() => {
         const half = textWidth(panel.limitLabel, 13) / 2 + 2;
         const first = data.spans[0];
         const least = first ? xOf(first.fromNs) + textWidth(first.label, 13) + 12 + half : 0;
         const fits = least + half <= width && least - half <= limitX + 12;
-        return fits ? { x: Math.max(limitX, least), y: bandTop - 8 } : { x: limitX, y: bandBottom + 17 };
+        if (fits) return { x: Math.max(limitX, least), y: bandTop - 8 };
+        const spanX = Math.max(limitX, half) + half + 12;
+        const swaps = spanX + textWidth(first?.label ?? '', 13) <= width;
+        return swaps ? { x: limitX, y: bandTop - 8, spanX } : { x: limitX, y: bandBottom + 17 };
     });
 </script>
 
 {#each rows as { name, y } (name)}
     <text x="0" y={y + 4}>{name}</text>
-    <path class="axis" d="M{left} {y}H{width - margin.side}" />
+    <path class="axis" d="M{extent[0]} {y}H{width - margin.side}" />
 {/each}
 {#each share > 0 ? data.spans : [] as { fromNs, toNs, label }, i (i)}
     {@const [from, to] = [xOf(fromNs), xOf(Math.min(toNs, playhead))]}
@@ -72,7 +74,7 @@
         {#if panel.limitLabel && !panel.atLeast && to > limitX}
             <rect class="excess" x={limitX} y={bandTop} width={to - limitX} height={bandBottom - bandTop} />
         {/if}
-        <Label {text} x={from + textWidth(label, 13) / 2} y={bandTop - 8} {width} />
+        <Label {text} x={(limitPlace.spanX ?? from) + textWidth(label, 13) / 2} y={bandTop - 8} {width} />
     {:else if to >= from}
         <path class="bracket" d="M{from} {bandBottom + 1}v4H{to}v-4" />
         {#if limitPlace.y < bandTop}<Label {text} x={(from + to) / 2} y={bandBottom + 17} {width} />{/if}
@@ -80,7 +82,7 @@
 {/each}
 {#if panel.limitLabel}
     <path class="limit" d="M{limitX} {bandTop - 4}V{bandBottom + 5}" />
-    <Label text={panel.limitLabel} {...limitPlace} {width} tone="limit-label" />
+    <Label text={panel.limitLabel} x={limitPlace.x} y={limitPlace.y} {width} tone="limit-label" />
 {:else if data.spans.length < 2}
     <TimeAxis endNs={range[1]} xOf={xAfter} y={height - 3} {width} />
 {/if}

@@ -1,4 +1,5 @@
 // The geometry that the evidence panels share.
+import { textWidth } from '../stages/shared/geometry';
 import type { PanelData } from '../wire/gen/design_pb';
 import type { EvidencePanel } from '../wire/gen/task_pb';
 
@@ -26,7 +27,16 @@ export const breaksLimit = ({ limit, limitLabel, atLeast }: EvidencePanel, value
     limitLabel !== '' && (atLeast ? value < limit : value > limit);
 
 /** The time from which a strip measures its limit. */
-export const originOf = ({ spans, fromNs }: PanelData): number => spans[0]?.fromNs ?? fromNs;
+export const originOf = ({ spans, fromNs, panel }: PanelData): number =>
+    panel?.limitLabel && spans[0] ? spans[0].fromNs : fromNs;
+
+/** Where a panel's time axis starts and ends. Panels that cover the same time line up, whatever their rows are called. */
+export function axisExtent(data: PanelData, all: readonly PanelData[], width: number): Range {
+    const rows = all
+        .filter(({ fromNs, toNs }) => fromNs === data.fromNs && toNs === data.toNs)
+        .flatMap(({ panel }) => panel?.marks.map(({ row }) => (row ? textWidth(row, 13) + 6 : 0)) ?? []);
+    return [margin.side + Math.max(0, ...rows), width - margin.side - 6];
+}
 
 function ownRange(data: PanelData): Range {
     const origin = originOf(data);
