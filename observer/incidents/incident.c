@@ -247,10 +247,12 @@ struct incident_step *step_assert(struct incident_step *s, Orrery__IncidentStep_
 struct incident_step *step_add_harm(const struct tracker *t, struct incident *x, const char *key,
                                     Orrery__IncidentStep__Fact fact, node_set subjects)
 {
-    struct incident_step *s =
-        step_find(x, key) ? step_add_event(x, key, t->now)
-                          : reset_step(x, key, t->now, t->hides_bug ? 0 : INCIDENT_STEPS_MAX);
-    s->harm = !t->hides_bug;
+    /* Describing a harm could reveal a task's hidden bug, but a disagreement is only a symptom. */
+    bool hidden = t->hides_bug && fact != FACT(DIVERGED);
+    struct incident_step *s = step_find(x, key)
+                                  ? step_add_event(x, key, t->now)
+                                  : reset_step(x, key, t->now, hidden ? 0 : INCIDENT_STEPS_MAX);
+    s->harm = !hidden;
     return step_assert(s, fact, subjects);
 }
 

@@ -29,7 +29,7 @@ task:
   variants: ["bug=all-try, invariant=trials", "bug=only-errors, invariant=threshold", "bug=retry-storm, invariant=retries"]
   goal: >-
     The breaker in $n4 should open when half of its calls fail or take more than 500 ms, and it should later allow three trial calls.
-    Retries should be limited to 20% of purchases. Disrupt the database until $n4 sends it too many calls, and then identify the bug.
+    Sustained retries should be limited to 20% of purchases. Disrupt the database until $n4 sends it too many calls, and then identify the bug.
   prepare:
     - do: set n4 max_attempts=3
       until: [{event: breaker.Counted calls=10}]

@@ -173,6 +173,8 @@ static void describe_new_leader(struct tracker *t, struct incident *x, struct pa
     s->major = true;
     if (!m->leader)
         step_say(s, "No in-sync replica was left to lead %s.", PARTITIONS(s->total));
+    else if (t->hides_bug)
+        step_say(s, "The leadership of %s moved to %s.", PARTITIONS(s->total), NAMES(t, s->about));
     else
         step_say(s, "The leadership of %s moved to %s, which %s %s.", PARTITIONS(s->total),
                  NAMES(t, s->about), agree(s->about, "was", "were"),

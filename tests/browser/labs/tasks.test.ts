@@ -118,6 +118,27 @@ describe('tasks', () => {
         expect(complaints).toEqual([]);
     });
 
+    it('show the symptom of a hidden bug in the picture and the narration', async () => {
+        const { page, complaints } = await open(browser, desk, 'dark');
+        await visitLive(page, own.address, '#/tasks');
+        await page.getByLabel('Your name or student ID').fill('s2'); // With this name's bug, a participant aborts alone.
+        await page.getByRole('link', { name: /The balances do not add up/ }).click();
+        await page.getByText('No participant has voted yet').waitFor();
+        const run = await paused(own, page);
+        await page.getByLabel('Crash the coordinator before').selectOption('send Commit');
+        await page.getByRole('button', { name: 'Send a payment' }).click();
+        await received(run, 'pay Amy');
+        await run.runFor(12);
+        await page.locator('.measurements').getByText('$300').waitFor();
+        await page.getByRole('button', { name: 'Show timeline' }).click();
+        await page
+            .getByText(/committed on the coordinator but was rolled back/)
+            .first()
+            .waitFor();
+        expect(await page.getByText('but the client was not told').count()).toBe(0);
+        expect(complaints).toEqual([]);
+    });
+
     it('use the names of their lab, but send commands with node IDs', async () => {
         const { page, complaints } = await open(browser, desk, 'dark');
         await visitLive(page, own.address, '#/task/attention/wrong-weights');

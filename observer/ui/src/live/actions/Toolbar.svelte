@@ -73,14 +73,12 @@
         font-size: 14px;
         line-height: 1.2;
     }
-    @media (min-width: 900px) {
-        :global(.tasked) .picture-toolbar {
-            flex-wrap: wrap;
-            row-gap: 4px;
-        }
-        :global(.tasked) .instruction {
-            min-width: 180px;
-        }
+    :global(.tasked) .picture-toolbar {
+        flex-wrap: wrap;
+        row-gap: 4px;
+    }
+    :global(.tasked) .instruction {
+        min-width: 180px;
     }
     .instruction.optional {
         max-height: 2.4em;

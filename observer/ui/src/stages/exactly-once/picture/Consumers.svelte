@@ -94,7 +94,9 @@
             const redone = records.findLast((record) => record !== aborted && record.value === aborted?.value);
             const finished = aborted && received.some((record) => record.offset === redone?.offset);
             const twice = received.some((record) => record.state === 'duplicate');
-            const verdict = finished ? `got ${aborted.value} ${twice ? 'twice' : 'once'}` : '';
+            const times = received.filter((record) => record.value === aborted?.value).length;
+            const repeated = times > 2 ? `${times} times` : 'twice';
+            const verdict = finished ? `got ${aborted.value} ${twice ? repeated : 'once'}` : '';
             return { level, title: `read_${level} consumer`, row, verdict, twice };
         }),
     );

@@ -29,9 +29,9 @@
     const key = $derived(s.bursts.at(-1)?.key ?? s.keys[0] ?? '');
     const period = $derived(gateways[0]?.rule?.period ?? 1e9);
     const from = $derived(at - periods * period);
-    const pitch = $derived(Math.min(110, (height - 26) / Math.max(1, gateways.length)));
+    const pitch = $derived(Math.min(200, (height - 26) / Math.max(1, gateways.length)));
     const r = $derived(Math.min(pitch * 0.4, narrow ? 16 : 26));
-    const dot = $derived(narrow ? 2.5 : 4);
+    const dot = $derived(narrow ? 2.5 : pitch > 120 ? 6 : 4);
     const margin = $derived(narrow ? 8 : 28);
     const labelX = $derived(margin + 2 * r + 10);
     const left = $derived(narrow ? 176 : 280);
@@ -68,10 +68,15 @@
     {@const y = (i + 0.5) * pitch + 2}
     {@const { verdicts = [], acc = 0, shp = 0, rej = 0 } = gateway.lanes[key] ?? {}}
     {@const fault = processLabel(gateway)}
+    {@const delegates =
+        verdicts.length === 0 && s.asked.some((request) => request.key === key && request.verdicts[gateway.node])}
     <Disc x={margin + r} {y} {r} node={gateway.node} name={nameOf(gateway.node)} life={gateway.life} />
     <text class="strong" x={labelX} y={y - 2} font-size={narrow ? 12 : 15}>{algorithms[gateway.algorithm]}</text>
     <text x={labelX} y={y + 13} font-size="12" style:fill={fault ? 'var(--fault)' : undefined}
-        >{fault || fitText(left - labelX, 12, `${acc + shp} accepted, ${rej} rejected`, `${rej} rejected`)}</text
+        >{fault ||
+            (delegates
+                ? 'shares a counter'
+                : fitText(left - labelX, 12, `${acc + shp} accepted, ${rej} rejected`, `${rej} rejected`))}</text
     >
     <path d="M{left} {y}H{width - margin}" stroke="var(--line-2)" />
     {#each markPositions(forwardedRequests(verdicts, at).map((v) => v.out)) as x, k (k)}{@render mark(
