@@ -71,7 +71,7 @@ beats:
 exercises:
   - name: second-group
     after_beat: 1
-    situation: "Consumer 4 will subscribe with group.id=archive and auto.offset.reset=earliest."
+    situation: "Consumer 4 will subscribe with group.id=archive. It is set to read every record that is still available to it."
     ask: Which records will it receive?
     choices: [No records until a partition is free, Only the records after L, All records from A onward]
     show: [two-groups, second]
@@ -94,7 +94,7 @@ exercises:
       - Offset 4 belongs to the other group, and reading a record does not remove it.
       - ""
     tell:
-      - {of: first_commit, at: second, pause: true, say: "Consumer 4 gets all three partitions. Its group had no committed offsets, so [auto.offset.reset] made it start at offset 0."}
+      - {of: first_commit, at: second, pause: true, say: "Consumer 4 gets all three partitions. Its group had no committed offsets, so [auto.offset.reset]=earliest made it start at offset 0."}
       - {of: sweeping, at: second-offsets, pause: true, say: "The new group commits its own offsets, while those of the first group stay at 4."}
       - {of: caught_up, at: topic, pause: true, say: "Both groups have now processed every record, and the records are still in the log."}
     shot: {from: assigned, to: caught_up, pace: 0.4, explain: from_start}

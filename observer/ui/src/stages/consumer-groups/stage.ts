@@ -7,6 +7,7 @@ export default stage({
     picture: () => import('./picture/Picture.svelte'),
     drawings: {
         'two-groups': () => import('./chapters/TwoGroups.svelte'),
+        'commit-order': () => import('./chapters/CommitOrder.svelte'),
         departures: () => import('./chapters/Departures.svelte'),
     },
 });

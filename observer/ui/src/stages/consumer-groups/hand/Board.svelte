@@ -64,24 +64,21 @@
         <NodeBox
             node={broker}
             note="is the group coordinator{isBlocked(seen) ? ', and is waiting for a silent member' : ''}"
-            class="with-toolbar"
         >
-            <div class="toolbar controls">
-                <Choice
-                    label="Consumers use"
-                    options={{ eager: 'Eager', cooperative: 'Cooperative' }}
-                    value={strategyOf(s.stage)}
-                    move={(strategy) =>
-                        strategy === strategyOf(s.stage) ? setCooperative(s.stage.cooperative) : switchStrategy(s)}
-                    why={cannotSwitch}
-                />
-            </div>
-            <div class="decisions">
-                <Reason at="n{broker}" lines={1} />
-                <small>Consumers’ auto-commit is <b>{s.stage.autoCommits ? 'on' : 'off'}</b></small>
-            </div>
+            <Reason at="n{broker}" lines={1} />
             <Coordinator {s} {seen} />
         </NodeBox>
+        <div class="settings controls">
+            <Choice
+                label="Consumers use"
+                options={{ eager: 'Eager', cooperative: 'Cooperative' }}
+                value={strategyOf(s.stage)}
+                move={(strategy) =>
+                    strategy === strategyOf(s.stage) ? setCooperative(s.stage.cooperative) : switchStrategy(s)}
+                why={cannotSwitch}
+            />
+            <small>Auto-commit is <b>{s.stage.autoCommits ? 'on' : 'off'}</b></small>
+        </div>
         <div class="consumers">
             {#each consumers as node, i (node)}
                 {@const name = nameOf(s, node)}
@@ -171,9 +168,12 @@
     .grouping {
         --gap: 14px;
     }
-    .decisions {
+    .settings {
         display: flex;
-        justify-content: space-between;
+        gap: 12px;
+        align-items: center;
+        justify-content: end;
+        height: 62px;
         font-family: var(--cond);
         white-space: nowrap;
     }
@@ -181,7 +181,7 @@
         display: grid;
         grid-template-columns: repeat(3, minmax(0, 1fr));
         gap: var(--gap);
-        margin: 66px calc(var(--gap) / 2) 0;
+        margin: 0 calc(var(--gap) / 2);
     }
     .consumers > div {
         position: relative;
@@ -254,9 +254,6 @@
         }
         .grouping {
             --gap: 6px;
-        }
-        .consumers {
-            margin-top: 62px;
         }
         .consumer > :global(.nodebox) {
             grid-template: 'disc name' 'moves moves' 'reason reason' / 40px minmax(0, 1fr);

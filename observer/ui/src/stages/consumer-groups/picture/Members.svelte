@@ -56,9 +56,7 @@
     const rowEnd = $derived(column - (small ? 50 : 116));
     const labelWidth = $derived(small ? 22 : 82);
     // A running cluster soon has two-digit offsets, and a flag's pole must fit between them.
-    const slots = $derived(
-        clamp(4, Math.floor((rowEnd - labelWidth - 4) / (cluster ? 23 : 19)), show.has('unfinished') ? 6 : 16),
-    );
+    const slots = $derived(clamp(4, Math.floor((rowEnd - labelWidth - 4) / (cluster ? 23 : 19)), 16));
     const view = $derived({ group: names[0] ?? '', other: names[1], slots, show, rewound, consumerLabel });
     const alignedStart = $derived(Math.min(...s.partitions.map((p) => buildProgressRow(s, p, view).start)));
     const rows = $derived(

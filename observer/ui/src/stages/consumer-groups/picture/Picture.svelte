@@ -11,7 +11,6 @@
         // While the user is making a prediction, this part hides the consumers that took over the partitions after a
         // crash.
         'takeover',
-        'unfinished', // Marks a record whose offset was committed before its consumer had processed it.
         'hide-left', // Omits the consumers that have left the group.
         // Timeline variants: show only the first group, stop the second group at the crash, or show the rebalance
         // rounds.
@@ -104,7 +103,8 @@
         {/snippet}
     </Stack>
 {:else if evidence && show.has('timeline')}
-    {@const { fromNs, limit, limitLabel } = evidence}
+    {@const { limit, limitLabel } = evidence}
+    {@const fromNs = Math.min(evidence.fromNs, last.at - 1e9)}
     {@const limitNs = disruptionTime(lastState, names[0] ?? '', fromNs) + limit * 1e6}
     <Timeline
         {...common}

@@ -45,7 +45,7 @@
     const delay = $derived(consumerDelay(s, names));
     const fontSize = $derived(small ? 12 : period ? 14 : 15);
     const [left, right] = $derived([small ? 28 : 96, width - 8]);
-    const panel = $derived(Math.min(small ? 260 : 300, (height - 20) / Math.max(1, names.length)));
+    const panel = $derived(Math.min(small && !period ? 260 : 300, (height - 20) / Math.max(1, names.length)));
     const margin = $derived((height - 20 - panel * names.length) / 2);
     const head = $derived(period ? (period.title ? 42 : 24) : small ? 32 : 48);
     const pitch = $derived((panel - head - 16) / Math.max(1, s.partitions.length));

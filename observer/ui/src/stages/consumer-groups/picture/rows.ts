@@ -65,14 +65,13 @@ export function buildProgressRow(
     const oldest = Math.min(position, committed < 0 ? position : committed, repeats?.from ?? position);
     const ownStart = Math.max(0, Math.min(Math.ceil((end - slots) / SCROLL) * SCROLL, oldest - 1));
     const start = alignedStart !== undefined && end <= alignedStart + slots ? alignedStart : ownStart;
-    const isUnfinished = show.has('unfinished') && committed > position;
     const records = Array.from({ length: Math.max(0, Math.min(slots, end - start)) }, (_, i): RowRecord => {
         const offset = start + i;
         if (repeats && offset >= repeats.from && offset < repeats.to)
             return { offset, state: 'duplicate', subject: 'repeats' };
         if (skipped && offset >= skipped.from && offset < skipped.to)
             return { offset, state: 'lost', subject: 'repeats' };
-        if (isUnfinished && offset === position) return { offset, value: '…', state: 'highlighted' };
+        if (i === slots - 1 && end > offset + 1) return { offset, value: '…', color: 'var(--k-request)' };
         return offset < position ? { offset, state: 'faded' } : { offset, color: 'var(--k-request)' };
     });
     const spans: Span[] = [];
@@ -83,8 +82,6 @@ export function buildProgressRow(
         tenure && !(repeats && repeats.to > start)
             ? [positionPointer(tenure, Math.max(0, end - position), consumerLabel(tenure))]
             : [];
-    if (isUnfinished && tenure && pointers[0])
-        pointers[0].label = `${consumerLabel(tenure)} ${tenure.crashed ? 'never finished' : 'is processing'} record ${position}`;
     // Mark the committed offset only if it is in view. Otherwise, its flag would appear beside the wrong record.
     if (committed >= 0 && committed <= start + slots)
         pointers.push({
