@@ -13,7 +13,7 @@ ending:
     A read_committed consumer receives records in log order, so one open transaction holds back everything after it.
     Keep transactions short. If a producer disappears, the broker aborts its transaction after transaction.timeout.ms,
     which defaults to 60 seconds.
-  show: [consumers, stable]
+  show: [consumers, writers, stable]
   at: seen_deposit
 
 groups:
@@ -64,7 +64,7 @@ controls:
 
 beats:
   - title: Half a transfer
-    show: [consumers]
+    show: [consumers, writers]
     do: link all all --delay 20ms
     until:
       - {event: consumer.Began node=n4, after: run}
@@ -81,7 +81,7 @@ beats:
     shot: {from: debit, to: seen, pace: 0.02}
 
   - title: The transaction commits
-    show: [consumers, stable]
+    show: [consumers, writers, stable]
     do: "do n2 send - 'Bob +50'"
     until:
       - event: kafka.Record topic=ledger
@@ -96,7 +96,7 @@ beats:
     shot: {from: credit, to: released, pace: 0.03}
 
   - title: A third consumer reads the log
-    show: [consumers, fetched]
+    show: [consumers, writers, fetched]
     do: set n6 paused=false
     yours:
       say: "Let Orrery start a consumer for you, or run one of these commands in a terminal."
@@ -118,7 +118,7 @@ exercises:
     situation: "While the transfer is still open, another producer will write a deposit for Eve without a transaction."
     ask: When does the read_committed consumer receive the deposit?
     choices: [Immediately, After the transfer has ended, After its own producer commits]
-    show: [consumers, stable]
+    show: [consumers, writers, stable]
     hide: [stable]
     do: "do n3 send - 'Eve +20'"
     until:

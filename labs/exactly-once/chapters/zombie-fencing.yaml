@@ -1,7 +1,7 @@
 title: A zombie worker returns
 promise: Replace a stalled worker, and then let the old one wake up.
 revision: 3
-seconds: 45
+seconds: 49
 
 terms:
   - {name: producer epoch, say: "A counter for each transactional ID. The broker rejects requests that carry an old epoch."}
@@ -75,16 +75,16 @@ beats:
     within_ms: 20000
     tell:
       - {of: replaced, at: abort, pause: true, say: "Worker 2 registers the same ID, so the coordinator aborts the open transaction."}
-      - {at: successor, pause: true, say: "The abort and the takeover each raise the epoch, which is now {replaced.epoch}."}
+      - {at: coordinator, pause: true, say: "The abort and the takeover each raise the epoch, which is now {replaced.epoch}."}
       - {of: committed, at: log, pause: true, say: "Worker 2 bills the order and commits."}
     shot: {from: aborted, to: committed, pace: 0.15}
 
 exercises:
   - name: zombie-commits
     after_beat: 2
-    situation: "Worker 1 was only slow. It will wake up and try to commit its transaction."
+    situation: "Worker 1 was only slow. It will wake up and ask to commit, using the same transactional ID."
     ask: What does the coordinator do?
-    choices: [It accepts the commit, "It gives worker 1 a new epoch", It rejects the commit]
+    choices: [It reports that the latest transaction committed, It lets worker 1 retry with a new epoch, It rejects this and any later commit]
     show: [fencing]
     do: resume n3
     until:
@@ -100,6 +100,6 @@ exercises:
       - A producer gets a new epoch by registering, not by sending a request with an old one.
       - ""
     tell:
-      - {of: rejected, at: coordinator, say: "The commit carries epoch {rejected.epoch}, which is out of date."}
+      - {of: rejected, at: coordinator, say: "The commit carries epoch {rejected.epoch}, which is out of date. Without this check, it could commit worker 2's next transaction halfway through."}
       - {of: fenced, at: zombie, pause: true, say: "Worker 1 gets an error and must stop. This is [zombie fencing]."}
     shot: {from: rejected, to: fenced, pace: 0.02}

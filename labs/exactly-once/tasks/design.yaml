@@ -12,7 +12,7 @@ groups:
     protocol: producer
     count: 1
     roles: [{name: the producer, label: P}]
-    settings: [topic=input, autostart=false, rate=1000, linger_ms=30, "keys=", "values="]
+    settings: [topic=input, autostart=false, rate=1000, linger_ms=30, "keys=", values=A B C D E F G H I J K L]
     peers: [broker, producer]
   - name: worker
     protocol: worker

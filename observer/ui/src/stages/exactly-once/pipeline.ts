@@ -31,6 +31,7 @@ export interface Pipeline extends Topics {
     pendingOffset?: number | undefined; // The offset that the open transaction will commit.
     delay: string; // The delay that has been injected on all links, formatted for display, or ''.
     epoch: number; // The latest producer epoch, or -1 until a producer has registered a transactional ID.
+    epochs: readonly { epoch: number; byAbort: boolean }[]; // The latest epochs, and what started each one.
 }
 
 const appendRecord = (log: readonly RowRecord[], record: Omit<RowRecord, 'offset'>): RowRecord[] => [
@@ -67,9 +68,11 @@ function onTrace(s: Pipeline, h: Happening): Pipeline {
         }
         case 'kafka.Transaction': {
             const { epoch, state } = h.message as Transaction;
+            const byAbort = state === Transaction_State.PREPARE_ABORT;
+            const epochs = epoch === s.epoch ? s.epochs : [...s.epochs.slice(-2), { epoch, byAbort }];
             // Keep showing the previous transaction's outcome if the state is EMPTY, which only means that a producer
             // has registered.
-            return { ...s, epoch, transaction: state === Transaction_State.EMPTY ? s.transaction : state };
+            return { ...s, epoch, epochs, transaction: state === Transaction_State.EMPTY ? s.transaction : state };
         }
         default:
             return s;
@@ -137,6 +140,7 @@ export const pipeline: Reducer<Pipeline> = {
         transaction: Transaction_State.EMPTY,
         delay: '',
         epoch: -1,
+        epochs: [],
     },
     apply,
 };

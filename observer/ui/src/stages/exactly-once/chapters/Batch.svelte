@@ -1,4 +1,4 @@
-<!-- Follows each input record through a crash: what each run of the worker sent, and how often its result arrived. -->
+<!-- Follows the newest input records through a crash: what each run of the worker sent, and how often each result arrived. -->
 <script module lang="ts">
     export const parts = ['batch'];
 </script>
@@ -14,19 +14,24 @@
     import { logRecords, topicPartitions, type LogRecord } from '../../kafka/topics';
     import { committedOffset, findNodes, type Pipeline } from '../pipeline';
 
-    let { state: s, width, height, evidence, beads, onbead }: PictureProps<Pipeline> = $props();
+    let { state: s, end, width, height, evidence, beads, onbead }: PictureProps<Pipeline> = $props();
     type Cell = Omit<RowRecord, 'offset'>;
-    const LEFT = 68;
+    const [LEFT, INPUTS] = [68, 12];
     const STEPS = { read: 'read', write: 'send', save: 'commit offset', commit: 'commit', crash: 'crash', resume: '' };
     const frame = $derived(canvasFrame(width, height));
     const fromNs = $derived(evidence?.fromNs ?? 0);
     const [worker = 0] = $derived(findNodes(s, 'worker'));
-    const { topic = '', results = '' } = $derived(s.members[worker] ?? {});
-    const recentRecords = (name: string): LogRecord[] =>
-        topicPartitions(s, name)
+    const { topic, results } = $derived(s.members[worker] ?? { topic: '', results: '' });
+    const sent = $derived(
+        topicPartitions(s, results)
             .flatMap(logRecords)
-            .filter(({ at }) => at >= fromNs);
-    const inputs = $derived(recentRecords(topic));
+            .filter(({ at }) => at >= fromNs),
+    );
+    const inputs = $derived(
+        topicPartitions(end?.()?.state ?? s, topic)
+            .flatMap(logRecords)
+            .slice(-INPUTS),
+    );
     const steps = $derived(s.steps.filter(({ ns }) => ns >= fromNs));
     const crashNs = $derived(steps.find(({ step }) => step === 'crash')?.ns ?? Infinity);
     const firstRun = $derived([...new Set(steps.filter(({ ns }) => ns <= crashNs).map(({ step }) => STEPS[step]))]);
@@ -38,7 +43,7 @@
     );
 
     function sentCell({ value }: LogRecord, afterCrash: boolean): Cell {
-        const result = recentRecords(results).find((one) => one.value === value && one.at > crashNs === afterCrash);
+        const result = sent.find((one) => one.value === value && one.at > crashNs === afterCrash);
         if (!result) return { state: 'removed' };
         const isAborted = transactionOutcome(s.traffic, results, 0, result.offset) === 'aborted';
         return { value, state: isAborted ? 'aborted' : undefined };

@@ -9,6 +9,7 @@
     import type { Frame } from '../../kafka/partition/frame';
     import { layoutRow, type RowRecord } from '../../kafka/partition/layout';
     import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
+    import RecordBox from '../../kafka/partition/RecordBox.svelte';
     import { topicRecords, topicTitle, findWorkers, type Pipeline } from '../pipeline';
 
     interface Props {
@@ -22,7 +23,8 @@
     const { small, width, height } = $derived(frame);
     const line = $derived(small ? 18 : 25);
     const boxWidth = $derived(width / 2 - 12);
-    const coordinator = $derived({ x: 6, y: height * 0.45, width: width - 12, height: line * 2.7 });
+    const gutter = $derived(small ? 36 : 64); // Bills pass the coordinator on either side.
+    const coordinator = $derived({ x: gutter, y: height * 0.42, width: width - 2 * gutter, height: line * 4 });
     const nodes = $derived(findWorkers(s, 'exactly-once').slice(0, 2));
     const results = $derived(s.members[nodes[0] ?? 0]?.results ?? '');
     const id = $derived(s.settings[nodes[0] ?? 0]?.transactional_id ?? '');
@@ -42,7 +44,12 @@
             let response = ['OK', `epoch ${session?.epoch}`];
             if (commits) response = session?.state === 'ready' ? ['OK', 'committed'] : [];
             if (fenced) response = ['Error', 'old epoch'];
-            return { node, box, session, fenced, fault, request, response };
+            const hasWritten = s.steps.some((one) => one.node === node && one.step === 'write');
+            // Only a worker's latest exchange is drawn at full strength.
+            const isPast = commits
+                ? !fenced && Object.values(s.traffic.sessions).some((one) => one.fencedByEpoch >= 0)
+                : hasWritten;
+            return { node, hasWritten, isPast, box, session, fenced, fault, request, response };
         }),
     );
     function withEpochNote(record: RowRecord): RowRecord {
@@ -54,9 +61,9 @@
     }
     const row = $derived(
         layoutRow(topicRecords(s, results).map(withEpochNote), {
-            x: 6,
-            y: coordinator.y + coordinator.height + line * 2,
-            width: width - 12,
+            x: gutter,
+            y: coordinator.y + coordinator.height + line * 2.4,
+            width: coordinator.width,
             height: Math.min(60, height * 0.11),
             end: 4,
             minPitch: 50,
@@ -90,7 +97,7 @@
 {/snippet}
 
 <Canvas {frame} {spots} {beads} {onbead}>
-    {#each workers as { node, box, session, fenced, fault, request, response }, i (node)}
+    {#each workers as { node, hasWritten, isPast, box, session, fenced, fault, request, response }, i (node)}
         {@const from = box.y + box.height}
         <rect class="box" data-subject={i === 0 ? 'zombie' : 'successor'} class:down={fault} {...box} rx="6" />
         <text x={box.x + 9} y={box.y + line}
@@ -101,23 +108,61 @@
             >{session ? `epoch ${session.epoch}` : 'not started'}</text
         >
         {#if session}
-            {@const inset = small ? 6 : 50}
-            {@render message(request, box.x + inset, from, coordinator.y, 'var(--k-request)')}
-            {#if response.length > 0}
-                {@render message(
-                    response,
-                    box.x + box.width - inset,
-                    coordinator.y,
-                    from,
-                    fenced ? 'var(--fault)' : 'var(--ok)',
-                )}
-            {/if}
+            {@const inset = small ? 6 : 20}
+            <g opacity={isPast ? 0.4 : 1}>
+                {@render message(request, Math.max(box.x, gutter) + inset, from, coordinator.y, 'var(--k-request)')}
+                {#if response.length > 0}
+                    {@render message(
+                        response,
+                        Math.min(box.x + box.width, width - gutter) - inset,
+                        coordinator.y,
+                        from,
+                        fenced ? 'var(--fault)' : 'var(--ok)',
+                    )}
+                {/if}
+            </g>
+        {/if}
+        {#if hasWritten}
+            {@const [x, edge] = i === 0 ? [gutter * 0.7, row.left] : [width - gutter * 0.7, row.right]}
+            {@const y = row.y + row.height / 2}
+            <Wire
+                points={[
+                    { x, y: from },
+                    { x, y },
+                    { x: edge, y },
+                ]}
+                color="var(--ink-2)"
+            />
+            <text text-anchor="middle" transform="translate({x + (i === 0 ? -7 : 17)} {(from + y) / 2}) rotate(-90)"
+                >wrote a bill in epoch {session?.epoch}</text
+            >
         {/if}
     {/each}
     <rect class="box" data-subject="coordinator" {...coordinator} rx="6" />
-    <text class="title" x="15" y={coordinator.y + line}>Transaction coordinator</text>
-    {#if s.epoch >= 0}<text class="accent-text" x="15" y={coordinator.y + line * 2}>{id} is at epoch {s.epoch}</text
-        >{/if}
-    <text x="6" y={row.y - 9}>{topicTitle(results)}</text>
+    <text class="title" x={gutter + 9} y={coordinator.y + line}>Transaction coordinator</text>
+    {#each s.epochs as { epoch, byAbort }, i (i)}
+        <RecordBox
+            record={{
+                key: `epoch ${epoch}`,
+                value: byAbort ? 'abort' : 'registration',
+                state: epoch === s.epoch ? 'highlighted' : 'faded',
+            }}
+            x={gutter + ((i + 0.5) * coordinator.width) / 3}
+            y={coordinator.y + line * 2.6}
+            width={coordinator.width / 3 - 18}
+            height={line * 2}
+        />
+    {/each}
+    {#each row.slots.filter(({ record }) => record?.kind) as slot (slot.offset)}
+        {@const x = slot.x + slot.width / 2}
+        <Wire
+            points={[
+                { x, y: coordinator.y + coordinator.height },
+                { x, y: row.y - 3 },
+            ]}
+            color="var(--ink-2)"
+        />
+    {/each}
+    <text x={gutter + 24} y={row.y - 14}>{topicTitle(results)} log</text>
     <PartitionRow {row} />
 </Canvas>

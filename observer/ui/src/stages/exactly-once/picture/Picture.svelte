@@ -6,7 +6,7 @@
 
     export const parts = [
         ...['plain-producer', 'idempotent-producer', 'plain-worker', 'transactional-worker'],
-        ...['consumers', 'stable', 'fetched', 'fencing', 'guarantees', 'crashes'],
+        ...['consumers', 'stable', 'fetched', 'writers', 'fencing', 'guarantees', 'crashes'],
         ...['name', 'orders', 'readers', 'delay', 'emails'], // These add details to the transactional worker.
         // These parts draw nothing. Captions use them to point at a place in the picture.
         ...['producer', 'ack', 'log', 'sequences', 'offset', 'worker', 'abort', 'uncommitted', 'committed'],
@@ -108,7 +108,16 @@
             />{/snippet}
     </Stack>
 {:else if show.has('consumers')}
-    <Consumers {state} {last} {frame} stable={show.has('stable')} fetched={show.has('fetched')} {beads} {onbead} />
+    <Consumers
+        {state}
+        {last}
+        {frame}
+        stable={show.has('stable')}
+        fetched={show.has('fetched')}
+        writers={show.has('writers')}
+        {beads}
+        {onbead}
+    />
 {:else if show.has('transactional-worker')}
     <Transaction {state} {frame} {show} {asking} {beads} {onbead} />
 {:else if show.has('crashes')}

@@ -35,6 +35,12 @@
     }
 
     let { state: s, frame, show, asking, beads, onbead }: Props = $props();
+    const CHECKLIST = [
+        ['read', 'read order'],
+        ['write', 'write bill'],
+        ['save', 'save offset'],
+        ['commit', 'commit'],
+    ] as const;
     const { small, width, height } = $derived(frame);
     const font = $derived(small ? 12 : 17);
     const line = $derived(font * 1.6);
@@ -57,12 +63,22 @@
     const working = $derived(!down && s.working[node] !== undefined);
     const activity = $derived.by(() => {
         if (down) return 'crashed';
-        if (!working) return 'restarted';
+        if (!working) return 'crashed and restarted';
         // Omit the number of attempts, because it would give away the answer to the question of how many emails were
         // sent.
         if (marker === 'COMMIT' && bottom === 'emails') return `finished the ${order?.value ?? ''} order`;
         if (marker === 'COMMIT') return `processed ${order?.value ?? ''} ${bills.length > 1 ? 'twice' : 'once'}`;
         return `processing ${order?.value ?? ''}${bills[0]?.state === 'aborted' ? ' again' : ''}`;
+    });
+    const checklist = $derived.by(() => {
+        const steps = s.steps.filter((one) => one.node === node).map(({ step }) => step);
+        const run = steps.slice(steps.lastIndexOf('read'));
+        return CHECKLIST.map(([step, label]) => {
+            if (run.includes(step)) return { text: `✓ ${label}`, tone: 'ok-text' };
+            return run.includes('crash')
+                ? { text: `✕ ${label}`, tone: 'fault-text' }
+                : { text: `– ${label}`, tone: '' };
+        });
     });
     const statuses: Record<State, { text: string; tone: string }> = {
         [State.EMPTY]: { text: 'none', tone: '' },
@@ -77,9 +93,14 @@
     const gutter = $derived(small ? 30 : 70);
     const inner = $derived(width - 2 * gutter);
     const cell = $derived(height * 0.115);
-    const worker = $derived({ x: 2, y: 6, width: width * (small ? 0.46 : 0.36), height: line * 3.6 });
-    const coordinator = $derived({ ...worker, x: width - 2 - worker.width });
-    const below = $derived(worker.y + worker.height);
+    const worker = $derived({
+        x: 2,
+        y: 6,
+        width: width * (small ? 0.46 : 0.36),
+        height: line * (showsRequests ? 4.9 : 3.6),
+    });
+    const coordinator = $derived({ ...worker, height: line * 3.6, x: width - 2 - worker.width });
+    const below = $derived(coordinator.y + coordinator.height);
     const lower = $derived(height * 0.63);
     const layoutLog = (records: readonly RowRecord[], y: number, firstSlot = 0) =>
         layoutRow(
@@ -124,7 +145,7 @@
         });
     });
     const elbowPathToLog = (x: number, edge: number, y: number) => [
-        { x, y: below },
+        { x, y: x < width / 2 ? worker.y + worker.height : below },
         { x, y: y + cell / 2 },
         { x: edge, y: y + cell / 2 },
     ];
@@ -165,6 +186,13 @@
         {#if show.has('name')}
             <text class="accent-text" x={worker.x + 9} y={worker.y + line * 3}>transactional ID: “{id}”</text>
         {/if}
+        {#each showsRequests ? checklist : [] as { text, tone }, i (i)}
+            <text
+                class={tone}
+                x={worker.x + 9 + (i % 2) * worker.width * 0.48}
+                y={worker.y + line * (i < 2 ? 3.8 : 4.55)}>{text}</text
+            >
+        {/each}
         <rect class="box" data-subject="coordinator" {...coordinator} rx="6" />
         <text class="title" x={coordinator.x + 9} y={worker.y + line}>Transaction coordinator</text>
         {#if log.length > 0}
@@ -208,9 +236,9 @@
 
         {#if bottom === 'offsets' && latestBillSlot >= 0}
             {@const box = {
-                x: gutter + (latestBillSlot * inner) / 4 - 4,
+                x: gutter + (latestBillSlot * inner) / 4 - 8,
                 y: height * 0.38 - line - 6,
-                width: inner / 2 + 8,
+                width: inner / 2 + 16,
                 height: height * 0.32 + cell + line * 2 + 32,
             }}
             <rect class="outline" data-subject="transaction" {...box} rx="8" />
