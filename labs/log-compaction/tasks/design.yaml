@@ -109,7 +109,6 @@ task:
       readings: [{as: oldest, measure: count event='consumer.Read node=n4 key=A'}]
     - until:
         - {event: kafka.Record offset=18, after: deleted}
-        - {event: kafka.Rolled topic=changes offset>6, after: deleted, as: closed}
         - {event: kafka.Cleaned offset=6, after: deleted, as: erased}
       within_ms: 30000
       readings: [{as: segments, measure: count event='kafka.Rolled topic=changes offset>6 offset<=18', from: deleted}]
@@ -159,9 +158,7 @@ task:
           marks:
             - {event: kafka.Rolled topic=changes offset>6, label: a segment closes, style: request}
             - {event: kafka.Record key=D, label: daily update}
-          spans:
-            - {from: deleted, to: erased, label: tombstone in the log}
-            - {from: deleted, to: closed, label: segment is active}
+          spans: [{from: deleted, to: erased, label: tombstone in the log}]
           limit: $(1000 * $deadline)
           limit_label: "Deadline: $deadline days"
     - text: The broker creates at most $files segment files in 12 days

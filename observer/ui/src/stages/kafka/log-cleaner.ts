@@ -24,6 +24,7 @@ export interface CleanerState {
     visits: readonly { event: number; offset: number }[]; // The offset that each cleaner event refers to.
     finishedAt: number; // When the latest complete compaction pass ended.
     firstDirtyOffset: number; // All lower offsets have been compacted.
+    timer?: { offset: number; from: number; to: number }; // The retention period of the newest tombstone that was kept.
 }
 
 const removedMax = 256;
@@ -58,10 +59,15 @@ export function onKeyScanned(c: CleanerState, key: string, ns: number, m: Noted)
         startedAt: startsPass ? ns : c.startedAt,
     };
 }
-export const onRecordCopied = (c: CleanerState, m: Kept): CleanerState => ({
-    ...c,
-    kept: [...c.kept, Number(m.offset)],
-});
+export function onRecordCopied(c: CleanerState, ns: number, m: Kept): CleanerState {
+    const [offset, remainingNs] = [Number(m.offset), Number(m.expiresInMs) * 1e6];
+    const startsTimer = remainingNs > 0 && offset > (c.timer?.offset ?? -1);
+    return {
+        ...c,
+        kept: [...c.kept, offset],
+        timer: startsTimer ? { offset, from: ns, to: ns + remainingNs } : c.timer,
+    };
+}
 export const onSegmentsReplaced = (c: CleanerState, ns: number, m: Replaced): CleanerState => ({
     ...c,
     offsetMap: {},

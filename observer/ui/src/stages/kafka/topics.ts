@@ -636,7 +636,7 @@ const handlers: Record<string, (s: Topics, h: Happening, m: never) => Topics> = 
     'kafka.Fetched': onFetched,
     'kafka.Rolled': (s, h, m: Rolled) => updateCleaner(s, h, m, (c) => onSegmentRolled(c, m)),
     'kafka.Noted': (s, h, m: Noted) => updateCleaner(s, h, m, (c) => onKeyScanned(c, decodeText(m.key), h.ns, m)),
-    'kafka.Kept': (s, h, m: Kept) => updateCleaner(s, h, m, (c) => onRecordCopied(c, m)),
+    'kafka.Kept': (s, h, m: Kept) => updateCleaner(s, h, m, (c) => onRecordCopied(c, h.ns, m)),
     'kafka.Replaced': (s, h, m: Replaced) => updateCleaner(s, h, m, (c) => onSegmentsReplaced(c, h.ns, m)),
     'kafka.Cleaned': onRecordsRemoved,
     'kafka.Group': (s, h, m: never) => ({ ...s, groups: onGroupState(s.groups, h, m) }),

@@ -17,6 +17,7 @@
         'original', // Adds the log as it was before compaction.
         'offsets',
         'tombstone', // Keeps the removed records of a deleted key visible, struck through.
+        'timer', // Draws the tombstone's retention period.
         'gaps', // Leaves an empty slot for each removed record.
         'hops', // Draws the newest consumer's path from record to record.
         'history', // Highlights the records that retention has kept but compaction has removed.
@@ -71,6 +72,7 @@
     import Log from './Log.svelte';
     import Race from './Race.svelte';
     import Table from './Table.svelte';
+    import TombstoneTimer from './TombstoneTimer.svelte';
 
     let {
         state,
@@ -101,9 +103,9 @@
     const consumerName = (node: number) => s.members[node]?.name ?? 'your consumer';
     const isOffline = (node: number) =>
         !!s.paused[node] || s.members[node]?.life !== 'running' || connection(cluster, node, main?.leader ?? 0).broken;
-    // Returns the consumers to draw. A comparison or a rebuild shows only each topic's newest consumer.
+    // Returns the consumers to draw. A comparison has only each topic's newest one, and a rebuild omits the first.
     const visibleConsumers = (p: Partition) =>
-        topicConsumers(last, p.topic).slice(compares || show.has('rebuilt') ? -1 : 0);
+        topicConsumers(last, p.topic).slice(compares ? -1 : show.has('rebuilt') ? 1 : 0);
 
     const deletion = $derived.by(() => {
         const written = allWrittenRecords(topicLogs(last)[0]);
@@ -328,7 +330,9 @@
         })),
     );
     const gaugeBox = $derived({ ...raceBox, y: frame.height - 72, height: 72 });
-    const logsHeight = $derived(sandbox ? chainBox.y - 10 : show.has('dirty') ? gaugeBox.y : frame.height);
+    const logsHeight = $derived(
+        sandbox ? chainBox.y - 10 : show.has('dirty') || show.has('timer') ? gaugeBox.y : frame.height,
+    );
     const layout = $derived(layoutLogsAndTable({ ...frame, height: logsHeight }, logs, keys.length, reserved));
 
     function markerPosition(bead: Bead): Point {
@@ -423,6 +427,12 @@
         />
     {/each}
     {#if main && show.has('dirty') && !sandbox}<DirtyRatio partition={main} box={gaugeBox} small={frame.small} />{/if}
+    {#if deletion && show.has('timer')}<TombstoneTimer
+            timer={main?.cleaner.timer}
+            {at}
+            box={gaugeBox}
+            small={frame.small}
+        />{/if}
     {#if rows.length > 0}<Table layout={layout.table} {keys} {rows} small={frame.small} />{/if}
     {#if sandbox}<NodeChain {stops} {cluster} box={chainBox} gap={frame.width / 6} small={frame.small} />{/if}
     {#if sandbox && deletion && deletion.at >= attemptStartNs}
