@@ -165,6 +165,7 @@ beats:
       - {as: lost, measure: forgotten}
       - {as: resent, measure: "count event='kafka.Record node=n$next'"}
     tell:
+      - {of: outcome, at: controller, if: "{attempt} > 1", say: "Brokers 1 and 2 swap roles in every attempt."}
       - {of: outcome, at: produce, if: "{resent} > 0", say: "The record survives. The old leader never acknowledged it, so the producer resent its copy."}
       - {of: outcome, if: "{lost} > 0", say: "The record is lost, because neither the new leader nor the producer has it."}
       - {of: outcome, at: lost, if: "{lost} > 0", say: "When the old leader returns, it will truncate its log to match."}

@@ -74,7 +74,7 @@ beats:
       - {event: consumer.Read key=hall value=off, as: obeyed}
     within_ms: 20000
     tell:
-      - {of: queued, at: producer, pause: true, say: "Producer B is now configured to use murmur2. This time, both commands go to partition 0."}
+      - {of: queued, at: producer, pause: true, say: "Producer B is now configured to use murmur2. We reset the lamp and resend both commands, which go to partition 0."}
       - {of: obeyed, at: lamps, pause: true, say: "Consumer 1 applies the commands in order, so the lamp is off at the end."}
     shot: {from: again, to: obeyed, pace: 0.09}
 
@@ -82,9 +82,9 @@ exercises:
   - name: other-hash
     after_beat: 2
     at: waits
-    situation: Producer B will send “off”, and CRC32 maps “hall” to partition 2. Consumer 1 resumes afterward.
-    ask: How does the lamp end up?
-    choices: ["On, because “off” overtakes “on”", "Off, because the broker keeps each key in order", "On, because the broker rejects “off”"]
+    situation: Producer B will send “off” with the same key, and then consumer 1 will resume.
+    ask: Is the lamp guaranteed to end up off?
+    choices: ["No, because “off” can overtake “on”", "Yes, because the broker keeps each key in order", "No, because the broker can reject “off”"]
     show: [history, topic, partitioner, hash-names, lamps]
     do: do n3 send hall off
     until:

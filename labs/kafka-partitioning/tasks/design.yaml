@@ -86,9 +86,8 @@ task:
     - {if: $key = round-robin, do: set n2 partitioner=round-robin}
     - until:
         - {event: producer.Learned partitions=$partitions, after: run, as: topic}
-        - {event: consumer.Began, count: $partitions, after: run, then: set n3 paused=true}
-        - {event: setting node=n3, as: stalled}
-  workload:
+        - {event: consumer.Began, count: $partitions, after: run, then: set n3-n$($partitions + 2) paused=true}
+        - {event: setting, count: $partitions, as: stalled}
     - if: $traffic = even
       do: do n2 send $a1 A1 $a1 A1 $a2 A2 $a2 A2 $b1 B1 $b1 B1 $b2 B2 $b2 B2 $c1 C1 $c1 C1 $c2 C2 $c2 C2
     - if: $traffic = hot-group
@@ -97,8 +96,10 @@ task:
       do: do n2 send $a1 A1 $a1 A1 $a1 A1 $a1 A1 $a1 A1 $a1 A1 $a1 A1 $a2 A2 $b1 B1 $b2 B2 $c1 C1 $c2 C2
     - until: [{event: kafka.Record, count: 12, after: stalled, as: written}]
       readings: [{as: load, measure: count event='kafka.Record partition=0', from: stalled}]
+  workload:
     # Consumer 1 has stalled on A1's first record, so every record that was processed in the meantime has overtaken it.
-    - wait_ms: 500
+    - {if: $partitions > 1, do: set n4-n$($partitions + 2) paused=false}
+    - wait_ms: $(6 * $record_ms + 100)
       readings:
         - {as: ahead_item, measure: count event='consumer.Read value=A1', from: stalled}
         - {as: ahead_group, measure: count event='consumer.Read value!=B1 value!=B2 value!=C1 value!=C2', from: stalled}
@@ -113,7 +114,7 @@ task:
       headline: Partition 0’s consumer got more records than it can process.
       hint: Look at what shares partition 0. More partitions can separate different keys, but they cannot split one key.
       taught_by: step 5
-      evidence: [{kind: picture, title: One second of traffic, to: written, show: [load], limit: $capacity, limit_label: "Limit: $capacity per second"}]
+      evidence: [{kind: picture, title: One second of traffic, from: stalled, to: written, show: [load], limit: $capacity, limit_label: "Limit: $capacity per second"}]
     - if: $scope != round-robin
       text: Records that depend on each other are processed in order
       check: "{ahead_$scope} = 0"

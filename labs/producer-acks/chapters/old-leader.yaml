@@ -55,8 +55,8 @@ beats:
 exercises:
   - name: diverged-logs
     after_beat: 1
-    situation: "Broker 1 will restart with X and Y in its log."
-    ask: What will its log hold once it has caught up?
+    situation: "Broker 1 will restart with X and Y in its log. Both Y and Z were acknowledged."
+    ask: What will its log hold a few seconds later?
     choices: ["X, Y and Z", X and Z, X and Y]
     show: [replicas, acks, buffer, epochs]
     do: restart n1

@@ -14,8 +14,8 @@ ending:
   at: acked_b
 
 beats:
-  - title: Three copies in memory
-    show: [replicas, acks, buffer, memory]
+  - title: Three copies
+    show: [replicas, acks, buffer]
     do: [link all all --delay 30ms, set n6 acks=all]
     until:
       - event: kafka.Broker node=n1
@@ -31,7 +31,6 @@ beats:
     within_ms: 20000
     tell:
       - {of: acked_a, at: ack, pause: true, say: "With acks=all, record A is acknowledged once all three replicas have appended it to their log files."}
-      - {of: acked_a, at: cache, pause: true, say: "Those writes have reached only the operating system's [page cache], which is in memory and is flushed to disk later."}
     shot: {from: sent_a, to: acked_a, pace: 0.04}
 
   - title: Forcing records to disk
@@ -64,9 +63,9 @@ exercises:
     after_beat: 1
     situation: "All three brokers will lose power at the same moment, and then restart."
     ask: What happens to A?
-    choices: [A replica restores it, The producer resends it, It is lost for good]
+    choices: [The brokers recover it from their logs, The producer resends it, It is lost for good]
     show: [replicas, acks, buffer, memory]
-    hide: [buffer]
+    hide: [buffer, memory]
     do: power n1,n2,n3 --lose all
     until:
       - {event: exit, count: 3, as: dark}
@@ -84,6 +83,7 @@ exercises:
       - The producer discarded A when it was acknowledged.
       - ""
     tell:
-      - {of: dark, at: cache, pause: true, say: "The page cache survives a process crash, but not a power failure."}
-      - {of: recovered, at: disk, pause: true, say: "The brokers restart with empty logs, although A was acknowledged with acks=all."}
+      - {of: dark, at: cache, pause: true, say: "Each append had reached only the operating system's [page cache], which is in memory and is flushed to disk later."}
+      - {of: dark, at: replicas, pause: true, say: "The page cache survives a process crash, but not a power failure."}
+      - {of: recovered, at: disk, pause: true, say: "The brokers restart with empty logs and elect a leader. One surviving replica would have saved A."}
     shot: {from: dark, to: recovered, pace: 1}

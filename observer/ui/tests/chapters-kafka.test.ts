@@ -23,7 +23,7 @@ it(`draws the epoch request and the response that were sent (seed ${seed})`, asy
 
 it(`draws a record on the disk only after a sync (seed ${seed})`, async () => {
     const pictureAt = await play('producer-acks/page-cache');
-    expect(pictureAt('is in memory')?.match(/page cache A disk empty/g)).toHaveLength(3);
+    expect(pictureAt('is in memory')?.match(/cache erased A disk empty/g)).toHaveLength(3);
     expect(pictureAt('empty logs')?.match(/page cache empty disk empty/g)).toHaveLength(3);
     expect(pictureAt('fails again')?.match(/cache erased B disk B/g)).toHaveLength(3);
 });
@@ -43,4 +43,21 @@ it(`draws LeaveGroup only for a consumer that has sent it (seed ${seed})`, async
     const pictureAt = await play('consumer-groups/leaving-and-stalling');
     expect(pictureAt('background thread')).not.toContain('LeaveGroup');
     expect(pictureAt('sends LeaveGroup')).toMatch(/is removed.*gets stuck.*LeaveGroup.*no poll for 3.0 s/);
+});
+
+it(`draws a skipped record only in the group that commits first (seed ${seed})`, async () => {
+    const pictureAt = await play('consumer-groups/commit-first');
+    expect(pictureAt('never processes')).toMatch(/start at 0 A 0 processed.*commit 1 start at 1 A 0 skipped/);
+});
+
+it(`draws every producer epoch and its cause (seed ${seed})`, async () => {
+    const pictureAt = await play('exactly-once/zombie-fencing');
+    expect(pictureAt('raise the epoch')).toContain('epoch 0 registration epoch 1 abort epoch 2 registration');
+});
+
+it(`withholds the records behind an open transaction until it ends (seed ${seed})`, async () => {
+    const pictureAt = await play('exactly-once/open-transactions');
+    expect(pictureAt('cannot read past')?.match(/withheld/g)).toHaveLength(2);
+    expect(pictureAt('broker appends')).toContain('last stable offset');
+    expect(pictureAt('advances')).not.toContain('withheld');
 });

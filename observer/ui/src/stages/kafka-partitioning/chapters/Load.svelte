@@ -19,9 +19,12 @@
     let { state: s, end, width, height, show, evidence, beads, onbead }: PictureProps<History> = $props();
     const [LEFT, HEAD, FOOT, MIN_SLOTS] = [28, 30, 22, 8];
     const frame = $derived(canvasFrame(width, height));
-    const scope = $derived(Object.entries(SCOPES).find(([part]) => show.has(part))?.[1]);
+    const last = $derived(end?.()?.state ?? s);
+    const scope = $derived(
+        last.consumed.length === 0 ? undefined : Object.entries(SCOPES).find(([part]) => show.has(part))?.[1],
+    );
     const sent = $derived(
-        (end?.()?.state ?? s).partitions
+        last.partitions
             .flatMap((p) => logRecords(p).map((record) => ({ ...record, partition: p.index })))
             .sort((a, b) => a.event - b.event)
             .map((record, i) => ({ ...record, number: i + 1 })),
@@ -35,7 +38,7 @@
             length: sent.filter(({ partition }) => partition === p.index).length,
             records: logRecords(p)
                 .flatMap(({ offset }) => lookUp(p.index, offset))
-                .map((one) => ({ ...one, isWrong: one.offset >= (evidence?.limit ?? Infinity) })),
+                .map((one) => ({ ...one, isWrong: !!evidence?.limitLabel && one.offset >= evidence.limit })),
         }));
 
     function orderRow(prefix: string) {

@@ -25,7 +25,7 @@
     const layout = $derived(layoutWithGaps(frame, nodes.length));
     const leaderIndex = $derived(nodes.indexOf(p?.leader ?? 0));
     const leader = $derived(layout.brokers[leaderIndex]);
-    const slots = $derived(Math.max(2, ...nodes.map((node) => p?.replicas[node]?.end ?? 0)));
+    const slots = $derived(Math.max(3, ...nodes.map((node) => p?.replicas[node]?.end ?? 0)));
     const epochAt = (node: number, offset: number): number => findStoredBatch(s.storage, node, offset)?.epoch ?? 0;
 
     function rowOf(node: number, box: Rect): Row {

@@ -58,6 +58,8 @@
 {/snippet}
 
 <Cluster state={s} {last} {at} {frame} {show} {beads} {onbead}>
+    <!-- The Fetch arrows are left out, because they would seem to write to the disks. -->
+    {#snippet replication()}{/snippet}
     {#snippet log(node: number, area: Rect)}
         {@const { cache, disk, hasSynced } = tiersOf(node)}
         {@const left = {
