@@ -1,127 +1,130 @@
-title: Correct a network with one weight
-promise: Use the chain rule to choose which weight to change, in which direction, and by how much.
+title: Repair a network
+promise: Read the gradients and the loss of a failed training run, and fix its cause.
 
 groups:
   - protocol: backpropagation
     count: 1
     roles: [{name: the network, label: N}]
-    settings: [seed=$weights, hidden=2, batch=1, points=20, grain=phase, every_ms=1, by_hand=true]
+    settings: [seed=$weights, data=$data, activation=$old_activation, "hidden=$hidden", rate=$old_rate,
+      batch=16, burst=3, by_hand=true, every_ms=10, check_every=1000]
 
 task:
   kind: tune
-  goal: Change one weight, by at most 0.2, so that the loss falls by about $drop.
+  goal: This training run failed. Find the cause, and change one setting to fix it.
   design:
-    # The numbers are those of the network with the seed `weights`. The rules below check them against the run.
     situations:
-      - story: A spam filter has misjudged one message.
-        answer: raise-c
-        values: [weights=21, best=C, x=1.26, y=-0.31, slope1=0.24, slope2=0.99, out1=-0.92, out2=1.0, signal=-0.71, loss=1.237, drop=0.09]
-      - story: A fruit sorter is unsure about one apple.
-        answer: lower-d
-        values: [weights=114, best=D, x=-0.25, y=0.91, slope1=0.97, slope2=0.94, out1=0.17, out2=0.9, signal=0.44, loss=0.58, drop=0.04]
-      - story: A fraud detector has misjudged one payment.
-        answer: raise-b
-        values: [weights=10, best=B, x=0.09, y=0.63, slope1=0.83, slope2=0.68, out1=-1.41, out2=-0.68, signal=0.72, loss=1.289, drop=0.075]
-      - story: A smoke alarm is unsure about one reading.
-        answer: lower-a
-        values: [weights=82, best=A, x=-0.65, y=0.15, slope1=1, slope2=0.95, out1=1.11, out2=-0.38, signal=-0.51, loss=0.711, drop=0.045]
-      - story: A plant classifier has mislabeled one leaf.
-        answer: raise-d
-        values: [weights=44, best=D, x=0.19, y=0.54, slope1=0.91, slope2=0.79, out1=0.51, out2=-1.35, signal=0.68, loss=1.147, drop=0.055]
-      - story: A rain forecaster is unsure about one day.
-        answer: lower-c
-        values: [weights=4, best=C, x=-0.48, y=-0.11, slope1=0.94, slope2=0.91, out1=-0.22, out2=1.19, signal=-0.43, loss=0.557, drop=0.02]
-      - story: A quality checker is unsure about one part.
-        answer: raise-a
-        values: [weights=12, best=A, x=0.44, y=-0.17, slope1=0.98, slope2=0.65, out1=-1.14, out2=0.14, signal=0.48, loss=0.657, drop=0.03]
-      - story: A step counter has misjudged one movement.
-        answer: lower-b
-        values: [weights=102, best=B, x=0, y=-0.56, slope1=0.86, slope2=0.66, out1=0.77, out2=-0.39, signal=-0.63, loss=0.986, drop=0.03]
+      - story: A deep network should detect faulty welds, but it gives every weld the same label.
+        answer: vanishing
+        values: [data=circles, old_activation=sigmoid, old_layers=4, old_width=4, "hidden=4,4,4,4", old_rate=0.3, best_activation=tanh]
+      - story: A small sensor must recognize normal readings, but it cannot enclose them.
+        answer: narrow
+        values: [data=circles, old_activation=tanh, old_layers=2, old_width=2, "hidden=2,2", old_rate=0.3, budget=10, best_width=4]
+      - story: A fraud detector was trained in a hurry, and its predictions are useless.
+        answer: overshoot
+        values: [data=moons, old_activation=tanh, old_layers=3, old_width=4, "hidden=4,4,4", old_rate=10, best_rate=1]
+      - story: A team keeps adding layers to its fruit sorter, but the results never improve.
+        answer: linear
+        values: [data=moons, old_activation=linear, old_layers=3, old_width=6, "hidden=6,6,6", old_rate=0.3, best_activation=tanh]
+      - story: A hearing aid must tell speech from noise. Its chip can compute only sigmoids.
+        answer: deep
+        values: [data=xor, old_activation=sigmoid, old_layers=4, old_width=6, "hidden=6,6,6,6", old_rate=1, weights=1, best_layers=1]
+      - story: A spam filter improves with every update, but its training time runs out.
+        answer: slow
+        values: [data=moons, old_activation=relu, old_layers=2, old_width=6, "hidden=6,6", old_rate=0.01, best_rate=0.3]
+      - story: A smoke detector stopped learning after its first few updates.
+        answer: overshoot
+        values: [data=circles, old_activation=relu, old_layers=3, old_width=6, "hidden=6,6,6", old_rate=10, best_rate=1]
+      - story: A thermostat must notice when two sensors disagree, and it has little memory.
+        answer: narrow
+        values: [data=xor, old_activation=tanh, old_layers=2, old_width=1, "hidden=1,1", old_rate=0.3, budget=6, best_width=2]
     values:
-      - highest=$($loss - 0.8 * $drop)
-      - lowest=$($loss - 1.2 * $drop)
-      - neuron=$(1 + ($weight = C or $weight = D))
-      - input=$(1 + ($weight = B or $weight = D))
-      - signal1=$(round(100 * $signal * $out1 * $slope1) / 100)
-      - signal2=$(round(100 * $signal * $out2 * $slope2) / 100)
-      - a=$(round(100 * $signal1 * $x) / 100)
-      - b=$(round(100 * $signal1 * $y) / 100)
-      - c=$(round(100 * $signal2 * $x) / 100)
-      - d=$(round(100 * $signal2 * $y) / 100)
-      - steepest=$(($best = A) * $a + ($best = B) * $b + ($best = C) * $c + ($best = D) * $d)
-      - best_change=$(round(-100 * $drop / $steepest) / 100)
-      - estimate=$(-1 * $change * (($weight = A) * $a + ($weight = B) * $b + ($weight = C) * $c + ($weight = D) * $d))
+      - weights=685868448 # This is the seed of the initial weights.
+      - budget=0
+      - best_activation=$old_activation
+      - best_layers=$old_layers
+      - best_width=$old_width
+      - best_rate=$old_rate
+      - reshaped=$($layers != $old_layers or $width != $old_width)
     facts:
-      - The loss is **$loss**, and the output neuron’s error signal is **$signal**.
-      - Weights A and C multiply the input **$x**, while B and D multiply **$y**.
-      - A and B feed a neuron with the tanh slope **$slope1** and the outgoing weight **$out1**.
-      - C and D feed a neuron with the tanh slope **$slope2** and the outgoing weight **$out2**.
-    given: [{kind: picture, title: The network, to: ready, show: [edit]}]
+      - The failed run used **$old_layers layers** of width **$old_width**, the **$old_activation** activation and a learning rate of **$old_rate**.
+      - Each test trains a new network for 300 updates.
+      - A sigmoid’s slope is at most ¼, and tanh’s is at most 1. ReLU’s slope is 1 for positive sums and 0 otherwise.
+    invalid:
+      - {if: $answer = deep and $activation != sigmoid, say: This chip can compute only sigmoids. Change another setting.}
+    given:
+      - {kind: picture, title: The neurons and their gradients, to: failed, show: [repair]}
+      - {kind: picture, title: What the network learned, to: failed, show: [repair, outcome]}
     worked_solution:
-      - The hidden neurons’ error signals are $signal × $out1 × $slope1 = $signal1 and $signal × $out2 × $slope2 = $signal2.
-      - Multiplying by the inputs gives the gradients of A to D, which are $a, $b, $c and $d.
-      - "**Weight $best** has the steepest gradient. It must move against that gradient, by -$drop ÷ $steepest = **$best_change**."
+      - if: $answer = vanishing or $answer = deep
+        say: The gradient shrank on its way back, because the chain rule multiplied it by a slope of at most ¼ in every layer.
+      - {if: $answer = vanishing, say: "**Tanh** is up to four times as steep, so the first layer gets enough gradient to learn."}
+      - {if: $answer = deep, say: "With **one hidden layer**, the gradient passes through only one of those slopes."}
+      - if: $answer = narrow
+        say: Each neuron in the first layer draws one line, and later layers can only combine those lines. **$best_width neurons per layer** draw enough lines and fit the memory.
+      - if: $answer = overshoot
+        say: The loss jumped up, so the updates overshot. A **learning rate of $best_rate** is small enough to descend, but large enough to finish in time.
+      - if: $answer = linear
+        say: The boundary stayed straight, because linear layers combine into one linear function. **Tanh** lets it bend.
+      - if: $answer = slow
+        say: Every layer got a gradient and the loss fell smoothly, so the steps were just too small. A **learning rate of $best_rate** finishes in time.
   dials:
-    - {name: weight, title: Weight, start: A, choices: [A, B, C, D]}
-    - {name: change, title: Change, start: 0, min: -0.2, max: 0.2, step: 0.01}
+    - {name: activation, title: Activation, start: $old_activation, choices: [linear, sigmoid, tanh, relu], labels: [Linear, Sigmoid, Tanh, ReLU]}
+    - {name: layers, title: Hidden layers, start: $old_layers, choices: [1, 2, 3, 4]}
+    - {name: width, title: Neurons per layer, start: $old_width, choices: [1, 2, 4, 6]}
+    - {name: rate, title: Learning rate, start: $old_rate, choices: [0.01, 0.3, 1, 10]}
   prepare:
     - until: [{event: backpropagation.Network, after: run}]
-    - do: do n1 back
-      until: [{event: backpropagation.Loss, as: before}, {event: backpropagation.Layer layer=1 phase=gradient, as: ready}]
+    - do: do n1 train 300
+      until: [{event: backpropagation.Trained, as: failed}]
     - wait_ms: 10
   workload:
-    - do: do n1 nudge 1 $neuron $input
-      until: [{event: backpropagation.Nudge}]
-    - do: [do n1 adjust 1 $neuron $input $change, do n1 forward]
-      until: [{event: backpropagation.Loss, as: after}]
+    # Each changed setting gets one command, so that the run can count them.
+    - {if: $activation != $old_activation, do: set n1 activation=$activation}
+    - {if: $rate != $old_rate, do: set n1 rate=$rate}
+    - {if: $layers != $old_layers and $width != $old_width, do: set n1 hidden=$width}
+    - {if: $reshaped and $layers = 1, do: "set n1 hidden=$width"}
+    - {if: $reshaped and $layers = 2, do: "set n1 hidden=$width,$width"}
+    - {if: $reshaped and $layers = 3, do: "set n1 hidden=$width,$width,$width"}
+    - {if: $reshaped and $layers = 4, do: "set n1 hidden=$width,$width,$width,$width"}
+    - do: do n1 train 300
+      until: [{event: order, as: begun}, {event: backpropagation.Trained, as: trained}]
+      readings: [{as: changes, measure: count event='operator command.set', from: failed}]
   conditions:
-    - text: The change lowers the loss
-      check: "{after.loss} < {before.loss}"
-      rule: $estimate > 0
-      borderline: abs($estimate) < 0.002
-      found: The weight moved against its gradient.
-      failed: The weight did not move against its gradient.
-      headline: The loss did not fall.
-      hint: Multiply the signs along the path from the output back to the input. If the gradient is positive, lower the weight.
+    - text: The network mislabels at most 10 of the 200 points
+      check: "{trained.mistakes} <= 10"
+      found: It mislabels {trained.mistakes|point|points}. Layer 1 got {trained.fade as percent} as much gradient as the output.
+      headline: The network still mislabels {trained.mistakes|point|points}.
+      hint: Does the gradient reach the first layer? Does the loss jump, or fall too slowly? Can the first layer’s lines form the boundary that you need?
       taught_by: step 3
-      evidence: [{kind: picture, title: Your change to weight $weight, to: after, show: [edit, edited]}]
-    - text: The loss falls to $highest or less
-      check: "{after.loss} <= $highest"
-      rule: $estimate >= 0.8 * $drop
-      borderline: abs($estimate / $drop - 0.8) < 0.15
-      found: The loss is now {after.loss}.
-      headline: The loss is still too high.
-      hint: A gradient is the error signal times the outgoing weight, the slope and the input. Which of the four is steepest?
-      taught_by: step 5
       evidence:
-        - kind: chart
-          title: Is the step large enough?
-          bars: [{label: Loss, value: "{after.loss}"}]
-          limit: $highest
-          limit_label: At most $highest
-    - text: The loss stays above $lowest, because large steps disturb other examples
-      check: "{after.loss} >= $lowest"
-      rule: $estimate <= 1.2 * $drop
-      borderline: abs($estimate / $drop - 1.2) < 0.2
-      found: The step was small enough.
-      failed: The loss fell to {after.loss}.
-      headline: The step was larger than necessary.
-      hint: The loss changes by about the gradient times your change.
-      taught_by: step 2
-      evidence:
-        - kind: chart
-          title: Is the step small enough?
-          bars: [{label: Loss, value: "{after.loss}"}]
-          limit: $lowest
-          at_least: true
-          limit_label: At least $lowest
+        - {kind: picture, title: The neurons and their gradients, from: begun, to: trained, show: [repair]}
+        - {kind: picture, title: What the network learned, from: begun, to: trained, show: [repair, outcome]}
+        - {kind: chart, title: Mistakes, bars: [{label: Before, value: "{failed.mistakes}"}, {label: Now, value: "{trained.mistakes}"}], limit: 10, limit_label: At most 10}
+    - text: You change at most one setting, so that the test identifies the cause
+      check: "{changes} <= 1"
+      rule: ($activation != $old_activation) + ($layers != $old_layers) + ($width != $old_width) + ($rate != $old_rate) <= 1
+      found: You changed {changes|setting|settings}.
+      headline: You changed several settings, so the cause is still unknown.
+      hint: Undo your changes one at a time, and see which one the network needs.
+      evidence: [{kind: chart, title: Your changes, bars: [{label: Settings, value: "{changes}"}], limit: 1, limit_label: At most 1}]
+    - if: $budget > 0
+      text: The device can store the outputs of $budget hidden neurons for the backward pass
+      check: "{trained.neurons} <= $budget"
+      rule: $layers * $width <= $budget
+      found: The network has {trained.neurons|hidden neuron|hidden neurons}.
+      headline: The backward pass needs more memory than the device has.
+      hint: Backpropagation stores every neuron’s output. How few lines can separate these colors?
+      taught_by: step 4
+      evidence: [{kind: chart, title: Memory, bars: [{label: Neurons, value: "{trained.neurons}"}], limit: $budget, limit_label: At most $budget}]
   lesson: >-
-    A weight’s gradient is the product of the slopes on its path to the loss. Its sign says which way to move the weight,
-    and its size predicts the effect of a small step.
+    Failed training runs can have the same accuracy and different causes.
+    The gradients, the loss curve and the boundary tell you which setting to change.
   solution:
-    settings: [weight=$best, change=$best_change]
+    settings: [activation=$best_activation, layers=$best_layers, width=$best_width, rate=$best_rate]
   mistakes:
-    - {title: Moving along the gradient, settings: [weight=$best, change=$(-1 * $best_change)]}
-    - {title: Raising the weight as far as possible, settings: [weight=$best, change=0.2]}
-    - {title: Lowering the weight as far as possible, settings: [weight=$best, change=-0.2]}
-    - {title: Copying the change in the loss, settings: [weight=$best, change=$(round(-100 * $drop) / 100)]}
+    - {title: Copying the failed run, settings: [activation=$old_activation, layers=$old_layers, width=$old_width, rate=$old_rate]}
+    - {title: Taking the middle of every range, settings: [activation=sigmoid, layers=2, width=4, rate=0.3]}
+    - {title: Adding layers, settings: [activation=$old_activation, layers=4, width=$old_width, rate=$old_rate]}
+    - {title: Using the widest layers, settings: [activation=$old_activation, layers=$old_layers, width=6, rate=$old_rate]}
+    - {title: Taking the safest steps, settings: [activation=$old_activation, layers=$old_layers, width=$old_width, rate=0.01]}
+    - {title: Taking the largest steps, settings: [activation=$old_activation, layers=$old_layers, width=$old_width, rate=10]}

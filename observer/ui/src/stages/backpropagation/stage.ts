@@ -7,5 +7,5 @@ export default stage({
     view: () => import('./Backpropagation.svelte'),
     curves: async () => (await import('./loss')).lossCurves,
     picture: () => import('./picture/Picture.svelte'),
-    drawings: { activations: depth, depth },
+    drawings: { activations: depth, depth, repair: () => import('./chapters/Repair.svelte') },
 });

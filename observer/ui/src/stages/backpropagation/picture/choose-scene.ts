@@ -2,7 +2,6 @@
 import type { Sketch } from '../../shared/sketch/sketch';
 import type { Backpropagation } from '../backpropagation';
 import { drawChain, drawHiddenChain, drawBackpropSummary } from './chain';
-import { drawEdit } from './edit';
 import type { Cue } from './flow';
 import { drawForward, drawFiniteDifference, drawNudgePropagation } from './passes';
 import { drawBackward, drawCandidates, drawSignal } from './signals';
@@ -27,7 +26,6 @@ export const parts = [
     ['mini-batch', 'average'],
     ['valley', 'tangent', 'small-step', 'large-step'],
     ['rates', 'slow', 'fast'],
-    ['edit', 'edited'],
     ['sandbox', 'peak', 'curve', 'jump', 'gradients', 'average-gradients', 'neurons'],
 ].flat();
 
@@ -49,6 +47,5 @@ export function drawScene(s: Sketch, state: Backpropagation, cue: Cue, training 
     else if (s.has('mini-batch')) drawBatch(s, net);
     else if (s.has('valley')) drawLossAlongGradient(s, nets);
     else if (s.has('rates')) drawLearningRateComparison(s, nets);
-    else if (s.has('edit')) drawEdit(s, net);
     return s;
 }

@@ -37,7 +37,8 @@ export function networkUpTo(net: Net, layer: number, neuron: number): Net {
     };
 }
 
-function drawNeurons(s: Sketch, net: Net, box: Box): void {
+/** Returns a function that maps a layer to its x coordinate. */
+export function drawNeurons(s: Sketch, net: Net, box: Box): (layer: number) => number {
     const pitch = box.height / Math.max(...net.sizes);
     const side = Math.min(0.74 * pitch, box.width / net.sizes.length / 1.8);
     const at = (layer: number, neuron: number, shift = 0): Point => ({
@@ -54,21 +55,6 @@ function drawNeurons(s: Sketch, net: Net, box: Box): void {
             dashed: weight < 0,
         });
     }
-    const drawGradients = (part: string, line: number, title: string, sizes: number[]): void => {
-        const y = bottom(box) + (0.6 + 1.15 * line) * s.font;
-        const style = { tone: 'accent', size: 0.85 } as const;
-        // A small picture has no room for the numbers, so their marker stands below the first layer.
-        if (s.small) return s.marker(part, at(1, 0).x, bottom(box) - 0.3 * s.font);
-        s.marker(part, box.x - 1.05 * s.font, y);
-        if (net.broken || sizes.length === 0) return;
-        s.text(box.x, y, title, { ...style, align: 'start' });
-        if (line === 0) s.text(box.x, y - 1.15 * s.font, 'Gradient', { ...style, align: 'start', bold: true });
-        sizes.forEach((size, i) => s.text(at(i + 1, 0).x, y, `← ${short(size)}`, style));
-    };
-    const latest = net.health.map((layer) => layer.gradient);
-    const averages = net.gradientTotals.map((total) => total / net.reportedSteps);
-    drawGradients('gradients', 0, 'latest', latest);
-    drawGradients('average-gradients', 1, 'average', averages);
     net.sizes.forEach((size, layer) => {
         const { x } = at(layer, 0);
         if (layer > 0 && !s.small)
@@ -79,9 +65,29 @@ function drawNeurons(s: Sketch, net: Net, box: Box): void {
             else drawDecisionRegions(s, networkUpTo(net, layer, neuron), tile, 0.55, [18, 5]);
         }
     });
+    return (layer) => at(layer, 0).x;
 }
 
-function drawBoundary(s: Sketch, net: Net, box: Box, training: boolean): void {
+function drawNeuronsWithGradients(s: Sketch, net: Net, box: Box): void {
+    const x = drawNeurons(s, net, box);
+    const drawGradients = (part: string, line: number, title: string, sizes: number[]): void => {
+        const y = bottom(box) + (0.6 + 1.15 * line) * s.font;
+        const style = { tone: 'accent', size: 0.85 } as const;
+        // A small picture has no room for the numbers, so their marker stands below the first layer.
+        if (s.small) return s.marker(part, x(1), bottom(box) - 0.3 * s.font);
+        s.marker(part, box.x - 1.05 * s.font, y);
+        if (net.broken || sizes.length === 0) return;
+        s.text(box.x, y, title, { ...style, align: 'start' });
+        if (line === 0) s.text(box.x, y - 1.15 * s.font, 'Gradient', { ...style, align: 'start', bold: true });
+        sizes.forEach((size, i) => s.text(x(i + 1), y, `← ${short(size)}`, style));
+    };
+    const latest = net.health.map((layer) => layer.gradient);
+    const averages = net.gradientTotals.map((total) => total / net.reportedSteps);
+    drawGradients('gradients', 0, 'latest', latest);
+    drawGradients('average-gradients', 1, 'average', averages);
+}
+
+export function drawBoundary(s: Sketch, net: Net, box: Box, training: boolean): void {
     const plot = drawPoints(s, net, box, true, training);
     const wrong = [...net.labels.keys()].filter(
         (i) =>
@@ -99,7 +105,7 @@ function drawBoundary(s: Sketch, net: Net, box: Box, training: boolean): void {
     s.note('boundary', center(box).x, box.y - 1.1 * s.font, net.broken ? 'A number overflowed' : title, titleStyle);
 }
 
-function drawLosses(s: Sketch, net: Net, box: Box): void {
+export function drawLosses(s: Sketch, net: Net, box: Box): void {
     const f = s.font;
     const current: TrainingRun = { ...net, rate: net.trainedRate };
     // A run that was interrupted has no row in the results, so it gets no curve either.
@@ -173,7 +179,7 @@ export function drawSandbox(s: Sketch, net: Net, training = false): void {
     drawLosses(s, net, sliceRows(s.area, 0.64, 1));
     if (net.points.length === 0) return s.text(s.width / 2, center(upper).y, 'Open Details to see this data set.');
     s.note('neurons', center(network).x, upper.y - 1.1 * f, 'Neurons and weights', titleStyle);
-    drawNeurons(s, net, s.small ? network : inset(network, 0.7 * f, 0, 2.1 * f));
+    drawNeuronsWithGradients(s, net, s.small ? network : inset(network, 0.7 * f, 0, 2.1 * f));
     drawBoundary(s, net, { ...plane, height: Math.min(plane.height, plane.width) }, training);
     const legend = (box: Box, lines: string[]): void =>
         lines.forEach((line, i) => s.text(center(box).x, bottom(upper) + (1 + 1.2 * i) * f, line, { size: 0.85 }));
