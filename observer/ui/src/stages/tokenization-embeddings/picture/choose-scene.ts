@@ -7,7 +7,6 @@ import {
     drawTokenCountsByLanguage,
     drawMerges,
     drawCharacterAndWordTokens,
-    drawMergeTable,
     drawMergeTree,
     drawOwnWord,
     drawWordMerges,
@@ -28,7 +27,6 @@ export const parts = [
     ['opposites', 'result', 'spelling'],
     ['pipeline'],
     ['merge-tree'],
-    ['merge-table'],
     ['languages', 'longest'],
     ['skip-gram', 'score', 'negatives'],
     ['updates', 'first-word', 'second-word'],
@@ -53,6 +51,5 @@ export function drawScene(s: Sketch, state: Tokenization, action = '', selection
     else if (s.has('skip-gram')) drawSkipGram(s, state);
     else if (s.has('updates')) drawUpdates(s, state);
     else if (s.has('angle')) drawSimilarityAfterUpdates(s, state);
-    else if (s.has('merge-table')) drawMergeTable(s, state);
     return s;
 }

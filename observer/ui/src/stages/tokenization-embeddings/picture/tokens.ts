@@ -1,7 +1,6 @@
 // Draws the scenes about tokenization. They show three ways to split a phrase, and how byte-pair encoding (BPE) learns
 // and applies its merges.
 import { grouped } from '../../../model/format';
-import { isNarrow } from '../../shared/geometry';
 import {
     bottom,
     center,
@@ -14,7 +13,7 @@ import {
     type Tone,
 } from '../../shared/sketch/sketch';
 import { decodeBytes, fitFontSize, wrapWords, displayToken } from '../layout';
-import { mergePair, type Encoding, type MergeNode, type Tokenization } from '../tokenization';
+import type { Encoding, MergeNode, Tokenization } from '../tokenization';
 
 const spaceLegend = '␣ stands for a space.';
 const idStyle = { tone: 'accent', mono: true, size: 1.35, bold: true } as const;
@@ -227,34 +226,6 @@ export function drawWordMerges(s: Sketch, state: Tokenization): void {
         });
         if (whole) s.subject('word-merges', { ...row, height: 4.7 * f });
     });
-}
-
-/** Draws a column for each word, and a row with its tokens after each merge. */
-export function drawMergeTable(s: Sketch, { words, merges }: Tokenization): void {
-    const f = s.font;
-    const table = inset(s.area, 2 * f, 0, 0, (isNarrow(s.width) ? 4.4 : 14) * f);
-    const pitch = Math.min(3 * f, table.height / (merges.length + 1));
-    const cellWidth = table.width / words.reduce((cells, { word }) => cells + word.length + 1.6, 0);
-    merges.forEach(({ number, left, right, count }, i) => {
-        const pair = isNarrow(s.width) ? '' : `${displayToken(left)} + ${displayToken(right)}, `;
-        s.text(s.area.x, table.y + (i + 1.4) * pitch, `${number}: ${pair}${count} times`, {
-            align: 'start',
-            size: 0.9,
-        });
-    });
-    let x = table.x + 0.6 * cellWidth;
-    for (const { word, times } of words) {
-        const width = (word.length + 1) * cellWidth;
-        let tokens = [' ', ...word];
-        s.text(x + width / 2, table.y - f, times ? `${times} times` : 'new word', { tone: 'ink' });
-        [{ left: '', right: '' }, ...merges].forEach(({ left, right }, row) => {
-            tokens = mergePair(tokens, left, right);
-            drawTokens(s, { x, y: table.y + row * pitch, width, height: 0.8 * pitch }, tokens, (i) =>
-                tokens[i] === left + right ? 'accent' : tokens[i]?.length === 1 ? 'faint' : 'green',
-            );
-        });
-        x += width + 0.6 * cellWidth;
-    }
 }
 
 /** Draws a text's bytes with its merges below them, and returns the boxes of its current tokens. */
