@@ -17,7 +17,7 @@ it('runs the values of a slider on real processes, with the keyboard on a small 
     await visit(page, own.address, '#/lab/rate-limiting?step=2');
     const slider = page.getByRole('slider', { name: 'Burst size' });
     await slider.waitFor();
-    expect(await page.getByRole('button', { name: /^Explore/ }).count()).toBe(0);
+    expect(await page.getByRole('button', { name: /^Details/ }).count()).toBe(0);
 
     // A visit to the explore view leaves the step to the reader.
     await page.keyboard.press('i');

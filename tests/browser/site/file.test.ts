@@ -41,7 +41,7 @@ describe('a page that carries its run', () => {
         return { ...it, asked };
     }
     async function toInstrument(page: Page): Promise<void> {
-        await page.getByRole('button', { name: /^Explore/ }).click();
+        await page.getByRole('button', { name: /^Details/ }).click();
         await page.locator('main.stage svg').first().waitFor();
     }
     async function needle(page: Page): Promise<number> {

@@ -170,7 +170,7 @@ describe.runIf(site !== '')('the static site', () => {
         expect(names[0]).toContain(run);
         await page.getByText('because the tab was closed').first().waitFor();
         await page.locator('.tapes .what a').first().click();
-        await page.getByRole('button', { name: /^Explore/ }).click();
+        await page.getByRole('button', { name: /^Details/ }).click();
         await page.keyboard.press('l');
         await page.getByText('end of the recording').waitFor();
         await page.getByRole('article', { name: /^n3/ }).getByText('killed').first().waitFor();

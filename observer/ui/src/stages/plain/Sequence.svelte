@@ -78,7 +78,7 @@
 
 <Diagram {drawing} {frame} {lanes} title="Sequence diagram of this step" onlabel={({ step }) => step && onbead(step)} />
 {#if crowded || nodes.length < session.lanes.length - 1}
-    <p class="qq">Some messages do not fit in this diagram. Choose Explore to see them all.</p>
+    <p class="qq">Some messages do not fit in this diagram. Open Details to see them all.</p>
 {/if}
 
 <style>
