@@ -235,14 +235,13 @@
         location.hash = routeText({ page: 'fork', ...to });
     }
 
-    const rewinder = new TaskRewinder(
-        untrack(() => session),
-        looking,
-        {
-            live: () => liveView,
-            showsDetails: () => view === 'details',
-            isSettled: () => isSettled,
-        },
+    const rewinder = untrack(
+        () =>
+            new TaskRewinder(session, looking, {
+                live: () => liveView,
+                showsDetails: () => view === 'details',
+                isSettled: () => isSettled,
+            }),
     );
 
     function jump(ordinal: number): void {
