@@ -22,6 +22,19 @@ static const struct reported *find_first(const struct transaction *t, enum repor
 
 /* --- votes --- */
 
+/* Without this event, termination cannot be checked, and no fault can be aimed at a vote. */
+static void report_missing_event(struct run *r, const struct transaction *t, uint32_t voter)
+{
+    struct property *p = property_fail(r, PROPERTY_EVENTS,
+                                       "%s reported no 'prepared' event for transaction %" PRId64
+                                       ", which committed",
+                                       phrase_node(r, voter).text, t->id);
+    explain_transaction(r, p, t);
+    property_explain(
+        p,
+        "Every participant must vote, and it must report 'prepared' before it sends a yes vote.");
+}
+
 /* Checks that the vote of `voter` can have reached the node that acted on the commit. */
 static void check_vote(struct run *r, const struct transaction *t, uint32_t voter,
                        const struct involvement *n, const struct reported *commit)
@@ -32,6 +45,10 @@ static void check_vote(struct run *r, const struct transaction *t, uint32_t vote
         voter == t->call->node || position_boot(n->heard) < position_boot(n->answered);
     if (took_part(n) && (implied || (vote && vote->position < n->answered)))
         return;
+    if (took_part(n) && !vote) {
+        report_missing_event(r, t, voter);
+        return;
+    }
     const struct phrase name = phrase_node(r, voter);
     struct property *p =
         property_fail(r, PROPERTY_CAUSALITY,

@@ -56,7 +56,8 @@ static void vote_yes(const struct message *reply, void *context)
         return;
     t->state = PREPARED;
     t->prepared_at = node_now();
-    node_event("prepared", "{\"txn\":%lld}", t->id);
+    if (!mistake("vote-not-reported"))
+        node_event("prepared", "{\"txn\":%lld}", t->id);
     node_send(t->coordinator, "vote", "{\"txn\":%lld,\"balance\":%lld}", t->id, balance);
 }
 
