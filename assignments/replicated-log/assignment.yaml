@@ -7,18 +7,19 @@ services: lin-kv
 seeds: 50
 causal_checks: true
 scenarios:
-  - name: blackout
+  - name: restarts
     since: 1.5.0
-    summary: All nodes lose power after the last request.
+    summary: Nodes crash repeatedly after the last request.
     seeds: 3
     nodes: 3
-    duration: 6s
+    duration: 10s
     recovery: 6s
     rate: 20
     latency: 5ms
     key_count: 2
-    faults: [blackout, clock-origins]
-    fault_interval: 5s
+    faults: [kill, clock-origins]
+    fault_interval: 200ms
+    fault_delay: 5s
     settings: [timeout_ms=2000, requests_until_ms=3000]
   - name: steady
     milestone_percent: 50

@@ -20,6 +20,8 @@ enum { ROSTER_GROUPS_MAX = 4, ROSTER_SHARDS = 4 };
 
 /* The simulator adds this line to a program's log, where the checker looks for it. */
 #define PROGRAM_LOST_FILES "orrery: the power failure deleted this node's ordinary files"
+/* The same for a restart after a crash, in runs with causal checks. */
+#define PROGRAM_KEPT_FILES "orrery: this node's ordinary files survived the crash"
 
 struct roster {
     uint32_t nodes;

@@ -31,10 +31,12 @@ static void on_input(struct world *w, struct happening *h)
 
 static bool has_setting(const struct world *w, const char *setting)
 {
-    const struct cluster_instance *external = &w->groups.all[0].instances[0];
-    for (size_t i = 0; i < external->n_settings; i++)
-        if (strcmp(external->settings[i], setting) == 0)
-            return true;
+    for (size_t group = 0; group < w->groups.n; group++) {
+        const struct cluster_instance *instance = &w->groups.all[group].instances[0];
+        for (size_t i = 0; i < instance->n_settings; i++)
+            if (strcmp(instance->settings[i], setting) == 0)
+                return true;
+    }
     return false;
 }
 
@@ -204,12 +206,20 @@ static void choose_clock_origins(struct sim_node *n, struct random *r)
     n->program.wall_offset_us = 2 * (int64_t)random_below(r, SKEW_MAX_US) - SKEW_MAX_US;
 }
 
+static bool has_files(const struct sim_node *n)
+{
+    const struct sim_programs *programs = n->world->options.programs;
+    return n->program.running && programs->has_files && programs->has_files(n->program.running);
+}
+
 static void start_program(struct sim_node *n, Orrery__ProgramStep *saved)
 {
     struct world *w = n->world;
     struct sim_programs *programs = w->options.programs;
     if (n->program.lost_files)
         host_program_log(n->host, sim_moment(n), bytes_str(PROGRAM_LOST_FILES "\n"));
+    else if (has_setting(w, "causal_checks=true") && has_files(n))
+        host_program_log(n->host, sim_moment(n), bytes_str(PROGRAM_KEPT_FILES "\n"));
     struct random r = concern_random(w, CONCERN_PROGRAM, (uint64_t)n->id << 24 | n->boot);
     n->program =
         (struct node_program){.running = programs->start(programs, n->program.running),
@@ -220,8 +230,7 @@ static void start_program(struct sim_node *n, Orrery__ProgramStep *saved)
     if (has_setting(w, "clock_origins=true"))
         choose_clock_origins(n, &r);
     saved->seed = n->program.seed;
-    saved->empty_folder =
-        w->saves_steps && !(programs->has_files && programs->has_files(n->program.running));
+    saved->empty_folder = w->saves_steps && !has_files(n);
 }
 
 static void save_step(struct sim_node *n, const struct program_input *in,
@@ -282,8 +291,7 @@ void program_lose_power(struct sim_node *n)
 {
     if (!n->program.running || !is_assignment(n->world))
         return;
-    const struct sim_programs *programs = n->world->options.programs;
-    n->program.lost_files = programs->has_files && programs->has_files(n->program.running);
+    n->program.lost_files = has_files(n);
     program_stop(n);
     n->program.running = NULL;
 }

@@ -51,9 +51,21 @@ static struct property *report_not_durable(struct run *r, const struct call *c)
     return p;
 }
 
+/* A log has to survive only crashes, so ordinary files are durable enough. Writes to them are
+ * invisible, and only a restart reveals whether a node has any files. */
+static bool may_be_in_files(const struct run *r, const struct involvement *nodes)
+{
+    for (uint32_t node = 1; node <= r->roster.nodes; node++)
+        if (took_part(&nodes[node]) &&
+            r->members[node].ready_boot <= position_boot(nodes[node].answered))
+            return true;
+    return r->kept_files;
+}
+
 static void check_durable(struct run *r, const struct call *c, const struct involvement *nodes)
 {
-    if (count_confirmations(r, nodes, 0).durable > 0)
+    if (count_confirmations(r, nodes, 0).durable > 0 ||
+        (c->f == F_SEND && may_be_in_files(r, nodes)))
         return;
     struct property *p = report_not_durable(r, c);
     if (r->workload == WORKLOAD__WORKLOAD__KAFKA)

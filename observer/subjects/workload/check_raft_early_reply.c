@@ -1,9 +1,9 @@
 /* Recognizes an early acknowledgment of a snapshot, whatever the program calls its messages.
  *
  * A restarted follower receives a message, starts to replace its disk, and answers at once. That
- * answer could be a mere receipt. But if the follower adds no message after the sync, and then
- * gives the same answer to a duplicate of the message, the leader cannot tell the two states apart.
- * The fault aimed-replace arranges for that duplicate. */
+ * answer could be a mere receipt. It counts as an acknowledgment only if it has the fields of one,
+ * the follower adds no message after the sync, and a duplicate of the message then gets the same
+ * answer. The fault aimed-replace arranges for that duplicate. */
 #include "subjects/workload/check_reports.h"
 
 #include "base/disk_records.h"
@@ -15,6 +15,8 @@
 #include <stdlib.h>
 
 enum { DISK_LSN = 2, RECORD_TYPE = 3 };
+/* The first messages that follow a sync show which fields the program's acknowledgments have. */
+enum { SAMPLES_MAX = 40, FIELDS_MAX = 64 };
 
 enum reply_step {
     WATCHING,   /* No replace has been answered early. */
@@ -33,6 +35,78 @@ struct snapshot_reply {
     bool replaced_again;      /* A report at `durable_ns` may then belong to another message. */
     struct buf answer;
 };
+
+struct snapshot_replies {
+    struct snapshot_reply *nodes;
+    uint32_t synced_node, samples, n_fields;
+    uint64_t synced_ns;
+    uint64_t fields[FIELDS_MAX];
+};
+
+/* A flag's value is part of the hash, because true and false are different JSON types. */
+static uint64_t hash_field(const struct json *field)
+{
+    return hash_bytes(field->type, field->key);
+}
+
+static bool is_usual_field(const struct snapshot_replies *all, const struct json *field)
+{
+    const uint64_t hash = hash_field(field);
+    for (uint32_t i = 0; i < all->n_fields; i++)
+        if (all->fields[i] == hash)
+            return true;
+    return false;
+}
+
+static void learn_fields(struct snapshot_replies *all, const struct json *value)
+{
+    if (!value->first && all->n_fields < FIELDS_MAX && !is_usual_field(all, value))
+        all->fields[all->n_fields++] = hash_field(value);
+    for (const struct json *field = value->first; field; field = field->next)
+        learn_fields(all, field);
+}
+
+static void sample_acknowledgments(struct run *r, const struct entry *e)
+{
+    struct snapshot_replies *all = r->snapshot_replies;
+    struct message m;
+    if (e->head.body == ORRERY__EVENT__BODY_DURABLE) {
+        all->synced_node = e->node;
+        all->synced_ns = e->head.mono_ns;
+    } else if (all->samples < SAMPLES_MAX && e->head.body == ORRERY__EVENT__BODY_SEND &&
+               e->node == all->synced_node && e->head.mono_ns == all->synced_ns &&
+               entry_read_message(e, &m) && m.to <= r->roster.nodes) {
+        all->samples++;
+        arena_clear(&r->arena);
+        const struct json *body = json_parse(&r->arena, m.body, JSON_ALL, NULL);
+        if (body)
+            learn_fields(all, body);
+    }
+}
+
+/* An acknowledgment has a term, and may have the snapshot's index. Any other field that the usual
+ * acknowledgments lack may say that the snapshot is not stored yet. */
+struct answer_fields {
+    bool has_term, has_unusual;
+};
+
+static void classify_fields(const struct snapshot_replies *all, const struct json *parent,
+                            int64_t index, struct answer_fields *found)
+{
+    for (const struct json *field = parent->first; field; field = field->next) {
+        int64_t number;
+        const bool is_number = json_int(field, &number);
+        const bool is_index = is_number && number >= index && number - 1 <= index;
+        const bool is_id = bytes_equal(field->key, bytes_str("msg_id")) ||
+                           bytes_equal(field->key, bytes_str("in_reply_to"));
+        if (field->type == JSON_OBJECT || field->type == JSON_ARRAY) {
+            classify_fields(all, field, index, found);
+        } else if (!is_index && !is_id) {
+            found->has_term |= is_number;
+            found->has_unusual |= !is_usual_field(all, field);
+        }
+    }
+}
 
 /* Compares two answers. A log position may have advanced if it already covered the snapshot. */
 static bool says_the_same(const struct json *early, const struct json *late, int64_t index)
@@ -87,6 +161,10 @@ static void compare_answers(struct run *r, const struct entry *e, struct bytes b
     const struct reported *installed = find_installation(r, e->node, s);
     if (!installed || !says_the_same(early, late, installed->index))
         return;
+    struct answer_fields fields = {0};
+    classify_fields(r->snapshot_replies, early, installed->index, &fields);
+    if (!fields.has_term || fields.has_unusual)
+        return;
     const struct phrase node = phrase_node(r, e->node);
     struct property *p = property_fail(
         r, PROPERTY_RECOVERY, "%s acknowledged a snapshot before it was durable", node.text);
@@ -99,7 +177,8 @@ static void compare_answers(struct run *r, const struct entry *e, struct bytes b
                      "The snapshot became durable only at %s. A duplicate then got the same kind "
                      "of answer, so the "
                      "leader cannot tell whether the snapshot is stored. A follower must wait for "
-                     "the replace to complete before it replies.",
+                     "the replace to complete before it replies, or mark its answer with a field "
+                     "such as \"pending\": true.",
                      phrase_time(s->durable_ns).text);
     property_cite_event(p, s->request_event);
     property_cite_event(p, installed->event);
@@ -155,12 +234,16 @@ static void follow_early_answer(struct run *r, struct snapshot_reply *s, const s
 
 void raft_follow_snapshot_replies(struct run *r, const struct entry *e)
 {
-    if (!r->causal_checks || !r->replaces_disk || e->boot < 2 || e->node == 0 ||
-        e->node > r->roster.nodes)
+    if (!r->causal_checks || e->node == 0 || e->node > r->roster.nodes)
         return;
-    if (!r->snapshot_replies)
-        r->snapshot_replies = must_alloc(r->roster.nodes + 1, sizeof *r->snapshot_replies);
-    struct snapshot_reply *s = &r->snapshot_replies[e->node];
+    if (!r->snapshot_replies) {
+        r->snapshot_replies = must_alloc(1, sizeof *r->snapshot_replies);
+        r->snapshot_replies->nodes = must_alloc(r->roster.nodes + 1, sizeof(struct snapshot_reply));
+    }
+    sample_acknowledgments(r, e);
+    if (!r->replaces_disk || e->boot < 2)
+        return;
+    struct snapshot_reply *s = &r->snapshot_replies->nodes[e->node];
     struct message m = {0};
     (void)entry_read_message(e, &m);
     const bool replaces = e->head.body == ORRERY__EVENT__BODY_APPEND &&
@@ -177,7 +260,10 @@ void raft_follow_snapshot_replies(struct run *r, const struct entry *e)
 
 void snapshot_replies_free(struct run *r)
 {
-    for (uint32_t node = 1; r->snapshot_replies && node <= r->roster.nodes; node++)
-        buf_free(&r->snapshot_replies[node].answer);
+    if (!r->snapshot_replies)
+        return;
+    for (uint32_t node = 1; node <= r->roster.nodes; node++)
+        buf_free(&r->snapshot_replies->nodes[node].answer);
+    free(r->snapshot_replies->nodes);
     free(r->snapshot_replies);
 }
