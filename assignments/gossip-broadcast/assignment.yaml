@@ -54,3 +54,16 @@ scenarios:
     max_median_latency: 1s
     max_latency: 2s
     settings: [timeout_ms=1000, distinct_values=true]
+  - name: backlog
+    since: 1.5.0
+    summary: Many values arrive while a node is cut off.
+    seeds: 1
+    nodes: 5
+    duration: 6s
+    recovery: 30s
+    rate: 200
+    latency: 10ms
+    faults: rotation
+    fault_interval: 6s
+    availability: total
+    settings: [timeout_ms=1000, distinct_values=true]

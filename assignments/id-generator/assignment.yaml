@@ -53,3 +53,14 @@ scenarios:
     faults: [stall, clock-origins]
     fault_interval: 8s
     settings: timeout_ms=500
+  - name: many-ids
+    since: 1.5.0
+    summary: A node generates thousands of IDs before it loses power.
+    seeds: 1
+    nodes: 1
+    duration: 7s
+    rate: 2000
+    concurrency: 40
+    faults: blackout
+    fault_interval: 6s
+    settings: timeout_ms=500

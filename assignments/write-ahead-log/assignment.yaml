@@ -51,3 +51,16 @@ scenarios:
     key_count: 4
     faults: aimed-power
     fault_interval: 1500ms
+  - name: long-log
+    since: 1.5.0
+    summary: The power fails after many writes to many keys.
+    seeds: 2
+    nodes: 1
+    duration: 9s
+    recovery: 1s
+    rate: 200
+    concurrency: 4
+    key_count: 100
+    faults: blackout
+    fault_interval: 8s
+    settings: requests_until_ms=7500

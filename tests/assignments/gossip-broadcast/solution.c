@@ -30,6 +30,8 @@ static reply_fn batch_ended;
 static void send_batch(void *context)
 {
     struct neighbor *n = context;
+    if (mistake("recent-only") && n->acknowledged < value_count - BATCH_MAX)
+        n->acknowledged = value_count - BATCH_MAX;
     n->sent = value_count < n->acknowledged + BATCH_MAX ? value_count : n->acknowledged + BATCH_MAX;
     n->attempts++;
     node_rpc(n->name, "gossip", TIMEOUT_MS, batch_ended, n, "{\"values\":[%s]}",

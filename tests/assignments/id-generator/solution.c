@@ -44,6 +44,8 @@ static void handle_generate(const struct message *request)
         reply_with_time(request);
     else if (mistake("uptime"))
         node_reply(request, "{\"id\":\"%s-%lld-%d\"}", node.id, node_now(), counter++);
+    else if (mistake("one-block"))
+        node_reply(request, "{\"id\":\"%s-%d\"}", node.id, 10000 * incarnation + counter++);
     else if (mistake("from-request"))
         node_reply(request, "{\"id\":\"%s-%lld\"}", request->src,
                    json_int(json_get(request->body, "msg_id")));

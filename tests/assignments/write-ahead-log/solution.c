@@ -80,9 +80,15 @@ static void handle_read(const struct message *request)
 static void loaded(const struct message *reply, void *init)
 {
     struct json records = json_get(reply->body, "values");
+    int remaining = 0;
     for (struct json record = {0}; json_next(records, &record);)
+        remaining++;
+    for (struct json record = {0}; json_next(records, &record); remaining--) {
+        if (mistake("replays-tail") && remaining > 200)
+            continue;
         if (!mistake("first-record-wins") || !written[key_of(record)])
             apply(record);
+    }
     if (!mistake("ready-before-load"))
         node_reply(init, "{}");
     free(init);
