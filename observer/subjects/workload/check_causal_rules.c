@@ -64,8 +64,7 @@ static bool may_be_in_files(const struct run *r, const struct involvement *nodes
 
 static void check_durable(struct run *r, const struct call *c, const struct involvement *nodes)
 {
-    if (count_confirmations(r, nodes, 0).durable > 0 ||
-        (c->f == F_SEND && may_be_in_files(r, nodes)))
+    if (count_confirmations(r, nodes, 0).durable > 0)
         return;
     struct property *p = report_not_durable(r, c);
     if (r->workload == WORKLOAD__WORKLOAD__KAFKA)
@@ -157,6 +156,8 @@ static bool check_reply(struct run *r, const struct call *c)
     const struct involvement *nodes = causality_of_reply(r, c, c);
     if (took_part(&nodes[roster_services(&r->roster)]))
         return true; /* A shared service never fails, so it replaces both disks and quorums. */
+    if (c->f == F_SEND && may_be_in_files(r, nodes))
+        return false;
     if (is_register)
         check_overlap(r, c, nodes);
     if (needs_groups)
