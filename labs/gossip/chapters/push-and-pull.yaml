@@ -60,7 +60,7 @@ beats:
       - {as: pull_rounds, measure: count event='send Call node=1', from: pull_start, to: pull_done}
     tell:
       - {of: pull_first, at: reached, pause: true, say: "With [pull], every node asks a random peer for updates in each round. At first, few requests find an informed peer."}
-      - {of: pull_most, at: reached, pause: true, say: "As more nodes are informed, more requests succeed."}
+      - {of: pull_most, at: reached, pause: true, say: "More requests now succeed. The cost is 64 requests in every round, even without an update."}
       - {of: pull_done, at: reached, pause: true, say: "The last nodes do not have to wait to be picked. This run takes {pull_rounds} rounds."}
     shot: {from: pull_start, to: pull_done, pace: 0.25}
 
@@ -94,7 +94,7 @@ exercises:
     after_beat: 1
     situation: With a fanout of one, gossip needs about 8 rounds to reach 16 nodes.
     ask: How many rounds will it need to reach 64 nodes?
-    choices: [About 6, About 12, About 32]
+    choices: [About 24, About 12, About 32]
     show: [exchanges, update1]
     hide: [exchanges]
     do: do n1 tell push
@@ -106,11 +106,11 @@ exercises:
     readings:
       - {as: push_rounds, measure: count event='send Call node=1 news.number=1', from: push_start, to: push_done}
     measure: reading of=push_rounds
-    when: ["< 8", ">= 8 and <= 20", "> 20"]
+    when: ["> 20 and < 28", "<= 20", ">= 28"]
     prove: [push_start, push_done]
     found: It needs {push_rounds} rounds
     wrong:
-      - The fanout is unchanged, so more nodes take longer.
+      - Each doubling of the cluster adds only about two rounds.
       - ""
       - The number of senders grows along with the cluster.
     tell:

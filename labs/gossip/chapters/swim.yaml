@@ -127,5 +127,5 @@ exercises:
     tell:
       - {of: doubted, at: member, pause: true, say: "Each claim about E carries its [incarnation number], which only E may raise."}
       - {of: refuted, at: refutation, pause: true, say: "E resumes and hears the suspicion, so it raises its number to {refuted.incarnation}."}
-      - {of: cleared, at: alive, pause: true, say: "The claim with the higher number wins at every node, and it cancels the countdowns."}
+      - {of: cleared, at: alive, pause: true, say: "E replies at once, and probes spread its claim. The higher number wins and cancels the countdowns."}
     shot: {from: accused, to: cleared, pace: 0.4}

@@ -82,7 +82,7 @@ beats:
     tell:
       - {of: third_leader, pause: true, say: "A restarts, wins term 3 and appends its own no-op."}
       - {of: copied, at: writes, pause: true, say: "A copies z=1 to C, so z=1 is now on a majority, but the no-op is not."}
-      - {of: third_crash, at: last-entries, pause: true, say: "A crashes again. In an election, voters compare the terms of the last entries, and log length only breaks ties."}
+      - {of: third_crash, pause: true, say: "A crashes again, before it can copy anything else."}
     shot: {pace: 0.09}
 
   - title: The commit rule
@@ -132,10 +132,10 @@ exercises:
     prove: [fourth_election, fourth_leader]
     found: B, C and D vote for E
     wrong:
-      - Voters compare only the last entries.
+      - B and C do not check whether a candidate has each of their entries.
       - A voter does not know how many servers store an entry.
       - ""
     tell:
-      - {of: fourth_election, at: last-entries, pause: true, say: "E's log ends in term 2, but the voters' logs end in term 1."}
-      - {of: fourth_leader, at: messages, pause: true, say: "E's last term is higher, so E wins and appends a no-op."}
+      - {of: fourth_election, at: last-entries, pause: true, say: "Voters compare the terms of the last entries, and log length only breaks ties. E's term 2 beats their term 1."}
+      - {of: fourth_leader, at: messages, pause: true, say: "E wins, although it lacks z=1, and appends a no-op."}
     shot: {pace: 0.09}

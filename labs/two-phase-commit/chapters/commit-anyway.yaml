@@ -1,6 +1,6 @@
 title: Commit anyway
 promise: See how a participant that stops waiting can create or destroy money.
-seconds: 42
+seconds: 46
 revision: 1
 
 # Each scene has its own cluster, in which only Bob's database has an injected bug.
@@ -88,8 +88,32 @@ beats:
       - {event: twopc.Finished node=8 outcome=ABORTED, after: start, as: aborted, then: restart n6}
       - {event: twopc.Finished outcome=COMMITTED, count: 2, as: destroyed}
     within_ms: 20000
+    readings:
+      - {as: commits, measure: count event='twopc.Finished outcome=COMMITTED'}
     tell:
       - {of: decided, at: record, pause: true, say: "We start over. This time, the coordinator crashes just after it logs COMMIT."}
       - {of: aborted, pause: true, say: "Bob's database now has the opposite bug, so it aborts after a timeout."}
-      - {of: destroyed, at: total, pause: true, say: "The coordinator restarts, and the others commit. **Amy has paid $20 that Bob never receives.**"}
-    shot: {from: decided, to: destroyed, pace: 0.4}
+    shot: {from: decided, to: aborted, pace: 0.4}
+
+exercises:
+  - name: after-a-guess
+    optional: true
+    after_beat: 2
+    at: aborted
+    situation: Bob's database has aborted, and the coordinator is about to restart.
+    ask: What do the other two databases do?
+    choices: [They abort too, They commit, They stay in doubt]
+    until:
+      - {event: twopc.Decided node=6 why=IN_LOG, after: aborted, as: recovered}
+    within_ms: 20000
+    measure: reading of=commits
+    when: ["= 0", "= 2", "= 1"]
+    prove: [destroyed]
+    found: They commit
+    wrong:
+      - A participant can veto a transaction only before it votes yes.
+      - ""
+      - The coordinator does not hold a second vote after a restart.
+    tell:
+      - {of: destroyed, at: total, pause: true, say: "The coordinator sends the decision from its log. **Amy has paid $20 that Bob never receives.**"}
+    shot: {from: recovered, to: destroyed, pace: 0.4}

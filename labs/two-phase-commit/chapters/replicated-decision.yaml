@@ -57,8 +57,8 @@ beats:
       - {as: commits, measure: count event='twopc.Finished group=right outcome=COMMITTED'}
     tell:
       - {of: logged, pause: true, at: single-copy, say: "Amy pays Max $30 on two clusters. After the votes, the left coordinator logs COMMIT only on its own disk."}
-      - {of: crashed, pause: true, at: replication, say: "The right coordinator copies COMMIT to at least a majority with Raft, a [consensus] algorithm."}
-      - {pause: true, at: crashes, say: "Both coordinators crash before announcing the decision. A copy may not be final, so every participant is in doubt."}
+      - {of: crashed, pause: true, at: replication, say: "The right coordinator copies COMMIT to at least a majority with Raft, a [consensus] algorithm. Both coordinators then crash."}
+      - {pause: true, at: outcomes, say: "Every participant is still in doubt, because a node with a copy does not know whether a majority has one."}
     shot: {from: voted, to: crashed, pace: 0.03}
 
 exercises:
@@ -81,7 +81,7 @@ exercises:
       - ""
       - Two of the three nodes are a majority, so Raft still works.
     tell:
-      - {of: finished, pause: true, at: outcomes, show: [outcomes], say: "The two survivors are a majority. The first decision in their Raft log wins, so they read COMMIT."}
+      - {of: finished, pause: true, at: outcomes, show: [outcomes], say: "The two survivors are a majority. ABORT is appended after COMMIT, and only the first decision counts."}
       - {of: still_blocked, pause: true, at: inquiries, say: "On the left, the only copy is unreachable, so the participants stay in doubt."}
       - {at: replication, pause: true, say: "Two-phase commit with consensus gives [fault-tolerant atomic commit]. In this design, it costs an extra round trip."}
     shot: {from: crashed, to: still_blocked, pace: 0.3}

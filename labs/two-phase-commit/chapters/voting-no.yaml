@@ -55,7 +55,7 @@ exercises:
     after_beat: 1
     situation: Amy's database is about to vote no.
     ask: What happens to Bob's pending $60?
-    choices: ["It commits, because it is on disk", "It is discarded, although it is on disk", "It commits, because most votes are yes"]
+    choices: ["It commits, because it is on disk", "It is discarded, because Amy's part fails", "It commits, because most votes are yes"]
     do: resume n2
     until:
       - {event: receive Vote node=1 from=2, as: refused}

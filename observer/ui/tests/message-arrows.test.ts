@@ -23,7 +23,7 @@ function raftLabels({ kind }: RaftMessage): string[] {
     if (kind.case === 'appended')
         return kind.value.refused ? ['rejected', `rejected: my term is ${kind.value.term}`] : ['stored'];
     if (kind.case === 'vote') {
-        if (kind.value.granted) return ['vote', 'extra vote'];
+        if (kind.value.granted) return ['vote', 'late vote'];
         return [kind.value.refusal === Refusal.VOTED ? 'no, already voted' : 'no, log too old'];
     }
     if (kind.case === 'forward') return Buffer.concat(kind.value.commands).includes('commit') ? ['propose COMMIT'] : [];

@@ -60,7 +60,7 @@ export function latestProbe(s: Gossip, target: number): Packet[] {
 const probeRows = (s: Gossip, ping: Packet | undefined, subject: string): Row[] =>
     withAck(s, ping).map((packet) => ({ trip: tripOf(packet), label: packet.name, tone: 'request', subject }));
 
-// The remaining messages exist only to carry claims, so their labels name no vehicle.
+// Any other message is sent only to correct its recipient.
 const vehicles: Record<string, string> = {
     Call: 'Gossip: ',
     Ping: 'Ping + ',
@@ -72,7 +72,7 @@ const vehicles: Record<string, string> = {
 function claimRow(packet: Packet, claim: Claim, label: ClaimLabel, subject: string): Row {
     return {
         trip: tripOf(packet),
-        label: `${vehicles[packet.name] ?? ''}“${label(claim)}”`,
+        label: `${vehicles[packet.name] ?? 'Correction: '}“${label(claim)}”`,
         tone: toneOf(claim.rank),
         subject,
     };

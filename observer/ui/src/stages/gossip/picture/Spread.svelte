@@ -350,7 +350,7 @@
     {:else}
         <text class="strong" data-subject="round" x={font * 0.8} y={area.top + font * 1.5} font-size={font * 1.15}
             >{direct.length > 0
-                ? `If sent directly: ${direct.length} messages`
+                ? `Direct: ${direct.length} messages`
                 : update
                   ? progress
                   : 'Before the update'}</text
@@ -435,7 +435,7 @@
                 {/if}
                 {#if node === source}<text
                         x={place.x}
-                        y={place.y - ring.r - font * (sandbox && !attempt?.value && update ? 1 : 0.45)}
+                        y={place.y - ring.r - font * (sandbox && !attempt?.value && update ? 1 : small ? 0.45 : 0.75)}
                         text-anchor="middle">source</text
                     >{/if}
             {/each}

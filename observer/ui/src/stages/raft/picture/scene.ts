@@ -187,7 +187,7 @@ export function voteArrows(s: Raft, election: readonly Campaign[], at: number): 
             if (!flight || flight.lost) return [];
             const arrow = arrowOf(s, flight, at);
             if (c.outcome === 'won' && answer?.says === 'grants')
-                return [{ ...arrow, label: 'extra vote', surplus: true }];
+                return [{ ...arrow, label: 'late vote', surplus: true }];
             if (answer) return [arrow];
             if (election.some((rival) => rival.answers[voter]) || isCut(s.cuts, from, to)) return [];
             // Start a vote request's arrow at 90% of its length, so that it is visible when the replay pauses at the

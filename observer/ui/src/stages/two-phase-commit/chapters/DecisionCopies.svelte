@@ -18,9 +18,10 @@
     const { font } = $derived(pictureScale(width, height));
     const narrow = $derived(isNarrow(width));
     const margin = $derived(narrow ? 3 : 20);
-    const ordinals = ['1st', '2nd'];
-    const entryHeight = $derived(font * 1.4);
-    const logTop = $derived(height - 10 - ordinals.length * entryHeight);
+    const verdicts = ['wins', 'is ignored']; // By position in the log.
+    const smallFont = $derived(Math.max(12, font * 0.85));
+    const entryHeight = $derived(font * 1.6);
+    const logTop = $derived(height - 10 - verdicts.length * entryHeight);
     const { proposals, flights: copies, elections } = $derived(s.decisionLog);
 
     /** Returns the record of the decision to commit, if this node has one. */
@@ -49,7 +50,7 @@
     function messageRows({ node }: Database): Row[] {
         const own = s.flights.filter(({ from }) => from === node);
         const votes = own.filter(({ kind }) => kind === 'vote');
-        const inquiries = own.filter(({ kind, to }) => kind === 'inquiry' && isDown(s, to)).slice(0, 2);
+        const inquiries = own.filter(({ kind, to }) => kind === 'inquiry' && isDown(s, to)).slice(0, 1);
         // Only the first proposal to abort is drawn, because the others fare the same.
         const abort = proposals.find(({ outcome }) => outcome === 'ABORT');
         const replication = copies.filter(
@@ -105,7 +106,7 @@
     <path d="M{width / 2} 6V{height - 6}" stroke="var(--line-2)" />
     {#each listClusters(s) as { coordinator, participants }, i (i)}
         {@const databases = coordinator ? [coordinator, ...participants] : participants}
-        {@const box = { x: (i * width) / 2 + margin, y: 6, w: width / 2 - 2 * margin, h: logTop - 12 }}
+        {@const box = { x: (i * width) / 2 + margin, y: 6, w: width / 2 - 2 * margin, h: logTop - 14 - font }}
         {@const slot = box.w / databases.length}
         <SequenceDiagram
             title={coordinator?.replicated ? 'Decision in three Raft logs' : 'Decision on one disk'}
@@ -116,24 +117,51 @@
             {at}
             {font}
         />
-        {#each show.has('outcomes') ? databases : [] as d, k (d.node)}
-            {#each loggedOutcomes(d).slice(0, ordinals.length) as outcome, position (position)}
+        <text x={box.x + box.w / 2} y={logTop - 6} font-size={smallFont} text-anchor="middle"
+            >Decisions in each log</text
+        >
+        {#each databases as d, k (d.node)}
+            {@const isFinal = show.has('outcomes') && d.transactions.at(-1)?.outcome === 'committed'}
+            {#each verdicts as verdict, position (position)}
+                {@const outcome = loggedOutcomes(d)[position]}
                 <g
+                    class="entry"
+                    class:commit={outcome === 'COMMIT'}
+                    class:final={isFinal && position === 0}
+                    class:ignored={isFinal && position > 0}
                     transform="translate({box.x + slot * (k + 0.5)} {logTop + position * entryHeight})"
-                    data-subject={isDown(s, d.node) ? undefined : 'outcomes'}
+                    data-subject={outcome && !isDown(s, d.node) ? 'outcomes' : undefined}
                 >
-                    <rect
-                        x={2 - slot / 2}
-                        width={slot - 4}
-                        height={entryHeight - 2}
-                        fill="var(--bg-2)"
-                        stroke="var(--line-2)"
-                    />
-                    <text y={font * 0.95} font-size={Math.max(12, font * 0.85)} text-anchor="middle"
-                        >{narrow ? '' : `${ordinals[position]}: `}{outcome}</text
-                    >
+                    <rect x={2 - slot / 2} width={slot - 4} height={entryHeight - 3} rx="3" />
+                    {#if outcome}
+                        <text y={font * 1.05} font-size={smallFont} text-anchor="middle"
+                            ><tspan>{outcome}</tspan>{isFinal && !narrow ? ` ${verdict}` : ''}</text
+                        >
+                    {/if}
                 </g>
             {/each}
         {/each}
     {/each}
 </svg>
+
+<style>
+    .entry rect {
+        fill: none;
+        stroke: var(--line-2);
+        stroke-dasharray: 4 3;
+    }
+    .picture .entry text {
+        fill: var(--ink);
+    }
+    .commit rect {
+        stroke: var(--k-data);
+        stroke-width: 2;
+    }
+    .final rect {
+        fill: color-mix(in srgb, var(--k-data) 30%, var(--bg-1));
+        stroke-dasharray: none;
+    }
+    .ignored tspan {
+        text-decoration: line-through;
+    }
+</style>
