@@ -43,7 +43,6 @@ task:
       - In each round, an informed node sends the update to as many peers as the fanout, until its messages run out.
       - {if: $loss > 0, say: "The network loses **$loss%** of all messages."}
       - With anti-entropy, each node starts about one comparison per interval.
-    given: [{kind: picture, title: At the deadline, show: [newest, stale]}]
     worked_solution:
       - The budget allows $budget ÷ 16 messages per node, so **$best_messages** fit.
       - if: $best_fanout = 4

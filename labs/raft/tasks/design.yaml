@@ -53,7 +53,6 @@ task:
       - You can afford **$budget servers** in up to three regions.
       - A round trip takes **2 ms** in the main region, where the leader starts, **20 ms** to the near region and **70 ms** to the far one.
       - Heartbeats are **100 ms** apart. Timeouts are random between **T and 2T**, so plan for the worst case.
-    given: [{kind: picture, title: A normal write, show: [regions]}]
     invalid:
       - {if: $n > $budget, say: "You placed $n servers, but you can afford only $budget."}
       - {if: $n <= $crashes, say: "Place at least $($crashes + 1) servers, or none would be left after the crashes."}

@@ -60,19 +60,12 @@ export function latestProbe(s: Gossip, target: number): Packet[] {
 const probeRows = (s: Gossip, ping: Packet | undefined, subject: string): Row[] =>
     withAck(s, ping).map((packet) => ({ trip: tripOf(packet), label: packet.name, tone: 'request', subject }));
 
-// Any other message is sent only to correct its recipient.
-const vehicles: Record<string, string> = {
-    Call: 'Gossip: ',
-    Ping: 'Ping + ',
-    Ack: 'Ack + ',
-    Nack: 'Nack + ',
-    PingRequest: 'PingRequest + ',
-};
+const vehicleOf = ({ name }: Packet): string => (name === 'Call' ? 'Gossip:' : `${name} +`);
 
 function claimRow(packet: Packet, claim: Claim, label: ClaimLabel, subject: string): Row {
     return {
         trip: tripOf(packet),
-        label: `${vehicles[packet.name] ?? 'Correction: '}“${label(claim)}”`,
+        label: `${vehicleOf(packet)} “${label(claim)}”`,
         tone: toneOf(claim.rank),
         subject,
     };
