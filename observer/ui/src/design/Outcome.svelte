@@ -34,7 +34,7 @@
     <table aria-label="Earlier tests">
         <tbody>
             {#each tests as [i, { mine, measured }] (i)}
-                <tr><th scope="row">Test {i + 1}</th><td>{mine}</td><td>{measured}</td></tr>
+                <tr><th scope="row">Test {i + 1} (earlier)</th><td>{mine}</td><td>{measured}</td></tr>
             {/each}
         </tbody>
     </table>

@@ -40,7 +40,7 @@
             return { name, y, marks, r: pitch * 0.44 };
         }),
     );
-    const bandTop = $derived((rows[0]?.y ?? 0) - 11);
+    const bandTop = $derived(Math.min((rows[0]?.y ?? 0) - 11, ...(rows[0]?.marks ?? []).map(({ y }) => y - 4)));
     const bandBottom = $derived((rows.at(-1)?.y ?? 0) + 11);
 
     /** The limit's label goes after that of the first span, or before it, or below the strip if there is no room. */
