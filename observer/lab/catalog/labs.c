@@ -164,6 +164,8 @@ static bool read_and_lint(const char *path, const char *chapter, const struct ta
 {
     if (!lab_read_file(file, path, why, why_size))
         return false;
+    if (!chapter && wish->linked)
+        chapter_revert_core(path, file->lab, wish->linked->revision);
     if (chapter && file->n_faults == 0) {
         struct lab_file core = *file;
         bool read = read_part(path, core.lab, chapter, wish, file, why, why_size);
