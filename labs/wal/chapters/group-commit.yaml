@@ -34,12 +34,17 @@ beats:
       - {of: limited, at: rates, pause: true, say: "We slowed each fsync from about 1 ms to 200 ms, so the database manages only about five writes per second."}
     shot: {from: first, to: limited, pace: 0.2}
 
+  # The clients do not wait for the learner, so this step also runs the write that the question replays.
   - title: One fsync for many writes
     show: [batches, grouped]
     until:
       - {event: written log=wal node=n2}
       - {event: append log=wal node=n2, count: 4, unless: durable log=wal node=n2, as: gathered}
       - {event: written log=wal node=n2, as: together}
+      - {event: append log=wal node=n2, unless: durable log=wal node=n2, catch: "record = lsn", as: arrived}
+      - {event: written log=wal node=n2 lsn>=$record, as: syncing}
+      - {event: durable log=wal node=n2 lsn>=$record, as: saved}
+      - {event: written log=wal node=n2, as: answered}
     within_ms: 30000
     tell:
       - {of: gathered, at: queue, pause: true, say: "A second database has an equally slow disk. While one fsync runs, new writes collect in its queue."}
@@ -50,16 +55,10 @@ exercises:
   - name: wait-for-ok
     optional: true
     after_beat: 2
-    situation: Another write will reach the second database while an fsync is running.
+    at: together
+    situation: Another write will reach the second database before this fsync ends.
     ask: When can its client safely get an OK?
     choices: [When the write joins the queue, When the running fsync ends, When the next fsync ends]
-    until:
-      - {event: written log=wal node=n2}
-      - {event: append log=wal node=n2, unless: durable log=wal node=n2, catch: "record = lsn", as: arrived}
-      - {event: written log=wal node=n2 lsn>=$record, as: syncing}
-      - {event: durable log=wal node=n2 lsn>=$record, as: saved}
-      - {event: written log=wal node=n2, as: answered}
-    within_ms: 30000
     readings:
       - {as: syncs, measure: count event='durable log=wal node=n2', from: arrived, to: answered}
       - {as: alone, measure: count event='history.Complete node=n1 ops.f=set', from: first, to: answered}

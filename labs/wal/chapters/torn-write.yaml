@@ -44,8 +44,8 @@ beats:
 exercises:
   - name: torn-record
     after_beat: 1
-    ask: What should recovery do with this log?
-    choices: [Replay all three records, Reject the whole log as corrupt, Replay the first two records]
+    ask: What should recovery do about the third record?
+    choices: [Replay the part that was saved, Report corruption and refuse to start, Discard it and start normally]
     do: restart n1
     until:
       - {event: torn log=wal, as: mismatch}
@@ -54,10 +54,10 @@ exercises:
     measure: field of=recovered name=replayed
     when: ["= 3", "= 0", "= 2"]
     prove: [mismatch, recovered]
-    found: It replays two records
+    found: Recovery discards the record
     wrong:
       - Part of the third record is missing, so replaying it would store corrupt data.
-      - The first two records are intact, and their writes were acknowledged.
+      - A torn last record is normal after a power failure, and every acknowledged write is intact.
       - ""
     tell:
       - {of: recovered, at: computed, pause: true, say: "Recovery computes each checksum again and replays the records that match. The third does not match, so recovery stops there."}

@@ -33,6 +33,7 @@ export interface LogRecord {
     floor: Floor; // how far down it came
     born: number; // ns
     change: Entry | undefined; // the first of what it changes
+    writes: number; // How many keys the record changes.
     asked: string; // the client and its request that it answers; empty: nobody's
     heard: number; // the event by which that client was told OK; 0: it was not
     given: number; // the event by which it reached the kernel, with all that went together; 0: it did not
@@ -204,7 +205,7 @@ function onAppend(st: Store, h: Happening): Store {
         bytes: told ? encodeRecord(lsn, syncedKnown(st), a.type, a.body) : undefined,
         words: told ? wordsOf(a.type, a.body) : '',
         fate: 'appended', replayed: false, acked: false, event: h.ordinal,
-        floor: 'program', born: h.ns, change: changeOf(writes, lsn), asked: a.type === 1 ? st.asking : '',
+        floor: 'program', born: h.ns, change: changeOf(writes, lsn), writes: writes.length, asked: a.type === 1 ? st.asking : '',
         heard: 0, given: 0, steps: [h.ordinal], taken: [], policy: st.sync, latency: 0, survived: false,
     };
     return { ...st, records: [...st.records.filter(r => r.lsn < lsn), record].slice(-recordsMax), pages: changed(st, writes, lsn, h.ordinal) };
@@ -356,7 +357,7 @@ function onRecovered(st: Store, h: Happening): Store {
         : {
             lsn, type: r.type, offset: Number(r.offset), segment: Number(r.segment), size: r.size,
             bytes: undefined, words: wordsOf(r.type, r.body), fate: 'durable', replayed: true, acked: true, event: h.ordinal,
-            floor: 'disk', born: h.ns, change: changeOf(writes, lsn), asked: '', heard: 0, given: 0, steps: [h.ordinal], taken: [],
+            floor: 'disk', born: h.ns, change: changeOf(writes, lsn), writes: writes.length, asked: '', heard: 0, given: 0, steps: [h.ordinal], taken: [],
             policy: '', latency: 0, survived: true,
         };
     const records = known ? st.records.map(one => (one.lsn === lsn ? record : one)) : [...st.records, record].sort((a, b) => a.lsn - b.lsn);

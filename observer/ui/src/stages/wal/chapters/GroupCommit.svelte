@@ -37,7 +37,9 @@
     function drawWrites(s: Sketch, row: Box, records: readonly LogRecord[], tone: Tone): void {
         records.slice(0, slots).forEach((record, i) => {
             const box = slotBox(row, i);
-            s.chip(box, box.width > 18 ? `${clientOf(record)}` : '', tone, { size: 0.85 });
+            // A client whose write is on disk may already have sent its next one.
+const label = record.fate === 'durable' ? '✓' : `${clientOf(record)}`;
+s.chip(box, box.width > 18 ? label : '', tone, { size: 0.85 });
             if (record.event === followed) s.subject('followed', box);
         });
     }
@@ -69,9 +71,9 @@
         if (answered.length === 0 || props.asking) return;
         const [x, from, to] = [right(box) + s.font * 1.1, disk.y + s.font * 2.3, center(row).y];
         const style = { tone: 'green', stroke: 2 } as const;
-        s.path(`M${right(box)} ${from}H${x}V${(from + to) / 2 + s.font * 4}m0 ${-s.font * 8}V${to}`, style);
+        s.path(`M${right(box)} ${from}H${x}V${(from + to) / 2 + s.font * 5.5}m0 ${-s.font * 11}V${to}`, style);
         s.arrow({ x, y: to }, { x: right(box), y: to }, style);
-        s.text(x, (from + to) / 2, `OK to ${many(answered.length, 'client')}`, {
+        s.text(x, (from + to) / 2, `OK for ${many(answered.length, 'saved write')}`, {
             ...style,
             upright: true,
             halo: true,

@@ -10,15 +10,16 @@
         box: Box;
         font: number;
         entry: Entry | undefined;
+        label?: string | undefined; // Replaces the entry's text.
         tone: 'clean' | 'dirty' | 'safe' | 'lost' | 'discarded' | 'corrupt';
         page?: boolean; // Adds lines that stand for the rest of a page.
         note?: string;
         noteTone?: string;
     }
 
-    let { box, font, entry, tone, page = false, note = '', noteTone = tone }: Props = $props();
+    let { box, font, entry, label, tone, page = false, note = '', noteTone = tone }: Props = $props();
 
-    const text = $derived(entry ? `${entry.key} = ${entry.value}` : '');
+    const text = $derived(label ?? (entry ? `${entry.key} = ${entry.value}` : ''));
     const size = $derived(Math.max(12, Math.min(font * 1.7, box.height * 0.6, (box.width * 1.85) / text.length)));
     const fitted = $derived(textWidth(text, size) > 1.05 * box.width ? fitText(box.width - 8, size, text) : text);
 </script>

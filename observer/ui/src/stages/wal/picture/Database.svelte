@@ -111,7 +111,7 @@
         {@const y = client.y + client.height / 2}
         <rect class="request" {x} y={y - font * 1.1} width={requestWidth} height={font * 2.2} rx={font * 1.1} />
         <text class="strong" x={x + requestWidth / 2} y={y + font * 0.35} text-anchor="middle">
-            {#if record.change && record.change.value.length < 4}{wholeLog ? '' : 'SET '}{record.change.key} = {record
+            {#if record.writes === 2 && record.words.length < 14}{record.words}{:else if record.change && record.change.value.length < 4}{wholeLog ? '' : 'SET '}{record.change.key} = {record
                     .change.value}{:else}write{/if} →
             <tspan class={record.heard ? 'safe' : 'dirty'}>{replyLabel(record)}</tspan>
         </text>
@@ -159,7 +159,7 @@
         >
         {#each pages as page, i (page.number)}
             {#if page.held.length > 0}
-                <g data-subject={i === 0 ? 'pool dirty' : 'pool'}
+                <g data-subject="pool {i === 0 ? 'dirty' : ''} {page.dirty ? 'changed' : ''}"
                     ><Card
                         box={slotBox(layout, layout.pages, memory, i)}
                         {font}
@@ -243,6 +243,7 @@
                     )}
                     {font}
                     entry={record.change}
+ label={record.writes > 1 ? record.words.replaceAll(' = ', '=') : undefined}
                     tone={asking ? 'clean' : tone}
                     note={recordNote(tone)}
                 /></g

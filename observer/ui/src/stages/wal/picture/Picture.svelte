@@ -7,7 +7,7 @@
         ...['log', 'lost', 'speeds', 'fsync', 'checkpoint', 'order', 'recovery', 'load', 'redo'],
         ...['cost', 'crashes'], // These parts select other views.
         // Places that a caption can point at.
-        ...['pool', 'dirty', 'power', 'page', 'cache', 'flush', 'record', 'unsynced', 'left', 'right'],
+        ...['pool', 'dirty', 'changed', 'power', 'page', 'cache', 'flush', 'record', 'unsynced', 'left', 'right'],
         ...['waits', 'outcomes'],
     ] as const;
 
