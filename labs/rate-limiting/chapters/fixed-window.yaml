@@ -1,5 +1,6 @@
 title: The fixed window
 promise: See how the simplest rate limiter counts requests, and compare it with a sliding window log.
+revision: 3
 seconds: 56
 
 terms:

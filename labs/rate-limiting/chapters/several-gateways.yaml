@@ -1,5 +1,6 @@
 title: Several gateways
 promise: See what it takes to enforce one limit on several machines.
+revision: 3
 seconds: 57
 
 terms:
@@ -11,7 +12,7 @@ ending:
     With local counters, N gateways can accept N times the limit. With a shared counter, they act as one limiter.
     Sharing adds a round trip, and every gateway depends on the counter. Many systems compromise by counting locally and
     exchanging counts periodically.
-  show: [gateways, shared]
+  show: [gateways, shared, via-b]
   at: decided
 
 beats:
@@ -24,8 +25,8 @@ beats:
       - {as: at_b, event: limiter.Decision node=n8, after: pair}
     within_ms: 10000
     tell:
-      - {of: pair, at: client, say: "A large service spreads each client's requests across several gateways, which forward them to the server."}
-      - {of: at_b, at: counters, say: "Each gateway runs its own sliding window counter, which allows a client about 5 requests per second."}
+      - {of: at_b, at: client, pause: true, say: "A large service spreads each client's requests across several gateways, which forward them to the server."}
+      - {of: at_b, at: counters, say: "Each gateway keeps its own counter, which allows a client 5 requests per second."}
     shot: {from: pair, to: at_b, pace: 0.005}
 
   - title: One shared counter
@@ -33,17 +34,15 @@ beats:
     do: ["set n7,n8,n9 share=exact", do n1 behind 14]
     until:
       - {as: retry, event: limiter.Volley node=n1 requests=14}
-      - {event: send Answer node=n8}
-      - {as: answered, event: receive node=n1 from=8}
-      - {event: limiter.Decision node=n7 key=a, count: 14, after: retry}
+      - {event: limiter.Decision node=n7 key=a, count: 14}
       - {as: decided, event: send Answer group=shared, count: 14, after: retry}
     within_ms: 10000
     readings:
       - {as: together, measure: "worst-window on=n7,n8", from: retry}
     tell:
-      - {of: answered, at: counters, pause: true, say: "Now gateway A keeps the only counter, and gateway B asks A about every request. This is [distributed rate limiting]."}
-      - {at: via-b, pause: true, say: "A request at gateway B therefore waits for an extra round trip. Here, a message takes about 10 ms."}
-      - {of: decided, at: server, pause: true, check: "{together} = 5", say: "In return, the gateways act as one limiter, and only {together} of the 14 requests reach the server."}
+      - {of: decided, at: counters, pause: true, say: "Now gateway A keeps the only counter, and gateway B asks A about every request. This is [distributed rate limiting]."}
+      - {of: decided, at: server, pause: true, check: "{together} = 5", say: "The gateways act as one limiter, so only {together} of the 14 requests reach the server."}
+      - {at: via-b, show: [via-b], pause: true, say: "The cost is that every request at gateway B waits for an extra round trip."}
     shot: {from: retry, to: decided, pace: 0.02}
 
 exercises:

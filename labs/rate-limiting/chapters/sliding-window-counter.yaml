@@ -1,6 +1,7 @@
 title: Approximating the window
 promise: Two counters can approximate a sliding window log.
-seconds: 50
+revision: 4
+seconds: 54
 
 terms:
   - name: sliding window counter
@@ -31,16 +32,10 @@ beats:
         then: set n1 shape=silent
     within_ms: 10000
     tell:
-      - {of: counted, say: "Storing every timestamp is expensive when the limit is large. A [sliding window counter] stores only two counts."}
+      - {of: counted, pause: true, say: "Storing every timestamp is expensive when the limit is large. A [sliding window counter] stores only two counts."}
       - {of: blocked, at: formula, pause: true, say: "The limiter weights the previous window's count by how much of that window lies within the last second."}
       - {pause: true, say: "One more request would push the estimate above the limit of 5, so the second burst is rejected."}
     shot: {from: counted, to: blocked, pace: 0.09}
-
-  - title: The old count fades
-    tell:
-      - {of: blocked, at: formula, say: "As time passes, the overlap shrinks and the estimate falls."}
-      - {of: slipped, pause: true, say: "Once there is room for a whole request, the limiter accepts one and adds it to the current count."}
-    shot: {from: blocked, to: slipped, pace: 0.06}
 
   - title: One limit, five algorithms
     show: [fixed, bucket, counter, window, leaky, busiest]
@@ -48,6 +43,27 @@ beats:
       - {as: by_fixed, measure: worst-window on=n4, from: first, to: quiet}
       - {as: by_counter, measure: worst-window on=n6, from: first, to: quiet}
     tell:
-      - {of: first, at: counter, say: "The estimate assumes that requests were evenly spread, so a bursty client can still exceed 5 requests per second."}
+      - {of: quiet, at: counter, pause: true, say: "The estimate assumes that requests were evenly spread, so a bursty client can still exceed 5 requests per second."}
       - {of: quiet, at: fixed, pause: true, check: "{by_counter} < {by_fixed} and {by_counter} > 5", say: "On the same traffic, the sliding window counter accepted {by_counter} requests in one second, and the fixed window accepted {by_fixed}."}
-    shot: {from: first, to: quiet, pace: 0.2}
+    shot: {from: first, to: quiet, pace: 0.5}
+
+exercises:
+  - name: next-accepted
+    optional: true
+    after_beat: 1
+    at: blocked
+    situation: The client will now send a request every 100 ms.
+    ask: When will the limiter accept a request again?
+    choices: [Soon after 1.2 s, Soon after 1.6 s, Soon after 2 s]
+    measure: between a=blocked b=slipped
+    when: ["< 550 ms", ">= 550 ms and < 950 ms", ">= 950 ms"]
+    prove: [slipped]
+    found: Soon after 1.2 s
+    wrong:
+      - ""
+      - A log would wait until the first burst is a second old, but this limiter stores no timestamps.
+      - The previous count fades gradually, so the limiter need not wait for a new window.
+    tell:
+      - {of: slipped, at: formula, pause: true, say: "After 1.2 s, the overlap is below 80%, so the five earlier requests count as fewer than four."}
+      - {pause: true, say: "That leaves room for one request, which the limiter adds to the current count."}
+    shot: {from: blocked, to: slipped, pace: 0.06}

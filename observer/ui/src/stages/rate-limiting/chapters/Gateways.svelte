@@ -50,7 +50,7 @@
             const kind = kindOf(flight);
             return flight.from === node && kind.case === type ? [kind.value.outcome === Outcome.ADMITTED] : [];
         });
-    const admitted = (node: number, type: 'answer' | 'grant'): number => decisions(node, type).filter(Boolean).length;
+    const admitted = (node: number): number => decisions(node, 'answer').filter(Boolean).length;
 
     const received = (node: number, type: Message['kind']['case']): number =>
         flights.filter((f) => f.to === node && f.ended && !f.lost && kindOf(f).case === type).length;
@@ -67,25 +67,37 @@
         s.chip(centeredBox(pointBetween(from, to, 0.45), s.font * 1.4, s.font * 1.4), `${count}`, 'blue');
     }
 
+    /** Each slot of a counter names the gateway whose request it counts. */
+    function drawCounter(s: Sketch, node: number, row: Box): void {
+        const counted = flights.flatMap((flight) => {
+            const { case: type, value } = kindOf(flight);
+            if (flight.from !== node || (type !== 'answer' && type !== 'grant')) return [];
+            return value.outcome === Outcome.ADMITTED ? [type === 'grant' ? flight.to : node] : [];
+        });
+        const slots = inset(row, 0, s.font * 0.5, 0, s.font * 4);
+        s.text(row.x + s.font * 0.5, center(row).y, 'counter', { align: 'start', size: 0.9 });
+        for (let i = 0; i < limit; i++) {
+            const [slot, gateway] = [sliceColumns(slots, i / limit, (i + 0.88) / limit), counted[i]];
+            if (gateway) s.chip(slot, props.nameOf(gateway), gateway === node ? 'green' : 'orange', { size: 0.85 });
+            else s.rect(slot, { tone: 'faint', dashed: true, stroke: 1 });
+        }
+    }
+
     function drawGateway(s: Sketch, node: number, card: Box): void {
-        const count = admitted(node, 'answer') + admitted(node, 'grant');
-        const hasCounter = node === a || !s.has('shared');
-        const waiting = received(node, 'request') - decisions(node, 'answer').length;
-        const counter = !s.has('shared')
-            ? `local counter: ${count} of ${limit}`
-            : hasCounter
-              ? `counter: ${count} of ${limit} (${admitted(node, 'grant')} for B)`
-              : `no counter${waiting > 0 ? `, ${waiting} waiting` : ''}`;
+        const { x, y } = center(card);
+        const answers = decisions(node, 'answer');
+        const waiting = received(node, 'request') - answers.length;
         drawCard(s, card);
-        drawLines(s, sliceRows(card, 0.04, 0.7), [props.roleOf(node), counter], {
-            tone: hasCounter ? 'green' : 'soft',
-        });
-        decisions(node, 'answer').forEach((isAdmitted, i) => {
-            const spot = { x: center(card).x + (i - 3) * s.font * 1.3, y: card.y + card.height * 0.8 };
-            if (isAdmitted) s.circle(spot, s.font * 0.4, { tone: 'blue', fill: 1 });
-            else drawCross(s, spot, s.font * 0.3);
-        });
-        if (hasCounter) s.subject('counters', card);
+        drawLines(s, sliceRows(card, 0, 0.36), [props.roleOf(node)]);
+        if (node === a || !s.has('shared')) {
+            drawCounter(s, node, centeredBox({ x, y }, card.width, s.font * 1.3));
+            s.subject('counters', card);
+        } else s.text(x, y, waiting > 0 ? `${waiting} waiting for A` : 'no counter', { size: 0.9 });
+        for (let i = 0; i < answers.length + waiting; i++) {
+            const spot = { x: x + (i - 3) * s.font * 1.3, y: card.y + card.height * 0.82 };
+            if (answers[i] === false) drawCross(s, spot, s.font * 0.3);
+            else s.circle(spot, s.font * 0.4, { tone: 'blue', fill: answers[i] ? 1 : 0 });
+        }
     }
 
     function drawConsultations(s: Sketch, gap: Box): void {
@@ -108,7 +120,7 @@
         const middle = centeredBox(center(box), s.font * 11.5, Math.min(box.height, s.font * 20));
         const client = centeredBox(center(sliceColumns(box, 0, 0.14)), box.width * 0.14, s.font * 3);
         const server = centeredBox(center(sliceColumns(box, 0.84, 1)), box.width * 0.16, s.font * 4.6);
-        const total = admitted(a, 'answer') + admitted(b, 'answer');
+        const total = admitted(a) + admitted(b);
         for (const [node, card] of [
             [a, sliceRows(middle, 0, 0.37)],
             [b, sliceRows(middle, 0.63, 1)],
@@ -117,7 +129,7 @@
             drawTraffic(s, { x: right(client), y: port }, { x: card.x, y }, received(node, 'request'));
             if (received(node, 'request') === 0 && flights.some((f) => f.to === node && kindOf(f).case === 'request'))
                 s.arrow({ x: right(client), y: port }, { x: card.x, y }, { tone: 'blue', stroke: 2, dashed: true });
-            drawTraffic(s, { x: right(card), y }, { x: server.x, y: port }, admitted(node, 'answer'));
+            drawTraffic(s, { x: right(card), y }, { x: server.x, y: port }, admitted(node));
             drawGateway(s, node, card);
         }
         drawConsultations(s, sliceRows(middle, 0.38, 0.62));
@@ -154,7 +166,7 @@
         const bar = lanes.period(request.from, request.sent, answeredNs || at, s.font * 0.4);
         const latency = answeredNs ? roundDuration(answeredNs - request.sent) : 'waiting';
         s.rect(bar, { tone: 'blue', fill: 1, stroke: 0 });
-        s.text(bar.x, bar.y - s.font * 0.7, `First decision at ${props.roleOf(node)}: ${latency}`, {
+        s.text(bar.x, bar.y - s.font * 0.7, `Decision time at ${props.roleOf(node)}: ${latency}`, {
             tone: 'ink',
             align: 'start',
             bold: true,
@@ -163,7 +175,7 @@
     }
 
     function draw(s: Sketch): void {
-        if (!s.has('shared')) return drawNetwork(s, s.area);
+        if (!s.has('via-b')) return drawNetwork(s, s.area);
         const exchanges = [a, b].map((node) => firstExchange(finalFlights, node));
         const spanNs = Math.max(1, ...exchanges.map((all) => (all.at(-1)?.ended || at) - (all[0]?.sent ?? at))) * 1.02;
         drawNetwork(s, sliceRows(s.area, 0.01, 0.47));

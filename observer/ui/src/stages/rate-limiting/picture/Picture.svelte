@@ -67,7 +67,7 @@
     const burst = $derived.by(() => {
         const latest = latestBurst(final);
         // Keep the previous step's burst visible, because this step asks the user a question about it.
-        if (show.has('counting')) return latest;
+        if (show.has('counting') || (asking && show.has('counter'))) return latest;
         if (asking || (attempt && (latest?.at ?? 0) < attempt.fromNs)) return undefined;
         // Keep showing the burst once the steady traffic that follows it has started.
         if (show.has('sustained')) return latest;
