@@ -1,7 +1,7 @@
 title: When a server crashes
 promise: A crashed server cannot hand off its keys, so each key needs a replica.
-revision: 2
-seconds: 40
+revision: 3
+seconds: 55
 
 terms:
   - name: replication factor
@@ -70,3 +70,28 @@ beats:
       - {of: located, at: replicated, pause: true, say: "We start over and also store each key on the server after its successor, so each key has two dots. The [replication factor] is two."}
       - {of: served, at: replicated, pause: true, say: "Server C crashes again, but a read of the circled key continues clockwise to the replica on server D."}
     shot: {from: located, to: served, pace: 0.09}
+
+exercises:
+  - name: second-crash
+    optional: true
+    after_beat: 2
+    situation: While C is still down, server A will crash too.
+    ask: How many of the keys will be unavailable?
+    choices: [None, About a quarter, About half]
+    do: kill n5
+    until:
+      - {as: second_crash, event: exit group=replicated, then: do n6 reads photo 60 10 60}
+      - {as: all_read, event: hashing.Answered node=6 verb=get, count: 60}
+    within_ms: 20000
+    measure: count event='hashing.Refused node=6'
+    when: ["= 0", "> 0 and < 23", ">= 23"]
+    prove: [all_read]
+    found: Every key is still available
+    wrong:
+      - ""
+      - A key is unavailable only if both of its replicas are down, and no key is stored on both A and C.
+      - Half of the replicas are down, but they all belong to different keys.
+    tell:
+      - {of: all_read, at: replicated, say: "A key's replicas are on neighboring servers, so every key still has a replica on B or D."}
+      - {at: replicated, say: "That was luck. **Two replicas are sure to survive only one crash,** because a second crash could hit a neighbor."}
+    shot: {from: all_read, to: all_read, still: true}

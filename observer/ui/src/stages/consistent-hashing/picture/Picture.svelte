@@ -294,7 +294,7 @@
                     {marksMoves}
                     example={example?.key}
                     served={partName(cluster) === 'replicated'
-                        ? cluster.reads.findLast((r) => r.outcome === 'right')?.key
+                        ? cluster.reads.find((r) => r.outcome === 'right')?.key
                         : undefined}
                     fetched={show.has('requests') ? cluster.reads.find((r) => r.from > 0)?.key : undefined}
                 /></g
