@@ -33,10 +33,11 @@ beats:
       - {event: lamport.Happened node=n1 word=enters, as: entered, after: start}
     within_ms: 10000
     tell:
-      - {of: requested, at: requests, pause: true, say: "Shipping and the store both need a lock. Each one queues its own request and sends it to the others, with the timestamp shown in parentheses."}
+      - {of: requested, at: requests, pause: true, say: "Shipping and the store both need a lock. Each one queues its own request and sends it to the others."}
       - {of: queued, at: queues, pause: true, say: "Every service replies and sorts its queue by timestamp, in the same [total order]. These two requests tie, so the store wins with its lower service ID."}
       - {of: entered, at: holder, pause: true, say: "The store takes the lock once its request is first and every other service has sent it a later timestamp."}
-      - {at: channels, pause: true, say: "On [FIFO channels], a reply cannot overtake a request, so no earlier request is still on its way. This guarantees [mutual exclusion]."}
+      - {at: channels, pause: true, say: "On [FIFO channels], the store's reply cannot overtake its request, so Shipping knows that it must wait."}
+      - {at: overtaking, pause: true, say: "Otherwise, Shipping could find its own request first and violate [mutual exclusion]."}
     shot: {pace: 0.09}
 
   - title: Releasing the lock
@@ -74,13 +75,13 @@ exercises:
     within_ms: 10000
     measure: count event='lamport.Entered node=2'
     when: ["= 0", "= 1", "> 1"]
-    prove: [store_request, billing_request, winner]
+    prove: [store_request, billing_request, second_entry]
     found: Billing gets the lock
     wrong:
       - The queues are sorted by timestamp, not by real time.
       - ""
       - A reply grants nothing. A request must also be first in the queue.
     tell:
-      - {of: second_entry, at: queues, pause: true, check: "{billing_request.number} < {store_request.number}", say: "The store asked first, but with timestamp {store_request.number}. Billing's request has timestamp {billing_request.number}, so it is first in every queue."}
-      - {at: holder, pause: true, say: "The store replies too, but its request had already given Billing the later timestamp that it needed."}
+      - {of: second_entry, at: requests, pause: true, check: "{billing_request.number} < {store_request.number}", say: "The store asked first, but with timestamp {store_request.number}. Billing's request has timestamp {billing_request.number}, so it is first in every queue."}
+      - {at: holder, pause: true, say: "The store's request also counts as the later timestamp that Billing needs from the store."}
     shot: {from: store_request, pace: 0.09}

@@ -1,7 +1,7 @@
 title: Back to real time
 promise: See what a Lamport clock misses, and how a hybrid logical clock combines causality with the time of day.
 revision: 3
-seconds: 83
+seconds: 87
 
 terms:
   - {name: hidden channel, say: "A way for information to travel outside the system, so that no timestamp travels with it."}
@@ -40,13 +40,15 @@ beats:
       - do n1 order after 300
     until:
       - {event: lamport.Happened node=n1 word=ordered, as: ordered}
+      - {event: lamport.Happened node=n2 word=ordered, as: order_received}
       - {event: lamport.Happened node=n3 word=paid, as: payment_received}
       - {event: lamport.Happened node=n1 word=shipped, as: done}
     within_ms: 10000
     tell:
-      - {of: ordered, pause: true, say: "A [hybrid logical clock] stays close to real time. Its timestamp is the latest time that it knows, in seconds, and a counter."}
-      - {of: payment_received, pause: true, say: "Billing's clock is fast. Shipping takes the maximum of its own time and the message's, and increments the counter to sort after the send."}
-      - {of: done, at: hybrid-log, show: [wall-log, hybrid-log], pause: true, say: "Causes still sort first, and every timestamp stays within the clock skew of real time."}
+      - {of: ordered, pause: true, say: "A [hybrid logical clock] pairs the latest time that it knows, in seconds, with a counter."}
+      - {of: order_received, at: hybrid-rule, pause: true, say: "Billing's own clock is ahead of the message, so the counter restarts at 0."}
+      - {of: payment_received, at: hybrid-rule, pause: true, say: "Shipping's clock is behind, so it keeps the message's time and increments the counter."}
+      - {of: done, at: lead, show: [hybrid-log, lead], pause: true, say: "Causes still sort first, and every timestamp stays within the clock skew of real time."}
     shot: {pace: 0.09}
 
   - title: A clock that is far ahead
@@ -59,7 +61,7 @@ beats:
     within_ms: 10000
     tell:
       - {of: paid_again, pause: true, say: "Now Billing's clock is 20 seconds fast, which would drag every other clock forward."}
-      - {of: shipped_again, pause: true, say: "Shipping ignores a timestamp beyond the [maximum offset], here five seconds. Its clock stays accurate, but causal order is lost."}
+      - {of: shipped_again, at: offset, show: [offset], pause: true, say: "Shipping ignores a timestamp beyond the [maximum offset], here five seconds. Its clock stays accurate, but causal order is lost."}
     shot: {pace: 0.09}
 
 exercises:
@@ -73,7 +75,9 @@ exercises:
     do: do n2 note refund after 100
     until:
       - {event: lamport.Happened node=n2 word=refund, as: refund, catch: "refund_time = clock_ns", then: do n3 call n2 refund after 300}
-      - {event: lamport.Happened node=n3 what=CALL, as: phoned_again}
+      - {event: lamport.Happened node=n3 what=CALL, as: phoned_again, then: set all ahead-ms-max=5000}
+      # This keeps the next step from changing the skew in the same instant as the call.
+      - {event: setting, count: 3}
     within_ms: 10000
     measure: count event='lamport.Happened what=CALL clock_ns<$refund_time'
     when: ["= 0", "= 1", "> 1"]
@@ -85,5 +89,5 @@ exercises:
       - No timestamp travels with the call, so Shipping cannot adopt Billing's time.
     tell:
       - {of: phoned_again, pause: true, say: "The call carries no timestamp, and Shipping's own clock is still behind the time of the refund."}
-      - {at: hybrid-log, pause: true, say: "**A hidden cause is sure to sort first only if the news takes longer than the clock skew.**"}
+      - {at: call-time, show: [call-time], pause: true, say: "**A hidden cause is sure to sort first only if the news takes longer than the clock skew.**"}
     shot: {from: refund, to: phoned_again, pace: 0.15}

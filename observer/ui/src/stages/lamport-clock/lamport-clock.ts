@@ -32,6 +32,7 @@ export interface LamportClock {
     epochMs: number; // The Unix time at cluster time 0.
     clockLag: number; // How many nanoseconds cluster time is behind the wall clock, because of pauses and slow motion.
     skews: Readonly<Record<number, number>>; // Each clock's injected skew in nanoseconds, or NaN if the clock drifts.
+    maxOffsetMs?: number; // The hybrid clocks' maximum offset, once a command has set it.
     events: readonly ClockEvent[]; // Oldest first.
     queues: Readonly<Record<number, Queue>>;
     reported?: Readonly<Record<number, number>>; // The counter in each process's latest report of its state.
@@ -143,12 +144,16 @@ export function apply(before: LamportClock, h: Happening): LamportClock {
             epochMs: Number(body.value.epochMs),
         };
     if (body.case === 'operator' && s.epochMs > 0) return onOperator(s, h, body.value);
+    if (body.case === 'setting') {
+        const offset = body.value.settings.find(({ key }) => key.replaceAll('-', '_') === 'ahead_ms_max');
+        return offset ? { ...s, maxOffsetMs: Number(offset.value) } : s;
+    }
     if (body.case === 'send') return onDeparture(s, h);
     return body.case === 'trace' || body.case === 'view' ? onTrace(s, h) : s;
 }
 
 export const lamportClock: Reducer<LamportClock> = {
-    kinds: [...processKinds, 'send', 'lamport.Happened', 'lamport.Queue', 'lamport.Entered', 'lamport.Left'],
+    kinds: [...processKinds, 'send', 'setting', 'lamport.Happened', 'lamport.Queue', 'lamport.Entered', 'lamport.Left'],
     initial,
     apply,
 };

@@ -1,14 +1,16 @@
-<!-- Draws three services with their lock queues, and the latest messages on each channel in the order of sending. -->
+<!-- Draws three services with their lock queues, above a space-time diagram of their latest messages. -->
 <script module lang="ts">
-    export const parts = ['requests', 'queues', 'holder', 'channels', 'releases'];
+    export const parts = ['requests', 'queues', 'holder', 'channels', 'overtaking', 'releases'];
 </script>
 
 <script lang="ts">
     import type { PictureProps } from '../../../walk/picture';
-    import { pointBetween, type Point } from '../../shared/geometry';
+    import { clamp, lineBetweenDiscs, pointBetween, type Point } from '../../shared/geometry';
+    import { Lanes } from '../../shared/sketch/lanes';
     import { drawCard } from '../../shared/sketch/shapes';
     import {
         bottom,
+        boxAround,
         center,
         centeredBox,
         inset,
@@ -21,7 +23,7 @@
         type Tone,
     } from '../../shared/sketch/sketch';
     import Sketched from '../../shared/sketch/Sketched.svelte';
-    import { counterAt, type ClockEvent } from '../causality';
+    import { counterAt, messagePairs, type ClockEvent } from '../causality';
     import type { LamportClock } from '../lamport-clock';
     import { eventLabel, roleTitle } from '../picture/labels';
 
@@ -31,12 +33,21 @@
     const [store = 0, billing = 0, shipping = 0] = $derived(run.nodes);
     const nameOf = (node: number): string => roleTitle(props.roleOf(node));
     const toneOf = (node: number): Tone => (node === store ? 'blue' : node === billing ? 'violet' : 'green');
+    const finalEvents = $derived((props.end?.()?.state ?? run).events);
+    const topic = $derived(props.beads.at(-1)?.at);
+    const isAboutOrder = $derived(topic === 'channels' || topic === 'overtaking');
     // The messages since the last release, or that release itself until a service requests the lock again.
     const sends = $derived.by(() => {
-        const all = run.events.filter((one) => one.kind === 'send');
+        const all = finalEvents.filter((one) => one.kind === 'send');
         const release = all.findLastIndex((one) => eventLabel(one) === 'release');
         return props.asking ? [] : all.slice(Math.min(release + 1, all.length - 1));
     });
+    /** All links have the same delay, so a message that is still traveling will take as long as the last one did. */
+    function arrivalNs(send: ClockEvent, to: number): number {
+        const pairs = messagePairs(finalEvents);
+        const [sent, received] = pairs.find(([a, b]) => a.id === send.id && b.node === to) ?? pairs.at(-1) ?? [send, send];
+        return send.ns + received.ns - sent.ns;
+    }
     const hasArrived = (send: ClockEvent, to: number): boolean =>
         run.events.some((one) => one.node === to && one.from === send.id);
 
@@ -66,10 +77,11 @@
         const { x } = center(card);
         drawCard(s, card, { tone: toneOf(node), fill: holdsLock ? 0.14 : 0.03, stroke: holdsLock ? 3 : 1.5 });
         s.text(x, center(row(0, 1.2)).y, `${nameOf(node)} (ID ${node})`, { ...titleStyle, tone: toneOf(node) });
-        s.text(x, center(row(1.2, 2.1)).y, `counter ${counterAt(run.events, node, props.at)}`, { size: 0.9 });
+        const subtitle = props.asking ? `counter ${counterAt(run.events, node, props.at)}` : 'queue';
+        s.text(x, center(row(1.2, 2.1)).y, subtitle, props.asking ? titleStyle : { size: 0.9 });
         for (const i of [0, 1]) {
             const [line, request] = [row(2.35 + i * 1.3, 3.5 + i * 1.3), requests[i]];
-            const slot = inset(line, 0, 0, 0, s.font * 2);
+            const slot = inset(line, 0, 0, 0, s.font * 1.9);
             s.text(line.x, center(line).y, i ? '2nd' : '1st', { align: 'start', size: 0.85 });
             if (request)
                 s.chip(slot, `${nameOf(request.node)}, ${request.number}`, toneOf(request.node), { size: 0.95 });
@@ -83,52 +95,58 @@
         s.subject('queues', row(2.35, 4.8));
     }
 
-    /** A channel and its labels lie to the left of the direction of travel. A dashed arrow has not arrived yet. */
-    function drawChannel(s: Sketch, sender: number, receiver: number, start: Point, end: Point): void {
-        const side = { x: Math.sign(end.y - start.y), y: Math.sign(start.x - end.x) };
-        const shift = (p: Point, x: number, y = x): Point => ({
-            x: p.x + side.x * x * s.font,
-            y: p.y + side.y * y * s.font,
-        });
-        const [from, to] = [shift(start, 0.5), shift(end, 0.5)];
-        const messages = sends.filter((one) => one.node === sender && one.to?.includes(receiver));
-        const latest = messages.at(-1);
-        s.line([from, to], { tone: 'faint', stroke: 1, opacity: 0.5 });
-        if (!latest) return;
-        const [tone, isInFlight] = [toneOf(sender), !hasArrived(latest, receiver)];
-        s.arrow(from, pointBetween(from, to, isInFlight ? 0.6 : 1), {
-            tone,
-            stroke: s.small ? 2 : 3,
-            dashed: isInFlight,
-        });
-        const lines = messages.map((one, i) => `${i ? 'then ' : ''}${eventLabel(one)} (${one.timestamp})`);
-        const width = Math.max(...lines.map((line) => s.textWidth(line, { size: 0.9 })));
-        const middle = shift(pointBetween(from, to, 0.5), width / s.font / 2 + 0.55, lines.length * 0.6 + 0.6);
-        const label = centeredBox(middle, width, lines.length * s.font * 1.2);
-        lines.forEach((line, i) =>
-            s.text(middle.x, label.y + (i + 0.5) * s.font * 1.2, line, { tone, size: 0.9, bold: true }),
-        );
-        s.subject(eventLabel(latest) === 'release' ? 'releases' : 'requests', label);
-        if (run.queues[receiver]?.holdsLock) s.subject('channels', label);
+    /** Supposes that the store's request reaches Shipping only after its reply. */
+    function drawOvertaking(s: Sketch, lanes: Lanes, request: Point): void {
+        const late = lanes.point(shipping, Infinity);
+        const style = { tone: 'fault', align: 'end', bold: true, size: 0.9 } as const;
+        s.arrow(request, late, { tone: 'fault', stroke: 3 });
+        s.note('overtaking', late.x, late.y + s.font * 1.4, 'If the request were late, Shipping could take the lock too.', style);
+    }
+
+    function drawSend(s: Sketch, lanes: Lanes, send: ClockEvent): void {
+        const [start, kind, tone] = [lanes.point(send.node, send.ns), eventLabel(send), toneOf(send.node)];
+        const radius = s.font * 0.75;
+        for (const receiver of send.to ?? []) {
+            const endNs = arrivalNs(send, receiver);
+            const { from, to } = lineBetweenDiscs(start, radius, lanes.point(receiver, endNs), kind === 'request' && !isAboutOrder ? radius : 0);
+            const tip = pointBetween(from, to, clamp(0.25, (props.at - send.ns) / Math.max(1, endNs - send.ns), 1));
+            if (isAboutOrder && receiver !== shipping) continue;
+            if (topic === 'overtaking' && kind === 'request') drawOvertaking(s, lanes, start);
+            else s.arrow(from, tip, { tone, stroke: s.small ? 1.5 : 2.5, dashed: kind === 'reply' });
+            if (topic === 'channels') {
+                const label = kind === 'request' ? 'first' : 'second';
+                s.note('channels', tip.x, lanes.point(receiver, 0).y + s.font * 1.4, label, { tone });
+            }
+        }
+        // Billing's replies are too close together for a label each, and the legend names their dashed arrows.
+        const side = send.node === store ? -1 : 1;
+        const label = { x: start.x, y: start.y + side * s.font * 1.4 };
+        if (send.node !== billing || kind !== 'reply') s.text(label.x, label.y, kind, { tone, size: 0.9, halo: true });
+        s.circle(start, radius, { tone, fill: 0.2, opaque: true });
+        s.text(start.x, start.y, `${send.timestamp}`, { tone: 'ink', size: 0.9, bold: true });
+        if (kind !== 'reply') s.subject(`${kind}s`, inset(boxAround([start, label], radius), 0, -s.font));
+    }
+
+    function drawMessages(s: Sketch, box: Box): void {
+        const firstNs = sends[0]?.ns ?? props.at;
+        const lastNs = Math.max(firstNs + 1, ...sends.flatMap((send) => (send.to ?? []).map((to) => arrivalNs(send, to))));
+        const services = run.nodes.map((node) => ({ node, name: nameOf(node) }));
+        const spanNs = lastNs - firstNs;
+        const lanes = new Lanes(s, inset(box, 0, 0, s.font * 1.4), services, firstNs - spanNs * 0.08, spanNs * 1.32);
+        for (const send of sends) if (send.ns <= props.at && (!isAboutOrder || send.node === store)) drawSend(s, lanes, send);
+        for (const one of run.events.filter((one) => one.ns > firstNs && eventLabel(one) === 'acquire')) {
+            const { x, y } = lanes.point(one.node, one.ns);
+            s.chip(centeredBox({ x: x + s.font * 1.6, y }, s.font * 3, s.font * 1.3), 'lock', 'accent');
+        }
+        const y = bottom(box) - s.font * 0.4;
+        s.text(box.x, y, 'Numbers are timestamps. Replies are dashed.', { align: 'start', size: 0.85 });
+        s.text(right(box), y, 'real time →', { align: 'end', size: 0.85 });
     }
 
     function draw(s: Sketch): void {
-        const top = sliceRows(s.area, 0.01, 0.4);
-        const [left, far] = [sliceColumns(top, 0, 0.34), sliceColumns(top, 0.66, 1)];
-        const low = sliceColumns(sliceRows(s.area, 0.6, 0.99), 0.21, 0.79);
-        const [{ y }, x1, x2] = [center(top), low.x + s.font * 1.1, right(low) - s.font * 1.1];
-        const links: [number, number, Point, Point][] = [
-            [store, shipping, { x: right(left) + 3, y }, { x: far.x - 3, y }],
-            [store, billing, { x: x1, y: bottom(top) + 3 }, { x: x1, y: low.y - 3 }],
-            [shipping, billing, { x: x2, y: bottom(top) + 3 }, { x: x2, y: low.y - 3 }],
-        ];
-        for (const [a, b, p, q] of links) {
-            drawChannel(s, a, b, p, q);
-            drawChannel(s, b, a, q, p);
-        }
-        drawService(s, store, left);
-        drawService(s, shipping, far);
-        drawService(s, billing, low);
+        const top = sliceRows(s.area, 0.02, 0.39);
+        run.nodes.forEach((node, i) => drawService(s, node, sliceColumns(top, i * 0.34, i * 0.34 + 0.32)));
+        drawMessages(s, sliceRows(s.area, 0.42, 1));
     }
 </script>
 

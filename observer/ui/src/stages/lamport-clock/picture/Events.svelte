@@ -83,12 +83,18 @@
         m.counterBefore >
         (s.events.findLast((other) => other.node === m.node && other.id < m.id)?.timestamp ?? Infinity);
 
+    /** Each attempt runs a new backup and audit. Numbering them shows that no earlier timestamp has changed. */
+    function repetition(m: ClockEvent): string {
+        if (!show.has('last-backup') || m.kind !== 'note') return '';
+        return ` #${s.events.filter((other) => other.word === m.word && other.id <= m.id).length}`;
+    }
+
     function eventLabels(m: ClockEvent): string[] {
         const room = diagram.width / (marks.length * font);
         const omitted = cluster && room < 6.5 ? 'hh:'.length : 0;
-        const clock = show.has('hybrid') ? `at ${wallSecondsLabel(m)}` : wallTimeLabel(m, s.epochMs).slice(omitted);
+        const clock = show.has('hybrid') ? `clock ${wallSecondsLabel(m)}` : wallTimeLabel(m, s.epochMs).slice(omitted);
         const time = show.has('clocks') ? [clock] : [];
-        if (m.kind !== 'receive') return isLockReply(m) && small ? [] : [eventLabel(m), ...time];
+        if (m.kind !== 'receive') return isLockReply(m) && small ? [] : [eventLabel(m) + repetition(m), ...time];
         if (cluster && room < 7.5) return room < 5.3 ? [] : time;
         const isLatest = m === marks.findLast((other) => other.kind === 'receive');
         return show.has('sums') || (show.has('last-sum') && isLatest)

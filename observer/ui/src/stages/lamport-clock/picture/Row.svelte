@@ -34,11 +34,16 @@
             style:color={card.color}
             transform={`translate(${(i % row.columns) * step} ${head + Math.floor(i / row.columns) * pitch})`}
         >
+            {#if card.length !== undefined}
+                <text class="bar-label" y={height / 2 + font * 0.36}>{card.text}</text>
+                <rect class="bar" x={font * 11} width={card.length * (box.width - font * 11)} {height} />
+            {:else}
             <rect width={step - 6} {height} rx="5" />
             <text class="text" x={step / 2 - 3} y={height / 2 + font * (card.detail ? -0.18 : 0.36)}>{card.text}</text>
             {#if card.detail}<text class="detail" x={step / 2 - 3} y={height / 2 + font * 0.95}
                     >{fitDetail(card.detail)}</text
                 >{/if}
+{/if}
         </g>
     {/each}
 </g>
@@ -67,6 +72,11 @@
     .card .detail {
         fill: currentColor;
     }
+    .card .bar-label {
+ fill: currentColor;
+ text-anchor: start;
+ }
+    .bar,
     .strong rect {
         fill: currentColor;
     }

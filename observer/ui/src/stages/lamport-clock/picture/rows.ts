@@ -16,6 +16,7 @@ export interface Card {
     detail?: string;
     color: string;
     strong?: boolean;
+    length?: number; // Draws a bar of this length, from 0 to 1, instead of a card.
 }
 
 export interface CardRow {
@@ -90,9 +91,34 @@ function hybridRuleRow({ state, marks, nameOf }: Scene, m: ClockEvent): CardRow 
         ...(send
             ? [{ text: hybridLabel(send), detail: 'in the message', color: laneColor(state.nodes, send.node) }]
             : []),
-        { text: hybridLabel(m), detail: send ? 'max, counter + 1' : 'time, counter', color, strong: true },
+        { text: hybridLabel(m), detail: !send ? 'time, counter' : m.hybrid[1] ? 'max, counter + 1' : 'max, counter 0', color, strong: true },
     ];
     return { title: `${nameOf(m.node)}’s new timestamp`, cards, columns: 3 };
+}
+
+type Duration = readonly [label: string, ms: number];
+
+function durationsRow(title: string, measured: Duration, limit: Duration): CardRow {
+    const cards = [measured, limit].map(([label, ms], i) => ({
+        text: `${label}: ${(ms / 1000).toFixed(1)} s`,
+        color: i ? 'var(--ink-2)' : 'var(--brass)',
+        length: ms / Math.max(1, measured[1], limit[1]),
+    }));
+    return { title, cards, columns: 1 };
+}
+
+/** Compares a time from the run with the clock skew or the maximum offset. */
+function skewRows({ state, marks, show, nameOf }: Scene): CardRow[] {
+    const skew: Duration = ['clock skew', Math.max(0, ...Object.values(state.skews)) / 1e6];
+    const [send, receive] = messagePairs(marks).find(([, m]) => m.word === 'paid') ?? [];
+    const [cause, call] = marks;
+    if (show.has('call-time') && cause && call)
+        return [durationsRow('How long the news took', ['phone call', (call.ns - cause.ns) / 1e6], skew)];
+    if (!send || !receive) return [];
+    const title = `The payment’s timestamp, compared with ${nameOf(receive.node)}’s clock`;
+    const lead: Duration = ['ahead by', send.hybrid[0] - (receive.wallNs ?? receive.ns) / 1e6];
+    if (show.has('offset')) return [durationsRow(title, lead, ['maximum offset', state.maxOffsetMs ?? 0])];
+    return show.has('lead') ? [durationsRow(title, lead, skew)] : [];
 }
 
 const localEvents = (marks: readonly ClockEvent[]): ClockEvent[] => marks.filter((m) => m.kind === 'note');
@@ -248,5 +274,5 @@ export function buildRows(scene: Scene): CardRow[] {
         rows.push(
             sortedLogRow(scene, 'Log sorted by hybrid timestamp', (m) => m.hybrid[0] * 1000 + m.hybrid[1], hybridLabel),
         );
-    return rows;
+    return [...rows, ...skewRows(scene)];
 }
