@@ -16,7 +16,7 @@ ending:
     Retries with backoff hide brief faults, but retries in several layers multiply. A breaker stops them from overwhelming
     a dependency that stays down. A retry budget also helps, by capping retries at a share of all requests.
   show: [trace, plain, protected]
-  at: gave_up
+  at: protected_done
 
 # The first chain retries without any limit on purpose.
 breaks: [breaker/retries]
@@ -54,7 +54,7 @@ beats:
     show: [trace, protected]
     do:
       - link all all --delay 10ms
-      - set n8 max-attempts=3 retry-wait-ms=200
+      - set n8 max-attempts=3 retry-wait-ms=100
       - set n9 database-errors=100
       - do n1 buy
     until:
@@ -69,7 +69,7 @@ beats:
       - {of: failed, at: database, pause: true, say: "A purchase passes through three services, and the database returns an error. The inventory service will wait and retry."}
       - {of: waits, at: backoff, pause: true, say: "The retry fails too. With [exponential backoff], the wait doubles after each failure."}
       - {of: answered, at: frontend, pause: true, say: "The third attempt succeeds. Retrying is safe only if the purchase is [idempotent], because a failed call may have taken effect."}
-    shot: {from: sent, to: answered, pace: 0.15}
+    shot: {from: sent, to: answered, pace: 0.1}
 
   - title: Limiting the retries
     show: [trace, plain, protected]
@@ -80,9 +80,9 @@ beats:
     readings:
       - {as: limited, measure: "count event='breaker.Seated node=n9'", from: outage, to: protected_done}
     tell:
-      - {of: tripped, at: breaker, pause: true, say: "The lower chain's breaker opens because at least half of its last ten calls failed. Three of the ten came from the first purchase."}
-      - {of: gave_up, at: database, pause: true, check: "{limited} < {storm}", say: "No service retries a call that the breaker rejects, so the lower database gets {limited} calls instead of {storm}."}
-    shot: {from: outage, to: gave_up, pace: 0.25}
+      - {of: tripped, at: breaker, pause: true, say: "In the lower chain, backoff only spreads the calls out. Its breaker opens once it has ten results and at least half are failures."}
+      - {of: protected_done, at: database, pause: true, check: "{limited} < {storm}", say: "No service retries a call that the breaker rejects, so the lower database gets {limited} calls instead of {storm}."}
+    shot: {from: outage, to: protected_done, pace: 0.4}
 
 exercises:
   - name: retry-multiplication
@@ -92,7 +92,10 @@ exercises:
     ask: How many database calls does one purchase cause?
     choices: ["3", "9", "27"]
     do:
-      - set n2,n3,n4,n6,n7,n8 max-attempts=3 retry-wait-ms=50
+      # A change of state makes the breaker forget the calls of the first purchase.
+      - do n8 breaker disabled
+      - do n8 breaker closed
+      - set n2,n3,n4,n6,n7,n8 max-attempts=3 retry-wait-ms=100
       - set n5,n9 database-errors=100
       - do n1 buy
     until:

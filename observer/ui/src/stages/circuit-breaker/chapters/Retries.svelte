@@ -39,7 +39,7 @@
     const started = $derived(eventsOf<Seated>(run.eventLog, 'breaker.Seated'));
     const fromNs = $derived(started.find((one) => one.number === started.at(-1)?.number)?.ns ?? at);
     const final = $derived((props.end?.()?.state ?? run).eventLog);
-    const spanNs = $derived(Math.max(0.7e9, (final.events.at(-1)?.ns ?? 0) - fromNs) * 1.01);
+    const spanNs = $derived(Math.max(0.45e9, (final.events.at(-1)?.ns ?? 0) - fromNs) * 1.01);
     const isAt =
         (node: number) =>
         (one: { node: number; ns: number }): boolean =>
@@ -105,7 +105,7 @@
         for (const { ns } of eventsOf<Stopped>(run.eventLog, 'breaker.Stopped').filter(isAt(node))) {
             const { x, y } = lanes.point(node, ns);
             s.path(`M${x} ${y}v${lanes.pitch * 0.75}m-7 0h14`, { tone: 'fault', stroke: 3 });
-            s.text(x + 8, y + lanes.pitch / 2, s.small ? 'rejected' : 'rejected by the breaker', {
+            s.text(x + 8, y + lanes.pitch / 2, 'rejected', {
                 tone: 'fault',
                 align: 'start',
                 size: 0.9,
@@ -121,7 +121,7 @@
             chain === 0
                 ? 'Immediate retries in every service'
                 : chains.length > 1
-                  ? 'With shorter backoff and a breaker at inventory'
+                  ? 'With backoff, and a breaker at inventory'
                   : 'The calls of one purchase';
         s.text(box.x, box.y + s.font * 0.7, title, { ...titleStyle, align: 'start' });
         for (const flight of props.asking ? [] : run.eventLog.flights)
@@ -156,7 +156,7 @@
         const lanes = chains
             .map((chain, i) => drawChain(s, chain, sliceRows(area, i / chains.length, (i + 0.97) / chains.length)))
             .at(-1);
-        if (!props.asking) lanes?.axis(s.small ? 5e8 : 2e8, s.font * 0.4);
+        if (!props.asking) lanes?.axis(s.small && spanNs > 1e9 ? 5e8 : 2e8, s.font * 0.4);
         if (lanes && chains.length > 1)
             drawBreaker(s, lanes, { ...s.area, y: bottom(s.area) - s.font * 1.7, height: s.font * 1.5 });
     }
