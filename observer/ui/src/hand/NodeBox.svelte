@@ -9,11 +9,12 @@
     interface Props {
         node: number;
         note?: string; // A few words beside the name, such as the node's role.
+        whyNotKill?: string; // Disables the Kill button, and says why.
         hue?: string;
         class?: string;
         children: Snippet;
     }
-    let { node, note = '', hue, class: extra = '', children }: Props = $props();
+    let { node, note = '', whyNotKill = '', hue, class: extra = '', children }: Props = $props();
 
     const { shown } = usePlay();
     const name = $derived(capitalized(nameOf(shown(), node)));
@@ -25,7 +26,7 @@
     <header>
         <h2>{name}</h2>
         <small class:fault>{[stopped ? '' : note, fault].filter(Boolean).join(', ')}</small>
-        <LifeButton {node} />
+        <LifeButton {node} {whyNotKill} />
     </header>
     {@render children()}
 </section>

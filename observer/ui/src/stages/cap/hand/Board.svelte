@@ -37,6 +37,8 @@
     let { s, seen }: BoardProps<Operations> = $props();
 
     const { stage } = $derived(seen);
+    // The picture lags while its arrows move, so a fault would seem to hit messages that have already arrived.
+    const tooLate = $derived(seen === s ? '' : 'It is too late to stop these messages. Cut a link or kill a replica before a request.');
     const discarded = $derived(discardedWrites(stage));
 
     function rowsOf(one: Operation): Row[] {
@@ -91,7 +93,7 @@
                 .filter(({ storedAt }) => storedAt.includes(node))
                 .at(-2)}
             <div class="replica at{node}">
-                <NodeBox {node} hue={hueOf(stage, value)}>
+                <NodeBox {node} whyNotKill={tooLate} hue={hueOf(stage, value)}>
                     <p class="value">
                         <b>{value}</b>
                         {#if previous && discarded.includes(previous)}<small class="erased">{previous.value}</small
@@ -121,6 +123,7 @@
                 {#if b === 3 && [1, 2].every((peer) => isCut(s.stage.cuts, peer, 3))}<small>partition</small>{/if}
                 <MoveButton
                     move={isDown ? heal(a, b) : cut(a, b)}
+ why={!isDown && tooLate}
                     class={isDown ? 'danger' : ''}
                     label="{isDown ? 'Heal' : 'Cut'} link between replicas {a} and {b}"
                     >{isDown ? 'Heal' : 'Cut link'}</MoveButton
