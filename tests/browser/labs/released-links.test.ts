@@ -1,11 +1,13 @@
 // Links that earlier releases made still open with their picture, controls and results. Each entry of
 // released-links.json has what that release showed, so never regenerate an entry with a later version.
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, expect, it } from 'vitest';
 import { ownObserver } from '../support/observer';
 import { browse, desk, go, open, runOf, visitLive } from '../support/page';
 import { button, idle } from '../support/puzzles';
+import { missed, walk } from '../support/reader';
 
 interface ReleasedLink {
     version: string;
@@ -27,8 +29,9 @@ afterAll(() => browser.close());
 async function checkLinks<Link extends ReleasedLink>(
     all: Link[],
     check: (page: Page, link: Link) => Promise<void>,
+    motion?: Parameters<typeof open>[3],
 ): Promise<void> {
-    const { page, complaints } = await open(browser, desk, 'dark');
+    const { page, complaints } = await open(browser, desk, 'dark', motion);
     const errors = page.locator('.toast.bad').or(page.getByText('The run could not be started'));
     const view = page.locator('.picture-frame, .handview, .say[data-scene]').or(errors).first();
     await visitLive(page, own.address, '#/notebook');
@@ -54,10 +57,25 @@ const readResults = (rows: Element[]): string[][] =>
         ),
     );
 
-it('opens chapters with the steps that they had then', () =>
-    checkLinks(links.chapters, async (page) => {
-        await page.locator('.say[data-scene]').waitFor();
-    }));
+it('has a link for every walkthrough, sandbox and board with an earlier revision', () => {
+    const files = readdirSync(join(process.env.ORRERY_ROOT ?? '', 'labs'), { recursive: true, encoding: 'utf8' });
+    const revised = files.flatMap((file) => /^(.+)\/earlier(\/.+)-\d+\.yaml$/.exec(file)?.slice(1).join('') ?? []);
+    const linked = [
+        ...links.chapters.map(({ name }) => (name.includes('/') ? name : `${name}/core`)),
+        ...links.experiments.map(({ name }) => `${name}/sandbox`),
+        ...links.puzzles.map(({ name }) => `${name}/by-hand`),
+    ];
+    expect(revised).not.toEqual([]);
+    expect(revised.filter((name) => !linked.includes(name))).toEqual([]);
+});
+
+it('plays chapters to their end, with the steps that they had then and a picture for every caption', () =>
+    checkLinks(links.chapters, async (page, { name }) => {
+        const walked = await walk(page);
+        expect.soft([...walked.lost, ...missed(walked)], name).toEqual([]);
+        expect.soft(walked.scenes.length, name).toBeGreaterThan(0);
+        await page.locator('.drawn svg.picture text').first().waitFor();
+    }, 'no-preference'));
 
 it('opens experiments with their picture, panel and results', () =>
     checkLinks(links.experiments, async (page, { name, version, results }) => {

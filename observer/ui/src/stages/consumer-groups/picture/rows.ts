@@ -96,6 +96,7 @@ export function buildProgressRow(
         pointers.push({
             offset: otherTenure.position,
             label: `${consumerLabel(otherTenure)} in group ${other}`,
+            subject: 'second',
             tone: 'ok',
         });
     return { start, records, pointers, spans };
