@@ -133,12 +133,21 @@ static void lint_situations(struct lint *l, const Orrery__Design *design)
                   TASK_VARIANTS);
 }
 
+static bool has_picture(const Orrery__Task *task)
+{
+    for (size_t i = 0; i < task->n_conditions; i++)
+        for (size_t k = 0; k < task->conditions[i]->n_evidence; k++)
+            if (strcmp(task->conditions[i]->evidence[k]->kind, "picture") == 0)
+                return true;
+    return false;
+}
+
 static void lint_requirement(struct lint *l, const Orrery__TaskCondition *c)
 {
     lint_no_variables(l, c->text);
     lint_required_caption(l, c, c->headline, "headline");
     lint_required_caption(l, c, c->hint, "hint");
-    if (!c->n_evidence)
+    if (!c->n_evidence && !has_picture(l->lab->task))
         lab_fault(l->file, c, "evidence is missing: add a panel that shows this requirement");
     for (size_t i = 0; i < c->n_evidence; i++)
         lint_panel(l, c->evidence[i]);

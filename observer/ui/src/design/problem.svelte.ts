@@ -51,7 +51,8 @@ export class Problem {
     verdictOf(requirement: number): Verdict {
         const lastPanel = this.state?.evidence.findLastIndex((panel) => panel.requirement === requirement) ?? 0;
         const result = this.state?.result?.conditions[requirement]?.result;
-        if (!result || this.isEdited || this.shareOf(lastPanel) < 1) return 'not tested';
+        if (!result || this.isEdited || (lastPanel < 0 ? this.played : this.shareOf(lastPanel)) < 1)
+            return 'not tested';
         return result === CheckResult.CHECK_PROVEN ? 'met' : 'not met';
     }
 

@@ -12,13 +12,12 @@ export interface EventLog {
 
 export type Logged<S> = S & { eventLog: EventLog };
 
-// A chapter's script needs far fewer entries. The limit keeps long runs of the same stage cheap.
+// A chapter or a design's test needs fewer entries of each sort. The limit keeps long runs of the same stage cheap.
 const entriesMax = 2000;
 
 function append(log: EventLog, h: Happening, kinds: readonly string[]): EventLog {
-    if (log.events.length + log.flights.length >= entriesMax) return log;
-    if (isOf(kinds, h)) return { ...log, events: [...log.events, h] };
-    if (!isOf(flightKinds, h)) return log;
+    if (isOf(kinds, h)) return log.events.length < entriesMax ? { ...log, events: [...log.events, h] } : log;
+    if (!isOf(flightKinds, h) || log.flights.length >= entriesMax) return log;
     return { ...log, flights: updateFlights(log.flights, h, () => ({ event: h }), entriesMax) };
 }
 
@@ -41,3 +40,9 @@ export const eventsOf = <M extends { $typeName: string }>(
     type: M['$typeName'],
 ): (M & { node: number; ns: number })[] =>
     log.events.filter((h) => h.type === type).map((h) => ({ ...(h.message as M), node: h.node, ns: h.ns }));
+
+/** Returns the times of the commands with this verb. The log must include operator events. */
+export const commandTimes = (log: EventLog, verb: string): number[] =>
+    log.events.flatMap(({ event: { body }, ns }) =>
+        body.case === 'operator' && body.value.command?.verb.case === verb ? ns : [],
+    );
