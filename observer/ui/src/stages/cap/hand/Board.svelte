@@ -38,7 +38,9 @@
 
     const { stage } = $derived(seen);
     // The picture lags while its arrows move, so a fault would seem to hit messages that have already arrived.
-    const tooLate = $derived(seen === s ? '' : 'It is too late to stop these messages. Cut a link or kill a replica before a request.');
+    const tooLate = $derived(
+        seen === s ? '' : 'It is too late to stop these messages. Cut a link or kill a replica before a request.',
+    );
     const discarded = $derived(discardedWrites(stage));
 
     function rowsOf(one: Operation): Row[] {
@@ -123,7 +125,7 @@
                 {#if b === 3 && [1, 2].every((peer) => isCut(s.stage.cuts, peer, 3))}<small>partition</small>{/if}
                 <MoveButton
                     move={isDown ? heal(a, b) : cut(a, b)}
- why={!isDown && tooLate}
+                    why={!isDown && tooLate}
                     class={isDown ? 'danger' : ''}
                     label="{isDown ? 'Heal' : 'Cut'} link between replicas {a} and {b}"
                     >{isDown ? 'Heal' : 'Cut link'}</MoveButton
