@@ -17,22 +17,22 @@ task:
     situations:
       - story: A ticket shop records its sales on one server. A sold seat must never be sold again.
         answer: group
-        values: [fsync=10, latency=30, record=250, most=5, replay=60]
+        values: [fsync=10, latency=30, record=400, most=5, replay=60]
       - story: A game server often crashes and must keep its players’ moves. Losing a few to a rare power failure is acceptable.
         answer: never
-        values: [fsync=10, latency=5, record=100, most=4, replay=70]
+        values: [fsync=10, latency=5, record=200, most=4, replay=70]
       - story: A pharmacy logs prescriptions on a computer under its counter, which has no battery.
         answer: group
-        values: [fsync=20, latency=60, record=500, most=4, replay=70]
+        values: [fsync=20, latency=60, record=450, most=4, replay=70]
       - story: A build server indexes its cache. It can rebuild the index after a power failure, but not after every crash.
         answer: never
         values: [fsync=20, latency=10, record=400, most=6, replay=50]
       - story: A toll booth charges passing cars, and storms often cut its power.
         answer: group
-        values: [fsync=5, latency=15, record=100, most=6, replay=55]
+        values: [fsync=5, latency=15, record=300, most=6, replay=55]
       - story: A web shop stores login sessions. Its process is killed at every release, and users must stay signed in.
         answer: never
-        values: [fsync=5, latency=2, record=550, most=4, replay=70]
+        values: [fsync=5, latency=2, record=350, most=4, replay=70]
       - story: A ferry records its bookings on board, where the generator sometimes stalls.
         answer: group
         values: [fsync=15, latency=50, record=400, most=4, replay=70]
@@ -50,21 +50,22 @@ task:
       - Writes vary in size, and add **$record bytes** to the log on average.
       - {if: $power, say: The process can crash or the **power can fail** at any moment.}
       - {if: not $power, say: "The **process can crash** at any moment, but you need not plan for a power failure."}
-      - Checkpoints wear out the disk, but the database is offline while it replays its log.
+      - A checkpoint begins whenever the log has grown by one interval.
     worked_solution:
       - if: $power
         say: Only fsync protects against a power failure. Six calls would take $(6 * $fsync) ms, so the writes must share them through **group commit**.
       - if: not $power
         say: Even one fsync is too slow. The page cache survives a process crash, so this database needs **no fsync**.
       - Two hundred writes fill about $(200 * $record / 1000) kB, so an interval of $shortest kB or more keeps them to $most checkpoints.
-      - Recovery may replay a whole interval, and $replay records fill $($replay * $record / 1000) kB. An interval of **$best kB** meets both limits.
+      - Recovery may replay a whole interval, and $replay records fill about $($replay * $record / 1000) kB. An interval of **$best kB** meets both limits.
   dials:
-    - {name: sync, title: Sync policy, start: each, choices: [each, group, never]}
-    - {name: interval, title: Checkpoint interval, start: 2, min: 2, max: 100, unit: kB of log}
+    - {name: sync, title: Sync policy, start: each, choices: [each, group, never], labels: [One fsync per write, Group commit, No fsync]}
+    - {name: interval, title: Checkpoint interval, start: 5, min: 2, max: 80, unit: kB of log}
   prepare:
     - do: disk n1 --slow $($fsync)ms
   workload:
-    - until: [{event: append log=wal, count: 200, as: busy}]
+    - until: [{event: append log=wal type=1, count: 200}]
+      readings: [{as: checkpoints, measure: count event='move machine=checkpoint from=idle'}]
     # The most records need to be replayed if the failure comes just as a checkpoint begins.
     - do: break n1 --at 'move machine=checkpoint from=idle' --then kill
       until: [{event: exit, then: traffic off}]
@@ -92,12 +93,7 @@ task:
       hint: Without fsync, a log record is only in the page cache. Does that memory survive this kind of failure?
       taught_by: step 5
       evidence:
-        - kind: chart
-          title: Durability
-          bars: [{label: Acknowledged, value: "{acknowledged}"}, {label: Recovered, value: "{kept}"}]
-          limit: 6
-          at_least: true
-          limit_label: All 6 writes
+        - {kind: picture, title: The write-ahead log, note: Each cell is one record., show: [tests]}
     - text: Six simultaneous writes finish within $latency ms
       check: "{answered - sent} <= $latency ms"
       rule: $sync = never or ($sync = group and 2 * $fsync < $latency)
@@ -106,47 +102,27 @@ task:
       hint: Count the fsync calls that the last write waits for. Can the writes share a call, and does this failure need one at all?
       taught_by: puzzle one-fsync
       evidence:
-        - kind: strip
-          title: Write latency
-          from: sent
-          to: answered
-          marks:
-            - {event: durable log=wal, row: fsync}
-            - {event: reply, row: Replies, style: request}
-          spans: [{from: sent, to: answered, label: "waited {answered - sent}"}]
-          limit: $latency
-          limit_label: "Limit: $latency ms"
+        - {kind: chart, title: Latency, bars: [{label: Last OK, value: "{answered - sent}"}], limit: $latency, limit_label: "Limit: $latency ms"}
     - text: A series of 200 writes causes at most $most checkpoints
       check: "{checkpoints} <= $most"
       rule: 200 / $between < $most + 1
       borderline: abs($between * ($most + 1) / 200 - 1) < 0.15
       found: The writes caused {checkpoints|checkpoint|checkpoints}.
       headline: The database saved its pages too often.
-      hint: A checkpoint begins whenever the log has grown by one interval. How much log do 200 writes produce?
+      hint: How much log do 200 writes produce, and how many of your intervals fit into it?
       taught_by: step 4
       evidence:
-        - kind: chart
-          title: Checkpoints
-          note: "{checkpoints} in all"
-          to: busy
-          marks: [{event: move machine=checkpoint from=idle}]
-          as: checkpoints
-          limit: $most
-          limit_label: "Limit: $most"
+        - {kind: chart, title: Checkpoints in 200 writes, bars: [{label: Taken, value: "{checkpoints}"}], limit: $most, limit_label: "Limit: $most"}
     - text: Recovery replays at most $replay log records
       check: "{recovered.replayed} <= $replay"
       rule: $between <= $replay
       borderline: abs($between / $replay - 1) < 0.25
-      found: Recovery replayed {recovered.replayed|record|records}.
+      found: The first recovery replayed {recovered.replayed|record|records}.
       headline: Recovery had too much of the log to replay.
       hint: If the failure comes just before a checkpoint, recovery replays a whole interval. How many records is that?
       taught_by: puzzle checkpoint
       evidence:
-        - kind: chart
-          title: Recovery
-          bars: [{label: Replayed, value: "{recovered.replayed}"}]
-          limit: $replay
-          limit_label: "Limit: $replay records"
+        - {kind: chart, title: The first recovery, bars: [{label: Replayed, value: "{recovered.replayed}"}], limit: $replay, limit_label: "Limit: $replay records"}
   lesson: >-
     Only fsync protects a write from a power failure, and group commit shares its cost.
     Frequent checkpoints shorten recovery, but each one writes pages to disk.
@@ -157,4 +133,4 @@ task:
     - {if: $power, title: Skipping fsync for speed, settings: [sync=never, interval=$best]}
     - {if: not $power, title: Always using group commit, settings: [sync=group, interval=$best]}
     - {title: Taking checkpoints as often as possible, settings: [sync=$answer, interval=2]}
-    - {title: Copying the number of records, settings: [sync=$answer, interval=$replay]}
+    - {title: Copying the number of records, settings: [sync=$answer, interval=$(min(80, $replay))]}

@@ -38,8 +38,8 @@
         records.slice(0, slots).forEach((record, i) => {
             const box = slotBox(row, i);
             // A client whose write is on disk may already have sent its next one.
-const label = record.fate === 'durable' ? '✓' : `${clientOf(record)}`;
-s.chip(box, box.width > 18 ? label : '', tone, { size: 0.85 });
+            const label = record.fate === 'durable' ? '✓' : `${clientOf(record)}`;
+            s.chip(box, box.width > 18 ? label : '', tone, { size: 0.85 });
             if (record.event === followed) s.subject('followed', box);
         });
     }

@@ -111,8 +111,9 @@
         {@const y = client.y + client.height / 2}
         <rect class="request" {x} y={y - font * 1.1} width={requestWidth} height={font * 2.2} rx={font * 1.1} />
         <text class="strong" x={x + requestWidth / 2} y={y + font * 0.35} text-anchor="middle">
-            {#if record.writes === 2 && record.words.length < 14}{record.words}{:else if record.change && record.change.value.length < 4}{wholeLog ? '' : 'SET '}{record.change.key} = {record
-                    .change.value}{:else}write{/if} →
+            {#if record.writes === 2 && record.words.length < 14}{record.words}{:else if record.change && record.change.value.length < 4}{wholeLog
+                    ? ''
+                    : 'SET '}{record.change.key} = {record.change.value}{:else}write{/if} →
             <tspan class={record.heard ? 'safe' : 'dirty'}>{replyLabel(record)}</tspan>
         </text>
     {/each}
@@ -243,7 +244,7 @@
                     )}
                     {font}
                     entry={record.change}
- label={record.writes > 1 ? record.words.replaceAll(' = ', '=') : undefined}
+                    label={record.writes > 1 ? record.words.replaceAll(' = ', '=') : undefined}
                     tone={asking ? 'clean' : tone}
                     note={recordNote(tone)}
                 /></g
