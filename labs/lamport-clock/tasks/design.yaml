@@ -1,10 +1,10 @@
 title: Design a causal order
 promise: Add one message that orders some events and leaves others concurrent.
 
+# The second cluster runs the history without the learner's message, so that both start with their counters at zero.
 groups:
-  - protocol: lamport
-    count: 3
-    roles: [{name: service 1}, {name: service 2}, {name: service 3}]
+  - {name: tested, protocol: lamport, count: 3, peers: tested, roles: [{name: service 1}, {name: service 2}, {name: service 3}]}
+  - {name: given, protocol: lamport, count: 3, peers: given}
 
 task:
   kind: tune
@@ -37,9 +37,10 @@ task:
         answer: collect
         values: [a=2, b=3, c=1, invoice_from=1, invoice_to=3, report_from=3, report_to=2, ab=0, ac=1, bc=1, best_sender=2, best_receiver=1, best_after=report]
     facts:
-      - Service $a runs the **backup**, and then $invoice_from sends an **invoice** to $invoice_to. Service $b issues the **refund**, and then $report_from sends a **report** to $report_to.
-      - Finally, service $c runs the **audit**. Each message, including yours, arrives before the next step.
-    given: [{kind: picture, title: Without your message, show: [timestamps, since-backup, no-cards]}]
+      - Service $a runs the **backup**. Service $invoice_from then sends an **invoice** to service $invoice_to.
+      - Service $b issues the **refund**. Service $report_from then sends a **report** to service $report_to.
+      - Finally, service $c runs the **audit**. Each message arrives before the next step.
+    given: [{kind: picture, title: The history and its Lamport timestamps, show: [chains]}]
     invalid:
       - {if: $sender = $receiver, say: "Service $sender is both the sender and the receiver. Choose two different services."}
     worked_solution:
@@ -47,17 +48,17 @@ task:
       - {if: $answer = relay, say: "Two services need news of the backup. If service $best_receiver hears it first, the invoice carries it to the other."}
       - {if: $answer = timing and $ab, say: "Service $b must hear of the backup, but only after it has sent the invoice, which would carry the news to the audit."}
       - {if: $answer = timing and $bc, say: "Service $b must announce the refund before the report tells it about the backup."}
-      - Send the message **from $best_sender to $best_receiver**, right **after the $best_after**.
+      - Send the message **from service $best_sender to service $best_receiver**, right **after the $best_after**.
   dials:
     - {name: sender, title: From service, start: 3, choices: [1, 2, 3]}
     - {name: receiver, title: To service, start: 2, choices: [1, 2, 3]}
     - {name: after, title: Right after the, start: invoice, choices: [backup, invoice, refund, report]}
   prepare:
-    - {do: do n$a note backup, until: [{event: lamport.Happened}]}
-    - {do: do n$invoice_from send n$invoice_to invoice, until: [{event: lamport.Happened what=receive}]}
-    - {do: do n$b note refund, until: [{event: lamport.Happened}]}
-    - {do: do n$report_from send n$report_to report, until: [{event: lamport.Happened what=receive}]}
-    - {do: do n$c note audit, until: [{event: lamport.Happened}]}
+    - {do: do n$($a + 3) note backup, until: [{event: lamport.Happened}]}
+    - {do: do n$($invoice_from + 3) send n$($invoice_to + 3) invoice, until: [{event: lamport.Happened what=receive}]}
+    - {do: do n$($b + 3) note refund, until: [{event: lamport.Happened}]}
+    - {do: do n$($report_from + 3) send n$($report_to + 3) report, until: [{event: lamport.Happened what=receive}]}
+    - {do: do n$($c + 3) note audit, until: [{event: lamport.Happened}]}
   workload:
     - wait_ms: 10
     - {do: do n$a note backup, until: [{event: lamport.Happened, as: backup}]}
@@ -79,8 +80,7 @@ task:
       hint: A message carries everything that its sender has heard so far, so a chain can include the other messages.
       taught_by: step 3
       evidence:
-        - {kind: picture, title: Backup and refund in a rerun with your message, from: backup, to: audit, show: [timestamps, since-backup, no-cards]}
-        - {kind: chart, title: Vector entry for service $a, bars: [{label: Backup, value: "{backup.vector.$($a - 1)}"}, {label: Refund, value: "{refund.vector.$($a - 1)}"}]}
+        - {kind: picture, title: The history and its Lamport timestamps, from: backup, to: audit, show: [chains]}
     - if: not $ab
       text: The backup and the refund are concurrent
       check: "{refund.vector.$($a - 1)} < {backup.vector.$($a - 1)}"
@@ -90,8 +90,7 @@ task:
       hint: What has your sender already heard, and where does your receiver send a message afterward?
       taught_by: puzzle false-cause
       evidence:
-        - {kind: picture, title: Backup and refund in a rerun with your message, from: backup, to: audit, show: [timestamps, since-backup, no-cards]}
-        - {kind: chart, title: Vector entry for service $a, bars: [{label: Backup, value: "{backup.vector.$($a - 1)}"}, {label: Refund, value: "{refund.vector.$($a - 1)}"}]}
+        - {kind: picture, title: The history and its Lamport timestamps, from: backup, to: audit, show: [chains]}
     - if: $ac
       text: The backup happens before the audit
       check: "{audit.vector.$($a - 1)} >= {backup.vector.$($a - 1)}"
@@ -100,8 +99,6 @@ task:
       headline: News of the backup did not arrive before the audit.
       hint: A message carries everything that its sender has heard so far, so a chain can include the other messages.
       taught_by: step 3
-      evidence:
-        - {kind: chart, title: Vector entry for service $a, bars: [{label: Backup, value: "{backup.vector.$($a - 1)}"}, {label: Audit, value: "{audit.vector.$($a - 1)}"}]}
     - if: not $ac
       text: The backup and the audit are concurrent
       check: "{audit.vector.$($a - 1)} < {backup.vector.$($a - 1)}"
@@ -110,8 +107,6 @@ task:
       headline: News of the backup arrived before the audit.
       hint: What has your sender already heard, and where does your receiver send a message afterward?
       taught_by: puzzle false-cause
-      evidence:
-        - {kind: chart, title: Vector entry for service $a, bars: [{label: Backup, value: "{backup.vector.$($a - 1)}"}, {label: Audit, value: "{audit.vector.$($a - 1)}"}]}
     - if: $bc
       text: The refund happens before the audit
       check: "{audit.vector.$($b - 1)} >= {refund.vector.$($b - 1)}"
@@ -120,8 +115,6 @@ task:
       headline: News of the refund did not arrive before the audit.
       hint: A message carries everything that its sender has heard so far, so a chain can include the other messages.
       taught_by: step 3
-      evidence:
-        - {kind: chart, title: Vector entry for service $b, bars: [{label: Refund, value: "{refund.vector.$($b - 1)}"}, {label: Audit, value: "{audit.vector.$($b - 1)}"}]}
     - if: not $bc
       text: The refund and the audit are concurrent
       check: "{audit.vector.$($b - 1)} < {refund.vector.$($b - 1)}"
@@ -130,8 +123,6 @@ task:
       headline: News of the refund arrived before the audit.
       hint: What has your sender already heard, and where does your receiver send a message afterward?
       taught_by: puzzle false-cause
-      evidence:
-        - {kind: chart, title: Vector entry for service $b, bars: [{label: Refund, value: "{refund.vector.$($b - 1)}"}, {label: Audit, value: "{audit.vector.$($b - 1)}"}]}
   lesson: >-
     A message carries its sender’s whole past, so happens-before is transitive.
     Two events are concurrent if no chain links them, whatever their Lamport timestamps are.

@@ -45,7 +45,8 @@
     /** All links have the same delay, so a message that is still traveling will take as long as the last one did. */
     function arrivalNs(send: ClockEvent, to: number): number {
         const pairs = messagePairs(finalEvents);
-        const [sent, received] = pairs.find(([a, b]) => a.id === send.id && b.node === to) ?? pairs.at(-1) ?? [send, send];
+        const [sent, received] = pairs.find(([a, b]) => a.id === send.id && b.node === to) ??
+            pairs.at(-1) ?? [send, send];
         return send.ns + received.ns - sent.ns;
     }
     const hasArrived = (send: ClockEvent, to: number): boolean =>
@@ -100,7 +101,13 @@
         const late = lanes.point(shipping, Infinity);
         const style = { tone: 'fault', align: 'end', bold: true, size: 0.9 } as const;
         s.arrow(request, late, { tone: 'fault', stroke: 3 });
-        s.note('overtaking', late.x, late.y + s.font * 1.4, 'If the request were late, Shipping could take the lock too.', style);
+        s.note(
+            'overtaking',
+            late.x,
+            late.y + s.font * 1.4,
+            'If the request were late, Shipping could take the lock too.',
+            style,
+        );
     }
 
     function drawSend(s: Sketch, lanes: Lanes, send: ClockEvent): void {
@@ -108,7 +115,12 @@
         const radius = s.font * 0.75;
         for (const receiver of send.to ?? []) {
             const endNs = arrivalNs(send, receiver);
-            const { from, to } = lineBetweenDiscs(start, radius, lanes.point(receiver, endNs), kind === 'request' && !isAboutOrder ? radius : 0);
+            const { from, to } = lineBetweenDiscs(
+                start,
+                radius,
+                lanes.point(receiver, endNs),
+                kind === 'request' && !isAboutOrder ? radius : 0,
+            );
             const tip = pointBetween(from, to, clamp(0.25, (props.at - send.ns) / Math.max(1, endNs - send.ns), 1));
             if (isAboutOrder && receiver !== shipping) continue;
             if (topic === 'overtaking' && kind === 'request') drawOvertaking(s, lanes, start);
@@ -129,11 +141,15 @@
 
     function drawMessages(s: Sketch, box: Box): void {
         const firstNs = sends[0]?.ns ?? props.at;
-        const lastNs = Math.max(firstNs + 1, ...sends.flatMap((send) => (send.to ?? []).map((to) => arrivalNs(send, to))));
+        const lastNs = Math.max(
+            firstNs + 1,
+            ...sends.flatMap((send) => (send.to ?? []).map((to) => arrivalNs(send, to))),
+        );
         const services = run.nodes.map((node) => ({ node, name: nameOf(node) }));
         const spanNs = lastNs - firstNs;
         const lanes = new Lanes(s, inset(box, 0, 0, s.font * 1.4), services, firstNs - spanNs * 0.08, spanNs * 1.32);
-        for (const send of sends) if (send.ns <= props.at && (!isAboutOrder || send.node === store)) drawSend(s, lanes, send);
+        for (const send of sends)
+            if (send.ns <= props.at && (!isAboutOrder || send.node === store)) drawSend(s, lanes, send);
         for (const one of run.events.filter((one) => one.ns > firstNs && eventLabel(one) === 'acquire')) {
             const { x, y } = lanes.point(one.node, one.ns);
             s.chip(centeredBox({ x: x + s.font * 1.6, y }, s.font * 3, s.font * 1.3), 'lock', 'accent');

@@ -6,15 +6,15 @@
     export const parts = [
         // These parts add labels.
         ...['clocks', 'timestamps', 'vectors', 'hybrid', 'carried', 'sums', 'last-sum', 'skew', 'concurrent-pair'],
-        ...['chain', 'concurrent', 'last-order', 'last-backup', 'since-backup', 'last-refund', 'since-release'], // These parts select and arrange the events.
+        ...['chain', 'concurrent', 'last-order', 'last-backup', 'last-refund', 'since-release'], // These parts select and arrange the events.
         ...[
             'wall-log',
             'lamport-log',
             'hybrid-log',
             'hybrid-rule',
             'lead',
-'call-time',
-'offset',
+            'call-time',
+            'offset',
             'rules',
             'pairs',
             'sizes',
@@ -44,8 +44,8 @@
         minHeight: (s, width, parts) =>
             parts?.includes('wall-log')
                 ? 400
-                : parts?.includes('since-backup')
-                  ? 240
+                : parts?.includes('chains')
+                  ? 320
                   : (showsQueues(s, width) ? 150 : 60) + 44 * s.nodes.length,
     };
 </script>
@@ -97,7 +97,7 @@
         if (sandbox && attempt?.value) return all.filter((m) => m.ns >= attempt.fromNs).slice(-room);
         if (show.has('last-refund') && !asking) return sinceLast('refund');
         if (show.has('last-order')) return sinceLast('ordered').slice(-room);
-        if (show.has('last-backup') || show.has('since-backup')) return sinceLast('backup');
+        if (show.has('last-backup')) return sinceLast('backup');
         return show.has('since-release')
             ? all.slice(all.findLastIndex((m) => m.word === 'leaves') + 1)
             : all.slice(-24);

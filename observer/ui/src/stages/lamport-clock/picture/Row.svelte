@@ -38,12 +38,14 @@
                 <text class="bar-label" y={height / 2 + font * 0.36}>{card.text}</text>
                 <rect class="bar" x={font * 11} width={card.length * (box.width - font * 11)} {height} />
             {:else}
-            <rect width={step - 6} {height} rx="5" />
-            <text class="text" x={step / 2 - 3} y={height / 2 + font * (card.detail ? -0.18 : 0.36)}>{card.text}</text>
-            {#if card.detail}<text class="detail" x={step / 2 - 3} y={height / 2 + font * 0.95}
-                    >{fitDetail(card.detail)}</text
-                >{/if}
-{/if}
+                <rect width={step - 6} {height} rx="5" />
+                <text class="text" x={step / 2 - 3} y={height / 2 + font * (card.detail ? -0.18 : 0.36)}
+                    >{card.text}</text
+                >
+                {#if card.detail}<text class="detail" x={step / 2 - 3} y={height / 2 + font * 0.95}
+                        >{fitDetail(card.detail)}</text
+                    >{/if}
+            {/if}
         </g>
     {/each}
 </g>
@@ -73,9 +75,9 @@
         fill: currentColor;
     }
     .card .bar-label {
- fill: currentColor;
- text-anchor: start;
- }
+        fill: currentColor;
+        text-anchor: start;
+    }
     .bar,
     .strong rect {
         fill: currentColor;

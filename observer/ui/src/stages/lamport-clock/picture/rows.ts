@@ -91,7 +91,12 @@ function hybridRuleRow({ state, marks, nameOf }: Scene, m: ClockEvent): CardRow 
         ...(send
             ? [{ text: hybridLabel(send), detail: 'in the message', color: laneColor(state.nodes, send.node) }]
             : []),
-        { text: hybridLabel(m), detail: !send ? 'time, counter' : m.hybrid[1] ? 'max, counter + 1' : 'max, counter 0', color, strong: true },
+        {
+            text: hybridLabel(m),
+            detail: !send ? 'time, counter' : m.hybrid[1] ? 'max, counter + 1' : 'max, counter 0',
+            color,
+            strong: true,
+        },
     ];
     return { title: `${nameOf(m.node)}’s new timestamp`, cards, columns: 3 };
 }
