@@ -22,52 +22,52 @@ task:
   goal: Choose a timeout and a bulkhead, and decide whether to add a breaker.
   design:
     situations:
-      - story: A bookstore’s database hangs when it is overloaded, and it recovers only if it is left alone.
+      - story: A bookstore’s database sometimes hangs, and its operators want almost no calls while they repair it.
         answer: in-stock
-        values: [views=2, usual=380, slow=750, patience=950, rest=3, recovery=2.7]
+        values: [pool=8, views=2, usual=380, slow=750, patience=950, rest=3, recovery=2.7]
       - story: A ticket shop’s database hangs during a failover. Calls do it no harm, but every lost sale counts.
         answer: nowhere
-        values: [views=3, usual=180, slow=550, patience=750]
-      - story: A grocer’s database hangs while it clears a backlog, and each call adds to that backlog.
+        values: [pool=7, views=3, usual=180, slow=550, patience=750]
+      - story: A grocer’s database sometimes hangs, and each call adds to a backlog that it must clear later.
         answer: in-stock
-        values: [views=2, usual=280, slow=650, patience=850, rest=2, recovery=1.8]
+        values: [pool=7, views=2, usual=280, slow=650, patience=850, rest=2, recovery=1.8]
       - story: An airline’s database hangs during a snapshot. Sales must resume as soon as that is over.
         answer: nowhere
-        values: [views=3, usual=480, slow=950, patience=1150]
-      - story: A pharmacy shares its database with other stores, which need it to recover undisturbed.
+        values: [pool=10, views=3, usual=480, slow=950, patience=1150]
+      - story: A pharmacy shares its database with other stores, so calls must not pile up while it hangs.
         answer: in-stock
-        values: [views=4, usual=580, slow=950, patience=1150, rest=4, recovery=3.6]
+        values: [pool=12, views=4, usual=580, slow=950, patience=1150, rest=4, recovery=3.6]
       - story: An auction site briefly loses its route to the database, while buyers keep trying to pay.
         answer: nowhere
-        values: [views=2, usual=80, slow=450, patience=650]
+        values: [pool=5, views=2, usual=80, slow=450, patience=650]
       - story: A toy shop’s database runs short of memory, and every waiting call uses more.
         answer: in-stock
-        values: [views=2, usual=180, slow=550, patience=750, rest=3, recovery=2.9]
+        values: [pool=6, views=2, usual=180, slow=550, patience=750, rest=3, recovery=2.9]
       - story: A restaurant’s database hangs during an upgrade, and hungry customers will not come back later.
         answer: nowhere
-        values: [views=4, usual=280, slow=850, patience=1050]
+        values: [pool=9, views=4, usual=280, slow=850, patience=1050]
     values:
       - rest=0
       - recovery=0.9
       - has_breaker=($breaker = in-stock)
       - busy=$(ceil($usual / 100))
-      - pool=$($busy + 2 + $views)
       - best_timeout=$($slow + 50)
       - best_cooldown=$(max(1000, 1000 * $rest - $best_timeout + 100))
     facts:
-      - The frontend has **$pool threads**, and page views need up to **$views** of them.
+      - The frontend has **$pool threads**, and page views need up to **$views** of them. A bulkhead limits the threads for purchases.
       - "About **ten purchases** arrive per second. Each takes **$usual ms**, but the first one of the day takes **$slow ms**."
       - After each cooldown, a breaker allows three trial calls and waits for their results.
+      - The outage ends at the worst moment for your design.
     worked_solution:
       - A **timeout of $best_timeout ms** outlasts the slowest healthy call.
       - Purchases use 10 × $($usual / 1000) threads, or about $busy, and more at busy moments. A **bulkhead of $($busy + 2)** still leaves $views for page views.
       - {if: $rest > 0, say: "Only a **breaker** spares the database. Its trials are a timeout plus a cooldown apart, so a **cooldown of $best_cooldown ms** is enough."}
-      - {if: $rest = 0, say: "The database needs no rest, and a cooldown would delay the recovery, so use **no breaker**."}
+      - {if: $rest = 0, say: "The database needs no rest, and a cooldown would delay the recovery, so use **no breaker** or a very short cooldown."}
   dials:
     - {name: timeout, title: Timeout, start: 1500, min: 100, max: 1500, step: 100, unit: ms}
-    - {name: bulkhead, title: Bulkhead (threads for purchases), start: 12, min: 1, max: 12}
+    - {name: bulkhead, title: Bulkhead, unit: threads, start: $pool, min: 1, max: $pool}
     - {name: breaker, title: Circuit breaker, start: nowhere, choices: [nowhere, in-stock], labels: ["Off", "On"]}
-    - {if: $has_breaker, name: cooldown, title: Cooldown, start: 1000, min: 1000, max: 5000, step: 100, unit: ms}
+    - {if: $has_breaker, name: cooldown, title: Cooldown, start: 1000, min: 200, max: 6000, step: 100, unit: ms}
   prepare:
     - do: [set n2 max_concurrent_calls=$bulkhead, set n4 attempt_timeout_ms=$timeout]
   workload:
@@ -82,15 +82,20 @@ task:
     - {if: $views > 2, do: do n1 look}
     - {if: $views > 3, do: do n1 look}
     - {do: set n1 view_rate=2, wait_ms: $(3000 - max(1, $timeout - $usual))}
+    - until: [{event: breaker.Ended kind=buy outcome=late, as: timed_out, after: hung}]
+    # The database is busiest from the start of a round of trial calls.
+    - {if: $rest > 0 and $has_breaker, until: [{event: breaker.Turned state=HALF_OPEN, as: resting}], within_ms: 20000}
+    - {if: $rest > 0 and not $has_breaker, until: [{event: breaker.Asked, count: 20}, {event: send Call node=n4, as: resting}]}
     - if: $rest > 0
-      until: [{event: breaker.Asked, as: resting}]
-      wait_ms: $(2000 * $rest)
+      wait_ms: $(1000 * $rest)
+      readings: [{as: load, measure: count event='send Call node=n4', from: resting}]
     # In the worst case, the database recovers just after the breaker has opened.
     - {if: $has_breaker, until: [{event: breaker.Turned state=open}], within_ms: 20000}
     - do: resume n5
       until: [{event: operator command.resume, as: resumed}, {event: send Call node=n4, as: retried}]
       within_ms: 20000
       readings: [{as: failed_views, measure: count event='breaker.Ended kind=look outcome!=answered', from: began}]
+    - wait_ms: 1200
   conditions:
     - text: Every purchase succeeds while the database is healthy
       check: "{refused} = 0"
@@ -102,14 +107,7 @@ task:
       hint: The timeout must outlast a slow call. The bulkhead needs room for all the purchases that arrive while one is running.
       taught_by: step 5
       evidence:
-        - kind: strip
-          title: Healthy purchases
-          from: began
-          to: hung
-          marks:
-            - {event: breaker.Ended kind=buy outcome=answered, label: sold}
-            - {event: breaker.Ended kind=buy outcome=late, label: timed out, style: lost}
-            - {event: breaker.Ended kind=buy outcome>late, label: rejected, style: bad}
+        - {kind: picture, title: The store during an outage, from: began, show: [incident]}
     - text: No page view fails
       check: "{failed_views} = 0"
       rule: $bulkhead <= $pool - $views
@@ -119,46 +117,25 @@ task:
       headline: Hung purchases took the threads that page views needed.
       hint: A breaker opens only after several timeouts. What keeps $views threads free until then?
       taught_by: experiment contain
-      evidence:
-        - kind: strip
-          title: Page views
-          marks:
-            - {event: breaker.Ended kind=look outcome=answered, label: served}
-            - {event: breaker.Ended kind=look outcome!=answered, label: failed, style: bad}
-          spans: [{from: hung, to: resumed, label: outage}]
     - text: No customer waits longer than $patience ms
-      check: "{longest} <= $patience ms"
+      check: "{timed_out.took_ns} <= $patience ms"
       rule: $timeout < $patience
       borderline: $timeout < $slow
-      found: The longest wait was {longest as count} ms.
+      found: A customer waited {timed_out.took_ns} for an error.
       headline: Customers waited too long for an error.
       hint: A call to a hung database ends only when its timeout expires.
       taught_by: step 1
       evidence:
-        - kind: chart
-          title: Waiting time
-          marks: [{event: breaker.Ended kind=buy}]
-          field: took_ns
-          as: longest
-          limit: $patience
-          limit_label: "Limit: $patience ms"
+        - {kind: chart, title: Wait for an error, bars: [{label: Waited, value: "{timed_out.took_ns}"}], limit: $patience, limit_label: "Limit: $patience ms"}
     - if: $rest > 0
-      text: Once the outage is 3 s old, the database gets at most 3 calls in any $rest s
+      text: Late in an outage, the database gets at most 3 calls in $rest s
       check: "{load} <= 3"
-      found: It got up to {load}.
+      found: It got {load|call|calls}.
       headline: The hung database got no rest.
       hint: A bulkhead keeps sending calls. With a breaker, a timeout and a cooldown pass between two rounds of trials.
       taught_by: step 4
       evidence:
-        - kind: chart
-          title: Calls to the hung database
-          from: resting
-          to: resumed
-          marks: [{event: send Call node=n4}]
-          per_ms: $(1000 * $rest)
-          as: load
-          limit: 3
-          limit_label: "Limit: 3 in $rest s"
+        - {kind: chart, title: Load on the hung database, bars: [{label: Calls, value: "{load}"}], limit: 3, limit_label: "Limit: 3 in $rest s"}
     - text: Purchases reach the database within $recovery s of its recovery
       check: "{retried - resumed} <= $recovery s"
       found: The first one arrived after {retried - resumed}.
@@ -166,21 +143,14 @@ task:
       hint: An open breaker cannot notice a recovery until its cooldown ends.
       taught_by: step 4
       evidence:
-        - kind: strip
-          title: Recovery
-          from: resumed
-          to: retried
-          marks: [{event: breaker.Stopped, label: rejected, style: bad}, {event: send Call node=n4, label: sent}]
-          spans: [{from: resumed, to: retried, label: "{retried - resumed}"}]
-          limit: $(1000 * $recovery)
-          limit_label: "Limit: $recovery s"
+        - {kind: chart, title: Recovery, bars: [{label: Delay, value: "{retried - resumed}"}], limit: $(1000 * $recovery), limit_label: "Limit: $recovery s"}
   lesson: >-
     A timeout bounds each wait, and a bulkhead protects the caller’s other work.
     Only a breaker protects the database, but its cooldown delays the recovery.
   solution:
     settings: [timeout=$best_timeout, bulkhead=$($busy + 2), breaker=$answer, cooldown=$best_cooldown]
   mistakes:
-    - {title: Relying on the breaker alone, settings: [timeout=$best_timeout, bulkhead=12, breaker=in-stock, cooldown=$best_cooldown]}
+    - {title: Relying on the breaker alone, settings: [timeout=$best_timeout, bulkhead=$pool, breaker=in-stock, cooldown=$best_cooldown]}
     - {title: Timing out just above the usual latency, settings: [timeout=$(100 * $busy), bulkhead=$($busy + 2), breaker=$answer, cooldown=$best_cooldown]}
     - {title: Making the bulkhead as tight as possible, settings: [timeout=$best_timeout, bulkhead=1, breaker=$answer, cooldown=$best_cooldown]}
     - {title: Copying the rest period into the cooldown, settings: [timeout=$best_timeout, bulkhead=$($busy + 2), breaker=in-stock, cooldown=$(1000 * max(1, $rest))]}

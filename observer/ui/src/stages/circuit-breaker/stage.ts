@@ -9,8 +9,14 @@ export default stage({
             'breaker.Left',
             'breaker.TriesAgain',
             'breaker.Stopped',
+            'breaker.Ended',
+            'breaker.Turned',
+            'operator',
         ]),
     view: () => import('./Breaker.svelte'),
     picture: () => import('./picture/Picture.svelte'),
-    drawings: { trace: () => import('./chapters/Retries.svelte') },
+    drawings: {
+        trace: () => import('./chapters/Retries.svelte'),
+        incident: () => import('./chapters/Incident.svelte'),
+    },
 });
