@@ -11,30 +11,30 @@ task:
   goal: Choose a rule for concurrent updates, and its timing.
   design:
     situations:
-      - story: The value is a thermostat’s target. Two residents each enter the temperature that they want.
+      - story: The value is a thermostat’s target. A resident enters a temperature, and then changes her mind and enters another.
         answer: register
-        values: [start=17, first=20, second=19, delay=200, deadline=1350, budget=60]
+        values: [first_try=counter, start=17, first=20, second=19, delay=200, deadline=1350, budget=60]
       - story: The value is the number of visitors to a museum. Two entrances each admit a group.
         answer: counter
-        values: [start=10, first=14, second=13, delay=300, deadline=950, budget=120]
+        values: [first_try=register, start=10, first=14, second=13, delay=300, deadline=950, budget=120]
       - story: The value is the number of seats sold on a small plane. Two agents each serve a family.
         answer: strong
-        values: [start=10, first=14, second=13, limit=15, delay=180, deadline=650]
+        values: [first_try=counter, start=10, first=14, second=13, limit=15, delay=180, deadline=650]
       - story: The value is the number of votes in a poll. Two regions each receive some votes.
         answer: counter
-        values: [start=30, first=32, second=37, delay=200, deadline=3850, budget=18]
+        values: [first_try=register, start=30, first=32, second=37, delay=200, deadline=3850, budget=18]
       - story: The value is a product’s price. A manager changes it, and then corrects it from another office.
         answer: register
-        values: [start=20, first=29, second=25, delay=400, deadline=2150, budget=42]
+        values: [first_try=counter, start=20, first=29, second=25, delay=400, deadline=2150, budget=42]
       - story: The value is the amount spent from a gift card. The card is used in two shops.
         answer: strong
-        values: [start=20, first=45, second=40, limit=50, delay=430, deadline=1150]
+        values: [first_try=counter, start=20, first=45, second=40, limit=50, delay=430, deadline=1150]
       - story: The value is the page that a reader has reached. She reads on her phone, and then on her tablet.
         answer: register
-        values: [start=12, first=15, second=21, delay=100, deadline=650, budget=150]
+        values: [first_try=counter, start=12, first=15, second=21, delay=100, deadline=650, budget=150]
       - story: The value is the number of requests on a customer’s bill. Two gateways each serve some more.
         answer: counter
-        values: [start=40, first=49, second=45, delay=300, deadline=3050, budget=24]
+        values: [first_try=register, start=40, first=49, second=45, delay=300, deadline=3050, budget=24]
     values:
       - budget=60
       - limit=0
@@ -46,7 +46,8 @@ task:
       - expected=$($second + ($answer = counter) * ($first - $start))
       - best_interval=$(100 * ceil(600 / $budget))
     facts:
-      - The value is **$start** when a partition isolates replica B. A client of A raises it to **$first**, and then a client of B raises B’s copy to **$second**.
+      - The value is **$start** when a partition isolates replica B.
+      - First, replica A is told to go from $start to **$first**. Then replica B is told to go from $start to **$second**.
       - A message takes **$delay ms**. In each round of anti-entropy, all **three replicas** send their state to both peers.
       - A strongly consistent update fails unless a majority replies within the timeout.
     worked_solution:
@@ -56,7 +57,7 @@ task:
       - {if: $limit > 0, say: "A round trip takes $(2 * $delay) ms, so a **timeout of $best_timeout ms** lets A finish and tells B’s client early."}
       - {if: $limit = 0, say: "A round costs six messages, so the budget allows an **interval of $best_interval ms**. Convergence then takes up to $best_interval + $delay ms."}
   dials:
-    - {name: rule, title: Rule, start: counter, choices: [register, counter, strong], labels: [Last write wins, G-counter, Strong consistency]}
+    - {name: rule, title: Rule, start: $first_try, choices: [register, counter, strong], labels: [Last write wins, G-counter, Strong consistency]}
     - {if: $merges, name: interval, title: Anti-entropy interval, start: 4000, min: 200, max: 4000, step: 100, unit: ms}
     - {if: not $merges, name: timeout, title: Timeout, start: 4000, min: 100, max: 4000, step: 100, unit: ms}
   prepare:
@@ -82,12 +83,15 @@ task:
       do: [link all all --no-cut, set n4-n6 timeout_ms=5000, do n5 ask GET value]
       until: [{event: operator, as: healed}, {event: cap.Answered node=n5, as: converged}]
       readings: [{as: accepted, measure: count event='cap.Answered saves=true', from: split}]
-    - wait_ms: 15000
+    - {if: $merges, until: [{event: receive Board from=2, as: idle}], within_ms: 20000}
+    - {if: not $merges, until: [{event: cap.Answered node=n5, as: idle, after: healed}]}
+    - wait_ms: 9990 # With a whole ten seconds, jitter would sometimes add a round.
+      readings: [{as: messages, measure: count event='receive Board', from: idle}]
     - {if: $merges, do: do n1 ask GET value, until: [{event: eventual.Told, as: final}], readings: [{as: result, measure: field of=final name=now.number}]}
     - {if: not $merges, do: do n4 ask GET value, until: [{event: cap.Answered, as: final, catch: "result = value"}]}
   conditions:
     - if: $limit = 0
-      text: Both clients get an OK during the partition
+      text: Both updates get an OK during the partition
       check: "{accepted} = 2"
       rule: $merges
       found: Both updates were accepted.
@@ -96,11 +100,7 @@ task:
       hint: Strong consistency needs a majority. Does this value have a limit that is worth an error?
       taught_by: step 7
       evidence:
-        - kind: strip
-          title: The two updates
-          from: split
-          to: healed
-          marks: [{event: eventual.Confirmed, label: OK}, {event: cap.Answered, label: OK from a majority}, {event: cap.Refused, label: error, style: bad}]
+        - {kind: picture, title: The value at each replica, note: "Gray lines are messages that change nothing.", from: split, to: converged, show: [partition]}
     - if: $limit > 0
       text: The acknowledged sales never add up to more than $limit
       check: "{accepted} <= 1"
@@ -111,11 +111,7 @@ task:
       hint: Each replica checks only its own copy. Can any merge take back a sale that a client has been promised?
       taught_by: step 7
       evidence:
-        - kind: strip
-          title: The two sales
-          from: split
-          to: healed
-          marks: [{event: eventual.Confirmed, label: sold without asking}, {event: cap.Answered, label: sold with a majority}, {event: cap.Refused, label: refused, style: bad}]
+        - {kind: picture, title: The value at each replica, note: "Gray lines are messages that change nothing.", from: split, to: converged, show: [partition]}
     - if: $limit > 0
       text: At least one sale succeeds during the partition
       check: "{accepted} >= 1"
@@ -124,7 +120,6 @@ task:
       failed: Both replicas returned an error.
       headline: Replica A gave up although it had a majority.
       hint: How long does it take to ask another replica and get its reply?
-      evidence: [{kind: chart, title: Acknowledged sales, bars: [{label: Sales, value: "{accepted}"}], limit: 1, at_least: true, limit_label: At least one}]
     - if: $limit > 0
       text: B’s client gets an answer or an error within $deadline ms
       check: "{told - asked} <= $deadline ms"
@@ -133,24 +128,15 @@ task:
       headline: The isolated replica kept its client waiting.
       hint: A replica without a majority waits for its whole timeout.
       evidence:
-        - kind: strip
-          title: The wait at replica B
-          from: asked
-          to: told
-          marks: [{event: reply, label: reply, style: request}]
-          spans: [{from: asked, to: told, label: "{told - asked}"}]
-          limit: $deadline
-          limit_label: "Deadline: $deadline ms"
+        - {kind: chart, title: The client of replica B, bars: [{label: Waited, value: "{told - asked}"}], limit: $deadline, limit_label: "Deadline: $deadline ms"}
     - if: $limit = 0
-      text: The replicas agree on the value that the clients intended
+      text: The replicas end up with the right value
       check: "{accepted} = 2 and {result} = $expected"
       rule: $rule = $answer
       found: They agree on {result}.
-      failed: They agree on {result} instead of $expected.
       headline: The replicas converged on the wrong value.
       hint: Should the second update replace the first, or add to it?
       taught_by: step 3
-      evidence: [{kind: chart, title: Merging $first and $second, bars: [{label: Result, value: "{result}"}]}]
     - if: $limit = 0
       text: They converge within $deadline ms after the partition heals
       check: "{converged - healed} <= $deadline ms"
@@ -160,33 +146,19 @@ task:
       headline: The replicas disagreed for too long.
       hint: A lost update can wait a whole interval for the next round, and then it still has to travel.
       evidence:
-        - kind: strip
-          title: Convergence
-          from: healed
-          to: converged
-          marks: [{event: send Board node=n2, label: B sends its state, style: request}]
-          spans: [{from: healed, to: converged, label: "{converged - healed}"}]
-          limit: $deadline
-          limit_label: "Deadline: $deadline ms"
+        - {kind: chart, title: Convergence after the partition, bars: [{label: Took, value: "{converged - healed}"}], limit: $deadline, limit_label: "Deadline: $deadline ms"}
     - if: $limit = 0
       text: Anti-entropy sends at most $budget messages in 10 seconds
       check: "{messages} <= $budget"
       rule: not $merges or $interval >= $best_interval
-      found: It sent up to {messages}.
+      found: It sent {messages}.
       headline: The idle replicas sent too many messages.
       hint: Every round costs six messages, even if nothing has changed.
       evidence:
-        - kind: chart
-          title: Idle traffic
-          from: converged
-          marks: [{event: receive Board}]
-          per_ms: 9990 # With a whole ten seconds, jitter would sometimes add a round.
-          as: messages
-          limit: $budget
-          limit_label: "Budget: $budget"
+        - {kind: chart, title: Anti-entropy in 10 seconds, bars: [{label: Messages, value: "{messages}"}], limit: $budget, limit_label: "Budget: $budget"}
   lesson: >-
     Last write wins suits a value that is replaced, and a G-counter suits one that is added to.
-    A hard limit needs coordination, so an isolated replica must refuse.
+    A value with a maximum, such as the seats sold on a plane, needs strong consistency.
   solution:
     settings: [rule=$answer, interval=$best_interval, timeout=$best_timeout]
   mistakes:
