@@ -16,9 +16,22 @@
     type Props = Pick<
         PictureProps<Hashing>,
         'state' | 'at' | 'width' | 'height' | 'nameOf' | 'beads' | 'onbead' | 'attempt' | 'sandbox'
-    > & { cluster: Cluster; network: ClusterState | undefined };
+    > & { cluster: Cluster; network: ClusterState | undefined; allowsBins: boolean };
 
-    let { state: s, at, cluster, network, width, height, nameOf, beads, onbead, attempt, sandbox }: Props = $props();
+    let {
+        state: s,
+        at,
+        cluster,
+        network,
+        width,
+        height,
+        nameOf,
+        beads,
+        onbead,
+        attempt,
+        sandbox,
+        allowsBins,
+    }: Props = $props();
     const dotsMax = 600; // With more keys than this, the picture shows an evenly spaced sample.
     const slowLinkNs = 100e6; // A lab's sandbox has a shorter delay on every link, which is not a fault.
 
@@ -81,7 +94,7 @@
             };
         }),
     );
-    const showsBins = $derived(!!attempt && usesModulo(cluster));
+    const showsBins = $derived(allowsBins && usesModulo(cluster));
 
     const box = $derived({
         x: narrow ? 0 : width * 0.03,
