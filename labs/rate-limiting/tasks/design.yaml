@@ -68,7 +68,7 @@ task:
       - busiest_second=($token * ($capacity + $rate) + $leaky * $rate + $log * $limit)
       - flood_total=($bucket * ($capacity + 5 * $rate) + $log * $limit * ceil(5 / $window))
     facts:
-      - The client sends requests at a steady **$steady per second**, plus a burst of **$size requests every $period seconds**.
+      - The client sends requests at a steady **$steady per second**, plus a burst of **$size requests every $period seconds**. A steady request can coincide with a burst.
       - Sometimes a bug makes the client flood you for **5 seconds**. You pay for every request that you accept.
     worked_solution:
       - if: $answer = token-bucket
@@ -125,8 +125,8 @@ task:
       found: The limiter accepted all {sent} requests.
       failed: The limiter rejected {rejected} of {sent} requests.
       headline: The limiter rejected {rejected|normal request|normal requests}.
-      hint: The limiter needs room for a whole burst on top of the steady traffic, and it must recover before the next burst.
-      taught_by: step 3
+      hint: If the first burst overflows, the limiter is too small. If only later bursts do, it recovers too slowly.
+      taught_by: step $(3 + $log + 2 * $leaky)
       evidence:
         - kind: strip
           title: Normal traffic
@@ -136,6 +136,13 @@ task:
             - {event: limiter.Decision outcome=admitted, label: accepted, style: request}
             - {event: limiter.Decision outcome=delayed, label: queued, style: waiting}
             - {event: limiter.Decision outcome=refused, label: rejected, style: lost}
+        - kind: chart
+          title: Room left in the limiter
+          note: after each normal request
+          from: began
+          to: ended
+          marks: [{event: limiter.Decision}]
+          field: remaining
     - text: The server gets at most $peak requests in any second
       check: "{busiest} <= $peak"
       rule: $busiest_second <= $peak
@@ -147,13 +154,14 @@ task:
       evidence:
         - kind: chart
           title: Server load
+          from: began
           note: up to {busiest} per second
           marks: [{event: send Answer outcome=admitted}]
           spans: [{from: flood, to: flood_ended, label: flood}]
           per_ms: 995 # With a whole second, jitter would sometimes add a request.
           as: busiest
           limit: $peak
-          limit_label: "Limit: $peak per second"
+          limit_label: "Maximum: $peak per second"
     - text: No request waits longer than $wait seconds
       check: "{longest} <= $wait s"
       rule: not $leaky or $capacity / $rate <= $wait
@@ -165,14 +173,15 @@ task:
       evidence:
         - kind: chart
           title: Waiting time
+          from: began
           note: up to {longest as count} ms
           marks: [{event: limiter.Release, style: request}, {event: limiter.Decision outcome=admitted}]
           spans: [{from: flood, to: flood_ended, label: flood}]
           field: waited_ns
           as: longest
           limit: $(1000 * $wait)
-          limit_label: "Limit: $wait s"
-    - text: At most $budget requests of a flood are accepted
+          limit_label: "Maximum: $wait s"
+    - text: The limiter accepts at most $budget requests during a flood
       check: "{accepted} <= $budget"
       rule: $flood_total <= $budget
       borderline: abs($flood_total - $budget) <= 2
