@@ -18,12 +18,15 @@ const claims: Record<string, Record<string, RegExp>> = {
         'adds one tick': /“Dusk” at B\|60\.2 s \+ 1 tick/,
     },
     'lamport-clock/lock': { 'takes the lock once': /Billing: 5 > 1\|✓ Shipping: 3 > 1\|holds the lock/ },
-    'lamport-clock/real-time': { 'hidden cause': /effect before cause.*phone call: 0\.3 s\|clock skew: 2\.0 s/, 'ignores a timestamp': /ahead by: 19\.8 s\|maximum offset: 5\.0 s/ },
+    'lamport-clock/real-time': {
+        'hidden cause': /effect before cause.*phone call: 0\.3 s\|clock skew: 2\.0 s/,
+        'ignores a timestamp': /ahead by: 19\.8 s\|maximum offset: 5\.0 s/,
+    },
     'rate-limiting/fixed-window': { 'whole second burst': /10 accepted.*last second: 5 of 5/ },
     'rate-limiting/several-gateways': { 'extra round trip': /got 5\|.*gateway A: 20 ms.*gateway B: 4\d ms/ },
     'circuit-breaker/retries': {
         doubles: /100 ms.*200 ms/,
-'instead of': /27 calls.*10 calls\|.*Breaker open, last 10 calls:(\|✗){10}/,
+        'instead of': /27 calls.*10 calls\|.*Breaker open, last 10 calls:(\|✗){10}/,
         'retry storm': /1 call\|.*3 calls.*9 calls.*27 calls/,
     },
     'consistent-hashing/handoff': {

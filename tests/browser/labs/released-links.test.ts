@@ -70,12 +70,17 @@ it('has a link for every walkthrough, sandbox and board with an earlier revision
 });
 
 it('plays chapters to their end, with the steps that they had then and a picture for every caption', () =>
-    checkLinks(links.chapters, async (page, { name }) => {
-        const walked = await walk(page);
-        expect.soft([...walked.lost, ...missed(walked)], name).toEqual([]);
-        expect.soft(walked.scenes.length, name).toBeGreaterThan(0);
-        await page.locator('.drawn svg.picture text').first().waitFor();
-    }, 'no-preference'));
+    checkLinks(
+        links.chapters,
+        async (page, { name }) => {
+            await page.locator('.say[data-scene]').waitFor();
+            const walked = await walk(page);
+            expect.soft([...walked.lost, ...missed(walked)], name).toEqual([]);
+            expect.soft(walked.scenes.length, name).toBeGreaterThan(0);
+            await page.locator('.drawn svg.picture text').first().waitFor();
+        },
+        'no-preference',
+    ));
 
 it('opens experiments with their picture, panel and results', () =>
     checkLinks(links.experiments, async (page, { name, version, results }) => {
