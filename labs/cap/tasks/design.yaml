@@ -134,7 +134,7 @@ task:
       found: You have {replicas}.
       headline: The design has more replicas than you can pay for.
       hint: Which replicas could you remove without changing who gets an answer?
-      evidence: [{kind: picture, title: The two partitions, note: Each circle is a replica with its value., show: [sites]}]
+      evidence: [{kind: picture, title: The two partitions, note: Each circle is a replica. The read follows the write., show: [sites]}]
   lesson: >-
     During a partition, AP gives one side stale data, and CP gives one side errors.
     Placing the replicas decides which side keeps its majority, but it cannot save both.

@@ -134,6 +134,7 @@ task:
       check: "{accepted} = 2 and {result} = $expected"
       rule: $rule = $answer
       found: They agree on {result}.
+      failed: The final value does not match what happened.
       headline: The replicas converged on the wrong value.
       hint: Should the second update replace the first, or add to it?
       taught_by: step 3

@@ -114,7 +114,7 @@ task:
         - {as: rejected, measure: count event='limiter.Decision outcome=refused', from: began, to: ended}
         - {as: sent, measure: count event='limiter.Decision', from: began, to: ended}
     - do: set n1 load=60 shape=steady
-      until: [{event: limiter.Decision, as: flood}, {event: limiter.Decision, count: 297, as: flood_ended}]
+      until: [{event: limiter.Decision, as: flood, catch: "first_of_flood = number"}, {event: limiter.Decision, count: 297, as: flood_ended}]
     - do: set n1 shape=silent
       wait_ms: $(1000 * $leaky * ceil($capacity / $rate) + 1000)
   conditions:
@@ -131,16 +131,14 @@ task:
         - kind: strip
           title: Normal traffic
           from: began
-          to: ended
           marks:
-            - {event: limiter.Decision outcome=admitted, label: accepted, style: request}
-            - {event: limiter.Decision outcome=delayed, label: queued, style: waiting}
-            - {event: limiter.Decision outcome=refused, label: rejected, style: lost}
+            - {event: limiter.Decision outcome=admitted number<$first_of_flood, label: accepted, style: request}
+            - {event: limiter.Decision outcome=delayed number<$first_of_flood, label: queued, style: waiting}
+            - {event: limiter.Decision outcome=refused number<$first_of_flood, label: rejected, style: lost}
         - kind: chart
           title: Room left in the limiter
-          note: after each normal request
+          note: after each request
           from: began
-          to: ended
           marks: [{event: limiter.Decision}]
           field: remaining
     - text: The server gets at most $peak requests in any second

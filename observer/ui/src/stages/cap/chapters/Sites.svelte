@@ -56,7 +56,7 @@
         const answers = eventsOf<Answered>(log, 'cap.Answered').filter(({ ns }) => isIn(period, ns));
         const own = answers.find(({ node }) => nodes.includes(node));
         if (eventsOf<Refused>(log, 'cap.Refused').some(({ node, ns }) => nodes.includes(node) && isIn(period, ns)))
-            return ['error: no majority', 'fault'];
+            return ['error', 'fault'];
         if (!own) return ['?', 'faint'];
         const value = decode(own.value);
         if (own.saves) return [`${value}: OK`, 'green'];
@@ -116,7 +116,7 @@
         const column = (i: number): Box => sliceColumns(body, i * 0.36, i * 0.36 + 0.28);
         s.text(box.x, box.y + s.font * 0.6, `${isolated.name} is cut off`, { ...titleStyle, align: 'start' });
         [west, central, east].forEach((site, i) =>
-            drawSite(s, column(i), site, period, site === isolated ? 'then reads' : 'writes'),
+            drawSite(s, column(i), site, period, site === isolated ? 'reads' : 'writes'),
         );
         [west, east].forEach((site, i) => {
             const gap = sliceColumns(body, 0.28 + i * 0.36, 0.36 + i * 0.36);

@@ -69,7 +69,7 @@
         const isOrdered = leadsTo(a, b);
         drawCard(s, box, { dashed: !isOrdered });
         drawLines(s, box, [
-            `${a.word} ${isOrdered ? '→' : 'and'} ${b.word}`,
+            `${a.word}${isOrdered ? ' →' : ','} ${b.word}`,
             isOrdered ? 'happens-before' : 'concurrent',
             `timestamps ${a.timestamp} ${sign} ${b.timestamp}`,
         ]);
