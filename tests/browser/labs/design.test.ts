@@ -54,6 +54,12 @@ it('completes a lab with a miss and a restart, and grades the hand-in', async ()
     await visitLive(page, second.address, '#/');
     await page.getByRole('link', { name: 'Continue: Design' }).click();
     await verdict(page, 'Lost heartbeats made');
+    const [timeline] = await Promise.all([
+        page.context().waitForEvent('page'),
+        page.getByRole('link', { name: 'Timeline' }).click(),
+    ]);
+    await timeline.getByRole('main', { name: 'Stage' }).waitFor();
+    await timeline.close();
     await page.getByRole('slider', { name: 'Timeout' }).press('ArrowRight');
     await page.getByRole('row', { name: /Test 1.*750 ms/ }).waitFor();
     await page.keyboard.press('ArrowRight');

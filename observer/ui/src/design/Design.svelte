@@ -1,9 +1,11 @@
 <!-- The page of a design problem: the learner reads a situation, chooses a design and sees where it breaks. -->
 <script lang="ts">
     import { onMount, untrack } from 'svelte';
+    import { MediaQuery } from 'svelte/reactivity';
     import type { Session } from '../model/session.svelte';
     import { place } from '../path/place.svelte';
     import { decodeAttempt } from '../task/attempts';
+    import EarlierTests from './EarlierTests.svelte';
     import NextSteps from './NextSteps.svelte';
     import Outcome from './Outcome.svelte';
     import { Action, Problem } from './problem.svelte';
@@ -14,6 +16,8 @@
 
     const problem = untrack(() => new Problem(session, name, decodeAttempt(review)[0]));
     const current = $derived(problem.state);
+    // In a single column, a growing table must not push the settings away.
+    const isStacked = new MediaQuery('(max-width: 899px), (max-height: 520px)');
     onMount(() => {
         session.leave();
         if (review && !problem.review?.design)
@@ -40,9 +44,13 @@
         <!-- svelte-ignore a11y_no_noninteractive_tabindex -- the keyboard must be able to scroll it -->
         <section class="design-statement" aria-label="Situation" tabindex="0" bind:this={statement}>
             <Statement {problem} state={current} />
+            {#if !isStacked.current}<EarlierTests state={current} />{/if}
         </section>
         <Settings {problem} state={current} />
-        <section class="design-outcome" aria-label="Test"><Outcome {problem} state={current} /></section>
+        <section class="design-outcome" aria-label="Test">
+            <Outcome {problem} state={current} />
+            {#if isStacked.current}<EarlierTests state={current} />{/if}
+        </section>
         {#if current.progress && !review}
             <footer><NextSteps {session} {problem} state={current} progress={current.progress} /></footer>
         {/if}

@@ -78,10 +78,6 @@
         flex-direction: column;
     }
     @media (min-width: 900px) and (min-height: 521px) {
-        /* Earlier tests scroll instead of shrinking the picture. */
-        .evidence-panels:has(.pictures) {
-            min-height: calc(100% - 86px);
-        }
         .pictures + .plots {
             flex: none;
             flex-flow: row wrap;

@@ -1,4 +1,4 @@
-<!-- The headline of a test and its evidence, followed by the earlier tests. -->
+<!-- The headline of a test and its evidence. -->
 <script lang="ts">
     import { routeText } from '../model/route';
     import Icon from '../shell/Icon.svelte';
@@ -8,8 +8,6 @@
 
     let { problem, state }: { problem: Problem; state: DesignState } = $props();
 
-    const testsShown = 3;
-    const tests = $derived([...(state.progress?.tests ?? []).entries()].slice(0, -1).slice(-testsShown).reverse());
     const event = $derived(Number(state.result?.failingEvent) || 1);
     const headline = $derived.by(() => {
         if (problem.refusal) return problem.refusal;
@@ -21,7 +19,12 @@
 
 <header>
     <p role="status" class:unmet={problem.hasFailed || problem.refusal}>{headline}</p>
-    {#if state.link}<a class="b" href={routeText({ page: 'link', link: state.link, event })}>Timeline</a>{/if}
+    {#if state.link}<a
+            class="b"
+            target="_blank"
+            title="Open this test’s events in a new tab"
+            href={routeText({ page: 'link', link: state.link, event })}>Timeline</a
+        >{/if}
     {#if state.tested}
         <button class="b" type="button" onclick={() => (problem.isPlaying ? problem.skip() : problem.play())}>
             <Icon name={problem.isPlaying ? 'next' : 'again'} />
@@ -30,15 +33,6 @@
     {/if}
 </header>
 <Evidence {problem} {state} />
-{#if tests.length > 0}
-    <table aria-label="Earlier tests">
-        <tbody>
-            {#each tests as [i, { mine, measured }] (i)}
-                <tr><th scope="row">Test {i + 1} (earlier)</th><td>{mine}</td><td>{measured}</td></tr>
-            {/each}
-        </tbody>
-    </table>
-{/if}
 
 <style>
     header {
@@ -60,23 +54,5 @@
     .b {
         height: 40px;
         font-size: 14px;
-    }
-    table {
-        margin-top: 6px;
-        border-collapse: collapse;
-        color: var(--ink-2);
-        font-size: 13px;
-    }
-    tr + tr {
-        border-top: 1px solid var(--line);
-    }
-    tr > * {
-        padding: 3px 12px 3px 0;
-        vertical-align: top;
-    }
-    th {
-        font-weight: 500;
-        text-align: left;
-        white-space: nowrap;
     }
 </style>

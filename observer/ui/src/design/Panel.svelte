@@ -145,9 +145,6 @@
         .within {
             fill: color-mix(in srgb, var(--k-data) 32%, var(--bg-2));
         }
-        .plain {
-            fill: color-mix(in srgb, var(--ink-3) 40%, var(--bg-2));
-        }
         .excess {
             fill: color-mix(in srgb, var(--fault) 60%, var(--bg-2));
         }
@@ -156,6 +153,10 @@
             stroke: var(--fault);
             stroke-dasharray: 3 2;
         }
+    }
+    .failed .plotted :global(.within),
+    .plotted :global(.plain) {
+        fill: color-mix(in srgb, var(--ink-3) 40%, var(--bg-2));
     }
     /* Below a picture, bar charts share a row, so that the picture keeps most of the height. */
     @media (min-width: 900px) and (min-height: 521px) {
