@@ -21,55 +21,57 @@ task:
   goal: Choose where the decision is stored, what a database in doubt does, and the timeout.
   design:
     situations:
-      - story: A bank’s books must always balance, and a locked account cannot use its card.
+      - story: A bank’s books must always balance, and customers cannot pay while their accounts are locked.
         answer: replicate
-        values: [trip=20, decide_ms=60, stall=900, restart=6000, lock_ms=1800, best_log=raft]
+        values: [trip=20, decide_ms=60, stall=900, restart=6000, lock_ms=2000, best_log=raft]
       - story: A broker settles trades between two cities. Every trade must be exact and fast.
         answer: wait
-        values: [trip=40, decide_ms=60, stall=1100, restart=1500, lock_ms=2000]
+        values: [trip=40, decide_ms=60, stall=1700, restart=2500, lock_ms=2800]
       - story: Players trade coins in a game. Support can undo a canceled trade, but a completed one must never go missing.
         answer: commit
-        values: [trip=30, decide_ms=50, stall=700, restart=5000, lock_ms=1600, best_guess=commit]
+        values: [trip=30, decide_ms=50, stall=1300, restart=5000, lock_ms=2400, best_guess=commit, after_abort=unlock]
       - story: A wallet pays out cash, which cannot be taken back. A nightly audit repairs any payment that went missing.
         answer: abort
-        values: [trip=20, decide_ms=35, stall=1300, restart=6000, lock_ms=2200, best_guess=abort]
+        values: [trip=20, decide_ms=35, stall=2100, restart=6000, lock_ms=3200, best_guess=abort, after_commit=unlock]
       - story: A marketplace moves money between databases in one city. Checkout stops while an account is locked.
         answer: replicate
-        values: [trip=10, decide_ms=40, stall=1500, restart=4000, lock_ms=2400, best_log=raft]
+        values: [trip=10, decide_ms=40, stall=1700, restart=4000, lock_ms=2800, best_log=raft]
       - story: A payroll run makes thousands of exact payments overnight, one after another.
         answer: wait
-        values: [trip=30, decide_ms=50, stall=1900, restart=2300, lock_ms=2800]
+        values: [trip=30, decide_ms=50, stall=900, restart=1700, lock_ms=2000]
       - story: A subway’s gates cannot wait. The operator refunds a fare that was charged by mistake, but must never drop one.
         answer: commit
-        values: [trip=20, decide_ms=35, stall=1100, restart=4000, lock_ms=2000, best_guess=commit]
+        values: [trip=20, decide_ms=35, stall=2100, restart=8000, lock_ms=3200, best_guess=commit, after_abort=unlock]
       - story: A store’s gift cards can be spent at once, so a declined top-up must never count. A missing one can be sent again.
         answer: abort
-        values: [trip=40, decide_ms=70, stall=2100, restart=7000, lock_ms=3000, best_guess=abort]
+        values: [trip=40, decide_ms=70, stall=1300, restart=7000, lock_ms=2400, best_guess=abort, after_commit=unlock]
     values:
-      - atomic=$($answer = wait or $answer = replicate)
-      # The test has two crashes. The first picture shows the one that can break the guarantee, and the second shows the other.
-      - risky=$(1 + ($answer = abort or ($atomic and $guess = commit)))
-      - other=$(3 - $risky)
+      - after_commit=commit
+      - after_abort=abort
       - best_log=own-log
       - best_guess=none
       - best=decision_log=$best_log, guess=$best_guess
       - best_ms=$($stall + 300)
-      - blocks=$($decision_log != raft and $guess = none)
+      - guesses=$($decision_log != raft and $guess != none and $timeout_ms < $restart)
+      - blocks=$($decision_log != raft and not $guesses)
+      - in_time=$(($blocks and $restart < $lock_ms) or (not $blocks and min($timeout_ms, $restart) < $lock_ms))
       # Asking Raft proposes an abort, so it must wait until the coordinator's own timeout has expired.
-      - inquiry_ms=$(50 + ($decision_log = raft) * ($timeout_ms + ($guess != none) * 500))
-      - rest_ms=$(max(100, $restart - ($guess != none) * $timeout_ms))
+      - inquiry_ms=$(50 + ($decision_log = raft) * $timeout_ms)
+      - rest_ms=$($restart - $guesses * $timeout_ms)
     facts:
-      - Voting takes one round trip of **$trip ms**. A crashed coordinator is usually back after **$restart ms**.
+      - Voting takes one round trip of **$trip ms**. A crashed coordinator restarts after **$restart ms**.
       - Raft takes another round trip to copy the decision to the databases, which can then finish without the coordinator.
-      - After the timeout, the coordinator gives up on a vote, and a database in doubt takes the action that you choose.
-    given: [{kind: picture, title: Amy pays Joe, to: in_doubt, show: [total]}]
+      - After the timeout, the coordinator gives up on a vote, and a database in doubt can guess or consult Raft.
+    given:
+      - {kind: picture, title: Crash after COMMIT, note: before the test, to: locked, show: [total]}
+      - {kind: picture, title: Crash after a no vote, note: before the test, to: locked, show: [total]}
     worked_solution:
       - if: $answer = wait
-        say: Raft would need $(2 * $trip) ms, so use **the coordinator’s disk**. The restart fits within the lock limit, so a database can **keep asking**.
+        say: Raft would need $(2 * $trip) ms, so use **the coordinator’s disk**. The restart fits within the lock limit, so a database can **keep asking**. A longer outage would block it for longer.
       - if: $answer != wait
         say: Waiting for the coordinator would hold the locks for $restart ms, which is too long.
       - if: $answer = replicate
-        say: Either guess can break atomicity. Two round trips take only $(2 * $trip) ms, so store the decision in **Raft**, and let a database **ask** for it.
+        say: Either guess can break atomicity. Two round trips take only $(2 * $trip) ms, so store the decision in **Raft**.
       - if: $best_guess != none
         say: >-
           Raft would need $(2 * $trip) ms, so use **the coordinator’s disk** and guess. This system can repair only a wrong guess to **$answer**.
@@ -77,15 +79,15 @@ task:
       - The timeout must outlast the slow vote, and leave time to unlock within $lock_ms ms. **$best_ms ms** does both.
   dials:
     - {name: decision_log, title: The decision is stored, start: own-log, choices: [own-log, raft], labels: [On one disk, In Raft]}
-    - {name: guess, title: A database in doubt, start: none, choices: [none, commit, abort], labels: [Keeps asking, Commits, Aborts]}
-    - {name: timeout_ms, title: Timeout, start: 600, min: 600, max: 6000, step: 200, unit: ms}
+    - {if: $decision_log != raft, name: guess, title: A database in doubt, start: none, choices: [none, commit, abort], labels: [Keeps asking, Commits, Aborts]}
+    - {name: timeout_ms, title: Timeout, start: 800, min: 800, max: 6400, step: 400, unit: ms}
   prepare:
     - until: [{event: twopc.Recovered, count: 3, after: run}]
     - {if: $decision_log = raft, until: [{event: raft.Elected node=1, after: run}]}
     - {do: [link all all --delay $($trip / 2)ms --jitter 0, disk n1 --slow 2ms], wait_ms: 200}
     # The first Raft request takes longer, because it opens a session.
     - do: do n4 pay Amy Joe=20
-      until: [{event: twopc.Voted, count: 2}, {event: receive twopc.Vote, count: 2, as: in_doubt}, {event: twopc.Ended}]
+      until: [{event: receive Prepare, count: 2, as: locked}, {event: twopc.Ended}]
       wait_ms: 500
   workload:
     - do: do n4 pay Amy Joe=20
@@ -106,81 +108,75 @@ task:
     # The coordinator crashes when its COMMIT has reached only Amy's database.
     - do: do n4 pay Amy Joe=20
       until:
-        - {event: twopc.Collecting, as: began_1, catch: "txn_commit = transaction"}
+        - {event: twopc.Collecting, as: commit_began, catch: "txn_commit = transaction"}
         - {event: twopc.Voted node=3, then: link n1 n3 --cut --one-way}
         - {event: twopc.Finished node=2}
     - do: kill n1
-    - {if: $guess != none, wait_ms: $timeout_ms}
-    - {if: $guess != none, do: do n3 decide $txn_commit $guess}
+    - {if: $guesses, wait_ms: $timeout_ms}
+    - {if: $guesses, do: do n3 decide $txn_commit $guess}
     - wait_ms: $rest_ms
-    - {do: link n1 n3 --no-cut, until: [{event: operator, as: down_1}], wait_ms: 5}
-    - do: restart n1
-      until: [{event: twopc.Finished node=3, after: began_1, as: done_1}]
+    - {do: break n1 --clear, until: [{event: operator, as: commit_outage}], wait_ms: 5} # Marks the moment for the picture.
+    - do: [link n1 n3 --no-cut, restart n1]
+      until: [{event: twopc.Finished node=3, after: commit_began, as: commit_done}]
       wait_ms: 1000
       readings:
-        - {as: commits, measure: count event='twopc.Finished outcome=COMMITTED', from: began_1}
-        - {as: commit_lock, measure: between a=began_1 b=done_1}
+        - {as: commits, measure: count event='twopc.Finished outcome=COMMITTED', from: commit_began}
+        - {as: commit_lock, measure: between a=commit_began b=commit_done}
     - {do: do n1 ask MSET Amy 100 Joe 100, until: [{event: twopc.Began}, {event: twopc.Collecting}, {event: twopc.Ended outcome=COMMITTED}]}
     # Amy's database votes no, and the coordinator crashes before it can tell Joe's.
     - do: [do n2 veto, break n1 --at twopc.Decided --then kill, do n4 pay Amy Joe=20]
-      until: [{event: twopc.Collecting, as: began_2, catch: "txn_abort = transaction"}, {event: exit node=1}]
-    - {if: $guess != none, wait_ms: $timeout_ms}
-    - {if: $guess != none, do: do n3 decide $txn_abort $guess}
+      until: [{event: twopc.Collecting, as: abort_began, catch: "txn_abort = transaction"}, {event: exit node=1}]
+    - {if: $guesses, wait_ms: $timeout_ms}
+    - {if: $guesses, do: do n3 decide $txn_abort $guess}
     - wait_ms: $rest_ms
-    - {do: break n1 --clear, until: [{event: operator, as: down_2}], wait_ms: 5}
+    - {do: break n1 --clear, until: [{event: operator, as: abort_outage}], wait_ms: 5}
     - do: restart n1
-      until: [{event: twopc.Finished node=3, after: began_2, as: done_2}]
+      until: [{event: twopc.Finished node=3, after: abort_began, as: abort_done}]
       readings:
-        - {as: wrong_commits, measure: count event='twopc.Finished outcome=COMMITTED', from: began_2}
-        - {as: abort_lock, measure: between a=began_2 b=done_2}
+        - {as: wrong_commits, measure: count event='twopc.Finished outcome=COMMITTED', from: abort_began}
+        - {as: abort_lock, measure: between a=abort_began b=abort_done}
   conditions:
-    - if: $atomic
-      text: Both databases always reach the same outcome
-      check: "{commits} = 2 and {wrong_commits} = 0"
-      rule: $guess = none
-      found: The databases agreed after both crashes.
-      failed: One database committed, but the other aborted.
-      headline: Joe’s database guessed wrong, so the balances no longer add up.
-      hint: A database in doubt knows only its own vote. The other one may have voted no, or it may have committed already.
-      taught_by: puzzle guess
-      evidence: [{kind: picture, title: Amy pays Joe, from: began_$risky, to: done_$risky, show: [total]}]
-    - if: $answer = commit
-      text: A committed payment takes effect in both databases
-      check: "{commits} = 2"
-      rule: $guess != abort
-      found: Both databases committed despite the crash.
-      failed: Amy’s database committed, but Joe’s aborted.
-      headline: A wrong guess destroyed money.
-      hint: A database that has voted yes cannot tell whether the other one has already committed.
-      taught_by: puzzle guess
-      evidence: [{kind: picture, title: Amy pays Joe, from: began_1, to: done_1, show: [total]}]
-    - if: $answer = abort
-      text: An aborted payment takes effect in neither database
-      check: "{wrong_commits} = 0"
-      rule: $guess != commit
-      found: Both databases aborted despite the crash.
-      failed: Amy’s database voted no, but Joe’s committed.
-      headline: A wrong guess created money.
-      hint: A database knows only its own vote. The other one may have voted no.
-      taught_by: step 4
-      evidence: [{kind: picture, title: Amy pays Joe, from: began_2, to: done_2, show: [total]}]
-    - text: If a node fails, the others unlock within $lock_ms ms
-      check: "{hang_lock} <= $lock_ms and {commit_lock} <= $lock_ms and {abort_lock} <= $lock_ms"
-      rule: $timeout_ms < $lock_ms and (not $blocks or $restart < $lock_ms)
-      borderline: $decision_log = raft and $timeout_ms = $lock_ms - 200
-      found: No account stayed locked for too long.
-      failed: A healthy database was still waiting at the limit.
-      headline: One failure kept an account locked for too long.
-      hint: The timeout ends the wait for a vote. But who can answer a database in doubt while the coordinator is down?
+    - text: If the coordinator crashes after COMMIT, both databases $after_commit within $lock_ms ms
+      check: "{commits} >= $(2 * ($after_commit = commit)) and {commit_lock} <= $lock_ms"
+      rule: $in_time and not ($guesses and $guess = abort and $after_commit = commit)
+      borderline: $decision_log = raft and $timeout_ms > $restart
+      found: "They finished after {commit_lock as count} ms, and {commits} of 2 committed."
+      headline: Amy’s database committed, but Joe’s did not find out in time.
+      hint: Aborting is only a guess, and asking needs a running node that knows the decision. Which node could that be?
       taught_by: puzzle blocked
       evidence:
-        - {kind: picture, title: During a second crash, from: began_$other, to: down_$other, show: [total]}
+        - {kind: picture, title: Crash after COMMIT, from: commit_began, to: commit_outage, show: [total]}
         - kind: chart
-          title: Time locked
-          bars:
-            - {label: Crash after COMMIT, value: "{commit_lock as count} ms"}
-            - {label: Crash after a no vote, value: "{abort_lock as count} ms"}
-            - {label: A database hangs, value: "{hang_lock as count} ms"}
+          title: After COMMIT
+          bars: [{label: Locked, value: "{commit_lock as count} ms"}]
+          limit: $lock_ms
+          limit_label: "Limit: $lock_ms ms"
+    - text: If it crashes after a no vote, both databases $after_abort within $lock_ms ms
+      check: "{wrong_commits} <= $($after_abort != abort) and {abort_lock} <= $lock_ms"
+      rule: $in_time and not ($guesses and $guess = commit and $after_abort = abort)
+      borderline: $decision_log = raft and $timeout_ms > $restart
+      found: "They finished after {abort_lock as count} ms, and {wrong_commits} of 2 committed."
+      headline: Amy’s database voted no, but Joe’s did not find out in time.
+      hint: Joe’s database knows only its own vote, so both crashes look the same to it. No guess is right for both.
+      taught_by: puzzle guess
+      evidence:
+        - {kind: picture, title: Crash after a no vote, from: abort_began, to: abort_outage, show: [total]}
+        - kind: chart
+          title: After a no vote
+          bars: [{label: Locked, value: "{abort_lock as count} ms"}]
+          limit: $lock_ms
+          limit_label: "Limit: $lock_ms ms"
+    - text: If a vote never comes, the other database unlocks within $lock_ms ms
+      check: "{hang_lock} <= $lock_ms"
+      rule: $timeout_ms < $lock_ms
+      found: Amy’s database waited {hang_lock as count} ms.
+      headline: The coordinator waited too long for a missing vote.
+      hint: The lock is held for the whole timeout, and then until the ABORT arrives.
+      taught_by: puzzle abort
+      evidence:
+        - kind: chart
+          title: A missing vote
+          bars: [{label: Locked, value: "{hang_lock as count} ms"}]
           limit: $lock_ms
           limit_label: "Limit: $lock_ms ms"
     - text: A payment is normally decided within $decide_ms ms
@@ -228,5 +224,5 @@ task:
     - {title: Timing out before the slow vote, settings: [$best, timeout_ms=$($stall - 100)]}
     - {if: $answer != replicate, title: Always replicating for safety, settings: [decision_log=raft, timeout_ms=$best_ms]}
     - {if: $answer != wait, title: Expecting a timeout to end the blocking, settings: [timeout_ms=$best_ms]}
-    - {if: $answer != abort, title: Assuming that aborting is always safe, settings: [guess=abort, timeout_ms=$($stall + 100)]}
+    - {if: $answer != abort, title: Assuming that aborting is always safe, settings: [guess=abort, timeout_ms=$best_ms]}
     - {if: $answer != commit, title: Committing after a yes vote, settings: [guess=commit, timeout_ms=$best_ms]}
