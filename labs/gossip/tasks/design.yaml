@@ -12,7 +12,7 @@ task:
   goal: Choose the fanout, the messages per node and the anti-entropy interval.
   design:
     situations:
-      - story: A stolen API key must be revoked on every gateway at once, and on one that was offline soon after it returns.
+      - story: A stolen API key must be revoked on every gateway at once. A gateway that was offline must catch up.
         answer: both
         values: [rounds=5, budget=220, outage=30, catch_up=30, idle=12, best_fanout=4, best_messages=12, best_sync=2000]
       - story: Battery-powered sensors must stay silent between updates. A passing truck can briefly block a sensor’s radio.
@@ -39,10 +39,11 @@ task:
     # Times are in rounds. An outage of 0 leaves that requirement out.
     values: [loss=0, outage=0, catch_up=0, idle=0, best_sync=0]
     facts:
-      - There are **16 nodes**, and a round lasts **100 ms**. A design must pass five random runs.
+      - There are **16 nodes**, and a round lasts **100 ms**. The source crashes after round 2.
       - In each round, an informed node sends the update to as many peers as the fanout, until its messages run out.
       - {if: $loss > 0, say: "The network loses **$loss%** of all messages."}
       - With anti-entropy, each node starts about one comparison per interval.
+      - The test has five random runs, and shows the first that fails.
     worked_solution:
       - The budget allows $budget ÷ 16 messages per node, so **$best_messages** fit.
       - if: $best_fanout = 4
@@ -54,7 +55,7 @@ task:
       - if: $answer = both
         say: The gossip ends long before the offline node returns, so only anti-entropy can update that node.
       - if: $idle > 0
-        say: An interval of **$($best_sync / 1000) s** costs about $(16000 / max(1, $best_sync)) comparisons per second, and is the shortest that fits.
+        say: An interval of **$($best_sync / 1000) s** costs about $(32000 / max(1, $best_sync)) comparisons in two seconds, and is the shortest that fits.
       - if: $idle = 0
         say: Anti-entropy sends messages even when nothing has changed, so it must be **off**.
   dials:
@@ -69,7 +70,7 @@ task:
   workload:
     - wait_ms: 2000
       readings: [{as: comparisons, measure: count event='send Exchange answer=false'}]
-    - do: do n1 tell first
+    - do: do n1 tell gossip
       until: [{event: gossip.Told, as: published}, {event: send Call}]
     - wait_ms: 150
     - do: kill n1
@@ -88,33 +89,34 @@ task:
       do: link n9 all --no-cut
       until: [{event: operator, as: back}]
       wait_ms: $(100 * $catch_up)
-      readings:
-        - {as: caught_up, measure: count event='gossip.Heard node=9 origin=2'}
-        - {as: repaired, measure: first event='gossip.Heard node=9 origin=2'}
+      readings: [{as: caught_up, measure: count event='gossip.Heard node=9 origin=2'}]
+    - if: $outage > 0
+      wait_ms: 1000
+      readings: [{as: repaired, measure: first event='gossip.Heard node=9 origin=2', from: back}]
   conditions:
-    - text: An update reaches every node within $rounds rounds, although its source crashes after two
+    - text: An update reaches every running node within $rounds rounds
       check: "{missed} = 0"
       found: Every running node had the update in time.
       failed: The update had missed {missed|node|nodes}.
       headline: The update had not reached every node by the deadline.
       hint: If the update was still spreading, raise the fanout. If it had died out, it needs more messages or more frequent anti-entropy.
       taught_by: puzzle fanout
-      evidence: [{kind: picture, title: At the deadline, from: published, to: deadline, show: [newest, stale]}]
+      evidence: [{kind: picture, title: At the deadline, from: published, to: deadline, show: [newest, stale, chart]}]
     - if: $outage > 0
       text: A node that is offline for $outage rounds catches up within $catch_up more
       check: "{caught_up} = 1"
       found: The node got the update after it returned.
-      failed: No peer gave the node the update in time.
+      failed: Each peer stopped gossiping after $(100 * ceil($messages / $fanout)) ms, and no comparison came in time.
       headline: The node that had been offline stayed stale.
       hint: A node gossips for (messages ÷ fanout) rounds. Either the gossip must outlast the outage, or anti-entropy must repair the gap.
       taught_by: puzzle anti-entropy
       evidence:
-        - {kind: picture, title: After the outage (bottom node), from: offline, show: [newest, stale]}
         - kind: strip
           title: The offline node
+          note: during a later update
           from: offline
           marks:
-            - {event: send Call to=9 news.origin=2, row: gossip, style: waiting}
+            - {event: send Call to=9 news.origin=2, row: gossip, style: request}
             - {event: gossip.Heard node=9 origin=2, row: updated}
           spans: [{from: back, to: repaired, label: stale}, {from: offline, to: back, label: offline}]
           limit: $(100 * $catch_up)
@@ -130,9 +132,7 @@ task:
       evidence:
         - kind: chart
           title: Gossip messages
-          note: "{sent} in total"
-          from: published
-          marks: [{event: send Call news.origin=1}]
+          bars: [{label: Sent, value: "{sent}"}]
           limit: $budget
           limit_label: "Budget: $budget"
     - if: $idle = 0
@@ -144,9 +144,9 @@ task:
       headline: Anti-entropy kept sending while nothing changed.
       hint: A node cannot know that it is stale, so anti-entropy never stops. Can gossip alone do the job?
       taught_by: step 5
-      evidence: [{kind: strip, title: Idle comparisons, to: published, marks: [{event: send Exchange answer=false, style: bad}]}]
+      evidence: [{kind: chart, title: Idle comparisons, bars: [{label: In 2 s, value: "{comparisons}"}], limit: 0, limit_label: "Limit: 0"}]
     - if: $idle > 0
-      text: An idle cluster makes at most $idle comparisons per second
+      text: An idle cluster makes at most $(2 * $idle) comparisons in two seconds
       check: "{comparisons} <= $(2 * $idle)"
       rule: $sync_ms = 0 or $idle * $sync_ms >= 16000
       found: The nodes made {comparisons} in two seconds.
@@ -156,11 +156,9 @@ task:
       evidence:
         - kind: chart
           title: Idle comparisons
-          note: "{comparisons} in 2 s"
-          to: published
-          marks: [{event: send Exchange answer=false}]
+          bars: [{label: In 2 s, value: "{comparisons}"}]
           limit: $(2 * $idle)
-          limit_label: "Limit: $(2 * $idle) in 2 s"
+          limit_label: "Limit: $(2 * $idle)"
   lesson: >-
     Gossip is fast and costs nothing between updates, but it misses any node that is away until it ends.
     Anti-entropy eventually repairs every gap, but its traffic never stops.

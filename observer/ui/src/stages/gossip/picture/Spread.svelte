@@ -189,7 +189,7 @@
             const text =
                 (sandbox ? 'this update' : one.text) +
                 (repairs.length > 0 && !sandbox
-                    ? ', anti-entropy added later'
+                    ? ', then anti-entropy'
                     : i === focus || small || show.has('scale')
                       ? ''
                       : ' (earlier run)');
@@ -363,7 +363,7 @@
             font-size={font * 1.15}
             text-anchor="end"
             >{stale
-                ? `${informed} informed, ${nodes.length - informed - down} stale${down && !small ? `, ${down} down` : ''}`
+                ? `${informed} informed, ${nodes.length - informed - down} stale${down && sandbox && !small ? `, ${down} down` : ''}`
                 : update
                   ? `${informed} of ${nodes.length} informed`
                   : `${nodes.length} nodes`}</text
