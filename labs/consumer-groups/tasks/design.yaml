@@ -12,7 +12,7 @@ groups:
     protocol: consumer
     count: $size
     roles: [{name: consumer 1, label: C1}, {name: consumer 2, label: C2}, {name: consumer 3, label: C3}, {name: consumer 4, label: C4},
-            {name: consumer 5, label: C5}, {name: consumer 6, label: C6}, {name: consumer 7, label: C7}, {name: consumer 8, label: C8}]
+            {name: consumer 5, label: C5}, {name: consumer 6, label: C6}]
     settings: [group_id=service, partition_assignment_strategy=$strategy, session_timeout_ms=$timeout_ms, heartbeat_interval_ms=500,
       fetch_max_wait_ms=5000, request_timeout_ms=10000, metadata_max_age_ms=60000]
     peers: [broker, consumers]
@@ -50,18 +50,18 @@ task:
       - share=$(min(6, floor($capacity / $rate)))
       - needed=$(ceil(6 / $share))
       - best_timeout=$($stall + 700)
-      - join_ms=2000
+      - pause=1.2
     facts:
       - Each of the **6 partitions** gets **$rate records per second**, and a consumer can process **$capacity**.
-      - Consumers send a heartbeat **every 500 ms**. Garbage collection can stall one for **$stall ms**, starting at any moment.
+      - Consumers send a heartbeat **every 500 ms**. Garbage collection can stall a consumer for **$stall ms**, starting at any moment.
       - On this slow network, each round of a rebalance takes **up to 1500 ms**.
     worked_solution:
       - A consumer can handle $share whole partitions, so the load needs a group of $needed. One spare makes **$($needed + 1) consumers**.
       - A stall can leave a silence of 500 + $stall = $($stall + 500) ms. A **timeout of $best_timeout ms** outlasts it and leaves time for a rebalance.
-      - {if: $answer = sticky, say: "An **eager** rebalance pauses every partition, but it needs only one round."}
+      - {if: $answer = sticky, say: "An **eager** rebalance pauses every partition, but only for part of one round."}
       - {if: $answer != sticky, say: "A **cooperative** rebalance needs two rounds, but it pauses only the partitions that move."}
   dials:
-    - {name: size, title: Consumers, start: 2, min: 2, max: 8}
+    - {name: size, title: Consumers, start: 2, min: 2, max: 6}
     - {name: timeout_ms, title: Session timeout, start: 6000, min: 1000, max: 7000, step: 500, unit: ms}
     - {name: strategy, title: Rebalancing, start: sticky, choices: [sticky, cooperative-sticky], labels: [Eager, Cooperative]}
   prepare:
@@ -79,10 +79,10 @@ task:
       within_ms: 15000
       readings: [{as: busiest, measure: most-partitions group=service}]
     - do: restart n2
-      until: [{event: kafka.Member what=JOINED, as: joined}, {event: kafka.Group state=STABLE}]
-    # A seventh consumer gets no partition, so its rebalance ends with the assignment.
-    - {if: $size <= 6, until: [{event: consumer.Began node=n2, as: rebalanced}]}
-    - {if: $size > 6, until: [{event: kafka.Group state=STABLE, after: joined, as: rebalanced}]}
+      until:
+        - {event: kafka.Member what=JOINED, as: joined}
+        - {event: consumer.GaveBack, as: revoked}
+        - {event: consumer.Began node=n2, as: reassigned}
     - until: [{event: kafka.Heard client=n3, count: 2, as: settled}, {event: kafka.Heard client=n3, as: last_heard}]
       readings: [{as: paused, measure: count event='consumer.GaveBack', from: joined}]
     # In the worst case, the stall begins just before a heartbeat is due.
@@ -92,7 +92,7 @@ task:
       until: [{event: operator command.resume, as: resumed}, {event: receive node=n1 from=3, as: heard_again}]
       readings: [{as: removed, measure: count event='kafka.Member what=EXPIRED', from: last_heard}]
   conditions:
-    - text: A crashed consumer’s partitions resume within $deadline ms
+    - text: A crashed consumer’s partitions resume within $($deadline / 1000) s
       check: "{takeover - crash} <= $deadline ms"
       rule: $timeout_ms + 1500 <= $deadline
       borderline: $timeout_ms + 1000 = $deadline # The length of a round depends on when the survivors' heartbeats are due.
@@ -100,16 +100,16 @@ task:
       headline: The crashed consumer’s partitions were paused for too long.
       hint: With either protocol, the coordinator waits for the whole session timeout, and then the group needs one round to rebalance.
       taught_by: step 4
-      evidence: [{kind: picture, title: C1 crashes, to: recovered, show: [timeline], limit: $deadline, limit_label: "Limit: $deadline ms"}]
+      evidence: [{kind: picture, title: C1 crashes, to: recovered, show: [timeline], limit: $deadline, limit_label: "Limit: $($deadline / 1000) s"}]
     - if: $answer = sticky
-      text: When the consumer rejoins, the rebalance ends within $join_ms ms
-      check: "{rebalanced - joined} <= $join_ms ms"
-      rule: $strategy = sticky or $size > 6
-      found: The rebalance took {rebalanced - joined}.
-      headline: The rebalance needed a second round, which took too long.
+      text: When the consumer rejoins, no partition pauses for over $pause s
+      check: "{reassigned - revoked} <= $pause s"
+      rule: $strategy = sticky
+      found: The pause lasted {reassigned - revoked}.
+      headline: A moving partition had to wait for a whole second round.
       hint: One protocol releases and reassigns a partition in the same round. The other needs a round for each.
       taught_by: step 7
-      evidence: [{kind: picture, title: C1 rejoins, from: recovered, to: settled, show: [timeline], limit: $join_ms, limit_label: "Limit: $join_ms ms"}]
+      evidence: [{kind: picture, title: C1 rejoins, from: recovered, to: settled, show: [timeline], limit: $(1000 * $pause), limit_label: "Limit: $pause s"}]
     - if: $answer != sticky
       text: When the consumer rejoins, at most 3 partitions pause
       check: "{paused} <= 3"
@@ -152,8 +152,8 @@ task:
           title: Load after the crash
           bars: [{label: Busiest, value: "{busiest|partition|partitions}"}]
           limit: $($capacity / $rate)
-          limit_label: "Capacity: $capacity records per second"
-    - text: You pay for at most one spare consumer
+          limit_label: "Capacity: $(round(10 * $capacity / $rate) / 10) partitions"
+    - text: The group has at most one consumer more than the load needs
       check: "{members} <= $($needed + 1)"
       rule: $size <= $needed + 1
       found: The group has {members} consumers.
@@ -161,7 +161,7 @@ task:
       hint: Find the smallest group that can keep up, and add one consumer.
       taught_by: puzzle idle
       evidence:
-        - {kind: chart, title: Cost, bars: [{label: Consumers, value: "{members}"}], limit: $($needed + 1), limit_label: Needed + 1}
+        - {kind: chart, title: Cost, bars: [{label: Consumers, value: "{members}"}], limit: $($needed + 1), limit_label: Limit}
   lesson: >-
     Size a group by whole partitions, and choose a session timeout (45 seconds by default) that outlasts a stall.
     Cooperative rebalancing pauses fewer partitions, but it takes two rounds to move one between running consumers.

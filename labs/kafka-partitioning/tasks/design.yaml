@@ -27,12 +27,12 @@ task:
   design:
     # Three groups have two items each. `scope` says which records must stay in order.
     situations:
-      - story: A warehouse chain sends commands to its robots. Each robot works alone, but it must pick an item up before putting it down.
+      - story: A warehouse chain tracks what its robots carry. Each robot works alone, and reports when it picks an item up or puts it down.
         answer: item
         values: [group=site, item=robot, items=robots, traffic=hot-group, capacity=5, best=3]
       - story: A bank checks card payments. A customer’s cards share one balance, so an earlier payment can make a later one fail.
         answer: group
-        values: [group=customer, item=card, items=cards, capacity=7, best=3]
+        values: [group=customer, item=card, items=cards, traffic=hot-group, capacity=11, best=2]
       - story: A news company counts page views, and one article has gone viral. Only the totals matter.
         answer: round-robin
         values: [group=site, item=article, items=articles, traffic=hot-item, capacity=5, best=3]
@@ -44,7 +44,7 @@ task:
         values: [group=agency, item=kiosk, items=kiosks, capacity=15, best=1, scope=all, best_key=group]
       - story: A chess site replays its games. A move makes sense only after the opponent’s previous move.
         answer: group
-        values: [group=game, item=player, items=players, traffic=hot-group, capacity=11, best=2]
+        values: [group=game, item=player, items=players, capacity=7, best=3]
       - story: A security firm makes thumbnails of its cameras’ photos. Each photo is processed on its own.
         answer: round-robin
         values: [group=building, item=camera, items=cameras, traffic=hot-item, capacity=2, best=6]
@@ -70,7 +70,7 @@ task:
       - {if: $traffic = hot-group, say: "A1 and A2 each produce **4 records per second**, and the other four produce **1** each."}
       - {if: $traffic = hot-item, say: "A1 produces **7 records per second**, and the other five produce **1** each."}
       - Each partition has its own consumer, which can stall briefly.
-      - These keys happen to hash to the partitions in turn, in alphabetical order.
+      - A key’s partition is its hash modulo the partition count. Assume that A to C hash to **0 to 2**, and A1 to C2 to **0 to 5**.
     worked_solution:
       - {if: $answer = item, say: "Order matters only within one $item, so use the **$item as the key**. A whole $group can be too much for one consumer."}
       - {if: $answer = group, say: "The records of A1 and A2 depend on each other, so they must share a partition. Use the **$group as the key**."}
@@ -111,6 +111,7 @@ task:
     - text: No consumer gets more than $capacity records per second
       check: "{load} <= $capacity"
       found: The busiest consumer got {load} per second.
+      failed: The busiest consumer got {load} per second, and no other consumer can share its partition.
       headline: Partition 0’s consumer got more records than it can process.
       hint: Look at what shares partition 0. More partitions can separate different keys, but they cannot split one key.
       taught_by: step 5
@@ -125,7 +126,7 @@ task:
       hint: Kafka keeps order only within a partition. Which records in this story depend on each other, and what do they have in common?
       taught_by: step 4
       evidence: [{kind: picture, title: P0’s consumer stalls, to: processed, show: [load, order-$scope]}]
-    - text: You pay for no more consumers than the traffic needs
+    - text: You pay for no more consumers than a working design needs
       check: "{topic.partitions} <= $best"
       rule: $partitions <= $best
       found: You pay for {topic.partitions|consumer|consumers}.
@@ -133,7 +134,7 @@ task:
       hint: Several keys can share a partition, as long as its consumer can handle their total rate.
       taught_by: puzzle hot-key
       evidence:
-        - {kind: chart, title: Cost, bars: [{label: Consumers, value: "{topic.partitions}"}], limit: $best, limit_label: Needed}
+        - {kind: chart, title: Cost, bars: [{label: Consumers, value: "{topic.partitions}"}], limit: $best, limit_label: Limit}
   lesson: >-
     Choose the narrowest key that keeps dependent records together, and size the topic for its busiest partition.
     Real keys hash less evenly than these, so leave some headroom.

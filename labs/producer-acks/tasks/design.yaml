@@ -24,7 +24,7 @@ task:
       - story: A store logs its orders. It must keep selling when a broker fails while another is being upgraded.
         answer: all
         values: [lost=1, down=2, budget=4, limit=250]
-      - story: A search page logs each query before it responds. A rare crash may lose a few, but the unreliable network must not.
+      - story: A search page logs each query before it responds. Losing a few in a rare crash is acceptable, but its network often drops requests.
         answer: "1"
         values: [down=2, budget=4, limit=60]
       - story: A bank logs its transfers. Its auditors assume that two disks can fail together.
@@ -90,12 +90,16 @@ task:
       wait_ms: 150
     - {if: $acks = 0, until: [{event: producer.Sent, after: sent, as: complete}]}
     - {if: $acks != 0, until: [{event: producer.Confirmed, after: sent, as: complete}]}
-    - {do: link all all --delay 0ms, until: [{event: operator, as: replicated}], wait_ms: 50}
+    - do: link all all --delay 0ms
+      until: [{event: operator, as: replicated}]
+      wait_ms: 200
+      readings: [{as: latency, measure: between a=sent b=complete}]
     - if: $answer = 1
       do: [hold n6 n1, do n6 send - X]
       until: [{event: held node=n6 to=1, then: [deliver n6 --to n1 --drop, hold n6 n1 --off]}]
       wait_ms: 700
       readings: [{as: resent, measure: count event='kafka.Record value=X'}]
+    - {until: [{event: wake, as: retried}], wait_ms: 5}
     # The followers fail first, so that broker 1 is still the leader in the next test.
     - if: $replicas > 1
       do: kill n$($replicas - $followers_down + 1)-n$replicas
@@ -119,25 +123,6 @@ task:
       until: [{event: kafka.Broker node=n5 alive=false, count: $lost}, {event: wake, as: failed_over}]
       readings: [{as: copies, measure: count event='kafka.Appended topic=events', from: last_write}]
   conditions:
-    - text: Writes continue with $down of the brokers down
-      check: "{accepted} > 0"
-      rule: $replicas - $down >= $needed
-      found: The leader accepted record C.
-      failed: "A write needs $needed of the replicas, and the outage left $(max(0, $replicas - $down))."
-      headline: The topic could not accept record C during the outage.
-      hint: Count the replicas that remain. A write needs a leader, and acks=all also needs min.insync.replicas.
-      taught_by: puzzle refuse
-      evidence: [{kind: picture, title: Write C with $down down, from: outage_write, to: outage_ended, show: [replicas, isr, minimum, acks, buffer]}]
-    - if: $lost > 0
-      text: A completed write survives the loss of any $lost of the brokers
-      check: "{copies} > $lost"
-      rule: $waits_for_isr and $isr > $lost
-      found: Record D was on {copies|broker|brokers}, so it survived.
-      failed: Record D was on only {copies|broker|brokers}.
-      headline: The producer discarded record D, and no surviving broker has it.
-      hint: Only acks=all waits for followers, and only for those in the ISR. How small can your ISR get before writes are rejected?
-      taught_by: puzzle all-means-one
-      evidence: [{kind: picture, title: "Write D, then lose $lost", from: last_write, to: failed_over, show: [replicas, isr, minimum, acks, buffer, stranded]}]
     - if: $answer = 1
       text: A record is stored even if the network drops its request
       check: "{resent} > 0"
@@ -147,18 +132,30 @@ task:
       headline: The network dropped a record, and the producer never noticed.
       hint: A producer retries when an acknowledgment fails to arrive, so it has to expect one.
       taught_by: step 2
-      evidence:
-        - kind: strip
-          title: A dropped request
-          from: replicated
-          to: outage_write
-          marks:
-            - {event: drop node=n6, label: dropped, style: lost}
-            - {event: kafka.Record value=X, label: resent and stored}
+      evidence: [{kind: picture, title: The network drops X, from: replicated, to: retried, show: [replicas, acks, buffer]}]
+    - text: Writes continue with $down of the brokers down
+      check: "{accepted} > 0"
+      rule: $replicas - $down >= $needed
+      found: The leader accepted record C.
+      failed: "A write needs $needed of the replicas, and the outage left $(max(0, $replicas - $down))."
+      headline: The topic could not accept record C during the outage.
+      hint: Count the replicas that remain. A write needs a leader, and acks=all also needs min.insync.replicas.
+      taught_by: puzzle refuse
+      evidence: [{kind: picture, title: Writing C during an outage, from: outage_write, to: outage_ended, show: [replicas, isr, minimum, acks, buffer]}]
+    - if: $lost > 0
+      text: A completed write survives the loss of any $lost of the brokers
+      check: "{copies} > $lost"
+      rule: $waits_for_isr and $isr > $lost
+      found: The leader waited for its whole ISR of {copies}, so D survived.
+      failed: The write completed with {copies|copy|copies}. The ISR had $isr of the replicas.
+      headline: The producer discarded record D, and no surviving broker has it.
+      hint: Only acks=all waits for followers, and only for those in the ISR. How small can your ISR get before writes are rejected?
+      taught_by: puzzle all-means-one
+      evidence: [{kind: picture, title: A crash right after writing D, from: last_write, to: failed_over, show: [replicas, isr, minimum, acks, buffer, stranded]}]
     - text: A write is normally complete within $limit ms
       check: "{complete - sent} <= $limit ms"
       rule: 20 * ($acks != 0) + 80 * $waits_for_isr * ($replicas > 1) < $limit
-      found: The producer waited {complete - sent}.
+      found: The producer waited {latency as count} ms.
       headline: The application waited too long for an acknowledgment.
       hint: Add up the round trips that your acks setting waits for. Which losses can this system accept in return for speed?
       taught_by: step 6
@@ -170,13 +167,13 @@ task:
           marks:
             - {event: kafka.Appended topic=events, label: stored, style: request}
             - {event: producer.Confirmed, label: ack}
-          spans: [{from: sent, to: complete, label: "waited {complete - sent}"}]
+          spans: [{from: sent, to: complete, label: "waited {latency as count} ms"}]
           limit: $limit
           limit_label: "Limit: $limit ms"
     - text: The disks have room for at most $budget copies of the log
       check: "{stored} <= $budget"
       rule: $replicas <= $budget
-      found: Each record is stored on {stored|broker|brokers}.
+      found: The topic has {stored|replica|replicas}.
       headline: The replicas need more disk space than you have.
       hint: Every replica stores the whole log. You need only enough of them to accept writes during the outage.
       taught_by: step 1

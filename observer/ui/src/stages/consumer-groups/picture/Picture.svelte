@@ -39,7 +39,7 @@
     import Stack from '../../shared/Stack.svelte';
     import { groupNames, type Ownership } from '../ownership';
     import Members from './Members.svelte';
-    import { joinTimeRange, crashTimeRange, disruptionTime, sandboxPeriods } from './pauses';
+    import { joinTimeRange, crashTimeRange, firstPauseTime, sandboxPeriods } from './pauses';
     import Timeline from './Timeline.svelte';
 
     let {
@@ -105,7 +105,7 @@
 {:else if evidence && show.has('timeline')}
     {@const { limit, limitLabel } = evidence}
     {@const fromNs = Math.min(evidence.fromNs, last.at - 1e9)}
-    {@const limitNs = disruptionTime(lastState, names[0] ?? '', fromNs) + limit * 1e6}
+    {@const limitNs = firstPauseTime(lastState, fromNs) + limit * 1e6}
     <Timeline
         {...common}
         {at}

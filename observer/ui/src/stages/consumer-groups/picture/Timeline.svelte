@@ -149,16 +149,18 @@
                 {@const time = formatRoughDuration(pause.to - pause.from)}
                 {@const open = period && pause.unfinished}
                 {@const seconds = `${open ? '≥ ' : ''}${((pause.to - pause.from) / 1e9).toFixed(1)} s`}
+                <!-- A pause's label stays clear of a limit that crosses it. -->
+                {@const clear = limit && toX(limit.ns) > x ? Math.min(room, toX(limit.ns) - x) : room}
                 {@const label =
-                    firstThatFits([`paused for ${showRounds ? seconds : time}${open ? ' so far' : ''}`], room - 10) ||
-                    firstThatFits([seconds], room)}
-                {@const stacked = label === seconds && bar > 2.6 * fontSize && firstThatFits(['paused'], room) !== ''}
+                    firstThatFits([`paused for ${showRounds ? seconds : time}${open ? ' so far' : ''}`], clear - 10) ||
+                    firstThatFits([seconds], clear)}
+                {@const stacked = label === seconds && bar > 2.6 * fontSize && firstThatFits(['paused'], clear) !== ''}
                 {@const lines = stacked ? ['paused', label] : [label]}
                 <rect class="pause" class:orphaned={pause.orphaned} {x} {y} width={room} height={bar} rx="3" />
                 {#each lines as line, k (k)}
                     <text
                         class={pause.orphaned ? 'fault-text' : 'accent-text'}
-                        x={x + room / 2}
+                        x={x + clear / 2}
                         y={baseline + (k - (lines.length - 1) / 2) * (fontSize + 2)}
                         text-anchor="middle">{line}</text
                     >

@@ -42,9 +42,11 @@ export function failoverTimes(s: Ownership, name: string, from: number): { crash
     return { crash: crashed?.to, rebalance: member?.leaveReason === What.EXPIRED ? member.leftAt : undefined };
 }
 
-/** When a consumer first crashed after `from`, or else when the next rebalance began. */
-export const disruptionTime = (s: Ownership, name: string, from: number): number =>
-    failoverTimes(s, name, from).crash ?? s.rounds.find(({ group, ns }) => group === name && ns > from)?.ns ?? from;
+/** When a partition first lost its consumer after `from`, or `from` itself if none has. */
+export function firstPauseTime(s: Ownership, from: number): number {
+    const ends = s.tenures.map(({ to }) => to).filter((ns) => ns > from);
+    return ends.length > 0 ? Math.min(...ends) : from;
+}
 
 const lastAssignmentTime = (s: Ownership, names: readonly string[]): number =>
     Math.max(0, ...s.tenures.filter((t) => names.includes(t.group)).map((t) => t.from));

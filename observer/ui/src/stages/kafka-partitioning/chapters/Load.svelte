@@ -70,10 +70,10 @@
         {@const x = LEFT + records.length * pitch + 6}
         <text x="4" y={y + 4}>{name}</text>
         <path class="rule" d="M{LEFT} {y + line / 2}H{frame.width - 8}" />
-        {#each records as { value, number, isWrong }, i (number)}
+        {#each records as { value, partition, number, isWrong }, i (number)}
             <RecordBox
                 record={{
-                    key: value,
+                    key: scope === undefined ? value : `${pitch > 40 ? 'via ' : ''}P${partition}`,
                     value: `#${number}`,
                     color: keyColor(value.charCodeAt(0) - 'A'.charCodeAt(0)),
                     state: isWrong ? 'lost' : undefined,
@@ -91,8 +91,8 @@
     {#if scope === undefined}
         <text x="4" y={bottom + 17}>Records are numbered in the order in which they were sent.</text>
     {:else}
-        <text x={LEFT} y={top - 8}>processing order →</text>
-        <text x="4" y={bottom + 17}>The records in one row depend on each other.</text>
+        <text x={LEFT} y={top - 8}>processing order (P0’s records had to wait) →</text>
+        <text x="4" y={bottom + 17}>Each row holds records that depend on each other.</text>
     {/if}
     {#if evidence?.limitLabel}
         <Limit label={evidence.limitLabel} x={LEFT + evidence.limit * pitch} {top} {bottom} {frame} />

@@ -297,7 +297,7 @@
             class="accent-text halo"
             data-subject="isr minimum"
             x={outline.x + outline.width - 26}
-            y={outline.y + (small ? 1 : nameOf ? 3 : -7)}
+            y={outline.y + (small ? -3 : -6)}
             font-size={cluster && !small ? 13 : undefined}
             text-anchor="end"
             >{i > 0
@@ -332,6 +332,9 @@
                 {@render log(node, { ...box, x: box.x + layout.labelWidth, width: box.width - layout.labelWidth - 8 })}
             {:else}
                 <PartitionRow {row} />
+            {/if}
+            {#if show.has('stranded') && role === 'follower' && !p?.inSync.includes(node)}
+                <text class="fault-text" x={row.right - 4} y={row.y + row.height / 2 + 4} text-anchor="end">lagged, left the ISR</text>
             {/if}
             {#if link.label}<text
                     class="halo"

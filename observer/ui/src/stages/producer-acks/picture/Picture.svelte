@@ -9,7 +9,7 @@
         ...['replicas', 'isr', 'acks', 'buffer', 'controller', 'watermark', 'minimum', 'epochs', 'memory', 'compare'],
         'latency', // Turns the comparison into a chart of waiting times.
         'crash', // Freezes the picture at the latest crash while the user predicts what happens next.
-        'stranded', // Marks the newest record as lost if only crashed brokers have it.
+        'stranded', // Marks the followers outside the ISR, and the newest record if only crashed brokers have it.
         // These parts draw nothing. They name the places that a caption's marker can point at.
         ...['producer', 'produce', 'ack', 'fetch', 'lost', 'broker-1', 'broker-2', 'broker-3', 'risk'],
     ];
