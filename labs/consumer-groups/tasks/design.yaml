@@ -92,7 +92,7 @@ task:
       until: [{event: operator command.resume, as: resumed}, {event: receive node=n1 from=3, as: heard_again}]
       readings: [{as: removed, measure: count event='kafka.Member what=EXPIRED', from: last_heard}]
   conditions:
-    - text: A crashed consumer’s partitions resume within $($deadline / 1000) s
+    - text: A crashed consumer’s partitions resume within $($deadline / 1000) seconds
       check: "{takeover - crash} <= $deadline ms"
       rule: $timeout_ms + 1500 <= $deadline
       borderline: $timeout_ms + 1000 = $deadline # The length of a round depends on when the survivors' heartbeats are due.
@@ -102,7 +102,7 @@ task:
       taught_by: step 4
       evidence: [{kind: picture, title: C1 crashes, to: recovered, show: [timeline], limit: $deadline, limit_label: "Limit: $($deadline / 1000) s"}]
     - if: $answer = sticky
-      text: When the consumer rejoins, no partition pauses for over $pause s
+      text: When the consumer rejoins, no partition pauses for over $pause seconds
       check: "{reassigned - revoked} <= $pause s"
       rule: $strategy = sticky
       found: The pause lasted {reassigned - revoked}.

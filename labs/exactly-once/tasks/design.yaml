@@ -37,7 +37,7 @@ task:
         values: [result=entry, results=entries, deadline=1300, first_ms=225, best=4]
       - story: A worker texts discount codes to customers. A missed text costs little, but a second code costs money.
         answer: at-most-once
-        values: [result=text, results=texts, external=1, may_lose=6, loss_limit=at most 6, deadline=1050, first_ms=150, best=3]
+        values: [result=text, results=texts, external=1, may_lose=6, loss_limit=at most 6, deadline=1300, first_ms=125, best=3]
       - story: A worker prepares updates for a search index. Applying an update twice only wastes a little work.
         answer: at-least-once
         values: [result=update, results=updates, may_repeat=8, repeat_limit=at most 8, deadline=900, first_ms=145, best=4]
@@ -70,7 +70,7 @@ task:
       - {if: not $external, say: "The $results go to **a Kafka topic**, where a consumer reads them."}
       - {if: $external, say: "The worker sends the $results directly to **a service outside Kafka**."}
       - The worker processes a batch of records, sends their $results together, and commits once per batch.
-      - A batch takes **20 ms per record**, plus **60 ms** of requests, or **120 ms** with a transaction.
+      - Each record takes **20 ms**. Each batch adds **60 ms**, or **120 ms** if it is a transaction. Its $results arrive shortly before it ends.
     worked_solution:
       - {if: $answer = exactly-once, say: "Only **exactly-once** processing prevents both losses and duplicates. The consumer needs **read_committed** to skip the aborted $results."}
       - {if: $external, say: "A transaction cannot take back $results that have left Kafka, so it would only add time."}
@@ -82,8 +82,8 @@ task:
     - {name: guarantee, title: Guarantee, start: at-least-once, choices: [at-most-once, at-least-once, exactly-once], labels: [At most once, At least once, Exactly once]}
     - {name: batch, title: Batch size, start: 8, min: 1, max: 12}
     - name: isolation
-      if: $transactional and not $external
-      title: Consumer’s isolation level
+      if: not $external
+      title: Isolation level
       start: read-uncommitted
       choices: [read-uncommitted, read-committed]
       labels: [read_uncommitted, read_committed]
@@ -131,14 +131,34 @@ task:
       hint: A worker resumes at its committed offset. If it commits before sending, a crash loses the whole batch.
       taught_by: puzzle never
       evidence: [{kind: picture, title: Crash before sending, from: early, to: late, show: [batch], limit: $may_lose, limit_label: "Limit: $may_lose lost"}]
-    - text: A crash duplicates $repeat_limit $results
+    # A duplicate has three possible causes, and each gets its own explanation.
+    - if: not $transactional
+      text: A crash duplicates $repeat_limit $results
       check: "{late_results} <= $(12 + $may_repeat)"
-      rule: $guarantee = at-most-once or $hides_aborted or $batch <= $may_repeat
+      rule: $guarantee = at-most-once or $batch <= $may_repeat
       found: For 12 records, {late_results} $results arrived.
-      headline: The restarted worker repeated a batch that had already arrived.
-      hint: A worker repeats the batch that it had not committed. An abort hides the first attempt only from a Kafka consumer that uses read_committed.
+      headline: The worker crashed before committing, so it sent the batch again.
+      hint: A restarted worker repeats the whole batch whose offset it had not committed.
       taught_by: step 4
       evidence: [{kind: picture, title: Crash after sending, from: late, show: [batch], limit: $may_repeat, limit_label: "Limit: $may_repeat duplicated"}]
+    - if: $transactional and not $external
+      text: A crash duplicates $repeat_limit $results
+      check: "{late_results} <= $(12 + $may_repeat)"
+      rule: $hides_aborted or $batch <= $may_repeat
+      found: For 12 records, {late_results} $results arrived.
+      headline: The transaction aborted, but the consumer had already read its $results.
+      hint: Aborted records stay in the log. Which consumers wait to learn whether a transaction commits?
+      taught_by: step 4
+      evidence: [{kind: picture, title: Crash after sending, from: late, show: [batch], limit: $may_repeat, limit_label: "Limit: $may_repeat duplicated"}]
+    - if: $transactional and $external
+      text: A crash duplicates $repeat_limit $results
+      check: "{late_results} <= $(12 + $may_repeat)"
+      rule: $batch <= $may_repeat
+      found: For 12 records, {late_results} $results arrived.
+      headline: The abort could not take back $results that had left Kafka.
+      hint: A transaction covers only writes to Kafka. Is a loss or a duplicate less harmful here?
+      taught_by: step 4
+      evidence: [{kind: picture, title: Crash after sending, from: late, show: [batch, external], limit: $may_repeat, limit_label: "Limit: $may_repeat duplicated"}]
     - text: A burst of 24 records is finished within $deadline ms
       check: "{last - began} <= $deadline ms"
       rule: $total <= $deadline

@@ -1,7 +1,7 @@
 title: Design a cleanup policy
 promise: Decide what a topic keeps, and for how long, in a system that you have not seen before.
 
-# One simulated second stands for a day. The broker checks its logs every 200 ms, so the retention periods and the daily
+# One simulated second stands for a day. The broker checks its logs every 200 ms, so the tombstones' timers and the daily
 # updates are slightly early, which keeps each removal within its day.
 groups:
   - name: broker
@@ -63,12 +63,13 @@ task:
       - reader=topic=changes, assignment=all, paused=true, record_ms_min=0, record_ms_max=0, retry_backoff_ms=10
       - compacts=($policy = compact)
       - days=$($compacts * $tombstone_days + (not $compacts) * $retention_days)
-      - kept_ms=$(1000 * $days - 300)
+      - kept_ms=$(1000 * $days - 300 * $compacts)
+      - timer_offset=$(5 + $segment_days + $compacts) # The record that fills or closes the segment of C's tombstone.
       - erased_after=$($segment_days + $compacts * $segment_days * ceil($days / $segment_days) + (not $compacts) * ($days - 1))
     facts:
-      - {if: $quiet > 0, say: "Some keys change daily, but others stay unchanged for **$quiet days**."}
+      - {if: $quiet > 0, say: "Some keys change daily, but others stay unchanged for **just over $quiet days**."}
       - Retention removes a segment when its **newest record** expires.
-      - Compaction runs **whenever a segment closes**, and sometimes sooner. One run starts a tombstone’s timer, and a later run removes it.
+      - With compaction, a tombstone’s timer starts when its segment closes. After it expires, the cleaner may remove it **at once**, or only **when a segment closes**, that day or later.
     worked_solution:
       - {if: $answer = compact, say: "Retention cannot keep one record for $quiet days and erase another within $deadline, so use **compaction**."}
       - {if: $answer = compact, say: "Tombstones must outlast the consumer’s $away days offline, so keep them for **$best_days days**."}
@@ -94,7 +95,7 @@ task:
         - {event: kafka.Record key=B, then: [do n1 roll changes, set n1 segment_bytes=$(71 * $segment_days + 30), do n2 delete C]}
         - {event: kafka.Record key=C, as: deleted}
       wait_ms: 750
-    - {do: [set n2 rate=1, do n2 send 30], wait_ms: $(1000 * $away - 750)}
+    - {do: [set n2 rate=1, do n2 send 30], wait_ms: $(1000 * $away - 450)}
     - {if: $compacts, do: do n1 clean changes, wait_ms: 50}
     - do: set n3 paused=false
       until: [{event: consumer.Read node=n3 offset>=$(6 + $away), as: returned}]
@@ -109,12 +110,16 @@ task:
       readings: [{as: oldest, measure: count event='consumer.Read node=n4 key=A'}]
     - until:
         - {event: kafka.Record offset=18, after: deleted}
+        - {event: kafka.Record offset=$timer_offset, after: left, as: timer_started}
+        - {event: kafka.Record offset=$($timer_offset + $days), as: timer_expired}
         - {event: kafka.Cleaned offset=6, after: deleted, as: erased}
       within_ms: 30000
-      readings: [{as: segments, measure: count event='kafka.Rolled topic=changes offset>6 offset<=18', from: deleted}]
+      readings:
+        - {as: segments, measure: count event='kafka.Rolled topic=changes offset>6 offset<=18', from: deleted}
+        - {as: lifetime, measure: count event='kafka.Record key=D', from: deleted, to: erased}
   conditions:
     - if: $answer = compact
-      text: A consumer that is offline for $away days learns of every deletion
+      text: A consumer that is offline for just over $away days learns of every deletion
       check: "{deletions} = 2"
       rule: $days > $away
       found: Consumer 1 read {deletions} of the 2 tombstones.
@@ -123,7 +128,7 @@ task:
       taught_by: puzzle outlast
       evidence: [{kind: picture, title: Consumer 1 returns on day $away, from: left, to: returned, show: [segments, table, mistakes, missed]}]
     - if: $answer = delete
-      text: A consumer that is offline for $away days reads every change
+      text: A consumer that is offline for just over $away days reads every change
       check: "{changes} = $(4 + $away)"
       rule: not $compacts and $days > $away
       found: Consumer 1 read {changes} of the $(4 + $away) changes.
@@ -142,11 +147,10 @@ task:
       taught_by: step 4
       evidence: [{kind: picture, title: Consumer 2 starts on day $quiet, from: returned, to: rebuilt, show: [segments, table, mistakes, rebuilt]}]
     - text: A deleted key leaves no trace in the log after $deadline days
-      check: "{erased - deleted} <= $deadline s"
+      check: "{lifetime} <= $deadline"
       rule: $erased_after <= $deadline
       borderline: $days <= $away
-      found: Key C’s tombstone was removed in time.
-      failed: Key C’s tombstone was still in the log.
+      found: Key C’s tombstone stayed for {lifetime|day|days}.
       headline: A deleted key stayed in the log past the deadline.
       hint: A tombstone waits for its segment to fill, and then for its timer. With compaction, it also waits for the next segment to close.
       taught_by: puzzle erase
@@ -157,8 +161,9 @@ task:
           to: erased
           marks:
             - {event: kafka.Rolled topic=changes offset>6, label: a segment closes, style: request}
-            - {event: kafka.Record key=D, label: daily update}
-          spans: [{from: deleted, to: erased, label: tombstone in the log}]
+          spans:
+            - {from: deleted, to: erased, label: "in the log for {lifetime|day|days}"}
+            - {from: timer_started, to: timer_expired, label: your $days-day timer}
           limit: $(1000 * $deadline)
           limit_label: "Deadline: $deadline days"
     - text: The broker creates at most $files segment files in 12 days

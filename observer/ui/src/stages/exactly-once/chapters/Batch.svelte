@@ -1,6 +1,6 @@
 <!-- Follows the newest input records through a crash: what each run of the worker sent, and how often each result arrived. -->
 <script module lang="ts">
-    export const parts = ['batch'];
+    export const parts = ['batch', 'external']; // An abort has no effect on external results.
 </script>
 
 <script lang="ts">
@@ -14,7 +14,7 @@
     import { logRecords, topicPartitions, type LogRecord } from '../../kafka/topics';
     import { committedOffset, findNodes, type Pipeline } from '../pipeline';
 
-    let { state: s, end, width, height, evidence, beads, onbead }: PictureProps<Pipeline> = $props();
+    let { state: s, end, width, height, show, evidence, beads, onbead }: PictureProps<Pipeline> = $props();
     type Cell = Omit<RowRecord, 'offset'>;
     const [LEFT, INPUTS] = [68, 12];
     const STEPS = { read: 'read', write: 'send', save: 'commit offset', commit: 'commit', crash: 'crash', resume: '' };
@@ -45,7 +45,8 @@
     function sentCell({ value }: LogRecord, afterCrash: boolean): Cell {
         const result = sent.find((one) => one.value === value && one.at > crashNs === afterCrash);
         if (!result) return { state: 'removed' };
-        const isAborted = transactionOutcome(s.traffic, results, 0, result.offset) === 'aborted';
+        const isAborted =
+            !show.has('external') && transactionOutcome(s.traffic, results, 0, result.offset) === 'aborted';
         return { value, state: isAborted ? 'aborted' : undefined };
     }
 
@@ -58,7 +59,7 @@
 
     const rows = $derived.by(() => {
         const first = inputs.map((one) => sentCell(one, false));
-        const abort = first.some(({ state }) => state === 'aborted') ? ' → abort' : '';
+        const abort = s.traffic.markers.some(({ committed, ns }) => !committed && ns >= fromNs) ? ' → abort' : '';
         const next = inputs.find(({ offset }) => offset === resumedAt)?.value ?? 'the end';
         return [
             { name: 'Input', note: '', cells: inputs.map(({ value }): Cell => ({ value })) },

@@ -25,7 +25,10 @@
     function segmentLabel({ kind, name, width, from, to }: Segment & { width: number }): string[] {
         const stored = layout.input.records.filter(
             ({ offset, state, collapse }) =>
-                offset >= from && offset < to && state !== 'removed' && state !== 'deleted' && collapse !== 1,
+                offset >= from &&
+                offset < to &&
+                !['removed', 'deleted', 'lost'].includes(state ?? '') &&
+                collapse !== 1,
         );
         if (kind === 'clean' && !namesDirty && width > 220)
             return [`compacted segment (${many(stored.length, 'record')})`];

@@ -188,7 +188,7 @@
         if (show.has('missed') && record.state === 'deleted') {
             const wasRead = s.consumed.some(({ offset }) => offset === record.offset);
             const matters = show.has('every-change') || record.kind === 'tombstone';
-            return { ...record, collapse: 0, state: matters && !wasRead ? 'lost' : 'deleted' };
+            return { ...record, collapse: 0, ...(matters && !wasRead && { state: 'lost', note: 'gone' }) };
         }
         if (show.has('rebuilt') && record.state === 'deleted') {
             const latest = allWrittenRecords(main).findLast(({ key }) => key === record.key);

@@ -291,22 +291,6 @@
         {/each}
     {/if}
 
-    {#each outlines as outline, i (i)}
-        <rect class="outline" data-subject="isr" {...outline} rx="9" />
-        <text
-            class="accent-text halo"
-            data-subject="isr minimum"
-            x={outline.x + outline.width - 26}
-            y={outline.y + (small ? -3 : -6)}
-            font-size={cluster && !small ? 13 : undefined}
-            text-anchor="end"
-            >{i > 0
-                ? 'also in the ISR'
-                : show.has('minimum')
-                  ? `ISR (min.insync.replicas=${s.settings.min_insync_replicas})`
-                  : 'in-sync replicas (ISR)'}</text
-        >
-    {/each}
     {#each brokers as { node, box, row, role } (node)}
         {@const middle = box.y + box.height / 2}
         {@const failed = role !== 'leader' && role !== 'follower'}
@@ -334,7 +318,9 @@
                 <PartitionRow {row} />
             {/if}
             {#if show.has('stranded') && role === 'follower' && !p?.inSync.includes(node)}
-                <text class="fault-text" x={row.right - 4} y={row.y + row.height / 2 + 4} text-anchor="end">lagged, left the ISR</text>
+                <text class="fault-text" x={row.right - 4} y={row.y + row.height / 2 + 4} text-anchor="end"
+                    >lagged, left ISR</text
+                >
             {/if}
             {#if link.label}<text
                     class="halo"
@@ -347,6 +333,22 @@
                 <text x={(row.left + row.right) / 2} y={middle + 4} text-anchor="middle">replica of the partition</text>
             {/if}
         </g>
+    {/each}
+    {#each outlines as outline, i (i)}
+        <rect class="outline" data-subject="isr" {...outline} rx="9" />
+        <text
+            class="accent-text halo"
+            data-subject="isr minimum"
+            x={outline.x + outline.width - 26}
+            y={outline.y + (small ? -3 : -6)}
+            font-size={cluster && !small ? 13 : undefined}
+            text-anchor="end"
+            >{i > 0
+                ? 'also in the ISR'
+                : show.has('minimum')
+                  ? `ISR (min.insync.replicas=${s.settings.min_insync_replicas})`
+                  : 'in-sync replicas (ISR)'}</text
+        >
     {/each}
 
     {#if write && leader && wired}
