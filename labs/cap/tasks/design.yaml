@@ -10,7 +10,7 @@ task:
   goal: Choose a mode, and the number of replicas at each site.
   design:
     situations:
-      - story: A hotel chain books rooms from two offices. It must never show a booked room as free, and one office must keep selling.
+      - story: A hotel chain books rooms from two offices. It must never show a booked room as free, and a fault at one office must not stop the other.
         answer: tiebreaker
         values: [crashed=0, budget=3, best_east=1, best_west=1, best_central=1]
       - story: Two warehouses share a notice board. An old notice does less harm than an error page.
@@ -50,13 +50,11 @@ task:
       - {if: $answer = tiebreaker, say: "Neither client’s site may hold half of the replicas. Central breaks the tie for whichever site it can reach."}
       - {if: $answer = east or $answer = west, say: "A site that must work alone needs a majority of running replicas by itself."}
       - Put **$best_west in West, $best_central in Central and $best_east in East**.
-    invalid:
-      - {if: $east <= $crashed, say: "East’s only replica would be down. Give East at least two replicas."}
   dials:
     - {name: mode, title: Mode, start: $first_mode, choices: [always, sure], labels: [AP, CP]}
     - {name: west, title: Replicas in West, start: 2, min: 1, max: 3}
     - {name: central, title: Replicas in Central, start: 0, min: 0, max: 2}
-    - {name: east, title: Replicas in East, start: 2, min: 1, max: 4}
+    - {name: east, title: Replicas in East, start: 2, min: $(1 + $crashed), max: 4}
   prepare:
     - {do: do n1 ask SET x v1, wait_ms: 200, readings: [{as: replicas, measure: count event='cap.Kept'}]}
     - {if: $crashed, do: kill n$east}
@@ -137,7 +135,7 @@ task:
       evidence: [{kind: picture, title: The two partitions, note: Each circle is a replica. The read follows the write., show: [sites]}]
   lesson: >-
     During a partition, AP gives one side stale data, and CP gives one side errors.
-    Placing the replicas decides which side keeps its majority, but it cannot save both.
+    Only one side can have a majority, and the placement of the replicas decides which one.
   solution:
     settings: [mode=$best_mode, east=$best_east, west=$best_west, central=$best_central]
   mistakes:

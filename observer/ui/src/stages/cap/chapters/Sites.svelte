@@ -1,7 +1,7 @@
 <!-- Draws the design problem's three sites twice: while West is cut off, and while East is. -->
 <script lang="ts">
     import type { PictureProps } from '../../../walk/picture';
-    import type { Answered, Kept, Refused } from '../../../wire/gen/cap_pb';
+    import type { Answered, Kept, Message, Refused } from '../../../wire/gen/cap_pb';
     import { commandTimes, eventsOf, type Logged } from '../../shared/event-log';
     import { drawCard, drawCross, drawLines } from '../../shared/sketch/shapes';
     import {
@@ -49,7 +49,9 @@
         nodes: replicas.filter((node) => node < Math.min(...westNodes)),
     });
     const central = $derived({ name: 'Central', nodes: replicas.filter((node) => node > Math.max(...westNodes)) });
-    const isRunning = (node: number): boolean => !log.events.some((h) => h.body === 'exit' && h.node === node);
+    const usesQuorums = $derived(log.flights.some(({ event }) => (event.message as Message).kind.case === 'ask'));
+    const isRunning = (node: number): boolean =>
+        !log.events.some(({ event: { body } }) => body.case === 'exit' && body.value.node === node);
     const isIn = ({ fromNs, toNs }: Period, ns: number): boolean => ns >= fromNs && ns < toNs;
 
     function outcome({ nodes }: Site, period: Period): [string, Tone] {
@@ -124,14 +126,10 @@
             const reachable = [...site.nodes, ...(isIsolated ? [] : central.nodes)].filter(isRunning).length;
             const side = isIsolated ? column(2 * i) : sliceColumns(body, i * 0.36, i * 0.36 + 0.64);
             const hasMajority = 2 * reachable > replicas.length;
-            const tone = hasMajority ? 'green' : 'soft';
+            const verdict = usesQuorums ? `: ${hasMajority ? 'a' : 'no'} majority` : ' replicas';
+            const tone = usesQuorums && hasMajority ? 'green' : 'soft';
             s.path(`M${side.x} ${side.y - 3}v-4h${side.width}v4`, { tone });
-            s.text(
-                center(side).x,
-                side.y - s.font * 1.15,
-                `${reachable} of ${replicas.length}: ${hasMajority ? 'a' : 'no'} majority`,
-                { tone },
-            );
+            s.text(center(side).x, side.y - s.font * 1.15, `${reachable} of ${replicas.length}${verdict}`, { tone });
             if (isIsolated)
                 s.path(`M${center(gap).x} ${gap.y - s.font}V${bottom(gap)}`, {
                     tone: 'fault',
