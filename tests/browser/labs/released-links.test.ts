@@ -74,6 +74,8 @@ it('plays chapters to their end, with the steps that they had then and a picture
         links.chapters,
         async (page, { name }) => {
             await page.locator('.say[data-scene]').waitFor();
+            // A link's notice covers part of the page for a few real seconds, but this reader skips ahead in time.
+            await page.locator('.toast').evaluateAll((all) => all.forEach(({ style }) => (style.display = 'none')));
             const walked = await walk(page);
             expect.soft([...walked.lost, ...missed(walked)], name).toEqual([]);
             expect.soft(walked.scenes.length, name).toBeGreaterThan(0);
