@@ -97,7 +97,7 @@ task:
       readings: [{as: failed_views, measure: count event='breaker.Ended kind=look outcome!=answered', from: began}]
     - wait_ms: 1200
   conditions:
-    - text: Every purchase succeeds while the database is healthy
+    - text: Every purchase before the outage succeeds
       check: "{refused} = 0"
       rule: $timeout > $slow and $bulkhead > $busy
       borderline: $bulkhead = $busy or $bulkhead = $busy + 1
@@ -128,7 +128,7 @@ task:
       evidence:
         - {kind: chart, title: Wait for an error, bars: [{label: Waited, value: "{timed_out.took_ns}"}], limit: $patience, limit_label: "Limit: $patience ms"}
     - if: $rest > 0
-      text: Late in an outage, the database gets at most 3 calls in $rest s
+      text: The calls to the hung database drop to at most 3 every $rest s
       check: "{load} <= 3"
       found: It got {load|call|calls}.
       headline: The hung database got no rest.

@@ -1,7 +1,7 @@
 title: When a server crashes
 promise: A crashed server cannot hand off its keys, so each key needs a replica.
 revision: 3
-seconds: 55
+seconds: 63
 
 terms:
   - name: replication factor

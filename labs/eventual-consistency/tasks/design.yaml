@@ -47,7 +47,7 @@ task:
       - best_interval=$(100 * ceil(600 / $budget))
     facts:
       - The value is **$start** when a partition isolates replica B.
-      - First, replica A is told to go from $start to **$first**. Then replica B is told to go from $start to **$second**.
+      - One update changes A’s value to **$first**. A later one changes B’s value from $start to **$second**.
       - A message takes **$delay ms**. In each round of anti-entropy, all **three replicas** send their state to both peers.
       - A strongly consistent update fails unless a majority replies within the timeout.
     worked_solution:
@@ -134,7 +134,7 @@ task:
       check: "{accepted} = 2 and {result} = $expected"
       rule: $rule = $answer
       found: They agree on {result}.
-      failed: The final value does not match what happened.
+      failed: The right value is $expected.
       headline: The replicas converged on the wrong value.
       hint: Should the second update replace the first, or add to it?
       taught_by: step 3

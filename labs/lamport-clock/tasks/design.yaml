@@ -52,7 +52,7 @@ task:
   dials:
     - {name: sender, title: From service, start: 3, choices: [1, 2, 3]}
     - {name: receiver, title: To service, start: 2, choices: [1, 2, 3]}
-    - {name: after, title: Right after the, start: invoice, choices: [backup, invoice, refund, report]}
+    - {name: after, title: Right after the, start: refund, choices: [backup, invoice, refund, report]}
   prepare:
     - {do: do n$($a + 3) note backup, until: [{event: lamport.Happened}]}
     - {do: do n$($invoice_from + 3) send n$($invoice_to + 3) invoice, until: [{event: lamport.Happened what=receive}]}
@@ -75,7 +75,7 @@ task:
       text: The backup happens before the refund
       check: "{refund.vector.$($a - 1)} >= {backup.vector.$($a - 1)}"
       found: A chain links them.
-      failed: No chain links them.
+      failed: In your history, no chain links them.
       headline: News of the backup did not arrive before the refund.
       hint: A message carries everything that its sender has heard so far, so a chain can include the other messages.
       taught_by: step 3
@@ -85,7 +85,7 @@ task:
       text: The backup and the refund are concurrent
       check: "{refund.vector.$($a - 1)} < {backup.vector.$($a - 1)}"
       found: No chain links them.
-      failed: A chain links them.
+      failed: In your history, a chain links them.
       headline: News of the backup arrived before the refund.
       hint: What has your sender already heard, and where does your receiver send a message afterward?
       taught_by: puzzle false-cause
@@ -95,7 +95,7 @@ task:
       text: The backup happens before the audit
       check: "{audit.vector.$($a - 1)} >= {backup.vector.$($a - 1)}"
       found: A chain links them.
-      failed: No chain links them.
+      failed: In your history, no chain links them.
       headline: News of the backup did not arrive before the audit.
       hint: A message carries everything that its sender has heard so far, so a chain can include the other messages.
       taught_by: step 3
@@ -103,7 +103,7 @@ task:
       text: The backup and the audit are concurrent
       check: "{audit.vector.$($a - 1)} < {backup.vector.$($a - 1)}"
       found: No chain links them.
-      failed: A chain links them.
+      failed: In your history, a chain links them.
       headline: News of the backup arrived before the audit.
       hint: What has your sender already heard, and where does your receiver send a message afterward?
       taught_by: puzzle false-cause
@@ -111,7 +111,7 @@ task:
       text: The refund happens before the audit
       check: "{audit.vector.$($b - 1)} >= {refund.vector.$($b - 1)}"
       found: A chain links them.
-      failed: No chain links them.
+      failed: In your history, no chain links them.
       headline: News of the refund did not arrive before the audit.
       hint: A message carries everything that its sender has heard so far, so a chain can include the other messages.
       taught_by: step 3
@@ -119,7 +119,7 @@ task:
       text: The refund and the audit are concurrent
       check: "{audit.vector.$($b - 1)} < {refund.vector.$($b - 1)}"
       found: No chain links them.
-      failed: A chain links them.
+      failed: In your history, a chain links them.
       headline: News of the refund arrived before the audit.
       hint: What has your sender already heard, and where does your receiver send a message afterward?
       taught_by: puzzle false-cause

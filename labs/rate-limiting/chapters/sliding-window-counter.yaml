@@ -1,7 +1,7 @@
 title: Approximating the window
 promise: Two counters can approximate a sliding window log.
 revision: 4
-seconds: 54
+seconds: 63
 
 terms:
   - name: sliding window counter

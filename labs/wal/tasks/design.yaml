@@ -47,13 +47,13 @@ task:
       - between=(1000 * $interval / $record)
     facts:
       - Each fsync takes **$fsync ms**, and up to **6 writes** can arrive together.
-      - Writes vary in size, and add **$record bytes** to the log on average.
+      - Writes vary in size, and add **roughly $record bytes** each to the log.
       - {if: $power, say: The process can crash or the **power can fail** at any moment.}
       - {if: not $power, say: "The **process can crash** at any moment, but you need not plan for a power failure."}
-      - A checkpoint begins whenever the log has grown by one interval.
+      - The interval is the amount of log between two checkpoints.
     worked_solution:
       - if: $power
-        say: Only fsync protects against a power failure. Six calls would take $(6 * $fsync) ms, so the writes must share them through **group commit**.
+        say: Only fsync protects against a power failure. Six calls would take $(6 * $fsync) ms, so the writes must share them through **group commit**. The first write starts one fsync, and the other five share the next.
       - if: not $power
         say: Even one fsync is too slow. The page cache survives a process crash, so this database needs **no fsync**.
       - Two hundred writes fill about $(200 * $record / 1000) kB, so an interval of $shortest kB or more keeps them to $most checkpoints.
@@ -93,7 +93,7 @@ task:
       hint: Without fsync, a log record is only in the page cache. Does that memory survive this kind of failure?
       taught_by: step 5
       evidence:
-        - {kind: picture, title: The write-ahead log, note: Each cell is one record., show: [tests]}
+        - {kind: picture, title: The write-ahead log, note: "Each cell is a record. The crash comes at the worst moment, just before a checkpoint.", show: [tests]}
     - text: Six simultaneous writes finish within $latency ms
       check: "{answered - sent} <= $latency ms"
       rule: $sync = never or ($sync = group and 2 * $fsync < $latency)

@@ -30,6 +30,7 @@
         ['■ timed out', 'orange'],
         ['■ page view', 'green'],
         ['× no thread', 'fault'],
+        ['| fail fast', 'violet'],
     ] as const;
     const scale = $derived(pictureScale(width, 300));
     const poolHeight = 52;
@@ -94,7 +95,7 @@
             spanNs,
         );
         legend.forEach(([text, tone], i) =>
-            s.text(sliceColumns(key, i / 4, 1).x, key.y + s.font / 2, text, { tone, align: 'start', size: 0.9 }),
+            s.text(sliceColumns(key, i * 0.212, 1).x, key.y + s.font / 2, text, { tone, align: 'start', size: 0.9 }),
         );
         drawThreads(s, sliceRows(area, 0, 0.48));
         lanes.axis(spanNs / lanes.box.width > 4e7 ? 5e9 : 2e9);
@@ -106,7 +107,7 @@
                 state === State.OPEN
                     ? [ns, 'open', 'violet']
                     : state === State.HALF_OPEN
-                      ? [ns, 'half-open', 'accent']
+                      ? [ns, 'trials', 'accent']
                       : [ns, 'closed', 'faint'],
             ),
         ]);

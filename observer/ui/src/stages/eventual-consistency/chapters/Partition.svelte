@@ -42,7 +42,8 @@
         { node: b, name: 'replica B' },
     ]);
     // The first link command only sets the delay.
-    const [, splitNs = at, healedNs] = $derived(commandTimes(log, 'link'));
+    const [, cutNs, healedNs] = $derived(commandTimes(log, 'link'));
+    const splitNs = $derived(cutNs ?? at);
     const spanNs = $derived(((props.end?.()?.at ?? at) - splitNs) * 1.12 || 4e9);
     const versions = $derived.by((): Version[] => {
         if (isStrong)

@@ -40,7 +40,7 @@
     const sends = $derived.by(() => {
         const all = finalEvents.filter((one) => one.kind === 'send');
         const release = all.findLastIndex((one) => eventLabel(one) === 'release');
-        return props.asking ? [] : all.slice(Math.min(release + 1, all.length - 1));
+        return all.slice(Math.min(release + 1, all.length - 1));
     });
     /** All links have the same delay, so a message that is still traveling will take as long as the last one did. */
     function arrivalNs(send: ClockEvent, to: number): number {
@@ -130,10 +130,10 @@
                 s.note('channels', tip.x, lanes.point(receiver, 0).y + s.font * 1.4, label, { tone });
             }
         }
-        // Billing's replies are too close together for a label each, and the legend names their dashed arrows.
+        // The other services' replies can be too close together for a label each.
         const side = send.node === store ? -1 : 1;
         const label = { x: start.x, y: start.y + side * s.font * 1.4 };
-        if (send.node !== billing || kind !== 'reply') s.text(label.x, label.y, kind, { tone, size: 0.9, halo: true });
+        if (send.node === store || kind !== 'reply') s.text(label.x, label.y, kind, { tone, size: 0.9, halo: true });
         s.circle(start, radius, { tone, fill: 0.2, opaque: true });
         s.text(start.x, start.y, `${send.timestamp}`, { tone: 'ink', size: 0.9, bold: true });
         if (kind !== 'reply') s.subject(`${kind}s`, inset(boxAround([start, label], radius), 0, -s.font));
@@ -160,9 +160,9 @@
     }
 
     function draw(s: Sketch): void {
-        const top = sliceRows(s.area, 0.02, 0.39);
+        const top = props.asking ? sliceRows(s.area, 0.2, 0.8) : sliceRows(s.area, 0.02, 0.39);
         run.nodes.forEach((node, i) => drawService(s, node, sliceColumns(top, i * 0.34, i * 0.34 + 0.32)));
-        drawMessages(s, sliceRows(s.area, 0.42, 1));
+        if (!props.asking) drawMessages(s, sliceRows(s.area, 0.42, 1));
     }
 </script>
 

@@ -61,10 +61,15 @@
         return request.fate === 'rej' ? request.at : request.out || at;
     }
 
-    const flow = $derived(layoutFlow({ ...page, y: page.y + 4 * unit, h: page.h * 0.55 }, scale, queues));
+    // A phone's controls can cover the bottom of the picture, so the chart with the result comes first there.
+    const isChartFirst = $derived(isNarrow(width));
+    const chartBottom = $derived(page.y + page.h * (isChartFirst ? 0.42 : 1));
+    const flow = $derived(
+        layoutFlow({ ...page, y: (isChartFirst ? chartBottom : page.y) + 4 * unit, h: page.h * 0.55 }, scale, queues),
+    );
     const axis = $derived.by(() => {
-        const y = flow.gate.y + 46 * unit;
-        const box = { ...page, y, h: page.y + page.h - font * 1.3 - y };
+        const y = isChartFirst ? page.y : flow.gate.y + 46 * unit;
+        const box = { ...page, y, h: chartBottom - font * 1.3 - y };
         const rows = Math.max(11, ...columns.map(({ row }) => row + 1));
         return layoutAxis(box, since, at + 1e8, rows, 3, Math.min(17 * unit, page.w / seconds / 7), scale);
     });
@@ -153,7 +158,7 @@
                 />{/if}
         {/each}
         <path class="wire" d="M{page.x} {axis.y}h{page.w}" />
-        <g font-size={font - 1} transform="translate(0 {page.y + page.h - 2})">
+        <g font-size={font - 1} transform="translate(0 {chartBottom - 2})">
             <text class="soft" x={page.x}>{seconds} s ago</text>
             <text x={page.x + page.w / 2} text-anchor="middle">
                 <tspan class="accepted">●</tspan> forwarded
