@@ -349,11 +349,7 @@
         {/each}
     {:else}
         <text class="strong" data-subject="round" x={font * 0.8} y={area.top + font * 1.5} font-size={font * 1.15}
-            >{direct.length > 0
-                ? `Direct: ${direct.length} messages`
-                : update
-                  ? progress
-                  : 'Before the update'}</text
+            >{direct.length > 0 ? `Direct: ${direct.length} messages` : update ? progress : 'Before the update'}</text
         >
         <text
             class="strong"
@@ -428,7 +424,7 @@
                             font-size="12"
                             text-anchor="middle">{label}</text
                         >{/if}
-                {:else if fault}
+                {:else if fault && ring.r >= 15}
                     <text class="old" x={place.x} y={place.y + 4} font-size="12" text-anchor="middle">down</text>
                 {:else if stale && !update?.deliveries[node] && ring.r >= 15}
                     <text class="old" x={place.x} y={place.y + 4} font-size="13" text-anchor="middle">stale</text>

@@ -13,7 +13,14 @@
     import Message from '../../shared/Message.svelte';
     import { tones } from '../../shared/sequence';
     import { needOf } from '../campaign';
-    import { countVotes, electionTimerProgress, roleName, serversStoring, voteArrows, writeArrows } from '../picture/scene';
+    import {
+        countVotes,
+        electionTimerProgress,
+        roleName,
+        serversStoring,
+        voteArrows,
+        writeArrows,
+    } from '../picture/scene';
     import { follower, leader, memberList, type Member, type Raft } from '../raft';
 
     let { state: s, at, width, height, nameOf }: PictureProps<Raft> = $props();
@@ -47,7 +54,9 @@
     const support = $derived(favorite ? countVotes(favorite) : copies.length);
     // Rivals matter only while they keep a running majority from electing a leader.
     const isSplit = $derived(election.length > 1 && running >= majority && favorite?.outcome !== 'won');
-    const arrows = $derived(favorite ? voteArrows(s, isSplit ? election : [favorite], at) : write ? writeArrows(s, at) : []);
+    const arrows = $derived(
+        favorite ? voteArrows(s, isSplit ? election : [favorite], at) : write ? writeArrows(s, at) : [],
+    );
     const isCommitted = $derived(write?.result === 'OK');
 
     const summary = $derived.by(() => {
@@ -79,7 +88,11 @@
             <Message
                 {...line}
                 progress={share}
-                color={kind === 'granted' || kind === 'ack' ? tones.good : kind === 'entry' ? tones.request : tones.warning}
+                color={kind === 'granted' || kind === 'ack'
+                    ? tones.good
+                    : kind === 'entry'
+                      ? tones.request
+                      : tones.warning}
                 label={isSplit || distance(line.from, line.to) < 64 ? '' : token || label}
                 fontSize={13}
             />
@@ -105,7 +118,14 @@
         {/each}
         <g transform="translate({margin} {height - 48})">
             {#each members, i (i)}
-                <rect class:counted={i < support} class:down={i >= running} x={i * slot + 2} width={slot - 4} height="19" rx="3" />
+                <rect
+                    class:counted={i < support}
+                    class:down={i >= running}
+                    x={i * slot + 2}
+                    width={slot - 4}
+                    height="19"
+                    rx="3"
+                />
             {/each}
             <path d="M{majority * slot} -4V23" stroke="var(--brass)" stroke-width="3" />
             <text x={majority * slot - 7} y="14" text-anchor="end" style:fill="var(--ink)">majority</text>
