@@ -15,37 +15,37 @@ task:
     situations:
       - story: An online store loses orders for as long as a crashed server goes unnoticed.
         answer: losses
-        values: [budget=5, drops=3, pause=500, deadline=1500]
+        values: [budget=5, drops=3, pause=500]
       - story: A search service has a large heap, and its queries hang until a crash is noticed.
         answer: pause
-        values: [budget=5, drops=3, pause=1400, deadline=2000]
+        values: [budget=5, drops=3, pause=1400]
       - story: A wind farm’s controller reports over a weak radio link. Its standby waits for the monitor.
         answer: losses
-        values: [budget=2, drops=3, pause=900, deadline=3000]
+        values: [budget=2, drops=3, pause=900]
       - story: Players of an online game are stuck until the monitor notices that their server has crashed.
         answer: pause
-        values: [budget=10, drops=4, pause=1200, deadline=2000]
+        values: [budget=10, drops=4, pause=1200]
       - story: A video service keeps sending viewers to a crashed server until the monitor suspects it.
         answer: losses
-        values: [budget=4, drops=4, pause=600, deadline=2000]
+        values: [budget=4, drops=4, pause=600]
       - story: One monitor watches thousands of database servers. Writes stall until it notices a crash.
         answer: pause
-        values: [budget=2, drops=2, pause=1900, deadline=2800]
+        values: [budget=2, drops=2, pause=1900]
       - story: A warehouse’s robots stand still until the monitor replaces their crashed dispatcher.
         answer: losses
-        values: [budget=10, drops=5, pause=400, deadline=1200]
+        values: [budget=10, drops=5, pause=400]
       - story: A payment service declines every card until its crashed primary is replaced.
         answer: pause
-        values: [budget=4, drops=3, pause=1700, deadline=3000]
+        values: [budget=4, drops=3, pause=1700]
     values:
-      - margin=250
+      - delay=100
       - shortest=$(1000 / $budget)
       - best_silence=$(max(($drops + 1) * $shortest, $shortest + $pause))
-      - silence=$(max(($drops + 1) * $interval_ms, $interval_ms + $pause))
+      - deadline=$($best_silence + 200 + $delay)
     facts:
       - The network can lose up to **$drops heartbeats** in a row.
       - At other times, garbage collection can pause the server for **$pause ms**, starting at any moment.
-      - A false positive causes a needless failover, but extra waiting prolongs every outage.
+      - A server’s last heartbeat can arrive up to **$delay ms** after the server has crashed.
     invalid:
       - {if: $timeout_ms <= $interval_ms, say: "The timeout must be longer than the interval, or every heartbeat would be late."}
     worked_solution:
@@ -54,6 +54,7 @@ task:
         Losing $drops heartbeats leaves a silence of $($drops + 1) × $shortest = $(($drops + 1) * $shortest) ms.
         A pause can leave one of $shortest + $pause = $($shortest + $pause) ms.
       - The timeout must outlast the longer silence. A timeout of **$($best_silence + 150) ms** leaves room for jitter.
+      - The last heartbeat restarts the timeout, so detection takes up to $delay + $($best_silence + 150) ms.
   dials:
     - {name: interval_ms, title: Heartbeat interval, start: 100, min: 50, max: 1000, step: 50, unit: ms}
     - {name: timeout_ms, title: Timeout, start: 300, min: 100, max: 3000, step: 50, unit: ms}
@@ -85,9 +86,12 @@ task:
         - {as: pause_silence, measure: between a=before_pause b=after_pause}
         - {as: pause_alarms, measure: count event='move machine=peer node=n1 to=suspected', from: before_pause}
     - until: [{event: heartbeat.Gap node=n1, count: 2, as: awake}, {event: heartbeat.Gap node=n1}]
-    - do: kill n2
+    # In the worst case, the server crashes while its last heartbeat is still on the way.
+    - do: link n2 n1 --delay $($delay - 1)ms --one-way
       until:
+        - {event: send Beat node=n2, then: kill n2}
         - {event: exit node=n2, as: crash}
+        - {event: heartbeat.Gap node=n1}
         - {event: move machine=peer node=n1 to=suspected, as: noticed}
       readings: [{as: detection, measure: between a=crash b=noticed}]
   conditions:
@@ -148,10 +152,10 @@ task:
           limit_label: "Your timeout: $timeout_ms ms"
     - text: A crash is detected within $deadline ms
       check: "{detection} <= $deadline"
-      rule: $timeout_ms <= $deadline
+      rule: $timeout_ms + $delay <= $deadline
       found: Detection took {detection as count} ms.
       headline: The crash went unnoticed for too long.
-      hint: Detection can take a whole timeout. A shorter interval makes a shorter timeout safe.
+      hint: The timeout starts when the last heartbeat arrives. A shorter interval makes a shorter timeout safe.
       taught_by: step 2
       evidence:
         - kind: strip
@@ -164,24 +168,6 @@ task:
           spans: [{from: crash, to: noticed, label: "unnoticed for {detection as count} ms"}]
           limit: $deadline
           limit_label: "Deadline: $deadline ms"
-    - text: Detection takes at most $margin ms more than a healthy server’s longest silence
-      check: "{detection} <= $($silence + $margin)"
-      rule: $timeout_ms <= $silence + $margin
-      found: The monitor did not wait needlessly.
-      failed: The monitor waited about $($timeout_ms - $silence) ms more.
-      headline: The monitor waited much longer than it needed to.
-      hint: The losses and the pause happen at different times, so the timeout has to cover only the longer silence.
-      taught_by: puzzle tolerate
-      evidence:
-        - kind: chart
-          title: Safety margin
-          from: crash
-          bars:
-            - {label: Losses, value: "{loss_silence as count} ms"}
-            - {label: Pause, value: "{pause_silence as count} ms"}
-            - {label: Crash, value: "{detection as count} ms"}
-          limit: $($silence + $margin)
-          limit_label: Longest silence + $margin ms
   lesson: >-
     The timeout must outlast the longest silence of a healthy server.
     A shorter interval shortens that silence, but it costs more messages.
@@ -190,7 +176,7 @@ task:
   mistakes:
     - {title: Copying the deadline, settings: [interval_ms=$shortest, timeout_ms=$deadline]}
     - {title: Copying the pause, settings: [interval_ms=$shortest, timeout_ms=$($pause + 50)]}
-    - {title: Using 80% of the deadline, settings: [interval_ms=$shortest, timeout_ms=$(round(0.8 * $deadline / 50) * 50)]}
+    - {if: $best_silence > 1000, title: Using 80% of the deadline, settings: [interval_ms=$shortest, timeout_ms=$(round(0.8 * $deadline / 50) * 50)]}
     - {title: Counting one interval for each loss, settings: [interval_ms=$shortest, timeout_ms=$($drops * $shortest + 50)]}
     - {title: Adding the losses to the pause, settings: [interval_ms=$shortest, timeout_ms=$($drops * $shortest + $pause)]}
     - {title: Leaving no margin, settings: [interval_ms=$shortest, timeout_ms=$best_silence]}
