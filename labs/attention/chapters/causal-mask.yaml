@@ -1,7 +1,7 @@
 title: Why mask?
 promise: Train a model that can see later words, and find out what it learns.
 revision: 3
-seconds: 42
+seconds: 55
 
 terms:
   - {name: causal attention, say: "Attention in which each word sees only itself and earlier words."}
@@ -9,7 +9,7 @@ terms:
 
 ending:
   what: A model that generates text never has later words to look at, so it must be trained without them too. Bidirectional attention suits models such as BERT, which read a complete text and are trained to fill in hidden words instead.
-  show: [masks, unmasked]
+  show: [masks, unmasked, infinity, learned]
 
 groups:
   - name: causal
@@ -30,6 +30,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: text, at: masks, say: "During training, every word of a text predicts the next word. With [causal attention], a mask hides the later words."}
+      - {at: masks, show: [infinity], say: "The mask sets their scores to −∞, so the softmax gives them a weight of zero."}
       - {at: unmasked, show: [unmasked], say: "Removing the mask gives [bidirectional attention], in which every word sees the whole text."}
     shot: {from: text, to: text, still: true}
 
@@ -52,8 +53,8 @@ exercises:
     situation: Now both models must continue this sentence.
     ask: How well does the model without the mask predict the next word?
     choices: [Better than the masked model, About as well, Much worse]
-    show: [cheating, arcs]
-    hide: [arcs]
+    show: [cheating, last-word]
+    hide: [last-word]
     do: [do n1 look 3, do n2 guess, do n2 look 3]
     until:
       - {event: attention.Guess node=n2, as: wrong}
@@ -69,6 +70,7 @@ exercises:
       - It never needed to learn how to look back.
       - ""
     tell:
-      - {of: peek, at: arcs, say: "The unmasked model has learned to cheat. For example, “zora” copies its answer from the next word.", check: "{peek.most} = 4"}
-      - {at: last-word, show: [last-word], say: "The last word has no later word to copy, so the model cannot generate text."}
+      - {of: peek, at: last-word, say: "The masked model looks back and finds “zora”, but the unmasked model does not."}
+      - {at: unmasked, show: [masks, unmasked, infinity, learned], say: "Its attention weights show that it learned to cheat. Each word copies its answer from the next word.", check: "{peek.most} = 4"}
+      - {at: last-row, say: "The last word has no next word to copy, so this model cannot generate text."}
     shot: {from: peek, to: peek, still: true}

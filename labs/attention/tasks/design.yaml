@@ -15,9 +15,9 @@ task:
     situations:
       - story: A translator must work out who “she” is.
         answer: singular-person
-        values: [text=last night zora met two friends and she, x_means=person, y_means=plural,
-          a=zora, a_at=3, a_x=2, a_y=0, b=friends, b_at=6, b_x=3, b_y=2, c=two, c_at=5, c_x=0, c_y=2,
-          a_needs=80, budget=34, best_x=3, best_y=-4, best_window=6]
+        values: [text=last night zora gave friends dinner and she, x_means=person, y_means=plural,
+          a=zora, a_at=3, a_x=2, a_y=0, b=friends, b_at=5, b_x=3, b_y=3, c=dinner, c_at=6, c_x=0, c_y=-2,
+          a_needs=70, budget=34, best_x=4, best_y=-3, best_window=6]
       - story: A summarizer must link “they” to both a woman and her dog.
         answer: both-subjects
         values: [text=later that day lena walked rex and they, x_means=human, y_means=animal,
@@ -67,11 +67,11 @@ task:
     facts:
       - The text is “**$text**”.
       - We wrote the keys by hand. They are **$a ($a_x, $a_y)**, **$b ($b_x, $b_y)** and **$c ($c_x, $c_y)**, and all others are (0, 0).
-      - Here, adding 1 to a word’s dot product roughly **doubles** its weight relative to the others.
+      - Dot products are divided by √2 before the softmax. A word that leads another by 1 therefore gets about **twice** its weight.
       - Each word scores the words in its window, including itself. Full attention costs 1 + 2 + … + 8 = 36 scores.
     given: [{kind: picture, title: The vectors, note: "x: $x_means, y: $y_means", to: ready, show: [manual-head, plane]}]
     worked_solution:
-      - {if: $b_needs = 0, say: "A long key can outscore an exact match, so the query must point toward “$a” and away from its rival."}
+      - {if: $b_needs = 0, say: "A long key can outscore an exact match, so the query must point toward “$a” and away from its rivals."}
       - {if: $b_needs = $a_needs, say: "Equal weights need equal dot products, and both must be well above the others."}
       - {if: $b_needs > 0 and $b_needs < $a_needs, say: "To get about twice the weight of “$b”, “$a” needs a dot product that is larger by 1."}
       - The query **($best_x, $best_y)** gives $($best_x * $a_x + $best_y * $a_y) for “$a”, $($best_x * $b_x + $best_y * $b_y) for “$b” and $($best_x * $c_x + $best_y * $c_y) for “$c”.

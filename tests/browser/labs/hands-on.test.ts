@@ -4,6 +4,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { ownObserver, startObserver } from '../support/observer';
 import { axe, browse, desk, expectDrawn, hand, open, runOf, visit } from '../support/page';
+import { walk } from '../support/reader';
 
 const [own, browser] = await Promise.all([ownObserver(), browse()]);
 afterAll(() => browser.close());
@@ -79,5 +80,20 @@ it('takes a click on a node, offers a chapter after a wrong answer, and keeps te
     await box.press('Enter');
     await response(chapter, `You wrote ${text}.`);
     await expectDrawn(chapter, 'hands-on-text');
+    expect(complaints).toEqual([]);
+});
+
+it('recomputes the softmax when the reader changes the number of entries', async () => {
+    const { page, complaints } = await open(browser, desk, 'light');
+    await visit(page, own.address, '#/lab/attention/chapter/scaling/sim');
+    await walk(page);
+    const picture = page.locator('.drawn');
+    await picture.getByText('97%').waitFor();
+    await picture.getByRole('slider').press('ArrowLeft');
+    await picture.getByText('√31').waitFor();
+    await picture.getByRole('slider').press('Home');
+    await picture.getByText('97%').waitFor({ state: 'detached' });
+    expect(await axe(page)).toEqual([]);
+    own.orrery('end', '--run', await runOf(page));
     expect(complaints).toEqual([]);
 });

@@ -23,8 +23,10 @@ interface Token {
     tone: Tone;
 }
 
-const keyTones: Tone[] = ['green', 'orange', 'violet'];
+const keyTones: Tone[] = ['violet', 'orange', 'ink'];
 const formatNumber = (value: number): string => formatFixed(value, 1).replace('.0', '');
+const formatFactor = (value: number): string => (value < 0 ? `(${formatNumber(value)})` : formatNumber(value));
+const compact = new Intl.NumberFormat('en-US', { notation: 'compact', maximumFractionDigits: 1 });
 const formatVector = (vector: readonly number[]): string => `(${vector.map(formatNumber).join(', ')})`;
 
 function tokensOf(words: readonly string[], head: Attended): Token[] {
@@ -92,17 +94,24 @@ export function drawWeights(s: Sketch, words: readonly string[], head: Attended)
     const f = s.font;
     const tokens = tokensOf(words, head);
     const table = inset(s.area, 1.8 * f, 0, 3.8 * f, 0);
-    const [productX, barX] = [table.x + 14 * f, table.x + 15 * f];
-    s.text(productX, table.y - f, `query ${formatVector(head.query)} · key`, { align: 'end', tone: 'blue' });
-    s.text(barX, table.y - f, 'weight after softmax', { align: 'start' });
+    const showsTerms = table.width > 30 * f;
+    const productX = table.x + (showsTerms ? 14 : 7.5) * f;
+    const [scoreX, powerX, barX] = [productX + 3.2 * f, productX + 7.4 * f, productX + 8.4 * f];
+    s.text(productX, table.y - f, 'query · key', { align: 'end', tone: 'blue' });
+    s.text(scoreX, table.y - f, '÷ √2', { align: 'end' });
+    s.text(powerX, table.y - f, 'exp', { align: 'end' });
+    s.text(barX, table.y - f, 'share of the total', { align: 'start' });
     s.rect(sliceRows(table, 1 - head.window / tokens.length, 1), { tone: 'faint', fill: 0.08, stroke: 1 });
     tokens.forEach(({ word, key, product, weight, isInWindow, tone }, i) => {
         const { y } = center(sliceRows(table, i / tokens.length, (i + 1) / tokens.length));
         s.text(table.x + 0.5 * f, y, word, { align: 'start', tone, bold: key.some(Boolean) });
-        if (!isInWindow) return s.text(barX, y, 'outside the window', { align: 'start' });
-        const terms = key.map((entry, k) => `${formatNumber(head.query[k] ?? 0)}×${formatNumber(entry)}`);
-        const sum = key.some(Boolean) ? `${terms.join(' + ')} = ` : '';
+        if (!isInWindow) return s.text(scoreX, y, 'outside the window', { align: 'start' });
+        const terms = key.map((entry, k) => `${formatFactor(head.query[k] ?? 0)}×${formatFactor(entry)}`);
+        const sum = showsTerms && key.some(Boolean) ? `${terms.join(' + ')} = ` : '';
         s.text(productX, y, sum + formatNumber(product), { align: 'end', tone });
+        const score = product / Math.SQRT2;
+        s.text(scoreX, y, formatNumber(score), { align: 'end', tone });
+        s.text(powerX, y, compact.format(Math.exp(score)), { align: 'end', tone });
         const bar = { x: barX, y: y - f / 2, width: 1 + weight * (right(table) - barX - 3.2 * f), height: f };
         s.rect(bar, { tone, fill: 1, stroke: 0 });
         s.text(right(bar) + 0.3 * f, y, formatPercent(weight), { align: 'start', tone });

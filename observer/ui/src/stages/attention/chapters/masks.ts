@@ -14,27 +14,38 @@ import { argmax, currentPrediction, reportedWeights, type Net } from '../attenti
 import { drawArc, drawWords, lastLayerWeights } from '../picture/sentence';
 import { drawMatrix } from '../picture/weight-matrix';
 
-function drawMask(s: Sketch, { words, mask }: Net, panel: Box): Box {
+function drawMask(s: Sketch, net: Net, panel: Box): Box {
+    const { words, mask } = net;
     const f = s.font;
     const room = inset(panel, 2.4 * f, 0.5 * f, 3.4 * f, 3 * f);
     const { square, cell } = drawMatrix(s, words.length, room, (query, key) =>
-        key <= query || !mask ? 0.15 : undefined,
+        key <= query || !mask ? (s.has('learned') ? lastLayerWeights(net, query)[key] : 0.15) : undefined,
     );
     s.text(center(square).x, panel.y + f, mask ? 'causal' : 'bidirectional', { ...titleStyle, size: 1.2 });
+    const blocked = s.has('learned') ? '0' : s.has('infinity') ? '−∞' : 'masked';
+    const labelsCells = s.has('infinity') && !s.small;
     words.forEach((word, i) => {
         const style = { align: 'end', tone: 'ink', size: 0.9 } as const;
         s.text(square.x - 0.3 * f, center(cell(i, 0)).y, word, style);
         s.text(center(cell(0, i)).x, bottom(square) + 0.3 * f, word, { ...style, upright: true });
-        if (i > 0) s.circle(center(cell(i - 1, i)), 0.22 * cell(0, 0).width, { tone: 'ink', fill: mask ? 0 : 1 });
+        if (i > 0) s.rect(cell(i - 1, i), { tone: 'ink', stroke: 1.6 });
+        for (let query = 0; query < i && mask && labelsCells; query++)
+            s.text(center(cell(query, i)).x, center(cell(query, i)).y, blocked, { size: 0.85 });
     });
-    if (mask) s.text(square.x + 0.74 * square.width, square.y + 0.2 * square.height, 'masked');
+    if (!mask) s.subject('last-row', sliceRows(square, 1 - 1 / words.length, 1));
+    else if (!labelsCells) s.text(square.x + 0.74 * square.width, square.y + 0.2 * square.height, blocked);
     return inset(square, -2.2 * f, 0, -3 * f, -3 * f);
 }
 
 export function drawMasks(s: Sketch, nets: readonly Net[]): void {
     const f = s.font;
     const body = centeredBox(center(s.area), s.area.width, Math.min(s.area.height, s.area.width / 2 + 6 * f));
-    const legend = ['Each row shows which words one word can see.', 'A dot marks the word that it must predict.'];
+    const legend = [
+        s.has('learned')
+            ? 'Each row shows one word’s attention weights after training.'
+            : 'Each row shows which words one word can see.',
+        'A frame marks the word that it must predict.',
+    ];
     legend.forEach((line, i) => s.text(s.width / 2, bottom(body) - (2.1 - 1.4 * i) * f, line));
     nets.forEach((net, i) => {
         const part = net.mask ? 'masks' : 'unmasked';
@@ -80,7 +91,7 @@ function drawSource(s: Sketch, net: Net, panel: Box, reader: number | undefined)
 }
 
 export function drawCheating(s: Sketch, nets: readonly Net[]): void {
-    if (s.has('arcs'))
+    if (s.has('arcs') || s.has('last-word'))
         s.text(s.width / 2, bottom(s.area) - 0.5 * s.font, 'Information flows along each arrow.', { tone: 'ink' });
     nets.forEach((net, i) => {
         const panel = sliceRows(inset(s.area, 0, 0, 2 * s.font), 0.52 * i, 0.48 + 0.52 * i);

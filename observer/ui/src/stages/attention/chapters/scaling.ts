@@ -98,14 +98,20 @@ function drawSoftmax(
     });
 }
 
-export function drawScaling(s: Sketch, nets: readonly Net[]): void {
+/** Only the first `dimensions` entries of each vector count. */
+export function drawScaling(s: Sketch, nets: readonly Net[], dimensions: number): void {
     const net = nets.at(-1);
     const row = net?.rows[attentionRowKey(net.layers - 1, 0, net.words.length - 1)];
     if (!net || !row?.weights.length) return;
-    const terms = net.words.map((_, key) => traceWeight(row, key)?.products.map(([q, k]) => q * k) ?? []);
+    const terms = net.words.map(
+        (_, key) =>
+            traceWeight(row, key)
+                ?.products.slice(0, dimensions)
+                .map(([q, k]) => q * k) ?? [],
+    );
     if (s.has('terms') && !s.reveal('divided')) return drawGrowth(s, net.words, terms);
     const [scaled, unscaled] = [sliceColumns(s.area, 0, 0.47), sliceColumns(s.area, 0.53, 1)];
-    drawSoftmax(s, net.words, terms.map(sum), Math.sqrt(row.query.length), scaled);
+    drawSoftmax(s, net.words, terms.map(sum), Math.sqrt(terms[0]?.length ?? 1), scaled);
     s.subject('scaling', scaled);
     if (!s.reveal('unscaled')) return;
     drawSoftmax(s, net.words, terms.map(sum), 1, unscaled);

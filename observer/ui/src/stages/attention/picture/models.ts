@@ -2,6 +2,7 @@
 import { drawAxes } from '../../shared/sketch/plot';
 import {
     bottom,
+    boxAround,
     center,
     sliceColumns,
     centeredBox,
@@ -127,10 +128,9 @@ export function drawAccuracy(s: Sketch, nets: readonly Net[]): void {
         if (net.curve.length === 0 || !s.reveal(part)) return;
         const line = { name: part, points: net.curve, metric: 'again' } as const;
         const tone = i ? 'orange' : 'blue';
-        s.line(
-            net.curve.map((point, k) => plot.at(point.step, movingAverage(line, k))),
-            { tone, stroke: 2.2 },
-        );
+        const points = net.curve.map((point, k) => plot.at(point.step, movingAverage(line, k)));
+        s.line(points, { tone, stroke: 2.2 });
+        s.subject(part, boxAround(points.slice(-40), 4));
         const result = net.tested ? `: ${formatPercent(net.tested.again)} on new texts` : '';
         s.note(part, s.width / 2, bottom(s.area) - (3 - 2 * i) * f, modelLabel(net) + result, {
             tone,

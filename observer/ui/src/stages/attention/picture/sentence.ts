@@ -127,9 +127,9 @@ export function drawNextWordTask(s: Sketch, net: Net): void {
 }
 
 /** Labels each word with the earlier word that it attends to most in the first layer. */
-export function drawPreviousWordLabels(s: Sketch, net: Net, row: Row, marked: number): void {
+export function drawPreviousWordLabels(s: Sketch, net: Net, row: Row, marked: number, only?: number): void {
     mostAttendedInFirstLayer(net).forEach((previous, position) => {
-        if (previous < 0) return;
+        if (previous < 0 || position !== (only ?? position)) return;
         const style = { tone: position === marked ? 'accent' : 'green', size: 0.9 } as const;
         s.text(row.x(position), row.foot + s.font, 'after', style);
         s.text(row.x(position), row.foot + 2.1 * s.font, net.words[previous] ?? '', style);
@@ -199,8 +199,9 @@ export function drawLastWordChoice(s: Sketch, net: Net): void {
         size: 1.1,
     });
     drawWeightBars(s, row, weights, [best], row.top - s.area.y - 3.6 * f);
-    s.text(row.x(0), row.foot + 1.55 * f, 'keys:', { tone: 'green', bold: true, size: 0.9 });
-    drawPreviousWordLabels(s, net, row, net.words[best - 1] === net.words[last] ? best : -1);
+    // Labeling every key would give away which word to choose.
+    s.text(row.x(0), row.foot + 1.55 * f, 'key:', { tone: 'green', bold: true, size: 0.9 });
+    drawPreviousWordLabels(s, net, row, net.words[best - 1] === net.words[last] ? best : -1, best);
     const card = (i: number): Box => centeredBox({ x: s.width / 2, y: row.foot + (4.4 + 2.5 * i) * f }, 21 * f, 2 * f);
     s.chip(card(0), `query: What came after “${net.words[last] ?? ''}”?`, 'blue');
     s.chip(card(1), `most likely next word: “${currentPrediction(net)?.word ?? '?'}”`, 'accent', { bold: true });
