@@ -1,7 +1,7 @@
 title: Vanishing gradients
 promise: Follow a gradient backward through six layers, with three activation functions.
 revision: 3
-seconds: 59
+seconds: 72
 
 terms:
   - {name: saturation, say: "The state of a neuron whose sum lies on a flat part of its activation function, so that it passes back almost no gradient."}
@@ -10,7 +10,7 @@ terms:
 
 ending:
   what: The backward pass multiplies by one activation slope per layer, so small slopes shrink the gradient exponentially. Deep networks therefore rely on ReLU, careful initialization and residual connections, which give the gradient a path around each layer.
-  show: [depth, bars, others]
+  show: [depth, bars]
 
 # The three networks start with the same weights. With this seed, the sigmoid network's gradient shrinks by a typical amount.
 groups:
@@ -51,6 +51,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: relu, at: relu, say: "[ReLU] has a slope of 1 for positive sums, which preserves the gradient. For negative sums, its slope is 0."}
+      - {at: tanh, show: [tanh], say: "Tanh also reaches a slope of 1, but only near zero."}
     shot: {from: relu, to: relu, still: true}
 
   - title: Three activation functions
@@ -61,6 +62,7 @@ beats:
     within_ms: 20000
     tell:
       - {of: compared, at: others, say: "With the same weights, ReLU and tanh pass hundreds of times as much gradient back to layer 1.", check: "{relu.fade} > 0.1 and {tanh.fade} > 0.1 and {sigmoid.fade} < 0.0005"}
+      - {at: inactive, say: "ReLU still loses some gradient, because its neurons with negative sums pass nothing back."}
       - {at: tanh, show: [larger-sums], say: "Tanh does well on small sums, but it saturates as they grow. Most deep networks therefore use ReLU or a variant."}
     shot: {from: compared, to: compared, still: true}
 
@@ -86,4 +88,5 @@ exercises:
       - ""
     tell:
       - {of: sigmoid, at: bars, say: "The five slopes multiply to less than 1/1,000, and these weights do not compensate. This is a [vanishing gradient]."}
+      - {at: first-factor, say: "The first step loses the most, mainly because layer 5 gets its error signals from one neuron instead of six."}
     shot: {from: sigmoid, to: sigmoid, still: true}

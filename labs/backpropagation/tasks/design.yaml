@@ -6,7 +6,7 @@ groups:
     count: 1
     roles: [{name: the network, label: N}]
     settings: [seed=$weights, data=$data, activation=$old_activation, "hidden=$hidden", rate=$old_rate,
-      batch=16, burst=3, by_hand=true, every_ms=10, check_every=1000]
+      batch=16, burst=10, by_hand=true, every_ms=10, check_every=1000]
 
 task:
   kind: tune
@@ -51,6 +51,7 @@ task:
       - A sigmoid’s slope is at most ¼, and tanh’s is at most 1. ReLU’s slope is 1 for positive sums and 0 otherwise.
     invalid:
       - {if: $answer = deep and $activation != sigmoid, say: This chip can compute only sigmoids. Change another setting.}
+      - {if: $activation = linear and $rate = 10, say: "Nothing limits a linear layer’s output, so a rate of 10 can overflow at once. Try another change."}
     given:
       - {kind: picture, title: The neurons and their gradients, to: failed, show: [repair]}
       - {kind: picture, title: What the network learned, to: failed, show: [repair, outcome]}
@@ -127,4 +128,4 @@ task:
     - {title: Adding layers, settings: [activation=$old_activation, layers=4, width=$old_width, rate=$old_rate]}
     - {title: Using the widest layers, settings: [activation=$old_activation, layers=$old_layers, width=6, rate=$old_rate]}
     - {title: Taking the safest steps, settings: [activation=$old_activation, layers=$old_layers, width=$old_width, rate=0.01]}
-    - {title: Taking the largest steps, settings: [activation=$old_activation, layers=$old_layers, width=$old_width, rate=10]}
+    - {if: $answer != linear, title: Taking the largest steps, settings: [activation=$old_activation, layers=$old_layers, width=$old_width, rate=10]}

@@ -1,6 +1,16 @@
 <!-- The picture of the chapter on vanishing gradients. -->
 <script module lang="ts">
-    export const parts = ['steepest', 'flat', 'relu', 'bars', 'others', 'tanh', 'larger-sums'];
+    export const parts = [
+        'steepest',
+        'flat',
+        'relu',
+        'bars',
+        'first-factor',
+        'inactive',
+        'others',
+        'tanh',
+        'larger-sums',
+    ];
 </script>
 
 <script lang="ts">
@@ -13,7 +23,8 @@
 
     let { state, width, height, show, beads, read = 0, term, onbead }: PictureProps<Backpropagation> = $props();
 
-    const progress = $derived(motionProgress(read));
+    // Two captions discuss the finished backward pass, so they do not replay it.
+    const progress = $derived(['first-factor', 'inactive'].includes(beads.at(-1)?.at ?? '') ? 1 : motionProgress(read));
     const sketch = $derived.by(() => {
         const s = new Sketch(width, height, show);
         const nets = Object.values(state.nets).filter((net) => net.sizes.length > 1);

@@ -18,8 +18,9 @@ import { drawNetwork, outputLayer } from '../picture/diagrams';
 
 const names = ['tanh', 'sigmoid', 'ReLU', 'linear'];
 const tones: Tone[] = ['blue', 'fault', 'green', 'soft'];
-const [sigmoid, relu] = [1, 2];
+const [tanh, sigmoid, relu] = [0, 1, 2];
 const sumGrowth = 10;
+const decades = 4; // The arrows' logarithmic scale spans this many factors of ten.
 
 function drawSigmoid(s: Sketch, box: Box): void {
     const f = s.font;
@@ -51,7 +52,13 @@ function drawSigmoid(s: Sketch, box: Box): void {
 /** Draws the network, and returns a function that maps a layer to its x coordinate. */
 function drawLayers(s: Sketch, net: Net, box: Box): (layer: number) => number {
     const f = s.font;
-    const { at } = drawNetwork(s, { ...net, values: [] }, inset(box, 0, 0.055 * box.width, 1.6 * f, f), { fill: 0.6 });
+    const { at } = drawNetwork(s, { ...net, values: [] }, inset(box, 0, 0.055 * box.width, 1.6 * f, f), {
+        fill: 0.6,
+        emphasize({ layer }) {
+            const size = s.has('bars') && !s.has('others') && relativeGradients(net)[layer - 1];
+            return size ? { tone: 'fault', stroke: 4 * Math.sqrt(size) } : undefined;
+        },
+    });
     for (let layer = 1; layer <= outputLayer(net); layer++)
         s.text(at(layer, 0).x, bottom(box) - 0.6 * f, `layer ${layer}`, { size: 0.9 });
     return (layer) => at(layer, 0).x;
@@ -67,15 +74,19 @@ export function drawActivations(s: Sketch, net: Net): void {
         s,
         s.area,
         { name: 'sum', range: [-4, 4], ticks: [-4, 0, 4] },
-        { name: 'output', range: [0, 4], ticks: [0, 1, 4] },
+        { name: 'output', range: [-1, 4], ticks: [-1, 0, 1, 4] },
     );
-    const [steep, flat] = [plot.at(2.5, 2.5), plot.at(4, 0.6)];
+    const [steep, flat] = [plot.at(2.5, 2.5), plot.at(4, 0.4)];
     plot.curve((z) => bend(sigmoid, z), { tone: 'fault', stroke: 2.5 });
     plot.curve((z) => bend(relu, z), { tone: 'green', stroke: 3.5 });
     s.text(flat.x, flat.y, 'sigmoid: slope ≤ ¼', { tone: 'fault', align: 'end', size: 1.1 });
     const inactive = plot.at(-3.8, 0.5);
     s.text(inactive.x, inactive.y, 'ReLU: slope 0', { tone: 'green', align: 'start', size: 1.1 });
     s.note('relu', steep.x - f, steep.y, 'ReLU: slope 1', { tone: 'green', align: 'end', size: 1.1 });
+    if (!s.reveal('tanh')) return;
+    const below = plot.at(0, -0.6);
+    plot.curve((z) => bend(tanh, z), { tone: 'blue', stroke: 2.5 });
+    s.note('tanh', below.x, below.y, 'tanh: slope ≤ 1', { tone: 'blue', align: 'start', size: 1.1 });
 }
 
 /** Formats a small ratio as a fraction with two significant digits, such as "1/2,800". A ratio above 0.5 is written as
@@ -106,11 +117,13 @@ function drawLane(s: Sketch, net: Net, { box, x, largest }: Lane, progress: numb
     const { y } = center(track);
     const length = 0.7 * (x(2) - x(1));
     s.text(box.x, box.y + 0.6 * f, names[net.activation] ?? '', { ...titleStyle, tone, align: 'start' });
+    if (splitsFactors && s.has('bars'))
+        ['slope', 'other'].forEach((name, i) => s.text(box.x, box.y + (2 + 1.2 * i) * f, name, { align: 'start' }));
     for (let layer = depth; layer >= 1; layer--) {
         const size = layer === depth ? 1 : depth - layer <= progress * (depth - 1) ? sizes[layer - 1] : undefined;
         s.text(x(layer), bottom(box) - 0.6 * f, size ? formatRatio(size) : '?', { tone: 'ink', bold: layer === 1 });
         if (!size) continue;
-        const half = ((size / largest) * track.height) / 2;
+        const half = (Math.max(0, 1 + Math.log10(size / largest) / decades) * track.height) / 2;
         s.path(
             `M${x(layer) - length / 2} ${y}l${length / 2} ${-half}v${half / 2}h${length / 2}v${half}h${-length / 2}v${half / 2}z`,
             { tone, fill: 0.8, stroke: 0.4 },
@@ -119,10 +132,17 @@ function drawLane(s: Sketch, net: Net, { box, x, largest }: Lane, progress: numb
         if (!previous) continue;
         const [factor, slope] = [size / previous, meanSlope(net.activation, net.sums[layer] ?? [])];
         s.text(x(layer + 0.5), box.y + 0.7 * f, `× ${formatFixed(factor)}`, { tone, size: 0.95 });
+        if (net.activation === relu) {
+            const sums = net.sums[layer] ?? [];
+            const active = `${sums.filter((z) => z > 0).length} of ${sums.length} ${s.small ? 'on' : 'active'}`;
+            s.text(x(layer), bottom(box) + 0.9 * f, active, { tone, size: 0.85, part: 'inactive' });
+        }
         if (!splitsFactors || !slope) continue;
+        if (layer === depth - 1)
+            s.subject('first-factor', { ...box, x: x(layer + 0.5) - 2 * f, width: 4 * f, height: 3.8 * f });
         const style = { size: s.small ? 0.75 : 0.95 };
-        s.text(x(layer + 0.5), box.y + 2 * f, `slope ${formatFixed(slope)}`, { ...style, tone: 'ink' });
-        s.text(x(layer + 0.5), box.y + 3.2 * f, `rest ${formatFixed(factor / slope)}`, style);
+        s.text(x(layer + 0.5), box.y + 2 * f, formatFixed(slope), { ...style, tone: 'ink' });
+        s.text(x(layer + 0.5), box.y + 3.2 * f, formatFixed(factor / slope), style);
     }
 }
 
@@ -136,16 +156,16 @@ export function drawGradientFlow(s: Sketch, nets: readonly Net[], progress: numb
     const lanes = inset(sliceRows(s.area, split, 1), 0.6 * f, 0, 2.4 * f);
     const largest = Math.max(1, ...compared.flatMap(relativeGradients));
     const legend = [
-        'An arrow’s thickness shows the size of that layer’s gradient.',
-        'factor = mean slope × the rest (weights and inputs)',
+        'A thicker arrow is a larger gradient (logarithmic scale).',
+        ...(s.has('others') ? [] : ['factor = mean slope × other effects (weights and inputs)']),
     ];
-    legend.forEach((line, i) => s.text(s.width / 2, bottom(s.area) - (1.7 - 1.3 * i) * f, line, { size: 0.9 }));
+    legend.forEach((line, i) => s.text(s.width / 2, bottom(s.area) - (0.4 + 1.3 * i) * f, line, { size: 0.9 }));
     compared.forEach((net, i, { length }) => {
         const box = inset(sliceRows(lanes, i / length, (i + 1) / length), 0, 0, 0.7 * f);
         const isKnown = i === 0 && s.has('others');
         drawLane(s, net, { box, x, largest }, isKnown ? 1 : s.has('bars') ? progress : 0);
         if (i === 0) s.subject('bars', box);
-        if (i === 1) s.subject('others', inset(sliceRows(lanes, 1 / length, 1), 0, 0, 0.7 * f));
+        if (i === 1) s.subject('others', inset(sliceRows(lanes, 1 / length, 1), 0, 0, -0.7 * f));
         if (names[net.activation] === 'tanh') s.subject('tanh', box);
     });
 }

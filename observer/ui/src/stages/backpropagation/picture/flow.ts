@@ -58,7 +58,9 @@ export function drawFlow(s: Sketch, net: Net, flow: Flow): Layout {
         if (share === 0) continue;
         const { from, to } = lineBetweenDiscs(at(edge.layer - 1, edge.from), r, at(edge.layer, edge.to), r);
         const [start, end] = flow.backward ? [to, from] : [from, to];
-        s.line([start, pointBetween(start, end, share)], { tone, stroke: tone === 'accent' ? 0.16 * s.font : 1.3 });
+        const style = { tone, stroke: tone === 'accent' ? 0.16 * s.font : 1.3 };
+        if (flow.backward && share === 1) s.arrow(start, end, style);
+        else s.line([start, pointBetween(start, end, share)], style);
         drawPulse(s, start, end, share, tone);
     }
     return { r, at };

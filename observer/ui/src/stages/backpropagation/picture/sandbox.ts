@@ -107,7 +107,7 @@ export function drawBoundary(s: Sketch, net: Net, box: Box, training: boolean): 
 
 export function drawLosses(s: Sketch, net: Net, box: Box): void {
     const f = s.font;
-    const current: TrainingRun = { ...net, rate: net.trainedRate };
+    const current: TrainingRun = { ...net, rate: net.trainedRate || net.rate };
     // A run that was interrupted has no row in the results, so it gets no curve either.
     const earlier = net.earlier.filter(
         ({ data, curve, broken }) => data === net.data && (broken > 0 || (curve.at(-1)?.made ?? 0) >= UPDATES_PER_RUN),

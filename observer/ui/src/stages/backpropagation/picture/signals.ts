@@ -48,6 +48,7 @@ function drawOutputSignal(s: Sketch, net: Net): void {
     const layout = drawFlow(s, net, {
         heading,
         tone: 'accent',
+        backward: true,
         traveled: (edge) => Number(edge.layer === last),
         hasSignal: (layer) => layer === last,
         hasNumber: (layer, neuron) => layer >= last - 1 && (neuron === 0 || s.has('weights')),
@@ -98,7 +99,7 @@ function drawHiddenSignal(s: Sketch, net: Net, progress: number): void {
         [slopeName(net), formatFixed(steepness(net.activation, net.values[last - 1]?.[neuron] ?? 0)), 'ink'],
         ['new signal', known ? formatFixed(own) : '?', 'accent'],
     ];
-    drawProduct(s, terms);
+    if (known || !asked) drawProduct(s, terms);
     s.subject('reused', boxAround([layout.at(last - 1, neuron)], layout.r));
     if (!incoming) return drawConclusion(s, 'reused', 'The earlier neuron gets its own error signal.');
     labelEdge(s, layout, incoming, 'v');
@@ -109,7 +110,9 @@ function drawHiddenSignal(s: Sketch, net: Net, progress: number): void {
         drawConclusion(
             s,
             'result',
-            known ? `gradient of v = ${input} × ${signal} = ${gradient}` : 'gradient of v = its input × new signal',
+            known
+                ? `gradient of v = ${input} × ${signal} = ${gradient}`
+                : `The neuron that v feeds has a ${slopeName(net)} of ${terms[2]?.[1]}.`,
         );
 }
 
