@@ -24,6 +24,8 @@ const heading = { tone: 'ink', bold: true, size: 1.1 } as const;
 interface Dial {
     /** Draws a word's vector at its true angle to the reference vector, which points to the right. */
     arrow: (word: string, cosine: number, tone: Tone, dashed?: boolean, part?: string) => void;
+    /** Marks a word at its true angle. `reach` is a share of the radius, and only keeps the marks apart. */
+    dot: (cosine: number, reach: number, word?: string) => void;
 }
 
 export function drawSimilarityDial(s: Sketch, box: Box, word: string): Dial {
@@ -45,6 +47,17 @@ export function drawSimilarityDial(s: Sketch, box: Box, word: string): Dial {
     s.arrow(origin, tip(1, r), { tone: 'blue', stroke: 3 });
     s.text(origin.x + 0.6 * r, origin.y + 0.95 * f, word, { tone: 'blue', bold: true, size: 1.1 });
     return {
+        dot(cosine, reach, name) {
+            const spot = tip(cosine, reach * r);
+            s.circle(spot, name ? 4 : 2, { tone: name ? 'green' : 'faint', fill: 1, stroke: 0 });
+            if (name)
+                s.text(spot.x + 0.7 * f, spot.y + 0.2 * f, name, {
+                    tone: 'green',
+                    align: 'start',
+                    size: 0.9,
+                    halo: true,
+                });
+        },
         arrow(name, cosine, tone, dashed = false, part = '') {
             const end = tip(cosine, r);
             const label = dashed ? name : `${name}: ${formatFixed(cosine)}`;
@@ -101,7 +114,7 @@ function drawTable(s: Sketch, phrase: Encoding, vectors: SimilarTokens['rows']):
     const pitch = (table.height - 1.8 * f) / (sorted.length + 0.4);
     s.rect(table, { tone: 'faint' });
     s.subject('table', inset(table, 4));
-    s.text(center(table).x, table.y + f, 'The embedding table has a row for each ID.', { tone: 'ink', bold: true });
+    s.text(center(table).x, table.y + f, 'Our small model’s table has a row for each ID.', { tone: 'ink', bold: true });
     for (let gap = 0; gap <= sorted.length; gap++)
         s.text(table.x + 2 * f, table.y + 1.5 * f + (gap + 0.2) * pitch, '…');
     phrase.ids.forEach((id, i) => {
@@ -217,11 +230,14 @@ export function drawTraining(s: Sketch, state: Tokenization): void {
     if (!near || !first || !second || !state.encodings[0]?.text.includes(first.word)) return;
     if (!s.reveal('similarity')) return drawTrainingTask(s, state, first);
     drawNeighbors(s, state, [first.word, second.word]);
-    s.text(s.width / 2, sliceRows(s.area, 0.33, 1).y, 'Cosine similarity after training', heading);
+    s.text(s.width / 2, sliceRows(s.area, 0.33, 1).y, 'Similarity after training (gray: other tokens)', heading);
     const dial = drawSimilarityDial(s, sliceRows(s.area, 0.38, 1), first.word);
     const start = near.untrained[1]?.alike;
     if (start !== undefined) dial.arrow(`before: ${formatFixed(start)}`, start, 'soft', true);
+    near.others.forEach((cosine, i, { length }) => dial.dot(cosine, 0.3 + (0.65 * i) / length));
     dial.arrow(second.word, second.alike, 'green', false, 'similarity');
+    const closest = near.words.filter(([word]) => word !== second.word).slice(0, s.small ? 2 : 4);
+    closest.forEach(([word, cosine], i, { length }) => dial.dot(cosine, 0.3 + (0.75 * i) / length, word));
 }
 
 export function drawAntonymSimilarity(s: Sketch, state: Tokenization): void {
