@@ -1,7 +1,7 @@
 title: What a detector can guarantee
 promise: Split the network and see why a detector that catches every crash can also suspect healthy servers.
-revision: 2
-seconds: 63
+revision: 3
+seconds: 78
 
 groups:
   - name: nodes
@@ -42,7 +42,7 @@ beats:
     tell:
       - {of: begun, at: n1, say: "Four servers monitor each other with heartbeats and a one-second timeout."}
       - {of: killed, at: n4, say: "We kill server D. It sends no new heartbeats, so every timeout must expire."}
-      - {of: detected, at: n3, pause: true, say: "Every running server eventually suspects the crashed one. This guarantee is called [completeness]."}
+      - {of: detected, at: suspicion, pause: true, say: "Every running server eventually suspects the crashed one. This guarantee is called [completeness]."}
     shot: {from: begun, to: detected, pace: 0.25}
 
   - title: The network splits
@@ -63,18 +63,33 @@ beats:
     until:
       - event: heartbeat.Gap node=n1 peer=3
         count: 22
-        then: link n3 n1 --delay 3s --one-way
+        then: [kill n2, link n3 n1 --delay 3s --one-way]
       - {event: operator line='link n3 n1 --delay 3s --one-way', as: congested}
-      - {event: move machine=peer node=n1 of=3 to=suspected, as: expired}
-      - {event: move machine=peer node=n1 of=3 to=trusted}
+      - {event: move machine=peer node=n1 to=suspected, count: 2}
+      - {event: heartbeat.Gap node=n1 peer=4, count: 4, as: expired}
+      - {event: move machine=peer node=n1 of=3 to=trusted, after: congested}
       - {event: heartbeat.Gap node=n1 peer=3, count: 4, as: flowing}
     within_ms: 20000
     tell:
-      - {of: congested, at: n3, say: "We repair the network and double the timeout. Then congestion delays C's heartbeats by three seconds."}
-      - {of: expired, at: suspicion, say: "Server A wrongly suspects C again. Whatever timeout we choose, some delay can exceed it."}
-      - {of: flowing, at: monitor, pause: true, say: "**If delays have no upper bound, no detector can guarantee both completeness and accuracy.**"}
-      - {at: suspicion, pause: true, say: "This timeout is fixed. If delays are eventually bounded, raising it after each mistake would give [eventual accuracy]."}
+      - {of: congested, at: n3, say: "We heal the network and double the timeout. Then B crashes, while congestion delays C's heartbeats by three seconds."}
+      - {of: expired, at: monitor, pause: true, say: "Server A sees the same silence from both, so it cannot suspect B without also suspecting C."}
+      - {of: flowing, at: n3, pause: true, say: "Server C was only slow. **If delays have no upper bound, no detector can guarantee both completeness and accuracy.**"}
     shot: {from: congested, to: flowing, pace: 0.6}
+
+  - title: Learning from a mistake
+    show: [n4, silence, belief, tolerated]
+    do: set n1 timeout-ms=4000
+    until:
+      - {event: heartbeat.Gap node=n1 peer=4, count: 2, then: link n4 n1 --delay 3s --one-way}
+      - {event: operator line='link n4 n1 --delay 3s --one-way', as: again}
+      - {event: heartbeat.Gap node=n1 peer=4, count: 14, as: tolerated}
+    within_ms: 20000
+    readings:
+      - {as: mistakes, measure: count event='move machine=peer node=n1 of=4 to=suspected'}
+    tell:
+      - {of: again, at: n4, say: "After that mistake, we double A's timeout again. Now the same congestion hits server D."}
+      - {of: tolerated, at: silence, pause: true, check: "{mistakes} = 0", say: "Server D is not suspected. If delays have some bound, a growing timeout eventually exceeds it, which gives [eventual accuracy]."}
+    shot: {from: again, to: tolerated, pace: 0.8}
 
 exercises:
   - name: two-halves
@@ -100,5 +115,5 @@ exercises:
       - ""
     tell:
       - {of: split, at: wire, say: "This [network partition] blocks the heartbeats in both directions."}
-      - {of: divided, at: n1, pause: true, say: "All four servers are healthy, yet all are suspected. The detector lacks [accuracy], which is the guarantee that there are no false positives."}
+      - {of: divided, at: suspicion, pause: true, say: "All four servers are healthy, yet all are suspected. The detector lacks [accuracy], which is the guarantee that there are no false positives."}
     shot: {from: split, to: divided, pace: 0.3}

@@ -27,13 +27,14 @@ beats:
       - {as: often, measure: "count event='quorum.Raced old=true'"}
     tell:
       - {of: at_once, at: lags, say: "With three replicas and W = 1, a write is acknowledged while two replicas still lack it."}
-      - {at: lags, say: "On our slowed disks, each of them needs another 250 ms on average. This delay is the [replication lag]."}
-      - {at: example, check: "{often} > 1", say: "With R = 1, a read uses only the first reply. The read is stale if that replica is still lagging."}
-      - {at: batch, check: "{often} > 1", say: "That happened to {often} of 30 reads that started right after the acknowledgment."}
+      - {at: lags, show: [lags], say: "The time that they need to catch up is the [replication lag]. On our slowed disks, it varies widely and averages 250 ms."}
+      - {at: example, show: [example], check: "{often} > 1", say: "With R = 1, a read uses only the first reply. The read is stale if that replica is still lagging."}
+      - {at: batch, show: [batch], check: "{often} > 1", say: "That happened to {often} of 30 reads that started right after the acknowledgment."}
     shot: {from: at_once, to: at_once, still: true}
 
   - title: Overlapping quorums
     watch: Now writes and reads wait for two replicas.
+    show: [lag, lags, example, batch, heights]
     do: [set all w=2 r=2, do n6 race 30 n7]
     until:
       - {event: quorum.Raced node=n7, count: 30, as: overlapping}
@@ -51,6 +52,8 @@ exercises:
     situation: Now the reader waits 250 ms, the average lag, before each read.
     ask: How many of the 30 reads will be stale?
     choices: ["0", 1 to 15, 16 to 30]
+    show: [lag, lags, example, batch, heights]
+    hide: [heights]
     do: do n6 race 30 n7 250
     until:
       - {event: quorum.Raced node=n7, count: 30, as: waited}

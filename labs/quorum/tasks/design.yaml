@@ -54,7 +54,7 @@ task:
       - quorums=n=$n, r=$r, w=$w, read_first=false, read_repair=false, hinted_handoff=false, timeout_ms=1000
     facts:
       - Normally, replica A replies in about **20 ms**, B in **40 ms**, C in **60 ms**, and so on.
-      - During an incident, any replica can be slow or down.
+      - During an incident, any replica can be slow, unreachable or down.
     invalid:
       - {if: $w > $n, say: "W is $w, but N is only $n. A quorum cannot be larger than N."}
       - {if: $r > $n, say: "R is $r, but N is only $n. A quorum cannot be larger than N."}
@@ -68,7 +68,7 @@ task:
       - if: $write_down = 0
         say: Only the nearest replica replies within $read_ms ms, so **R = 1**.
       - if: $lost = 0
-        say: A read quorum must remain with $read_down of the replicas down, so **N = $best_n**. The quorums overlap if R + W > N, so **W = $best_w**.
+        say: R replicas must still be running with $read_down down, so **N = $best_n** is the smallest cluster that works. The quorums overlap if R + W > N, so **W = $best_w**.
       - A request waits for the slowest replica in its quorum. Writes take about $(20 * $best_w) ms, and reads about $(20 * $best_r) ms.
   dials:
     - {name: n, title: Replicas (N), start: 3, min: 1, max: 7}
@@ -77,6 +77,7 @@ task:
   prepare:
     - {do: do $writer ask SET x first W $n, until: [{event: quorum.Confirmed}]}
     - {do: do $writer ask SET y first W $n, until: [{event: quorum.Confirmed}]}
+    - {do: do $writer ask SET y second W $n, until: [{event: quorum.Confirmed}]}
     - {do: do $writer ask SET z first W $n, until: [{event: quorum.Confirmed}]}
     - {do: link n1 all --delay 10ms}
     - {if: $n >= 2, do: link n2 all --delay 20ms}
@@ -118,12 +119,7 @@ task:
       readings: [{as: reads, measure: count event='quorum.Answered'}]
     - {do: restart n1-n$n, wait_ms: 2000}
     # In the worst case, only W replicas have received a write when it is read or they crash.
-    - {if: $w < 2 and $n >= 2, do: link n2 $writer --delay 900ms}
-    - {if: $w < 3 and $n >= 3, do: link n3 $writer --delay 900ms}
-    - {if: $w < 4 and $n >= 4, do: link n4 $writer --delay 900ms}
-    - {if: $w < 5 and $n >= 5, do: link n5 $writer --delay 900ms}
-    - {if: $w < 6 and $n >= 6, do: link n6 $writer --delay 900ms}
-    - {if: $w < 7 and $n >= 7, do: link n7 $writer --delay 900ms}
+    - {if: $w < $n, do: cut $writer/n$($w + 1)-n$n}
     - do: do $writer ask SET x second
       until: [{event: quorum.Asked, as: race}, {event: quorum.Confirmed}]
       readings: [{as: copies, measure: count event='quorum.Stored'}]
@@ -175,7 +171,7 @@ task:
       headline: A read failed during the outage.
       hint: The read quorum must fit among the replicas that are still running. You can lower R or raise N.
       taught_by: puzzle two-crashes
-      evidence: [{kind: picture, title: Read with $read_down down, from: outage_read, to: read_ended, show: [reader, quorums]}]
+      evidence: [{kind: picture, title: Read with $read_down down, from: outage_read, to: read_ended, show: [reader, quorums, no-writer]}]
     - if: $write_ms > 0
       text: A write normally takes at most $write_ms ms
       check: "{written - write_sent} <= $write_ms ms"
@@ -227,7 +223,7 @@ task:
           limit_label: "Budget: $budget"
   lesson: >-
     A smaller quorum is faster and tolerates more crashes.
-    Reads are always fresh only if R + W > N, so shrinking one quorum means enlarging the other.
+    To rule out stale reads, you need R + W > N, so shrinking one quorum means enlarging the other.
   solution:
     settings: [n=$best_n, w=$best_w, r=$best_r]
   mistakes:

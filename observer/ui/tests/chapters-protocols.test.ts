@@ -1,12 +1,26 @@
 // The chapters' drawings select a few events from a run. These tests check that they select the right ones.
 import { describe, expect, it } from 'vitest';
 import { lagTrials } from '../src/stages/quorum/chapters/lag';
-import { quorum } from '../src/stages/quorum/quorum';
+import { isTrialKey, quorum } from '../src/stages/quorum/quorum';
+import { meanReplyTimes } from '../src/stages/quorum/scene';
 import { drawFrames, playLab } from './played-lab';
 
 const seed = process.env.ORRERY_SEED ?? 7;
 
 describe(`with seed ${seed}`, () => {
+    it('ends a write at the acknowledgment that completes its quorum', async () => {
+        const { events } = await playLab('quorum', seed);
+        const state = events.reduce((s, event) => quorum.apply(s, event), quorum.initial);
+        expect(state.batches).toHaveLength(3);
+        for (const batch of state.batches) {
+            const writes = state.requests.filter(
+                (r) => r.write && isTrialKey(r.key) && r.writes === 2 && r.needed === batch.w,
+            );
+            const mean = writes.reduce((sum, r) => sum + r.finishedAt - r.startedAt, 0) / writes.length;
+            expect(meanReplyTimes(state, batch, true)[batch.w - 1]! / mean).toBeCloseTo(1, 2);
+        }
+    });
+
     it('draws a lag that outlasts the read for every stale read', async () => {
         const { events } = await playLab('quorum/staleness', seed);
         const state = events.reduce((s, event) => quorum.apply(s, event), quorum.initial);

@@ -19,7 +19,7 @@
     const parts = $derived(panel.show.length > 0 ? panel.show : (stage.liveView?.parts(state, width) ?? []));
     const Picture = $derived(stage.pictureFor(parts));
     const minHeight = $derived(stage.liveView?.minHeight(state, width, parts) ?? 300);
-    const scale = $derived(Math.min(1, width / narrowest, height / minHeight));
+    const scale = $derived(Math.min(1, width / (stage.liveView?.minWidth ?? narrowest), height / minHeight));
 </script>
 
 <g transform="scale({scale})">

@@ -1,6 +1,6 @@
 // Selects the write and the read that the picture shows.
 import type { Trip } from '../shared/flights';
-import { isTrialKey, type Quorum, type ReplicaExchange, type Request } from './quorum';
+import { isTrialKey, type Batch, type Quorum, type ReplicaExchange, type Request } from './quorum';
 
 /** Returns the request to one replica and that replica's reply, as far as they have been sent. */
 export function tripsOf({ coordinator }: Request, leg: ReplicaExchange): { request?: Trip; reply?: Trip } {
@@ -58,6 +58,24 @@ export const countReplies = (s: Quorum, r: Request): number =>
     r.finishedAt
         ? r.counted.length
         : r.exchanges.filter((leg) => leg.replyReceivedAt > 0 && (leg.owner === 0 || s.settings.sloppy)).length;
+
+/** The mean times at which a batch's requests got their first reply, their second reply, and so on. */
+export function meanReplyTimes(s: Quorum, batch: Batch, write: boolean): number[] {
+    const end = s.batches.find(({ startedAt }) => startedAt > batch.startedAt)?.startedAt ?? Infinity;
+    const times = s.requests
+        .filter((r) => r.write === write && isTrialKey(r.key) && r.startedAt >= batch.startedAt && r.startedAt < end)
+        .filter((r) => !write || r.writes > 1) // A trial's first write only sets the initial value.
+        .map((r) =>
+            r.exchanges
+                .map((leg) => leg.replyReceivedAt - r.startedAt)
+                .filter((ns) => ns > 0)
+                .sort((a, b) => a - b),
+        );
+    return Array.from({ length: s.settings.n }, (_, rank) => {
+        const arrived = times.flatMap((replies) => replies[rank] ?? []);
+        return arrived.reduce((sum, ns) => sum + ns, 0) / Math.max(1, arrived.length);
+    });
+}
 
 /** Describes the writes that a node holds for unreachable replicas. */
 export function hintLabel(s: Quorum, node: number, nameOf: (node: number) => string): string {

@@ -15,6 +15,7 @@
     const axisNs = 8.5e9;
     const rows = pausesNs.length + 1;
     const percentOf = (ns: number): number => clamp(0, (100 * ns) / axisNs, 100);
+    const timeout = $derived(timeoutNs(s));
     const noMonitor = $derived(whyUnavailable(s, monitor));
     const scores = $derived(choices.map((choice) => scoreOf(s, choice * 1e9)));
     const silences = $derived(
@@ -28,6 +29,8 @@
 
     function outcomeOf(silence: Silence): { text: string; hue?: string } {
         const { from, to, suspicions, interrupted, causes } = silence;
+        if (to && !interrupted && silence.timeouts.at(-1) !== timeout)
+            return { text: to - from > timeout ? 'would time out' : 'would be in time' };
         if (isFalsePositive(silence)) return { text: 'false positive', hue: 'var(--fault)' };
         if (suspicions[0]) return { text: `detected at ${seconds(suspicions[0].from - from)}`, hue: 'var(--ok)' };
         if (interrupted) return { text: 'monitor died' };
@@ -50,7 +53,7 @@
         <b class="setting-name">Timeout</b>
         <div class="choices" role="group" aria-label="Timeout">
             {#each choices as choice (choice)}
-                <MoveButton move={setTimeoutTo(choice)} why={noMonitor} pressed={timeoutNs(s) === choice * 1e9}
+                <MoveButton move={setTimeoutTo(choice)} why={noMonitor} pressed={timeout === choice * 1e9}
                     >{seconds(choice * 1e9)}</MoveButton
                 >
             {/each}
@@ -67,13 +70,15 @@
     {#each { length: rows }, row (row)}
         {@const silence = silences[row]}
         {@const outcome = silence && outcomeOf(silence)}
-        {@const timeout = silence?.timeouts.at(-1) ?? timeoutNs(s)}
+        {@const applied = silence?.timeouts.at(-1) ?? timeout}
         <div class="entrant">
             <span>{silence && `${letterOf(silence.node)} ${silence.causes.slice(-2).join(', ') || 'was running'}`}</span
             >
             <div class="course">
                 {#if silence}<SilenceBar {silence} {now} percentAt={(ns) => percentOf(ns - silence.from)} />{/if}
-                {#if timeout < axisNs}<i style:left="{percentOf(timeout)}%"></i>{/if}
+                {#if applied < axisNs}<i style:left="{percentOf(applied)}%"></i>{/if}
+                {#if applied !== timeout}<span class="chosen-timeout" style:margin-left="{percentOf(timeout)}%"
+                    ></span>{/if}
             </div>
             <b class="ending" style:color={outcome?.hue}>{outcome?.text}</b>
         </div>
@@ -124,7 +129,11 @@
         background: var(--bg-2);
         box-shadow: 0 0 0 1px var(--line);
     }
-    i {
+    i:has(+ .chosen-timeout) {
+        opacity: 0.3;
+    }
+    i,
+    .chosen-timeout {
         position: absolute;
         inset-block: -8px 0;
         margin-left: -1px;

@@ -26,7 +26,7 @@
     const r = $derived(clamp(14, Math.min(height / rows / 3.6, width / (rows > 2 ? 18 : 14)), height < 420 ? 40 : 48));
     const card = $derived({
         w: clamp(236, width * 0.26, 280),
-        h: Math.min(20 + 26 * s.nodes.length, height / rows - 8),
+        h: Math.min(20 + (cluster ? 26 : 42) * s.nodes.length, height / rows - 8),
     });
     const hasCards = $derived(
         show.has('last-heard') && width >= 780 && s.nodes.length > 1 && card.h >= 14 + 14 * s.nodes.length,
@@ -39,7 +39,7 @@
     );
     const radiusY = $derived(
         hasCards
-            ? Math.min(height / 2 - Math.max(card.h / 2, r) - 6, 92 * (rows - 1))
+            ? Math.min(height / 2 - Math.max(card.h / 2, r) - 6, (cluster ? 92 : 160) * (rows - 1))
             : Math.min(height / 2 - r - (stacked ? font * 2.4 : 12), 210),
     );
     const places = $derived(layoutOval(s.nodes, center, radiusX, radiusY));
@@ -53,7 +53,7 @@
             const [a, b] = [places.get(flight.from), places.get(flight.to)];
             const share = (at - flight.sent) / travelTime(network, flight.from, flight.to);
             const lost = flight.lost || network.cuts.has(`${flight.from}>${flight.to}`);
-            if (!a || !b || !(share >= 0 && share < (lost ? 0.38 : 1))) return [];
+            if (!a || !b || !(share >= 0 && share < (lost ? 0.3 : 1))) return [];
             const { from, to } = lineBetweenDiscs(a, r, b, r);
             return [
                 { flight, tip: pointBetween(from, to, share), tail: pointBetween(from, to, Math.max(0, share - 0.16)) },
@@ -115,8 +115,12 @@
         {:else if hasCards}
             <LastHeard state={s} {node} {at} box={cardBox(place)} {nameOf} />
         {:else if stacked}
-            <text class:alarm {x} y={y < center.y ? y - r - font * 0.7 : y + r + font * 1.7} text-anchor="middle"
-                >{fitText(width * 0.45, font, ...wordings)}</text
+            <text
+                class:alarm
+                data-subject={alarm && !fault ? 'suspicion' : undefined}
+                {x}
+                y={y < center.y ? y - r - font * 0.7 : y + r + font * 1.7}
+                text-anchor="middle">{fitText(width * 0.45, font, ...wordings)}</text
             >
         {:else}
             <SideLabel {place} gap={r + font * 0.6} {width} {font} lines={[wordings]} tone={alarm ? 'fault' : ''} />

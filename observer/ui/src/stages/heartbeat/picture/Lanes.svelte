@@ -141,7 +141,7 @@
         // Keep a finished pause and its timeout on screen, so that the reader can compare their lengths.
         const pausesFrom = Math.max(period.from, sandbox ? (attempt?.fromNs ?? 0) - 2 * interval : 0);
         const pause =
-            (sandbox ? !open : isAttempt) && !dead
+            (sandbox ? !open : isAttempt || show.has('tolerated')) && !dead
                 ? silences.slice(0, -1).findLast((one) => one.from >= pausesFrom)
                 : undefined;
         const timerFrom =
@@ -447,10 +447,12 @@
                 {@const isOutside = (!!lane.pause && !sandbox) || (isCrowded && show.has('second-monitor') && !isRule)}
                 {@const label = [text, 'timeout'].find((one) => to - from > textWidth(one) + 4)}
                 {@const free = lane.lost.length > 0 ? lane.x(lane.lost.at(-1) ?? 0) + font : from}
-                <rect class="timer" x={from} y={top} width={to - from} height={2 * half} />
+                {@const restart = isOutside && lane.measure && !lane.crashedAt ? lane.x(lane.measure.to) : to}
+                <!-- A heartbeat restarts the timeout, so the box ends there if a bracket shows the full length. -->
+                <rect class="timer" x={from} y={top} width={Math.min(to, restart) - from} height={2 * half} />
                 {#if isOutside}
-                    <text class="measured" x={from} y={yAboveLane(lane) - font * 1.65}>{text}</text>
-                    <path class="measure" d={`M${from} ${yAboveLane(lane) - font * 1.05}v-4H${to}v4`} />
+                    <text class="measured" x={from} y={yAboveLane(lane) - font * 1.85}>{text}</text>
+                    <path class="measure" d={`M${from} ${yAboveLane(lane) - font * 1.25}v-4H${to}v4`} />
                 {:else if label && !lane.pause}
                     <text class="timer-label" x={(free + to) / 2} y={lane.y + font * 0.35} text-anchor="middle"
                         >{label}</text
@@ -521,7 +523,7 @@
             height={bottom - top}
             rx="4"
         />
-        <text class="trouble" x={from - 9} y={primaryPeriods.labelY} text-anchor="end">split brain</text>
+        <text class="trouble" x={from - 16} y={primaryPeriods.labelY} text-anchor="end">split brain</text>
         <text class="note" x={left} y={primaryPeriods.legendY}>Blue: the server would accept writes.</text>
     {/if}
 

@@ -27,7 +27,11 @@
     <rect class="panel" width={box.w} height={box.h} rx="8" />
     <text x="14" y={header * 0.72} font-size={font - 1}>{nameOf(node)}’s timers</text>
     {#each rows as row, i (row.peer)}
-        <g class:suspected={row.suspected} transform="translate(0 {header + (i + 0.5) * pitch})">
+        <g
+            class:suspected={row.suspected}
+            data-subject={row.suspected ? 'suspicion' : undefined}
+            transform="translate(0 {header + (i + 0.5) * pitch})"
+        >
             <text class="peer" x="14" y={font * 0.35}>{nameOf(row.peer)}</text>
             <rect class="track" x={barStart} y={-pitch / 4} width={barWidth} height={pitch / 2} rx="2" />
             <rect class="silence" x={barStart} y={-pitch / 4} width={barWidth * row.share} height={pitch / 2} rx="2" />

@@ -13,6 +13,7 @@
         ...['monitor', 'wire', 'suspicion', 'overlap', 'crash'],
         'silence', // Shows the gaps between heartbeats, and the timeout.
         'timers', // Also shows the timeouts of healthy servers.
+        'tolerated', // Measures the latest silence that ended before the timeout.
         'belief',
         'primary',
         'failover',

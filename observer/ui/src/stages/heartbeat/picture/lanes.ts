@@ -128,7 +128,7 @@ export function visiblePeriod(s: Heartbeats, show: ReadonlySet<string>, end: num
     }
     if (show.has('two-primaries')) return periodNearEnd(3.6 * timeout, 0.05 * timeout);
     if (show.has('timers')) return periodNearEnd(2.5 * timeout, 1.05 * timeout);
-    if (show.has('detection')) return periodNearEnd(1.6 * timeout, 0.12 * timeout);
+    if (show.has('detection') || show.has('tolerated')) return periodNearEnd(1.6 * timeout, 0.12 * timeout);
     return show.has('silence') ? periodNearEnd(2.8 * timeout, 0.05 * timeout) : periodNearEnd(12 * interval, interval);
 }
 

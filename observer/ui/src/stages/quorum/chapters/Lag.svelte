@@ -1,6 +1,6 @@
 <!-- Draws the race between a read and the replication lag: first for one trial's replicas, and then for every trial. -->
 <script module lang="ts">
-    export const parts = ['example', 'lags', 'batch'];
+    export const parts = ['example', 'lags', 'batch', 'heights'];
 </script>
 
 <script lang="ts">
@@ -10,7 +10,7 @@
     import type { Quorum } from '../quorum';
     import { exampleTrial, lagTrials } from './lag';
 
-    let { state: s, at, width, height, nameOf }: PictureProps<Quorum> = $props();
+    let { state: s, at, width, height, show, nameOf }: PictureProps<Quorum> = $props();
     const spanNs = 750e6;
     const ticks = [0, 250e6, 500e6];
     const { font, page } = $derived(pictureScale(width, height));
@@ -25,18 +25,22 @@
     const left = $derived(page.x + font * 4.6);
     const x = (ns: number): number => left + (page.x + page.w - left) * Math.min(1, ns / spanNs);
     const top = $derived(page.y + font * 3);
-    const pitch = $derived((page.h * 0.46 - font * 4.4) / 3);
+    const pitch = $derived((page.h * (show.has('batch') ? 0.46 : 0.8) - font * 4.4) / 3);
     const chartTop = $derived(page.y + page.h * 0.5);
-    const base = $derived(page.y + page.h - font * 1.6);
+    const base = $derived(page.y + page.h - font * 3.2);
+    // The lags would answer the chapter's question, so the bars start out equally tall.
+    const hasHeights = $derived(show.has('heights'));
     const panelWidth = $derived((page.x + page.w - left) / 3);
     const barHeight = (ns: number): number => (base - chartTop - font * 4.4) * Math.min(1, ns / spanNs);
 </script>
 
 <svg class="picture" {width} {height}>
     <g font-size={font}>
-        <text class="strong" x={page.x} y={page.y + font}>One write, followed by one read</text>
+        <text class="strong" x={page.x} y={page.y + font}
+            >One write{show.has('example') ? ', followed by one read' : ''}</text
+        >
         {#if example}
-            {@const readX = x(example.freshest.readAfter ?? 0)}
+            {@const readX = x(Math.max(...example.replicas.map(({ readAfter }) => readAfter ?? 0)))}
             {#each example.replicas as { node, lag, isPending, readAfter, hadWrite }, i (node)}
                 {@const [y, size] = [top + pitch * (i + 0.5), pitch * 0.8]}
                 {@const [start, stop] = [x(lag), x(spanNs)]}
@@ -44,42 +48,52 @@
                     <text x={page.x} y={y + font * 0.35}>replica {nameOf(node)}</text>
                     <rect class="lagging" x={left} y={y - size / 2} width={start - left} height={size} />
                     {#if start - left > font * 7}
-                        <text class="strong" x={left + font * 1.3} y={y + font * 0.35}>lagging</text>
+                        <text class="strong" x={left + font * 1.3} y={y + font * 0.35}
+                            >{show.has('lags') ? `lag: ${roundDuration(lag)}` : 'old value'}</text
+                        >
                     {/if}
                     {#if !isPending}
                         <rect class="stored" x={start} y={y - size / 2} width={stop - start} height={size} />
                         {#if stop - start > font * 7}
-                            <text class="strong" x={stop - 6} y={y + font * 0.35} text-anchor="end">has the write</text>
+                            <text class="strong" x={stop - 6} y={y + font * 0.35} text-anchor="end"
+                                >{lag > 0 ? 'has the write' : 'stored the write and sent an ack'}</text
+                            >
                         {/if}
                     {/if}
-                    {#if readAfter !== undefined}<circle
-                            class:stale={!hadWrite}
-                            cx={x(readAfter)}
-                            cy={y}
-                            r={font * 0.5}
-                        />{/if}
                 </g>
+                {#if readAfter !== undefined && show.has('example')}
+                    <path class="read" d="M{x(readAfter)} {top - font * 1.2}V{y}" />
+                    <circle class:stale={!hadWrite} cx={x(readAfter)} cy={y} r={font * 0.5} />
+                {/if}
             {/each}
             {@const asked = example.replicas.flatMap(({ node, readAfter }) =>
                 readAfter === undefined ? [] : nameOf(node),
             )}
-            <path class="read" d="M{readX} {top - font * 1.2}V{top + 3 * pitch}" />
-            <text class="freshness" class:stale={example.stale} x={readX + 6} y={top - font * 0.4}
-                >read from {asked.join(' and ')}: {example.stale ? 'stale' : 'up to date'}</text
-            >
+            {#if show.has('example')}
+                <text class="freshness" class:stale={example.stale} x={readX + 6} y={top - font * 0.5}
+                    >{asked.join(' and ')} replied first: {example.stale ? 'stale' : 'up to date'}</text
+                >
+            {/if}
         {/if}
         {#each ticks as ns (ns)}
-            <text x={x(ns)} y={top + 3 * pitch + font * 1.1} text-anchor="middle"
+            <text x={x(ns)} y={top + 3 * pitch + font * 1.3} text-anchor="middle"
                 >{ns ? `+${roundDuration(ns)}` : 'acknowledged'}</text
             >
-            <text x={left - 8} y={base - barHeight(ns) + font * 0.35} text-anchor="end">{roundDuration(ns)}</text>
-            <path d="M{left} {base - barHeight(ns)}H{page.x + page.w}" stroke="var(--line)" />
+            {#if hasHeights}
+                <text x={left - 14} y={base - barHeight(ns) + font * 0.35} text-anchor="end">{roundDuration(ns)}</text>
+                <path d="M{left} {base - barHeight(ns)}H{page.x + page.w}" stroke="var(--line)" />
+            {/if}
         {/each}
 
-        <text class="strong" x={page.x} y={chartTop + font}
-            >One bar per read: the lag of the freshest replica that it used</text
-        >
-        {#each batches as { w, r, wait, trials }, i (i)}
+        {#if show.has('batch')}
+            <text class="strong" x={page.x} y={chartTop + font}
+                >Each bar is one read{hasHeights ? ', as tall as its freshest replica’s lag' : ''}.</text
+            >
+        {/if}
+        {#if hasHeights}
+            <text x={page.x} y={page.y + page.h}>Gray: the slowest replica’s lag. Dotted: the lag continues.</text>
+        {/if}
+        {#each show.has('batch') ? batches : [] as { w, r, wait, trials }, i (i)}
             {@const inner = panelWidth - font * 0.8}
             {@const step = inner / Math.max(30, trials.length)}
             {@const staleReads = trials.filter(({ stale }) => stale).length}
@@ -91,8 +105,10 @@
             >
                 <text y={chartTop + font * 2.7}>W = {w}, R = {r}</text>
                 <text y={chartTop + font * 3.9}>{wait ? `wait ${wait} ms` : 'no wait'}</text>
-                {#each trials.toSorted((a, b) => a.freshest.lag - b.freshest.lag) as { stale, freshest }, k (k)}
-                    {@const size = barHeight(freshest.lag)}
+                {#each trials.toSorted((a, b) => a.freshest.lag - b.freshest.lag) as { stale, freshest, replicas }, k (k)}
+                    {@const size = barHeight(hasHeights ? freshest.lag : spanNs)}
+                    {@const slowest = barHeight(Math.max(...replicas.map(({ lag }) => lag)))}
+                    <rect x={k * step} y={base - slowest} width={step * 0.75} height={slowest} fill="var(--line-2)" />
                     <rect
                         class="lag-bar"
                         class:stale
@@ -101,12 +117,14 @@
                         width={step * 0.75}
                         height={size + 4}
                     />
-                    {#if freshest.isPending || freshest.lag > spanNs}
+                    {#if hasHeights && (freshest.isPending || freshest.lag > spanNs)}
                         <path class="unfinished" d="M{(k + 0.375) * step} {base - size}v{-font}" />
                     {/if}
                 {/each}
-                <path class="read" d="M0 {readY}h{inner}" />
-                <text class="halo" style:fill="var(--k-request)" y={readY - 6}>read</text>
+                {#if hasHeights}
+                    <path class="read" d="M0 {readY}h{inner}" />
+                    <text class="halo" style:fill="var(--k-request)" y={readY - 6}>read</text>
+                {/if}
                 <text class="freshness" class:stale={staleReads > 0} y={base + font * 1.4}
                     >{staleReads} of {trials.length} stale</text
                 >

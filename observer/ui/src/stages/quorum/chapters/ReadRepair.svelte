@@ -1,4 +1,4 @@
-<!-- Draws a slow write and the reads that overlap it. Each read shows the replies in its quorum, and any write-back. -->
+<!-- Draws an unfinished write and the reads that overlap it. Each read shows the replies in its quorum, and any write-back. -->
 <script module lang="ts">
     export const parts = [
         'later-reads', // Leaves out the write and the first two reads.
@@ -8,6 +8,7 @@
 
 <script lang="ts">
     import type { PictureProps } from '../../../walk/picture';
+    import { isCut } from '../../shared/links';
     import { pictureScale } from '../../shared/scale';
     import type { Column, Row, Tone } from '../../shared/sequence';
     import SequenceDiagram from '../../shared/SequenceDiagram.svelte';
@@ -18,7 +19,8 @@
     const { font, page } = $derived(pictureScale(width, height));
     const isLater = $derived(show.has('later-reads'));
     const write = $derived(latestWrite(s));
-    const readsOf = (state: Quorum): Request[] => state.requests.filter((request) => !request.write);
+    const readsOf = (state: Quorum): Request[] =>
+        state.requests.filter((request) => !request.write && request.key === s.focus.key);
     const reads = $derived(readsOf(s));
     const toneOf = (version: number): Tone => (version > 1 ? 'good' : 'plain');
 
@@ -27,7 +29,7 @@
             const { request: trip, reply } = tripsOf(request, leg);
             if (!trip) return [];
             const sent: Row = {
-                trip,
+                trip: { ...trip, lost: !leg.arrived && isCut(s.cuts, trip.from, trip.to) },
                 label: `write ${versionLabel(request.writes)}`,
                 tone: 'good',
                 recolors: leg.done > 0,
@@ -61,7 +63,10 @@
             tone: reads.slice(0, index).some((earlier) => earlier.writes > read.writes) ? 'bad' : 'request',
             subject: 'results',
         };
-        return [...replies, ...repairs, ...(read.finishedAt ? [result] : [])];
+        const event = read.exchanges[0]?.requestEvent;
+        const label = `read ${index + 1} asks ${read.exchanges.length} replicas`;
+        const asked: Row[] = event ? [{ node: read.coordinator, event, label, tone: 'plain' }] : [];
+        return [...asked, ...replies, ...repairs, ...(read.finishedAt ? [result] : [])];
     }
 
     function replicaColumn(node: number): Column {
@@ -83,7 +88,12 @@
         const client = { life: 'running', tone: 'request' } as const;
         const acks = write ? `${countReplies(s, write)} of ${write.needed} acks` : '';
         return [
-            { ...client, node: writer, name: 'writer', status: [write?.finishedAt ? 'done' : 'waiting', acks] },
+            {
+                ...client,
+                node: writer,
+                name: 'writer',
+                status: [write?.failed ? 'timed out' : write?.finishedAt ? 'done' : 'waiting', acks],
+            },
             ...replicaNodes(s).map(replicaColumn),
             { ...client, node: reader, name: 'reader', status: ['reads use', `${s.settings.r} replies`] },
         ];
@@ -102,7 +112,7 @@
         title="{isLater ? 'With' : 'Without'} read repair"
         {columns}
         {rows}
-        expectedRows={10}
+        expectedRows={12}
         {at}
         box={page}
         {font}

@@ -7,6 +7,7 @@
 
     export const parts = [
         ...['reader', 'quorums', 'overlap', 'sizes', 'rule', 'history', 'single-copy'], // parts of the cluster diagram
+        'no-writer',
         ...['trials', 'tradeoff', 'write-all'], // parts of the results table
         // Places that a caption can point at.
         ...['replicas', 'last', 'writer', 'write', 'read', 'small', 'row1', 'row2', 'row3'],
@@ -22,6 +23,7 @@
         taskButtons: (s) => requestButtons(s, true),
         aboveDetails: true,
         minHeight: () => 240,
+        minWidth: 280,
         labelsProcesses: true,
     };
 </script>

@@ -1,6 +1,7 @@
 <!-- Draws a table that compares quorum sizes, with one column of measured results for each choice of W and R. -->
 <script lang="ts">
-    import { quorumSizeLabel, type Batch, type Quorum } from '../quorum';
+    import type { Batch, Quorum } from '../quorum';
+    import { meanReplyTimes } from '../scene';
     import type { Table } from './layout';
 
     interface Props {
@@ -13,7 +14,6 @@
     interface Cell {
         text: string;
         tone: 'strong' | 'good' | 'bad';
-        bar?: number; // the latency that the bar shows, in nanoseconds
         caveat?: string;
     }
 
@@ -30,15 +30,12 @@
     const column = $derived(width / 3);
     const top = $derived(font * 5.8);
     const pitch = $derived(Math.min(font * 6.8, (height - top - font * 1.8) / 4));
-    const longest = $derived(Math.max(1, ...Object.values(s.writeLatency).map(({ sum, writes }) => sum / writes)));
+    const rowTops = [0, 1.25, 2.5, 3.15]; // The latencies need more room than the other rows.
+    const longest = $derived(Math.max(1, ...batches.flatMap((batch) => meanReplyTimes(s, batch, true))));
 
     const columnTitle = (w: number): string => (w === n ? 'Write all' : 2 * w > n ? 'Majorities' : 'Small quorums');
-    const latencyCell = (ns: number): Cell => ({ text: `${Math.round(ns / 1e6)} ms`, tone: 'strong', bar: ns });
-
-    function writeLatency({ w }: Batch): Cell {
-        const took = s.writeLatency[quorumSizeLabel(w, n)];
-        return latencyCell(took ? took.sum / took.writes : 0);
-    }
+    const latencyCell = (ns: number): Cell => ({ text: `${Math.round(ns / 1e6)} ms`, tone: 'strong' });
+    const writeLatency = (batch: Batch): Cell => latencyCell(meanReplyTimes(s, batch, true)[batch.w - 1] ?? 0);
 
     function staleReadsCell({ stale }: Batch): Cell {
         const count = stale.filter(Boolean).length;
@@ -59,9 +56,9 @@
 </script>
 
 <g font-size={font}>
-    <text x={left} y={font * 1.2}>Measured on {n} replicas with artificial delays</text>
+    <text x={left} y={font * 1.2}>Bars are mean reply times. Requests wait for the solid ones.</text>
     <text x={left} y={top + rows.length * pitch + font * 1.3} font-size={Math.max(12, font * 0.9)}
-        >*Predicted, not measured</text
+        >*Predicted. The rest is measured, with artificial delays.</text
     >
     {#each batches as batch, i (i)}
         {@const x = left + i * column + font * 0.6}
@@ -80,21 +77,38 @@
             ><tspan class="write">W = {batch.w}</tspan>, <tspan class="read">R = {batch.r}</tspan></text
         >
         {#each rows as { name, side, cellOf }, row (name)}
-            {@const { text, tone, bar, caveat } = cellOf(batch)}
-            {@const y = top + row * pitch}
+            {@const { text, tone, caveat } = cellOf(batch)}
+            {@const y = top + (rowTops[row] ?? 0) * pitch}
             <path class="wire" d={`M${x} ${y}h${inner}`} />
-            <text {x} y={y + pitch * 0.28} font-size={Math.max(12, font * 0.9)}>{name}</text>
-            <text class={tone} {x} y={y + pitch * 0.6} font-size={font * 1.25}>{text}</text>
-            {#if caveat}<text class="bad" {x} y={y + pitch * 0.86} font-size={Math.max(12, font * 0.9)}>{caveat}</text
+            <text {x} y={y + pitch * 0.24} font-size={Math.max(12, font * 0.9)}>{name}</text>
+            <text class={tone} {x} y={y + pitch * 0.52} font-size={font * 1.25}>{text}</text>
+            {#if caveat}<text class="bad" {x} y={y + pitch * 0.75} font-size={Math.max(12, font * 0.9)}>{caveat}</text
                 >{/if}
-            {#if bar !== undefined}
-                <rect
-                    class={`latency ${side}`}
-                    {x}
-                    y={y + pitch * 0.7}
-                    width={inner * Math.min(1, bar / longest)}
-                    height={pitch * 0.16}
-                />
+            {#if side}
+                {@const needed = side === 'write' ? batch.w : batch.r}
+                {@const step = (pitch * 0.57) / n}
+                {#each meanReplyTimes(s, batch, side === 'write') as ns, k (k)}
+                    {@const length = (inner - font * 2) * Math.min(1, ns / longest)}
+                    {@const barY = y + pitch * 0.63 + k * step}
+                    <text {x} y={barY + step * 0.7} font-size={Math.max(12, font * 0.8)}
+                        >{['1st', '2nd', '3rd'][k]}</text
+                    >
+                    <rect
+                        class="latency {side}"
+                        x={x + font * 2}
+                        y={barY}
+                        width={length}
+                        height={step * 0.75}
+                        opacity={k < needed ? 1 : 0.2}
+                    />
+                    {#if k + 1 === needed}
+                        <path
+                            d="M{x + font * 2 + length} {y + pitch * 0.6}v{pitch * 0.58}"
+                            stroke="var(--ink)"
+                            stroke-width="2"
+                        />
+                    {/if}
+                {/each}
             {/if}
         {/each}
     {/each}
