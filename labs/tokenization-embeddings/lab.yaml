@@ -9,7 +9,6 @@ seconds: 99
 seed: 5
 strip: hide
 chapters: [typos-and-languages, word2vec]
-unlisted: [vocabulary-size]
 
 terms:
   - {name: token, say: "The unit of text that a model reads. It can be a word, part of a word or a single byte. A token often includes the space before it, which is drawn as ␣.", words: [tokens]}

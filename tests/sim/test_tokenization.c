@@ -303,32 +303,12 @@ static void token_counts_match_tiktoken(void **state)
         assert_int_equal(figure_command(2, argv), 0);
 }
 
-static void the_mix_decides_which_pair_merges_first(void **state)
-{
-    (void)state;
-    static const struct {
-        const char *command, *token;
-        uint64_t count;
-    } mixes[] = {{"set n1 'text=ab.|cd.' mix=31", "ab", 3}, {"set n1 mix=02", "cd", 2}};
-    struct seen *s = start_module(NULL);
-    for (size_t i = 0; i < sizeof mixes / sizeof mixes[0]; i++) {
-        figure_give(s->cluster, mixes[i].command);
-        Tokenization__Join *merge =
-            run_and_get_trace(s, "do n1 learn 1", 100, &tokenization__join__descriptor);
-        assert_memory_equal(merge->piece.data, mixes[i].token, 2);
-        assert_int_equal(merge->count, mixes[i].count);
-        tokenization__join__free_unpacked(merge, NULL);
-    }
-    stop_module(s);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_injected_bugs_cause_violations),
         cmocka_unit_test(a_rerun_is_identical_and_needs_the_same_files),
         cmocka_unit_test(training_works_on_a_custom_text),
-        cmocka_unit_test(the_mix_decides_which_pair_merges_first),
         cmocka_unit_test(pretrained_vectors_solve_analogies),
         cmocka_unit_test(token_counts_match_tiktoken),
     };

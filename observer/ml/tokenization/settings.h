@@ -2,7 +2,6 @@
 #ifndef ORRERY_ML_TOKENIZATION_SETTINGS_H
 #define ORRERY_ML_TOKENIZATION_SETTINGS_H
 
-#include "core/core.h"
 #include "tokenization.pb-c.h"
 
 #include <stdbool.h>
@@ -11,7 +10,5 @@ enum { TEXT_MAX = 64 << 10, WATCH_MAX = 100, BURST_MAX = 20 };
 
 void tokenization_defaults(ProtobufCMessage *settings);
 bool tokenization_validate_settings(const ProtobufCMessage *settings, char *why, size_t size);
-/* Returns `text` with its parts repeated as `mix` says. The result is valid during this step. */
-const char *tokenization_mixed_text(const Tokenization__Settings *s, struct out *out);
 
 #endif

@@ -563,8 +563,7 @@ static void handle_command(struct module *m, const struct input *in, struct out 
 static void apply_settings(struct module *m, const Tokenization__Settings *s, nsec now,
                            struct out *out)
 {
-    const char *mixed = tokenization_mixed_text(s, out);
-    bool text = !m->text || strcmp(m->text, mixed) != 0, list = m->settings.list != s->list;
+    bool text = !m->text || strcmp(m->text, s->text) != 0, list = m->settings.list != s->list;
     bool watch = strcmp(m->watch, s->watch) != 0;
     copy_settings(m, s);
     if (text || list) {
@@ -580,7 +579,7 @@ static void apply_settings(struct module *m, const Tokenization__Settings *s, ns
         request_vocabulary(m, now, out);
     }
     if (text)
-        set_training_text(m, mixed, now, out);
+        set_training_text(m, s->text, now, out);
     if (s->read || (watch && m->reader.step != READER_NONE))
         request_embeddings(m, JOB_TRAIN, now, out);
     m->read_until = m->reader.embeddings.read + TRAIN_LIMIT;

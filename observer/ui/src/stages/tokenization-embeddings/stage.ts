@@ -5,5 +5,4 @@ export default stage({
     reducer: async () => (await import('./tokenization')).tokenization,
     view: () => import('./Tokenization.svelte'),
     picture: () => import('./picture/Picture.svelte'),
-    drawings: { 'own-vocabulary': () => import('./chapters/Vocabulary.svelte') },
 });

@@ -118,7 +118,7 @@ export interface Tokenization {
 }
 
 const vocabularyNames = ['cl100k', 'r50k', 'o200k', 'the locally learned vocabulary'];
-const maxMerges = 150;
+const maxMerges = 40;
 const [maxLabels, maxSnapshotTokens] = [10, 5];
 
 export const initial: Tokenization = {
