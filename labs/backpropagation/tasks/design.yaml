@@ -16,7 +16,7 @@ task:
       - story: A deep network should detect faulty welds, but it gives every weld the same label.
         answer: vanishing
         values: [data=circles, old_activation=sigmoid, old_layers=4, old_width=4, "hidden=4,4,4,4", old_rate=0.3, best_activation=tanh]
-      - story: A small sensor must recognize normal readings, but it cannot enclose them.
+      - story: A small sensor must tell normal readings from abnormal ones, but it misses many.
         answer: narrow
         values: [data=circles, old_activation=tanh, old_layers=2, old_width=2, "hidden=2,2", old_rate=0.3, budget=10, best_width=4]
       - story: A fraud detector was trained in a hurry, and its predictions are useless.
@@ -49,6 +49,8 @@ task:
       - The failed run used **$old_layers layers** of width **$old_width**, the **$old_activation** activation and a learning rate of **$old_rate**.
       - Each test trains a new network for 300 updates.
       - A sigmoid’s slope is at most ¼, and tanh’s is at most 1. ReLU’s slope is 1 for positive sums and 0 otherwise.
+      - if: $answer = vanishing and $activation = sigmoid and $layers < $old_layers
+        say: Fewer layers do pass back more gradient, but sigmoids still learn too slowly at this rate.
     invalid:
       - {if: $answer = deep and $activation != sigmoid, say: This chip can compute only sigmoids. Change another setting.}
       - {if: $activation = linear and $rate = 10, say: "Nothing limits a linear layer’s output, so a rate of 10 can overflow at once. Try another change."}
@@ -93,7 +95,7 @@ task:
   conditions:
     - text: The network mislabels at most 10 of the 200 points
       check: "{trained.mistakes} <= 10"
-      found: It mislabels {trained.mistakes|point|points}. Layer 1 got {trained.fade as percent} as much gradient as the output.
+      found: It mislabels {trained.mistakes|point|points}, compared with {failed.mistakes} in the failed run.
       headline: The network still mislabels {trained.mistakes|point|points}.
       hint: Does the gradient reach the first layer? Does the loss jump, or fall too slowly? Can the first layer’s lines form the boundary that you need?
       taught_by: step 3
