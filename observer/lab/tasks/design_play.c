@@ -96,9 +96,15 @@ static bool is_allowed(struct play *p)
 static bool load_for_action(struct play *p, bool *tests)
 {
     Orrery__DesignAsk__Action action = p->ask->action;
-    *tests = action != DESIGN_ACTION(PREVIEW);
-    if (action == DESIGN_ACTION(PREVIEW) || action == DESIGN_ACTION(TEST))
-        return load(p, p->ask->settings, p->ask->n_settings);
+    *tests = true;
+    if (action == DESIGN_ACTION(PREVIEW) || action == DESIGN_ACTION(TEST)) {
+        if (!load(p, p->ask->settings, p->ask->n_settings))
+            return false;
+        /* Once a situation has been tested, a preview shows the result too. */
+        *tests = action == DESIGN_ACTION(TEST) || find_latest_test(p) ||
+                 p->progress.situations[p->situation].forfeited;
+        return true;
+    }
     if (!load(p, NULL, 0) || !is_allowed(p))
         return false;
     const Orrery__TaskScript *solution = p->file.lab->task->solution;
@@ -120,7 +126,7 @@ static void record_action(struct play *p, Orrery__DesignState *state)
     Orrery__TaskAttempt attempt = ORRERY__TASK_ATTEMPT__INIT;
     Orrery__DesignWork work = ORRERY__DESIGN_WORK__INIT;
     char *summary = design_summarize_settings(lab->task);
-    if (action == DESIGN_ACTION(TEST)) {
+    if (action == DESIGN_ACTION(TEST) || action == DESIGN_ACTION(PREVIEW)) {
         attempt = *state->result->attempt;
         entry.mine = summary;
         entry.measured = state->headline;
@@ -165,6 +171,15 @@ static void add_progress(const struct play *p, Orrery__DesignState *state)
         MESSAGE_APPEND(state, worked_solution, must_copy(design->worked_solution[i]->say));
 }
 
+/* A preview earns no credit, because the learner may be on the way to different settings. */
+static bool is_recorded(const struct play *p, const Orrery__DesignState *state)
+{
+    const struct situation_progress *here = &p->progress.situations[p->situation];
+    if (p->ask->action != DESIGN_ACTION(PREVIEW))
+        return p->ask->action != DESIGN_ACTION(OPEN);
+    return state->tested && (!state->result->attempt->passed || here->solved || here->forfeited);
+}
+
 static Orrery__DesignState *act(struct play *p, const char *recording)
 {
     bool tests;
@@ -178,7 +193,7 @@ static Orrery__DesignState *act(struct play *p, const char *recording)
         return NULL;
     if (p->ask->action != DESIGN_ACTION(HINT))
         message_set_text(&state->hint, "");
-    if (p->ask->action != DESIGN_ACTION(OPEN) && p->ask->action != DESIGN_ACTION(PREVIEW))
+    if (is_recorded(p, state))
         record_action(p, state);
     add_progress(p, state);
     return state;

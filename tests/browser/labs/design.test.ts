@@ -64,6 +64,8 @@ it('completes a lab with a miss and a restart, and grades the hand-in', async ()
     await page.getByRole('row', { name: /Test 1.*750 ms/ }).waitFor();
     await page.keyboard.press('ArrowRight');
     await verdict(page, passes);
+    await page.getByText('0 of 2 situations solved').waitFor(); // Passing through a good design earns nothing.
+    await button(page, 'Submit my design').press('Enter');
     await button(page, 'Next situation').press('Enter');
     await page.getByText('A search service').waitFor();
     await chooseDesign(page, ['interval_ms=200', 'timeout_ms=1700']);

@@ -160,7 +160,7 @@ describe('tasks', () => {
 
     it('fit a phone', async () => {
         const { page, complaints } = await open(browser, hand, 'light');
-        await visit(page, own.address, '#/exercises');
+        await visit(page, own.address, `#/exercises?item=${tune}:1`);
         await page.getByRole('link', { name: /Detect quickly/ }).waitFor();
         await expectDrawn(page, 'exercises-phone');
         expect(await axe(page)).toEqual([]);

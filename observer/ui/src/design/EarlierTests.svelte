@@ -1,11 +1,18 @@
-<!-- The settings and results of the tests before the latest one, newest first. -->
+<!-- The settings and results of the tests before the one on the screen, newest first. -->
 <script lang="ts">
     import type { DesignState } from '../wire/gen/design_pb';
 
     let { state }: { state: DesignState } = $props();
 
     const testsShown = 3;
-    const tests = $derived([...(state.progress?.tests ?? []).entries()].slice(0, -1).slice(-testsShown).reverse());
+    const all = $derived(state.progress?.tests ?? []);
+    const showsLatest = $derived(all.at(-1)?.attempt?.settings.join() === state.result?.settings.join());
+    const tests = $derived(
+        [...all.entries()]
+            .slice(0, showsLatest ? -1 : undefined)
+            .slice(-testsShown)
+            .reverse(),
+    );
 </script>
 
 {#if tests.length > 0}

@@ -32,6 +32,8 @@
 
 {#if progress.checking}
     <p>Work out your design before you test it. If it fails, you can keep testing as usual.</p>
+{:else if problem.awaitsSubmission}
+    <p class="advice">If this is the design that you want, submit it to solve the situation.</p>
 {:else if (progress.solved || progress.forfeited) && !problem.isPlaying}
     {#if progress.firstTry}<p class="earned">You were right on the first try.</p>{/if}
     {#if progress.complete}<p>{state.result?.lesson}</p>

@@ -8,6 +8,7 @@
     let { problem, state }: { problem: Problem; state: DesignState } = $props();
 
     const maxButtons = 7;
+    const canSubmit = $derived(problem.isEdited || !state.tested || problem.awaitsSubmission);
 
     /** Returns the values that get a button each, or none if the dial needs a slider. */
     function optionsOf({ choices, min, max, step }: TaskDial): string[] {
@@ -27,7 +28,7 @@
         // On a phone, the result appears below the form.
         event.currentTarget.scrollIntoView();
         if (!event.currentTarget.checkValidity()) change(event);
-        else if (problem.isEdited || !state.tested) problem.act(Action.TEST);
+        else if (canSubmit) problem.act(Action.TEST);
     }
 </script>
 
@@ -56,7 +57,9 @@
     {/each}
     <p>
         <small>{state.progress?.checking ? 'You have one try.' : 'Test as often as you like.'}</small>
-        <button class="b" class:pri={problem.isEdited || !state.tested} type="submit">Test my design</button>
+        <button class="b" class:pri={canSubmit} type="submit"
+            >{problem.awaitsSubmission ? 'Submit my design' : 'Test my design'}</button
+        >
     </p>
 </form>
 

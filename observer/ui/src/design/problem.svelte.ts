@@ -40,6 +40,12 @@ export class Problem {
         readonly review: TaskAttempt | undefined,
     ) {}
 
+    /** Whether the settings have passed a preview, which does not count until the learner submits them. */
+    get awaitsSubmission(): boolean {
+        const { solved, forfeited } = this.state?.progress ?? {};
+        return this.isDecided && !this.hasFailed && !solved && !forfeited && !this.review;
+    }
+
     /** The share of a panel that has been drawn. The panels play one after another, and bars take the least time. */
     shareOf(panel: number): number {
         const weights = (this.state?.evidence ?? []).map((data) => (data.panel?.bars.length ? 1 : 5));
@@ -70,7 +76,7 @@ export class Problem {
     commit(): void {
         this.cancelTest();
         if (!this.isEdited && this.pending === 0) return;
-        if (this.state?.tested) this.timer = setTimeout(() => this.act(Action.TEST), settleMs);
+        if (this.state?.tested) this.timer = setTimeout(() => this.act(Action.PREVIEW), settleMs);
         else this.act(Action.PREVIEW);
     }
 
