@@ -84,7 +84,7 @@ it('takes a click on a node, offers a chapter after a wrong answer, and keeps te
 });
 
 it('recomputes the softmax when the reader changes the number of entries', async () => {
-    const { page, complaints } = await open(browser, desk, 'light');
+    const { page, complaints } = await open(browser, desk, 'light', 'no-preference');
     await visit(page, own.address, '#/lab/attention/chapter/scaling/sim');
     await walk(page);
     const picture = page.locator('.drawn');
