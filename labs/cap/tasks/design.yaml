@@ -3,7 +3,11 @@ promise: Choose between AP and CP, and place the replicas so that the right clie
 
 # East has the first replicas, West the next ones, and Central the rest.
 groups:
-  - {name: replicas, protocol: cap, count: $total, settings: [mode=$mode, timeout_ms=300, retry_ms=60000]}
+  - name: replicas
+    protocol: cap
+    count: $total
+    roles: [{name: replica 1}, {name: replica 2}, {name: replica 3}, {name: replica 4}, {name: replica 5}, {name: replica 6}, {name: replica 7}, {name: replica 8}, {name: replica 9}]
+    settings: [mode=$mode, timeout_ms=300, retry_ms=60000]
 
 task:
   kind: tune
