@@ -6,18 +6,7 @@
     export const parts = [
         ...['modulo', 'hashring', 'replicated', 'formula', 'remainders', 'owners', 'successor'],
         ...['moves', 'bars', 'before', 'requests', 'available', 'shares'],
-        ...[
-            'totals',
-            'versus',
-            'average',
-            'lookup',
-            'division',
-            'servers',
-            'bins',
-            'departed',
-            'coordinator',
-            'trials',
-        ],
+        ...['totals', 'versus', 'average', 'lookup', 'division', 'servers', 'departed', 'coordinator', 'trials'],
     ];
 
     const largestClusterSize = (s: Hashing): number =>
@@ -213,7 +202,6 @@
             {attempt}
             {sandbox}
             {network}
-            allowsBins={!!attempt || show.has('bins')}
         />{/if}
     {#each panels as { cluster, later, keys, marksMoves, head, body } (cluster.members[0])}
         {@const middle = head.x + head.w / 2}

@@ -16,22 +16,9 @@
     type Props = Pick<
         PictureProps<Hashing>,
         'state' | 'at' | 'width' | 'height' | 'nameOf' | 'beads' | 'onbead' | 'attempt' | 'sandbox'
-    > & { cluster: Cluster; network: ClusterState | undefined; allowsBins: boolean };
+    > & { cluster: Cluster; network: ClusterState | undefined };
 
-    let {
-        state: s,
-        at,
-        cluster,
-        network,
-        width,
-        height,
-        nameOf,
-        beads,
-        onbead,
-        attempt,
-        sandbox,
-        allowsBins,
-    }: Props = $props();
+    let { state: s, at, cluster, network, width, height, nameOf, beads, onbead, attempt, sandbox }: Props = $props();
     const dotsMax = 600; // With more keys than this, the picture shows an evenly spaced sample.
     const slowLinkNs = 100e6; // A lab's sandbox has a shorter delay on every link, which is not a fault.
 
@@ -94,7 +81,7 @@
             };
         }),
     );
-    const showsBins = $derived(allowsBins && usesModulo(cluster));
+    const showsBins = $derived(!!attempt && usesModulo(cluster));
 
     const box = $derived({
         x: narrow ? 0 : width * 0.03,
