@@ -2,4 +2,3 @@ title: "Replication: design problems"
 items:
   - {task: quorum/design, points: 3}
   - {task: cap/design, points: 3}
-  - {task: raft/design, points: 3}

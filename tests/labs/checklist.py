@@ -184,7 +184,7 @@ class LabFiles(OnNewMachine):
         os.environ["ORRERY_LABS"] = os.getcwd()
 
     def test_a_lab_needs_no_names_or_titles(self):
-        puzzles, names = r"  puzzles:\n(    .*\n)+", r"name: .*\n      title: .*\n(      (repeats|optional): .*\n)?      (?=goal)"
+        puzzles, names = r"  puzzles:\n(    .*\n)+", r"name: .*\n      title: .*\n(      repeats: .*\n)?      (?=goal)"
         self.write_own_lab(lambda text: re.sub(f"{puzzles}|{names}", "", text))
         items = checklist("mine")
         self.assertEqual(items["puzzle:mine/elect"]["title"], "Elect a leader")

@@ -6,6 +6,5 @@ export default stage({
     picture: () => import('./picture/Picture.svelte'),
     drawings: {
         'aligned-logs': () => import('./chapters/AlignedLogs.svelte'),
-        regions: () => import('./chapters/Regions.svelte'),
     },
 });
