@@ -138,7 +138,7 @@ class Teacher(OnNewMachine):
             ("rule: $r + $w > $n", "rule: r + $w > $n", "cannot evaluate"),
             ("lost=1, write_down=2, read_down=2, read_ms=30", "lost=1, read_down=2", "also passes situation 2"),
             ("puzzle two-crashes", "puzzle none", "taught_by is"),
-            ("can be slow or down", "can be $typo", "has no value"),
+            ("can be slow, unreachable or down", "can be $typo", "has no value"),
             ("kind: strip", "kind: pie", "strip, chart or picture"),
             ("to: last_ack", "to: never", "no earlier event"),
             ("receive Done, label", "receive Nothing, label", "Nothing"),
