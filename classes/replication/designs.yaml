@@ -1,4 +1,3 @@
 title: "Replication: design problems"
 items:
   - {task: quorum/design, points: 3}
-  - {task: cap/design, points: 3}

@@ -26,17 +26,14 @@ async function observerForTest(words: string[] = [], folder?: string): Promise<O
     return observer;
 }
 
-/** Does the only required experiment, first with Show me and then without help, and then the design problem. */
-async function completeLab(page: Page, observer: Observer): Promise<void> {
-    await page.getByText('Experiment 1 of 2').waitFor();
+/** Does an experiment, first with Show me and then without help. */
+async function solveExperiment(page: Page, number: number): Promise<void> {
+    await page.getByText(`Experiment ${number} of 2`).waitFor();
     await button(page, 'Show me').click();
-    await button(page, 'Experiment 1, shown').waitFor();
+    await button(page, `Experiment ${number}, shown`).waitFor();
     await page.locator('.starters button').first().click();
-    await button(page, 'Experiment 1, solved').waitFor();
-    await page.getByText('Experiment 1 of 2').waitFor();
-    await continueLink(page).click();
-    await solveDesign(page, observer);
-    await page.getByText('Lab complete.').waitFor();
+    await button(page, `Experiment ${number}, solved`).waitFor();
+    await page.getByText(`Experiment ${number} of 2`).waitFor();
 }
 
 async function solveFirstPuzzle(page: Page): Promise<void> {
@@ -71,7 +68,10 @@ it('completes a lab on real processes, with a restart on another port, and grade
     const { page, complaints } = await openPrivate(browser, desk, 'dark');
     await visitLive(page, second.address, '#/');
     await link(page, 'Continue: Experiment 1').click();
-    await completeLab(page, second);
+    await solveExperiment(page, 1);
+    await continueLink(page).click();
+    await solveDesign(page, second);
+    await page.getByText('Lab complete.').waitFor();
     await link(page, 'Review it or go further').click();
     await page.getByRole('term').getByText('Puzzle 1:').waitFor();
     await expectDrawn(page, 'path-overview', true);
@@ -105,7 +105,10 @@ it.runIf(site)('completes a lab of a course on the static site, on a phone', asy
     await continueLink(page).click();
     await solvePuzzles(page);
     await continueLink(page).click();
-    await completeLab(page, await observerForTest());
+    await solveExperiment(page, 1);
+    await continueLink(page).click();
+    await solveExperiment(page, 2);
+    await page.getByText('Lab complete.').waitFor();
     await link(page, /^Continue: Two-Phase Commit/i).waitFor();
     await button(page, /Checklist: (\d+) of \1 done/).click();
     await expectDrawn(page, 'path-phone');
