@@ -294,8 +294,9 @@ static void put_outlook(struct builder *b)
      * "recovered". The bug may have done damage that the incident does not show. */
     if (b->t->hides_bug && (o.state == STATE(TOLERATED) || o.state == STATE(RECOVERED)))
         o.state = STATE(DONE);
-    if (b->x->harm && (outlook_works(&o) || o.state == STATE(ENDED) || o.state == STATE(UNTESTED) ||
-                       (o.state == STATE(FAILED) && b->x->harm == FACT(DIVERGED))))
+    if (b->x->harm && !b->t->hides_bug &&
+        (outlook_works(&o) || o.state == STATE(ENDED) || o.state == STATE(UNTESTED) ||
+         (o.state == STATE(FAILED) && b->x->harm == FACT(DIVERGED))))
         o.state = STATE(HARMED);
     b->message.claims = allocate(b, o.n_claims * OPERATION_COUNT * sizeof(void *));
     for (size_t i = 0; i < o.n_claims && b->x->id == b->t->latest; i++)
