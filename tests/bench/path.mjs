@@ -50,7 +50,7 @@ async function complete(page, items) {
         const bytes = Buffer.from(toBinary(NotebookEntrySchema, create(NotebookEntrySchema, { ...entry, wallNs, version: '1.5.0' })));
         return `${crc32c(bytes).toString(16).padStart(8, '0')} ${bytes.toString('base64')}\n`;
     });
-    const file = join(folder, 'added.notebook');
+    const file = join(folder, `${written}.notebook`); // The page may still be reading the previous file.
     writeFileSync(file, lines.join(''));
     await page.evaluate(() => void (location.hash = '#/notebook'));
     if (!onSite) return orrery('notebook', '--add', file);
