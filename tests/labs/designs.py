@@ -109,6 +109,9 @@ class Learner(OnNewMachine):
         self.assertRegex(played.stdout, r"(?s)A read missed.*Hint: .*meets every requirement.*1 of 2.*photo site")
         self.assertIn("r cannot be '9'", played.stderr)
 
+    def test_the_terminal_names_choices_as_the_page_does(self):
+        self.assertIn("sticky for “Eager”", orrery("task", "consumer-groups/design", "--headless").stdout)
+
     def test_a_lab_that_was_completed_in_version_1_4_stays_complete(self):
         for lab in (path.parents[1].name for path in LABS.glob("*/tasks/design.yaml")):
             exercises = re.search(r"^exercises:\n(.*?)^\w", (LABS / lab / "lab.yaml").read_text(), re.M | re.S)[1]

@@ -7,6 +7,7 @@
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 enum { LINE_WIDTH = 79, GAUGE_WIDTH = 24 };
 
@@ -33,8 +34,11 @@ static void print_dial(const Orrery__TaskDial *dial)
 {
     struct buf line = {0};
     buf_printf(&line, "%s=%s (%s: ", dial->name, dial->start, dial->title);
-    for (size_t i = 0; i < dial->n_choices; i++)
+    for (size_t i = 0; i < dial->n_choices; i++) {
         buf_printf(&line, "%s%s", i ? ", " : "", dial->choices[i]);
+        if (i < dial->n_labels && strcasecmp(dial->labels[i], dial->choices[i]) != 0)
+            buf_printf(&line, " for “%s”", dial->labels[i]);
+    }
     if (!dial->n_choices)
         buf_printf(&line, "%.10g to %.10g%s%s, in steps of %.10g", dial->min, dial->max,
                    *dial->unit ? " " : "", dial->unit, dial->step > 0 ? dial->step : 1);
