@@ -52,12 +52,13 @@ beats:
       - {event: consumer.Began node=n1, after: run}
       - {event: consumer.Began node=n3, after: run, then: do n6 send - A - B - C - D}
       - {event: kafka.Fetched topic=clicks who=n1, after: start}
-      - {event: kafka.Bookmark group=commit-first offset=1, after: start}
+      - {event: kafka.Bookmark group=commit-first offset=1, after: start, as: early_commit}
       - {event: kafka.Heard, as: committed, then: "kill n1,n3"}
     within_ms: 20000
     tell:
       - {of: committed, at: consumer-1, pause: true, say: "Two groups read the same partition. Consumer 1 will commit offset 1 after it finishes record A."}
       - {of: committed, at: consumer-3, pause: true, say: "Consumer 3 is also working on A, but it has already committed offset 1."}
+    explain: early_commit
     shot: {to: committed, still: true}
 
 exercises:
@@ -91,4 +92,5 @@ exercises:
       - {of: crashed, at: crashed, pause: true, say: "Both consumers crash. The coordinator knows only what they committed."}
       - {of: replaced, at: resumed, pause: true, check: "{retried.offset} = 0 and {resumed.offset} = 1", say: "Consumer 2 starts again at A, but consumer 4 starts at B."}
       - {of: finished, at: skipped, pause: true, say: "**The group that committed first never processes A.** This is [at-most-once] delivery."}
+    explain: resumed
     shot: {from: crashed, to: finished, pace: 0.9}

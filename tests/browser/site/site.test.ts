@@ -171,6 +171,7 @@ describe.runIf(site !== '')('the static site', () => {
         await page.getByText('because the tab was closed').first().waitFor();
         await page.locator('.tapes .what a').first().click();
         await page.getByRole('button', { name: /^Details/ }).click();
+        await page.locator('main.stage svg').first().waitFor();
         await page.keyboard.press('l');
         await page.getByText('end of the recording').waitFor();
         await page.getByRole('article', { name: /^n3/ }).getByText('killed').first().waitFor();
