@@ -58,8 +58,7 @@ beats:
     tell:
       - {of: committed, at: consumer-1, pause: true, say: "Two groups read the same partition. Consumer 1 will commit offset 1 after it finishes record A."}
       - {of: committed, at: consumer-3, pause: true, say: "Consumer 3 is also working on A, but it has already committed offset 1."}
-    explain: early_commit
-    shot: {to: committed, still: true}
+    shot: {to: committed, still: true, explain: early_commit}
 
 exercises:
   - name: unfinished-record
@@ -92,5 +91,4 @@ exercises:
       - {of: crashed, at: crashed, pause: true, say: "Both consumers crash. The coordinator knows only what they committed."}
       - {of: replaced, at: resumed, pause: true, check: "{retried.offset} = 0 and {resumed.offset} = 1", say: "Consumer 2 starts again at A, but consumer 4 starts at B."}
       - {of: finished, at: skipped, pause: true, say: "**The group that committed first never processes A.** This is [at-most-once] delivery."}
-    explain: resumed
-    shot: {from: crashed, to: finished, pace: 0.9}
+    shot: {from: crashed, to: finished, pace: 0.9, explain: resumed}
