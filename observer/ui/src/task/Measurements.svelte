@@ -12,7 +12,10 @@
     {#if readouts}
         <dl class="measurements">
             {#each readouts(state, at, (node) => roleOf(lab, node) || `n${node}`) as { label, value, alarming }, i (i)}
-                <div><dt>{label}</dt><dd class:badtext={alarming}>{value}</dd></div>
+                <div>
+                    <dt>{label}</dt>
+                    <dd class:badtext={alarming}>{value}</dd>
+                </div>
             {/each}
         </dl>
     {/if}

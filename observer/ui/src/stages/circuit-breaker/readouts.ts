@@ -10,7 +10,8 @@ export const readouts: Readouts<Chains> = ({ samples }, at) => {
     const firstAttempts = calls.filter((call, i) => calls.findIndex(({ number }) => number === call.number) === i);
     const countRecent = (some: typeof calls): number => some.filter((call) => call.at > at - recentNs).length;
     const halfOpened = samples.findLast(({ row, breaker }) => row === 'breaker' && breaker === State.HALF_OPEN);
-    const trials = halfOpened && firstAttempts.filter((call) => call.at >= halfOpened.at && call.breaker === State.HALF_OPEN);
+    const trials =
+        halfOpened && firstAttempts.filter((call) => call.at >= halfOpened.at && call.breaker === State.HALF_OPEN);
     return [
         { label: 'New database calls in the last 5 s', value: countRecent(firstAttempts) },
         { label: 'Retries in the last 5 s', value: countRecent(calls) - countRecent(firstAttempts) },

@@ -7,7 +7,11 @@ export const readouts: Readouts<Hashing> = (s) => {
     const wrong = reads.filter(({ outcome }) => outcome === 'wrong');
     if (reads.length === 0) return [];
     return [
-        { label: 'Wrong reads with this ring', value: `${wrong.length} of ${reads.length}`, alarming: wrong.length > 0 },
+        {
+            label: 'Wrong reads with this ring',
+            value: `${wrong.length} of ${reads.length}`,
+            alarming: wrong.length > 0,
+        },
         ...wrong.slice(-1).map(({ key }) => ({ label: 'Latest wrong read', value: key, alarming: true })),
     ];
 };
