@@ -163,11 +163,21 @@ void condition_assess(const struct tracker *t, uint32_t node, struct condition *
     add_outcomes(t, node, into, SEVERITY_OF(FAILED), CAUSES_UNKNOWN);
 }
 
-bool condition_find_recurring(const struct tracker *t, uint32_t node, struct problem *into)
+static bool still_matters(const struct tracker *t, const struct outcome *o,
+                          const struct incident *undone)
+{
+    if (!undone)
+        return causes_in_effect(t, &o->causes);
+    return o->type->past && causes_contain(&o->causes, undone->id) &&
+           !causes_repaired(t, &o->causes);
+}
+
+bool condition_find_closed(const struct tracker *t, uint32_t node, const struct incident *undone,
+                           struct problem *into)
 {
     const struct outcome *o;
     for (size_t age = 0; (o = outcome_past(t, age)); age++) {
-        if (!o->type || !causes_in_effect(t, &o->causes))
+        if (!o->type || !still_matters(t, o, undone))
             continue;
         *into = problem_of(o);
         into->closed = true;
@@ -210,6 +220,7 @@ static void expand_text(const struct tracker *t, const struct problem *p, struct
 /* The stopped nodes among the causes. Index 1 holds those whose fault is still in effect. */
 struct stopped_nodes {
     node_set down[2], paused[2];
+    node_set exited; /* These nodes shut down after a disk error. */
 };
 
 /* Returns the cause's clause, which is empty if its nodes have been added to `stopped` instead. */
@@ -219,20 +230,18 @@ static struct clause describe_cause(const struct tracker *t, const struct cause 
     if (c->setting)
         return setting_cause_describe(t, c);
     const struct incident *x = incident_get(t, c->incident);
-    node_set exited = 0, listed = 0;
+    node_set listed = 0;
     FOR_NODES (node, x && x->verb == VERB(REMOVE) ? 0 : c->nodes) {
         const struct period *p = cause_period_at(t, c, node, node);
         if (!p || p->kind > NODE_IS_PAUSED)
             continue;
         listed |= node_bit(node);
         if (x && x->verb == VERB(DISK))
-            exited |= node_bit(node);
+            stopped->exited |= node_bit(node);
         else
             (p->kind == NODE_IS_DOWN ? stopped->down : stopped->paused)[!p->repair] |=
                 node_bit(node);
     }
-    if (exited)
-        return clause_of("%s shut down after a disk error", NAMES(t, exited));
     struct clause text = clause_of("%s", listed ? ""
                                          : x    ? x->action.text
                                                 : "there was an earlier fault");
@@ -250,7 +259,7 @@ static struct clause describe_stop(const struct tracker *t, node_set nodes, bool
 
 void causes_describe(const struct tracker *t, const struct causes *set, struct buf *into)
 {
-    enum { EXTRA_CLAUSES = 5 };
+    enum { EXTRA_CLAUSES = 6 };
     struct clause clauses[CAUSES_MAX + EXTRA_CLAUSES];
     struct stopped_nodes stopped = {0};
     size_t n = 0;
@@ -258,6 +267,8 @@ void causes_describe(const struct tracker *t, const struct causes *set, struct b
         clauses[n] = describe_cause(t, c, &stopped);
         n += *clauses[n].text && (!n || strcmp(clauses[n].text, clauses[n - 1].text) != 0);
     }
+    if (stopped.exited)
+        clauses[n++] = clause_of("%s shut down after a disk error", NAMES(t, stopped.exited));
     for (size_t lasts = 0; lasts < 2; lasts++) {
         if (stopped.down[lasts])
             clauses[n++] = describe_stop(t, stopped.down[lasts], lasts, "down");

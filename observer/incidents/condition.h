@@ -29,8 +29,10 @@ struct condition {
 
 /* If `node` is not 0, the result has only the problems that involve it. */
 void condition_assess(const struct tracker *t, uint32_t node, struct condition *into);
-/* Finds the newest closed outcome that may come back, because its causes are still in effect. */
-bool condition_find_recurring(const struct tracker *t, uint32_t node, struct problem *into);
+/* Finds the newest closed outcome that needed both `undone` and a cause that remains. If `undone`
+ * is NULL, it finds one that may come back, because all its causes remain. */
+bool condition_find_closed(const struct tracker *t, uint32_t node, const struct incident *undone,
+                           struct problem *into);
 /* Returns the causes of the problems that are at least this severe and still need a repair. */
 struct causes condition_causes(const struct condition *c, Orrery__OpenOutcome__Severity least);
 /* Returns a sentence such as "There is no leader, because n1 is down." The caller frees it. */

@@ -341,17 +341,28 @@ static void note_other_actions(struct selection *s)
 
 /* An outcome that comes and goes may be closed just now. It still leads the answer, unless the user
  * has changed the cluster since, for example by transferring the leadership. */
-static void add_recurring_problem(const struct selection *s, struct condition *c)
+static bool find_recurring_problem(const struct selection *s, struct problem *into)
+{
+    if (!condition_find_closed(s->t, s->node, NULL, into))
+        return false;
+    const struct incident *x = find_newest(s, is_effective_action);
+    return !x || x->root.ordinal <= into->event || (x->verb != VERB(DO) && x->kind != KIND(CHANGE));
+}
+
+/* If the latest action has ended an outcome by undoing one of its causes, the answer names them
+ * all. */
+static void add_closed_problem(const struct selection *s, struct condition *c,
+                               const struct incident *latest)
 {
     struct problem p;
-    if ((c->n && c->problems->standing == CAUSES_IN_EFFECT) || c->n == PROBLEMS_MAX ||
-        !condition_find_recurring(s->t, s->node, &p))
+    if ((c->n && c->problems->standing == CAUSES_IN_EFFECT) || c->n == PROBLEMS_MAX)
         return;
-    const struct incident *x = find_newest(s, is_effective_action);
-    if (x && x->root.ordinal > p.event && (x->verb == VERB(DO) || x->kind == KIND(CHANGE)))
-        return;
-    memmove(c->problems + 1, c->problems, c->n++ * sizeof p);
-    c->problems[0] = p;
+    const struct incident *undone = latest && !c->n ? find_undone(s->t, latest) : NULL;
+    if ((undone && condition_find_closed(s->t, s->node, undone, &p)) ||
+        find_recurring_problem(s, &p)) {
+        memmove(c->problems + 1, c->problems, c->n++ * sizeof p);
+        c->problems[0] = p;
+    }
 }
 
 Orrery__Why *explanation_of_present(struct tracker *t, uint32_t node)
@@ -365,8 +376,8 @@ Orrery__Why *explanation_of_present(struct tracker *t, uint32_t node)
     struct condition c;
     condition_assess(t, 0, &t->condition);
     condition_assess(t, node, &c);
-    add_recurring_problem(&s, &c);
     const struct incident *latest = find_newest(&s, is_action);
+    add_closed_problem(&s, &c, latest);
     add_turns(&s, &c, latest);
     note_problems(&s, &c);
     note_earlier_incidents(&s, latest);

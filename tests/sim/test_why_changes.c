@@ -81,7 +81,8 @@ static struct text explain(struct scene *s, uint64_t command, bool is_cause)
         append_line(&text, line);
     }
     expect_mention(text, PHRASE("Latest action (e%" PRIu64 ",", command), !is_cause);
-    assert_int_equal(cites(s, why, command), is_cause);
+    if (cites(s, why, command) != is_cause)
+        fail_msg("e%" PRIu64 " is %s:%s", command, is_cause ? "not blamed" : "blamed", text.all);
     orrery__why__free_unpacked(why, NULL);
     return text;
 }
@@ -228,6 +229,36 @@ static void a_setting_is_blamed_only_if_it_was_necessary(void **state)
         }
 }
 
+static void undoing_one_of_two_causes_leaves_both_in_the_explanation(void **state)
+{
+    (void)state;
+    static const struct {
+        const char *protocol, *fault, *setting, *remedies[2];
+    } cases[] = {
+        {"heartbeat",
+         "link n2 all --loss 4%",
+         "set all timeout_ms=300",
+         {"heal", "set all timeout_ms=3000"}},
+        {"quorum", "kill n1", "set all w=3", {"restart n1", "set all w=2"}},
+        {"twopc",
+         "link n1 n3 --delay 150ms",
+         "set n1 vote_timeout_ms=250",
+         {"heal", "set n1 vote_timeout_ms=2000"}},
+    };
+    for (size_t i = 0; i < COUNT_OF(cases); i++)
+        for (size_t k = 0; k < COUNT_OF(cases[i].remedies); k++) {
+            struct scene s;
+            start(&s, cases[i].protocol);
+            uint64_t fault = inject(&s, cases[i].fault, 500);
+            uint64_t setting = inject(&s, cases[i].setting, SETTLE_MS);
+            (void)inject(&s, cases[i].remedies[k], SETTLE_MS);
+            assert_string_equal(open_outcomes(&s).all, "");
+            expect_mention(explain(&s, fault, true), "Earlier, ", true);
+            (void)explain(&s, setting, true);
+            finish(&s);
+        }
+}
+
 int main(void)
 {
     const char *given = getenv("ORRERY_SEED");
@@ -238,6 +269,7 @@ int main(void)
         cmocka_unit_test(a_stale_read_stays_open_until_a_fresh_one),
         cmocka_unit_test(a_harmless_action_is_told_but_not_blamed),
         cmocka_unit_test(a_setting_is_blamed_only_if_it_was_necessary),
+        cmocka_unit_test(undoing_one_of_two_causes_leaves_both_in_the_explanation),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -6,13 +6,14 @@ enum { FAILED_CAMPAIGNS_MIN = 3, UNSTABLE_ELECTIONS_MIN = 3, STABLE_MS = 5000 };
 const struct outcome_type raft_failed_transfer = {
     SEVERITY_OF(CHANGED), "The leadership transfer to {subject} failed", .nature = OUTCOME_EVENT};
 const struct outcome_type raft_no_leader = {SEVERITY_OF(BLOCKED), "There is no leader",
-                                            .shared = true};
+                                            .shared = true, .past = "there was no leader"};
 static const struct outcome_type
     lost_leader = {SEVERITY_OF(NOTICED), "{nodes} stopped hearing from {subject}",
                    .nature = OUTCOME_SILENCE},
     failed_campaign = {SEVERITY_OF(NOTICED), "{nodes} cannot win an election", .shared = false},
     stepped_down = {SEVERITY_OF(NOTICED), "{nodes} stepped down", .nature = OUTCOME_EVENT},
-    unstable = {SEVERITY_OF(BLOCKED), "The nodes keep holding elections", .shared = true};
+    unstable = {SEVERITY_OF(BLOCKED), "The nodes keep holding elections", .shared = true,
+                .past = "the nodes kept holding elections"};
 
 struct causes raft_causes_of_no_majority(const struct tracker *t, struct raft_group group,
                                          struct wait wait)
