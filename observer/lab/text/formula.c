@@ -57,6 +57,13 @@ static double parse_arguments(struct parser *p, double (*combine)(double, double
     return value;
 }
 
+/* Keeps a rounding error from moving a value past the point at which floor, ceil or round jumps. */
+static double snap_to_half(double value)
+{
+    double nearest = round(2 * value) / 2;
+    return fabs(value - nearest) <= tolerance ? nearest : value;
+}
+
 static double parse_operand(struct parser *p)
 {
     static const struct {
@@ -65,7 +72,7 @@ static double parse_operand(struct parser *p)
     } functions[] = {{"abs", fabs}, {"floor", floor}, {"ceil", ceil}, {"round", round}};
     for (size_t i = 0; i < sizeof functions / sizeof *functions; i++)
         if (take(p, functions[i].name))
-            return functions[i].apply(parse_arguments(p, NULL));
+            return functions[i].apply(snap_to_half(parse_arguments(p, NULL)));
     if (take(p, "min"))
         return parse_arguments(p, fmin);
     if (take(p, "max"))

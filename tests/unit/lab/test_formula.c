@@ -20,6 +20,7 @@ static void arithmetic_has_the_usual_precedence(void **state)
     expect_expanded("$(2 + 3 * 4) $((2 + 3) * 4) $(8-2-1) $(8 / 2 / 2) $(1 - -2)", "14 20 5 2 3");
     expect_expanded("n$(max(1, 3, 2) + min(4, $(floor(2.9)))).", "n5.");
     expect_expanded("$(ceil(0.1)) $(round(2.5)) $(abs(-0.25)) $(-0)", "1 3 0.25 0");
+    expect_expanded("$(ceil(0.07 * 100)) $(floor(0.29 * 100)) $(round(1.005 * 100))", "7 29 101");
 }
 
 static void conditions_compare_numbers_and_words(void **state)
