@@ -17,6 +17,7 @@ import {
 import Sandbox from '../src/stages/rate-limiting/picture/Sandbox.svelte';
 import type { Verdict } from '../src/stages/rate-limiting/limits';
 import { apply, ratelimit, type RateLimit } from '../src/stages/rate-limiting/ratelimit';
+import { readouts } from '../src/stages/rate-limiting/readouts';
 import { happenings } from './recorded';
 
 const events = happenings('picture-rate-limiting.tells.gz');
@@ -154,4 +155,10 @@ describe.each([
         expect(svg).not.toMatch(/NaN|undefined|(width|height| r)="-/);
         for (const [, size] of svg.matchAll(/font-size="([\d.]+)"/g)) expect(Number(size)).toBeGreaterThanOrEqual(12);
     });
+});
+
+it('reports a burst only while the state holds all of its requests', () => {
+    const state = stateAt(burst + second);
+    expect(readouts(state, 0, String).map(({ value }) => value)).toContain('5 of 8 accepted');
+    expect(readouts({ ...state, asked: state.asked.slice(1) }, 0, String)).toEqual([]);
 });

@@ -7,6 +7,8 @@ export const readouts: Readouts<RateLimit> = (s, _at, nameOf) => {
     const burst = latestBurst(s);
     if (!burst) return [];
     const requests = s.asked.filter(({ number }) => number >= burst.from && number < burst.to);
+    // The state keeps only recent requests, and a part of the burst would give a wrong count.
+    if ((s.asked[0]?.number ?? 0) > burst.from) return [];
     return listGateways(s).map(({ node }) => {
         const decisions = requests.flatMap(({ verdicts }) => verdicts[node] ?? []);
         const accepted = decisions.filter(({ fate }) => fate !== 'rej').length;

@@ -12,8 +12,9 @@ export interface EventLog {
 
 export type Logged<S> = S & { eventLog: EventLog };
 
-// A chapter or a design's test needs fewer entries of each sort. The limit keeps long runs of the same stage cheap.
-const entriesMax = 2000;
+// The limit keeps long runs of the same stage cheap. It must cover every chapter and design, of which the circuit
+// breaker's design with the longest cooldown has the most events.
+const entriesMax = 4000;
 
 function append(log: EventLog, h: Happening, kinds: readonly string[]): EventLog {
     if (isOf(kinds, h)) return log.events.length < entriesMax ? { ...log, events: [...log.events, h] } : log;

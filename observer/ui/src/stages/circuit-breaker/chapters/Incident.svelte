@@ -29,7 +29,7 @@
         ['■ purchase', 'blue'],
         ['■ timed out', 'orange'],
         ['■ page view', 'green'],
-        ['× no thread', 'fault'],
+        ['× rejected', 'fault'],
         ['| fail fast', 'violet'],
     ] as const;
     const scale = $derived(pictureScale(width, 300));

@@ -122,7 +122,10 @@
             );
         if (own.length === 1) return 'the initial value';
         if (isStrong) return 'the majority’s value';
-        return own.length > 2 ? `${own.at(-2)?.value} is overwritten` : 'its latest write';
+        if (own.length > 2) return `${own.at(-2)?.value} is overwritten`;
+        return updates.some((one) => one.node === node && one.ns === own.at(-1)?.ns)
+            ? 'its latest write'
+            : 'a copied write';
     }
 
     function drawReplica(s: Sketch, lanes: Lanes, node: number, name: string, card: Box): void {
