@@ -43,10 +43,22 @@ struct snapshot_replies {
     uint64_t fields[FIELDS_MAX];
 };
 
-/* A flag's value is part of the hash, because true and false are different JSON types. */
+/* Matches names such as "receipt", "SnapshotReceived" and "pending". */
+static bool names_receipt(struct bytes name)
+{
+    const struct phrase p = phrase_text(name);
+    return strcasestr(p.text, "recei") || strcasestr(p.text, "pending");
+}
+
+/* A flag's value is part of the hash, because true and false are different JSON types. So are the
+ * values that confirm nothing, which are a receipt's name and a log position below 1. */
 static uint64_t hash_field(const struct json *field)
 {
-    return hash_bytes(field->type, field->key);
+    int64_t number;
+    const bool confirms_nothing = json_is(field, JSON_STRING)
+                                      ? names_receipt(field->text)
+                                      : json_int(field, &number) && number < 1;
+    return hash_bytes(2 * (uint64_t)field->type + confirms_nothing, field->key);
 }
 
 static bool is_usual_field(const struct snapshot_replies *all, const struct json *field)
@@ -96,7 +108,8 @@ static void classify_fields(const struct snapshot_replies *all, const struct jso
     for (const struct json *field = parent->first; field; field = field->next) {
         int64_t number;
         const bool is_number = json_int(field, &number);
-        const bool is_index = is_number && number >= index && number - 1 <= index;
+        const bool is_index =
+            is_number && number >= index && number - 1 <= index && !names_receipt(field->key);
         const bool is_id = bytes_equal(field->key, bytes_str("msg_id")) ||
                            bytes_equal(field->key, bytes_str("in_reply_to"));
         if (field->type == JSON_OBJECT || field->type == JSON_ARRAY) {
