@@ -25,6 +25,17 @@ scenarios:
     latency: 10ms
     latency_distribution: exponential
     faults: clock-origins
+  - name: slow-network
+    since: 1.5.0
+    summary: After a while, every message takes much longer.
+    seeds: 12
+    nodes: 5
+    duration: 15s
+    rate: 20
+    latency: 10ms
+    latency_distribution: exponential
+    faults: delay
+    fault_interval: 15s
   - name: partitions
     milestone_percent: 40
     summary: The network is partitioned, and it delays and duplicates messages.

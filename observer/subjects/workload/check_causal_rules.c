@@ -226,6 +226,7 @@ void causality_check(struct run *r)
     uint64_t checked = 0;
     for (uint32_t i = 0; i < r->n_calls; i++)
         checked += check_reply(r, &r->calls[i]);
+    register_check_holders(r);
     if (checked > 0)
         property_pass(r, PROPERTY_CAUSALITY, checked,
                       "no reply came before the confirmations that it needed");

@@ -2,7 +2,7 @@
  * newest version, and then stores a version on a majority. A read stores the one that it found. */
 #include "../mistake.h"
 
-enum { TIMEOUT_MS = 800 };
+enum { TIMEOUT_MS = 800, SLEEP_MS = 180 };
 
 /* The value breaks ties between equal counters. Counter 0 stands for the initial null. */
 struct version {
@@ -138,6 +138,18 @@ static int quorum(void)
     return mistake("wait-for-all") ? node.count : majority;
 }
 
+static void answer_client(void *unused)
+{
+    (void)unused;
+    if (strcmp(op.client->type, "write") == 0)
+        node_reply(op.client, "{}");
+    else if (op.newest.counter == 0)
+        node_reply(op.client, "{\"value\":null}");
+    else
+        node_reply(op.client, "{\"value\":%lld}", op.newest.value);
+    end_operation();
+}
+
 static void on_reply(const struct message *reply)
 {
     int from = 0;
@@ -159,15 +171,14 @@ static void on_reply(const struct message *reply)
         op.newest.counter = mistake("wall-versions") ? node_wall() : node_now();
     if (!op.storing && (writes || !mistake("no-write-back"))) {
         start_round(true);
+        if (mistake(writes ? "write-sleeps" : "write-back-sleeps")) {
+            op.round++; /* The replies no longer match. */
+            node_cancel(op.timer);
+            op.timer = node_after(SLEEP_MS, answer_client, NULL);
+        }
         return;
     }
-    if (writes)
-        node_reply(op.client, "{}");
-    else if (op.newest.counter == 0)
-        node_reply(op.client, "{\"value\":null}");
-    else
-        node_reply(op.client, "{\"value\":%lld}", op.newest.value);
-    end_operation();
+    answer_client(NULL);
 }
 
 int main(int argc, char **argv)
