@@ -81,6 +81,13 @@ class Grading(unittest.TestCase):
         for row in rows:
             self.assertIn("its replay does not pass", row["notes"])
 
+    def test_a_diagnosis_is_replayed_with_the_bug_of_its_revision(self):
+        # Before revision 2, the short timeout expired without any jitter.
+        attempt = {"settings": [], "commands": [{"at_ns": 4 * SECOND, "line": "clock n2 --skew 5s"}], "end_ns": 6 * SECOND, "cause": "short-timeout"}
+        for revision, total in (1, "1"), (2, "0"):
+            _, [row] = grade({"revised": solved_line("s1", DIAGNOSE, attempt | {"revision": revision})})
+            self.assertEqual(row["total"], total)
+
     def test_a_copied_solution_does_not_fit(self):
         copier = next(name for name in map("student{}".format, range(50)) if link_to_cut(name) != link_to_cut("Ada"))
         _, rows = grade({"renamed": claim(copier, CAUSE, [link_to_cut("Ada")]), "merged": solved("Ada") + claim("Bo", TUNE)})
