@@ -67,7 +67,7 @@ task:
     facts:
       - The text is “**$text**”.
       - We wrote the keys by hand. They are **$a ($a_x, $a_y)**, **$b ($b_x, $b_y)** and **$c ($c_x, $c_y)**, and all others are (0, 0).
-      - Dot products are divided by √2 before the softmax. A word that leads another by 1 therefore gets about **twice** its weight.
+      - Dot products are divided by √2 before the softmax. A dot product that is larger by 1 therefore earns about **twice** the weight.
       - Each word scores the words in its window, including itself. Full attention costs 1 + 2 + … + 8 = 36 scores.
     given: [{kind: picture, title: The vectors, note: "x: $x_means, y: $y_means", to: ready, show: [manual-head, plane]}]
     worked_solution:
@@ -94,7 +94,7 @@ task:
       check: "{result.weights.$($a_at - 1)} >= $($a_needs / 100)"
       rule: $a_lead >= $least_lead
       borderline: $a_lead >= $least_lead and $a_lead < $least_lead + 3
-      found: Its weight is {result.weights.$($a_at - 1) as percent}.
+      found: The word’s weight is {result.weights.$($a_at - 1) as percent}.
       headline: The output carries too little of “$a”.
       hint: Is “$a” in the window, and which word competes with it? A negative entry in the query penalizes a feature, and a longer query widens every gap.
       taught_by: step 3
@@ -112,7 +112,7 @@ task:
       check: "{result.weights.$($b_at - 1)} >= $($b_needs / 100)"
       rule: $b_lead + $least_lead >= 0
       borderline: $b_lead + $least_lead >= 0 and $b_lead + $least_lead < 3
-      found: Its weight is {result.weights.$($b_at - 1) as percent}.
+      found: The word’s weight is {result.weights.$($b_at - 1) as percent}.
       headline: The output carries too little of “$b”.
       hint: Two words share the attention only if both are in the window and their dot products are close. Write both in terms of x and y.
       taught_by: step 4

@@ -24,28 +24,28 @@ task:
     situations:
       - story: A bookstore’s database sometimes hangs, and its operators want almost no calls while they repair it.
         answer: in-stock
-        values: [pool=8, views=2, usual=380, slow=750, patience=950, rest=3, recovery=2.7]
+        values: [pool=8, views=2, usual=380, slow=750, max_wait=950, rest=3, recovery=2.7]
       - story: A ticket shop’s database hangs during a failover. Calls do it no harm, but every lost sale counts.
         answer: nowhere
-        values: [pool=7, views=3, usual=180, slow=550, patience=750]
+        values: [pool=7, views=3, usual=180, slow=550, max_wait=750]
       - story: A grocer’s database sometimes hangs, and each call adds to a backlog that it must clear later.
         answer: in-stock
-        values: [pool=7, views=2, usual=280, slow=650, patience=850, rest=2, recovery=1.8]
+        values: [pool=7, views=2, usual=280, slow=650, max_wait=850, rest=2, recovery=1.8]
       - story: An airline’s database hangs during a snapshot. Sales must resume as soon as that is over.
         answer: nowhere
-        values: [pool=10, views=3, usual=480, slow=950, patience=1150]
+        values: [pool=10, views=3, usual=480, slow=950, max_wait=1150]
       - story: A pharmacy shares its database with other stores, so calls must not pile up while it hangs.
         answer: in-stock
-        values: [pool=12, views=4, usual=580, slow=950, patience=1150, rest=4, recovery=3.6]
+        values: [pool=12, views=4, usual=580, slow=950, max_wait=1150, rest=4, recovery=3.6]
       - story: An auction site briefly loses its route to the database, while buyers keep trying to pay.
         answer: nowhere
-        values: [pool=5, views=2, usual=80, slow=450, patience=650]
+        values: [pool=5, views=2, usual=80, slow=450, max_wait=650]
       - story: A toy shop’s database runs short of memory, and every waiting call uses more.
         answer: in-stock
-        values: [pool=6, views=2, usual=180, slow=550, patience=750, rest=3, recovery=2.9]
+        values: [pool=6, views=2, usual=180, slow=550, max_wait=750, rest=3, recovery=2.9]
       - story: A restaurant’s database hangs during an upgrade, and hungry customers will not come back later.
         answer: nowhere
-        values: [pool=9, views=4, usual=280, slow=850, patience=1050]
+        values: [pool=9, views=4, usual=280, slow=850, max_wait=1050]
     values:
       - rest=0
       - recovery=0.9
@@ -60,9 +60,9 @@ task:
       - The outage ends at the worst moment for your design.
     worked_solution:
       - A **timeout of $best_timeout ms** outlasts the slowest healthy call.
-      - Purchases use 10 × $($usual / 1000) threads, or about $busy, and more at busy moments. A **bulkhead of $($busy + 2)** still leaves $views for page views.
-      - {if: $rest > 0, say: "Only a **breaker** spares the database. Its trials are a timeout plus a cooldown apart, so a **cooldown of $best_cooldown ms** is enough."}
-      - {if: $rest = 0, say: "The database needs no rest, and a cooldown would delay the recovery, so use **no breaker** or a very short cooldown."}
+      - Purchases use 10 × $($usual / 1000) ≈ $busy of the threads on average, and more at busy moments. A **bulkhead of $($busy + 2)** still leaves at least $views for page views.
+      - {if: $rest > 0, say: "Only a **breaker** spares the database. A timeout and a cooldown pass between its rounds of trial calls, so a **cooldown of $best_cooldown ms** is enough."}
+      - {if: $rest = 0, say: "Calls do this database no harm, and a cooldown would delay the recovery, so use **no breaker** or a very short cooldown."}
   dials:
     - {name: timeout, title: Timeout, start: 1500, min: 100, max: 1500, step: 100, unit: ms}
     - {name: bulkhead, title: Bulkhead, unit: threads, start: $pool, min: 1, max: $pool}
@@ -117,28 +117,28 @@ task:
       headline: Hung purchases took the threads that page views needed.
       hint: A breaker opens only after several timeouts. What keeps $views threads free until then?
       taught_by: experiment contain
-    - text: No customer waits longer than $patience ms
-      check: "{timed_out.took_ns} <= $patience ms"
-      rule: $timeout < $patience
+    - text: No customer waits longer than $max_wait ms
+      check: "{timed_out.took_ns} <= $max_wait ms"
+      rule: $timeout < $max_wait
       borderline: $timeout < $slow
       found: A customer waited {timed_out.took_ns} for an error.
       headline: Customers waited too long for an error.
       hint: A call to a hung database ends only when its timeout expires.
       taught_by: step 1
       evidence:
-        - {kind: chart, title: Wait for an error, bars: [{label: Waited, value: "{timed_out.took_ns}"}], limit: $patience, limit_label: "Limit: $patience ms"}
+        - {kind: chart, title: Wait for an error, bars: [{label: Waited, value: "{timed_out.took_ns}"}], limit: $max_wait, limit_label: "Limit: $max_wait ms"}
     - if: $rest > 0
       text: The calls to the hung database drop to at most 3 every $rest s
       check: "{load} <= 3"
-      found: It got {load|call|calls}.
-      headline: The hung database got no rest.
+      found: The database got {load|call|calls}.
+      headline: The hung database still got too many calls.
       hint: A bulkhead keeps sending calls. With a breaker, a timeout and a cooldown pass between two rounds of trials.
       taught_by: step 4
       evidence:
         - {kind: chart, title: Load on the hung database, bars: [{label: Calls, value: "{load}"}], limit: 3, limit_label: "Limit: 3 in $rest s"}
     - text: Purchases reach the database within $recovery s of its recovery
       check: "{retried - resumed} <= $recovery s"
-      found: The first one arrived after {retried - resumed}.
+      found: The first purchase arrived after {retried - resumed}.
       headline: Purchases were still rejected after the database had recovered.
       hint: An open breaker cannot notice a recovery until its cooldown ends.
       taught_by: step 4

@@ -54,7 +54,7 @@ task:
       - {if: $answer = register, say: "The second update replaces the first, so use **last write wins**. A G-counter would add both increases and reach $sum."}
       - {if: $answer = counter, say: "Both increases count, so use a **G-counter**. Last write wins would forget the first one."}
       - {if: $limit > 0, say: "Each update fits by itself, but together they reach $sum. No merge can undo an acknowledged sale, so use **strong consistency**."}
-      - {if: $limit > 0, say: "A round trip takes $(2 * $delay) ms, so a **timeout of $best_timeout ms** lets A finish and tells B’s client early."}
+      - {if: $limit > 0, say: "A round trip takes $(2 * $delay) ms, so a **timeout of $best_timeout ms** lets A finish, and B’s client still gets its error in time."}
       - {if: $limit = 0, say: "A round costs six messages, so the budget allows an **interval of $best_interval ms**. Convergence then takes up to $best_interval + $delay ms."}
   dials:
     - {name: rule, title: Rule, start: $first_try, choices: [register, counter, strong], labels: [Last write wins, G-counter, Strong consistency]}
@@ -97,7 +97,7 @@ task:
       found: Both updates were accepted.
       failed: Replica B returned an error.
       headline: The isolated replica refused its client.
-      hint: Strong consistency needs a majority. Does this value have a limit that is worth an error?
+      hint: Strong consistency needs a majority. Does this value have a limit that justifies refusing an update?
       taught_by: step 7
       evidence:
         - {kind: picture, title: The value at each replica, note: "Gray lines are messages that change nothing.", from: split, to: converged, show: [partition]}
@@ -106,7 +106,7 @@ task:
       check: "{accepted} <= 1"
       rule: not $merges
       found: Replica B refused its sale.
-      failed: Both sales were acknowledged, which makes $sum.
+      failed: Both sales were acknowledged, so the total is $sum.
       headline: The two sides sold more than you have.
       hint: Each replica checks only its own copy. Can any merge take back a sale that a client has been promised?
       taught_by: step 7
@@ -133,13 +133,13 @@ task:
       text: The replicas end up with the right value
       check: "{accepted} = 2 and {result} = $expected"
       rule: $rule = $answer
-      found: They agree on {result}.
+      found: The replicas agree on {result}.
       failed: The right value is $expected.
       headline: The replicas converged on the wrong value.
       hint: Should the second update replace the first, or add to it?
       taught_by: step 3
     - if: $limit = 0
-      text: They converge within $deadline ms after the partition heals
+      text: The replicas converge within $deadline ms after the partition heals
       check: "{converged - healed} <= $deadline ms"
       rule: $interval + $delay <= $deadline
       borderline: not $merges
@@ -152,7 +152,7 @@ task:
       text: Anti-entropy sends at most $budget messages in 10 seconds
       check: "{messages} <= $budget"
       rule: not $merges or $interval >= $best_interval
-      found: It sent {messages}.
+      found: The replicas sent {messages|message|messages}.
       headline: The idle replicas sent too many messages.
       hint: Every round costs six messages, even if nothing has changed.
       evidence:

@@ -45,7 +45,7 @@ task:
       - With anti-entropy, each node starts about one comparison per interval.
       - The test has five random runs, and shows the first that fails.
     worked_solution:
-      - The budget allows $budget ÷ 16 messages per node, so **$best_messages** fit.
+      - The budget allows $budget ÷ 16 messages per node, so each node can send **$best_messages**.
       - if: $best_fanout = 4
         say: A **fanout of 4** sends those messages sooner, so it meets the deadline at no extra cost.
       - if: $answer = long-gossip
@@ -149,7 +149,7 @@ task:
       text: An idle cluster makes at most $(2 * $idle) comparisons in two seconds
       check: "{comparisons} <= $(2 * $idle)"
       rule: $sync_ms = 0 or $idle * $sync_ms >= 16000
-      found: The nodes made {comparisons} in two seconds.
+      found: The nodes made {comparisons} comparisons in two seconds.
       headline: Anti-entropy caused too much traffic while nothing changed.
       hint: All 16 nodes compare their data once per interval, even if there is no update.
       taught_by: step 5

@@ -60,7 +60,7 @@ task:
       - {if: $r > $n, say: "R is $r, but N is only $n. A quorum cannot be larger than N."}
     worked_solution:
       - if: $lost > 0
-        say: A write needs one more replica than can be lost, so **W = $best_w**. That many must remain when $write_down are down, so **N = $best_n**.
+        say: A write must reach one more replica than you can lose, so **W = $best_w**. That many must remain when $write_down are down, so **N = $best_n**.
       - if: $lost > 0
         say: Stale reads are allowed, so the quorums need not overlap. **R = 1** is the fastest and the most available choice.
       - if: $lost = 0 and $write_down > 0

@@ -82,7 +82,7 @@ task:
       - if: $answer = leaky-bucket
         say: The longest wait is about $best_capacity ÷ $best_rate = $(round(10 * $best_capacity / $best_rate) / 10) seconds, and a flood gets about $($best_capacity + 5 * $best_rate) requests through.
       - if: $answer = sliding-log
-        say: A queue is too slow. A token bucket must hold $size and refill at $average per second, so it could pass $($size + $average) in a second.
+        say: A queue is too slow. A token bucket must hold $size tokens and refill at $average per second, so it could pass $($size + $average) requests in a second.
       - if: $answer = sliding-log
         say: A **sliding window log** never exceeds its limit. A **$best_window-second window** holds one burst and the steady traffic, or $($size + $steady * $best_window) requests.
       - if: $answer = sliding-log
@@ -125,7 +125,7 @@ task:
       found: The limiter accepted all {sent} requests.
       failed: The limiter rejected {rejected} of {sent} requests.
       headline: The limiter rejected {rejected|normal request|normal requests}.
-      hint: If the first burst overflows, the limiter is too small. If only later bursts do, it recovers too slowly.
+      hint: The limiter must have room for a whole burst, and it must regain that room before the next burst, despite the steady traffic.
       taught_by: step $(3 + $log + 2 * $leaky)
       evidence:
         - kind: strip
@@ -146,7 +146,7 @@ task:
       rule: $busiest_second <= $peak
       borderline: abs($busiest_second - $peak) <= 1
       found: The busiest second had {busiest|request|requests}.
-      headline: The server was overloaded by {busiest} requests in one second.
+      headline: The server was overloaded, because it got {busiest} requests in one second.
       hint: In one second, a token bucket can pass its capacity plus its rate. A log passes its limit, and a leaky bucket only its rate.
       taught_by: step 6
       evidence:
@@ -183,7 +183,7 @@ task:
       check: "{accepted} <= $budget"
       rule: $flood_total <= $budget
       borderline: abs($flood_total - $budget) <= 2
-      found: The limiter accepted {accepted}.
+      found: The limiter accepted {accepted|request|requests}.
       headline: The flood got {accepted} requests through, which is over your budget.
       hint: A bucket accepts its capacity once, and then only its rate. A log accepts its whole limit again in every window.
       taught_by: step 6

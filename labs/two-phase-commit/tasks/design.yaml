@@ -67,16 +67,16 @@ task:
       - {kind: picture, title: Crash after a no vote, note: before the test, to: locked, show: [total]}
     worked_solution:
       - if: $answer = wait
-        say: Raft would need $(2 * $trip) ms, so use **the coordinator’s disk**. The restart fits within the lock limit, so a database can **keep asking**. A longer outage would block it for longer.
+        say: Raft would need $(2 * $trip) ms, so use **the coordinator’s disk**. The restart fits within the lock limit, so a database can **keep asking**.
       - if: $answer != wait
         say: Waiting for the coordinator would hold the locks for $restart ms, which is too long.
       - if: $answer = replicate
         say: Either guess can break atomicity. Two round trips take only $(2 * $trip) ms, so store the decision in **Raft**.
       - if: $best_guess != none
         say: >-
-          Raft would need $(2 * $trip) ms, so use **the coordinator’s disk** and guess. This system can repair only a wrong guess to **$answer**.
+          Raft would need $(2 * $trip) ms, so use **the coordinator’s disk** and guess. A database in doubt should **$answer**, because this system can repair only that mistake.
           Such a heuristic decision gives up atomicity, so it is a last resort.
-      - The timeout must outlast the slow vote, and leave time to unlock within $lock_ms ms. **$best_ms ms** does both.
+      - The timeout must outlast the slow vote, and leave time to unlock within $lock_ms ms. A **timeout of $best_ms ms** does both.
   dials:
     - {name: decision_log, title: The decision is stored, start: own-log, choices: [own-log, raft], labels: [On one disk, In Raft]}
     - {if: $decision_log != raft, name: guess, title: A database in doubt, start: none, choices: [none, commit, abort], labels: [Keeps asking, Commits, Aborts]}

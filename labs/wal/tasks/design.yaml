@@ -53,10 +53,10 @@ task:
       - The interval is the amount of log between two checkpoints.
     worked_solution:
       - if: $power
-        say: Only fsync protects against a power failure. Six calls would take $(6 * $fsync) ms, so the writes must share them through **group commit**. The first write starts one fsync, and the other five share the next.
+        say: Only fsync protects against a power failure. Six calls would take $(6 * $fsync) ms, so the writes must share calls through **group commit**. The first write starts one fsync, and the other five share the next.
       - if: not $power
         say: Even one fsync is too slow. The page cache survives a process crash, so this database needs **no fsync**.
-      - Two hundred writes fill about $(200 * $record / 1000) kB, so an interval of $shortest kB or more keeps them to $most checkpoints.
+      - Two hundred writes fill about $(200 * $record / 1000) kB, so an interval of $shortest kB or more causes at most $most checkpoints.
       - Recovery may replay a whole interval, and $replay records fill about $($replay * $record / 1000) kB. An interval of **$best kB** meets both limits.
   dials:
     - {name: sync, title: Sync policy, start: each, choices: [each, group, never], labels: [One fsync per write, Group commit, No fsync]}
