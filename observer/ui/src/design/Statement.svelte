@@ -29,7 +29,7 @@
         <li>
             <VerdictIcon {verdict} />
             <span
-                >{text}.
+                >{text.replace(/\.$/, '')}.
                 <small data-verdict={verdict}>{sentence}</small></span
             >
         </li>

@@ -3,9 +3,15 @@
     import Bold from './Bold.svelte';
 
     let { steps, open }: { steps: string[]; open: boolean } = $props();
+
+    function reveal({ currentTarget: details }: { currentTarget: HTMLDetailsElement }): void {
+        // The Show solution button has disappeared, so the keyboard continues here.
+        if (document.activeElement === document.body) details.querySelector('summary')?.focus({ preventScroll: true });
+        details.scrollIntoView({ block: 'nearest' });
+    }
 </script>
 
-<details {open} ontoggle={({ currentTarget }) => currentTarget.scrollIntoView({ block: 'nearest' })}>
+<details {open} ontoggle={reveal}>
     <summary>Worked solution</summary>
     <ol>
         {#each steps as text, i (i)}<li><Bold {text} /></li>{/each}
