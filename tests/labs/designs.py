@@ -105,12 +105,22 @@ class Learner(OnNewMachine):
                 self.assertEqual(self.grade()["total"], total)
 
     def test_the_terminal_keeps_unnamed_settings(self):
-        played = orrery("task", TASK, "--terminal", typed="what\nn=5 w=4\nhint\nr=9\nr=2\nnext\n")
-        self.assertRegex(played.stdout, r"(?s)A read missed.*Hint: .*meets every requirement.*1 of 2.*photo site")
+        played = orrery("task", TASK, "--terminal", typed="what\nn=5, w=4\nhint\nr=9\nr=2\nnext\n")
+        self.assertRegex(played.stdout, r"(?s)A read missed.*Hint: .*Tested with n=5 w=4 r=2.*meets every requirement.*1 of 2.*photo site")
         self.assertIn("r cannot be '9'", played.stderr)
 
     def test_the_terminal_names_choices_as_the_page_does(self):
         self.assertIn("sticky for “Eager”", orrery("task", "consumer-groups/design", "--headless").stdout)
+
+    def test_the_terminal_points_out_settings_that_have_no_effect(self):
+        printed = orrery("task", "rate-limiting/design", "--headless", "--set=rate=9").stdout
+        self.assertRegex(printed, r"(?s)rate=9 [^)]*used\s+only.*Tested with algorithm=sliding-log limit=5 window=1")
+
+    def test_the_terminal_prints_what_the_pictures_measure(self):
+        before, after = orrery("task", "backpropagation/design", "--terminal", typed="activation=tanh\n").stdout.split("Tested with")
+        failed, repaired = (float(re.search(r"Layer 1 got ([\d.]+)%", text)[1]) for text in (before, after))
+        self.assertLess(10 * failed, repaired)
+        self.assertRegex(after, r"Before: \d+\s+#+\|#.*\s+Now: \d+\s+[#.]+\|\.")
 
     def test_a_lab_that_was_completed_in_version_1_4_stays_complete(self):
         for lab in (path.parents[1].name for path in LABS.glob("*/tasks/design.yaml")):
@@ -146,6 +156,18 @@ class Teacher(OnNewMachine):
             ("to: last_ack", "to: never", "no earlier event"),
             ("receive Done, label", "receive Nothing, label", "Nothing"),
             ("    situations:", "    unknown:", "no key 'unknown'"),
+            ("A login service", "A $typo service", "has no value"),
+            ("The quorums overlapped", "The $typo overlapped", "has no value"),
+            ("Limit: $read_ms", "Limit: $typo", "has no value"),
+            ("can be slow, unreachable or down", "can lose {lost}", "write $NAME"),
+            ("During an incident,", "During an incident:", "put quotes around"),
+            ("[write_down=1,", "[write_down = 1,", "is not NAME=VALUE"),
+            ("[write_down=1,", "[w=1,", "has the name of a dial"),
+            ("write_down=2, read_down=2, read_ms=70", "read_ms=70", "in situation 3"),
+            ("start: 1, ", "", "start is missing"),
+            ("if: $w > $n, ", "", "needs both if and say"),
+            ("if: $w > $n, ", "if: $w < $n, ", 'cannot test "the starting settings"'),
+            ("[n=3, w=2, r=2]", "[n=3, w=4, r=2]", 'cannot test "Using majorities of three"'),
         ):
             with self.subTest(wrong):
                 path.write_text(original.replace(right, wrong))

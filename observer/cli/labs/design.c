@@ -86,8 +86,11 @@ static Orrery__DesignAsk *parse_line(char *line, const Orrery__DesignState *stat
     ask.settings = state->result->settings;
     ask.n_settings = state->result->n_settings;
     Orrery__DesignAsk *test = message_copy(&ask.base);
-    for (const char *word; (word = strtok_r(line, " \t", &line));)
+    for (char *word; (word = strtok_r(line, " \t", &line));) {
+        if (word[strlen(word) - 1] == ',')
+            word[strlen(word) - 1] = 0;
         MESSAGE_APPEND(test, settings, must_copy(word));
+    }
     return test;
 }
 

@@ -66,7 +66,7 @@ static Orrery__TaskState *test(struct checking *c, uint32_t situation,
                                         &(struct task_selection){.variant = situation}, design,
                                         file, why, sizeof why)) {
         if (file->is_chapter) /* The settings were accepted, but the resulting file has errors. */
-            (void)snprintf(c->why, sizeof c->why, "%s", why);
+            (void)snprintf(c->why, sizeof c->why, "in situation %u: %s", situation, why);
         return NULL;
     }
     struct task_trial *trial = task_trial_new(&(struct task_trial_options){.lab = file->lab});

@@ -67,13 +67,26 @@ static bool has_expected_outcome(struct checking *c, const Orrery__Lab *lab,
     return false;
 }
 
+static bool load_script(struct checking *c, const Orrery__TaskScript *script, const char *title,
+                        struct lab_file *file)
+{
+    char why[1200];
+    if (task_load_with_script_settings(c->labs, c->name, &c->selection, script, file, why,
+                                       sizeof why))
+        return true;
+    if (file->n_faults)
+        (void)snprintf(c->why, sizeof c->why, "%s", why);
+    else
+        (void)snprintf(c->why, sizeof c->why, "cannot test \"%.200s\": %s", title, why);
+    return false;
+}
+
 /* Plays a script and returns whether it had the expected outcome. If `mistake` is NULL, the script
  * must pass. Otherwise it must fail, and `mistake` is its title. */
 static bool check_script(struct checking *c, const Orrery__TaskScript *script, const char *mistake)
 {
     struct lab_file file;
-    bool fine = task_load_with_script_settings(c->labs, c->name, &c->selection, script, &file,
-                                               c->why, sizeof c->why);
+    bool fine = load_script(c, script, mistake ? mistake : "the solution", &file);
     if (fine) {
         struct task_trial *trial =
             task_trial_new(&(struct task_trial_options){.lab = file.lab, .script = script});
@@ -156,7 +169,7 @@ static bool check_variant(struct checking *c)
 {
     static const Orrery__TaskScript nothing = ORRERY__TASK_SCRIPT__INIT;
     struct lab_file file;
-    bool fine = task_load(c->labs, c->name, &c->selection, &file, c->why, sizeof c->why) &&
+    bool fine = load_script(c, &nothing, "the starting settings", &file) &&
                 check_script(c, file.lab->task->solution, NULL) &&
                 check_script(c, &nothing, "doing nothing");
     for (size_t i = 0; fine && i < file.lab->task->n_mistakes; i++)

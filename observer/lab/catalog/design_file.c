@@ -1,16 +1,65 @@
 #include "lab/catalog/design_file.h"
 
+#include "lab/text/bindings.h"
 #include "lab/text/formula.h"
 
+#include <ctype.h>
 #include <stdio.h>
+#include <string.h>
+
+static void check_values(struct lab_file *file, char *const *values, size_t n)
+{
+    const Orrery__Task *task = file->lab->task;
+    for (size_t i = 0; i < n; i++) {
+        size_t length = binding_name_length(values[i]);
+        if (length == 0 || values[i][length] != '=')
+            lab_fault(file, values[i],
+                      "'%.40s' is not NAME=VALUE: leave no space before =, and put quotes around "
+                      "an entry that has a comma",
+                      values[i]);
+        for (size_t k = 0; k < task->n_dials; k++)
+            if (bytes_equal(bytes_of(values[i], length), bytes_str(task->dials[k]->name)))
+                lab_fault(file, values[i], "'%.40s' has the name of a dial: rename one of them",
+                          values[i]);
+    }
+}
+
+bool design_check_definitions(struct lab_file *file, char *why, size_t why_size)
+{
+    const Orrery__Task *task = file->lab->task;
+    const Orrery__Design *design = task->design;
+    buf_free(&file->faults);
+    file->n_faults = 0;
+    check_values(file, design->values, design->n_values);
+    for (size_t i = 0; i < design->n_situations; i++)
+        check_values(file, design->situations[i]->values, design->situations[i]->n_values);
+    /* Without a solution, a syntax error may have ended the file in the middle of a dial. */
+    for (size_t i = 0; task->solution && i < task->n_dials; i++)
+        if (!*task->dials[i]->start)
+            lab_fault(file, task->dials[i], "start is missing");
+    if (file->n_faults)
+        (void)snprintf(why, why_size, "%.*s", (int)file->faults.len - 1,
+                       (const char *)file->faults.base);
+    return file->n_faults == 0;
+}
+
+void design_check_substituted(struct lab_file *file, const char *text)
+{
+    for (const char *at = strchr(text, '$'); at; at = strchr(at + 1, '$'))
+        if (at[1] == '(' || isalpha((unsigned char)at[1])) {
+            lab_fault(file, text,
+                      "'%.40s' has no value: correct the formula, or add the name to values", at);
+            return;
+        }
+}
 
 static bool check_formula(struct lab_file *file, const char *formula)
 {
     double value;
     if (*formula && !formula_evaluate(formula, &value))
         lab_fault(file, formula,
-                  "cannot evaluate '%.200s': expected a formula such as \"$r + $w > 3\", in which "
-                  "every name has a value",
+                  "cannot evaluate '%.200s': expected a formula such as \"$r + $w > 3\" or "
+                  "\"$n = 5\", in which every name has a value",
                   formula);
     return formula_holds(formula);
 }
@@ -45,6 +94,9 @@ static void reduce_texts(struct lab_file *file, Orrery__Design *design)
 bool design_apply_formulas(struct lab_file *file, char *why, size_t why_size)
 {
     Orrery__Task *task = file->lab->task;
+    for (size_t i = 0; i < task->design->n_invalid; i++)
+        if (!*task->design->invalid[i]->if_ || !*task->design->invalid[i]->say)
+            lab_fault(file, task->design->invalid[i], "an entry of invalid needs both if and say");
     reduce_test(file, task);
     reduce_texts(file, task->design);
     for (size_t i = 0; i < task->n_dials; i++)
@@ -53,7 +105,10 @@ bool design_apply_formulas(struct lab_file *file, char *why, size_t why_size)
         (void)check_formula(file, task->conditions[i]->rule);
         (void)check_formula(file, task->conditions[i]->borderline);
     }
-    if (task->design->n_invalid)
+    /* Refused settings may cause errors of their own, so a complete refusal takes precedence. */
+    bool refused =
+        task->design->n_invalid && *task->design->invalid[0]->if_ && *task->design->invalid[0]->say;
+    if (refused)
         (void)snprintf(why, why_size, "%s", task->design->invalid[0]->say);
-    return task->design->n_invalid == 0;
+    return !refused;
 }

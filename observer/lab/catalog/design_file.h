@@ -4,6 +4,13 @@
 
 #include "lab/file/read.h"
 
+/* Checks the definitions of the variables before they are substituted, because a faulty one would
+ * cause puzzling errors wherever it is used. Replaces the errors in `file`. */
+bool design_check_definitions(struct lab_file *file, char *why, size_t why_size);
+
+/* Reports a $NAME or $(FORMULA) that is still in one of the file's texts as an error. */
+void design_check_substituted(struct lab_file *file, const char *text);
+
 /* Removes every entry whose `if` is false, and reports malformed formulas as errors in `file`.
  * Returns false and sets `why` if the problem refuses the chosen combination of settings. */
 bool design_apply_formulas(struct lab_file *file, char *why, size_t why_size);

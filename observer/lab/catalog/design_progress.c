@@ -53,10 +53,10 @@ void design_progress_add(struct design_progress *p, const Orrery__TaskAttempt *a
     p->latest = work->situation;
 }
 
-struct design_progress design_progress_read(const Orrery__Notebook *notebook, const char *task)
+struct design_progress design_progress_read(const Orrery__Notebook *notebook, const char *task,
+                                            const char *student)
 {
     struct design_progress p = {.situations[1].seen = true}; /* Everyone starts there. */
-    const char *student = student_of(notebook);
     for (size_t i = 0; i < notebook->n_attempts; i++) {
         const Orrery__NotebookEntry *entry = notebook->attempts[i];
         if (design_is_work_on(entry, task) && student_owns(student, entry))

@@ -29,8 +29,8 @@ bool design_is_work_on(const Orrery__NotebookEntry *entry, const char *task);
 bool design_earns_answer(const struct design_progress *p, const Orrery__TaskAttempt *attempt);
 /* Adds the attempt of an entry that design_is_work_on() accepts. Add them in order. */
 void design_progress_add(struct design_progress *p, const Orrery__TaskAttempt *attempt);
-/* Returns the progress of the notebook's current student. */
-struct design_progress design_progress_read(const Orrery__Notebook *notebook, const char *task);
+struct design_progress design_progress_read(const Orrery__Notebook *notebook, const char *task,
+                                            const char *student);
 
 bool design_is_complete(const struct design_progress *p);
 /* Returns whether the problem could still be completed without this situation. */

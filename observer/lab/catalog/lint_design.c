@@ -1,25 +1,25 @@
 /* Lints what a design problem adds to a tuning task: its situations, texts and evidence panels. */
 #include "lab/catalog/lint_internal.h"
 
+#include "lab/catalog/design_file.h"
 #include "lab/catalog/task_file.h"
 
-#include <ctype.h>
 #include <string.h>
 
-static void lint_no_variables(struct lint *l, const char *text)
+/* Checks a text that is shown as it is, without measurements. */
+static void lint_plain_text(struct lint *l, const char *text)
 {
-    for (const char *at = strchr(text, '$'); at; at = strchr(at + 1, '$'))
-        if (at[1] == '(' || isalpha((unsigned char)at[1])) {
-            lab_fault(l->file, text,
-                      "'%.40s' has no value: correct the formula, or add the name to values", at);
-            return;
-        }
+    design_check_substituted(l->file, text);
+    const char *brace = strchr(text, '{');
+    if (brace && brace[1 + strcspn(brace + 1, ",}")] == '}')
+        lab_fault(l->file, text, "'%.40s' cannot be filled in here: write $NAME for a value",
+                  brace);
 }
 
 static void lint_required_caption(struct lint *l, const void *of, const char *text, const char *key)
 {
     lint_require(l, of, text, key);
-    lint_no_variables(l, text);
+    design_check_substituted(l->file, text);
     lint_caption(l, text);
 }
 
@@ -76,7 +76,9 @@ static void lint_panel(struct lint *l, const Orrery__EvidencePanel *p)
     if (find_shape_error(p))
         lab_fault(l->file, p, "%s", find_shape_error(p));
     lint_require(l, p, p->title, "title");
-    lint_no_variables(l, p->title);
+    lint_plain_text(l, p->title);
+    lint_plain_text(l, p->limit_label);
+    design_check_substituted(l->file, p->note);
     lint_caption(l, p->note);
     if (lab_said(l->file, &p->limit))
         lint_require(l, p, p->limit_label, "limit_label");
@@ -106,17 +108,6 @@ void lint_design_plots(struct lint *l)
 
 /* --- the problem --- */
 
-static void lint_values(struct lint *l, char *const *values, size_t n)
-{
-    for (size_t i = 0; i < n; i++) {
-        size_t name = binding_name_length(values[i]);
-        if (name == 0 || values[i][name] != '=')
-            lab_fault(l->file, values[i],
-                      "'%.40s' is not NAME=VALUE: put quotes around an entry that has a comma",
-                      values[i]);
-    }
-}
-
 static void lint_situations(struct lint *l, const Orrery__Design *design)
 {
     bool answers_differ = false;
@@ -124,7 +115,6 @@ static void lint_situations(struct lint *l, const Orrery__Design *design)
         const Orrery__Situation *s = design->situations[i];
         lint_require(l, s, s->story, "story");
         lint_require(l, s, s->answer, "answer");
-        lint_values(l, s->values, s->n_values);
         answers_differ |= strcmp(s->answer, design->situations[0]->answer) != 0;
     }
     if (!answers_differ || design->n_situations > TASK_VARIANTS)
@@ -144,7 +134,9 @@ static bool has_picture(const Orrery__Task *task)
 
 static void lint_requirement(struct lint *l, const Orrery__TaskCondition *c)
 {
-    lint_no_variables(l, c->text);
+    lint_plain_text(l, c->text);
+    design_check_substituted(l->file, c->found);
+    design_check_substituted(l->file, c->failed);
     lint_required_caption(l, c, c->headline, "headline");
     lint_required_caption(l, c, c->hint, "hint");
     if (!c->n_evidence && !has_picture(l->lab->task))
@@ -163,11 +155,12 @@ void lint_design(struct lint *l)
                   "a design problem is a tuning task with a worked_solution, and without variants, "
                   "earlier or hints");
     lint_situations(l, design);
-    lint_values(l, design->values, design->n_values);
+    lint_plain_text(l, task->goal);
+    lint_plain_text(l, task->lesson);
     for (size_t i = 0; i < design->n_facts; i++)
-        lint_no_variables(l, design->facts[i]->say);
+        lint_plain_text(l, design->facts[i]->say);
     for (size_t i = 0; i < design->n_worked_solution; i++)
-        lint_no_variables(l, design->worked_solution[i]->say);
+        lint_plain_text(l, design->worked_solution[i]->say);
     for (size_t i = 0; i < design->n_given; i++)
         lint_panel(l, design->given[i]);
     for (size_t i = 0; i < task->n_conditions; i++)

@@ -162,7 +162,8 @@ void lint_task(struct lint *l)
     if (!task->n_conditions || (!task->n_hints && !task->design) || !task->solution ||
         !task->n_mistakes)
         lab_fault(l->file, task,
-                  "a task needs conditions, hints, a solution and at least one entry in mistakes");
+                  "a task needs conditions, %sa solution and at least one entry in mistakes",
+                  task->design ? "" : "hints, ");
     lint_dials(l, task);
     lint_causes(l, task);
     lint_steps(l, task->prepare, task->n_prepare);

@@ -61,13 +61,27 @@ static void add_solver(Orrery__TaskSummary *summary, const char *name)
     summary->solved_by[summary->n_solved_by++] = must_copy(name);
 }
 
+static void summarize_design(const Orrery__Notebook *notebook, Orrery__TaskSummary *summary)
+{
+    struct design_progress progress =
+        design_progress_read(notebook, summary->name, student_of(notebook));
+    summary->solved = design_is_complete(&progress);
+    summary->hints = progress.hints;
+    for (size_t i = 0; !summary->solved && i < notebook->n_attempts; i++) {
+        const Orrery__NotebookEntry *entry = notebook->attempts[i];
+        if (!entry->attempt->passed || !design_is_work_on(entry, summary->name))
+            continue;
+        progress = design_progress_read(notebook, summary->name, entry->attempt->student);
+        if (design_is_complete(&progress))
+            add_solver(summary, entry->attempt->student);
+    }
+}
+
 void task_progress(const Orrery__Notebook *notebook, Orrery__TaskSummary *summary)
 {
     const char *student = student_of(notebook);
     if (summary->design) {
-        const struct design_progress progress = design_progress_read(notebook, summary->name);
-        summary->solved = design_is_complete(&progress);
-        summary->hints = progress.hints;
+        summarize_design(notebook, summary);
         return;
     }
     for (size_t i = 0; i < notebook->n_attempts; i++) {
@@ -191,6 +205,7 @@ static bool apply_setting(Orrery__Task *task, const char *setting, char *why, si
         message_set_text(&dial->start, setting + length + 1);
         return true;
     }
+    buf_printf(&names, "%s", setting[length] ? "" : "write NAME=VALUE without spaces; ");
     buf_printf(&names, "%s", task->n_dials ? "its settings are " : "it has no settings");
     for (size_t i = 0; i < task->n_dials; i++)
         buf_printf(&names, "%s%s", i ? ", " : "", task->dials[i]->name);
@@ -252,6 +267,8 @@ static bool parse_with_values(struct lab_file *file, const char *path, struct bu
 {
     Orrery__Task *task = parse_task(file, path, text);
     if (task && task->design && task->design->n_situations) {
+        if (!design_check_definitions(file, why, why_size))
+            return false;
         substitute_situation(text, task->design, selection->variant);
         task = parse_task(file, path, text);
     } else if (task && task->n_variants) {
@@ -323,6 +340,9 @@ bool task_read(const char *core_path, const Orrery__Lab *core, const char *task,
         /* A situation has the same seed for every student. */
         uint32_t situation = design_situation_of(into->lab->task->design, selection->variant);
         draw = hash_variant(core->name, task, &(struct task_selection){.variant = situation});
+        if (into->lab->task->design->n_situations)
+            design_check_substituted(into,
+                                     into->lab->task->design->situations[situation - 1]->story);
         if (!design_apply_formulas(into, why, why_size))
             return false;
     }

@@ -164,6 +164,11 @@ static void unknown_key(struct reading *r, const ProtobufCMessageDescriptor *typ
     list_fields(type, list, sizeof list);
     if (near)
         fault(r, "there is no key '%.40s' here: did you mean %s?", key, near);
+    else if (strchr(key, ' '))
+        fault(r,
+              "there is no key '%.40s' here: put quotes around text that has a comma or a colon, "
+              "or use one of %s",
+              key, list);
     else
         fault(r, "there is no key '%.40s' here: expected one of %s", key, list);
 }

@@ -147,7 +147,7 @@ static void record_action(struct play *p, Orrery__DesignState *state)
     if (*p->notebook_path && !student_record(p->notebook_path, &entry, p->why, sizeof p->why))
         state->why_unsaved = must_copy(p->why);
     notebook_keep_copy(p->notebook, &entry);
-    p->progress = design_progress_read(p->notebook, lab->name);
+    p->progress = design_progress_read(p->notebook, lab->name, p->student);
     free(summary);
 }
 
@@ -209,7 +209,7 @@ Orrery__DesignState *design_play(const char *notebook_path, const Orrery__Design
     if (!ask->review)
         unsaved_copy_into(p->notebook);
     p->student = student_of(p->notebook);
-    p->progress = design_progress_read(p->notebook, ask->task);
+    p->progress = design_progress_read(p->notebook, ask->task, p->student);
     p->situation = ask->situation ? ask->situation : p->progress.latest;
     if (ask->review && ask->review->design) {
         p->replay = ask->review;

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
-import { chooseDesign, referenceDesign, verdict } from '../support/design';
+import { chooseDesign, referenceDesign, solveDesign, verdict } from '../support/design';
 import { ownObserver, startObserver } from '../support/observer';
 import { browse, desk, expectDrawn, go, hand, openPrivate, unsound, visitLive } from '../support/page';
 import { serve } from '../support/plain';
@@ -99,6 +99,17 @@ it('completes a lab with a miss and a restart, and grades the hand-in', async ()
     await go(page, /#\/task\/[^"]+/.exec(readFileSync(table, 'utf8'))?.[0] ?? '');
     await page.getByText('A search service').waitFor();
     await verdict(page, passes);
+
+    await go(page, '#/task/quorum/design');
+    await button(page, 'Show solution').press('Enter');
+    await page.locator('summary:focus').getByText('Worked solution').waitFor();
+    await button(page, 'Next situation').press('Enter');
+    await page.locator('.design-statement:focus').waitFor();
+    await solveDesign(page, second);
+    await go(page, '#/tasks');
+    await page.getByLabel('Your name or student ID').fill('Student 2');
+    await page.keyboard.press('Enter');
+    await page.getByRole('link', { name: /Design a replicated store.*was solved.*Student 1/ }).waitFor();
     expect(complaints).toEqual([]);
 });
 
