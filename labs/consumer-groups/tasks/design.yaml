@@ -19,49 +19,55 @@ groups:
 
 task:
   kind: tune
-  goal: Choose the group’s size, its session timeout and how it rebalances.
+  goal: Choose the number and size of the consumers, their session timeout and how they rebalance.
   design:
     situations:
       - story: A chat service delivers messages. Its consumers are replaced often, and most users should never notice.
         answer: cooperative-sticky
-        values: [rate=100, capacity=250, stall=1800, deadline=4500]
+        values: [rate=100, small_rate=250, small_price=40, large_rate=500, large_price=70, budget=200, best_machine=small, stall=1800, deadline=4500]
       - story: A trading desk’s risk report needs all six partitions, so it is frozen while any one of them is paused.
         answer: sticky
-        values: [rate=200, capacity=700, stall=2800, deadline=5500]
+        values: [rate=200, small_rate=380, small_price=30, large_rate=700, large_price=60, budget=190, best_machine=large, stall=2800, deadline=5500]
       - story: A payment service screens purchases for fraud. Every paused partition keeps more shoppers waiting.
         answer: cooperative-sticky
-        values: [rate=50, capacity=180, stall=800, deadline=3500]
-      - story: A power grid’s monitor combines six regions. It cannot update until the slowest partition has caught up.
+        values: [rate=50, small_rate=180, small_price=50, large_rate=300, large_price=90, budget=170, best_machine=small, stall=800, deadline=3500]
+      - story: A power grid’s monitor combines data from six regions. It cannot update until the slowest partition has caught up.
         answer: sticky
-        values: [rate=300, capacity=800, stall=1300, deadline=4000]
+        values: [rate=300, small_rate=800, small_price=60, large_rate=1000, large_price=70, budget=230, best_machine=large, stall=1300, deadline=4000]
       - story: A taxi service has one partition for each city. Restarting a consumer must not stop rides everywhere.
         answer: cooperative-sticky
-        values: [rate=40, capacity=300, stall=3300, deadline=6000]
-      - story: A race’s leaderboard merges six checkpoints, and it stands still while any of them is missing.
+        values: [rate=40, small_rate=100, small_price=40, large_rate=300, large_price=70, budget=150, best_machine=large, stall=3300, deadline=6000]
+      - story: A race’s leaderboard merges the times from six checkpoints, so it freezes while any partition is paused.
         answer: sticky
-        values: [rate=20, capacity=150, stall=1800, deadline=4500]
+        values: [rate=20, small_rate=50, small_price=20, large_rate=150, large_price=60, budget=110, best_machine=small, stall=1800, deadline=4500]
       - story: A store sends login codes by text. A restart should delay as few customers as possible.
         answer: cooperative-sticky
-        values: [rate=100, capacity=550, stall=2300, deadline=5000]
-      - story: A factory’s line waits for the results from six inspection stations, so one paused partition stops it.
+        values: [rate=100, small_rate=190, small_price=40, large_rate=550, large_price=80, budget=250, best_machine=large, stall=2300, deadline=5000]
+      - story: An assembly line waits for the results from six inspection stations, so one paused partition stops it.
         answer: sticky
-        values: [rate=60, capacity=170, stall=3800, deadline=6500]
+        values: [rate=60, small_rate=170, small_price=30, large_rate=340, large_price=50, budget=140, best_machine=small, stall=3800, deadline=6500]
     values:
+      - capacity=$(($machine = small) * $small_rate + ($machine = large) * $large_rate)
+      - price=$(($machine = small) * $small_price + ($machine = large) * $large_price)
+      - best_capacity=$(($best_machine = small) * $small_rate + ($best_machine = large) * $large_rate)
       - share=$(min(6, floor($capacity / $rate)))
-      - needed=$(ceil(6 / $share))
+      - best_share=$(min(6, floor($best_capacity / $rate)))
+      - needed=$(ceil(6 / $best_share))
       - best_timeout=$($stall + 700)
       - pause=1.2
     facts:
-      - Each of the **6 partitions** gets **$rate records per second**, and a consumer can process **$capacity**.
+      - Each of the **6 partitions** gets **$rate records per second**.
+      - A small consumer processes **$small_rate records per second** and costs **$$small_price** a month. A large one processes **$large_rate** and costs **$$large_price**.
       - Consumers send a heartbeat **every 500 ms**. Garbage collection can stall a consumer for **$stall ms**, starting at any moment.
       - On this slow network, each round of a rebalance takes **up to 1500 ms**.
     worked_solution:
-      - A consumer can handle $share whole partitions, so the load needs a group of $needed. One spare makes **$($needed + 1) consumers**.
+      - A $best_machine consumer can handle $best_share whole partitions, so you need **$($needed + 1) $best_machine consumers**, including a spare. The other size cannot keep up within the budget.
       - A stall can leave a silence of 500 + $stall = $($stall + 500) ms. A **timeout of $best_timeout ms** outlasts it and leaves time for a rebalance.
       - {if: $answer = sticky, say: "An **eager** rebalance pauses every partition, but only for part of one round."}
       - {if: $answer != sticky, say: "A **cooperative** rebalance needs two rounds, but it pauses only the partitions that move."}
   dials:
     - {name: size, title: Consumers, start: 2, min: 2, max: 6}
+    - {name: machine, title: Consumer size, start: small, choices: [small, large], labels: [Small, Large]}
     - {name: timeout_ms, title: Session timeout, start: 6000, min: 1000, max: 7000, step: 500, unit: ms}
     - {name: strategy, title: Rebalancing, start: sticky, choices: [sticky, cooperative-sticky], labels: [Eager, Cooperative]}
   prepare:
@@ -102,7 +108,7 @@ task:
       taught_by: step 4
       evidence: [{kind: picture, title: C1 crashes, to: recovered, show: [timeline], limit: $deadline, limit_label: "Limit: $($deadline / 1000) s"}]
     - if: $answer = sticky
-      text: When the consumer rejoins, no partition pauses for over $pause seconds
+      text: When that consumer rejoins, no partition pauses for over $pause seconds
       check: "{reassigned - revoked} <= $pause s"
       rule: $strategy = sticky
       found: The pause lasted {reassigned - revoked}.
@@ -111,7 +117,7 @@ task:
       taught_by: step 7
       evidence: [{kind: picture, title: C1 rejoins, from: recovered, to: settled, show: [timeline], limit: $(1000 * $pause), limit_label: "Limit: $pause s"}]
     - if: $answer != sticky
-      text: When the consumer rejoins, at most 3 partitions pause
+      text: When that consumer rejoins, at most 3 partitions pause
       check: "{paused} <= 3"
       rule: $strategy != sticky
       found: The rebalance paused {paused|partition|partitions}.
@@ -142,7 +148,7 @@ task:
           limit_label: "Your timeout: $timeout_ms ms"
     - text: The group keeps up while one consumer is down
       check: "{busiest} <= $share"
-      rule: $size > $needed
+      rule: $size > ceil(6 / $share)
       found: The busiest survivor had {busiest|partition|partitions}.
       headline: A survivor got more partitions than it can process.
       hint: Consumers cannot share a partition. How many whole partitions can one handle, and how many consumers remain after a crash?
@@ -153,23 +159,29 @@ task:
           bars: [{label: Busiest, value: "{busiest|partition|partitions}"}]
           limit: $($capacity / $rate)
           limit_label: "Capacity: $(round(10 * $capacity / $rate) / 10) partitions"
-    - text: The group has at most one consumer more than the load needs
-      check: "{members} <= $($needed + 1)"
-      rule: $size <= $needed + 1
-      found: The group has {members} consumers.
-      headline: A smaller group could survive the same crash.
-      hint: Find the smallest group that can keep up, and add one consumer.
+    - text: The consumers cost at most $$budget a month
+      check: "{members} <= $(floor($budget / $price))"
+      rule: $size * $price <= $budget
+      found: You pay $$($size * $price) for {members|$machine consumer|$machine consumers}.
+      headline: The consumers cost more than the budget allows.
+      hint: For each consumer size, find the smallest group that can keep up, and add a spare. Then compare the prices.
       taught_by: puzzle idle
       evidence:
-        - {kind: chart, title: Cost, bars: [{label: Consumers, value: "{members}"}], limit: $($needed + 1), limit_label: Limit}
+        - {kind: chart, title: Monthly cost, bars: [{label: Consumers, value: "{members} × $$price"}], limit: $($budget / $price), limit_label: "Budget: $$budget"}
   lesson: >-
     Size a group by whole partitions, and choose a session timeout (45 seconds by default) that outlasts a stall.
     Cooperative rebalancing pauses fewer partitions, but it takes two rounds to move one between running consumers.
   solution:
-    settings: [size=$($needed + 1), timeout_ms=$best_timeout, strategy=$answer]
+    settings: [machine=$best_machine, size=$($needed + 1), timeout_ms=$best_timeout, strategy=$answer]
   mistakes:
-    - {title: Copying the stall, settings: [size=$($needed + 1), timeout_ms=$($stall + 200), strategy=$answer]}
-    - {title: Copying the deadline, settings: [size=$($needed + 1), timeout_ms=$deadline, strategy=$answer]}
-    - {title: Giving each partition its own consumer, settings: [size=6, timeout_ms=$best_timeout, strategy=$answer]}
-    - {if: $needed > 1, title: Having no spare, settings: [size=$needed, timeout_ms=$best_timeout, strategy=$answer]}
-    - {if: $answer = sticky, title: Always rebalancing cooperatively, settings: [size=$($needed + 1), timeout_ms=$best_timeout, strategy=cooperative-sticky]}
+    - {title: Copying the stall, settings: [machine=$best_machine, size=$($needed + 1), timeout_ms=$($stall + 200), strategy=$answer]}
+    - {title: Copying the deadline, settings: [machine=$best_machine, size=$($needed + 1), timeout_ms=$deadline, strategy=$answer]}
+    - {title: Giving each partition its own consumer, settings: [machine=$best_machine, size=6, timeout_ms=$best_timeout, strategy=$answer]}
+    - {if: $needed > 1, title: Having no spare, settings: [machine=$best_machine, size=$needed, timeout_ms=$best_timeout, strategy=$answer]}
+    - if: $best_machine = large
+      title: Spending the budget on small consumers
+      settings: [machine=small, size=$(floor($budget / $small_price)), timeout_ms=$best_timeout, strategy=$answer]
+    - if: $best_machine = small
+      title: Spending the budget on large consumers
+      settings: [machine=large, size=$(max(2, floor($budget / $large_price))), timeout_ms=$best_timeout, strategy=$answer]
+    - {if: $answer = sticky, title: Always rebalancing cooperatively, settings: [machine=$best_machine, size=$($needed + 1), timeout_ms=$best_timeout, strategy=cooperative-sticky]}

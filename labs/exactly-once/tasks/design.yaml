@@ -35,7 +35,7 @@ task:
       - story: A worker turns payments into ledger entries. The books must balance to the cent.
         answer: exactly-once
         values: [result=entry, results=entries, deadline=1300, first_ms=225, best=4]
-      - story: A worker texts discount codes to customers. A missed text costs little, but a second code costs money.
+      - story: A worker texts discount codes to customers. A missed text hardly matters, but a second code costs money.
         answer: at-most-once
         values: [result=text, results=texts, external=1, may_lose=6, loss_limit=at most 6, deadline=1300, first_ms=125, best=3]
       - story: A worker prepares updates for a search index. Applying an update twice only wastes a little work.
@@ -70,7 +70,7 @@ task:
       - {if: not $external, say: "The $results go to **a Kafka topic**, where a consumer reads them."}
       - {if: $external, say: "The worker sends the $results directly to **a service outside Kafka**."}
       - The worker processes a batch of records, sends their $results together, and commits once per batch.
-      - Each record takes **20 ms**. Each batch adds **60 ms**, or **120 ms** if it is a transaction. Its $results arrive shortly before it ends.
+      - Each record takes **20 ms**. Each batch adds **60 ms**, or **120 ms** if it is a transaction. The $results arrive shortly before the batch ends.
     worked_solution:
       - {if: $answer = exactly-once, say: "Only **exactly-once** processing prevents both losses and duplicates. The consumer needs **read_committed** to skip the aborted $results."}
       - {if: $external, say: "A transaction cannot take back $results that have left Kafka, so it would only add time."}
@@ -159,7 +159,7 @@ task:
       hint: A transaction covers only writes to Kafka. Is a loss or a duplicate less harmful here?
       taught_by: step 4
       evidence: [{kind: picture, title: Crash after sending, from: late, show: [batch, external], limit: $may_repeat, limit_label: "Limit: $may_repeat duplicated"}]
-    - text: A burst of 24 records is finished within $deadline ms
+    - text: A burst of 24 records is processed within $deadline ms
       check: "{last - began} <= $deadline ms"
       rule: $total <= $deadline
       borderline: abs($total - 30 - $deadline) < 50

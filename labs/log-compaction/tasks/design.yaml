@@ -34,7 +34,7 @@ task:
   goal: Choose what the log removes, and when.
   design:
     situations:
-      - story: A store’s caches load customer addresses from a topic. Privacy rules require it to erase closed accounts.
+      - story: A store’s caches load customer addresses from a topic. Privacy rules require the store to erase closed accounts.
         answer: compact
         values: [away=3, quiet=12, deadline=7, files=6, best_days=4, best_segment=2]
       - story: A fraud detector looks for patterns in the changes to each account, so every change matters.
@@ -55,7 +55,7 @@ task:
       - story: A search service rebuilds its index of member profiles whenever it adds a server.
         answer: compact
         values: [away=3, quiet=12, deadline=9, files=3, best_days=4, best_segment=4]
-      - story: Smart meters report their readings. A forecast uses all of them, and a new map needs each meter’s latest one.
+      - story: Smart meters report their readings. A forecast uses every reading, and a new map needs each meter’s latest one.
         answer: delete
         values: [away=3, quiet=5, deadline=10, files=3, best_days=6, best_segment=4]
     values:
@@ -69,12 +69,12 @@ task:
     facts:
       - {if: $quiet > 0, say: "Some keys change daily, but others stay unchanged for **just over $quiet days**."}
       - Retention removes a segment when its **newest record** expires.
-      - With compaction, a tombstone’s timer starts when its segment closes. After it expires, the cleaner may remove it **at once**, or only **when a segment closes**, that day or later.
+      - With compaction, a tombstone’s timer starts when its segment closes. Once the timer expires, the cleaner may remove the tombstone **immediately** or wait until **a segment closes**, which can be the same day.
     worked_solution:
       - {if: $answer = compact, say: "Retention cannot keep one record for $quiet days and erase another within $deadline, so use **compaction**."}
       - {if: $answer = compact, say: "Tombstones must outlast the consumer’s $away days offline, so keep them for **$best_days days**."}
-      - {if: $answer = delete, say: "Compaction discards intermediate values, so use **retention**. A record can be needed after $($best_days - 1) days, so keep it for **$best_days days**."}
-      - A new segment **every $best_segment days** makes $(12 / $best_segment) in 12 days.
+      - {if: $answer = delete, say: "Compaction discards intermediate values, so use **retention**. A record may still be needed after $($best_days - 1) days, so keep it for **$best_days days**."}
+      - Starting a new segment **every $best_segment days** creates $(12 / $best_segment) files in 12 days.
       - A tombstone can wait that long for its segment to close, so it is gone within $best_segment + $best_days = $($best_segment + $best_days) days.
   dials:
     - {name: policy, title: Cleanup policy, start: delete, choices: [delete, compact], labels: [Retention, Compaction]}

@@ -21,32 +21,36 @@ task:
   goal: Choose the number of replicas, and when a write is complete.
   design:
     situations:
-      - story: A store logs its orders. It must keep selling when a broker fails while another is being upgraded.
+      - story: A store logs its orders. It must keep selling if one broker fails while another is being upgraded.
         answer: all
-        values: [lost=1, down=2, budget=4, limit=250]
-      - story: A search page logs each query before it responds. Losing a few in a rare crash is acceptable, but its network often drops requests.
+        values: [lost=1, down=2, outage=two brokers are, daily_gb=30, days=7, disk_gb=1000, limit=250]
+      - story: A search page logs each query before it responds. It can afford to lose a few queries in a rare crash, but not whenever the network drops a request.
         answer: "1"
-        values: [down=2, budget=4, limit=60]
+        values: [down=2, outage=two brokers are, daily_gb=150, days=3, disk_gb=2000, limit=60]
       - story: A bank logs its transfers. Its auditors assume that two disks can fail together.
         answer: all
-        values: [lost=2, down=1, budget=4, limit=300]
-      - story: A game server logs the players’ positions between two frames. The next update replaces a lost one.
+        values: [lost=2, loss=two brokers, down=1, daily_gb=20, days=30, disk_gb=2800, limit=300]
+      - story: A game server logs the players’ positions after every frame. The next update replaces a lost one.
         answer: "0"
-        values: [down=1, budget=3, limit=10]
+        values: [down=1, daily_gb=200, days=2, disk_gb=1500, limit=10]
       - story: A small clinic logs its bookings. It accepts some risk during an outage, but it cannot stop working.
         answer: all
-        values: [lost=1, lagging=0, down=1, budget=2, limit=250]
-      - story: An ad server logs each bid before the auction closes. It can write off the few bids that a crash loses.
+        values: [lost=1, lagging=0, down=1, daily_gb=2, days=90, disk_gb=500, limit=250]
+      - story: An ad server logs each bid before the auction closes. Losing a few bids in a crash is acceptable.
         answer: "1"
-        values: [down=1, budget=2, limit=50]
+        values: [down=1, daily_gb=250, days=3, disk_gb=2000, limit=50]
       - story: An airline logs the tickets that it sells, even while it restarts its brokers one at a time.
         answer: all
-        values: [lost=1, down=1, budget=4, limit=200]
+        values: [lost=1, down=1, daily_gb=15, days=14, disk_gb=1000, limit=200]
       - story: A turbine’s control loop logs vibration samples. A missing sample is harmless, but a long gap is not.
         answer: "0"
-        values: [down=2, budget=3, limit=5]
+        values: [down=2, outage=two brokers are, daily_gb=60, days=7, disk_gb=1500, limit=5]
     values:
       - lost=0
+      - loss=one broker
+      - outage=one broker is
+      - log_gb=$($daily_gb * $days)
+      - budget=$(floor($disk_gb / $log_gb))
       - lagging=1
       - waits_for_isr=($acks = all)
       - needed=$(max(1, $waits_for_isr * $min_isr))
@@ -56,7 +60,8 @@ task:
       - best_min=$($lagging * $lost + 1)
       - best_replicas=$($best_min + $down)
     facts:
-      - A round trip takes **20 ms** from the producer to the leader, and **80 ms** between brokers.
+      - The topic receives **$daily_gb GB a day** and keeps its records for **$days days**.
+      - A round trip takes **20 ms** between the producer and the leader, and **80 ms** between brokers.
       - {if: $lost > 0 and $lagging, say: "Under heavy load, **any number of followers** can fall behind and leave the ISR."}
       - {if: not $lagging, say: "The load is light, so a running follower **always stays in the ISR**."}
       - {if: $lost = 0, say: The application waits until the producer considers each write complete.}
@@ -70,7 +75,7 @@ task:
         say: The ISR can shrink to its minimum, which must exceed the number of brokers lost. This gives **min.insync.replicas=$best_min**.
       - if: not $lagging
         say: The follower normally has every acknowledged record. With **min.insync.replicas=1**, one broker can continue alone, although its writes are then at risk.
-      - A write needs $best_min of the replicas while $down can be down, so the **replication factor is $best_replicas**.
+      - At least $best_min of the replicas must keep running while $outage down, so use a **replication factor of $best_replicas**. That takes $($best_replicas * $log_gb) GB.
   dials:
     - {name: replicas, title: Replication factor, start: "3", choices: ["1", "2", "3", "4", "5"]}
     - {name: acks, title: acks, start: all, choices: ["0", "1", all], labels: ["0", "1", all]}
@@ -133,26 +138,26 @@ task:
       hint: A producer retries when an acknowledgment fails to arrive, so it has to expect one.
       taught_by: step 2
       evidence: [{kind: picture, title: The network drops X, from: replicated, to: retried, show: [replicas, acks, buffer]}]
-    - text: Writes continue with $down of the brokers down
+    - text: Writes continue while any $outage down
       check: "{accepted} > 0"
       rule: $replicas - $down >= $needed
       found: The leader accepted record C.
-      failed: "A write needs $needed of the replicas, and the outage left $(max(0, $replicas - $down))."
+      failed: "The outage left $(max(0, $replicas - $down)) of {stored|replica|replicas} running, but a write needs $needed."
       headline: The topic could not accept record C during the outage.
       hint: Count the replicas that remain. A write needs a leader, and acks=all also needs min.insync.replicas.
       taught_by: puzzle refuse
       evidence: [{kind: picture, title: Writing C during an outage, from: outage_write, to: outage_ended, show: [replicas, isr, minimum, acks, buffer]}]
     - if: $lost > 0
-      text: A completed write survives the loss of any $lost of the brokers
+      text: A completed write survives the loss of any $loss
       check: "{copies} > $lost"
       rule: $waits_for_isr and $isr > $lost
-      found: The leader waited for its whole ISR of {copies}, so D survived.
-      failed: The write completed with {copies|copy|copies}. The ISR had $isr of the replicas.
+      found: The leader waited for {copies} in-sync replicas, so D survived.
+      failed: Only {copies|replica|replicas} had record D. The ISR’s size was $isr.
       headline: The producer discarded record D, and no surviving broker has it.
       hint: Only acks=all waits for followers, and only for those in the ISR. How small can your ISR get before writes are rejected?
       taught_by: puzzle all-means-one
       evidence: [{kind: picture, title: A crash right after writing D, from: last_write, to: failed_over, show: [replicas, isr, minimum, acks, buffer, stranded]}]
-    - text: A write is normally complete within $limit ms
+    - text: A write normally completes within $limit ms
       check: "{complete - sent} <= $limit ms"
       rule: 20 * ($acks != 0) + 80 * $waits_for_isr * ($replicas > 1) < $limit
       found: The producer waited {latency as count} ms.
@@ -170,15 +175,15 @@ task:
           spans: [{from: sent, to: complete, label: "waited {latency as count} ms"}]
           limit: $limit
           limit_label: "Limit: $limit ms"
-    - text: The disks have room for at most $budget copies of the log
+    - text: The topic uses at most $disk_gb GB across the cluster
       check: "{stored} <= $budget"
       rule: $replicas <= $budget
-      found: The topic has {stored|replica|replicas}.
+      found: With {stored|replica|replicas}, it uses $($replicas * $log_gb) GB.
       headline: The replicas need more disk space than you have.
       hint: Every replica stores the whole log. You need only enough of them to accept writes during the outage.
       taught_by: step 1
       evidence:
-        - {kind: chart, title: Storage, bars: [{label: Copies, value: "{stored}"}], limit: $budget, limit_label: "Limit: $budget"}
+        - {kind: chart, title: Storage, bars: [{label: Replicas, value: "{stored} × $log_gb GB"}], limit: $($disk_gb / $log_gb), limit_label: "Limit: $disk_gb GB"}
   lesson: >-
     With acks=all, min.insync.replicas sets how many copies a write is sure to have, and each further replica lets one broker be down.
     Waiting for fewer acknowledgments is faster, but it can lose records.
