@@ -1,8 +1,8 @@
 # The node n3 stands in for the learner's client if the learner does not start one.
 title: Join with your own consumer
 promise: Connect kcat, Python or Node.js to the group, or let Orrery start a consumer for you.
-revision: 4
-seconds: 40
+revision: 5
+seconds: 49
 
 ending:
   what: >
@@ -48,6 +48,31 @@ beats:
     shot: {from: reading, to: steady, pace: 0.3}
 
   - title: You join the group
+
+  - title: You leave the group
+    show: [partitions, coordinator, commits]
+    do: do n3 leave
+    yours: {say: "Press Ctrl-C in your terminal to close the consumer."}
+    until:
+      - {event: kafka.Member client=you what=LEFT, as: left}
+      - {event: consumer.Began node=n2 partition=2}
+      - {event: consumer.Read node=n2, count: 2, as: handed_back}
+    within_ms: 40000
+    tell:
+      - {of: left, at: coordinator, say: "When your consumer closes, it tells the coordinator that it is leaving the group."}
+      - {of: handed_back, at: assignment, pause: true, say: "The group returns to its first assignment without waiting for the session timeout."}
+    shot: {from: left, to: handed_back, pace: 0.3}
+
+exercises:
+  - name: new-assignment
+    optional: true
+    after_beat: 2
+    at: steady
+    situation: Your consumer will become the third member. The range strategy hands out partitions in order.
+    ask: Which partition will consumer 2 read afterward?
+    choices: [Partition 0, Partition 1, Partition 2]
+    show: [partitions, coordinator, commits]
+    hide: [commits]
     do: do n3 join
     yours:
       say: "Let Orrery start a consumer for you, or run one of these commands in a terminal. KafkaJS has no range assignor, so its command gives that name to another one."
@@ -58,23 +83,19 @@ beats:
         - {with: Node, line: "node -e \"const {Kafka,PartitionAssigners:{roundRobin}}=require('kafkajs');const c=new Kafka({clientId:'you',brokers:['BROKER']}).consumer({groupId:'analytics',sessionTimeout:2000,heartbeatInterval:300,maxWaitTimeInMs:300,partitionAssigners:[o=>({...roundRobin(o),name:'range'})]});process.once('SIGINT',()=>c.disconnect());c.subscribe({topic:'clicks'}).then(()=>c.run({eachMessage:async m=>console.log(m.partition,m.message.offset)}))\""}
     until:
       - {event: kafka.Member client=you what=JOINED, as: joined}
-      - {event: kafka.Plan client=you}
+      - {event: kafka.Plan client=you, as: assigned}
+      - {event: consumer.Began node=n2, as: moved}
       - {event: kafka.Fetched who=you, count: 3, as: fetching}
     within_ms: 20000
+    measure: field of=moved name=partition
+    when: ["= 0", "= 1", "= 2"]
+    prove: [assigned, moved]
+    found: Consumer 2 moves to partition {moved.partition}
+    wrong:
+      - The first partition goes to the first member, which is consumer 1.
+      - ""
+      - A sticky strategy would do that, but range ignores the previous assignment.
     tell:
-      - {of: joined, at: coordinator, say: "Your consumer sends JoinGroup, and the others learn of the rebalance from their next heartbeat."}
-      - {of: fetching, at: assignment, pause: true, say: "The new assignment gives your consumer a partition, which it reads from the group's committed offset."}
+      - {of: joined, at: coordinator, pause: true, say: "Your consumer sends JoinGroup, which starts a rebalance."}
+      - {of: fetching, at: assignment, pause: true, check: "{moved.partition} = 1", say: "The range strategy moves two partitions, although one would be enough. Each new owner starts at the committed offset."}
     shot: {from: joined, to: fetching, pace: 0.3}
-
-  - title: You leave the group
-    do: do n3 leave
-    yours: {say: "Press Ctrl-C in your terminal to close the consumer."}
-    until:
-      - {event: kafka.Member client=you what=LEFT, as: left}
-      - {event: consumer.Began node=n2 partition=2}
-      - {event: consumer.Read node=n2, count: 2, as: handed_back}
-    within_ms: 40000
-    tell:
-      - {of: left, at: coordinator, say: "When your consumer closes, it tells the coordinator that it is leaving the group."}
-      - {of: handed_back, at: assignment, pause: true, say: "The other two consumers take its partition back without waiting for the session timeout."}
-    shot: {from: left, to: handed_back, pace: 0.3}

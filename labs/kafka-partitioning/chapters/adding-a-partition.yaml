@@ -1,7 +1,7 @@
 title: Adding a partition
 promise: Add a partition while a record is still waiting to be read.
-revision: 3
-seconds: 49
+revision: 4
+seconds: 60
 
 terms:
   - {name: key remapping, say: "A change in a key's partition, which happens because the hash is now taken modulo a different number of partitions."}
@@ -11,8 +11,6 @@ ending:
     Adding a partition remaps most keys, but Kafka never moves existing records. If order matters, create enough
     partitions at the start, or stop the producers and let the consumers catch up before you add one. Then restart the
     producers, because a running one can keep the old mapping for five minutes (metadata.max.age.ms).
-  show: [history, topic, partitioner, lamps]
-  at: late
 
 groups:
   - name: brokers
@@ -29,13 +27,14 @@ groups:
     peers: [brokers, producer]
   - name: consumers
     protocol: consumer
-    count: 5
+    count: 6
     roles:
       - {name: consumer 1, label: C1}
       - {name: consumer 2, label: C2}
       - {name: consumer 3, label: C3}
       - {name: consumer 4, label: C4}
       - {name: consumer 5, label: C5}
+      - {name: consumer 6, label: C6}
     settings: [assignment=place, record_ms_min=100, record_ms_max=100, metadata_max_age_ms=100]
     peers: [brokers, consumers]
 
@@ -77,6 +76,19 @@ beats:
       - {of: obeyed, at: lamps, pause: true, say: "A fifth partition moves the key again. No older record is waiting, so the commands are applied in order."}
     shot: {from: drained, to: obeyed, pace: 0.09}
 
+  - title: Most keys move
+    show: [remapping]
+    do: do n2 send hall on porch on patio on shed on loft on lobby on
+    until:
+      - {event: consumer.Read, count: 6, as: before, then: do n1 partitions lamps 6}
+      - {event: producer.Learned partitions=6, then: do n2 send hall off porch off patio off shed off loft off lobby off}
+      - {event: kafka.Record, count: 6, as: resent}
+    within_ms: 20000
+    tell:
+      - {of: before, at: old-mapping, pause: true, say: "The producer sends commands to six other lamps."}
+      - {of: resent, at: new-mapping, pause: true, say: "A sixth partition remaps five of those keys, mostly to partitions that already existed."}
+    shot: {from: before, to: resent, pace: 0.3}
+
 exercises:
   - name: waiting-record
     after_beat: 2
@@ -106,5 +118,6 @@ exercises:
       - Nothing makes a consumer wait for a record in another partition.
     tell:
       - {of: remapped, at: producer, pause: true, say: "New “kitchen” records go to partition 3, but the old record stays in partition 1. This is [key remapping]."}
+      - {of: early, at: consumer, pause: true, say: "Consumer 4 applies “off” while “on” is still waiting."}
       - {of: late, at: lamps, pause: true, say: "The “on” command is applied last, so the lamp stays lit even though both records have the same key."}
     shot: {from: fourth, to: late, pace: 0.09}
