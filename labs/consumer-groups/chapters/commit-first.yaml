@@ -65,7 +65,7 @@ exercises:
     optional: true
     after_beat: 1
     at: committed
-    situation: "Both consumers will crash before they finish A, and consumers 2 and 4 will take over."
+    situation: "Consumers 1 and 3 will crash before they finish A. Consumers 2 and 4 will take over."
     ask: Which of them will process A?
     choices: [Both of them, Only consumer 2, Only consumer 4]
     show: [commit-order]
@@ -88,7 +88,7 @@ exercises:
       - ""
       - A committed offset names the next record to process, so offset 1 means B.
     tell:
-      - {of: crashed, at: crashed, pause: true, say: "Both consumers crash. The coordinator knows only what they committed."}
+      - {of: crashed, at: crashed, pause: true, say: "Consumers 1 and 3 crash. The coordinator knows only what they committed."}
       - {of: replaced, at: resumed, pause: true, check: "{retried.offset} = 0 and {resumed.offset} = 1", say: "Consumer 2 starts again at A, but consumer 4 starts at B."}
       - {of: finished, at: skipped, pause: true, say: "**The group that committed first never processes A.** This is [at-most-once] delivery."}
     shot: {from: crashed, to: finished, pace: 0.9, explain: resumed}

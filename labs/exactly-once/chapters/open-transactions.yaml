@@ -91,7 +91,7 @@ beats:
       - {event: consumer.Read node=n5 offset=2, as: released}
     within_ms: 20000
     tell:
-      - {of: marker, at: log, pause: true, say: "The bank writes Bob's credit and commits, so the broker appends a [transaction marker]."}
+      - {of: marker, at: log, pause: true, say: "The bank writes Bob's credit and commits, so the coordinator appends a [transaction marker]."}
       - {of: released, at: committed, pause: true, say: "The last stable offset advances, and the waiting consumer receives all three records in order."}
     shot: {from: credit, to: released, pace: 0.03}
 

@@ -100,6 +100,6 @@ exercises:
       - A producer gets a new epoch by registering, not by sending a request with an old one.
       - ""
     tell:
-      - {of: rejected, at: coordinator, say: "The commit carries epoch {rejected.epoch}, which is out of date. Without this check, it could commit worker 2's next transaction halfway through."}
+      - {of: rejected, at: coordinator, pause: true, say: "The commit carries epoch {rejected.epoch}, which is out of date. Without this check, worker 1 could commit half of worker 2's next transaction."}
       - {of: fenced, at: zombie, pause: true, say: "Worker 1 gets an error and must stop. This is [zombie fencing]."}
     shot: {from: rejected, to: fenced, pace: 0.02}

@@ -86,7 +86,7 @@ task:
       symptom: With that bug, a restart would not abort the open transaction, so the read_committed consumer would have to wait for it to time out.
   hints:
     - A duplicate can arise when the producer retries or when the worker repeats its work. Test each possibility separately.
-    - Hold the acks for more than two seconds to make the producer retry an order, and look at the Producers picture in Details. To test the worker, click a crash button before you place an order, and then restart the worker.
+    - Hold the acks for more than two seconds to make the producer retry an order, and watch the orders log. To test the worker, click a crash button before you place an order, and then restart the worker.
     - Hold the acks, place an order, wait three seconds, and release the acks. If the order is stored twice, the sequence numbers are missing. Otherwise, click “Kill after commit”, place an order, and restart the worker. It bills that order again because the offset was not part of the transaction.
   lesson: >-
     Exactly-once processing needs both an idempotent producer and a transaction that includes the worker's offset.

@@ -55,7 +55,7 @@ beats:
     tell:
       - {of: acked_b, at: fsync, pause: true, say: "We set flush.messages=1, so each broker calls [fsync] before it counts record B as stored."}
       - {of: dark_again, at: disk, pause: true, say: "Record B is therefore on all three disks when the power fails again."}
-      - {of: acked_c, at: disk, pause: true, say: "After the restart, B is still there, and the next record follows it.", check: "{acked_c.offset} = 1"}
+      - {of: acked_c, at: disk, pause: true, say: "After the restart and another election, B is still there, and record C follows it.", check: "{acked_c.offset} = 1"}
     shot: {from: sent_b, to: acked_c, pace: 0.5}
 
 exercises:
@@ -70,6 +70,7 @@ exercises:
     until:
       - {event: exit, count: 3, as: dark}
       - event: wake
+        as: still_dark
         then: restart n1,n2,n3
       - {event: kafka.Led node=n1 topic=notes leader!=0}
       - {event: kafka.InSync in_sync=1 in_sync=2 in_sync=3, after: dark, as: recovered}
@@ -84,6 +85,6 @@ exercises:
       - ""
     tell:
       - {of: dark, at: cache, pause: true, say: "Each append had reached only the operating system's [page cache], which is in memory and is flushed to disk later."}
-      - {of: dark, at: replicas, pause: true, say: "The page cache survives a process crash, but not a power failure."}
+      - {of: still_dark, at: replicas, pause: true, say: "The page cache survives a process crash, but not a power failure."}
       - {of: recovered, at: disk, pause: true, say: "The brokers restart with empty logs and elect a leader. One surviving replica would have saved A."}
     shot: {from: dark, to: recovered, pace: 1}

@@ -23,9 +23,9 @@ it(`draws the epoch request and the response that were sent (seed ${seed})`, asy
 
 it(`draws a record on the disk only after a sync (seed ${seed})`, async () => {
     const pictureAt = await play('producer-acks/page-cache');
-    expect(pictureAt('is in memory')?.match(/cache erased A disk empty/g)).toHaveLength(3);
+    expect(pictureAt('not a power failure')?.match(/page cache A lost disk empty/g)).toHaveLength(3);
     expect(pictureAt('empty logs')?.match(/page cache empty disk empty/g)).toHaveLength(3);
-    expect(pictureAt('fails again')?.match(/cache erased B disk B/g)).toHaveLength(3);
+    expect(pictureAt('fails again')?.match(/page cache B lost disk B/g)).toHaveLength(3);
 });
 
 it(`draws no Fetch request from a stalled follower (seed ${seed})`, async () => {
@@ -47,17 +47,28 @@ it(`draws LeaveGroup only for a consumer that has sent it (seed ${seed})`, async
 
 it(`draws a skipped record only in the group that commits first (seed ${seed})`, async () => {
     const pictureAt = await play('consumer-groups/commit-first');
-    expect(pictureAt('never processes')).toMatch(/start at 0 A 0 processed.*commit 1 start at 1 A 0 skipped/);
+    expect(pictureAt('never processes')).toMatch(
+        /start at 0 commit 4 A 0 processed.*commit 1 start at 1 commit 4 A 0 skipped/,
+    );
+});
+
+it(`draws as many remapped keys as the caption claims (seed ${seed})`, async () => {
+    const pictureAt = await play('kafka-partitioning/adding-a-partition');
+    expect(pictureAt('six other lamps')).not.toContain('remapped');
+    expect(pictureAt('remaps five')).toContain('5 of 6 keys remapped');
 });
 
 it(`draws every producer epoch and its cause (seed ${seed})`, async () => {
     const pictureAt = await play('exactly-once/zombie-fencing');
     expect(pictureAt('raise the epoch')).toContain('epoch 0 registration epoch 1 abort epoch 2 registration');
+    expect(pictureAt('out of date')).not.toContain('Error');
+    expect(pictureAt('must stop')).toMatch(/Error old epoch.*OK committed/);
 });
 
 it(`withholds the records behind an open transaction until it ends (seed ${seed})`, async () => {
     const pictureAt = await play('exactly-once/open-transactions');
+    expect(pictureAt('consumer waits')?.match(/withheld/g)).toHaveLength(1);
     expect(pictureAt('cannot read past')?.match(/withheld/g)).toHaveLength(2);
-    expect(pictureAt('broker appends')).toContain('last stable offset');
+    expect(pictureAt('coordinator appends')).toContain('last stable offset');
     expect(pictureAt('advances')).not.toContain('withheld');
 });

@@ -1,7 +1,7 @@
 // The picture of exactly-once semantics: duplicates, the fate of a transaction, and the explore view's faults.
 import { describe, expect, it } from 'vitest';
 import { availableScenarios } from '../src/stages/exactly-once/fault-scenarios';
-import Picture, { parts } from '../src/stages/exactly-once/picture/Picture.svelte';
+import Picture, { liveView, parts } from '../src/stages/exactly-once/picture/Picture.svelte';
 import { stepsDuring } from '../src/stages/exactly-once/picture/work-periods';
 import { pipeline, topicRecords, type Pipeline } from '../src/stages/exactly-once/pipeline';
 import { ConfirmedSchema, MarkerSchema, Transaction_State, TransactionSchema } from '../src/wire/gen/kafka_pb';
@@ -48,6 +48,20 @@ describe('a retry', () => {
         const t = startCluster();
         for (const offset of [0, 1]) t.append(1, 'orders', offset, 'cake');
         expect(recordStates(t.state, 'orders')).toEqual([undefined, 'duplicate']);
+    });
+
+    it.each([
+        { number: 1, attempt: 2 },
+        { number: 2, attempt: 1 },
+    ])('differs from a second equal order in the live view, before either is billed (%o)', ({ number, attempt }) => {
+        const t = startCluster();
+        sendOrder(t);
+        if (attempt === 1) t.emit(2, ChoseSchema, { number, value: bytes('cake') });
+        t.emit(2, SentSchema, { numbers: [number], attempt });
+        t.append(1, 'orders', 1, 'cake');
+        const svg = t.draw(Picture, [...(liveView.parts(t.state, 900) ?? [])], sizes[2]);
+        expect(svg).toContain('The orders log');
+        expect(svg.includes('duplicate')).toBe(attempt > 1);
     });
 
     it('is marked as discarded if the broker recognizes it', () => {

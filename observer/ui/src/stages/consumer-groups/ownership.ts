@@ -6,6 +6,7 @@ import type { Began, GaveBack, Read } from '../../wire/gen/consumer_pb';
 import {
     Group_State as State,
     Member_What as What,
+    type Bookmark,
     type Group as Transition,
     type Member,
 } from '../../wire/gen/kafka_pb';
@@ -24,6 +25,7 @@ export interface Tenure {
     to: number; // When the consumer lost the partition, or 0 if it still owns the partition.
     start: number; // The offset at which the consumer started.
     position: number; // The next offset to process.
+    committed?: number; // The latest offset that the coordinator stored during this period.
     crashed: boolean;
     stalled?: boolean; // A fault or a removal from the group ended the period, although the consumer had not crashed.
     released?: boolean; // The consumer has given up the partition.
@@ -92,6 +94,11 @@ function onPartitionRevoked(s: Ownership, h: Happening, { partition }: GaveBack)
     return { ...s, tenures: s.tenures.map((t) => (t === last ? ended : t)) };
 }
 
+function onOffsetCommitted(s: Ownership, { group, partition, offset }: Bookmark): Ownership {
+    const owner = s.tenures.findLast((t) => t.group === group && t.partition === partition);
+    return { ...s, tenures: s.tenures.map((t) => (t === owner ? { ...t, committed: Number(offset) } : t)) };
+}
+
 function onClusterChange(before: Ownership, h: Happening): Ownership {
     const { body } = h.event;
     let s = { ...before, network: clusterReducer.apply(before.network, h) };
@@ -114,6 +121,7 @@ function apply(before: Ownership, h: Happening): Ownership {
             ? { ...s, rounds: [...s.rounds, { group, ns: h.ns }].slice(-HISTORY_LIMIT) }
             : s;
     }
+    if (h.type === 'kafka.Bookmark') return onOffsetCommitted(s, h.message as Bookmark);
     if (h.type === 'consumer.Began') return onPartitionAssigned(s, h, h.message as Began);
     if (h.type === 'consumer.GaveBack') return onPartitionRevoked(s, h, h.message as GaveBack);
     return h.type === 'consumer.Read' ? onRead(s, h, h.message as Read) : s;

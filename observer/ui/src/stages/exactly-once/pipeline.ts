@@ -10,6 +10,7 @@ import {
     type Transaction,
 } from '../../wire/gen/kafka_pb';
 import type { Marked, Took } from '../../wire/gen/worker_pb';
+import type { Ended } from '../../wire/gen/writer_pb';
 import { delayLabel } from '../kafka/delay';
 import { findProgress } from '../kafka/groups';
 import { transactionOutcome } from '../kafka/client-traffic';
@@ -25,6 +26,7 @@ export interface Pipeline extends Topics {
     working: Readonly<Record<number, { offset: number; ns: number } | undefined>>;
     // The workers' latest steps, oldest first. `order` is the offset of the record that the worker had read last.
     steps: readonly { node: number; ns: number; step: WorkerStep; order: number | undefined }[];
+    replies: Readonly<Record<number, { outcome: 'committed' | 'aborted' | 'fenced'; ns: number }>>; // By producer.
     setups: readonly number[]; // When a sandbox restarted a node, before or during an attempt.
     offsetLog: readonly RowRecord[]; // The consumer offsets written in transactions, with the COMMIT and ABORT markers.
     transaction: Transaction_State; // The state of the latest transaction, as the coordinator reported it.
@@ -53,6 +55,12 @@ function onTrace(s: Pipeline, h: Happening): Pipeline {
             const value = offsetLabel(pendingOffset);
             return { ...s, pendingOffset, offsetLog: appendRecord(s.offsetLog, { value, state: 'uncommitted' }) };
         }
+        case 'writer.Ended': {
+            const outcome = (h.message as Ended).committed ? 'committed' : 'aborted';
+            return { ...s, replies: { ...s.replies, [h.node]: { outcome, ns: h.ns } } };
+        }
+        case 'writer.Fenced':
+            return { ...s, replies: { ...s.replies, [h.node]: { outcome: 'fenced', ns: h.ns } } };
         case 'kafka.Marker': {
             const { topic, committed } = h.message as Marker;
             if (!topic.startsWith('__')) return s;
@@ -128,11 +136,12 @@ function apply(before: Pipeline, h: Happening): Pipeline {
 }
 
 export const pipeline: Reducer<Pipeline> = {
-    kinds: [...new Set([...topics.kinds, ...Object.keys(stepOfEvent)])],
+    kinds: [...new Set([...topics.kinds, ...Object.keys(stepOfEvent), 'writer.Ended', 'writer.Fenced'])],
     initial: {
         ...topics.initial,
         settings: {},
         started: {},
+        replies: {},
         working: {},
         steps: [],
         setups: [],

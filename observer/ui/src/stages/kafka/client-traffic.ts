@@ -48,7 +48,6 @@ export interface ProducerSession {
     id: string; // The `transactional.id` setting.
     producer: number;
     epoch: number;
-    fencedByEpoch: number; // The newer epoch that fenced this producer, or -1.
     state: string; // The state of the current transaction, such as "open".
 }
 
@@ -223,10 +222,8 @@ function onFenced(s: ClientTraffic, h: Happening, m: Fenced): ClientTraffic {
     const node = Number(
         Object.entries(s.sessions).find(([, one]) => one.id === m.id && one.epoch === m.epoch)?.[0] ?? 0,
     );
-    const session = s.sessions[node];
-    const sessions = session ? { ...s.sessions, [node]: { ...session, fencedByEpoch: m.needed } } : s.sessions;
     return markArrived(
-        { ...s, sessions },
+        s,
         h,
         (l) => l.node === node && (l.kind === 'produce' || l.kind === 'commit' || l.kind === 'abort'),
         { outcome: 'refused' },
@@ -323,7 +320,6 @@ export function updateTraffic(s: ClientTraffic, h: Happening, clients: Clients):
                         id: (m as Named).id,
                         producer: Number((m as Named).producer),
                         epoch: (m as Named).epoch,
-                        fencedByEpoch: -1,
                         state: 'ready',
                     },
                 },

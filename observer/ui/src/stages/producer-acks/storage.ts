@@ -13,7 +13,6 @@ export interface StoredBatch extends LogPosition {
     offset: number;
     end: number;
     epoch: number; // The leader epoch in which the batch was written.
-    appended: number;
     synced?: number;
     powerLost?: number; // When the broker first lost power after the append.
 }
@@ -56,7 +55,6 @@ export function updateStorage(s: Storage, h: Happening, members: Topics['members
         offset: Number(offset),
         end: Number(offset) + count,
         epoch: leaderEpoch,
-        appended: h.ns,
     };
     return { ...s, batches: [...s.batches, batch].slice(-BATCHES_MAX) };
 }

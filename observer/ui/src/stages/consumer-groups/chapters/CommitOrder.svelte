@@ -76,29 +76,30 @@
     </g>
 {/snippet}
 
-{#snippet message(column: number, top: number, label: string)}
-    {@const [x, y] = [cardX(column) + cardWidth, top + 3.2 * unit]}
+{#snippet message(column: number, top: number, label: string, leftward = false)}
+    {@const [x, y] = [cardX(column) + cardWidth, top + 3 * unit + (leftward ? 7 : -7)]}
+    {@const points = [
+        { x, y },
+        { x: x + gap - 1, y },
+    ]}
     <Wire
-        points={[
-            { x, y },
-            { x: x + gap - 1, y },
-        ]}
+        points={leftward ? points.toReversed() : points}
         {label}
-        labelAt={{ x: x + gap / 2, y: y - 14 }}
+        labelAt={{ x: x + gap / 2, y: y + (leftward ? 14 : -14) }}
         fontSize={small ? 12 : 15}
     />
 {/snippet}
 
 <Canvas {frame} spots={{}} {beads} {onbead}>
     {#each groups as { name, top, nodes, first, next, committed, row } (name)}
-        {@const handedOver = next?.start ?? committed}
         {#if top > 0}<path class="rule" d="M0 {top - 4}H{frame.width}" />{/if}
         <text class="title" x={frame.width / 2} y={top + unit} text-anchor="middle">The {name} group</text>
         {@render card(0, top, `Consumer ${nodes[0]}`, activityOf(first), `consumer-${nodes[0]} crashed`)}
         {@render card(1, top, 'Coordinator', committed > 0 ? `stores offset ${committed}` : 'no progress yet')}
         {@render card(2, top, `Consumer ${nodes[1]}`, activityOf(next), 'resumed')}
-        {#if handedOver > 0}{@render message(0, top, `commit ${handedOver}`)}{/if}
+        {#if first?.committed}{@render message(0, top, `commit ${first.committed}`)}{/if}
         {#if next}{@render message(1, top, `start at ${next.start}`)}{/if}
+        {#if next?.committed}{@render message(1, top, `commit ${next.committed}`, true)}{/if}
         <PartitionRow {row} />
     {/each}
 </Canvas>

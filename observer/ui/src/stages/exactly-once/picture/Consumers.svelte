@@ -7,7 +7,7 @@
     import Wire from '../../kafka/diagram/Wire.svelte';
     import { partitionKey, transactionOutcome } from '../../kafka/client-traffic';
     import type { Frame } from '../../kafka/partition/frame';
-    import { layoutRow, offsetX, type RowRecord } from '../../kafka/partition/layout';
+    import { layoutRow, offsetX, type Row, type RowRecord } from '../../kafka/partition/layout';
     import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
     import { logRecords, topicPartitions } from '../../kafka/topics';
     import { clamp, textWidth } from '../../shared/geometry';
@@ -21,15 +21,20 @@
         stable: boolean; // Whether to draw the last stable offset.
         fetched: boolean; // Whether a third consumer's Fetch response replaces the read_uncommitted consumer.
         writers: boolean; // Whether to draw the producer of each record.
+        input: boolean; // Whether to draw the log from which a worker computes these records.
         beads: readonly Bead[];
         onbead: (n: number) => void;
     }
 
-    let { state: s, last, frame, stable, fetched, writers, beads, onbead }: Props = $props();
+    let { state: s, last, frame, stable, fetched, writers, input, beads, onbead }: Props = $props();
     const { small, width, height } = $derived(frame);
     const topic = $derived(s.members[findNodes(s, 'consumer')[0] ?? 0]?.topic ?? '');
     const records = $derived(topicRecords(s, topic));
-    const head = $derived(writers ? 36 : 0);
+    const inputTopic = $derived(
+        input && topic && Object.values(s.members).find(({ results }) => results === topic)?.topic,
+    );
+    const top = $derived(inputTopic ? Math.max(88, height * 0.19) : 0);
+    const head = $derived(writers ? 36 : top);
     const pitch = $derived((height - head - 24) / 3);
     const cell = $derived(clamp(24, pitch - 66, small ? 48 : 70));
     const end = $derived(Math.max(4, (topicRecords(last, topic).at(-1)?.offset ?? 0) + 1));
@@ -49,21 +54,33 @@
         layoutRow(records.map(withTransactionNote).map(withTransactionColor), { ...shape, y: head + 50 }),
     );
     const stableOffset = $derived(
-        stable
-            ? (s.traffic.lastStableOffsets[partitionKey(topic, 0)] ??
-                  records.find(({ offset }) => transactionOutcome(s.traffic, topic, 0, offset))?.offset)
-            : undefined,
+        s.traffic.lastStableOffsets[partitionKey(topic, 0)] ??
+            records.find(({ offset }) => transactionOutcome(s.traffic, topic, 0, offset))?.offset,
     );
     const withheld = $derived(
         records
             .filter(({ offset, kind }) => !kind && offset >= (stableOffset ?? Infinity))
-            .map(({ offset }): RowRecord => ({ offset, state: 'removed', note: 'withheld' })),
+            .map(({ offset }): RowRecord => ({ offset, state: 'uncommitted', note: 'withheld' })),
     );
     function writerOf(offset: number): string {
         const client = topicPartitions(s, topic)
             .flatMap(logRecords)
             .find((one) => one.offset === offset)?.client;
         return client ? `${client} producer` : 'coordinator';
+    }
+
+    // Two equal records are duplicates only if the producer created one record and then retried it.
+    function markOnlyRetries(record: RowRecord): RowRecord {
+        const [first, second] = s.produced.filter(({ value }) => value === record.value);
+        const wasRetried = first && !second && first.attempts > 1;
+        return record.state !== 'duplicate' || wasRetried ? record : { offset: record.offset, value: record.value };
+    }
+    function layoutInput(name: string): Row {
+        const newest = topicRecords(s, name)
+            .slice(small ? -6 : -10)
+            .map(markOnlyRetries);
+        const start = newest[0]?.offset ?? 0;
+        return layoutRow(newest, { ...shape, start, end: start + Math.max(6, newest.length), y: 24, height: top - 62 });
     }
 
     function fetchedRecords(): RowRecord[] {
@@ -110,7 +127,7 @@
     );
     const besideTitle = (title: string, y: number) => ({ x: textWidth(title, small ? 14 : 17) + 22, y });
     const spots = $derived({
-        log: besideTitle(`The ${topic} log`, stable ? 13 : 34),
+        log: besideTitle(`The ${topic} log`, top + (stable ? 13 : 34)),
         delay: { x: width - (small ? 14 : 50), y: (consumers[1]?.row.y ?? 0) + cell + 14 },
         stable: { x: offsetX(log, stableOffset ?? 0), y: log.y - 19 },
         ...Object.fromEntries(consumers.map(({ level, title, row }) => [level, besideTitle(title, row.y - 15)])),
@@ -118,7 +135,11 @@
 </script>
 
 <Canvas {frame} {spots} {beads} {onbead}>
-    <text class="title" x="6" y={stable || writers ? 14 : 40}>The {topic} log</text>
+    {#if inputTopic}
+        <text class="title" x="6" y="14">The {inputTopic} log</text>
+        <PartitionRow row={layoutInput(inputTopic)} />
+    {/if}
+    <text class="title" x="6" y={top + (stable || writers ? 14 : 40)}>The {topic} log</text>
     <PartitionRow row={log} subject="log" />
     {#each writers ? log.slots.filter(({ record }) => record) : [] as slot (slot.offset)}
         {@const x = slot.x + slot.width / 2}
@@ -138,7 +159,7 @@
         <text class={twice ? 'fault-text' : 'ok-text'} x={width - 6} y={row.y - 10} text-anchor="end">{verdict}</text>
         <PartitionRow {row} subject={level} />
     {/each}
-    {#if stableOffset !== undefined}
+    {#if stable && stableOffset !== undefined}
         {@const x = offsetX(log, stableOffset)}
         {@const isLeft = x < width / 2}
         {@const y = writers ? log.y + cell + (small ? 50 : 60) : log.y - 10}

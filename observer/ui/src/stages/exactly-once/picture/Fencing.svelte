@@ -33,7 +33,8 @@
         nodes.map((node, i) => {
             const session = s.traffic.sessions[node];
             const life = s.members[node]?.life;
-            const fenced = (session?.fencedByEpoch ?? -1) >= 0;
+            const reply = s.replies[node];
+            const fenced = reply?.outcome === 'fenced';
             const ending = s.traffic.messages.findLast((l) => l.node === node && l.kind === 'commit');
             const commits = !!ending && ending.sentAt >= (s.working[node]?.ns ?? Infinity);
             const box = { x: width * (0.25 + i / 2) - boxWidth / 2, y: 6, width: boxWidth, height: line * 3.7 };
@@ -42,14 +43,14 @@
                 ? ['EndTxn', `commit, epoch ${ending.epoch}`]
                 : ['InitProducerId', 'register the ID'];
             let response = ['OK', `epoch ${session?.epoch}`];
-            if (commits) response = session?.state === 'ready' ? ['OK', 'committed'] : [];
+            if (commits) response = reply && reply.ns >= ending.sentAt ? ['OK', reply.outcome] : [];
             if (fenced) response = ['Error', 'old epoch'];
             const hasWritten = s.steps.some((one) => one.node === node && one.step === 'write');
             // Only a worker's latest exchange is drawn at full strength.
             const isPast = commits
-                ? !fenced && Object.values(s.traffic.sessions).some((one) => one.fencedByEpoch >= 0)
+                ? ending !== s.traffic.messages.findLast(({ kind }) => kind === 'commit')
                 : hasWritten;
-            return { node, hasWritten, isPast, box, session, fenced, fault, request, response };
+            return { node, isPast, box, session, fenced, fault, request, response };
         }),
     );
     function withEpochNote(record: RowRecord): RowRecord {
@@ -97,8 +98,12 @@
 {/snippet}
 
 <Canvas {frame} {spots} {beads} {onbead}>
-    {#each workers as { node, hasWritten, isPast, box, session, fenced, fault, request, response }, i (node)}
+    {#each workers as { node, isPast, box, session, fenced, fault, request, response }, i (node)}
         {@const from = box.y + box.height}
+        {@const bill = row.slots.find(
+            ({ record, offset }) =>
+                record && !record.kind && findBatch(s.traffic, results, 0, offset)?.epoch === session?.epoch,
+        )}
         <rect class="box" data-subject={i === 0 ? 'zombie' : 'successor'} class:down={fault} {...box} rx="6" />
         <text x={box.x + 9} y={box.y + line}
             ><tspan class="title">Worker {i + 1}</tspan><tspan class="fault-text" dx="8">{fault}</tspan></text
@@ -122,14 +127,15 @@
                 {/if}
             </g>
         {/if}
-        {#if hasWritten}
-            {@const [x, edge] = i === 0 ? [gutter * 0.7, row.left] : [width - gutter * 0.7, row.right]}
-            {@const y = row.y + row.height / 2}
+        {#if bill}
+            {@const [x, tip] = i === 0 ? [gutter * 0.7, bill.x + 8] : [width - gutter * 0.7, bill.x + bill.width - 8]}
+            {@const y = row.y + row.height + 52}
             <Wire
                 points={[
                     { x, y: from },
                     { x, y },
-                    { x: edge, y },
+                    { x: tip, y },
+                    { x: tip, y: row.y + row.height + 2 },
                 ]}
                 color="var(--ink-2)"
             />

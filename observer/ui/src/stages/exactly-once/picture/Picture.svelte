@@ -6,7 +6,7 @@
 
     export const parts = [
         ...['plain-producer', 'idempotent-producer', 'plain-worker', 'transactional-worker'],
-        ...['consumers', 'stable', 'fetched', 'writers', 'fencing', 'guarantees', 'crashes'],
+        ...['consumers', 'stable', 'fetched', 'writers', 'input', 'fencing', 'guarantees', 'crashes'],
         ...['name', 'orders', 'readers', 'delay', 'emails'], // These add details to the transactional worker.
         // These parts draw nothing. Captions use them to point at a place in the picture.
         ...['producer', 'ack', 'log', 'sequences', 'offset', 'worker', 'abort', 'uncommitted', 'committed'],
@@ -14,9 +14,10 @@
     ];
 
     export const liveView: LiveView<Pipeline> = {
-        parts: () => ['consumers', 'stable'],
+        parts: () => ['consumers', 'stable', 'input'],
         describe: describeRole,
-        minHeight: (_state, _width, shown) => (shown?.includes('crashes') ? 400 : 316),
+        minHeight: (_state, _width, shown) =>
+            !shown || shown.includes('crashes') || shown.includes('input') ? 400 : 316,
     };
 </script>
 
@@ -114,6 +115,7 @@
         {frame}
         stable={show.has('stable')}
         fetched={show.has('fetched')}
+        input={show.has('input')}
         writers={show.has('writers')}
         {beads}
         {onbead}

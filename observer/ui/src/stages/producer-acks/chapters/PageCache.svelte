@@ -41,20 +41,16 @@
     {@const size = Math.min(width / 2 - 8, height * 0.44)}
     {@const middle = { x: x + width / 2, y: y + height * 0.68 }}
     {@const isErased = records.some(({ state }) => state === 'deleted')}
-    <text class:fault-text={isErased} x={middle.x} y={y + height * 0.36} text-anchor="middle"
-        >{isErased ? 'cache erased' : title}</text
-    >
+    {@const slots = records.length + Number(isErased)}
+    {@const slotX = (i: number) => middle.x + (i - (slots - 1) / 2) * (size + 4)}
+    <text x={middle.x} y={y + height * 0.36} text-anchor="middle">{title}</text>
     {#each records as record, i (record.offset)}
-        <RecordBox
-            {record}
-            x={middle.x + (i - (records.length - 1) / 2) * (size + 4)}
-            y={middle.y}
-            width={size}
-            height={size}
-        />
+        <RecordBox {record} x={slotX(i)} y={middle.y} width={size} height={size} />
     {:else}
         <text class="empty" {...middle} dy="0.35em" text-anchor="middle">empty</text>
     {/each}
+    {#if isErased}<text class="fault-text" x={slotX(records.length) - size / 2} y={middle.y} dy="0.35em">lost</text
+        >{/if}
 {/snippet}
 
 <Cluster state={s} {last} {at} {frame} {show} {beads} {onbead}>

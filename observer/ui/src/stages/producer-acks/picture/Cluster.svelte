@@ -12,7 +12,7 @@
     import RecordBox from '../../kafka/partition/RecordBox.svelte';
     import { connection } from '../../kafka/sandbox';
     import { processLabel, type ClusterState } from '../../shared/cluster';
-    import { clamp } from '../../shared/geometry';
+    import { clamp, textWidth } from '../../shared/geometry';
     import { describeDelays, type Acks } from '../acks';
     import { callsFrom } from '../calls';
     import { latestBurst, replicaRecords, replicaNodes, producerStatus, reconstructWriteTiming } from '../writes';
@@ -120,6 +120,9 @@
     );
     const inSync = $derived(nodes.map((node) => p?.inSync.includes(node) ?? false));
     const outlines = $derived(show.has('isr') ? isrOutlines(layout.brokers, inSync, small ? 5 : 8) : []);
+    const isrTitle = $derived(
+        show.has('minimum') ? `ISR (min.insync.replicas=${s.settings.min_insync_replicas})` : 'in-sync replicas (ISR)',
+    );
 
     const newest = $derived(latestBurst(s));
     const record = $derived(newest.toSorted((a, b) => a.sentAt - b.sentAt).findLast((c) => c.sentAt > 0));
@@ -192,9 +195,10 @@
             ? `We hold back broker ${s.holder}’s messages to its followers.`
             : describeDelays(s);
     });
-    // This is what the broker receives, which need not be what the producer was configured to send.
+    // This is what the broker receives, which need not be what the producer was configured to send. The live
+    // view leaves it out, because it would give away the hidden bug of a diagnosis task.
     const requestedAcks = $derived(
-        show.has('acks') ? callsFrom(s.calls, producerNode, 'produce').at(-1)?.acks : undefined,
+        show.has('acks') && !nameOf ? callsFrom(s.calls, producerNode, 'produce').at(-1)?.acks : undefined,
     );
     const produceLabel = $derived(
         requestedAcks === undefined ? 'Produce' : `Produce acks=${requestedAcks < 0 ? 'all' : requestedAcks}`,
@@ -318,7 +322,7 @@
                 <PartitionRow {row} />
             {/if}
             {#if show.has('stranded') && role === 'follower' && !p?.inSync.includes(node)}
-                <text class="fault-text" x={row.right - 4} y={row.y + row.height / 2 + 4} text-anchor="end"
+                <text class="fault-text" x={row.right + 2} y={row.y + row.height / 2 + 4} text-anchor="end"
                     >lagged, left ISR</text
                 >
             {/if}
@@ -335,20 +339,15 @@
         </g>
     {/each}
     {#each outlines as outline, i (i)}
+        {@const label = i > 0 ? 'also in the ISR' : isrTitle}
+        {@const [width, height] = [textWidth(label, fontSize), small ? 14 : 22]}
+        {@const [x, y] = [outline.x + outline.width - 22 - width, outline.y - (small ? 3 : 6)]}
         <rect class="outline" data-subject="isr" {...outline} rx="9" />
-        <text
-            class="accent-text halo"
-            data-subject="isr minimum"
-            x={outline.x + outline.width - 26}
-            y={outline.y + (small ? -3 : -6)}
-            font-size={cluster && !small ? 13 : undefined}
-            text-anchor="end"
-            >{i > 0
-                ? 'also in the ISR'
-                : show.has('minimum')
-                  ? `ISR (min.insync.replicas=${s.settings.min_insync_replicas})`
-                  : 'in-sync replicas (ISR)'}</text
-        >
+        <!-- The gap between two brokers is too narrow for both the label and the outline, so the label covers it. -->
+        <g data-subject="isr minimum">
+            <rect {x} y={y - height / 2} {width} {height} rx="4" fill="var(--bg-1)" />
+            <text class="accent-text" x={x + width / 2} {y} dy="0.33em" text-anchor="middle">{label}</text>
+        </g>
     {/each}
 
     {#if write && leader && wired}

@@ -13,7 +13,7 @@ export interface Layout {
 
 /** Positions the producer and the brokers. If `low` is true, no room is left above the brokers for the controller. */
 export function layoutCluster({ small, width, height }: Frame, count: number, low = false): Layout {
-    const top = small ? 104 : low ? 14 : 72;
+    const top = small ? 104 : low ? 20 : 72;
     const pitch = Math.min(190, (height - top - (small ? 14 : 16)) / Math.max(1, count));
     const [left, right] = small ? [42, width - 36] : [Math.min(310, width * 0.385), width - 134];
     const gap = small ? 16 : 28;
