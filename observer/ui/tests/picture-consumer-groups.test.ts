@@ -47,6 +47,19 @@ function takeover(): Script<Ownership> {
     return t;
 }
 
+it('follows an external client that shares its ID with an idle node, and keeps its position when it leaves', () => {
+    const t = takeover();
+    t.start(4, 'consumer', { group_id: group });
+    t.emit(1, MemberSchema, { group, member: 'n3', client: 'n3', what: Member_What.LEFT });
+    assign(t, 'n4', 3);
+    t.emit(1, FetchedSchema, { topic, offset: 7n, count: 1, who: 'n4' });
+    const latest = () => ownershipHistory(t.state, group, 0).at(-1);
+    expect(latest()).toMatchObject({ client: 'n4', position: 8, to: 0 });
+    t.emit(1, MemberSchema, { group, member: 'n4', client: 'n4', what: Member_What.LEFT });
+    expect(latest()?.position).toBe(8);
+    expect(latest()?.to).toBeGreaterThan(0);
+});
+
 describe('a partition whose consumer was removed', () => {
     it('has no consumer once that consumer has given it up', () => {
         const t = takeover();

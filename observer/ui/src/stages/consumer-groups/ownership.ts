@@ -10,7 +10,7 @@ import {
     type Group as Transition,
     type Member,
 } from '../../wire/gen/kafka_pb';
-import { isActiveMember, findProgress, type Group } from '../kafka/groups';
+import { isActiveMember, type Group } from '../kafka/groups';
 import { connection } from '../kafka/sandbox';
 import { topics, type Topics } from '../kafka/topics';
 import { clusterReducer, linkFault, type ClusterState } from '../shared/cluster';
@@ -151,16 +151,22 @@ export function consumerDelay(s: Ownership, names: readonly string[]): number {
     return new Set(delays).size === 1 ? (delays[0] ?? 0) : 0;
 }
 
-/** Returns the current ownership period if an external Kafka client owns the partition. External clients emit no
+/** Returns the latest ownership period if it belongs to an external Kafka client. External clients emit no
  * events, so this uses the assignment and fetch offset that the broker reports. */
 function inferExternalOwnership(s: Ownership, group: Group, partition: number): Tenure | undefined {
     const owner = group.members.find(
         (r) => isActiveMember(r) && r.assignment.some((one) => one.partition === partition),
     );
-    if (!owner || findConsumerNode(s, owner.client) !== 0) return undefined;
-    const position = Math.max(0, findProgress(group, owner.assignment[0]?.topic ?? '', partition)?.fetchOffset ?? 0);
-    const times = { from: owner.joinedAt, to: 0, crashed: false };
-    return { node: 0, client: owner.client, group: group.name, partition, start: position, position, ...times };
+    const progress = group.partitions.find((one) => one.partition === partition);
+    // An external client can share its ID with an idle node. A node would have reported the partition before fetching.
+    const silentReader = group.members.find(
+        ({ client }) => client === progress?.periods.at(-1)?.client && !s.tenures.some((t) => t.client === client),
+    );
+    const member = owner && findConsumerNode(s, owner.client) === 0 ? owner : silentReader;
+    if (!member) return undefined;
+    const position = Math.max(0, progress?.fetchOffset ?? 0);
+    const times = { from: member.joinedAt, to: member === owner ? 0 : (progress?.fetchedAt ?? 0), crashed: false };
+    return { node: 0, client: member.client, group: group.name, partition, start: position, position, ...times };
 }
 
 export function ownershipHistory(s: Ownership, name: string, partition: number): Tenure[] {
