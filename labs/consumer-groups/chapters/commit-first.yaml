@@ -1,7 +1,7 @@
 title: Committing before processing
 promise: Crash a consumer that commits each offset before it does the work.
 revision: 2
-seconds: 40
+seconds: 34
 
 terms:
   - {name: at-most-once, say: "The guarantee that no record is processed twice, although a record may be skipped."}

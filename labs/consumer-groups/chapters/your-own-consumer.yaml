@@ -2,7 +2,7 @@
 title: Join with your own consumer
 promise: Connect kcat, Python or Node.js to the group, or let Orrery start a consumer for you.
 revision: 5
-seconds: 49
+seconds: 42
 
 ending:
   what: >

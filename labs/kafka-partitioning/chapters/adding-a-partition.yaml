@@ -1,7 +1,7 @@
 title: Adding a partition
 promise: Add a partition while a record is still waiting to be read.
 revision: 4
-seconds: 60
+seconds: 68
 
 terms:
   - {name: key remapping, say: "A change in a key's partition, which happens because the hash is now taken modulo a different number of partitions."}
