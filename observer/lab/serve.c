@@ -104,7 +104,7 @@ static bool read_lab(struct served *s, const Orrery__Open *open, char *why, size
     const struct task_selection wish = {.student = s->learner.student,
                                         .settings = (const char *const *)open->settings,
                                         .n_settings = open->n_settings,
-                                        .replay = open->review ? s->learner.resumed : NULL,
+                                        .replay = s->learner.resumed,
                                         .linked = open->linked};
     if (!labs_open(&labs, why, why_size) ||
         !labs_read_to_play(&labs, open->lab, &wish, &s->file, why, why_size))

@@ -1,8 +1,8 @@
 // A student solves one task of each kind by clicking and hands in a file, and the teacher grades it.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
-import { ownObserver } from '../support/observer';
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
+import { ownObserver, startObserver } from '../support/observer';
 import { actOn, axe, browse, desk, expectDrawn, go, hand, open, visit, visitLive } from '../support/page';
 import { paused, type Simulation } from '../support/simulation';
 
@@ -20,6 +20,23 @@ const received = (run: Simulation, command: string): Promise<void> =>
         .toContain(command);
 
 describe('tasks', () => {
+    it('resume an unfinished attempt in its own revision', async () => {
+        // Version 1.4.0 saved this attempt, in which the short timeout expired without any jitter.
+        const saved = JSON.stringify([{ student: '', packed: 'GhoI2r30zzYSEmNsb2NrIG4xIC0tc2tldyAxcyCAxKvQNlABWAc=' }]);
+        const fresh = await startObserver();
+        onTestFinished(fresh.end);
+        const { page, complaints } = await open(browser, desk, 'light');
+        await visitLive(page, fresh.address, '#/tasks');
+        await page.evaluate(({ key, value }) => localStorage.setItem(key, value), {
+            key: `orrery-attempts-${diagnose}`,
+            value: saved,
+        });
+        await page.getByRole('link', { name: /Suspected for no reason/ }).click();
+        await page.getByText('3 of 3 met').waitFor();
+
+        expect(complaints).toEqual([]);
+    });
+
     it('are solved in the page, remembered, and graded by replay', async () => {
         const { page, complaints } = await open(browser, desk, 'dark');
         const panel = page.getByRole('complementary', { name: 'Task' });
