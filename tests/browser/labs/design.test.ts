@@ -59,6 +59,7 @@ it('completes a lab with a miss and a restart, and grades the hand-in', async ()
         page.getByRole('link', { name: 'Timeline' }).click(),
     ]);
     await timeline.getByRole('main', { name: 'Stage' }).waitFor();
+    await timeline.getByText('behind live').first().waitFor();
     await timeline.close();
     await page.getByRole('slider', { name: 'Timeout' }).press('ArrowRight');
     await page.getByRole('row', { name: /Test 1.*750 ms/ }).waitFor();

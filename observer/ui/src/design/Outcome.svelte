@@ -9,6 +9,8 @@
     let { problem, state }: { problem: Problem; state: DesignState } = $props();
 
     const event = $derived(Number(state.result?.failingEvent) || 1);
+    // A shared run keeps going, so the timeline has to stop before the test scrolls out of view.
+    const at = $derived(Math.max(0, ...state.evidence.map(({ toNs }) => toNs)) / 1e9);
     const headline = $derived.by(() => {
         if (problem.refusal) return problem.refusal;
         if (!state.tested) return state.lab?.task?.goal;
@@ -23,7 +25,7 @@
             class="b"
             target="_blank"
             title="Open this test’s events in a new tab"
-            href={routeText({ page: 'link', link: state.link, event })}>Timeline</a
+            href={routeText({ page: 'link', link: state.link, event, at })}>Timeline</a
         >{/if}
     {#if state.tested}
         <button class="b" type="button" onclick={() => (problem.isPlaying ? problem.skip() : problem.play())}>
