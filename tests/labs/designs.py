@@ -41,10 +41,10 @@ def checklist(lab):
     return json.loads(orrery("labs", lab, "--json").stdout)
 
 
-def claimed_pass(situation, settings, answer):
+def claimed_pass(situation, settings, answer, after_ns=0):
     work = field(1, situation) + field(2, answer)
     attempt = field(1, "Ada") + b"".join(field(2, one) for one in settings) + field(6, 1) + field(11, 8) + field(20, work)
-    return line(field(1, TASK) + field(12, attempt) + field(13, "Ada"), wall_ns=situation)
+    return line(field(1, TASK) + field(12, attempt) + field(13, "Ada"), wall_ns=after_ns + situation)
 
 
 class OnNewMachine(unittest.TestCase):
@@ -72,7 +72,20 @@ class Learner(OnNewMachine):
         self.assertTrue(solve(act("--next", "--student=Ada"))["complete"])
         row = self.grade()
         self.assertEqual((row["total"], row["hints (self-reported)"]), ("1", "1"))
+        self.assertIn("solved without a name", row["notes"])
         self.assertFalse(act("--student=Ben")["complete"])
+
+    def test_a_backup_keeps_its_credit_if_the_solution_was_seen_afterward(self):
+        solve(act("--student=Ada"))
+        solve(act("--next"))
+        self.notebook.rename("backup")
+        act("--student=Ada", "--solution")
+        orrery("notebook", "--add", "backup")
+        self.assertEqual((self.grade()["total"], act()["complete"]), ("1", True))
+
+    def test_work_continues_after_an_entry_from_a_fast_clock(self):
+        self.notebook.write_text(name_line("Ada") + claimed_pass(1, solution(1), "first", after_ns=2**62))
+        self.assertEqual(act("--next")["situation"], act()["situation"])
 
     def test_a_check_has_one_try_which_invalid_settings_do_not_use(self):
         solve(act())

@@ -1,5 +1,8 @@
 #include "lab/catalog/design_progress.h"
 
+#include "base/must.h"
+
+#include <stdlib.h>
 #include <string.h>
 
 bool design_is_work_on(const Orrery__NotebookEntry *entry, const char *task)
@@ -7,6 +10,26 @@ bool design_is_work_on(const Orrery__NotebookEntry *entry, const char *task)
     const Orrery__DesignWork *work = entry->attempt->design;
     return work && work->situation >= 1 && work->situation <= TASK_VARIANTS &&
            strcmp(entry->lab, task) == 0;
+}
+
+static int compare_by_time(const void *one, const void *other)
+{
+    const struct design_action *a = one, *b = other;
+    if (a->entry->wall_ns != b->entry->wall_ns)
+        return a->entry->wall_ns < b->entry->wall_ns ? -1 : 1;
+    return (a->position > b->position) - (a->position < b->position);
+}
+
+struct design_action *design_list_actions(const Orrery__Notebook *notebook, const char *task,
+                                          size_t *n)
+{
+    struct design_action *actions = must_alloc(notebook->n_attempts + 1, sizeof *actions);
+    *n = 0;
+    for (size_t i = 0; i < notebook->n_attempts; i++)
+        if (design_is_work_on(notebook->attempts[i], task))
+            actions[(*n)++] = (struct design_action){notebook->attempts[i], i};
+    qsort(actions, *n, sizeof *actions, compare_by_time);
+    return actions;
 }
 
 bool design_is_complete(const struct design_progress *p)
@@ -57,11 +80,12 @@ struct design_progress design_progress_read(const Orrery__Notebook *notebook, co
                                             const char *student)
 {
     struct design_progress p = {.situations[1].seen = true}; /* Everyone starts there. */
-    for (size_t i = 0; i < notebook->n_attempts; i++) {
-        const Orrery__NotebookEntry *entry = notebook->attempts[i];
-        if (design_is_work_on(entry, task) && student_owns(student, entry))
-            design_progress_add(&p, entry->attempt);
-    }
+    size_t n;
+    struct design_action *actions = design_list_actions(notebook, task, &n);
+    for (size_t i = 0; i < n; i++)
+        if (student_owns(student, actions[i].entry))
+            design_progress_add(&p, actions[i].entry->attempt);
+    free(actions);
     return p;
 }
 

@@ -15,6 +15,11 @@ struct situation_progress {
     bool first_try; /* That try passed. */
 };
 
+struct design_action {
+    const Orrery__NotebookEntry *entry;
+    size_t position; /* In the notebook. */
+};
+
 struct design_progress { /* Starts as zeroes, and borrows strings from the attempts. */
     struct situation_progress situations[TASK_VARIANTS + 1]; /* They count from 1. */
     uint32_t latest; /* The situation of the latest action, or 0. */
@@ -27,7 +32,11 @@ struct design_progress { /* Starts as zeroes, and borrows strings from the attem
 bool design_is_work_on(const Orrery__NotebookEntry *entry, const char *task);
 /* Returns whether the attempt would bring the learner closer to completing the problem. */
 bool design_earns_answer(const struct design_progress *p, const Orrery__TaskAttempt *attempt);
-/* Adds the attempt of an entry that design_is_work_on() accepts. Add them in order. */
+/* Lists the work on a problem by time, because an import puts older entries after newer ones. The
+ * caller frees the list. */
+struct design_action *design_list_actions(const Orrery__Notebook *notebook, const char *task,
+                                          size_t *n);
+/* Adds the attempt of the next action in that list. */
 void design_progress_add(struct design_progress *p, const Orrery__TaskAttempt *attempt);
 struct design_progress design_progress_read(const Orrery__Notebook *notebook, const char *task,
                                             const char *student);

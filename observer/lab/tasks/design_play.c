@@ -118,6 +118,18 @@ static bool load_for_action(struct play *p, bool *tests)
     return *tests || load(p, NULL, 0);
 }
 
+/* A new action must sort last, even if earlier ones came from a computer whose clock is ahead. */
+static int64_t next_timestamp(const struct play *p)
+{
+    int64_t ns = now_wall();
+    for (size_t i = 0; i < p->notebook->n_attempts; i++) {
+        const Orrery__NotebookEntry *entry = p->notebook->attempts[i];
+        if (design_is_work_on(entry, p->ask->task) && entry->wall_ns >= ns)
+            ns = entry->wall_ns + (entry->wall_ns < INT64_MAX);
+    }
+    return ns;
+}
+
 static void record_action(struct play *p, Orrery__DesignState *state)
 {
     const Orrery__Lab *lab = p->file.lab;
@@ -143,7 +155,7 @@ static void record_action(struct play *p, Orrery__DesignState *state)
     entry.attempt = &attempt;
     entry.lab = lab->name;
     entry.ask = lab->title;
-    entry.wall_ns = now_wall();
+    entry.wall_ns = next_timestamp(p);
     if (*p->notebook_path && !student_record(p->notebook_path, &entry, p->why, sizeof p->why))
         state->why_unsaved = must_copy(p->why);
     notebook_keep_copy(p->notebook, &entry);
