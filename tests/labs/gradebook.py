@@ -10,7 +10,7 @@ import unittest
 import zipfile
 from pathlib import Path
 
-from notebooks import name_line, passed_line
+from notebooks import failed_line, name_line, passed_line
 
 ORRERY = f"{os.environ['ORRERY_BIN']}/orrery"
 IDS, LOCK = "id-generator", "lamport-lock"
@@ -180,6 +180,23 @@ class Downloads(Course):
         self.assertEqual([self.totals("in"), self.totals("in", "--results", "r")], [["1"], ["1"]])
         for key in ("rate", "nodes", "seeds", "key_count", "max_txn_length", "max_writes_per_key", "concurrency"):
             self.assertNotEqual(id_of("own", f", {key}: 0"), id_of("own"), key)
+
+    def test_the_program_that_got_furthest_is_extracted_in_any_order(self):
+        lines = [failed_line("a", "two-phase-commit", scenario, f"// {scenario}") for scenario in ("crashes", "in-doubt")]
+        write({"set.yaml": "items: [{programming: two-phase-commit, partial: recommended}]\n"})
+        for order in lines, lines[::-1]:
+            for flags in [], ["--problem-set", "set.yaml"]:
+                write({"in/a_1_2_x": name_line("a") + "".join(order)})
+                orrery("grade", "in", "--programs", "out", *flags)
+                self.assertEqual(Path("out/a_1/two-phase-commit.js").read_text(), "// in-doubt")
+
+    def test_a_failure_is_recorded_again_after_an_upgrade(self):
+        notebook = Path("state/orrery/notebook")
+        write({notebook: name_line("a") + failed_line("a", IDS, "partitions", version="1.4.0")})
+        for _ in range(2):
+            command = [ORRERY, "try", IDS, "--no-shrink", "--no-record", "--", "true"]
+            subprocess.run(command, env=os.environ | {"XDG_STATE_HOME": os.path.abspath("state")}, capture_output=True, check=False)
+            self.assertEqual(len(notebook.read_text().splitlines()), 3)
 
     def test_programs_are_extracted_and_stay_text(self):
         write({"in/a_1_2_x": passed_line("a", IDS, "// old")})

@@ -38,9 +38,9 @@ def passed_line(student, assignment, program="", **stamp):
     return line(field(1, assignment) + field(2, "programming") + field(12, attempt) + field(13, student) + field(14, program), **stamp)
 
 
-def failed_line(student, assignment, scenario, **stamp):
+def failed_line(student, assignment, scenario, program="", **stamp):
     result = field(1, assignment) + field(2, "programming") + field(5, f"failed in the scenario {scenario}")
-    return line(result + field(12, field(1, student)) + field(13, student), **stamp)
+    return line(result + field(12, field(1, student)) + field(13, student) + field(14, program), **stamp)
 
 
 def name_line(student, **stamp):

@@ -275,11 +275,15 @@ static int grade_paths(const char *const *paths, size_t n)
                        .site = given.site,
                        .set = given.problem_set ? problem_set_read(&labs, given.problem_set)
                                                 : make_default_problem_set(&labs),
-                       .has_default_set = !given.problem_set,
                        .programs_tested = given.results != NULL,
                        .accept_other_names = given.accept_other_names,
                        .for_student = given.gradescope != NULL};
+    struct buf errors = {0};
+    if (!given.problem_set)
+        assignments_built_in(&g.built_in, &errors);
+    buf_free(&errors);
     int code = g.set ? grade_class(&g, paths, n) : EXIT_BAD_USAGE;
+    assignments_free(&g.built_in);
     submissions_free(&g.students);
     download_free(&g.download);
     download_free(&g.results);

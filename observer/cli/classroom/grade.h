@@ -4,6 +4,7 @@
 
 #include "cli/classroom/class_list.h"
 #include "cli/labs/problem_set.h"
+#include "course/assignment.h"
 
 struct grades {
     const struct labs *labs;
@@ -17,8 +18,9 @@ struct grades {
     /* All students in the class. The first students.n entries are those who submitted work, and the
      * rest submitted nothing. */
     struct class_list everyone;
+    /* Loaded only if the teacher gave no problem set, whose milestones would rank the programs. */
+    struct assignments built_in;
     bool programs_tested; /* If false, the results of programming assignments are self-reported. */
-    bool has_default_set; /* The teacher gave no problem set. */
     bool accept_other_names;
     bool for_student; /* The student reads the notes, so they do not mention the teacher's flags. */
 };
