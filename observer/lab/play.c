@@ -95,7 +95,11 @@ static void hold(void *ctx, bool still)
         return; /* Or it is as the viewer wants it. */
     p->pace = still ? pace : p->pace;
     snprintf(line, sizeof line, "pace %g", still ? 0 : p->pace);
-    (void)do_line(p, line, why, sizeof why);
+    /* The original run may not have paused here, so a replay must not consume another command. */
+    if (p->again)
+        (void)session_act_again(p->session, line);
+    else
+        (void)do_line(p, line, why, sizeof why);
 }
 
 static void on_entry(void *ctx, const struct entry *e)
