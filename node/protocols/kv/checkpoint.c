@@ -87,10 +87,15 @@ static bool wants_image(const struct checkpoint *c, const struct page *p)
 static void write_batch(struct kv *kv, struct out *out)
 {
     struct checkpoint *c = &kv->checkpoint;
+    uint32_t pages_left =
+        kv->settings->checkpoint_pages ? kv->settings->checkpoint_pages : UINT32_MAX;
     for (uint64_t bytes = 0; c->next < kv->machine.table.n && bytes < BATCH_BYTES; c->next++) {
         const struct page *p = &kv->machine.table.pages[c->next];
         if (!wants_image(c, p))
             continue;
+        if (pages_left == 0)
+            break;
+        pages_left--;
         bytes += p->bytes + (uint64_t)p->keys * TABLE_ENTRY_EXTRA + 4096;
         write_image(kv, c->next, out);
     }

@@ -49,12 +49,12 @@
               : -1,
     );
     const pages = $derived(hasPages ? visiblePages(store) : []);
-    const redone = $derived(show.has('redo') ? records.findIndex((r) => r.replayed) : -1);
+    const redone = $derived(show.has('redo') && !show.has('checkpoint') ? records.findIndex((r) => r.replayed) : -1);
     const comparing = $derived(show.has('speeds')); // Compares random page writes with sequential log writes.
     // True while the walkthrough shows recovery loading pages, before the log is replayed. The run cannot pause at that
     // moment, so the pages in memory are drawn from their copies on disk.
     const loading = $derived(show.has('load') && !show.has('redo'));
-    const ordering = $derived(show.has('order') && !show.has('checkpoint'));
+    const ordering = $derived(show.has('order') && !show.has('saves') && !show.has('checkpoint'));
     const drawn = $derived(records.filter((r) => !show.has('load') || !isLost(r)));
     const requestWidth = $derived(Math.min(font * 11.5, client.width - font * 3.6));
     const showsEachKey = $derived(wholeLog && client.width >= 3 * requestWidth + font * 4.3);
@@ -76,6 +76,14 @@
         if (redone >= 0 && page.dirty) return { note: `was ${page.copy[0]?.value}`, noteTone: 'safe' };
         if (page.dirty) return { note: hasLog && !wide ? 'dirty' : 'dirty page', noteTone: 'dirty' };
         return { note: hasLog ? '' : 'page', noteTone: 'clean' };
+    }
+
+    const wasBeingSaved = (page: PageState): boolean => show.has('saves') && down && page.lsn === records.at(-1)?.lsn;
+
+    function diskPageLook(page: PageState): { tone: 'clean' | 'safe' | 'dirty'; note: string } {
+        if (wasBeingSaved(page))
+            return page.dirty ? { tone: 'dirty', note: 'unsaved' } : { tone: 'safe', note: 'saved' };
+        return { tone: 'clean', note: page.dirty && !down && !loading ? 'outdated' : hasLog ? '' : 'page' };
     }
 
     function recordNote(tone: ReturnType<typeof recordTone>): string {
@@ -160,7 +168,7 @@
         >
         {#each pages as page, i (page.number)}
             {#if page.held.length > 0}
-                <g data-subject="pool {i === 0 ? 'dirty' : ''} {page.dirty ? 'changed' : ''}"
+                <g data-subject="pool {i === 0 ? 'dirty' : ''}"
                     ><Card
                         box={slotBox(layout, layout.pages, memory, i)}
                         {font}
@@ -171,14 +179,15 @@
                     /></g
                 >
             {/if}
-            <Card
-                box={slotBox(layout, layout.pages, disk, i)}
-                {font}
-                page
-                entry={page.copy[0]}
-                tone="clean"
-                note={page.dirty && !down && !loading ? 'outdated' : hasLog ? '' : 'page'}
-            />
+            <g data-subject={wasBeingSaved(page) ? 'saves' : undefined}>
+                <Card
+                    box={slotBox(layout, layout.pages, disk, i)}
+                    {font}
+                    page
+                    entry={page.copy[0]}
+                    {...diskPageLook(page)}
+                />
+            </g>
         {/each}
         {#if loading || (comparing && !hasLog)}
             {@const [top, bottom] = [memory.y + memory.height + 3, disk.y - 3]}
@@ -244,7 +253,7 @@
                     )}
                     {font}
                     entry={record.change}
-                    label={record.writes > 1 ? record.words.replaceAll(' = ', '=') : undefined}
+                    label={record.writes > 1 ? record.words.replaceAll(' = ', '=').replaceAll(', ', ' ') : undefined}
                     tone={asking ? 'clean' : tone}
                     note={recordNote(tone)}
                 /></g

@@ -5,9 +5,10 @@
     export const parts = [
         // parts of a single database
         ...['log', 'lost', 'speeds', 'fsync', 'checkpoint', 'order', 'recovery', 'load', 'redo'],
+        'saves', // After a failure, says which pages of the last write had been saved.
         ...['cost', 'crashes'], // These parts select other views.
         // Places that a caption can point at.
-        ...['pool', 'dirty', 'changed', 'power', 'page', 'cache', 'flush', 'record', 'unsynced', 'left', 'right'],
+        ...['pool', 'dirty', 'power', 'page', 'cache', 'flush', 'record', 'unsynced', 'left', 'right'],
         ...['waits', 'outcomes'],
     ] as const;
 
