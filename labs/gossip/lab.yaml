@@ -1,10 +1,10 @@
 name: gossip
 title: Gossip Protocols
 group: distributed-systems
-revision: 4
+revision: 5
 promise: See how an update reaches a whole cluster when each node talks only to a few random peers.
 question: How does an update reach every node without a coordinator?
-seconds: 104
+seconds: 109
 strip: hide
 seed: 5 # In this run, the first update takes seven rounds, which is the median.
 chapters: [push-and-pull, swim, split-brain]
@@ -82,7 +82,7 @@ beats:
       - {event: gossip.Heard number=1, count: 15, after: published, as: converged}
     within_ms: 30000
     tell:
-      - {of: published, pause: true, say: "The source could update every node itself, but it would have to send every message."}
+      - {of: published, at: source, pause: true, say: "The source could update every node itself, but it might crash before it finishes."}
       - {of: first, pause: true, say: "In this [gossip protocol], the source tells one random peer per [round] (a [fanout] of 1)."}
       - {of: second, pause: true, say: "Each informed node does the same for 20 rounds, because it cannot tell when everyone has the update."}
     shot: {from: published, to: second, pace: 0.09}
@@ -94,7 +94,7 @@ beats:
     tell:
       - {of: spreading, at: chart, say: "**Every receiver becomes a sender, so the number of informed nodes initially grows exponentially.**"}
       - {of: converged, at: chart, pause: true, say: "Many messages are now duplicates, but after {rounds} rounds every node has the update. This is [convergence]."}
-      - {at: trials, show: [trials], pause: true, say: "Because nodes pick peers at random, the number of rounds varies between runs."}
+      - {at: trials, show: [trials], pause: true, say: "Peers are picked at random, so this number varies."}
       - {at: scale, show: [scale], pause: true, say: "Gossip takes [O(log N)] rounds on average. Doubling the cluster adds about two."}
     shot: {from: second, to: converged, pace: 0.09}
 
@@ -153,7 +153,8 @@ beats:
       - {event: gossip.Told node=1, as: frugal, catch: ["update = number"]}
       - event: send Answer known.number=$update
         as: stalled
-        then: set all exchange-ms=200
+      - {event: receive Answer known.number=$update, then: kill n1}
+      - {event: exit node=1, as: crashed, then: set n2-n16 exchange-ms=200}
       - {event: gossip.Heard number=$update, as: repaired}
       - event: gossip.Heard number=$update
         count: 15
@@ -162,15 +163,16 @@ beats:
         then: [heal, set all calls=20 lose-interest=0 in-step=false exchange-ms=1000 membership=true]
       # The invariants are about membership, so a restart after the scene gives them something to check.
       - event: setting
-        count: 16
-        then: restart n16
+        count: 15
+        then: [restart n1, restart n16]
       - event: gossip.Belief about=16
         then: set all membership=true
     within_ms: 30000
     tell:
-      - {of: stalled, at: stale, pause: true, show: [stale], say: "If each node forwards only once, the update dies out, typically after reaching about five nodes."}
-      - {of: repaired, pause: true, say: "Now we enable [anti-entropy]. Each node periodically compares data with a random peer, and both copy what they lack."}
-      - {of: complete, at: chart, pause: true, say: "Once writes stop, all connected nodes eventually hold the same data. This is [eventual consistency]."}
+      - {of: stalled, at: stale, pause: true, show: [stale], say: "If each node forwards only once, the update soon dies out."}
+      - {of: crashed, at: source, pause: true, say: "Then the source crashes and cannot resend it."}
+      - {of: repaired, pause: true, say: "With [anti-entropy], each node periodically compares data with a random peer, and both copy what they lack."}
+      - {of: complete, at: chart, pause: true, say: "Even without the source, all connected nodes eventually hold the same data. This is [eventual consistency]."}
     shot: {from: stalled, to: complete, pace: 0.2}
 
 exercises:
@@ -203,9 +205,9 @@ exercises:
       - A node that misses one message is soon picked again.
       - ""
     tell:
-      - {of: lost, at: lost, pause: true, say: "A lost message does little harm, because informed nodes keep sending the update in later rounds."}
+      - {of: lost, at: lost, pause: true, say: "A lost message does little harm, because informed nodes keep sending the update."}
       - {of: survived, at: chart, pause: true, say: "Thanks to this [redundancy], the cluster still converges. This run took {lossy_rounds} rounds."}
-    shot: {from: risky, to: survived, pace: 0.09}
+    shot: {from: risky, to: survived, pace: 0.12}
 
 invariants:
   - {text: Only a node itself raises its incarnation number, checker: gossip, invariant: own-word}

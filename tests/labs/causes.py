@@ -48,7 +48,6 @@ class Experiment:
     measure: Callable[[Run], Any]
     with_cause: object  # The expected value, or a tuple of its lower and upper bounds.
     without_cause: object
-    attempt: str = ""  # The value to try in the hands-on step, instead of Show me.
 
 
 EXPERIMENTS = [
@@ -101,11 +100,11 @@ EXPERIMENTS = [
     Experiment(
         "two-phase-commit", "Cleo's payment survives the crash because her database logged its vote",
         {"  - name: bank\n": "  - name: bank\n    flaws: [forget-vote]\n"},
-        lambda run: len(run.after("exit", node=4).find("twopc.Finished", node=4, transaction=2, outcome="COMMITTED")), 1, 0, attempt="1"),
+        lambda run: len(run.after("exit", node=4).find("twopc.Finished", node=4, transaction=1, outcome="COMMITTED")), 1, 0),
     Experiment(
         "gossip", "the update reaches every node because each node keeps forwarding it",
         {"- calls=20": "- calls=1", "within_ms: 30000": "within_ms: 5000"},
-        lambda run: len({heard["node"] for heard in run.find("gossip.Heard", number=1)}), 15, (1, 12)),
+        lambda run: len({heard["node"] for heard in run.find("gossip.Heard", number=1)} - {1}), 15, (1, 12)),
     Experiment(
         "quorum", "the read returns the new version because its quorum overlaps the write quorum",
         {"[set all r=2 w=2 store-ms=5,": "[set all r=1 w=2 store-ms=5, link n2 n7 --delay 40ms,"},
@@ -147,7 +146,7 @@ EXPERIMENTS = [
 ]
 
 
-def simulate(lab: str, edits: dict[str, str], attempt: str) -> Run:
+def simulate(lab: str, edits: dict[str, str]) -> Run:
     text = (LABS / lab / "lab.yaml").read_text()
     text = re.sub(r"^(?:sandbox|by_hand):\n(?:(?: .*)?\n)*", "", text, flags=re.M)  # The edits are meant for the core alone.
     for old, new in edits.items():
@@ -158,7 +157,6 @@ def simulate(lab: str, edits: dict[str, str], attempt: str) -> Run:
         (folder / "lab.yaml").write_text(text)
         recording = folder / "run.orr"
         flags: list[str | Path] = ["--headless", "--sim", "--chapter", "core", "--seed", SEED, "--record", recording]
-        flags += ["--try", attempt] if attempt else []
         played = subprocess.run([ORRERY, "run", folder / "lab.yaml", *flags], capture_output=True, text=True, check=False)
         assert played.returncode in ((0, 1) if edits else (0,)), f"exit code {played.returncode}\n{played.stdout}{played.stderr}"
         return Run([json.loads(line) for line in subprocess.check_output([ORRERY, "replay", recording, "--json"]).splitlines()])
@@ -170,8 +168,8 @@ def matches(value: Any, expected: object) -> bool:
 
 def check(experiment: Experiment) -> bool:
     print(f"{experiment.lab} (seed {SEED}): {experiment.claim}", flush=True)
-    original = experiment.measure(simulate(experiment.lab, {}, experiment.attempt))
-    edited = experiment.measure(simulate(experiment.lab, experiment.edits, experiment.attempt))
+    original = experiment.measure(simulate(experiment.lab, {}))
+    edited = experiment.measure(simulate(experiment.lab, experiment.edits))
     passed = matches(original, experiment.with_cause) and matches(edited, experiment.without_cause) and original != edited
     print(f"    {original} with the cause, and {edited} without it")
     if not passed:

@@ -34,11 +34,15 @@ describe('a walkthrough', () => {
     it('skips from its last step to the ending, which leads back to the skipped question', async () => {
         const { page } = await open(browser, desk, 'dark');
         await visit(page, own.address, '#/lab/quorum/sim?step=5');
+        await page.getByRole('heading', { name: 'When a replica fails' }).waitFor();
+        await readUntil(page, 'asking');
         await page.getByText('What does this first read return?').first().waitFor();
         await page.keyboard.press(']');
         await page.waitForURL(/summary/);
         expect(await page.locator('.toast.bad').count()).toBe(0);
         await page.getByRole('button', { name: 'Answer the question in step 5' }).click();
+        await page.getByRole('heading', { name: 'When a replica fails' }).waitFor();
+        await readUntil(page, 'asking');
         await page.getByText('What does this first read return?').first().waitFor();
         own.orrery('end', '--run', await runOf(page));
     });

@@ -32,6 +32,7 @@ export interface ReplicaExchange {
     replyEvent?: number;
     sent: number;
     arrived: number;
+    dropped?: boolean;
     done: number; // When the replica stored the write or answered the read.
     replyReceivedAt: number;
     writes: number; // The version that the replica returned, as a count of writes to the key.
@@ -509,6 +510,12 @@ function onReceive(s: Quorum, h: Happening, from: number, m: Message): Quorum {
     }
 }
 
+function onDrop(s: Quorum, h: Happening, to: number): Quorum {
+    const isDropped = (leg: ReplicaExchange): boolean => leg.node === to && leg.requestEvent === h.cause;
+    const request = s.requests.findLast((r) => r.exchanges.some(isDropped));
+    return request ? updateExchange(s, request.coordinator, request.call, to, 0, () => ({ dropped: true })) : s;
+}
+
 /* --- Stored versions and hints --- */
 
 function recordVersion(s: Quorum, node: number, key: string, writes: number): Quorum {
@@ -656,6 +663,8 @@ export function apply(before: Quorum, h: Happening): Quorum {
             return message ? onSend(s, h, body.value.to, message) : s;
         case 'receive':
             return message ? onReceive(s, h, body.value.from, message) : s;
+        case 'drop':
+            return onDrop(s, h, body.value.to);
         case 'view':
         case 'trace':
             return onTrace(s, h);
@@ -669,7 +678,7 @@ const traces = ['Asked', 'Writes', 'Stored', 'Confirmed', 'Answered', 'Failed', 
 );
 
 export const quorum: Reducer<Quorum> = {
-    kinds: [...processKinds, 'send', 'receive', 'setting', ...traces],
+    kinds: [...processKinds, 'send', 'receive', 'drop', 'setting', ...traces],
     initial,
     apply,
 };

@@ -125,7 +125,7 @@
     );
     // The recent anti-entropy comparisons, including those that found nothing to repair.
     const comparisons = $derived(
-        stale && !sandbox
+        stale && !sandbox && informed + down < nodes.length
             ? exchangesSince(s.packets, at - 2 * interval).flatMap(({ from, to }) => arrowBetween(from, to, 1) ?? [])
             : [],
     );
@@ -424,12 +424,18 @@
                             font-size="12"
                             text-anchor="middle">{label}</text
                         >{/if}
-                {:else if fault && ring.r >= 15}
-                    <text class="old" x={place.x} y={place.y + 4} font-size="12" text-anchor="middle">down</text>
+                {:else if fault}
+                    {@const { r } = ring}
+                    <path
+                        class="cross"
+                        stroke="var(--fault)"
+                        d="M{place.x - r / 2} {place.y - r / 2}l{r} {r}m0 {-r}l{-r} {r}"
+                    />
                 {:else if stale && !update?.deliveries[node] && ring.r >= 15}
                     <text class="old" x={place.x} y={place.y + 4} font-size="13" text-anchor="middle">stale</text>
                 {/if}
                 {#if node === source}<text
+                        data-subject="source"
                         x={place.x}
                         y={place.y - ring.r - font * (sandbox && !attempt?.value && update ? 1 : small ? 0.45 : 0.75)}
                         text-anchor="middle">source</text
@@ -442,6 +448,7 @@
                 duplicates.length === 0 && messages.some((way) => way.duplicate) && 'gray arrow: duplicate',
                 duplicates.length > 0 &&
                     (sandbox ? 'gray: duplicate' : `gray: ${many(duplicates.length, 'duplicate')}`),
+                down > 0 && !sandbox && !small && '× crashed',
                 comparisons.length > 0 && 'dashed: comparison',
                 deliveries.some((way) => way.repaired) &&
                     (small || sandbox ? 'blue: repaired' : 'blue: repaired by anti-entropy'),
@@ -487,11 +494,11 @@
             <text
                 class="note"
                 transform={`translate(13 ${(chart.top + chart.bottom) / 2}) rotate(-90)`}
-                text-anchor="middle">informed</text
+                text-anchor="middle">{show.has('stale') ? 'reached' : 'informed'}</text
             >
         {:else}
             <text class="note" x={chart.left - font * 1.4} y={chart.top - font * 1.5}
-                >{sandbox ? 'nodes reached' : 'informed nodes'}</text
+                >{sandbox || show.has('stale') ? 'nodes reached' : 'informed nodes'}</text
             >
             <text class="note" x={(chart.left + chart.right) / 2} y={chart.bottom + font * 2.6} text-anchor="middle"
                 >round</text

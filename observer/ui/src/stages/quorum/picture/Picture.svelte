@@ -8,6 +8,7 @@
     export const parts = [
         ...['reader', 'quorums', 'overlap', 'sizes', 'rule', 'history', 'single-copy'], // parts of the cluster diagram
         'no-writer',
+        'masked', // While a question is open, hides what the replicas that acknowledged the write now store.
         ...['trials', 'tradeoff', 'write-all'], // parts of the results table
         // Places that a caption can point at.
         ...['replicas', 'last', 'writer', 'write', 'read', 'small', 'row1', 'row2', 'row3'],
