@@ -144,7 +144,20 @@
             gap: 2px;
             margin-top: 8px;
         }
-        h2,
+        header {
+            display: grid;
+            grid-template-columns: 1fr auto;
+            gap: 0 6px;
+        }
+        header > :global(.b) {
+            grid-area: 1 / 2 / 3;
+        }
+        h2 {
+            font-size: 15px;
+        }
+        small {
+            font-size: 12px;
+        }
         .setting-name {
             display: none;
         }
