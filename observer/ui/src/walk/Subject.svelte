@@ -18,7 +18,7 @@
     let placedFor = '';
 
     // A label counts twice, because covering it is worse than covering a shape.
-    const obstacleKinds = ['text', 'text, rect, circle, path[fill-opacity]'];
+    const obstacleKinds = ['text', 'text, rect, circle, path[fill-opacity], path.head'];
 
     function isDrawn(shape: Element): boolean {
         const { width, height } = shape.getBoundingClientRect();

@@ -47,6 +47,7 @@ function drawSigmoid(s: Sketch, box: Box): void {
     const corner = plot.at(6, 1);
     s.text(corner.x, corner.y - 1.3 * f, 'saturated: slope near 0', { tone: 'fault', align: 'end' });
     s.subject('flat', boxAround([plot.at(3.5, 0.97), corner], 2));
+    s.subject('flat', boxAround([plot.at(-6, 0), plot.at(-3.5, 0.03)]));
 }
 
 /** Draws the network, and returns a function that maps a layer to its x coordinate. */
@@ -82,7 +83,7 @@ export function drawActivations(s: Sketch, net: Net): void {
     s.text(flat.x, flat.y, 'sigmoid: slope ≤ ¼', { tone: 'fault', align: 'end', size: 1.1 });
     const inactive = plot.at(-3.8, 0.5);
     s.text(inactive.x, inactive.y, 'ReLU: slope 0', { tone: 'green', align: 'start', size: 1.1 });
-    s.note('relu', steep.x - f, steep.y, 'ReLU: slope 1', { tone: 'green', align: 'end', size: 1.1 });
+    s.note('relu', steep.x - f, steep.y - f, 'ReLU: slope 1', { tone: 'green', align: 'end', size: 1.1 });
     if (!s.reveal('tanh')) return;
     const below = plot.at(0, -0.6);
     plot.curve((z) => bend(tanh, z), { tone: 'blue', stroke: 2.5 });
@@ -157,7 +158,7 @@ export function drawGradientFlow(s: Sketch, nets: readonly Net[], progress: numb
     const largest = Math.max(1, ...compared.flatMap(relativeGradients));
     const legend = [
         'A thicker arrow is a larger gradient (logarithmic scale).',
-        ...(s.has('others') ? [] : ['factor = mean slope × other effects (weights and inputs)']),
+        ...(s.has('others') || !s.has('bars') ? [] : ['factor = mean slope × other effects (weights and inputs)']),
     ];
     legend.forEach((line, i) => s.text(s.width / 2, bottom(s.area) - (0.4 + 1.3 * i) * f, line, { size: 0.9 }));
     compared.forEach((net, i, { length }) => {

@@ -384,7 +384,7 @@
             {/if}
         {/each}
         {#if flights.length > 4 && !cluster}
-            <text class="trouble" x={box.left - 6} y={lane.y - disc.r - 4} text-anchor="end"
+            <text class="trouble" x={box.left - 14} y={lane.y - disc.r - 4} text-anchor="end"
                 >{flights.length} on the way</text
             >
         {/if}

@@ -174,7 +174,7 @@
     {#if news}
         {@const { from, to } = lineBetweenDiscs(eventPosition(news), half.y + 4, eventPosition(m), half.y + 4)}
         {@const label = pointBetween(from, to, 0.25)}
-        <path class="phone" d={`M${from.x} ${from.y}L${to.x} ${to.y}`} />
+        <Message {from} {to} progress={1} dashed color="var(--fault)" />
         <text class="call halo" x={label.x + font} y={label.y} font-size={font}>phone call</text>
     {/if}
 {/each}
@@ -246,12 +246,6 @@
     .message .carried {
         fill: var(--ink);
         text-anchor: middle;
-    }
-    .phone {
-        stroke: var(--fault);
-        stroke-width: 2.5;
-        stroke-dasharray: 2 6;
-        stroke-linecap: round;
     }
     text.call {
         fill: var(--fault);

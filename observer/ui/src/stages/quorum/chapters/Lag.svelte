@@ -54,9 +54,9 @@
                     {/if}
                     {#if !isPending}
                         <rect class="stored" x={start} y={y - size / 2} width={stop - start} height={size} />
-                        {#if stop - start > font * 7}
-                            <text class="strong" x={stop - 6} y={y + font * 0.35} text-anchor="end"
-                                >{lag > 0 ? 'has the write' : 'stored the write and sent an ack'}</text
+                        {#if stop - start > font * 7.5}
+                            <text class="strong" x={start + font * 1.3} y={y + font * 0.35}
+                                >{lag > 0 ? 'has the write' : 'sent an ack'}</text
                             >
                         {/if}
                     {/if}
@@ -71,11 +71,12 @@
             )}
             {#if show.has('example')}
                 <text class="freshness" class:stale={example.stale} x={readX + 6} y={top - font * 0.5}
-                    >{asked.join(' and ')} replied first: {example.stale ? 'stale' : 'up to date'}</text
+                    >{example.stale ? 'stale' : 'fresh'} read from {asked.join(' and ')}</text
                 >
             {/if}
         {/if}
         {#each ticks as ns (ns)}
+            <path d="M{x(ns)} {top + 2.9 * pitch}V{top + 3 * pitch + font * 0.35}" stroke="var(--ink-3)" />
             <text x={x(ns)} y={top + 3 * pitch + font * 1.3} text-anchor="middle"
                 >{ns ? `+${roundDuration(ns)}` : 'acknowledged'}</text
             >

@@ -160,7 +160,13 @@
             if (!ends || !flight.ended) continue;
             const { x, y } = pointBetween(...ends, 0.5);
             const isRefusal = kind.value && 'outcome' in kind.value && kind.value.outcome === Outcome.REFUSED;
-            s.text(x, y, isRefusal ? 'deny' : (kind.case ?? ''), { tone, size: 0.85, halo: true });
+            const align = ends[1].y > ends[0].y ? 'end' : 'start'; // The label goes below its arrow.
+            s.text(x, y + s.font * 0.55, isRefusal ? 'deny' : (kind.case ?? ''), {
+                tone,
+                align,
+                size: 0.85,
+                halo: true,
+            });
         }
         const answeredNs = exchange.find((f) => kindOf(f).case === 'answer')?.ended;
         const bar = lanes.period(request.from, request.sent, answeredNs || at, s.font * 0.4);

@@ -106,7 +106,7 @@
     <path d="M{width / 2} 6V{height - 6}" stroke="var(--line-2)" />
     {#each listClusters(s) as { coordinator, participants }, i (i)}
         {@const databases = coordinator ? [coordinator, ...participants] : participants}
-        {@const box = { x: (i * width) / 2 + margin, y: 6, w: width / 2 - 2 * margin, h: logTop - 18 - font }}
+        {@const box = { x: (i * width) / 2 + margin, y: 6, w: width / 2 - 2 * margin, h: logTop - 23 - font }}
         {@const slot = box.w / databases.length}
         <SequenceDiagram
             title={coordinator?.replicated ? 'Decision in three Raft logs' : 'Decision on one disk'}
@@ -117,7 +117,7 @@
             {at}
             {font}
         />
-        <text x={box.x + box.w / 2} y={logTop - 11} font-size={smallFont} text-anchor="middle"
+        <text x={box.x + box.w / 2} y={logTop - 16} font-size={smallFont} text-anchor="middle"
             >Decisions in each log</text
         >
         {#each databases as d, k (d.node)}
