@@ -34,7 +34,7 @@ const claims: Record<string, Record<string, RegExp>> = {
         'deletes its copies': /has 0 of 11.*has 11 of 11/,
     },
     'consistent-hashing/crash': { 'neighboring servers': /60 of 60/ },
-    wal: { 'two pages': /dirty page.*dirty page.*x=2, y=4/ },
+    wal: { 'before the pages': /dirty page.*dirty page.*x=2 y=4/, 'only one page': /x = 1\W+unsaved.*y = 4\W+saved/ },
     'wal/group-commit': { 'whole batch': /fsync of 1 write\|.*Group commit.*fsync of \d+ writes/ },
 };
 

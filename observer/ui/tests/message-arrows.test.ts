@@ -105,7 +105,12 @@ function falseArrows(frames: Frame[], events: Happening[]): string[] {
             if (event?.event.body.case !== 'send') return report('has no send event');
             if (event.node !== from || !event.event.body.value.to.includes(to)) return report('took another route');
             if (event.ns > at) return report('has not been sent yet');
-            return trueLabels(event).includes(label) ? [] : report(`is really ${trueLabels(event).join(' or ')}`);
+            const effects = events.filter(({ cause, ns }) => cause === send && ns <= at);
+            const wasDropped = effects.some(({ event: { body } }) => body.case === 'drop' && body.value.to === to);
+            if (label === 'lost') return wasDropped ? [] : report('was not dropped');
+            const hasArrived = effects.some(({ body, node }) => body === 'receive' && node === to);
+            const name = hasArrived ? label : label.replace(' (blocked)', '');
+            return trueLabels(event).includes(name) ? [] : report(`is really ${trueLabels(event).join(' or ')}`);
         }),
     );
 }

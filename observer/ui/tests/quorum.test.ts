@@ -3,7 +3,7 @@
 import { create } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
 import { layoutChart, placeDots } from '../src/stages/quorum/staleness-chart';
-import { apply, isTrialKey, quorum, replicaNodes, quorumSizeLabel, type Quorum } from '../src/stages/quorum/quorum';
+import { apply, isTrialKey, quorum, replicaNodes, type Quorum } from '../src/stages/quorum/quorum';
 import {
     countReplies,
     isStale,
@@ -123,13 +123,6 @@ describe('the staleness experiment', () => {
             expect(d.witnesses.filter((w) => w.answered).map((w) => w.has)).toEqual([!d.stale]);
             expect(d.witnesses.some((w) => w.has)).toBe(true);
         }
-    });
-    it('measures write latency separately for each N', () => {
-        const confirmed = all.find((h) => h.message?.$typeName === 'quorum.Confirmed');
-        if (!confirmed) throw new Error('nothing was confirmed');
-        const { writeLatency: took } = apply({ ...end, settings: { ...end.settings, n: 4 } }, confirmed);
-        expect(took).toMatchObject(end.writeLatency);
-        expect(Object.keys(took).sort()).toEqual([quorumSizeLabel(1, 3), quorumSizeLabel(3, 3), quorumSizeLabel(3, 4)]);
     });
     it('predicts stale reads from the quorum sizes', () => {
         const s: Quorum = { ...end, settings: { n: 3, r: 1, w: 1, storeDelay: 100e6, sloppy: false }, latency: 0 };

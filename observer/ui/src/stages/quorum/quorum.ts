@@ -135,8 +135,6 @@ export interface Quorum {
     // which the replicas returned different versions.
     example: string;
     hints: readonly Hint[]; // Oldest first.
-    // The total latency and the number of the trials' writes, indexed by quorumSizeLabel().
-    writeLatency: Readonly<Record<string, { sum: number; writes: number }>>;
     batches: readonly Batch[]; // Oldest first.
     slow: readonly number[]; // The replicas whose injected disk delay exceeds the request timeout.
     cuts: Cuts;
@@ -163,7 +161,6 @@ const initial: Quorum = {
     focus: { key: '', until: 0 },
     example: '',
     hints: [],
-    writeLatency: {},
     batches: [],
     slow: [],
     cuts: new Set(),
@@ -174,9 +171,6 @@ const initial: Quorum = {
 export const isTrialKey = (key: string): boolean => /^n\d+-\d+$/.test(key);
 
 export const replicaNodes = (s: Quorum): number[] => s.members.slice(0, s.settings.n);
-
-/** Returns a label such as "2 of 3". Latencies are grouped by this label, because they depend on both W and N. */
-export const quorumSizeLabel = (w: number, n: number): string => `${w} of ${n}`;
 
 const utf8 = new TextDecoder();
 const countWrites = (versions: readonly Entry[]): number => versions.reduce((sum, e) => sum + Number(e.counter), 0);
@@ -346,12 +340,7 @@ function onWriteSent(s: Quorum, h: Happening, m: Writes): Quorum {
 }
 
 function onWriteAcknowledged(s: Quorum, h: Happening, m: Confirmed): Quorum {
-    const next = updateRequest(s, h.node, Number(m.call), (r) => completionFields(r, h, m));
-    const size = quorumSizeLabel(m.nodes.length + m.substitutes.length, s.settings.n);
-    const { sum, writes } = s.writeLatency[size] ?? { sum: 0, writes: 0 };
-    return isTrialKey(utf8.decode(m.key))
-        ? { ...next, writeLatency: { ...s.writeLatency, [size]: { sum: sum + Number(m.tookNs), writes: writes + 1 } } }
-        : next;
+    return updateRequest(s, h.node, Number(m.call), (r) => completionFields(r, h, m));
 }
 
 function onReadAnswered(s: Quorum, h: Happening, m: Answered): Quorum {

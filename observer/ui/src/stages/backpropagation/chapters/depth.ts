@@ -47,7 +47,6 @@ function drawSigmoid(s: Sketch, box: Box): void {
     const corner = plot.at(6, 1);
     s.text(corner.x, corner.y - 1.3 * f, 'saturated: slope near 0', { tone: 'fault', align: 'end' });
     s.subject('flat', boxAround([plot.at(3.5, 0.97), corner], 2));
-    s.subject('flat', boxAround([plot.at(-6, 0), plot.at(-3.5, 0.03)]));
 }
 
 /** Draws the network, and returns a function that maps a layer to its x coordinate. */

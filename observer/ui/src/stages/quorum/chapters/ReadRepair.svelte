@@ -28,9 +28,10 @@
         return request.exchanges.flatMap((leg): Row[] => {
             const { request: trip, reply } = tripsOf(request, leg);
             if (!trip) return [];
+            const isBlocked = !leg.arrived && isCut(s.cuts, trip.from, trip.to);
             const sent: Row = {
-                trip: { ...trip, lost: !leg.arrived && isCut(s.cuts, trip.from, trip.to) },
-                label: `write ${versionLabel(request.writes)}`,
+                trip: { ...trip, lost: isBlocked },
+                label: `write ${versionLabel(request.writes)}${isBlocked ? ' (blocked)' : ''}`,
                 tone: 'good',
                 recolors: leg.done > 0,
             };
