@@ -349,11 +349,7 @@
         {/each}
     {:else}
         <text class="strong" data-subject="round" x={font * 0.8} y={area.top + font * 1.5} font-size={font * 1.15}
-            >{direct.length > 0
-                ? `If sent directly: ${direct.length} messages`
-                : update
-                  ? progress
-                  : 'Before the update'}</text
+            >{direct.length > 0 ? 'If sent directly' : update ? progress : 'Before the update'}</text
         >
         <text
             class="strong"
