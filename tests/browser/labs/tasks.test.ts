@@ -20,12 +20,12 @@ const received = (run: Simulation, command: string): Promise<void> =>
         .toContain(command);
 
 describe('tasks', () => {
-    it('resume an unfinished attempt in its own revision', async () => {
+    it('resume an unfinished attempt in its own revision, and scroll a phone to its evidence', async () => {
         // Version 1.4.0 saved this attempt, in which the short timeout expired without any jitter.
         const saved = JSON.stringify([{ student: '', packed: 'GhoI2r30zzYSEmNsb2NrIG4xIC0tc2tldyAxcyCAxKvQNlABWAc=' }]);
-        const fresh = await startObserver();
+        const fresh = await startObserver([]);
         onTestFinished(fresh.end);
-        const { page, complaints } = await open(browser, desk, 'light');
+        const { page, complaints } = await open(browser, hand, 'light');
         await visitLive(page, fresh.address, '#/tasks');
         await page.evaluate(({ key, value }) => localStorage.setItem(key, value), {
             key: `orrery-attempts-${diagnose}`,
@@ -33,7 +33,13 @@ describe('tasks', () => {
         });
         await page.getByRole('link', { name: /Suspected for no reason/ }).click();
         await page.getByText('3 of 3 met').waitFor();
-
+        await page.getByText('Show this moment').last().click();
+        const picture = page.getByRole('region', { name: 'Cluster', exact: true });
+        await expect
+            .poll(() => picture.evaluate((figure) => figure.getBoundingClientRect().bottom - innerHeight), {
+                timeout: 120_000,
+            })
+            .toBeLessThan(1);
         expect(complaints).toEqual([]);
     });
 

@@ -94,6 +94,7 @@
     let liveView = $state.raw<{
         handle: (deed: Deed | undefined) => boolean;
         goLive: () => void;
+        revealPicture?: () => void;
         show: (incident: Incident) => void;
         showEvidence: (event: number) => boolean;
     }>();

@@ -1,5 +1,5 @@
 // Rewinds a task's run to an event. A task stays in its current view, so that the lab's picture shows the event.
-import { untrack } from 'svelte';
+import { tick, untrack } from 'svelte';
 import { parseRoute } from '../model/route';
 import type { Session } from '../model/session.svelte';
 import type { Looking } from '../timeline/view.svelte';
@@ -8,7 +8,7 @@ import type { RunInfo } from '../wire/gen/recording_pb';
 import { incidentOfEvent } from './incidents';
 
 interface View {
-    live: () => { goLive: () => void; show: (incident: Incident) => void } | undefined;
+    live: () => { goLive: () => void; revealPicture?: () => void; show: (incident: Incident) => void } | undefined;
     showsDetails: () => boolean;
     isSettled: () => boolean; // The run's stage has loaded.
 }
@@ -41,5 +41,7 @@ export class TaskRewinder {
         if (incident) this.view.live()?.show(incident);
         else this.view.live()?.goLive(); // Closes the incident that was open.
         this.looking.goTo(event.ns);
+        await tick(); // The incident's narration can move the picture.
+        this.view.live()?.revealPicture?.();
     }
 }
