@@ -25,7 +25,7 @@ groups:
 
 beats:
   - title: Two layers
-    watch: A model with two layers trains to continue repeated text.
+    watch: We train a two-layer model to continue repeated text.
     show: [layers]
     until:
       - {event: attention.Guess node=n1 step=420, as: trained, after: run}
@@ -86,7 +86,7 @@ exercises:
     wrong:
       - ""
       - In a single layer, a key cannot yet say which word came before it.
-      - It has fewer weights to learn, but no weights can tell its keys about the previous word.
+      - One layer has fewer weights to learn, but its keys cannot encode the previous word.
     tell:
       - {of: one, at: rival, say: "In a single layer, a key describes only its own word and position. No query can ask what came after “aunt”."}
     shot: {from: one, to: one, still: true}

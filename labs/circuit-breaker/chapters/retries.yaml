@@ -80,7 +80,7 @@ beats:
     readings:
       - {as: limited, measure: "count event='breaker.Seated node=n9'", from: outage, to: protected_done}
     tell:
-      - {of: tripped, at: breaker, pause: true, say: "In the lower chain, backoff only spreads the calls out. Its breaker opens once it has ten results and at least half are failures."}
+      - {of: tripped, at: breaker, pause: true, say: "In the lower chain, backoff only spreads the calls out. The breaker opens once it has ten results and at least half are failures."}
       - {of: protected_done, at: database, pause: true, check: "{limited} < {storm}", say: "No service retries a call that the breaker rejects, so the lower database gets {limited} calls instead of {storm}."}
     shot: {from: outage, to: protected_done, pace: 0.4}
 

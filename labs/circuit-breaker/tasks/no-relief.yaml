@@ -37,7 +37,7 @@ task:
     - text: $N4 sends the database more calls than its rules allow
       violated: breaker/$invariant
       missing: So far, $n4 has followed its rules. Try one fault at a time, for about ten seconds each.
-      found: Compare the breaker's state and the numbers of calls with the rules.
+      found: Compare the breaker's state and the call counts against the rules.
   answer: $bug
   causes:
     - name: only-errors

@@ -93,5 +93,5 @@ exercises:
       - Half of the replicas are down, but they all belong to different keys.
     tell:
       - {of: all_read, at: replicated, say: "A key's replicas are on neighboring servers, so every key still has a replica on B or D."}
-      - {at: replicated, say: "That was luck. **Two replicas are sure to survive only one crash,** because a second crash could hit a neighbor."}
+      - {at: replicated, say: "That was luck. **Two replicas protect against only one crash,** because a second crash could hit a neighbor."}
     shot: {from: all_read, to: all_read, still: true}

@@ -75,7 +75,7 @@ exercises:
     hide: [commits]
     do: do n3 join
     yours:
-      say: "Let Orrery start a consumer for you, or run one of these commands in a terminal. KafkaJS has no range assignor, so its command gives that name to another one."
+      say: "Let Orrery start a consumer for you, or run one of these commands in a terminal. KafkaJS has no range assignor, so we register round-robin under that name."
       instead: Start it for me
       lines:
         - {with: kcat, line: "kcat -b BROKER -X client.id=you -X heartbeat.interval.ms=300 -X session.timeout.ms=2000 -G analytics clicks"}

@@ -78,7 +78,7 @@ beats:
       - {event: gossip.Belief about=6 rank=SUSPECTED why=UNANSWERED, as: suspected, catch: ["finder = node"]}
     within_ms: 30000
     tell:
-      - {of: suspected, at: verdict, pause: true, say: "Now we kill F. Neither ping gets an Ack, so {finder} records a [suspicion] of F."}
+      - {of: suspected, at: verdict, pause: true, say: "Now we kill F. Neither ping gets an Ack, so {finder} puts F under [suspicion]."}
     shot: {from: killed, to: suspected, pace: 0.25}
 
   - title: The suspicion spreads
@@ -125,7 +125,7 @@ exercises:
       - ""
       - A node can refute a suspicion without restarting.
     tell:
-      - {of: doubted, at: member, pause: true, say: "Each claim about E carries its [incarnation number], which only E may raise."}
+      - {of: doubted, at: member, pause: true, say: "Each claim about E carries E's [incarnation number], which only E may raise."}
       - {of: refuted, at: refutation, pause: true, say: "E resumes and hears the suspicion, so it raises its number to {refuted.incarnation}."}
       - {of: cleared, at: alive, pause: true, say: "E replies at once, and probes spread its claim. The higher number wins and cancels the countdowns."}
     shot: {from: accused, to: cleared, pace: 0.4}

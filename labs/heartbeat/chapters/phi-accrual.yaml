@@ -58,7 +58,7 @@ beats:
     within_ms: 60000
     tell:
       - {of: late, at: curve, pause: true, say: "A [phi accrual] detector fits a bell curve to each server's gaps."}
-      - {at: n2, pause: true, say: "A's curve is wider than its gaps, because the detector assumes a standard deviation of at least 20 ms."}
+      - {at: n2, pause: true, say: "A's gaps vary less than its curve shows. The detector assumes a standard deviation of at least 20 ms."}
       - {at: silence, show: [score], pause: true, say: "B has now been silent for {late.silent_ns}. The shaded tail is the probability of a gap at least this long."}
       - {at: score, pause: true, say: "The score φ is 1 when that probability is one in 10, and 2 when it is one in 100."}
     shot: {pace: 0.05}

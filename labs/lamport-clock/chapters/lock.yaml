@@ -33,11 +33,11 @@ beats:
       - {event: lamport.Happened node=n1 word=enters, as: entered, after: start}
     within_ms: 10000
     tell:
-      - {of: requested, at: requests, pause: true, say: "Shipping and the store both need a lock. Each one queues its own request and sends it to the others."}
+      - {of: requested, at: requests, pause: true, say: "Shipping and the store both need the lock. Each queues its own request and sends it to the others."}
       - {of: queued, at: queues, pause: true, say: "Every service replies and sorts its queue by timestamp, in the same [total order]. These two requests tie, so the store wins with its lower service ID."}
       - {of: entered, at: holder, pause: true, say: "The store takes the lock once its request is first and every other service has sent it a later timestamp."}
       - {at: channels, pause: true, say: "On [FIFO channels], the store's reply cannot overtake its request, so Shipping knows that it must wait."}
-      - {at: overtaking, pause: true, say: "Otherwise, Shipping could find its own request first and violate [mutual exclusion]."}
+      - {at: overtaking, pause: true, say: "Otherwise, Shipping could rank its own request first and violate [mutual exclusion]."}
     shot: {pace: 0.09}
 
   - title: Releasing the lock

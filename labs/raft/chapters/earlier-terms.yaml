@@ -136,6 +136,6 @@ exercises:
       - A voter does not know how many servers store an entry.
       - ""
     tell:
-      - {of: fourth_election, at: last-entries, pause: true, say: "Voters compare the terms of the last entries, and log length only breaks ties. E's term 2 beats their term 1."}
+      - {of: fourth_election, at: last-entries, pause: true, say: "Voters compare the last entries' terms. Log length only breaks ties. E's log ends in term 2, and theirs in 1."}
       - {of: fourth_leader, at: messages, pause: true, say: "E wins, although it lacks z=1, and appends a no-op."}
     shot: {pace: 0.09}

@@ -26,7 +26,7 @@ task:
     - text: A word is one token in $first
       until: [{event: tokenization.Encoded list=$first count=1}]
       unless: order # Any command replaces the text.
-      missing: Select $first. If the word has several tokens there, try another one.
+      missing: Select $first. If the word has several tokens, try another word.
     - text: The same word is at least three tokens in $second
       until: [{event: tokenization.Encoded list=$second, as: split}]
       unless: order

@@ -74,6 +74,6 @@ exercises:
     tell:
       - {of: arrived, at: followed, pause: true, say: "This write has missed the running fsync, so it joins the queue."}
       - {of: syncing, at: followed, pause: true, say: "The next fsync includes the write."}
-      - {of: answered, at: followed, pause: true, say: "Only now does its client get OK, so **every acknowledged write is durable.**"}
+      - {of: answered, at: followed, pause: true, say: "Its client gets an OK only now, so **every acknowledged write is durable.**"}
       - {at: rates, pause: true, check: "{batched} > {alone}", say: "The same number of fsync calls saves several times as many writes."}
     shot: {from: arrived, to: answered, pace: 0.1}
