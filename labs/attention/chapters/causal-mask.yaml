@@ -71,6 +71,6 @@ exercises:
       - ""
     tell:
       - {of: peek, at: last-word, say: "The masked model looks back and finds “zora”, but the unmasked model does not."}
-      - {at: unmasked, show: [masks, unmasked, infinity, learned], say: "Its attention weights show that it learned to cheat. Each word copies its answer from the next word.", check: "{peek.most} = 4"}
+      - {at: unmasked, show: [masks, unmasked, infinity, learned], say: "The unmasked model's attention weights show that it cheats. Each word copies its answer from the next word.", check: "{peek.most} = 4"}
       - {at: last-row, say: "The last word has no next word to copy, so this model cannot generate text."}
     shot: {from: peek, to: peek, still: true}

@@ -86,7 +86,7 @@ exercises:
     wrong:
       - ""
       - In a single layer, a key cannot yet say which word came before it.
-      - One layer has fewer weights to learn, but its keys cannot encode the previous word.
+      - A one-layer model has fewer weights, but its keys cannot encode the previous word.
     tell:
       - {of: one, at: rival, say: "In a single layer, a key describes only its own word and position. No query can ask what came after “aunt”."}
     shot: {from: one, to: one, still: true}

@@ -114,7 +114,7 @@ task:
       borderline: $b_lead + $least_lead >= 0 and $b_lead + $least_lead < 3
       found: The word’s weight is {result.weights.$($b_at - 1) as percent}.
       headline: The output carries too little of “$b”.
-      hint: Two words share the attention only if both are in the window and their dot products are close. Write both in terms of x and y.
+      hint: Two words share the attention only if both are in the window and their dot products are close. Express both dot products using x and y.
       taught_by: step 4
       evidence:
         - kind: chart

@@ -50,7 +50,7 @@ beats:
     tell:
       - {of: arrived, at: ap-replicas, pause: true, say: "There is no partition, but the replicas are far apart. We exaggerate the delay between them to 400 ms."}
       - {of: fast, at: ap-read, pause: true, say: "Bob's nearest AP replica answers from its own copy, so his read takes only {fast - reads}."}
-      - {of: slow, at: cp-read, pause: true, check: "{fast - reads} < {slow - reads}", say: "This CP cluster has no leader. Its replica asks a quorum, so the same read takes {slow - reads}."}
+      - {of: slow, at: cp-read, pause: true, check: "{fast - reads} < {slow - reads}", say: "This CP cluster has no leader. Bob's replica asks a quorum, so the same read takes {slow - reads}."}
     shot: {from: reads, to: slow, pace: 0.2}
 
 exercises:

@@ -61,7 +61,7 @@ task:
     worked_solution:
       - A **timeout of $best_timeout ms** outlasts the slowest healthy call.
       - Purchases use 10 × $($usual / 1000) ≈ $busy of the threads on average, and more at busy moments. A **bulkhead of $($busy + 2)** still leaves at least $views for page views.
-      - {if: $rest > 0, say: "Only a **breaker** spares the database. A timeout and a cooldown pass between its rounds of trial calls, so a **cooldown of $best_cooldown ms** is enough."}
+      - {if: $rest > 0, say: "Only a **breaker** spares the database. A timeout and a cooldown elapse between its rounds of trial calls, so a **cooldown of $best_cooldown ms** is enough."}
       - {if: $rest = 0, say: "Calls do this database no harm, and a cooldown would delay the recovery, so use **no breaker** or a very short cooldown."}
   dials:
     - {name: timeout, title: Timeout, start: 1500, min: 100, max: 1500, step: 100, unit: ms}
@@ -132,7 +132,7 @@ task:
       check: "{load} <= 3"
       found: The database got {load|call|calls}.
       headline: The hung database still got too many calls.
-      hint: A bulkhead keeps sending calls. With a breaker, a timeout and a cooldown pass between two rounds of trials.
+      hint: A bulkhead keeps sending calls. With a breaker, a timeout and a cooldown elapse between two rounds of trials.
       taught_by: step 4
       evidence:
         - {kind: chart, title: Load on the hung database, bars: [{label: Calls, value: "{load}"}], limit: 3, limit_label: "Limit: 3 in $rest s"}

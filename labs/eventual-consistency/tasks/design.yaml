@@ -145,7 +145,7 @@ task:
       borderline: not $merges
       found: Convergence took {converged - healed}.
       headline: The replicas disagreed for too long.
-      hint: A lost update can wait a whole interval for the next round, and then it still has to travel.
+      hint: An undelivered update can wait a whole interval for the next round, and then it still has to travel.
       evidence:
         - {kind: chart, title: Convergence after the partition, bars: [{label: Took, value: "{converged - healed}"}], limit: $deadline, limit_label: "Deadline: $deadline ms"}
     - if: $limit = 0

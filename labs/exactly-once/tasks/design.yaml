@@ -164,7 +164,7 @@ task:
       rule: $total <= $deadline
       borderline: abs($total - 30 - $deadline) < 50
       found: The last $result arrived after {last - began}.
-      headline: The worker spent too much of its time on requests.
+      headline: The worker spent too much time on per-batch overhead.
       hint: Every batch has a fixed cost, which a transaction doubles. Larger batches pay that cost less often.
       evidence:
         - kind: strip

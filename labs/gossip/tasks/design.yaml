@@ -160,7 +160,7 @@ task:
           limit: $(2 * $idle)
           limit_label: "Limit: $(2 * $idle)"
   lesson: >-
-    Gossip is fast and costs nothing between updates, but it misses any node that is away until it ends.
+    Gossip is fast and costs nothing between updates, but it misses nodes that stay offline while an update spreads.
     Anti-entropy eventually repairs every gap, but its traffic never stops.
   solution:
     settings: [fanout=$best_fanout, messages=$best_messages, sync_ms=$best_sync]

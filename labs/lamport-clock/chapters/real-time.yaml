@@ -46,7 +46,7 @@ beats:
     within_ms: 10000
     tell:
       - {of: ordered, pause: true, say: "A [hybrid logical clock] pairs the latest time that it knows, in seconds, with a counter."}
-      - {of: order_received, at: hybrid-rule, pause: true, say: "Billing's own clock is ahead of the message, so the counter restarts at 0."}
+      - {of: order_received, at: hybrid-rule, pause: true, say: "Billing's own clock is past the message's timestamp, so the counter restarts at 0."}
       - {of: payment_received, at: hybrid-rule, pause: true, say: "Shipping's clock is behind, so it keeps the message's time and increments the counter."}
       - {of: done, at: lead, show: [hybrid-log, lead], pause: true, say: "Causes still sort first, and every timestamp stays within the clock skew of real time."}
     shot: {pace: 0.09}

@@ -50,7 +50,7 @@ beats:
       - {event: lamport.Happened word=refund, as: refund}
     within_ms: 10000
     tell:
-      - {of: invoice, pause: true, say: "This invoice is ahead in Billing's entry, but the store is ahead in the other two. The result takes entries from both vectors."}
+      - {of: invoice, pause: true, say: "The invoice's vector is higher in Billing's entry, but the store's is higher in the other two. The merge takes entries from both."}
     shot: {from: invoice, to: invoice, still: true}
 
 exercises:

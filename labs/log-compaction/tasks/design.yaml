@@ -75,7 +75,7 @@ task:
       - {if: $answer = compact, say: "Tombstones must outlast the consumer’s $away days offline, so keep them for **$best_days days**."}
       - {if: $answer = delete, say: "Compaction discards intermediate values, so use **retention**. A record may still be needed after $($best_days - 1) days, so keep it for **$best_days days**."}
       - Starting a new segment **every $best_segment days** creates $(12 / $best_segment) files in 12 days.
-      - A tombstone can wait that long for its segment to close, so it is gone within $best_segment + $best_days = $($best_segment + $best_days) days.
+      - A tombstone must wait for its segment to close, so it is gone within $best_segment + $best_days = $($best_segment + $best_days) days.
   dials:
     - {name: policy, title: Cleanup policy, start: delete, choices: [delete, compact], labels: [Retention, Compaction]}
     - {name: retention_days, if: not $compacts, title: Keep records for, start: 7, min: 2, max: 14, unit: days}
@@ -177,7 +177,7 @@ task:
         - {kind: chart, title: Segment files, bars: [{label: In 12 days, value: "{segments}"}], limit: $files, limit_label: "Limit: $files"}
   lesson: >-
     Compaction keeps every key’s latest value, while retention keeps every recent change.
-    Either timer must outlast the slowest consumer, and long segments keep data well beyond that timer.
+    Either policy’s timer must outlast any consumer’s absence, and long segments keep data much longer.
   solution:
     settings: [policy=$answer, retention_days=$best_days, tombstone_days=$best_days, segment_days=$best_segment]
   mistakes:

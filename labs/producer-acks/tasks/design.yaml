@@ -185,7 +185,7 @@ task:
       evidence:
         - {kind: chart, title: Storage, bars: [{label: Replicas, value: "{stored} × $log_gb GB"}], limit: $($disk_gb / $log_gb), limit_label: "Limit: $disk_gb GB"}
   lesson: >-
-    With acks=all, min.insync.replicas sets how many copies a write is sure to have, and each further replica lets one broker be down.
+    With acks=all, min.insync.replicas sets how many copies a write is sure to have, and each additional replica covers one broker outage.
     Waiting for fewer acknowledgments is faster, but it can lose records.
   solution:
     settings: [replicas=$best_replicas, acks=$answer, min_isr=$best_min]

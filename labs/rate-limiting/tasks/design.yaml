@@ -147,7 +147,7 @@ task:
       borderline: abs($busiest_second - $peak) <= 1
       found: The busiest second had {busiest|request|requests}.
       headline: The server was overloaded, because it got {busiest} requests in one second.
-      hint: In one second, a token bucket can pass its capacity plus its rate. A log passes its limit, and a leaky bucket only its rate.
+      hint: In one second, a token bucket can forward its capacity plus its rate. A log forwards its limit, and a leaky bucket only its rate.
       taught_by: step 6
       evidence:
         - kind: chart

@@ -24,7 +24,7 @@ task:
       - story: A bank’s books must always balance, and customers cannot pay while their accounts are locked.
         answer: replicate
         values: [trip=20, decide_ms=60, stall=900, restart=6000, lock_ms=2000, best_log=raft]
-      - story: A broker settles trades between two cities. Every trade must be exact and fast.
+      - story: A brokerage settles trades between two cities. Every trade must be exact and fast.
         answer: wait
         values: [trip=40, decide_ms=60, stall=1700, restart=2500, lock_ms=2800]
       - story: Players trade coins in a game. Support can undo a canceled trade, but a completed one must never go missing.

@@ -48,7 +48,7 @@ beats:
     within_ms: 30000
     tell:
       - {of: gathered, at: queue, pause: true, say: "A second database has an equally slow disk. While one fsync runs, new writes collect in its queue."}
-      - {of: together, at: sync, pause: true, say: "One fsync saves a whole batch of writes, and it takes no longer. This is [group commit]."}
+      - {of: together, at: sync, pause: true, say: "One fsync saves a whole batch as quickly as a single write. This is [group commit]."}
     shot: {from: gathered, to: together, pace: 0.06}
 
 exercises:

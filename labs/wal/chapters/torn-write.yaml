@@ -14,7 +14,7 @@ terms:
 
 ending:
   what: >-
-    A power failure can tear the end of the log, and a checksum reveals it. Discarding that record loses no acknowledged
+    A power failure can tear the last log record, and a checksum reveals the damage. Discarding that record loses no acknowledged
     write. A mismatch among records that were already synced means that the disk is damaged. Discarding those would lose
     acknowledged writes, so recovery should report an error instead.
 

@@ -66,7 +66,7 @@ task:
   workload:
     - until: [{event: append log=wal type=1, count: 200}]
       readings: [{as: checkpoints, measure: count event='move machine=checkpoint from=idle'}]
-    # The most records need to be replayed if the failure comes just as a checkpoint begins.
+    # Recovery replays the most records if the failure comes just as a checkpoint begins.
     - do: break n1 --at 'move machine=checkpoint from=idle' --then kill
       until: [{event: exit, then: traffic off}]
       within_ms: 60000
