@@ -57,7 +57,7 @@ beats:
       - {as: commits, measure: count event='twopc.Finished group=right outcome=COMMITTED'}
     tell:
       - {of: logged, pause: true, at: single-copy, say: "Amy pays Max $30 on two clusters. After the votes, the left coordinator logs COMMIT only on its own disk."}
-      - {of: crashed, pause: true, at: replication, say: "The coordinator on the right copies COMMIT to a majority using Raft, a [consensus] algorithm. Both coordinators then crash."}
+      - {of: crashed, pause: true, at: replication, say: "On the right, COMMIT is copied to at least a majority using Raft, a [consensus] algorithm. Both coordinators then crash."}
       - {pause: true, at: outcomes, say: "Every participant is still in doubt, because a node with a copy does not know whether a majority has one."}
     shot: {from: voted, to: crashed, pace: 0.03}
 
