@@ -77,21 +77,21 @@ static void mark_attempted_items(const Orrery__ProblemSet *all, const struct sub
     orrery__notebook__free_unpacked(book, NULL);
 }
 
-static Orrery__ProblemSet *make_default_problem_set(const struct labs *labs)
+/* Also loads the built-in assignments into `programming`, which the caller frees. */
+static Orrery__ProblemSet *make_default_problem_set(const struct labs *labs,
+                                                    struct assignments *programming)
 {
-    struct assignments programming;
     struct buf errors = {0};
     Orrery__Labs *tasks = tasks_find(labs, NULL);
     Orrery__ProblemSet *a = must_alloc(1, sizeof *a);
     orrery__problem_set__init(a);
-    assignments_built_in(&programming, &errors);
-    a->items = must_alloc(tasks->n_tasks + programming.n, sizeof(void *));
+    assignments_built_in(programming, &errors);
+    a->items = must_alloc(tasks->n_tasks + programming->n, sizeof(void *));
     for (size_t i = 0; i < tasks->n_tasks; i++)
         add_column(a, tasks->tasks[i]->name, NULL);
-    for (size_t i = 0; i < programming.n; i++)
-        add_column(a, NULL, programming.all[i]->id);
+    for (size_t i = 0; i < programming->n; i++)
+        add_column(a, NULL, programming->all[i]->id);
     orrery__labs__free_unpacked(tasks, NULL);
-    assignments_free(&programming);
     buf_free(&errors);
     return a;
 }
@@ -273,15 +273,11 @@ static int grade_paths(const char *const *paths, size_t n)
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
     struct grades g = {.labs = &labs,
                        .site = given.site,
-                       .set = given.problem_set ? problem_set_read(&labs, given.problem_set)
-                                                : make_default_problem_set(&labs),
                        .programs_tested = given.results != NULL,
                        .accept_other_names = given.accept_other_names,
                        .for_student = given.gradescope != NULL};
-    struct buf errors = {0};
-    if (!given.problem_set)
-        assignments_built_in(&g.built_in, &errors);
-    buf_free(&errors);
+    g.set = given.problem_set ? problem_set_read(&labs, given.problem_set)
+                              : make_default_problem_set(&labs, &g.built_in);
     int code = g.set ? grade_class(&g, paths, n) : EXIT_BAD_USAGE;
     assignments_free(&g.built_in);
     submissions_free(&g.students);
