@@ -95,6 +95,7 @@ run_doctor() {
     report_folder "state folder" "${XDG_STATE_HOME:-${HOME:-/}/.local/state}/orrery"
     report_folder "temporary files" "${TMPDIR:-/tmp}"
     echo
+    if [ -x "$build/bin/orrery" ] && "$build/bin/orrery" doctor 2>/dev/null; then echo; fi
     echo "For the default tests:"
     report_packages "$packages_to_test$(browser_package)" absent
     echo

@@ -2,7 +2,7 @@
 #
 # For the simulator, the result is a WASI module, unless the program speaks the step protocol itself and
 # leaves clocks and random numbers to it.
-# The exit codes are those of `enum go_build` in observer/cli/programs/node_command.c.
+# The exit codes are those of `enum go_build` in observer/cli/programs/routes/go.c.
 set -u
 readonly BROKEN=1 TOO_OLD=10 NOT_PORTABLE=11
 mode=$1 go=$2

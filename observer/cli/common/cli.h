@@ -84,6 +84,7 @@ int sandbox_main(const struct cli_command *c, int argc, char **argv);
 int try_main(const struct cli_command *c, int argc, char **argv);
 void try_print_workloads(void); /* For its help. */
 extern const struct opt debug_opts[];
+int doctor_main(const struct cli_command *c, int argc, char **argv);
 int debug_main(const struct cli_command *c, int argc, char **argv);
 int maelstrom_main(const struct cli_command *c, int argc, char **argv);
 int status_main(const struct cli_command *c, int argc, char **argv);

@@ -5,9 +5,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* Returns the command that each node runs, like program_resolve(). In addition, a `go run` command
- * is compiled first, and a WebAssembly module is run through the simulator's WASI host. Compiler
- * messages go to stderr. The build is cached, so every call must pass the same `argv` and
+/* Returns the command that each node runs, as its route prepares it (see routes/route.h). Compiler
+ * messages go to stderr. A build is cached, so every call must pass the same `argv` and
  * `simulated`. */
 char **node_command_prepare(const char *const *argv, bool simulated, char *why, size_t why_size);
 
