@@ -72,6 +72,8 @@ NARRATION_SEEDS = 10
 NARRATION_SEEDS_IN_CI = 100
 TASK_VARIANTS_IN_CI = 4
 SANDBOX_ON_REAL_PROCESSES_IN_CI = "rate-limiting"
+# Every chapter is simulated, and every walkthrough runs on real processes. These labs' chapters run there too.
+CHAPTERS_ON_REAL_PROCESSES_IN_CI = {*EXAMPLES, "producer-acks"}
 
 
 class Suite(enum.Enum):
@@ -293,10 +295,10 @@ class Catalog:
         return [bug for bug in bugs if bug not in own and f"{protocol}.{bug}" not in elsewhere]
 
     def labs(self) -> Iterator[Test]:
-        def play(name: str, *words: str) -> Iterator[Test]:
+        def play(name: str, *words: str, real_in_ci: bool = True) -> Iterator[Test]:
             command: list[str | Path] = [sys.executable, self.root / "tests/labs/play.py", *words]
             yield Test(f"labs/{name}/sim", [*command, "--sim"], Suite.DEFAULT)
-            yield Test(f"labs/{name}/real", command, Suite.EXTENDED, Load.TIMED_SCENES)
+            yield Test(f"labs/{name}/real", command, Suite.EXTENDED if real_in_ci else Suite.EXHAUSTIVE, Load.TIMED_SCENES)
 
         for file in self.find("labs/*/lab.yaml"):
             lab = file.parent.name
@@ -305,20 +307,21 @@ class Catalog:
                 yield from play(f"{lab}/{bug}", lab, bug)
         for file in self.find("labs/*/chapters/*.yaml"):
             lab = file.parents[1].name
-            yield from play(f"{lab}/chapter/{file.stem}", lab, f"--chapter={file.stem}")
+            yield from play(f"{lab}/chapter/{file.stem}", lab, f"--chapter={file.stem}", real_in_ci=lab in CHAPTERS_ON_REAL_PROCESSES_IN_CI)
         for file in self.find("labs/*/tasks/*.yaml"):
             task = f"{file.parents[1].name}/{file.stem}"
             check: list[str | Path] = [self.orrery, "tasks", "check", task]
             first = Suite.DEFAULT if file.parents[1].name in EXAMPLES else Suite.BY_NAME
             yield Test(f"labs/{task}/first-variant", [*check, "--variants", "1"], first)
-            yield Test(f"labs/{task}/more-variants", [*check, "--variants", str(TASK_VARIANTS_IN_CI)], Suite.EXTENDED)
-            yield Test(f"labs/{task}/all-variants", check, Suite.EXHAUSTIVE)
+            if file.stem == "design":  # Every student gets all of a design's situations.
+                yield Test(f"labs/{task}/all-variants", check, Suite.EXTENDED)
+            else:
+                yield Test(f"labs/{task}/more-variants", [*check, "--variants", str(TASK_VARIANTS_IN_CI)], Suite.EXTENDED)
+                yield Test(f"labs/{task}/all-variants", check, Suite.EXHAUSTIVE)
         for script in self.find("tests/labs/sandboxes.py"):
             yield Test("labs/sandbox-rules", [sys.executable, "-B", script], Suite.DEFAULT)
             for lab in (file.parent.name for file in self.find("labs/*/lab.yaml") if "\nsandbox:" in file.read_text()):
-                simulated, real = play(f"{lab}/sandbox", lab, "--chapter=sandbox")
-                yield simulated
-                yield real if lab == SANDBOX_ON_REAL_PROCESSES_IN_CI else dataclasses.replace(real, suite=Suite.EXHAUSTIVE)
+                yield from play(f"{lab}/sandbox", lab, "--chapter=sandbox", real_in_ci=lab == SANDBOX_ON_REAL_PROCESSES_IN_CI)
                 yield Test(f"labs/{lab}/sandbox/random", [sys.executable, "-B", script, lab], Suite.EXTENDED)
         for script in self.find("tests/labs/causes.py"):
             yield Test("labs/causes", [sys.executable, "-B", script], Suite.EXTENDED)
