@@ -58,9 +58,10 @@ def test_a_submission(reader):
 
 
 def solve_and_hand_in(reader):
-    line = "./orrery task heartbeat/fast-and-accurate --terminal --student Anna --set interval_ms=40 --set timeout_ms=480"
-    reader.type(line, stays(line, "n1", then=prints("./orrery tasks heartbeat", r"\(solved\)")))
-    reader.close_terminals()
+    design = "./orrery task heartbeat/design --headless --student Anna"
+    line = (f"{design} --set interval_ms=200 --set timeout_ms=950; {design} --next; "
+            f"{design} --set interval_ms=100 --set timeout_ms=1450")
+    reader.type(line, Step(line, "solved 1 of 2"))
     line = "mkdir handed-in && ./orrery notebook --save handed-in/anna.notebook"
     reader.type(line, Step(line, "Saved"))
 

@@ -55,7 +55,7 @@ const struct opt task_opts[] = {
      "Run the task unattended; exit with code 0 only if it is solved"},
     {"--solution", OPT_FLAG, &given.solution, NULL,
      "With --headless, run the reference solution; in a design problem, this forfeits your "
-     "situation"},
+     "situation unless --variant chooses one for review"},
     {"--hint", OPT_FLAG, &given.hint, NULL,
      "In a design problem, explain why your latest test failed"},
     {"--next", OPT_FLAG, &given.next, NULL, "In a design problem, move to another situation"},
