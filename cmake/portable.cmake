@@ -1,4 +1,4 @@
-# Statically linked copies of the two programs, for a tarball that runs on any Linux system. They reuse
+# Statically linked copies of the programs, for a tarball that runs on any Linux system. They reuse
 # this build's objects. Only the web server is compiled again, because it needs its own libwebsockets:
 # the distributions' builds load libuv support as a plugin, which a static program cannot do.
 set(ORRERY_WEBSOCKETS_SOURCE "" CACHE PATH "The sources of libwebsockets, which './orrery package' fetches")
@@ -66,4 +66,8 @@ portable_program(orrery observer_web "proto;node;observer" observer/main.c ${web
                  $<TARGET_OBJECTS:subject_table>)
 target_link_libraries(portable-orrery PRIVATE commit observer_page ${websockets}/lib/libwebsockets.a)
 add_dependencies(portable-orrery static_websockets)
-add_custom_target(portable DEPENDS portable-orrery portable-orrery-node)
+# The launcher keeps its symbols, on which `orrery debug` sets breakpoints.
+add_executable(portable-orrery-native EXCLUDE_FROM_ALL $<TARGET_OBJECTS:native_objects>)
+set_target_properties(portable-orrery-native PROPERTIES OUTPUT_NAME orrery-native RUNTIME_OUTPUT_DIRECTORY ${portable})
+target_link_options(portable-orrery-native PRIVATE -static-pie LINKER:--strip-debug)
+add_custom_target(portable DEPENDS portable-orrery portable-orrery-node portable-orrery-native)

@@ -2,7 +2,7 @@
 # or figures, and it needs no lab linter because it runs only the bundled labs.
 set(replaced "^$")
 if(ORRERY_TAB)
-    set(replaced "/(agent|io|figure)/|/subjects/[^/]+/figure|/(sim/campaign/campaign|sim/program/program_(pipes|process)|lab/catalog/lint[^/]*|storage/(paths|run_priority|student_name|judging))[.]c$")
+    set(replaced "/(agent|io|figure)/|/subjects/[^/]+/figure|/(sim/campaign/campaign|sim/program/program_(file|pipes|process)|lab/catalog/lint[^/]*|storage/(paths|run_priority|student_name|judging))[.]c$")
 endif()
 
 function(observer_module name)

@@ -107,6 +107,7 @@ static void add_step(void *ctx, uint64_t now_us, const Orrery__ProgramStep *save
     r->steps[r->n++] = (struct replay_step){
         .input = {.now = now_us * 1000,
                   .clock_offset_us = saved->clock_offset_us,
+                  .scheduling_rules = saved->scheduling_rules,
                   .wall_ns = (int64_t)((now_us + (uint64_t)saved->wall_offset_us) * 1000),
                   .seed = saved->seed,
                   .line = bytes_of(line, saved->message.len)},

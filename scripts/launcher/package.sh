@@ -68,7 +68,7 @@ write_packages() (
     name=orrery-$(sed -n 's/^CMAKE_PROJECT_VERSION:STATIC=//p' "$build/CMakeCache.txt")-$2
     if [ "$2" = "$(uname -m)" ]; then cpack --config "$build/CPackConfig.cmake" -B "$1" || exit; fi
     cmake --install "$build" --prefix "$1/$name" &&
-        install "$portable/orrery" "$portable/orrery-node" "$1/$name/bin/" &&
+        install "$portable/orrery" "$portable/orrery-node" "$portable/orrery-native" "$1/$name/bin/" &&
         copy_licenses "$1/$name/share/doc/orrery/licenses" &&
         tar -C "$1" --owner=0 --group=0 -czf "$1/$name.tar.gz" "$name" &&
         rm -rf "${1:?}/$name" "$1/_CPack_Packages"

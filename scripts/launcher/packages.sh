@@ -85,6 +85,13 @@ default-jdk-headless command:javac
 maven               command:mvn
 '
 
+# The extended suite simulates ordinary Rust, C++ and Java programs.
+packages_of_compilers='
+rustc               command:rustc
+g++                 command:c++
+default-jdk-headless command:javac
+'
+
 # The extended suite stops a C program in gdb, as `orrery debug` does for a user.
 packages_to_debug='
 gdb                 command:gdb

@@ -271,6 +271,10 @@ class Catalog:
             for part in ("Reports", "Replays", "Debuggers"):
                 needed = ("gdb",) if part == "Debuggers" else ()
                 yield Test(f"sim/programs/{part.lower()}", [sys.executable, "-B", script, part], Suite.EXTENDED, Load.COMPILES, needed)
+        for script in self.find("tests/programs/native.py"):
+            command = [sys.executable, "-B", script]
+            yield Test("sim/programs/native", [*command, "Launcher"], Suite.DEFAULT, Load.COMPILES)
+            yield Test("sim/programs/native-languages", [*command, "Languages"], Suite.EXTENDED, Load.COMPILES, ("gdb", "compilers"))
 
     def assignments(self) -> Iterator[Test]:
         for script in self.find("tests/assignments/commands.py"):

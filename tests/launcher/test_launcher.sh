@@ -287,7 +287,7 @@ test_package() {
     cat >>"$dir/CMakeLists.txt" <<'CMAKE'
 install(TARGETS orrery RUNTIME DESTINATION bin)
 add_custom_target(generated_help)
-add_custom_target(portable COMMAND mkdir -p portable COMMAND touch portable/orrery portable/orrery-node)
+add_custom_target(portable COMMAND mkdir -p portable COMMAND touch portable/orrery portable/orrery-node portable/orrery-native)
 set(CPACK_GENERATOR TGZ)
 include(CPack)
 CMAKE

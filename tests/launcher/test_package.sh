@@ -19,7 +19,7 @@ hidden() { # COMMAND...
 
 has_files() { # FOLDER
     local file missing=0
-    for file in bin/orrery bin/orrery-node share/orrery/labs/heartbeat/lab.yaml share/orrery/labs/heartbeat/guide.md \
+    for file in bin/orrery bin/orrery-node bin/orrery-native share/orrery/labs/heartbeat/lab.yaml share/orrery/labs/heartbeat/guide.md \
         share/man/man1/orrery.1 share/bash-completion/completions/orrery share/zsh/vendor-completions/_orrery \
         share/fish/vendor_completions.d/orrery.fish share/doc/orrery/copyright share/orrery/data/copyright \
         share/orrery/data/glove.bin share/orrery/starters/workloads.txt share/orrery/starters/launchers/launcher.cjs; do

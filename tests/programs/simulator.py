@@ -29,6 +29,14 @@ def expect(what, words, code, pattern=""):
     return done.stdout
 
 
+def script(command):
+    """An executable would run under the native launcher, but a script must speak the step protocol."""
+    path = Path(scratch, "script")
+    path.write_text(f"#!/bin/sh\n{command}\n")
+    path.chmod(0o755)
+    return str(path)
+
+
 def misbehaves(mode, code, pattern, flags=("--seeds", "3")):
     expect(f"{mode} with {flags[0]}", [*ECHO, *flags, "--", *STEPPED, mode], code, pattern)
 
@@ -109,7 +117,7 @@ with tempfile.TemporaryDirectory() as scratch:
         starts_commands()
         uses_the_programs_names()
         misbehaves("wall", 1, "shift the wall clock by", ("--seeds", "3", "--faults", "clock"))
-        expect("a wrong greeting is refused", [*ECHO, "--seeds", "3", "--", "echo", "hello"], 2, "without --seeds")
+        expect("a wrong greeting is refused", [*ECHO, "--seeds", "3", "--", script("echo hello")], 2, "without --seeds")
     else:
         misbehaves("loop", 3, "inconclusive.*endless\\s+loop", ("--sim", "--headless"))
         misbehaves("block", 3, "blocked", ("--sim", "--headless"))
@@ -117,5 +125,5 @@ with tempfile.TemporaryDirectory() as scratch:
         many_keys = "try kafka --nodes 1 --concurrency 10 --rate 500 --for 2s --max-writes-per-key 1 --faults none --seeds 1"
         per_key = [sys.executable, "-B", str(HERE / "store.py"), "kafka", "local", "per-key"]
         expect("messages for each key of a request are not a storm", [*many_keys.split(), "--", *per_key], 0)
-        expect("a silent program is refused", [*ECHO, "--sim", "--headless", "--", "cat"], 2, "without --seeds")
+        expect("a silent program is refused", [*ECHO, "--sim", "--headless", "--", script("cat")], 2, "without --seeds")
 sys.exit(1 if failures else 0)

@@ -8,6 +8,8 @@
 #include "cluster/program.h"
 #include "cluster/units.h"
 #include "course/try_notice.h"
+#include "sim/program/native_launcher.h"
+#include "sim/program/program_file.h"
 #include "sim/program/program_pipes.h"
 #include "sim/program/program_process.h"
 #include "storage/files.h"
@@ -23,24 +25,25 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { EXECUTABLE_MAX = 64 << 20, NOT_STARTED = 127, STUCK_SECONDS_MAX = 20 };
+enum { NOT_STARTED = 127, STUCK_SECONDS_MAX = 20 };
 
-static const char *find_obstacle_to_gdb(const char *program)
+static const char *find_obstacle_to_gdb(char *const *argv)
 {
-    struct buf file = {0};
     char why[600];
-    (void)file_read(program, EXECUTABLE_MAX, &file, why, sizeof why);
-    struct bytes code = buf_bytes(&file);
-    bool is_c = line_starts_with(code, "\177ELF") && line_contains(code, "orrery_choose_clock");
-    bool has_lines = is_c && line_contains(code, ".debug_info");
-    buf_free(&file);
-    if (!is_c)
+    const bool native = program_file_is_native_launcher(argv[0]);
+    const char *program = argv[native ? 1 : 0];
+    if (native ? strcmp(basename(program), "java") == 0 ||
+                     program_file_contains(program, "\xff Go buildinf:")
+               : !program_file_is_executable(program) ||
+                     !program_file_contains(program, "orrery_choose_clock"))
         return "Orrery cannot start a debugger for this program, but you can add prints to it.";
-    if (!has_lines)
-        return "To use gdb, compile the program with -g and without optimization.";
+    if (!program_file_has_section(program, ".debug_info"))
+        return native ? "To use gdb, build the program with debug information and without "
+                        "optimization: 'cargo build' in Rust, or -g in C and C++."
+                      : "To use gdb, compile the program with -g and without optimization.";
     char **gdb = program_resolve((const char *[]){"gdb", NULL}, why, sizeof why);
     if (!gdb)
-        return "To debug or trace a C program, install gdb.";
+        return "To debug or trace a compiled program, install gdb.";
     program_argv_free(gdb);
     return NULL;
 }
@@ -60,7 +63,7 @@ enum debugger debugger_choose(enum replay_launcher launcher, char *const *argv, 
                          : "To stop in Node's inspector, give the command as 'node FILE'.";
         return direct ? DEBUGGER_NODE : DEBUGGER_NONE;
     }
-    *advice = find_obstacle_to_gdb(argv[0]);
+    *advice = find_obstacle_to_gdb(argv);
     if (*advice)
         return DEBUGGER_NONE;
     *advice = "In gdb, 'n' runs a line, 's' enters a call, 'p NAME' prints a value, and 'q' quits.";
@@ -108,6 +111,8 @@ static void exec_gdb(char *const *argv, const char *output)
     char starters[PATH_ROOM], script[PATH_ROOM + 40];
     installed_folder("starters", starters, sizeof starters);
     (void)snprintf(script, sizeof script, "%s/launchers/orrery_gdb.py", starters);
+    const bool native = program_file_is_native_launcher(argv[0]);
+    buf_printf(&arguments, "%s", native ? NATIVE_DEBUG " " : "");
     for (size_t i = 1; argv[i]; i++) {
         word_quote(argv[i], &arguments);
         buf_printf(&arguments, " ");
@@ -116,6 +121,7 @@ static void exec_gdb(char *const *argv, const char *output)
     (void)setenv("ORRERY_DEBUG_ARGUMENTS", (const char *)arguments.base, 1);
     (void)setenv("ORRERY_DEBUG_OUTPUT", output, 1);
     (void)setenv("SHELL", "/bin/sh", 1); /* gdb leaves the quotes and redirections to this shell. */
+    (void)setenv("ORRERY_DEBUG_NATIVE", native ? "1" : "", 1);
     (void)execlp("gdb", "gdb", "-q", "-x", script, argv[0], (char *)NULL);
     buf_free(&arguments);
 }

@@ -20,7 +20,9 @@ int debugger_run(enum debugger debugger, char *const *argv, const struct replay 
  */
 int debugger_trace(enum debugger debugger, char *const *argv, const struct replay *r, size_t until,
                    const char *folder, struct words *printed);
-/* Uses gdb to find the stack of a C program in a step that never ends, as in replay_pass.stack. */
+/* Uses gdb to find the stack of a compiled program in a step that never ends, as in
+ * replay_pass.stack. Under the native launcher, it also finds the stack of a crash or a deadlock.
+ */
 void debugger_find_stuck_stack(char *const *argv, const struct replay *r, const char *folder,
                                struct buf *stack);
 /* Returns the processes for a replay. If the target never ends, their launcher reports its stack.

@@ -6,6 +6,7 @@
 #include "cli/programs/try_report.h"
 #include "course/try_case.h"
 #include "course/try_notice.h"
+#include "sim/program/program_file.h"
 
 #include "base/lines.h"
 #include "cluster/progress.h"
@@ -155,12 +156,23 @@ static void put_difference(struct bytes a, struct bytes b, struct buf *into)
 
 static int report_nondeterminism(const struct campaign *c, uint64_t seed, struct buf *text)
 {
-    buf_printf(text, "The usual causes are random numbers or UUIDs that the simulator does not "
-                     "seed, the real clock,\nprocess IDs, memory addresses, the iteration order of "
-                     "a hash map (in Go, sort the keys), threads,\nand files outside the node's "
-                     "working directory. Remove the cause, or use real processes (--real).\n"
-                     "Orrery's C and Go libraries provide seeded numbers in node_random() and "
-                     "node.Random().\n");
+    if (program_file_is_native_launcher(c->workers->argv[0]))
+        buf_printf(
+            text,
+            "The likely cause is the processor's hardware random source (RDRAND or RDSEED), which "
+            "the "
+            "simulator\ncannot intercept. C++'s std::random_device uses it on some machines. "
+            "Another cause is "
+            "a file\noutside the node's working directory. Take random numbers from getrandom() or "
+            "/dev/urandom,\nor use real processes (--real).\n");
+    else
+        buf_printf(text,
+                   "The usual causes are random numbers or UUIDs that the simulator does not "
+                   "seed, the real clock,\nprocess IDs, memory addresses, the iteration order of "
+                   "a hash map (in Go, sort the keys), threads,\nand files outside the node's "
+                   "working directory. Remove the cause, or use real processes (--real).\n"
+                   "Orrery's C and Go libraries provide seeded numbers in node_random() and "
+                   "node.Random().\n");
     if (c->options.json) {
         put_json_start(c);
         buf_printf(c->json, "\"verdict\":\"%s\",\"seed\":%" PRIu64 ",\"nondeterminism\":",

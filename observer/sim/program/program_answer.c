@@ -25,11 +25,11 @@ void answer_give_up(struct answer *a, enum step_end end, const char *format, ...
 
 void answer_refuse_silence(struct answer *a)
 {
+    a->silent = true;
     answer_give_up(
         a, STEP_UNSUPPORTED,
-        "cannot run in the simulator, because it does not speak the step protocol. The "
-        "simulator runs Python and Node.js programs, Go programs that you start with 'go run', "
-        "WASI modules, and programs that use Orrery's libraries. %s.",
+        "cannot run in the simulator, because it does not speak the step protocol. If it is a "
+        "script that starts an executable or 'java', give that command to Orrery instead. %s.",
         use_real_processes);
 }
 
@@ -63,6 +63,10 @@ static void parse_greeting(struct answer *a, struct bytes line)
     bool valid = skip_prefix(&line, "{\"step\":1");
     a->over = true;
     a->resets = skip_prefix(&line, ",\"reset\":true");
+    if (skip_prefix(&line, ",\"rules\":"))
+        for (; line.len > 0 && isdigit(*line.base); line.base++, line.len--)
+            a->step->scheduling_rules =
+                a->step->scheduling_rules * 10 + (uint32_t)(*line.base - '0');
     if (skip_prefix(&line, ",\"python\":\"")) {
         for (size_t i = 0;
              i + 1 < sizeof a->python && line.len > 0 && (isdigit(*line.base) || *line.base == '.');

@@ -11,12 +11,13 @@ enum { PYTHON_VERSION_MAX = 16 };
 /* The parser's state for one answer. The caller sets `step` and `greeting`, and zeroes the other
  * fields. */
 struct answer {
-    struct program_step *step; /* The parser sets this step's `end`, `wake` and `why`. */
+    struct program_step *step; /* The parser sets this step's outcome, but not its output. */
     /* True if the parser expects the program's initial greeting rather than the output of a
      * step. */
     bool greeting;
     bool over;
     bool resets; /* The greeting says that the program supports the reset request. */
+    bool silent; /* The program does not speak the step protocol. */
     char python[PYTHON_VERSION_MAX]; /* The version of Python that the greeting names, or empty. */
     /* The offset in the output at which the current line starts. All earlier lines are complete
      * messages. */

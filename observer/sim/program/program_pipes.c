@@ -49,6 +49,7 @@ struct sim_program {
     bool resets;
     bool fresh; /* True if the next step is the first since the node started or restarted. */
     bool untimed;
+    bool silent; /* True if the program has turned out not to speak the step protocol. */
     struct buf input, output, log;
 };
 
@@ -202,6 +203,7 @@ static void send_input_and_await_reply(struct sim_program *p, bool greeting,
     }
     buf_clear(&p->input);
     p->resets = greeting ? x.answer.resets : p->resets;
+    p->silent = x.answer.silent;
     if (*x.answer.python)
         memcpy(p->all->python, x.answer.python, PYTHON_VERSION_MAX);
     step->lines = bytes_of(p->output.base, x.answer.line_start);
@@ -261,6 +263,8 @@ void program_input_print(const struct program_input *in, bool first, struct buf 
                in->wall_ns / 1000);
     if (first)
         buf_printf(into, ",\"seed\":%" PRIu64, in->seed);
+    if (first && in->scheduling_rules)
+        buf_printf(into, ",\"rules\":%" PRIu32, in->scheduling_rules);
     buf_append(into, bytes_str(in->line.len ? "," : "}"));
     if (in->line.len)
         buf_append(into, bytes_of(in->line.base + 1, in->line.len - 1));
@@ -270,16 +274,22 @@ void program_input_print(const struct program_input *in, bool first, struct buf 
 static void run_program_step(struct sim_program *p, const struct program_input *in,
                              struct program_step *out)
 {
+    uint32_t scheduling_rules = 0;
     buf_clear(&p->log);
     if (p->fresh) {
         reset_or_start_process(p, out);
         if (out->end != STEP_DONE)
             return;
+        scheduling_rules = out->scheduling_rules;
     }
-    program_input_print(in, p->fresh, &p->input);
+    /* A changed program may no longer run under the launcher, and would not expect the version. */
+    struct program_input sent = *in;
+    sent.scheduling_rules = scheduling_rules ? in->scheduling_rules : 0;
+    program_input_print(&sent, p->fresh, &p->input);
     p->untimed = in->untimed;
     send_input_and_await_reply(p, false, out);
     p->fresh = false;
+    out->scheduling_rules = scheduling_rules;
     out->wake = program_wake_time(in, out->wake);
 }
 
@@ -330,6 +340,21 @@ struct sim_programs *program_pipes_new(const char *const *argv)
 struct sim_programs *program_pipes_for_replay(const char *const *argv)
 {
     return new_pipes(argv, true);
+}
+
+enum greeting program_pipes_greet(const char *const *argv, char why[STEP_WHY_MAX])
+{
+    struct program_step step;
+    struct sim_programs *programs = program_pipes_new(argv);
+    struct sim_program *p = acquire_program(programs, NULL);
+    reset_or_start_process(p, &step);
+    enum greeting greeting = step.end == STEP_DONE ? GREETING_RECEIVED
+                             : p->silent           ? GREETING_MISSING
+                                                   : GREETING_FAILED;
+    memcpy(why, step.why, STEP_WHY_MAX);
+    return_program_to_pool(programs, p);
+    program_pipes_free(programs);
+    return greeting;
 }
 
 const char *program_pipes_folder(const struct sim_program *p)

@@ -18,6 +18,15 @@ const char *program_pipes_python(const struct sim_programs *programs);
 /* Stops the processes and frees `programs`. First free every simulation that uses them. */
 void program_pipes_free(struct sim_programs *programs);
 
+enum greeting {
+    GREETING_RECEIVED,
+    GREETING_MISSING, /* The program waits for input, or writes something else. */
+    GREETING_FAILED,  /* The program does not start, exits, or says that it cannot be simulated. */
+};
+/* Starts the program only to see whether it speaks the step protocol. `why` receives the text of
+ * program_step.why. */
+enum greeting program_pipes_greet(const char *const *argv, char why[STEP_WHY_MAX]);
+
 /* Appends the line of the step protocol. Only an incarnation's `first` step has the seed. */
 void program_input_print(const struct program_input *in, bool first, struct buf *into);
 

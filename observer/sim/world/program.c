@@ -268,6 +268,7 @@ static void step_program(struct sim_node *n, struct bytes line)
     host_program_log(n->host, at, s.log);
     if (s.end <= STEP_EXITED)
         report_lines(n, s.lines);
+    saved.scheduling_rules = s.scheduling_rules;
     saved.exited = s.end == STEP_EXITED;
     saved.interrupted = s.end > STEP_EXITED || n->doomed || n->stashing;
     if (s.end == STEP_DONE) {

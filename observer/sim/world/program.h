@@ -16,7 +16,8 @@ struct program_input {
     uint64_t seed;
     /* The incoming message as a JSON object, or empty if this step handles a timer. */
     struct bytes line;
-    bool untimed; /* Wait for the program without a time limit. */
+    uint32_t scheduling_rules; /* The version that a replay needs, or 0. See native/world.h. */
+    bool untimed;              /* Wait for the program without a time limit. */
 };
 
 static inline uint64_t program_clock_us(const struct program_input *in)
@@ -53,6 +54,7 @@ struct program_step {
     struct bytes log;   /* What the program wrote to stderr. */
     nsec wake;          /* When the program's next timer is due, or NSEC_NEVER. */
     int code, signal;
+    uint32_t scheduling_rules; /* The version that the native launcher names in the first step. */
     /* The reason for STEP_STOPPED, STEP_LIMIT or STEP_UNSUPPORTED. The text completes a sentence
      * that starts with "The program". */
     char why[STEP_WHY_MAX];

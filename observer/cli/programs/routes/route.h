@@ -19,7 +19,7 @@ struct route {
 };
 
 extern const struct route route_go, route_cargo, route_wasi, route_python, route_javascript,
-    route_direct;
+    route_native, route_direct;
 
 /* Returns the routes in the order in which they are tried. The list ends with NULL. */
 const struct route *const *route_table(void);

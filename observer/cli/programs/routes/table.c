@@ -2,7 +2,8 @@
 
 /* The last route accepts every command. */
 static const struct route *const routes[] = {
-    &route_go, &route_cargo, &route_wasi, &route_python, &route_javascript, &route_direct, NULL,
+    &route_go,         &route_cargo,  &route_wasi,   &route_python,
+    &route_javascript, &route_native, &route_direct, NULL,
 };
 
 const struct route *const *route_table(void)

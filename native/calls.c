@@ -1,0 +1,189 @@
+/* Decides what happens to each system call. A call is emulated, answered with a constant, or
+ * forwarded to the kernel if its result depends only on the program's files.
+ *
+ * Every other call ends the test with a refusal. Guessing an error code instead could make a
+ * correct program fail, so ENOSYS is returned only where runtimes are known to have a fallback. */
+#include "calls.h"
+
+#include "steps.h"
+#include "threads.h"
+#include "world.h"
+
+#include <string.h>
+#include <sys/resource.h>
+#include <sys/syscall.h>
+#include <sys/sysinfo.h>
+#include <sys/utsname.h>
+#include <unistd.h>
+
+#define COUNT(array) (sizeof(array) / sizeof *(array))
+
+static const short forwarded[] = {SYS_pread64,
+                                  SYS_pwrite64,
+                                  SYS_preadv,
+                                  SYS_pwritev,
+                                  SYS_lseek,
+                                  SYS_fstat,
+                                  SYS_newfstatat,
+                                  SYS_statx,
+                                  SYS_statfs,
+                                  SYS_fstatfs,
+                                  SYS_faccessat,
+                                  SYS_faccessat2,
+                                  SYS_getdents64,
+                                  SYS_getcwd,
+                                  SYS_chdir,
+                                  SYS_fchdir,
+                                  SYS_truncate,
+                                  SYS_ftruncate,
+                                  SYS_fallocate,
+                                  SYS_mkdirat,
+                                  SYS_unlinkat,
+                                  SYS_renameat,
+                                  SYS_renameat2,
+                                  SYS_linkat,
+                                  SYS_symlinkat,
+                                  SYS_fchmod,
+                                  SYS_fchmodat,
+                                  SYS_utimensat,
+                                  SYS_umask,
+                                  SYS_flock,
+                                  SYS_mincore,
+                                  SYS_getuid,
+                                  SYS_geteuid,
+                                  SYS_getgid,
+                                  SYS_getegid,
+                                  SYS_getresuid,
+                                  SYS_getresgid,
+                                  SYS_getsockname,
+                                  SYS_getpeername,
+                                  SYS_getsockopt,
+                                  SYS_sched_get_priority_min,
+                                  SYS_sched_get_priority_max};
+
+/* These calls succeed without any effect. Files are not simulated, so they need no sync. */
+static const short ignored[] = {SYS_set_robust_list,
+                                SYS_setrlimit,
+                                SYS_sched_setaffinity,
+                                SYS_sched_setscheduler,
+                                SYS_sched_getscheduler,
+                                SYS_setpriority,
+                                SYS_fsync,
+                                SYS_fdatasync,
+                                SYS_msync,
+                                SYS_fadvise64,
+                                SYS_mlock,
+                                SYS_munlock,
+                                SYS_setsockopt};
+
+static const short optional[] = {
+    SYS_clone3,        SYS_rseq,        SYS_membarrier,      SYS_epoll_pwait2,
+    SYS_pidfd_open,    SYS_close_range, SYS_capget,          SYS_pkey_alloc,
+    SYS_get_mempolicy, SYS_mbind,       SYS_copy_file_range, SYS_sendfile};
+
+long calls_forward(const struct call *c)
+{
+    const union argument *a = c->arg;
+    return kernel_result(syscall(c->number, a[0].number, a[1].number, a[2].number, a[3].number,
+                                 a[4].number, a[5].number));
+}
+
+bool calls_list_has(const short *numbers, size_t n, const struct call *c)
+{
+    for (size_t i = 0; i < n; i++)
+        if (numbers[i] == c->number)
+            return true;
+    return false;
+}
+
+static long store_zeros(void *into, size_t size)
+{
+    if (into)
+        memset(into, 0, size);
+    return 0;
+}
+
+static long store_limit(int resource, struct rlimit *into)
+{
+    rlim_t limit = resource == RLIMIT_STACK    ? MAIN_STACK_SIZE
+                   : resource == RLIMIT_NOFILE ? FILES_MAX
+                                               : RLIM_INFINITY;
+    if (into)
+        *into = (struct rlimit){limit, limit};
+    return 0;
+}
+
+/* Answers the questions about the process and the imaginary machine. */
+static long machine_call(struct thread *t, const struct call *c)
+{
+    enum { MEMORY_SIZE = 1 << 30, DEFAULT_PRIORITY = 20 };
+    const union argument *a = c->arg;
+    (void)t;
+    switch (c->number) {
+    case SYS_getrandom:
+        world_fill_random(a[0].pointer, a[1].size);
+        return a[1].number;
+    case SYS_getpid:
+    case SYS_getpgid:
+        return world.pid;
+    case SYS_getppid:
+        return 1;
+    case SYS_getpriority:
+        return DEFAULT_PRIORITY;
+    case SYS_sched_getaffinity:
+        if (!a[2].pointer || a[1].size < sizeof(long))
+            return -EINVAL;
+        *(long *)a[2].pointer = (1 << PROCESSORS) - 1;
+        return sizeof(long);
+    case SYS_sched_getparam:
+        return store_zeros(a[1].pointer, sizeof(int));
+    case SYS_getcpu:
+        (void)store_zeros(a[0].pointer, sizeof(int));
+        return store_zeros(a[1].pointer, sizeof(int));
+    case SYS_getrusage:
+        return store_zeros(a[1].pointer, sizeof(struct rusage));
+    case SYS_sysinfo:
+        *(struct sysinfo *)a[0].pointer =
+            (struct sysinfo){.totalram = MEMORY_SIZE, .freeram = MEMORY_SIZE, .mem_unit = 1};
+        return 0;
+    case SYS_uname:
+        *(struct utsname *)a[0].pointer =
+            (struct utsname){"Linux", "node", "6.1.0", "1", CPU_NAME, ""};
+        return 0;
+    case SYS_getrlimit:
+        return store_limit(a[0].integer, a[1].pointer);
+    case SYS_prlimit64:
+        return store_limit(a[1].integer, a[3].pointer);
+    default:
+        return CALL_UNKNOWN;
+    }
+}
+
+static _Noreturn void refuse_call(long number)
+{
+    static const char *const names[] = {
+#include "call_names.inc"
+    };
+    if (number >= 0 && (size_t)number < COUNT(names) && names[number])
+        steps_refuse("it makes the system call %s(), which is not simulated", names[number]);
+    steps_refuse("it makes the unknown system call %ld", number);
+}
+
+long calls_attempt(struct thread *t, const struct call *c)
+{
+    static long (*const groups[])(struct thread *, const struct call *) = {
+        futex_call,   clocks_call, files_call,   readiness_call,   threads_call,
+        signals_call, memory_call, machine_call, cpu_specific_call};
+    for (size_t i = 0; i < COUNT(groups); i++) {
+        long result = groups[i](t, c);
+        if (result != CALL_UNKNOWN)
+            return result;
+    }
+    if (calls_list_has(forwarded, COUNT(forwarded), c))
+        return calls_forward(c);
+    if (calls_list_has(ignored, COUNT(ignored), c))
+        return 0;
+    if (calls_list_has(optional, COUNT(optional), c))
+        return -ENOSYS;
+    refuse_call(c->number);
+}

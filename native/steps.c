@@ -1,0 +1,261 @@
+/* A step lasts until no thread can run. The program's output is buffered until then, so a step
+ * usually costs one read and one write.
+ *
+ * The simulator receives only whole lines of stdout, because the line that ends a step must not
+ * land in the middle of a message. The clock never runs backward, and it is never more than LEAD
+ * ahead of the simulator's clock. */
+#include "steps.h"
+
+#include "sim/program/native_launcher.h"
+#include "world.h"
+
+#include <inttypes.h>
+#include <signal.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+/* The monotonic clock starts here, because Go aborts if it reads zero. */
+#define ORIGIN (3600 * SECOND)
+/* A deadline within LEAD is reached in the same step, and no step asks to be woken sooner than
+ * SLACK. Otherwise, each of the 20 us sleeps of Go's runtime would cost a step. */
+#define LEAD  (50 * MICROSECOND)
+#define SLACK MILLISECOND
+/* NATIVE_UNREAD_INPUT quotes this duration. */
+#define UNREAD_WARNING (500 * MILLISECOND)
+
+/* The launcher's own descriptors lie above those of the program. */
+enum { STEPS_FD = FILES_MAX, OUTPUT_FD, LOG_FD, FEED_FD };
+enum { BUFFERED_MAX = 1 << 20, TEXT_MAX = 400 };
+
+struct buffer {
+    char *base;
+    size_t size, capacity;
+};
+
+static struct buffer input, output, errors; /* `input` holds what does not fit into the pipe. */
+static FILE *steps;
+static bool *reset_flag;
+static int64_t step_time;
+static size_t unread;
+static int64_t warn_at = NEVER;
+
+static void append(struct buffer *b, const void *data, size_t size)
+{
+    if (size == 0)
+        return;
+    if (b->size + size > b->capacity) {
+        b->capacity = 2 * (b->size + size);
+        char *grown = realloc(b->base, b->capacity);
+        if (!grown)
+            steps_die(SIGKILL);
+        b->base = grown;
+    }
+    memcpy(b->base + b->size, data, size);
+    b->size += size;
+}
+
+/* Writes as much of the first `size` bytes as the descriptor takes, and returns that amount. */
+static size_t drain(struct buffer *b, size_t size, int fd)
+{
+    size_t done = 0;
+    for (ssize_t n; done < size && (n = write(fd, b->base + done, size - done)) > 0;)
+        done += (size_t)n;
+    b->size -= done;
+    if (done > 0)
+        memmove(b->base, b->base + done, b->size);
+    return done;
+}
+
+static size_t size_of_whole_lines(void)
+{
+    const char *last = output.size ? memrchr(output.base, '\n', output.size) : NULL;
+    return last ? (size_t)(last + 1 - output.base) : 0;
+}
+
+void steps_flush(void)
+{
+    (void)drain(&errors, errors.size, LOG_FD);
+    (void)drain(&output, size_of_whole_lines(), OUTPUT_FD);
+}
+
+/* Sends a line of the protocol after the program's whole lines, and before an unfinished one. */
+static void send_line(const char *line)
+{
+    size_t whole = size_of_whole_lines(), unfinished = output.size - whole, size = strlen(line);
+    append(&output, line, size);
+    memmove(output.base + whole + size, output.base + whole, unfinished);
+    memcpy(output.base + whole, line, size);
+    steps_flush();
+}
+
+void steps_write(int stream, const void *data, size_t size)
+{
+    struct buffer *b = stream == STDOUT_FILENO ? &output : &errors;
+    append(b, data, size);
+    /* An endless line is passed on too, so that the simulator can enforce its limit. */
+    if (b->size > 8 * (size_t)BUFFERED_MAX)
+        (void)drain(b, b->size, b == &output ? OUTPUT_FD : LOG_FD);
+    else if (world.debugging || (b->size > BUFFERED_MAX && memchr(data, '\n', size)))
+        steps_flush();
+}
+
+void steps_log(const char *format, ...)
+{
+    char text[TEXT_MAX];
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    steps_write(STDERR_FILENO, text, strlen(text));
+}
+
+void steps_exit(int code)
+{
+    steps_flush();
+    _exit(code);
+}
+
+void steps_die(int signal_number)
+{
+    sigset_t others;
+    steps_flush();
+    (void)signal(signal_number, SIG_DFL);
+    (void)sigfillset(&others);
+    (void)sigdelset(&others, signal_number);
+    (void)sigprocmask(SIG_SETMASK, &others, NULL);
+    (void)raise(signal_number);
+    _exit(128 + signal_number);
+}
+
+void steps_refuse(const char *format, ...)
+{
+    char reason[TEXT_MAX], line[TEXT_MAX + 20];
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(reason, sizeof reason, format, arguments);
+    va_end(arguments);
+    (void)snprintf(line, sizeof line, "{\"unsupported\":\"%s\"}\n", reason);
+    send_line(line);
+    _exit(2);
+}
+
+/* The assembler comments keep the compiler from merging these functions or dropping their calls. */
+__attribute__((noinline)) void orrery_step(void)
+{
+    __asm__ volatile("# step" ::: "memory");
+}
+
+__attribute__((noinline)) void orrery_thread_failed(void)
+{
+    __asm__ volatile("# failed" ::: "memory");
+}
+
+size_t steps_unread_input(void)
+{
+    return unread;
+}
+
+bool steps_input_was_read(size_t size)
+{
+    unread -= size < unread ? size : unread;
+    warn_at = unread ? world.now + UNREAD_WARNING : NEVER;
+    return drain(&input, input.size, FEED_FD) > 0;
+}
+
+/* Parses a number and moves past it, if the text at `*at` starts with `prefix`. */
+static bool parse_field(char **at, const char *prefix, int64_t *value)
+{
+    if (strncmp(*at, prefix, strlen(prefix)) != 0)
+        return false;
+    *value = strtoll(*at + strlen(prefix), at, 10);
+    return true;
+}
+
+static void seed_world(uint64_t seed)
+{
+    enum { FIRST_PID = 1000, PIDS = 2000000 };
+    world.data_random = random_next(&seed);
+    world.order_random = random_next(&seed);
+    world.pid = FIRST_PID + (int)(random_next(&seed) % PIDS);
+    world.started = world.now;
+}
+
+/* Returns whether the step has a message. */
+static bool read_step(void)
+{
+    static char *line;
+    static size_t capacity;
+    int64_t now_us, wall_us, seed, rules;
+    ssize_t size = getline(&line, &capacity, steps);
+    char *at = line;
+    if (size <= 0 || !parse_field(&at, "{\"now\":", &now_us) ||
+        !parse_field(&at, ",\"wall\":", &wall_us)) {
+        *reset_flag = size > 0;
+        _exit(0);
+    }
+    step_time = ORIGIN + now_us * MICROSECOND;
+    world.wall_offset = wall_us * MICROSECOND - step_time;
+    world.now = step_time > world.now ? step_time : world.now;
+    if (parse_field(&at, ",\"seed\":", &seed))
+        seed_world((uint64_t)seed);
+    if (parse_field(&at, ",\"rules\":", &rules) && rules > SCHEDULING_RULES)
+        steps_refuse("the recording needs version %" PRId64 " of the scheduling rules, which only "
+                     "a newer release of Orrery has",
+                     rules);
+    if (*at != ',')
+        return false;
+    *at = '{';
+    warn_at = unread ? warn_at : world.now + UNREAD_WARNING;
+    unread += (size_t)(line + size - at);
+    append(&input, at, (size_t)(line + size - at));
+    (void)drain(&input, input.size, FEED_FD);
+    return true;
+}
+
+void steps_open(bool *wants_reset)
+{
+    reset_flag = wants_reset;
+    closefrom(STDERR_FILENO + 1);
+    if (dup2(STDIN_FILENO, STEPS_FD) < 0 || dup2(STDOUT_FILENO, OUTPUT_FD) < 0 ||
+        dup2(STDERR_FILENO, LOG_FD) < 0 || dup2(STDERR_FILENO, FEED_FD) < 0 ||
+        !(steps = fdopen(STEPS_FD, "r"))) {
+        (void)puts("{\"unsupported\":\"the limit on open files (ulimit -n) is below 1024\"}");
+        exit(2);
+    }
+}
+
+void steps_greet(int feed)
+{
+    char greeting[TEXT_MAX];
+    (void)dup2(feed, FEED_FD);
+    close(feed);
+    (void)snprintf(greeting, sizeof greeting, "{\"step\":1,\"reset\":true,\"rules\":%d}\n",
+                   SCHEDULING_RULES);
+    send_line(greeting);
+    (void)read_step();
+}
+
+bool steps_wait(int64_t deadline)
+{
+    char done[64] = "{\"done\":true}\n";
+    if (deadline <= step_time + LEAD) {
+        world.now = deadline;
+        return false;
+    }
+    if (warn_at <= world.now) {
+        steps_log(NATIVE_UNREAD_INPUT "\n");
+        warn_at = NEVER;
+    }
+    deadline = warn_at < deadline ? warn_at : deadline;
+    deadline = deadline < step_time + SLACK ? step_time + SLACK : deadline;
+    if (deadline != NEVER)
+        (void)snprintf(done, sizeof done, "{\"done\":true,\"wake\":%" PRId64 "}\n",
+                       (deadline - ORIGIN + MICROSECOND - 1) / MICROSECOND);
+    send_line(done);
+    bool has_message = read_step();
+    orrery_step();
+    return has_message;
+}

@@ -1,0 +1,87 @@
+/* The program's threads, and the scheduler that chooses among them. */
+#ifndef ORRERY_NATIVE_THREADS_H
+#define ORRERY_NATIVE_THREADS_H
+
+#include "x86_64/registers.h"
+
+#include <signal.h>
+#include <stdbool.h>
+#include <stdint.h>
+
+enum thread_state {
+    THREAD_READY,
+    THREAD_WAITING,  /* Its system call is blocked. */
+    THREAD_POLLING,  /* It has polled for so long that it must let some time pass. */
+    THREAD_SPINNING, /* It is in a loop that only another thread can end. */
+};
+
+enum wait_reason {
+    WAIT_TIME,
+    WAIT_FUTEX,
+    WAIT_SIGNAL,
+    WAIT_FILE,  /* It waits for descriptors that only the program or a timer can make ready. */
+    WAIT_INPUT, /* It waits for stdin, and perhaps for other descriptors too. */
+};
+
+/* How much each kind of poll counts toward a pause. */
+enum poll_weight { POLL_CLOCK = 1, POLL_FAILED_CALL = 20 };
+
+struct thread {
+    struct registers registers;
+    enum thread_state state;
+    int id;
+    char name[16];
+    uint32_t *clear_on_exit; /* The futex on which pthread_join() waits. */
+
+    int64_t deadline; /* When a waiting or polling thread continues at the latest. */
+    enum wait_reason reason;
+    bool woken;      /* Something has happened that may end the wait. */
+    uint32_t *futex; /* The futex in whose queue the thread stands, or NULL. */
+    uint32_t futex_bits;
+    uint64_t futex_ticket;
+
+    int polls, pauses; /* These are counted since the thread last waited or sent a message. */
+    struct {
+        uint64_t state_hash, period, epoch;
+    } spin;
+
+    uint64_t signal_mask, pending_signals;
+    stack_t signal_stack;
+};
+
+struct threads {
+    struct thread **all; /* In the order of their creation. */
+    size_t n;
+    uint64_t epoch; /* It grows whenever a thread may have changed memory. */
+};
+
+extern struct threads threads;
+
+struct thread *thread_new(void);
+struct thread *thread_find(int id);
+
+/* Blocks the thread's call. On a later attempt, it ignores `timeout` and returns `timeout_result`
+ * if the first attempt's deadline has passed. */
+long thread_wait(struct thread *t, enum wait_reason reason, int64_t timeout, long timeout_result);
+void thread_count_poll(struct thread *t, enum poll_weight weight);
+/* Lets the threads that wait for a descriptor attempt their calls again. */
+void threads_wake_file_waiters(void);
+
+/* Carries out the call that the thread has just made, and returns the thread that runs next. */
+struct thread *threads_handle_call(struct thread *t);
+/* Returns the thread that runs next, after as many steps as it takes for one to become ready. */
+struct thread *threads_choose(void);
+
+/* Wakes up to `limit` threads, and returns their number. */
+long futex_wake(const uint32_t *futex, int limit);
+
+/* Removes and returns the lowest pending signal that the thread does not block, or returns 0. */
+int signals_take_pending(struct thread *t);
+bool signals_restart_calls(int signal_number);
+/* Makes the thread enter the program's handler, or ends the program if there is none. */
+void signals_deliver(struct thread *t, const siginfo_t *info);
+
+/* Logs what each thread is waiting for, and ends the program. */
+_Noreturn void deadlock_report(void);
+
+#endif

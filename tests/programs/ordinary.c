@@ -1,0 +1,305 @@
+/* ordinary MODE: a unique-ids node that knows nothing about the simulator. Before each reply, it
+ * exercises the feature that MODE names and asserts what Linux guarantees. Everything that could
+ * differ between two runs goes into the ID, where the determinism check sees it. */
+#define _GNU_SOURCE
+#include <assert.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <netinet/in.h>
+#include <poll.h>
+#include <pthread.h>
+#include <pwd.h>
+#include <setjmp.h>
+#include <signal.h>
+#include <stdatomic.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/epoll.h>
+#include <sys/eventfd.h>
+#include <sys/inotify.h>
+#include <sys/random.h>
+#include <sys/timerfd.h>
+#include <threads.h>
+#include <unistd.h>
+#include <x86intrin.h>
+
+enum { WORKERS = 5, MS = 1000000 };
+
+static pthread_mutex_t first = PTHREAD_MUTEX_INITIALIZER, second = PTHREAD_MUTEX_INITIALIZER;
+static pthread_cond_t changed = PTHREAD_COND_INITIALIZER;
+static pthread_barrier_t barrier;
+static atomic_long flag;
+static unsigned long order;
+
+static long now(void)
+{
+    struct timespec t;
+    clock_gettime(CLOCK_MONOTONIC, &t);
+    return t.tv_sec * 1000 * MS + t.tv_nsec;
+}
+
+static void pass_virtual_time(long ms)
+{
+    thrd_sleep(&(struct timespec){ms / 1000, ms % 1000 * MS}, NULL);
+}
+
+static pthread_t spawn(void *(*function)(void *), long argument)
+{
+    pthread_t thread;
+    assert(pthread_create(&thread, NULL, function, (void *)argument) == 0);
+    return thread;
+}
+
+static void *contend(void *number)
+{
+    static _Thread_local void *own;
+    own = number;
+    pthread_barrier_wait(&barrier);
+    pthread_mutex_lock(&first);
+    unsigned long before = order;
+    sched_yield();
+    order = before * 10 + (unsigned long)own;
+    pthread_mutex_unlock(&first);
+    return own;
+}
+
+static unsigned long threads(void)
+{
+    pthread_t workers[WORKERS];
+    void *result;
+    order = 0;
+    pthread_barrier_init(&barrier, NULL, WORKERS);
+    for (long i = 0; i < WORKERS; i++)
+        workers[i] = spawn(contend, i + 1);
+    for (long i = 0; i < WORKERS; i++)
+        assert(pthread_join(workers[i], &result) == 0 && result == (void *)(i + 1));
+    assert(order >= 12345 && order <= 54321);
+    return order;
+}
+
+static void *raise_flag(void *unused)
+{
+    pass_virtual_time(3);
+    pthread_mutex_lock(&first);
+    flag = 1;
+    pthread_cond_broadcast(&changed);
+    pthread_mutex_unlock(&first);
+    return unused;
+}
+
+static unsigned long futexes(void)
+{
+    const long start = now(), end = start + 2L * MS;
+    flag = 0;
+    pthread_t thread = spawn(raise_flag, 0);
+    pthread_mutex_lock(&first);
+    assert(pthread_cond_clockwait(&changed, &first, CLOCK_MONOTONIC,
+                                  &(struct timespec){end / 1000 / MS, end % (1000L * MS)}) ==
+           ETIMEDOUT);
+    assert(now() == end && !flag);
+    while (!flag)
+        pthread_cond_wait(&changed, &first);
+    pthread_mutex_unlock(&first);
+    assert(now() == start + 3L * MS);
+    return (unsigned long)pthread_join(thread, NULL);
+}
+
+static unsigned long timers(void)
+{
+    const long start = now();
+    uint64_t expirations;
+    int timer = timerfd_create(CLOCK_MONOTONIC, 0);
+    timerfd_settime(timer, 0, &(struct itimerspec){{0, 2L * MS}, {0, 2L * MS}}, NULL);
+    assert(poll(&(struct pollfd){timer, POLLIN, 0}, 1, 1) == 0);
+    assert(read(timer, &expirations, 8) == 8 && expirations == 1 && now() == start + 2L * MS);
+    assert(select(0, NULL, NULL, NULL, &(struct timeval){0, 7000}) == 0);
+    assert(read(timer, &expirations, 8) == 8 && expirations == 3 && now() == start + 9L * MS);
+    return (unsigned long)close(timer);
+}
+
+static void *write_event(void *fd)
+{
+    pass_virtual_time(2);
+    return (void *)write((int)(long)fd, &(uint64_t){7}, 8);
+}
+
+static unsigned long epoll(void)
+{
+    int set = epoll_create1(0), ends[2] = {eventfd(0, 0)};
+    struct epoll_event event = {EPOLLIN | EPOLLET, {.u64 = 42}};
+    uint64_t value;
+    for (int round = 0; round < 2;
+         round++) { /* The first round has an eventfd, the second a pipe. */
+        assert(round == 0 || pipe(ends) == 0);
+        epoll_ctl(set, EPOLL_CTL_ADD, ends[0], &event);
+        pthread_t thread = spawn(write_event, ends[round]);
+        assert(epoll_wait(set, &event, 1, 1) == 0);
+        assert(epoll_wait(set, &event, 1, -1) == 1 && event.data.u64 == 42);
+        assert(read(ends[0], &value, 8) == 8 && value == 7);
+        pthread_join(thread, NULL);
+        close(ends[round]);
+    }
+    assert(read(ends[0], &value, 8) == 0);
+    return (unsigned long)(close(ends[0]) + close(set));
+}
+
+static unsigned long spin(void)
+{
+    unsigned long turns = 0;
+    for (int kind = 0; kind < 3; kind++) {
+        flag = 0;
+        pthread_t thread = spawn(raise_flag, 0);
+        while (kind == 0 && !flag) {
+        }
+        while (!flag)
+            turns += kind == 1 ? sched_yield() == 0 : now() > 0;
+        pthread_join(thread, NULL);
+    }
+    /* This loop is long enough to be examined, but it must not be taken for a spin loop. */
+    const long start = now();
+    for (volatile int i = 0; i < 20000000; i++) {
+    }
+    assert(now() == start);
+    return turns;
+}
+
+static sigjmp_buf recovery;
+
+static void on_signal(int number)
+{
+    if (number == SIGSEGV)
+        siglongjmp(recovery, 1);
+    flag = number;
+}
+
+static void *interrupt(void *thread)
+{
+    pass_virtual_time(2);
+    pthread_kill((pthread_t)thread, SIGUSR1);
+    return NULL;
+}
+
+static unsigned long signals(void)
+{
+    struct timespec rest;
+    signal(SIGSEGV, on_signal);
+    signal(SIGUSR1, on_signal);
+    if (!sigsetjmp(recovery, 1))
+        *(volatile int *)8 = 1;
+    pthread_t thread = spawn(interrupt, (long)pthread_self());
+    assert(thrd_sleep(&(struct timespec){0, 5L * MS}, &rest) == -1);
+    assert(flag == SIGUSR1 && rest.tv_nsec == 3L * MS);
+    return (unsigned long)pthread_join(thread, NULL);
+}
+
+static unsigned long machine(void)
+{
+    unsigned long bytes = 0;
+    int fd = open("/dev/urandom", O_RDONLY);
+    assert(read(fd, &bytes, sizeof bytes) == sizeof bytes && close(fd) == 0);
+    assert(getpwuid(0) && sysconf(_SC_NPROCESSORS_ONLN) == 2);
+    assert(strcmp(getenv("NODE_SETTING"), "given") == 0);
+    void *grown = realloc(malloc(1 << 20), 1 << 24);
+    bytes ^= (unsigned long)grown ^ (unsigned long)&fd ^ (unsigned long)getpid() ^ __rdtsc() ^
+             (unsigned long)time(NULL);
+    free(grown);
+    return bytes;
+}
+
+static void *lock_in_reverse(void *unused)
+{
+    pthread_mutex_lock(&second);
+    pthread_mutex_lock(&first); /* the second thread's deadlock */
+    return unused;
+}
+
+static unsigned long deadlock(void)
+{
+    pthread_mutex_lock(&first);
+    spawn(lock_in_reverse, 0);
+    pass_virtual_time(1);
+    return (unsigned long)pthread_mutex_lock(&second); /* the main thread's deadlock */
+}
+
+static unsigned long wait_for_service(const char *node)
+{
+    printf("{\"src\":\"%s\",\"dest\":\"lin-tso\",\"body\":{\"type\":\"ts\",\"msg_id\":1}}\n", node);
+    fflush(stdout);
+    pass_virtual_time(60000);
+    return 0;
+}
+
+__attribute__((target("rdrnd"))) static unsigned long hardware_random(void)
+{
+    unsigned long long value = 0;
+    _rdrand64_step(&value);
+    return value;
+}
+
+static unsigned long misbehave(const char *mode, const char *node)
+{
+    const struct sockaddr_in loopback = {AF_INET, 0, {htonl(INADDR_LOOPBACK)}};
+    if (strcmp(mode, "socket") == 0)
+        return bind(socket(AF_INET, SOCK_STREAM, 0), (const void *)&loopback, sizeof loopback);
+    if (strcmp(mode, "process") == 0)
+        return system("true");
+    if (strcmp(mode, "inotify") == 0)
+        return inotify_init1(0);
+    if (strcmp(mode, "unknown") == 0)
+        return syscall(9999);
+    if (strcmp(mode, "rdrand") == 0)
+        return hardware_random();
+    if (strcmp(mode, "unread") == 0)
+        return wait_for_service(node);
+    if (strcmp(mode, "abort") == 0)
+        abort(); /* the planted abort */
+    if (strcmp(mode, "segfault") == 0)
+        *(volatile int *)8 = 1; /* the planted fault */
+    for (volatile unsigned long i = 0; strcmp(mode, "endless") == 0; i++) {
+    }
+    return 0;
+}
+
+static unsigned long exercise(const char *mode, const char *node)
+{
+    static const struct {
+        const char *name;
+        unsigned long (*run)(void);
+    } features[] = {{"threads", threads}, {"futexes", futexes},  {"timers", timers},
+                    {"epoll", epoll},     {"spin", spin},        {"signals", signals},
+                    {"machine", machine}, {"deadlock", deadlock}};
+    for (size_t i = 0; i < sizeof features / sizeof *features; i++)
+        if (strcmp(mode, features[i].name) == 0)
+            return features[i].run();
+    return misbehave(mode, node);
+}
+
+static const char *field(const char *line, const char *name, char value[32])
+{
+    const char *at = strstr(line, name);
+    assert(at && sscanf(at + strlen(name), "%*[\":]%31[^\",}]", value) == 1);
+    return value;
+}
+
+int main(int argc, char **argv)
+{
+    char line[4096], node[32], client[32], id[32];
+    unsigned long incarnation = 0, count = 0;
+    assert(argc == 2);
+    if (strcmp(argv[1], "forgetful") != 0)
+        assert(getrandom(&incarnation, sizeof incarnation, 0) == sizeof incarnation);
+    if (strcmp(argv[1], "early-process") == 0)
+        assert(system("true") == 0);
+    while (fgets(line, sizeof line, stdin)) {
+        char body[200] = "\"init_ok\"";
+        field(line, "\"dest", node);
+        if (strstr(line, "\"generate\""))
+            snprintf(body, sizeof body, "\"generate_ok\",\"id\":\"%s-%lx-%lu-%lu\"", node,
+                     incarnation, count++, exercise(argv[1], node));
+        printf("{\"src\":\"%s\",\"dest\":\"%s\",\"body\":{\"type\":%s,\"in_reply_to\":%s}}\n", node,
+               field(line, "\"src", client), body, field(line, "\"msg_id", id));
+        fflush(stdout);
+    }
+    return 0;
+}
