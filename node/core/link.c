@@ -1,5 +1,15 @@
 #include "core/link.h"
 
+#include "base/must.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+struct typed_fault {
+    char *type;
+    struct link_faults faults;
+};
+
 static nsec later(nsec a, nsec b)
 {
     return a > b ? a : b;
@@ -145,4 +155,35 @@ bool link_clean(const struct link_faults *l)
 {
     return !l->cut && l->delay == 0 && l->jitter == 0 && !(l->loss > 0) && !(l->duplicate > 0) &&
            l->bandwidth == 0;
+}
+
+static size_t index_of_type(const struct typed_faults *typed, const char *type)
+{
+    size_t i = 0;
+    while (i < typed->n && strcmp(typed->all[i].type, type) != 0)
+        i++;
+    return i;
+}
+
+void typed_faults_apply(struct typed_faults *typed, const Orrery__LinkFault *f)
+{
+    size_t i = index_of_type(typed, f->only);
+    if (i == typed->n) {
+        typed->all = must_grow(typed->all, typed->n, typed->n + 1, sizeof *typed->all);
+        typed->all[typed->n++] = (struct typed_fault){.type = must_copy(f->only)};
+    }
+    link_apply(&typed->all[i].faults, f);
+}
+
+struct link_faults *typed_faults_find(const struct typed_faults *typed, const char *type)
+{
+    size_t i = index_of_type(typed, type);
+    return i < typed->n && !link_clean(&typed->all[i].faults) ? &typed->all[i].faults : NULL;
+}
+
+void typed_faults_free(struct typed_faults *typed)
+{
+    for (size_t i = 0; i < typed->n; i++)
+        free(typed->all[i].type);
+    free(typed->all);
 }

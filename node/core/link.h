@@ -55,4 +55,17 @@ nsec link_sooner(struct link_faults *l, size_t size, nsec now, nsec at);
 /* Nothing to do: the fast path. On a stream only behind what is still held back. */
 bool link_clean(const struct link_faults *l);
 
+/* The faults of one link that apply only to certain message types. They act like a proxy in front
+ * of the link, so each message is treated as a datagram even if the link is a stream. */
+struct typed_faults {
+    struct typed_fault *all;
+    size_t n;
+};
+
+/* Overlays `f` on the faults of the single message type that `f->only` names. */
+void typed_faults_apply(struct typed_faults *typed, const Orrery__LinkFault *f);
+/* Returns NULL if no fault applies to this message type. */
+struct link_faults *typed_faults_find(const struct typed_faults *typed, const char *type);
+void typed_faults_free(struct typed_faults *typed);
+
 #endif

@@ -16,12 +16,14 @@ struct parcel {
     const char *kind; /* Of what is held. */
     nsec since;
     nsec latency;
+    bool before_link; /* A fault of its type delays it, and the link's own faults come next. */
     size_t size;
     uint8_t bytes[];
 };
 
 struct filter_link {
     struct link_faults faults;
+    struct typed_faults typed;
     struct parcels cut; /* Frames of the stream that came while it was cut or stalled. */
     uint32_t delayed;   /* Frames of the stream in the heap. */
     nsec latest;        /* When the last of them leaves. */
@@ -109,6 +111,7 @@ void filter_release(struct filter *f)
         while ((p = parcels_pop(&f->links[i].cut)))
             parcel_free(f, p);
         free(f->links[i].only);
+        typed_faults_free(&f->links[i].typed);
     }
     free(f->links);
     free(f->only_all);
@@ -243,6 +246,33 @@ static void decide_again(struct filter *f, nsec now, struct parcel *p)
     free(p);
 }
 
+/* The faults of the frame's message type come before those of the link. */
+static void decide_by_type(struct filter *f, struct filter_link *l, nsec now, nsec latency,
+                           node_id to, enum transport t, struct bytes frame, uint64_t event)
+{
+    struct link_faults *faults =
+        l->typed.n ? typed_faults_find(&l->typed, f->io->kind(f->ctx, frame)) : NULL;
+    struct link_verdict v = {.copies = 1, .at = {now}};
+    if (faults)
+        v = link_decide(faults, TRANSPORT_DATAGRAM, frame.len, now, &f->random);
+    if (v.dropped)
+        f->io->dropped(f->ctx, to, event, frame.len, v.reason);
+    for (uint32_t i = 0; i < v.copies; i++) {
+        if (v.at[i] <= now) {
+            decide(f, l, now, latency, to, t, frame, event);
+            continue;
+        }
+        struct parcel *p = parcel_new(f, now, to, t, frame, event);
+        if (!p) {
+            no_room(f, l, to, t, frame.len, event);
+            continue;
+        }
+        p->latency = latency;
+        p->before_link = true;
+        heap_push(&f->delayed, v.at[i], p);
+    }
+}
+
 void filter_send(struct filter *f, nsec now, node_id to, enum transport t, struct bytes frame,
                  uint64_t event)
 {
@@ -259,7 +289,7 @@ void filter_send_slowly(struct filter *f, nsec now, nsec latency, node_id to, en
     }
     const char *kind = l->holding ? f->io->kind(f->ctx, frame) : "";
     if (!l->holding || !comma_list_matches(l->only, kind)) {
-        decide(f, l, now, latency, to, t, frame, event);
+        decide_by_type(f, l, now, latency, to, t, frame, event);
         return;
     }
     struct parcel *p = parcel_new(f, now, to, t, frame, event);
@@ -295,7 +325,7 @@ static uint64_t leaves(void *ctx, const struct heap_item *item)
 {
     const struct changed *c = ctx;
     const struct parcel *p = item->what;
-    if (p->to != c->to)
+    if (p->to != c->to || p->before_link)
         return item->key;
     nsec at = link_sooner(&c->link->faults, p->size, c->now, item->key);
     if (at < p->since + p->latency)
@@ -310,6 +340,10 @@ static void fault_one(struct filter *f, nsec now, node_id to, const Orrery__Link
     struct filter_link *l = link_of(f, to);
     if (!l)
         return;
+    if (fault->only) {
+        typed_faults_apply(&l->typed, fault);
+        return;
+    }
     link_apply(&l->faults, fault);
     if (l->faults.held_until > now)
         heap_rekey(&f->delayed, leaves, &(struct changed){l, to, now});
@@ -514,6 +548,10 @@ void filter_due(struct filter *f, nsec now)
         struct heap_item item;
         heap_pop(&f->delayed, &item);
         struct parcel *p = item.what;
+        if (p->before_link) {
+            decide_again(f, now, p);
+            continue;
+        }
         if (p->transport == TRANSPORT_STREAM)
             link_of(f, p->to)->delayed--;
         pass_parcel(f, p);

@@ -2,7 +2,9 @@
 
 #include "base/check.h"
 #include "base/must.h"
+#include "store/record.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -56,4 +58,62 @@ int disk_each(const struct disk *disk, const char *prefix,
     for (; from < names->n && strncmp(names->all[from], prefix, len) == 0; from++)
         each(arg, names->all[from]);
     return 0;
+}
+
+struct damage_search {
+    const struct disk *disk;
+    struct disk_damage found;
+    uint64_t best_rank;
+};
+
+/* Returns how many records at the start of a segment prove that its first record was synced. */
+static uint64_t count_witnesses(struct bytes segment)
+{
+    struct record record;
+    lsn first = LSN_NONE;
+    uint64_t witnesses = 0;
+    for (size_t size; record_decode(segment, false, &record, &size) == RECORD_OK;) {
+        first = first == LSN_NONE ? record.at : first;
+        witnesses += record.synced >= first;
+        segment = bytes_of(segment.base + size, segment.len - size);
+    }
+    return witnesses;
+}
+
+/* A snapshot ranks highest, because recovery may skip the segments that it replaces. */
+static void consider_for_damage(void *arg, const char *name)
+{
+    enum { EXAMINED_BYTES = 4 << 20 };
+    struct damage_search *search = arg;
+    const char *suffix = strrchr(name, '.');
+    bool is_snapshot = suffix && strcmp(suffix, ".snap") == 0;
+    struct buf start = {0};
+    uint64_t rank = is_snapshot ? UINT64_MAX : 0;
+    if (suffix && strcmp(suffix, ".log") == 0 &&
+        search->disk->ops->read(search->disk->ctx, name, 0, EXAMINED_BYTES, &start) == 0)
+        rank = count_witnesses(buf_bytes(&start));
+    buf_free(&start);
+    if (!rank || rank < search->best_rank)
+        return;
+    search->best_rank = rank;
+    (void)snprintf(search->found.name, sizeof search->found.name, "%s", name);
+}
+
+struct disk_damage disk_choose_damage(const struct disk *disk)
+{
+    struct damage_search search = {.disk = disk, .found.offset = RECORD_HEADER};
+    (void)disk_each(disk, "", consider_for_damage, &search);
+    return search.found;
+}
+
+int disk_read_with_damage(const struct disk *disk, const char *name, uint64_t offset, size_t n,
+                          struct buf *into)
+{
+    const struct disk_damage *damage = disk->damage;
+    size_t before = into->len;
+    int error = disk->ops->read(disk->ctx, name, offset, n, into);
+    if (!error && damage && strcmp(damage->name, name) == 0 && damage->offset >= offset &&
+        damage->offset - offset < into->len - before)
+        into->base[before + (damage->offset - offset)] ^= 1;
+    return error;
 }

@@ -36,11 +36,25 @@ struct disk_ops {
 
 struct disk_names;
 
+/* An injected fault: recovery reads this byte with a flipped bit. An empty name means none. */
+struct disk_damage {
+    char name[128];
+    uint64_t offset;
+};
+
 struct disk {
     const struct disk_ops *ops;
     void *ctx;
-    const struct disk_names *names; /* Those that lie there, where they were read; or NULL. */
+    const struct disk_names *names;   /* Those that lie there, where they were read; or NULL. */
+    const struct disk_damage *damage; /* May be NULL. */
 };
+
+/* Chooses a byte of a snapshot, or else of a record that a later record proves to have been synced.
+ * Damage to any other record would look like a torn write (log.h). */
+struct disk_damage disk_choose_damage(const struct disk *disk);
+/* Like disk_ops.read, but with the disk's damage. */
+int disk_read_with_damage(const struct disk *disk, const char *name, uint64_t offset, size_t n,
+                          struct buf *into);
 
 /* Read once, so that many logs can be opened in a time that goes by how many there are. */
 struct disk_names {

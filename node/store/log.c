@@ -132,6 +132,7 @@ struct log *log_open(struct disk *disk, const char *name, const struct log_optio
 {
     struct log *l = log_new(disk, name, options, ledger);
     l->disk.names = disk->names;
+    l->disk.damage = disk->damage;
     if (log_recover(l, each, ctx, why, why_size) != 0) {
         log_close(l);
         return NULL;

@@ -133,7 +133,7 @@ static int load_snapshot(struct recovery *r, lsn at)
     int error = r->l->disk.ops->size(r->l->disk.ctx, name, &size);
     buf_clear(&r->window);
     if (error == 0)
-        error = r->l->disk.ops->read(r->l->disk.ctx, name, 0, (size_t)size, &r->window);
+        error = disk_read_with_damage(&r->l->disk, name, 0, (size_t)size, &r->window);
     if (error != 0)
         return fail(r, name, error);
     struct log_recovered found = {.snapshot = true};
@@ -167,7 +167,7 @@ static int recover_snapshots(struct recovery *r, const struct listing *files)
 static int read_more(struct recovery *r, const char *name, size_t n)
 {
     uint64_t from = r->window_at + r->window.len;
-    return r->l->disk.ops->read(r->l->disk.ctx, name, from, n, &r->window);
+    return disk_read_with_damage(&r->l->disk, name, from, n, &r->window);
 }
 
 /* Makes the window begin at `offset` and hold the record there, if the file does. */
@@ -531,6 +531,7 @@ int log_recover(struct log *l, void (*each)(void *ctx, const struct log_recovere
         lsn full = l->segments[l->n - 1].first - 1;
         l->synced = r.claimed > full ? r.claimed : full;
     }
+    l->disk.damage = NULL; /* It is only borrowed for the recovery. */
     free(files.segments);
     free(files.snapshots);
     buf_free(&r.window);

@@ -295,8 +295,10 @@ static void take_command(struct check *c, const Orrery__Command *m)
                 continue;
             if (m->disk->slow_ns > c->slowest_disk_ns)
                 c->slowest_disk_ns = m->disk->slow_ns;
-            if (m->disk->well || m->disk->has_full || m->disk->has_eio || m->disk->has_sync_fails)
-                s->disk_faulty = m->disk->full || m->disk->eio || m->disk->sync_fails;
+            if (m->disk->well || m->disk->has_full || m->disk->has_eio || m->disk->has_sync_fails ||
+                m->disk->corrupt)
+                s->disk_faulty =
+                    m->disk->full || m->disk->eio || m->disk->sync_fails || m->disk->corrupt;
             if (m->disk->nodes[i] <= c->faults.nodes)
                 faults_disk(&c->faults, m->disk->nodes[i], m->disk);
         }

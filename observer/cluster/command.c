@@ -451,7 +451,8 @@ static bool any_flag(const struct verb *v, ProtobufCMessage *m)
 {
     for (const struct slot *s = v->slots; s < v->slots + SLOTS_MAX && slot_used(s); s++) {
         struct place p = place_of(m, s, s->field ? s->field : "a");
-        if (s->flag && strcmp(s->flag, "--one-way") != 0 && place_set(&p))
+        if (s->flag && strcmp(s->flag, "--one-way") != 0 && strcmp(s->flag, "--only") != 0 &&
+            place_set(&p))
             return true;
     }
     return false;

@@ -5,6 +5,7 @@
 #include "base/must.h"
 #include "cluster/units.h"
 
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -21,10 +22,18 @@ static void break_free(struct fault_break *b)
     free(b->what.compiled.data);
 }
 
+static void clear_rules(struct fault_links *links)
+{
+    while (links->n > 0)
+        free(links->rules[--links->n].only);
+}
+
 void faults_free(struct faults *f)
 {
-    for (uint32_t i = 0; i < f->nodes; i++)
+    for (uint32_t i = 0; i < f->nodes; i++) {
+        clear_rules(&f->links[i]);
         free(f->links[i].rules);
+    }
     for (size_t i = 0; i < f->n_breaks; i++)
         break_free(&f->breaks[i]);
     for (size_t i = 0; i < f->n_holds; i++)
@@ -110,6 +119,49 @@ static void tell_sender(uint32_t from, uint32_t to, const Orrery__LinkFault *wha
     each(ctx, from, &told);
 }
 
+/* A fault for all message types replaces the same fault for single types. */
+static void override_typed_rule(uint32_t from, Orrery__LinkFault *rule,
+                                const Orrery__LinkFault *what, faults_tell *each, void *ctx)
+{
+    Orrery__LinkFault none = *what;
+    none.cut = false;
+    none.delay_ns = none.jitter_ns = none.bandwidth = 0;
+    none.loss = none.duplicate = none.reorder = 0;
+    none.only = rule->only;
+    overlay(rule, &none);
+    tell_sender(from, rule->to, &none, each, ctx);
+}
+
+static Orrery__LinkFault *typed_rule(struct fault_links *links, uint32_t to, struct bytes type)
+{
+    if (links->n == 0)
+        rule_add(links, 0);
+    for (Orrery__LinkFault *rule = links->rules; rule < links->rules + links->n; rule++)
+        if (rule->to == to && rule->only && bytes_equal(bytes_str(rule->only), type))
+            return rule;
+    Orrery__LinkFault *rule = rule_add(links, to);
+    rule->only = memcpy(must_alloc(type.len + 1, 1), type.base, type.len);
+    return rule;
+}
+
+/* Applies a fault to each of the message types that it lists, and to each receiver. */
+static void typed_rules_say(struct faults *f, uint32_t from, uint32_t to,
+                            const Orrery__LinkFault *what, faults_tell *each, void *ctx)
+{
+    for (uint32_t peer = 1; peer <= f->nodes; peer++) {
+        if (peer == from || (to ? peer != to : peer + f->spared > f->nodes))
+            continue;
+        for (const char *at = what->only; *at; at += *at == ',') {
+            struct bytes type = bytes_of(at, strcspn(at, ","));
+            Orrery__LinkFault *rule = typed_rule(&f->links[from - 1], peer, type), told = *what;
+            overlay(rule, what);
+            told.only = rule->only;
+            tell_sender(from, peer, &told, each, ctx);
+            at += type.len;
+        }
+    }
+}
+
 /* One direction. The rule for all comes first, so that those after it win, as they must: each was
  * overlaid with whatever was said to all later. */
 static void rule_say(struct faults *f, uint32_t from, uint32_t to, const Orrery__LinkFault *what,
@@ -117,6 +169,10 @@ static void rule_say(struct faults *f, uint32_t from, uint32_t to, const Orrery_
 {
     if (from == 0 || from > f->nodes || from == to)
         return;
+    if (what->only) {
+        typed_rules_say(f, from, to, what, each, ctx);
+        return;
+    }
     if (to == ORRERY__LINK_END__CLIENTS) {
         overlay(&f->ports[from - 1], what);
         tell_sender(from, to, what, each, ctx);
@@ -126,17 +182,22 @@ static void rule_say(struct faults *f, uint32_t from, uint32_t to, const Orrery_
     if (links->n == 0)
         rule_add(links, 0);
     Orrery__LinkFault *rule = NULL;
-    for (size_t i = 0; i < links->n; i++)
-        if (to == 0)
+    for (size_t i = 0; i < links->n; i++) {
+        if (to != 0 && links->rules[i].to != to)
+            continue;
+        if (links->rules[i].only)
+            override_typed_rule(from, &links->rules[i], what, each, ctx);
+        else if (to == 0)
             overlay(&links->rules[i], what);
-        else if (links->rules[i].to == to)
+        else
             rule = &links->rules[i];
+    }
     if (to != 0 && !rule)
         rule = rule_add(links, to);
     if (rule)
         overlay(rule, what);
     if (all_well(links))
-        links->n = 0;
+        clear_rules(links);
     tell_sender(from, to, what, each, ctx);
 }
 
@@ -200,6 +261,7 @@ void faults_link(struct faults *f, const Orrery__LinkFault *link, faults_tell *e
 {
     Orrery__LinkFault what = ORRERY__LINK_FAULT__INIT;
     overlay(&what, link);
+    what.only = link->only;
     link_say(f, link->from, link->to, &what, each, ctx);
     if (!link->one_way && (link->from || link->to))
         link_say(f, link->to, link->from, &what, each, ctx);
@@ -210,9 +272,30 @@ Orrery__LinkFault faults_between(const struct faults *f, uint32_t from, uint32_t
     Orrery__LinkFault sum = ORRERY__LINK_FAULT__INIT;
     const struct fault_links *links = from >= 1 && from <= f->nodes ? &f->links[from - 1] : NULL;
     for (size_t i = 0; links && i < links->n; i++)
-        if (links->rules[i].to == to || links->rules[i].to == 0)
+        if ((links->rules[i].to == to || links->rules[i].to == 0) && !links->rules[i].only)
             overlay(&sum, &links->rules[i]);
     return sum;
+}
+
+static uint64_t larger(uint64_t a, uint64_t b)
+{
+    return a > b ? a : b;
+}
+
+Orrery__LinkFault faults_of_types(const struct faults *f, uint32_t from, uint32_t to,
+                                  const char *types)
+{
+    Orrery__LinkFault worst = ORRERY__LINK_FAULT__INIT;
+    const struct fault_links *links = from >= 1 && from <= f->nodes ? &f->links[from - 1] : NULL;
+    for (size_t i = 0; links && i < links->n; i++) {
+        const Orrery__LinkFault *rule = &links->rules[i];
+        if (rule->to != to || !rule->only || !comma_list_matches(types, rule->only))
+            continue;
+        worst.loss = fmax(worst.loss, rule->cut ? 1 : rule->loss);
+        worst.duplicate = fmax(worst.duplicate, rule->duplicate);
+        worst.delay_ns = larger(worst.delay_ns, rule->delay_ns + 2 * rule->jitter_ns);
+    }
+    return worst;
 }
 
 Orrery__LinkFault *faults_port(struct faults *f, uint32_t node)
@@ -233,6 +316,7 @@ void faults_disk(struct faults *f, uint32_t node, const Orrery__DiskFault *disk)
     OVERLAY(into, disk, eio);
     OVERLAY(into, disk, sync_fails);
     OVERLAY(into, disk, slow_ns);
+    OVERLAY(into, disk, corrupt);
 }
 
 void faults_clock(struct faults *f, uint32_t node, const Orrery__ClockFault *clock)
@@ -377,6 +461,8 @@ static void link_words(const Orrery__LinkFault *l, struct buf *words)
         rate_print(l->bandwidth, words);
         buf_printf(words, "/s");
     }
+    if (l->only)
+        buf_printf(words, " only %s", l->only);
 }
 
 static bool same_links(const struct faults *f, uint32_t a, uint32_t b)
@@ -407,12 +493,13 @@ static void tell(struct teller *t, uint32_t node)
 
 static void link_label(const Orrery__LinkFault *l, uint32_t to, struct buf *label)
 {
-    buf_printf(label, "%s ", l->cut ? "cannot reach" : well(l) ? "can reach" : "messages to");
+    bool unreachable = l->cut && !l->only;
+    buf_printf(label, "%s ", unreachable ? "cannot reach" : well(l) ? "can reach" : "messages to");
     if (to == 0 || to == ORRERY__LINK_END__CLIENTS)
         buf_printf(label, "%s", to ? "its clients" : "the other nodes");
     else
         buf_printf(label, "n%u", to);
-    if (!l->cut && !well(l)) {
+    if (!unreachable && !well(l)) {
         buf_printf(label, " have");
         link_words(l, label);
     }
@@ -423,6 +510,7 @@ static void disk_label(const Orrery__DiskFault *disk, struct buf *label)
     const char *const parts[] = {disk->full ? "the disk is full" : NULL,
                                  disk->eio ? "the disk returns I/O errors" : NULL,
                                  disk->sync_fails ? "an fsync is set to fail" : NULL,
+                                 disk->corrupt ? "a stored record is corrupt" : NULL,
                                  disk->slow_ns ? "each fsync takes an extra " : NULL};
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
         if (parts[i])
@@ -439,7 +527,7 @@ static void tell_links(const struct faults *f, struct teller *t)
     for (uint32_t i = 0; i < (alike ? 1 : f->nodes); i++)
         for (size_t k = 0; k < f->links[i].n; k++) {
             const Orrery__LinkFault *l = &f->links[i].rules[k];
-            if (well(l) && (l->to == 0 || well(&f->links[i].rules[0])))
+            if (well(l) && (l->to == 0 || l->only || well(&f->links[i].rules[0])))
                 continue;
             if (alike)
                 buf_printf(&t->words, "every link:");
@@ -465,9 +553,9 @@ static void tell_node(const struct faults *f, uint32_t node, struct teller *t)
     }
     const Orrery__DiskFault *disk = &f->disks[node - 1];
     const Orrery__ClockFault *clock = &f->clocks[node - 1];
-    if (disk->full || disk->eio || disk->sync_fails || disk->slow_ns) {
-        buf_printf(&t->words, "disk%s%s%s", disk->full ? " full" : "", disk->eio ? " eio" : "",
-                   disk->sync_fails ? " fail-sync" : "");
+    if (disk->full || disk->eio || disk->sync_fails || disk->corrupt || disk->slow_ns) {
+        buf_printf(&t->words, "disk%s%s%s%s", disk->full ? " full" : "", disk->eio ? " eio" : "",
+                   disk->sync_fails ? " fail-sync" : "", disk->corrupt ? " corrupt" : "");
         disk_label(disk, &t->label);
         if (disk->slow_ns) {
             buf_printf(&t->words, " slow ");

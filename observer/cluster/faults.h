@@ -9,7 +9,7 @@
 #include <stdbool.h>
 
 struct fault_links { /* Of one sender: towards everybody (to = 0), then what differs from it. */
-    Orrery__LinkFault *rules;
+    Orrery__LinkFault *rules; /* A rule with `only` is for one receiver and one message type. */
     size_t n;
 };
 
@@ -47,6 +47,10 @@ void faults_link(struct faults *f, const Orrery__LinkFault *link, faults_tell *e
 
 /* Returns the faults of one direction of a link, including those that were set for all links. */
 Orrery__LinkFault faults_between(const struct faults *f, uint32_t from, uint32_t to);
+/* Returns the worst faults that `link --only` adds for these message types, or for any type if
+ * `types` is NULL. A cut counts as total loss. */
+Orrery__LinkFault faults_of_types(const struct faults *f, uint32_t from, uint32_t to,
+                                  const char *types);
 
 /* What a node is to do to the answers of its clients; NULL: nothing. */
 Orrery__LinkFault *faults_port(struct faults *f, uint32_t node);

@@ -32,7 +32,7 @@ struct slot {
     const char *help;
 };
 
-enum { SLOTS_MAX = 10, EXAMPLES_MAX = 3 };
+enum { SLOTS_MAX = 11, EXAMPLES_MAX = 3 };
 
 struct verb {
     const char *name; /* Also the field of Command. */

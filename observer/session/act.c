@@ -274,7 +274,7 @@ static bool order_known(struct session *s, const Orrery__Do *order, const struct
 }
 
 /* Those that are given become the names that nodes know. */
-static bool kinds_known(struct session *s, Orrery__Hold *hold, const struct why *why)
+static bool kinds_known(struct session *s, char **only, const struct why *why)
 {
     uint32_t n = s->cluster->ops->nodes(s->cluster);
     const Orrery__Start **starts = must_alloc(n, sizeof(const Orrery__Start *));
@@ -283,16 +283,26 @@ static bool kinds_known(struct session *s, Orrery__Hold *hold, const struct why 
         if ((starts[known] = timeline_start(s->timeline, i)))
             known++;
     struct buf kinds = {0};
-    bool ok = message_kinds_parse(hold->only, timeline_schema(s->timeline), starts, known, &kinds,
+    bool ok = message_kinds_parse(*only, timeline_schema(s->timeline), starts, known, &kinds,
                                   why->text, why->size);
     if (ok) {
         buf_append(&kinds, bytes_of("", 1));
-        free(hold->only);
-        hold->only = must_copy((const char *)kinds.base);
+        free(*only);
+        *only = must_copy((const char *)kinds.base);
     }
     buf_free(&kinds);
     free(starts);
     return ok;
+}
+
+static bool link_can_filter(const Orrery__LinkFault *link, const struct why *why)
+{
+    bool clients = link->from == ORRERY__LINK_END__CLIENTS || link->to == ORRERY__LINK_END__CLIENTS;
+    if (clients || link->bandwidth)
+        snprintf(why->text, why->size, "--only does not work with %s",
+                 clients ? "clients, because their replies have no message type"
+                         : "--bandwidth, which all messages of a link share");
+    return !clients && !link->bandwidth;
 }
 
 /* What the user left open, so that the line alone repeats it. */
@@ -307,7 +317,9 @@ static bool complete(struct session *s, Orrery__Command *c, const struct why *wh
     if (c->verb_case == ORRERY__COMMAND__VERB_PACE)
         return clients_allow(s, c->pace, why->text, why->size);
     if (c->verb_case == ORRERY__COMMAND__VERB_HOLD && c->hold->only)
-        return kinds_known(s, c->hold, why);
+        return kinds_known(s, &c->hold->only, why);
+    if (c->verb_case == ORRERY__COMMAND__VERB_LINK && c->link->only)
+        return link_can_filter(c->link, why) && kinds_known(s, &c->link->only, why);
     /* A real node's receipt can get lost, so the number ties it to its command. The simulator
      * adds none, because a number would change the hash of a link's events. */
     if (c->verb_case == ORRERY__COMMAND__VERB_DO && !c->do_->number && !s->options.simulated) {

@@ -29,7 +29,7 @@ static bool names_link(const Orrery__Command *c, uint32_t a, uint32_t b)
         return !c->heal->n_nodes || includes(c->heal->nodes, c->heal->n_nodes, a);
     if (c->verb_case == VERB(CUT))
         return includes(c->cut->a, c->cut->n_a, a) && includes(c->cut->b, c->cut->n_b, b);
-    if (c->verb_case != VERB(LINK))
+    if (c->verb_case != VERB(LINK) || c->link->only)
         return false;
     if (a == b)
         return !a && !c->link->from && !c->link->to;

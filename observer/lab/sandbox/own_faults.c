@@ -45,8 +45,9 @@ static struct change node_change(const Orrery__Command *c)
     case VERB(DISK):
         note(&change, OWN_SLOW_DISK, c->disk->well || c->disk->has_slow_ns, c->disk->slow_ns > 0);
         note(&change, OWN_BAD_DISK,
-             c->disk->well || c->disk->has_full || c->disk->has_eio || c->disk->has_sync_fails,
-             c->disk->full || c->disk->eio || c->disk->sync_fails);
+             c->disk->well || c->disk->has_full || c->disk->has_eio || c->disk->has_sync_fails ||
+                 c->disk->corrupt,
+             c->disk->full || c->disk->eio || c->disk->sync_fails || c->disk->corrupt);
         return change;
     case VERB(CLOCK):
         note(&change, OWN_SKEW, c->clock->has_skew_ns, c->clock->skew_ns != 0);

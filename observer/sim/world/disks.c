@@ -11,6 +11,7 @@
 
 struct recovery {
     struct sim_node *node;
+    struct disk disk;
     uint32_t instance;
     uint32_t log;
     lsn told; /* The newest. */
@@ -104,7 +105,7 @@ static bool open_log(struct recovery *r, uint32_t log, char *why, size_t why_siz
     name_of(n, r->instance, log, name);
     r->log = log;
     r->told = LSN_NONE;
-    struct log *l = log_open(&n->disk.disk, name, &options, NULL, recovered, r, why, why_size);
+    struct log *l = log_open(&r->disk, name, &options, NULL, recovered, r, why, why_size);
     log_at(n, r->instance, log)->log = l;
     if (l && !n->doomed && log_last(l) > r->told)
         host_recover_empty(n->host, sim_moment(n), r->instance, log, log_last(l));
@@ -128,7 +129,12 @@ static bool open_numbered(struct recovery *r, const char *numbered, char *why, s
 
 int disks_open(struct sim_node *n, char *why, size_t why_size)
 {
-    struct recovery r = {.node = n};
+    struct recovery r = {.node = n, .disk = n->disk.disk};
+    struct disk_damage damage;
+    if (n->id <= n->world->faults.nodes && n->world->faults.disks[n->id - 1].corrupt) {
+        damage = disk_choose_damage(&r.disk);
+        r.disk.damage = &damage;
+    }
     bool ok = true;
     for (r.instance = 1; ok && r.instance <= host_instances(n->host); r.instance++) {
         const struct core_ops *ops = host_ops(n->host, r.instance);

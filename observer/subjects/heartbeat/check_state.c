@@ -172,7 +172,8 @@ bool heartbeat_watches(struct heartbeat_check *h, uint32_t node, uint32_t peer)
 static void read_path(struct pair *p, const struct faults *f, uint32_t from, uint32_t to)
 {
     const Orrery__LinkFault l = faults_between(f, from, to);
-    p->dirty = l.cut || l.loss > 0 || l.bandwidth;
+    const Orrery__LinkFault typed = faults_of_types(f, from, to, NULL);
+    p->dirty = l.cut || l.loss > 0 || l.bandwidth || typed.loss > 0 || typed.delay_ns;
     p->delay_ns = l.delay_ns;
     p->spread_ns = l.jitter_ns * JITTER_DEVIATIONS * 2 + (l.reorder > 0 ? l.delay_ns : 0);
     for (size_t i = 0; i < f->n_holds; i++)

@@ -129,6 +129,7 @@ static const char *command_participle(const Orrery__Command *c, struct why_nodes
         *mark = "disk";
         return c->disk->full                         ? "given a full disk"
                : c->disk->eio || c->disk->sync_fails ? "given a failing disk"
+               : c->disk->corrupt                    ? "given a corrupt record"
                : c->disk->slow_ns                    ? "given a slow disk"
                                                      : "";
     default:
@@ -147,6 +148,13 @@ static bool describe_link_fault(struct why_search *w, const Orrery__LinkFault *l
                       : l->has_loss && l->loss > 0                  ? "lost messages"
                       : l->delay_ns || l->jitter_ns || l->bandwidth ? "became slow"
                                                                     : NULL;
+    if (did && l->only) {
+        why_format(turn->head, sizeof turn->head, "%s messages were %s", l->only,
+                   cut           ? "blocked"
+                   : l->loss > 0 ? "dropped"
+                                 : "delayed");
+        return true;
+    }
     if (!did || (cut && !l->to))
         return false;
     if (l->from && l->to)

@@ -25,11 +25,13 @@ static const struct {
     {"Command cut.one_way", "blocked messages from {cut.a as node} to {cut.b as node}"},
     {"Command cut", "partitioned {cut.a as node} from {cut.b as node}"},
     {"Command heal.nodes", "repaired the links of {heal.nodes as node}"},
-    {"Command link.cut link.from !link.to !link.one_way", "isolated {link.from as node}"},
+    {"Command link.cut link.from !link.to !link.one_way !link.only",
+     "isolated {link.from as node}"},
     {"Command disk.well", "repaired the disk of {disk.nodes as node}"},
     {"Command disk.full", "filled the disk of {disk.nodes as node}"},
     {"Command disk.eio", "made the disk of {disk.nodes as node} return I/O errors"},
     {"Command disk.sync_fails", "made the next fsync on {disk.nodes as node} fail"},
+    {"Command disk.corrupt", "corrupted a record on the disk of {disk.nodes as node}"},
     {"Command disk.slow_ns", "added {disk.slow_ns} to each fsync on {disk.nodes as node}"},
     {"Command clock.skew_ns", "skewed the clock of {clock.nodes as node} by {clock.skew_ns}"},
     {"Command clock.drift_ppm",
@@ -94,6 +96,7 @@ static void describe_link_fault(const struct template_input *in, const Orrery__L
                             ? "the links[ from {link.from as node}][ to {link.to as node}]"
                             : "the links of [{link.from as node}][{link.to as node}]",
                         into);
+    template_render(in, "[ for {link.only} messages]", into);
     size_t first_comma = into->len;
     template_render(
         in,

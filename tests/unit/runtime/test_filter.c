@@ -192,6 +192,27 @@ static void delayed_frames_leave_when_due(void **state)
     assert_true(filter_deadline(f) == NSEC_NEVER);
 }
 
+static void a_typed_fault_spares_other_messages(void **state)
+{
+    struct filter *f = *state;
+    char type[] = "Beat";
+    Orrery__LinkFault typed = fault(1, 2);
+    typed.only = type;
+    typed.has_delay_ns = typed.has_cut = typed.cut = 1;
+    filter_fault(f, 0, &typed);
+    send_text(f, 0, 2, TRANSPORT_STREAM, "beat", 1);
+    send_text(f, 0, 2, TRANSPORT_STREAM, "a", 2);
+    send_text(f, 0, 3, TRANSPORT_STREAM, "beat", 3);
+    expect(f->ctx, "drop2:CUT 2:a 3:beat ");
+    typed.cut = false;
+    typed.delay_ns = 5 * MS;
+    filter_fault(f, 0, &typed);
+    send_text(f, 0, 2, TRANSPORT_STREAM, "beat", 4);
+    send_text(f, 0, 2, TRANSPORT_STREAM, "b", 5);
+    filter_due(f, 5 * MS);
+    expect(f->ctx, "2:b 2:beat ");
+}
+
 static void a_stream_is_never_overtaken(void **state)
 {
     struct filter *f = *state;
@@ -451,6 +472,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_cut_drops_datagrams_of_its_direction, begin, end),
         cmocka_unit_test_setup_teardown(faults_find_the_sender_that_they_mean, begin, end),
         cmocka_unit_test_setup_teardown(delayed_frames_leave_when_due, begin, end),
+        cmocka_unit_test_setup_teardown(a_typed_fault_spares_other_messages, begin, end),
         cmocka_unit_test_setup_teardown(a_stream_is_never_overtaken, begin, end),
         cmocka_unit_test_setup_teardown(what_waits_leaves_when_the_link_heals, begin, end),
         cmocka_unit_test_setup_teardown(what_waits_leaves_at_the_new_rate, begin, end),

@@ -39,7 +39,7 @@ export function learnLine(told: Told, line: string, names: readonly string[], ab
         return { ...told, ...Object.fromEntries(set) };
     }
     const what = kept[verb];
-    if (!what) return told;
+    if (!what || line.includes(' --only ')) return told;
     const nodes = named(verb === 'link' ? [first, second] : [first], names);
     const next = line.includes('--well') ? without(told, key => nodes.some(n => key.startsWith(`${verb} ${n} `))) : { ...told };
     for (const [, flag = '', value = ''] of line.matchAll(flags))

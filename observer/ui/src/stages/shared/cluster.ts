@@ -39,7 +39,7 @@ function commandLinkRules(command: Command | undefined): LinkRule[] {
         const nodes = verb.value.nodes.length > 0 ? verb.value.nodes : [0];
         return nodes.flatMap((from) => faults.flatMap((fault) => inBothDirections({ from, to: 0, fault, value: 0 })));
     }
-    if (verb?.case !== 'link' || verb.value.to === Number(LinkEnd.CLIENTS)) return [];
+    if (verb?.case !== 'link' || verb.value.only || verb.value.to === Number(LinkEnd.CLIENTS)) return [];
     const { from = 0, to = 0, oneWay } = verb.value;
     return faults
         .filter((fault) => isFieldSet(verb.value, LinkFaultSchema.field[fault]))

@@ -27,6 +27,7 @@ export function afterCommand(cuts: Cuts, command: Command | undefined, nodes: re
         case 'cut': return changed(cuts, verb.value.a, verb.value.b, verb.value.oneWay ?? false, true);
         case 'link': {
             const { from, to, cut, oneWay } = verb.value;
+            if (verb.value.only) return cuts; // The other message types still get through.
             /* A field that was not given reads as false. */
             return isFieldSet(verb.value, LinkFaultSchema.field.cut) ? changed(cuts, ends(from, nodes), ends(to, nodes), oneWay ?? false, cut ?? false) : cuts;
         }
